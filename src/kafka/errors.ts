@@ -4,17 +4,31 @@ export type BrokerErrorName =
   | 'FENCED_INSTANCE_ID'
   | 'GROUP_ID_NOT_FOUND'
   | 'ILLEGAL_GENERATION'
+  | 'INCONSISTENT_GROUP_PROTOCOL'
+  | 'INVALID_GROUP_ID'
   | 'INVALID_PARTITIONS'
   | 'INVALID_PRODUCER_EPOCH'
+  | 'INVALID_RECORD'
+  | 'INVALID_REQUEST'
+  | 'INVALID_REQUIRED_ACKS'
   | 'INVALID_SESSION_TIMEOUT'
   | 'INVALID_TIMESTAMP'
+  | 'MEMBER_ID_REQUIRED'
+  | 'NOT_LEADER_OR_FOLLOWER'
   | 'OFFSET_METADATA_TOO_LARGE'
   | 'OFFSET_OUT_OF_RANGE'
   | 'OUT_OF_ORDER_SEQUENCE_NUMBER'
   | 'REBALANCE_IN_PROGRESS'
   | 'RECORD_LIST_TOO_LARGE'
+  | 'REQUEST_TIMED_OUT'
   | 'UNKNOWN_MEMBER_ID'
   | 'UNKNOWN_TOPIC_OR_PARTITION';
+
+/** The `errorCode` of a reply; null for success. */
+export type ErrorCode = BrokerErrorName | InjectedErrorName | null;
+
+/** The message of an error that the scenario has injected. */
+export const injectedMessage = 'injected';
 
 /** Exceptions that originate in the Java client. */
 export type ClientExceptionName =
@@ -31,7 +45,7 @@ export type ClientExceptionName =
 /** Not a Kafka error: the real client just waits when this setting holds a record back. */
 export type BlockingSetting = 'max.in.flight.requests.per.connection';
 
-export type KafkaErrorName = BrokerErrorName | ClientExceptionName | BlockingSetting;
+export type KafkaErrorName = NonNullable<ErrorCode> | ClientExceptionName | BlockingSetting;
 
 /**
  * An error of the simulated broker or client. `code` is the broker's error, or the exception's name for a client-side
@@ -60,13 +74,18 @@ const exceptions: Readonly<Record<string, string>> = {
   GROUP_ID_NOT_FOUND: 'GroupIdNotFoundException',
   GROUP_MAX_SIZE_REACHED: 'GroupMaxSizeReachedException',
   ILLEGAL_GENERATION: 'IllegalGenerationException',
+  INCONSISTENT_GROUP_PROTOCOL: 'InconsistentGroupProtocolException',
+  INVALID_GROUP_ID: 'InvalidGroupIdException',
   INVALID_PARTITIONS: 'InvalidPartitionsException',
   INVALID_PRODUCER_EPOCH: 'InvalidProducerEpochException',
   INVALID_RECORD: 'InvalidRecordException',
+  INVALID_REQUEST: 'InvalidRequestException',
+  INVALID_REQUIRED_ACKS: 'InvalidRequiredAcksException',
   INVALID_SESSION_TIMEOUT: 'InvalidSessionTimeoutException',
   INVALID_TIMESTAMP: 'InvalidTimestampException',
   KAFKA_STORAGE_ERROR: 'KafkaStorageException',
   LEADER_NOT_AVAILABLE: 'LeaderNotAvailableException',
+  MEMBER_ID_REQUIRED: 'MemberIdRequiredException',
   MESSAGE_TOO_LARGE: 'RecordTooLargeException',
   NOT_COORDINATOR: 'NotCoordinatorException',
   NOT_ENOUGH_REPLICAS: 'NotEnoughReplicasException',
@@ -82,7 +101,7 @@ const exceptions: Readonly<Record<string, string>> = {
   UNKNOWN_MEMBER_ID: 'UnknownMemberIdException',
   UNKNOWN_SERVER_ERROR: 'UnknownServerException',
   UNKNOWN_TOPIC_OR_PARTITION: 'UnknownTopicOrPartitionException',
-} satisfies Record<BrokerErrorName | InjectedErrorName | 'REQUEST_TIMED_OUT', string>;
+} satisfies Record<NonNullable<ErrorCode>, string>;
 
 /** The Java exception for a broker error (`Errors.exception`). Any other name is returned unchanged. */
 export function exceptionOf(code: string): string {

@@ -7,7 +7,7 @@ import { DeadLetters } from './dead-letters.js';
 import type { GroupInfo, ParticipantInfo, ReplicaInfo, RunNote, TraceEvent, WorldBegan } from './event.js';
 import { fetchedRecords } from './fetched-records.js';
 import type { GroupChanged } from './group-event.js';
-import { PartitionState, type StoredRecord } from './partition-state.js';
+import { PartitionState } from './partition-state.js';
 import type { EffectDone, RecordAppended } from './store-event.js';
 import { TableRows } from './table-rows.js';
 
@@ -230,15 +230,11 @@ export class WorldState {
 
   /**
    * The state that all participants share, as plain data for comparing schedules. It omits how the state was reached,
-   * and the tables, which are compared as part of PostgreSQL's state.
+   * the tables and Kafka: PostgreSQL and the broker give their own state.
    */
-  fingerprint(withTimestamps = true): unknown {
-    const logs = [...this.partitions.values()]
-      .flat()
-      .map(({ start, records }) => [start, records.map((each) => plainRecord(each, withTimestamps))]);
+  fingerprint(): unknown {
     const effects = this.ledger.map(({ effect, event }) => JSON.stringify([effect, event])).sort();
-    const maps = [this.#committed, this.memberships, this.commitCounts];
-    return [logs, effects, maps.map((map) => Object.fromEntries(map)), this.clock, this.deadLetters.fingerprint()];
+    return [effects, Object.fromEntries(this.commitCounts), this.clock, this.deadLetters.fingerprint()];
   }
 
   /** Like `fingerprint`, for the state of one participant. */
@@ -290,8 +286,4 @@ export class WorldState {
 
 function partitionName(topic: string, partition: number): string {
   return `${topic}-${partition}`;
-}
-
-function plainRecord({ record: { key, value, timestamp }, event }: StoredRecord, withTimestamp: boolean): unknown {
-  return [key, value, withTimestamp && timestamp, event];
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { commitException, pollException, produceException } from '../../src/kafka/client-exceptions.js';
+import { commitException, pollException, produceException } from '../../src/kafka/client/exceptions.js';
 import { exceptionOf, injectableErrors } from '../../src/kafka/errors.js';
 
 test('each error that a scenario may inject has the name of its Java exception', () => {

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { Consumer } from '../../src/kafka/consumer/consumer.js';
 import { KafkaRefusal } from '../../src/kafka/errors.js';
-import { groupCluster } from './rules/group-lab.js';
+import { decodeAssignment } from '../../src/kafka/protocol/consumer-protocol.js';
+import { groupLab } from './rules/group-lab.js';
 import { readMany, topic } from './rules/lab.js';
 
-/** A generator of its own (mulberry32), so that a seed that fails fails again. */
+/** A seeded generator (mulberry32), so that a failure can be repeated. */
 function generator(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {
@@ -15,23 +16,23 @@ function generator(seed: number): (below: number) => number {
   };
 }
 
-/** Lets members come, poll, stand still, die and close at random, and returns what must never be seen. */
+/** Lets members join, poll, freeze, crash and close at random. Returns the problems found. */
 function chaos(seed: number): string[] {
   const pick = generator(seed);
-  const cluster = groupCluster(4, 5, { 'group.initial.rebalance.delay.ms': pick(2) * 3000 });
+  const lab = groupLab(4, 5, { 'group.initial.rebalance.delay.ms': pick(2) * 3000 });
   const living: Consumer[] = [];
   const problems: string[] = [];
   let now = 0;
   for (let step = 0; step < 120; step++) {
     now += [0, 1, 500, 3000, 20_000, 46_000, 310_000][pick(7)] ?? 0;
-    cluster.tick(now);
+    lab.tick(now);
     const consumer = living[pick(Math.max(1, living.length))];
     const act = pick(9);
     try {
       if (!consumer || act === 0) {
         const instance = pick(3) === 0 ? `s${pick(2)}` : null;
         const config = { 'client.id': `c${step}`, 'group.instance.id': instance, 'enable.auto.commit': pick(2) === 0 };
-        const next = new Consumer(cluster, { group: 'history', topic, partitions: null, reset: 'earliest', config });
+        const next = new Consumer(lab, { group: 'history', topic, partitions: null, reset: 'earliest', config });
         next.start(now);
         living.push(next);
       } else if (act === 1) living.splice(living.indexOf(consumer), 1)[0]?.crash(now);
@@ -47,15 +48,15 @@ function chaos(seed: number): string[] {
     } catch (error) {
       if (!(error instanceof KafkaRefusal)) throw error;
     }
-    const view = cluster.groups().find(({ group }) => group === 'history');
+    const view = lab.broker.groups().find(({ group }) => group === 'history');
     if (view?.state !== 'Stable') continue;
-    const owned = view.members.flatMap(({ partitions }) => partitions).sort();
+    const owned = view.members.flatMap(({ assignment }) => decodeAssignment(assignment).get(topic) ?? []).sort();
     if (owned.join() !== '0,1,2,3') problems.push(`seed ${seed} step ${step}: ${JSON.stringify(view)}`);
   }
-  // Once nobody comes and nobody dies, the group comes to rest with those who poll.
+  // After all members have crashed, the group must become Empty.
   for (const consumer of living) consumer.crash(now);
-  cluster.tick(now + 3_600_000);
-  const rest = cluster.groups()[0]?.state ?? 'Empty';
+  lab.tick(now + 3_600_000);
+  const rest = lab.broker.groups()[0]?.state ?? 'Empty';
   return rest === 'Empty' ? problems : [...problems, `seed ${seed} ends in ${rest}`];
 }
 

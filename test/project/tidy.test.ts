@@ -2,13 +2,23 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { importsOf } from './tidy/imports.js';
-import { barrelRule, determinismRule, nameRule, packageRule, type Rule, rankRule, storedRule } from './tidy/rules.js';
+import {
+  barrelRule,
+  determinismRule,
+  kafkaClientRule,
+  nameRule,
+  packageRule,
+  type Rule,
+  rankRule,
+  storedRule,
+} from './tidy/rules.js';
 import { readSources, sourceOf } from './tidy/source.js';
 
 const sources = readSources(fileURLToPath(new URL('../../src', import.meta.url)));
 
 const rules: readonly (readonly [name: string, rule: Rule])[] = [
   ['imports go to lower ranks only', rankRule],
+  ["Kafka's clients only send requests", kafkaClientRule],
   ['stored output has its own words', storedRule],
   ['the core is deterministic', determinismRule],
   ['packages stay in their folders', packageRule],
@@ -81,6 +91,20 @@ describe('the rank rule', () => {
       `src/app/a.ts:1: app (rank 10) imports src/cli/a.ts; ${instead}`,
       `src/engine/a.ts:1: engine (rank 5) imports src/helpers/b.ts; ${instead}`,
       'src/helpers/b.ts: src/helpers has no rank; give it one in the table of docs/architecture.md and in test/project/tidy/rules.ts',
+    ]);
+  });
+});
+
+describe("the rule about Kafka's clients", () => {
+  it("finds an import of the broker's side, also for types, and allows the protocol", () => {
+    const files = {
+      'kafka/consumer/a.ts': "import type { B } from '../broker/b.js';\nimport { p } from '../protocol/p.js';",
+      'kafka/client/a.ts': "import { N } from '../network.js';",
+      'kafka/broker/b.ts': "import { t } from './topics.js';",
+    };
+    expect(found(kafkaClientRule, files)).toEqual([
+      "src/kafka/consumer/a.ts:1: src/kafka/broker/b.ts is the broker's side; send a request instead",
+      "src/kafka/client/a.ts:1: src/kafka/network.ts is the broker's side; send a request instead",
     ]);
   });
 });

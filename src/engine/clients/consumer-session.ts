@@ -5,6 +5,8 @@ import type { Outcome } from '../../model/names.js';
 import type { LogRecord } from '../../model/record.js';
 import type { ConsumerSpec, GroupSpec } from '../../scenario/setup.js';
 import type { RecordConcluded } from '../../trace/event.js';
+import type { OffsetCommitted } from '../../trace/store-event.js';
+import { offsetCommittedEvent } from '../world/broker-events.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
 
 type ConcludedRecord = Omit<LogRecord, 'timestamp'>;
@@ -19,8 +21,8 @@ export class ConsumerSession {
   #started = false;
   #frozen = false;
   #hasFailed = false;
-  /** Events taken from the client that are not in the trace yet. */
-  readonly #pendingEvents: ConsumerEvent[] = [];
+  /** The client's events and the broker's reports of its commits that are not in the trace yet. */
+  readonly #pendingEvents: (ConsumerEvent | OffsetCommitted)[] = [];
 
   constructor(
     readonly world: KafkaWorld,
@@ -132,7 +134,27 @@ export class ConsumerSession {
     const config = { 'client.id': owner, 'enable.auto.commit': false, ...spec.config };
     const { name, topic, reset } = group;
     const { partitions, discoversPartitions } = spec;
-    return new Consumer(world.cluster, { group: name, topic, partitions, discoversPartitions, reset, config });
+    const onCommit = (inBackground: boolean) => this.#queueCommit(inBackground);
+    return new Consumer(world.network, {
+      group: name,
+      topic,
+      partitions,
+      discoversPartitions,
+      reset,
+      config,
+      onCommit,
+    });
+  }
+
+  /**
+   * Puts the broker's report of a commit in its place among the client's events. The trace leaves out a commit in the
+   * background that repeats the offset.
+   */
+  #queueCommit(inBackground: boolean): void {
+    this.#pendingEvents.push(...this.client.takeEvents());
+    const commit = offsetCommittedEvent(this.world.broker.takeLastCommit(), this.owner);
+    if (!inBackground) this.#pendingEvents.push(commit);
+    else if (commit.previous !== commit.offset) this.#pendingEvents.push({ ...commit, unasked: true });
   }
 
   /** Records the client's events up to and including the last one of `lastKind`. The rest stay pending. */
@@ -146,7 +168,7 @@ export class ConsumerSession {
     this.#emit([...this.#pendingEvents.splice(0), ...this.client.takeEvents()]);
   }
 
-  #emit(events: readonly ConsumerEvent[]): void {
+  #emit(events: readonly (ConsumerEvent | OffsetCommitted)[]): void {
     const { recorder } = this.world;
     const source = { process: this.owner, group: this.group.name, topic: this.group.topic };
     for (const event of events) {
@@ -170,7 +192,7 @@ export class ConsumerSession {
           });
           break;
         case 'offset-committed':
-          recorder.emit({ ...event, ...source, unasked: true });
+          recorder.emit(event);
           break;
         case 'commit-failed':
           recorder.emit({ kind: 'commit-refused', ...source, code: event.code, exception: event.exception });

@@ -19,15 +19,17 @@ export class ProducerSession {
 
   constructor(
     readonly world: KafkaWorld,
+    /** The participant's name. */
+    readonly owner: string,
     readonly config: ConfigValues,
   ) {
     // Conflicting settings fail on the first send, not at the start.
-    if (findIdempotenceConflict(config) === null) this.#client = new Producer(world.cluster, config);
+    if (findIdempotenceConflict(config) === null) this.#client = new Producer(world.network, config, owner);
   }
 
   /** @throws KafkaRefusal ConfigException */
   get client(): Producer {
-    this.#client ??= new Producer(this.world.cluster, this.config);
+    this.#client ??= new Producer(this.world.network, this.config, this.owner);
     return this.#client;
   }
 

@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
-import { pollException } from '../../kafka/client-exceptions.js';
-import type { SentCommit } from '../../kafka/consumer/async-commits.js';
+import { pollException } from '../../kafka/client/exceptions.js';
+import type { SentCommit } from '../../kafka/client/offset-commit.js';
 import { KafkaRefusal } from '../../kafka/errors.js';
 import type { LogRecord } from '../../model/record.js';
 import { type ConsumedRecord, KafkaError } from '../../programs/ports.js';
@@ -53,13 +53,8 @@ export class FetchCall extends KafkaCall {
     );
     const records: RecordRef[] = [];
     for (const partition of partitions) {
-      const log = world.cluster.partition(group.topic, partition);
-      const position = present(client.position(partition), 'position of a ready partition');
-      for (let offset = position; records.length < max; offset++) {
-        const record = offset < log.highWatermark ? log.read(offset) : null;
-        if (!record) break;
+      for (const record of client.peek(partition, max - records.length))
         records.push({ topic: group.topic, partition, offset: record.offset, event: world.recorder.eventIdOf(record) });
-      }
     }
     return this.#resultFor(records);
   }
@@ -81,8 +76,9 @@ export class FetchCall extends KafkaCall {
     if (state === 'joining' || state === 'syncing') return { kind: 'rebalance', group: name };
     for (const partition of this.partition === null ? client.assignment() : [this.partition]) {
       const offset = client.position(partition);
-      if (offset !== null && offset < this.world.cluster.partition(topic, partition).end)
-        return { kind: 'replication', topic, partition, offset };
+      if (offset === null) continue;
+      const { highWatermark, end } = this.world.broker.partition(topic, partition);
+      if (Math.max(offset, highWatermark) < end) return { kind: 'replication', topic, partition, offset };
     }
     return null;
   }
@@ -99,7 +95,7 @@ export class FetchCall extends KafkaCall {
   #toConsumedRecord(record: LogRecord | undefined): ConsumedRecord | null {
     if (!record) return null;
     const { topic, partition, offset, key, value, headers } = record;
-    const logStart = this.world.cluster.partition(topic, partition).start;
+    const logStart = this.consumer.client.fetcher.logStart(partition);
     return { topic, partition, offset, key, value, headers, logStart };
   }
 }
@@ -159,20 +155,22 @@ export class CommitOffsetCall extends KafkaCall {
     const { client, group, owner } = this.consumer;
     const { partition, offset, world } = this;
     const now = world.now();
-    const previous = this.async ? client.deliver(this.#sentCommit(), now) : client.sendCommit(this.#sentCommit(), now);
+    const { name, topic } = group;
+    let isNew = true;
+    if (this.async) isNew = client.deliver(this.#sentCommit(), now);
+    else client.sendCommit(this.#sentCommit(), now);
     this.consumer.recordEvents();
-    // A later commit of this consumer may already have flushed this async commit and overwritten it.
-    if (world.cluster.committed(group.name, group.topic, partition) === offset) {
+    // A later commit has already delivered this one. Stored traces show it once more, unless it is overwritten.
+    if (!isNew && world.broker.committed(name, topic, partition)?.offset === offset)
       world.recorder.emit({
         kind: 'offset-committed',
-        group: group.name,
-        topic: group.topic,
+        group: name,
+        topic,
         partition,
-        previous,
+        previous: null,
         offset,
         process: owner,
       });
-    }
     return successResult({ kind: 'offset', topic: group.topic, partition, offset });
   }
 }
@@ -206,7 +204,7 @@ export class JoinCall extends KafkaCall {
 
   override async loseConnection(): Promise<void> {
     this.consumer.subscribe();
-    if (!this.world.broker.down) this.consumer.waitInPoll();
+    if (!this.world.broker.outages.isDown) this.consumer.waitInPoll();
   }
 
   override noReply(): NoReply {
@@ -236,7 +234,7 @@ export class LeaveCall extends KafkaCall {
   }
 
   override async loseConnection(): Promise<void> {
-    if (!this.#arrived) this.consumer.end(this.world.broker.down ? 'crashed' : 'leave-lost');
+    if (!this.#arrived) this.consumer.end(this.world.broker.outages.isDown ? 'crashed' : 'leave-lost');
   }
 
   override noReply(): NoReply {

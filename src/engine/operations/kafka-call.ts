@@ -1,4 +1,4 @@
-import { type ClientExceptionName, KafkaRefusal } from '../../kafka/errors.js';
+import { type ClientExceptionName, injectedMessage, KafkaRefusal } from '../../kafka/errors.js';
 import type { KafkaOperation } from '../../model/names.js';
 import { KafkaError } from '../../programs/ports.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
@@ -18,7 +18,7 @@ export abstract class KafkaCall implements ServerCall {
   }
 
   isServerDown(): boolean {
-    return this.world.broker.down;
+    return this.world.broker.outages.isDown;
   }
 
   async apply(): Promise<ServerResult> {
@@ -74,5 +74,5 @@ export function injectedFailure(
   exception: string | null,
   fallback: Pick<ServerResult, 'summary' | 'receive'> = { summary: null, receive: () => undefined },
 ): ServerResult {
-  return { ...fallback, failure: { code, constraint: null, position: null, exception, message: 'injected' } };
+  return { ...fallback, failure: { code, constraint: null, position: null, exception, message: injectedMessage } };
 }

@@ -1,6 +1,6 @@
 import { present } from '../../base/assert.js';
-import { produceException } from '../../kafka/client-exceptions.js';
-import { KafkaRefusal } from '../../kafka/errors.js';
+import { produceException } from '../../kafka/client/exceptions.js';
+import { injectedMessage, KafkaRefusal } from '../../kafka/errors.js';
 import type { Acknowledgement, EnqueuedRecord } from '../../kafka/producer/producer.js';
 import type { LogRecord } from '../../model/record.js';
 import type { SqlValue } from '../../model/sql.js';
@@ -42,18 +42,11 @@ export class ProduceCall extends KafkaCall {
   }
 
   execute(): ServerResult {
-    const { world, producer, subject: event } = this;
-    const enqueued = this.#record();
-    const refusal = world.broker.refusalOf(enqueued.record.topic, event);
-    if (refusal !== null) {
-      producer.client.handleSendError(enqueued, refusal);
-      if (producer.client.config.acks === '0') return this.#resultWithoutAck();
-      return injectedFailure(refusal, this.#exceptionFor(refusal));
-    }
-    const ack = this.#append(enqueued);
-    this.#recordAppend(ack, event);
-    const { appended, offset } = ack;
+    const { producer, subject: event } = this;
+    const ack = this.#send(this.#record());
+    if (ack.refusal?.message === injectedMessage) producer.client.handleSendError(this.#record(), ack.refusal.code);
     if (ack.refusal) return this.#resultWithoutAck();
+    const { appended, offset } = ack;
     const reported = appended && { ...appended, offset: offset ?? appended.offset };
     const record = reported && { topic: reported.topic, partition: reported.partition, offset: reported.offset, event };
     // With acks=all the broker does not reply until the followers have the record.
@@ -64,13 +57,18 @@ export class ProduceCall extends KafkaCall {
   }
 
   /** Unless `staysQueued` is set, a rejected or unreplicated record is dropped with its sequence number. */
-  #append(enqueued: EnqueuedRecord): Acknowledgement {
+  #send(enqueued: EnqueuedRecord): Acknowledgement {
     const { client } = this.producer;
     try {
       const ack = client.ack(enqueued, this.world.now());
       if (ack.offset === null && !this.staysQueued) client.nack(enqueued);
       return ack;
     } catch (error) {
+      if (error instanceof KafkaRefusal && error.message === injectedMessage) {
+        // Like an injected fault, the refusal stands for all the client's retries.
+        client.handleSendError(enqueued, error.code);
+        throw new KafkaRefusal(error.code, error.message, this.#exceptionFor(error.code));
+      }
       if (!this.staysQueued) client.nack(enqueued);
       throw error;
     }
@@ -101,9 +99,5 @@ export class ProduceCall extends KafkaCall {
 
   #record(): EnqueuedRecord {
     return present(this.#enqueued, 'enqueued record');
-  }
-
-  #recordAppend({ appended, duplicate }: Acknowledgement, event: string | null): void {
-    if (appended && !duplicate) this.world.recorder.emit({ kind: 'record-appended', record: appended, event });
   }
 }

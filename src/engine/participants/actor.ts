@@ -49,7 +49,7 @@ export class Actor extends Participant<ActorLife> {
 
   protected createLife({ consumer, connections, gate }: Life): ActorLife {
     const memory = new ActorMemory(this.spec.memory);
-    const producer = new ProducerSession(this.world, this.spec.producer);
+    const producer = new ProducerSession(this.world, this.name, this.spec.producer);
     return { consumer, connections, gate, memory, producer, lastFetched: null, waitingSessions: new Set() };
   }
 

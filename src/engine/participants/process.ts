@@ -72,7 +72,7 @@ export class Process extends Participant<ProcessLife> {
         spec.ownProgram && database
           ? new ProgramHost(world, spec, spec.ownProgram, database, this.group?.deadLetter)
           : null,
-      producer: (spec.topic ?? this.group?.deadLetter) ? new ProducerSession(world, spec.producer) : null,
+      producer: (spec.topic ?? this.group?.deadLetter) ? new ProducerSession(world, spec.name, spec.producer) : null,
       request: null,
       stream: { slot: null, position: 0 },
       ids: [],

@@ -1,4 +1,5 @@
 import { present } from '../../base/assert.js';
+import { Admin } from '../../kafka/client/admin.js';
 import type { WorldStep } from '../../model/names.js';
 import { sessionName } from '../../model/session-name.js';
 import type { Step } from '../../scenario/scenario.js';
@@ -76,12 +77,12 @@ const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, cont
   },
 
   'add-partitions'({ topic, partitions }, { world }) {
-    world.cluster.addPartitions(topic, partitions, world.now());
+    new Admin(world.network).createPartitions(topic, partitions, world.now());
     world.recordKafkaEvents();
   },
 
   'delete-records'({ topic, partition, before }, { world }) {
-    world.cluster.deleteRecords(topic, partition, before, world.now());
+    new Admin(world.network).deleteRecords(topic, partition, before, world.now());
     world.recordKafkaEvents();
   },
 
@@ -108,18 +109,26 @@ export function runWorldStep<W extends WorldStep>(word: W, step: Step & { action
 
 /** Returns the topic's new replication state, or null if the change does not concern replication. */
 function changeBroker(world: World, change: BrokerChange): BrokerChanged['replication'] | null {
+  const { broker } = world;
   switch (change.kind) {
     case 'replication-paused':
-      world.cluster.pauseReplication(change.topic);
+      broker.pauseReplication(change.topic);
       return { topic: change.topic, isPaused: true };
     case 'replication-resumed':
-      world.cluster.resumeReplication(change.topic);
+      broker.resumeReplication(change.topic, world.now());
       return { topic: change.topic, isPaused: false };
     case 'fail-over':
-      world.cluster.failOver(change.topic, world.now());
+      broker.failOver(change.topic, world.now());
       return { topic: change.topic, isPaused: false };
-    default:
-      world.broker.change(change);
+    case 'down':
+    case 'up':
+      broker.outages.isDown = change.kind === 'down';
+      return null;
+    case 'refuse':
+      broker.outages.refuse(change, change.error);
+      return null;
+    case 'accept':
+      broker.outages.accept(change);
       return null;
   }
 }

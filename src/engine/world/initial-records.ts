@@ -1,22 +1,23 @@
-import { present } from '../../base/assert.js';
 import { Producer } from '../../kafka/producer/producer.js';
 import { numberedRecord } from '../../model/numbered-record.js';
 import type { TopicSpec } from '../../scenario/setup.js';
+import { takeBrokerEvents } from './broker-events.js';
 import type { KafkaWorld } from './kafka-world.js';
 
 /**
  * Appends the `records` of each topic, partitioned as by a default producer. Call it before the initial rows are
  * recorded: `key-order` ranks events by their first appearance, and a published event is older than a pending row.
  */
-export function appendInitialRecords({ cluster, recorder }: KafkaWorld, topics: readonly TopicSpec[]): void {
+export function appendInitialRecords({ broker, network, recorder }: KafkaWorld, topics: readonly TopicSpec[]): void {
   for (const { records, eventId } of topics) {
     if (!records) continue;
-    const producer = new Producer(cluster, { 'enable.idempotence': false });
+    const producer = new Producer(network, { 'enable.idempotence': false });
     for (const initial of records) {
       for (let number = 1; number <= initial.count; number++) {
         const enqueued = producer.enqueue(numberedRecord(initial, number, initial.count, eventId), initial.timestamp);
-        const record = present(producer.ack(enqueued, cluster.now).appended, 'initial record');
-        recorder.emit({ kind: 'record-appended', record, event: recorder.eventIdOf(record), initial: true });
+        producer.ack(enqueued, network.now);
+        for (const event of takeBrokerEvents(broker, recorder.monitor.world))
+          recorder.emit(event.kind === 'record-appended' ? { ...event, initial: true } : event);
       }
     }
   }

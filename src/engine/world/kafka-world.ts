@@ -1,13 +1,14 @@
-import type { Cluster } from '../../kafka/broker/cluster.js';
+import type { Broker } from '../../kafka/broker/broker.js';
+import type { Network } from '../../kafka/network.js';
 import type { Recorder } from '../recorder.js';
-import type { Broker } from './broker.js';
 
 /** The part of the world that Kafka clients and requests use. */
 export interface KafkaWorld {
-  readonly cluster: Cluster;
   readonly broker: Broker;
+  /** The simulated clients' way to the broker. */
+  readonly network: Network;
   readonly recorder: Recorder;
   now(): number;
-  /** Moves the new events of the cluster and of all consumers into the trace. */
+  /** Moves the new events of the broker and of all consumers into the trace. */
   recordKafkaEvents(): void;
 }

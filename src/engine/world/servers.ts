@@ -1,6 +1,7 @@
 import { present } from '../../base/assert.js';
 import { type Instant, scenarioStart } from '../../base/time.js';
-import { Cluster } from '../../kafka/broker/cluster.js';
+import { Broker } from '../../kafka/broker/broker.js';
+import { Network } from '../../kafka/network.js';
 import type { Database, DatabaseServer, Session } from '../../postgres/database.js';
 import type { ConfigValues, DatabaseSpec, GroupSpec, TopicSpec } from '../../scenario/setup.js';
 import type { Observation, ParticipantInfo, StepEnded, TraceEvent } from '../../trace/event.js';
@@ -9,8 +10,7 @@ import { Connection } from '../clients/connection.js';
 import { DriverSessions } from '../own-program/driver-sessions.js';
 import type { ProcessWorld } from '../participants/process-ports.js';
 import type { Recorder } from '../recorder.js';
-import { Broker } from './broker.js';
-import { takeClusterEvents } from './cluster-events.js';
+import { takeBrokerEvents } from './broker-events.js';
 import { compareTables } from './compare-tables.js';
 import { type CreatedDatabase, createDatabase, type Definition, schemaOf } from './databases.js';
 import { InFlight } from './in-flight.js';
@@ -38,8 +38,8 @@ export interface ServerSetup {
 /** PostgreSQL, Kafka, the virtual clock and the recorder. They know no scenario, and the caller brings the clients. */
 export class Servers implements ProcessWorld {
   readonly recorder: Recorder;
-  readonly cluster: Cluster;
-  readonly broker = new Broker();
+  readonly broker: Broker;
+  readonly network: Network;
   readonly inFlight = new InFlight();
   readonly lockWaits = new LockWaits();
   readonly driverSessions: DriverSessions = new DriverSessions(this);
@@ -54,7 +54,8 @@ export class Servers implements ProcessWorld {
   protected constructor(setup: ServerSetup) {
     this.#setup = setup;
     this.recorder = setup.recorder;
-    this.cluster = new Cluster(setup.broker ?? {}, this.#clock);
+    this.broker = new Broker(setup.broker ?? {}, this.#clock, (record) => this.recorder.eventIdOf(record));
+    this.network = new Network(this.broker, this.#clock);
     this.replication = new Replication(
       () => this.#clock,
       (committed) => this.recorder.emit(committed),
@@ -89,10 +90,10 @@ export class Servers implements ProcessWorld {
       let due = this.replication.nextInstant(end);
       due = this.inFlight.nextInstant(due ?? end) ?? due;
       due = nextTimeout(this.#connections, due ?? end) ?? due;
-      due = this.cluster.nextInstant(due ?? end) ?? due;
+      due = this.network.nextInstant(due ?? end) ?? due;
       if (due === null) break;
       this.#setClock(Math.max(due, this.#clock));
-      this.cluster.tick(this.#clock);
+      this.network.tick(this.#clock);
       this.recordKafkaEvents();
       await this.replication.replayDue();
       await this.inFlight.deliverDue(due);
@@ -101,7 +102,7 @@ export class Servers implements ProcessWorld {
     // A program that has continued meanwhile may have slept past the end.
     this.#setClock(Math.max(end, this.#clock));
     // Send the heartbeats due by now, before a later step changes the replies that they would get.
-    this.cluster.tick(this.#clock);
+    this.network.tick(this.#clock);
   }
 
   get idCount(): number {
@@ -155,13 +156,13 @@ export class Servers implements ProcessWorld {
   }
 
   protected takeBrokerEvents(): TraceEvent[] {
-    return [...takeClusterEvents(this.cluster, (name) => this.recorder.monitor.world.processes.has(name))];
+    return takeBrokerEvents(this.broker, this.recorder.monitor.world);
   }
 
   protected async createStores(definitionOf: (spec: DatabaseSpec) => Definition): Promise<CreatedDatabase[]> {
     const { postgres, topics = [], databases = [] } = this.#setup;
     await postgres?.reset();
-    for (const { name, partitions, config } of topics) this.cluster.createTopic(name, partitions, config);
+    for (const { name, partitions, config } of topics) this.broker.createTopic(name, partitions, config);
     const created = [];
     for (const spec of databases) {
       const each = await createDatabase(spec, definitionOf(spec), present(postgres, 'PostgreSQL'), this.replication);

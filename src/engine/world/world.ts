@@ -91,7 +91,7 @@ export class World extends Servers {
     const events = this.takeBrokerEvents();
     // Keep cause before consequence: a member leaves, the others revoke their partitions, a new generation starts.
     for (const consumer of consumers) consumer.recordEventsUpTo('membership-lost');
-    while (events[0]?.kind === 'member-removed') this.recorder.emit(present(events.shift(), 'cluster event'));
+    while (events[0]?.kind === 'member-removed') this.recorder.emit(present(events.shift(), 'broker event'));
     for (const consumer of consumers) consumer.recordEventsUpTo('partitions-revoked');
     for (const each of events) this.recorder.emit(each);
     for (const consumer of consumers) consumer.recordEvents();
@@ -117,9 +117,9 @@ export class World extends Servers {
       [...this.processes.values()].flatMap(({ consumer }) => consumer?.client.membershipState ?? []);
     const unsettled = () => memberStates().some((state) => state !== 'stable');
     for (
-      let due = this.cluster.nextInstant(limit);
+      let due = this.network.nextInstant(limit);
       unsettled() && due !== null;
-      due = this.cluster.nextInstant(limit)
+      due = this.network.nextInstant(limit)
     ) {
       await this.advance(Math.max(0, due - this.now()));
     }

@@ -58,29 +58,17 @@ export class ClockLoop {
     this.#hasEnded = true;
   }
 
-  /** The broker's timers, and the records that retention has removed from the logs. */
+  /** The clients that were frozen while time passed, and the records that retention has removed from the logs. */
   get sharedFingerprint(): unknown {
     if (this.advances.length === 0) return null;
-    const { cluster, recorder } = this.world;
-    const memberGroups = cluster.coordinator.groups().filter(({ topic }) => topic !== null);
-    const groups = memberGroups.map(({ id, stateSince, joinPhase, syncDeadline, newMemberAdded, members }) => [
-      [id, stateSince, joinPhase, syncDeadline, newMemberAdded],
-      [...members.values()].map(({ lastSeen, heartbeats }) => [lastSeen, heartbeats]),
-    ]);
-    if (!this.time.kafkaForgets) return [groups, this.#frozen];
-    // The offsets of a group that has had members age from the moment at which it became empty.
-    const ageing = [...recorder.monitor.world.groups.values()].filter(
-      ({ name }) => this.time.offsetsExpire && !cluster.coordinator.group(name)?.topic,
-    );
-    const commitTimes = ageing.map(({ name, topic }) =>
-      cluster.partitions(topic).map(({ partition }) => cluster.committedOffset(name, topic, partition)?.committedAt),
-    );
+    if (!this.time.kafkaForgets) return this.#frozen;
+    const { broker, recorder } = this.world;
     const deleted = recorder.events.flatMap((event) => {
       if (event.kind !== 'record-appended') return [];
       const { topic, partition, offset } = event.record;
-      return offset < cluster.partition(topic, partition).start ? JSON.stringify(event.record) : [];
+      return offset < broker.partition(topic, partition).start ? JSON.stringify(event.record) : [];
     });
-    return [groups, this.#frozen, commitTimes, deleted.sort()];
+    return [this.#frozen, deleted.sort()];
   }
 
   /** What has set or fired the participant's timers since its start, and when. The clients keep the timers private. */

@@ -4,6 +4,7 @@ import { Actor } from '../../engine/participants/actor.js';
 import { NoValue } from '../../engine/participants/memory.js';
 import { StepExecutor } from '../../engine/steps/step-executor.js';
 import type { World } from '../../engine/world/world.js';
+import type { FingerprintScope } from '../../kafka/broker/fingerprint.js';
 import { KafkaRefusal } from '../../kafka/errors.js';
 import type { Operation } from '../../model/names.js';
 import { sessionName } from '../../model/session-name.js';
@@ -19,6 +20,7 @@ import { clockName, type Move } from './move.js';
 import { ProcessLoop } from './process-loop.js';
 import { RepliesSeen } from './replies-seen.js';
 import {
+  brokerScopeOf,
   type LocalState,
   mayBringWork,
   mayStartAtOtherOffset,
@@ -70,6 +72,7 @@ export class FreeRun {
   readonly clock: ClockLoop;
   /** Actors first, then processes, then the clock if it has moves. */
   readonly participants: readonly ParticipantSessions[];
+  readonly #brokerScope: FingerprintScope;
   readonly #executor: StepExecutor;
   readonly #loops = new Map<string, ProcessLoop>();
   readonly #actors = new Map<string, ActorLoop>();
@@ -84,6 +87,7 @@ export class FreeRun {
     { script, plans, time, redelivered }: RunPlan,
   ) {
     this.clock = new ClockLoop(world, time.matters ? script.advances : [], time);
+    this.#brokerScope = brokerScopeOf(script, time);
     this.#executor = new StepExecutor(world, expectations);
     for (const [name, plan] of plans) {
       const actor = world.participant(name);
@@ -114,7 +118,8 @@ export class FreeRun {
     const changes = [...processes.values()].filter(readsChanges).map(({ name }) => slots.backlogOf(name));
     return {
       fingerprint: [
-        world.fingerprint(this.clock.time.inRecords),
+        this.world.broker.fingerprint(this.#brokerScope),
+        world.fingerprint(),
         idCount,
         changes,
         this.clock.sharedFingerprint,

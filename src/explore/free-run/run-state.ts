@@ -1,9 +1,12 @@
 import type { Instant } from '../../base/time.js';
 import type { Process } from '../../engine/participants/process.js';
+import type { FingerprintScope } from '../../kafka/broker/fingerprint.js';
 import { isSqlOperation } from '../../model/names.js';
 import type { OperationDone, RunNote, TraceEvent } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { MoveAction, OptionalAction, StepSite } from './move.js';
+import type { Script } from './script.js';
+import type { TimeUse } from './time-use.js';
 
 /** The state outside PostgreSQL that all participants share, such as Kafka's logs and committed offsets. */
 export interface SharedState {
@@ -57,6 +60,18 @@ export interface LocalState {
   readonly changedBy: 'nothing' | 'unblocking' | 'wake-up' | 'anything';
   /** Whether the clock can change this state in any way, as a timeout does. */
   readonly hasTimer: boolean;
+}
+
+/** The parts of the broker's state that can affect this run. */
+export function brokerScopeOf({ steps }: Script, time: TimeUse): FingerprintScope {
+  // Only `ack` sends a record that the producer has numbered earlier. Any other send is the next in sequence.
+  const retrying = [...steps].filter(([, own]) => own.some(({ step }) => step.action === 'ack'));
+  return {
+    timestamps: time.inRecords,
+    timers: time.matters,
+    commitTimes: time.kafkaForgets && time.offsetsExpire,
+    retryingProducers: retrying.map(([actor]) => actor),
+  };
 }
 
 /** Null if the process is waiting, frozen or idle. */

@@ -1,63 +1,44 @@
 import type { Instant } from '../../base/time.js';
 import type { BrokerErrorName } from '../errors.js';
-import type { GroupState, GroupView } from './cluster-event.js';
+import type { Respond } from '../protocol/api.js';
+import type { MemberIdentity } from '../protocol/heartbeat.js';
+import type { HeartbeatSchedule } from '../protocol/implied-heartbeats.js';
+import type { GroupProtocol } from '../protocol/join-group.js';
+import type { GroupState, GroupView } from './broker-event.js';
 
-/** Identifies the sender of a group request, such as OffsetCommit or Heartbeat. */
-export interface MemberIdentity {
-  readonly memberId: string;
-  readonly generation: number;
-  readonly instanceId: string | null;
-}
-
-/** Only the leader gets `members`. With `skipAssignment` it keeps the current assignment. */
-export interface JoinReply {
-  readonly error: BrokerErrorName | null;
-  readonly memberId: string;
-  readonly generation: number;
-  readonly leader: boolean;
-  readonly skipAssignment: boolean;
-  readonly members: readonly { readonly memberId: string; readonly instanceId: string | null }[];
-}
-
-/** `partitions` is the member's assignment in the group's only topic. */
-export interface SyncReply {
-  readonly error: BrokerErrorName | null;
-  readonly partitions: readonly number[];
-}
-
-export type JoinCallback = (reply: JoinReply, now: Instant) => void;
-export type SyncCallback = (reply: SyncReply, now: Instant) => void;
+export const noBytes: Uint8Array = new Uint8Array();
 
 /** One member, as its coordinator sees it. Times are in milliseconds. */
 export interface Member {
   readonly memberId: string;
   readonly clientId: string;
   readonly instanceId: string | null;
-  readonly sessionTimeout: number;
-  readonly rebalanceTimeout: number;
-  partitions: readonly number[];
-  /** The protocol metadata of its last JoinGroup. */
-  metadata: string;
+  sessionTimeout: number;
+  rebalanceTimeout: number;
+  /** From its last JoinGroup, in order of preference. */
+  protocols: readonly GroupProtocol[];
+  assignment: Uint8Array;
   /** Set while the member waits for a JoinGroup reply; `awaitingSync` is the same for SyncGroup. */
-  awaitingJoin: JoinCallback | null;
-  awaitingSync: SyncCallback | null;
-  /**
-   * While this is set, the client's background thread counts as sending heartbeats, so they need not be simulated one
-   * by one. Null if the client has stopped or sends every heartbeat explicitly.
-   */
-  heartbeats: { readonly since: Instant; readonly interval: number } | null;
+  awaitingJoin: Respond<'JoinGroup'> | null;
+  awaitingSync: Respond<'SyncGroup'> | null;
+  /** Set by ImpliedHeartbeats. Null if the client has stopped or sends every heartbeat. */
+  heartbeats: HeartbeatSchedule | null;
   /** When the session was last renewed, not counting the implied `heartbeats`. */
   lastSeen: Instant;
 }
 
-/** The members and the rebalance state of a consumer group (`ClassicGroup`). */
+/** The members and the rebalance state of a group (`ClassicGroup`). */
 export class Group {
   state: GroupState = 'Empty';
   previousState: GroupState = 'Empty';
   generation = 0;
   leader: string | null = null;
-  /** The subscribed topic; null for a "simple" group, which has commits but never had members. */
-  topic: string | null = null;
+  /** Null for a "simple" group, which has commits but never had members. */
+  protocolType: string | null = null;
+  /** The protocol of the current generation; null if it has no members. */
+  protocolName: string | null = null;
+  /** The topics that the current generation reads; null if they are unknown. */
+  subscribedTopics: ReadonlySet<string> | null = null;
   stateSince: Instant;
   /** Whether a member joined during the current delay of the first rebalance (rule G2). */
   newMemberAdded = false;
@@ -67,6 +48,8 @@ export class Group {
   syncDeadline: Instant | null = null;
   readonly pendingSync = new Set<string>();
   readonly members = new Map<string, Member>();
+  /** The ids that were given out with MEMBER_ID_REQUIRED and have not joined yet, and when each expires. */
+  readonly pendingMembers = new Map<string, Instant>();
   readonly #staticIds = new Map<string, string>();
 
   constructor(
@@ -83,6 +66,7 @@ export class Group {
   }
 
   add(member: Member): void {
+    this.pendingMembers.delete(member.memberId);
     this.members.set(member.memberId, member);
     if (member.instanceId !== null) this.#staticIds.set(member.instanceId, member.memberId);
     this.leader ??= member.memberId;
@@ -109,13 +93,18 @@ export class Group {
   }
 
   /** Returns null if the member belongs to the group (`ClassicGroup.validateMember` and the lookup that follows). */
-  validateMember({ memberId, instanceId }: Omit<MemberIdentity, 'generation'>): BrokerErrorName | null {
-    if (instanceId !== null) {
-      const mapped = this.#staticIds.get(instanceId);
+  validateMember({ memberId, groupInstanceId }: Omit<MemberIdentity, 'generationId'>): BrokerErrorName | null {
+    if (groupInstanceId !== null) {
+      const mapped = this.#staticIds.get(groupInstanceId);
       if (mapped === undefined) return 'UNKNOWN_MEMBER_ID';
       if (mapped !== memberId) return 'FENCED_INSTANCE_ID';
     }
     return this.members.has(memberId) ? null : 'UNKNOWN_MEMBER_ID';
+  }
+
+  /** Like `validateMember`, for a member of the current generation. */
+  validateGeneration(sender: MemberIdentity): BrokerErrorName | null {
+    return this.validateMember(sender) ?? (sender.generationId === this.generation ? null : 'ILLEGAL_GENERATION');
   }
 
   get rebalanceTimeout(): number {
@@ -123,7 +112,9 @@ export class Group {
   }
 
   get allHaveJoined(): boolean {
-    return [...this.members.values()].every(({ awaitingJoin }) => awaitingJoin !== null);
+    return (
+      this.pendingMembers.size === 0 && [...this.members.values()].every(({ awaitingJoin }) => awaitingJoin !== null)
+    );
   }
 
   /** Keeps the leader if it has rejoined, or else elects the first member that has. Returns false if none has. */
@@ -139,13 +130,14 @@ export class Group {
       group: this.id,
       state: this.state,
       generation: this.generation,
+      protocolType: this.protocolType,
+      protocolName: this.protocolName,
       leader: this.leader,
-      members: [...this.members.values()].map(({ memberId, clientId, instanceId, partitions }) => ({
+      members: [...this.members.values()].map(({ memberId, clientId, instanceId, assignment }) => ({
         memberId,
         clientId,
         instanceId,
-        partitions: this.state === 'Stable' ? partitions : [],
-        ...(this.state !== 'Stable' && partitions.length > 0 ? { formerPartitions: partitions } : {}),
+        assignment,
       })),
     };
   }
@@ -157,11 +149,8 @@ export function sessionDeadline(member: Member): Instant | null {
   return member.lastSeen + member.sessionTimeout;
 }
 
-/** Ends the implied heartbeats and records the time of the last one. */
-export function stopHeartbeats(member: Member, now: Instant): void {
-  if (!member.heartbeats) return;
-  const { since, interval } = member.heartbeats;
-  const lastHeartbeat = now < since ? since : since + Math.floor((now - since) / interval) * interval;
-  member.lastSeen = Math.max(member.lastSeen, lastHeartbeat);
-  member.heartbeats = null;
+/** The error that a heartbeat gets, or null (rule G3). */
+export function heartbeatError(group: Group | undefined, sender: MemberIdentity): BrokerErrorName | null {
+  if (!group) return 'UNKNOWN_MEMBER_ID';
+  return group.validateGeneration(sender) ?? (group.state === 'PreparingRebalance' ? 'REBALANCE_IN_PROGRESS' : null);
 }

@@ -42,7 +42,7 @@ function keyOf(topic: string, partition: number): string {
  * `ClassicGroup.offsetExpirationCondition`).
  */
 export function unusedSince(group: Group, { topic, committedAt }: CommittedOffset): Instant | null {
-  if (group.topic === null) return committedAt;
+  if (group.protocolType === null) return committedAt;
   if (group.state === 'Empty') return group.stateSince;
-  return group.state === 'Stable' && group.topic !== topic ? committedAt : null;
+  return group.state === 'Stable' && group.subscribedTopics?.has(topic) === false ? committedAt : null;
 }

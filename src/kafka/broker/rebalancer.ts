@@ -1,27 +1,22 @@
 import type { Instant } from '../../base/time.js';
 import type { BrokerConfig } from '../config/broker-config.js';
-import type { BrokerErrorName } from '../errors.js';
-import type { Emit, GroupView, RemovalCause } from './cluster-event.js';
-import {
-  type Group,
-  type JoinCallback,
-  type JoinReply,
-  type Member,
-  type SyncReply,
-  sessionDeadline,
-} from './group.js';
+import type { ErrorCode } from '../errors.js';
+import type { JoinGroupReply } from '../protocol/join-group.js';
+import type { SyncGroupReply } from '../protocol/sync-group.js';
+import type { Emit, GroupState, RemovalCause } from './broker-event.js';
+import { type Group, type Member, noBytes, sessionDeadline } from './group.js';
+import { areEqualProtocols, metadataOf, selectProtocol, subscribedTopicsOf } from './group-protocols.js';
+import type { Replies } from './replies.js';
 
 /**
  * The state machine that takes a group to its next generation (`GroupMetadataManager`, classic protocol). In the join
  * phase all members must rejoin; in the sync phase they wait for the leader's assignment.
  */
 export class Rebalancer {
-  readonly #replyQueue: (() => void)[] = [];
-  #flushing = false;
-
   constructor(
     readonly config: BrokerConfig,
     readonly emit: Emit,
+    readonly replies: Replies,
   ) {}
 
   /** Fires the group's timers that are due. */
@@ -29,6 +24,8 @@ export class Rebalancer {
     for (const member of [...group.members.values()]) {
       if (isDue(sessionDeadline(member), now)) this.remove(group, member, 'session-timeout', now);
     }
+    for (const [memberId, deadline] of group.pendingMembers)
+      if (deadline <= now) this.removePending(group, memberId, now);
     if (isDue(group.joinPhase?.deadline ?? null, now)) this.#onJoinDeadline(group, now);
     if (isDue(group.syncDeadline, now)) this.#expireSync(group, now);
   }
@@ -36,15 +33,15 @@ export class Rebalancer {
   addMember(group: Group, member: Member, now: Instant): void {
     group.add(member);
     if (group.state === 'PreparingRebalance' && group.previousState === 'Empty') group.newMemberAdded = true;
-    this.#emitMember(group, member, 'member-joined', now);
+    this.emit({ kind: 'member-joined', ...nameOf(group, member) }, now);
     this.#rebalanceOrCompleteJoin(group, now);
   }
 
-  rejoin(group: Group, member: Member, now: Instant, respond: JoinCallback, metadata: string): void {
-    const metadataChanged = member.metadata !== metadata;
-    member.metadata = metadata;
-    member.lastSeen = now;
-    member.awaitingJoin = respond;
+  /** `next` is the member as its new JoinGroup describes it. */
+  rejoin(group: Group, member: Member, next: Member, now: Instant): void {
+    const metadataChanged = !areEqualProtocols(member.protocols, next.protocols);
+    const { protocols, sessionTimeout, rebalanceTimeout, awaitingJoin } = next;
+    Object.assign(member, { protocols, sessionTimeout, rebalanceTimeout, awaitingJoin, lastSeen: now });
     // A member with unchanged metadata gets its last reply again. The leader of a Stable group starts a rebalance
     // instead, because it may have seen new partitions.
     const canRepeatReply =
@@ -53,15 +50,18 @@ export class Rebalancer {
     else this.#rebalanceOrCompleteJoin(group, now);
   }
 
-  /** Replaces a static member. In a Stable group, `next` inherits the assignment without a rebalance (rule G7). */
+  /**
+   * Replaces a static member. In a Stable group that keeps its protocol, `next` inherits the assignment without a
+   * rebalance (rule G7).
+   */
   replace(group: Group, old: Member, next: Member, now: Instant): void {
-    this.#replyToJoin(old, joinErrorReply('FENCED_INSTANCE_ID'), now);
-    this.replyToSync(old, { error: 'FENCED_INSTANCE_ID', partitions: [] }, now);
+    this.#replyToJoin(old, joinErrorReply('FENCED_INSTANCE_ID', old.memberId), now);
+    this.replyToSync(old, syncErrorReply('FENCED_INSTANCE_ID'), now);
     group.replace(old.memberId, next);
-    next.partitions = old.partitions;
-    this.#emitMember(group, old, 'member-removed', now, 'fenced');
-    this.#emitMember(group, next, 'member-joined', now);
-    if (group.state === 'Stable') {
+    next.assignment = old.assignment;
+    this.#emitRemoval(group, old, 'fenced', now);
+    this.emit({ kind: 'member-joined', ...nameOf(group, next) }, now);
+    if (group.state === 'Stable' && selectProtocol(group) === group.protocolName) {
       this.emit({ kind: 'group-changed', ...group.view() }, now);
       this.#acceptJoin(group, next, true, now);
     } else this.#rebalanceOrCompleteJoin(group, now);
@@ -75,8 +75,8 @@ export class Rebalancer {
   #prepareRebalance(group: Group, now: Instant): void {
     if (group.state === 'CompletingRebalance') {
       for (const member of group.members.values()) {
-        member.partitions = [];
-        this.replyToSync(member, { error: 'REBALANCE_IN_PROGRESS', partitions: [] }, now);
+        member.assignment = noBytes;
+        this.replyToSync(member, syncErrorReply('REBALANCE_IN_PROGRESS'), now);
       }
     }
     group.pendingSync.clear();
@@ -112,13 +112,15 @@ export class Rebalancer {
     for (const member of [...group.members.values()]) {
       if (member.awaitingJoin || member.instanceId !== null) continue;
       group.remove(member.memberId);
-      this.#emitMember(group, member, 'member-removed', now, 'rebalance-timeout');
+      this.#emitRemoval(group, member, 'rebalance-timeout', now);
     }
     if (group.members.size > 0 && !group.electJoinedLeader()) {
       group.joinPhase = { deadline: now + group.rebalanceTimeout, waited: 0, remaining: null };
       return;
     }
     group.generation++;
+    group.protocolName = selectProtocol(group);
+    group.subscribedTopics = subscribedTopicsOf(group);
     this.transitionTo(group, group.members.size === 0 ? 'Empty' : 'CompletingRebalance', now);
     if (group.members.size === 0) return;
     group.syncDeadline = now + group.rebalanceTimeout;
@@ -134,90 +136,82 @@ export class Rebalancer {
     for (const memberId of [...group.pendingSync]) {
       const member = group.members.get(memberId);
       group.remove(memberId);
-      if (member) this.#emitMember(group, member, 'member-removed', now, 'sync-timeout');
+      if (member) this.#emitRemoval(group, member, 'sync-timeout', now);
     }
     this.#prepareRebalance(group, now);
   }
 
   remove(group: Group, member: Member, cause: RemovalCause, now: Instant): void {
-    this.#replyToJoin(member, joinErrorReply('UNKNOWN_MEMBER_ID'), now);
+    this.#replyToJoin(member, joinErrorReply('UNKNOWN_MEMBER_ID', ''), now);
     group.remove(member.memberId);
-    this.#emitMember(group, member, 'member-removed', now, cause);
+    this.#emitRemoval(group, member, cause, now);
     if (group.state !== 'Empty') this.#rebalanceOrCompleteJoin(group, now);
   }
 
+  /** Forgets a member id that was given out but never used. The join phase may have waited only for it. */
+  removePending(group: Group, memberId: string, now: Instant): void {
+    group.pendingMembers.delete(memberId);
+    if (group.state === 'PreparingRebalance') this.#rebalanceOrCompleteJoin(group, now);
+  }
+
   #acceptJoin(group: Group, member: Member, skipAssignment: boolean, now: Instant): void {
-    const leader = group.leader === member.memberId;
+    const isLeader = group.leader === member.memberId;
     member.lastSeen = now;
     if (member.heartbeats) member.heartbeats = { ...member.heartbeats, since: now };
-    this.#replyToJoin(
-      member,
-      {
-        error: null,
-        memberId: member.memberId,
-        generation: group.generation,
-        leader,
-        skipAssignment: leader && skipAssignment,
-        members: leader
-          ? [...group.members.values()].map(({ memberId, instanceId }) => ({ memberId, instanceId }))
-          : [],
-      },
-      now,
-    );
+    const reply: JoinGroupReply = {
+      errorCode: null,
+      generationId: group.generation,
+      protocolType: group.protocolType,
+      protocolName: group.protocolName,
+      leader: group.leader ?? '',
+      skipAssignment: isLeader && skipAssignment,
+      memberId: member.memberId,
+      members: (isLeader ? [...group.members.values()] : []).map((each) => ({
+        memberId: each.memberId,
+        groupInstanceId: each.instanceId,
+        metadata: metadataOf(group, each),
+      })),
+    };
+    this.#replyToJoin(member, reply, now);
   }
 
-  #replyToJoin(member: Member, reply: JoinReply, now: Instant): void {
+  #replyToJoin(member: Member, reply: JoinGroupReply, now: Instant): void {
     const respond = member.awaitingJoin;
     member.awaitingJoin = null;
-    if (respond) this.queueReply(() => respond(reply, now));
+    if (respond) this.replies.queue(() => respond(reply, now));
   }
 
-  replyToSync(member: Member, reply: SyncReply, now: Instant): void {
+  replyToSync(member: Member, reply: SyncGroupReply, now: Instant): void {
     const respond = member.awaitingSync;
     member.awaitingSync = null;
     if (!respond) return;
     member.lastSeen = now;
-    this.queueReply(() => respond(reply, now));
+    this.replies.queue(() => respond(reply, now));
   }
 
-  transitionTo(group: Group, state: GroupView['state'], now: Instant): void {
+  transitionTo(group: Group, state: GroupState, now: Instant): void {
     group.transitionTo(state, now);
     this.emit({ kind: 'group-changed', ...group.view() }, now);
   }
 
-  #emitMember(group: Group, member: Member, kind: 'member-joined', now: Instant): void;
-  #emitMember(group: Group, member: Member, kind: 'member-removed', now: Instant, cause: RemovalCause): void;
-  #emitMember(group: Group, member: Member, kind: string, now: Instant, cause?: RemovalCause): void {
-    const name = {
-      group: group.id,
-      memberId: member.memberId,
-      clientId: member.clientId,
-      instanceId: member.instanceId,
-    };
-    if (kind === 'member-joined') this.emit({ kind, ...name }, now);
-    else if (cause) this.emit({ kind: 'member-removed', cause, ...name }, now);
+  #emitRemoval(group: Group, member: Member, cause: RemovalCause, now: Instant): void {
+    this.emit({ kind: 'member-removed', cause, ...nameOf(group, member) }, now);
   }
+}
 
-  queueReply(respond: () => void): void {
-    this.#replyQueue.push(respond);
-  }
-
-  /** A callback may send another request at once. Its reply then queues behind the ones already waiting. */
-  flushReplies(): void {
-    if (this.#flushing) return;
-    this.#flushing = true;
-    try {
-      for (let respond = this.#replyQueue.shift(); respond; respond = this.#replyQueue.shift()) respond();
-    } finally {
-      this.#flushing = false;
-    }
-  }
+function nameOf({ id }: Group, { memberId, clientId, instanceId }: Member) {
+  return { group: id, memberId, clientId, instanceId };
 }
 
 function isDue(instant: Instant | null, now: Instant): boolean {
   return instant !== null && instant <= now;
 }
 
-export function joinErrorReply(error: BrokerErrorName): JoinReply {
-  return { error, memberId: '', generation: -1, leader: false, skipAssignment: false, members: [] };
+export function joinErrorReply(errorCode: ErrorCode, memberId: string): JoinGroupReply {
+  const noGeneration = { generationId: -1, protocolType: null, protocolName: null, leader: '' };
+  return { errorCode, ...noGeneration, skipAssignment: false, memberId, members: [] };
+}
+
+export function syncErrorReply(errorCode: ErrorCode): SyncGroupReply {
+  return { errorCode, protocolType: null, protocolName: null, assignment: noBytes };
 }

@@ -11,7 +11,8 @@ export interface Segment {
   readonly largestTimestamp: Instant | null;
 }
 
-interface SegmentEntry {
+/** A batch: its base offset, its size and its largest timestamp. */
+export interface SegmentEntry {
   readonly offset: number;
   readonly bytes: number;
   readonly timestamp: Instant;
@@ -51,21 +52,19 @@ export class Segments {
     if (first > 0) this.#list = this.#list.slice(first);
   }
 
-  /** Cuts the log at `end`. The callbacks give the removed bytes and the remaining records of the new last segment. */
-  truncate(
-    end: number,
-    removedBytes: (segment: Segment) => number,
-    kept: (segment: Segment) => readonly SegmentEntry[],
-  ): void {
+  /** Cuts the log at `end`. `timestampsFrom` gives the timestamp of each remaining batch from an offset on. */
+  truncate(end: number, lost: readonly SegmentEntry[], timestampsFrom: (base: number) => readonly Instant[]): void {
     const remaining = this.#list.filter(({ base }, index) => base < end || index === 0);
     const last = remaining.at(-1);
     if (!last) return;
-    const timestamps = kept(last).map(({ timestamp }) => timestamp);
+    // Later segments are dropped whole, so subtract only the lost batches of this one.
+    const nextBase = this.#list[remaining.length]?.base ?? Number.POSITIVE_INFINITY;
+    const timestamps = timestampsFrom(last.base);
     this.#list = remaining.with(-1, {
       ...last,
-      bytes: last.bytes - removedBytes(last),
+      bytes: lost.reduce((rest, { offset, bytes }) => (offset < nextBase ? rest - bytes : rest), last.bytes),
       firstTimestamp: timestamps[0] ?? null,
-      largestTimestamp: timestamps.length > 0 ? Math.max(...timestamps) : null,
+      largestTimestamp: timestamps.length > 0 ? timestamps.reduce((one, other) => Math.max(one, other)) : null,
     });
   }
 

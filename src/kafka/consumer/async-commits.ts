@@ -1,24 +1,15 @@
 import type { Instant } from '../../base/time.js';
-import type { MemberIdentity } from '../broker/group.js';
+import type { SentCommit } from '../client/offset-commit.js';
 import { KafkaRefusal } from '../errors.js';
 import type { ConsumerEvent } from './consumer-event.js';
-
-/** An OffsetCommit request. */
-export interface SentCommit {
-  readonly partition: number;
-  readonly offset: number;
-  readonly metadata: string;
-  /** The consumer's identity at the time of sending. */
-  readonly member: MemberIdentity;
-}
 
 /** A consumer's asynchronous commits in flight. They reach the broker in call order (rule C10). */
 export class AsyncCommits {
   #pending: SentCommit[] = [];
 
   constructor(
-    /** Delivers a commit to the broker and returns the previously committed offset. */
-    readonly send: (commit: SentCommit, now: Instant) => number | null,
+    /** Delivers a commit to the broker. No caller waits for one that is `inBackground`. */
+    readonly send: (commit: SentCommit, now: Instant, inBackground: boolean) => void,
     readonly emit: (event: ConsumerEvent) => void,
   ) {}
 
@@ -27,12 +18,13 @@ export class AsyncCommits {
     return commit;
   }
 
-  /** See `Consumer.deliver`. Does nothing if the commit was already delivered or lost. */
-  deliver(commit: SentCommit, now: Instant): number | null {
+  /** See `Consumer.deliver`. */
+  deliver(commit: SentCommit, now: Instant): boolean {
     const arriving = this.#pending.splice(0, this.#pending.indexOf(commit) + 1);
     const last = arriving.pop();
     for (const earlier of arriving) this.trySend(() => earlier, now);
-    return last ? this.send(last, now) : null;
+    if (last) this.send(last, now, false);
+    return last !== undefined;
   }
 
   /** Delivers all commits in flight. A synchronous commit must not overtake them. */
@@ -40,13 +32,10 @@ export class AsyncCommits {
     for (const earlier of this.#pending.splice(0)) this.trySend(() => earlier, now);
   }
 
-  /** Reports the result as an event, since no caller waits for it. Returns false if the commit fails. */
+  /** Reports a failure as an event, since no caller waits for it. Returns false if the commit fails. */
   trySend(prepare: () => SentCommit, now: Instant): boolean {
     try {
-      const commit = prepare();
-      const { partition, offset } = commit;
-      const previous = this.send(commit, now);
-      if (previous !== offset) this.emit({ kind: 'offset-committed', partition, previous, offset });
+      this.send(prepare(), now, true);
       return true;
     } catch (error) {
       if (!(error instanceof KafkaRefusal)) throw error;

@@ -19,13 +19,6 @@ export type ConsumerEvent =
     }
   /** `lost` means that the consumer was already out of the group (`onPartitionsLost`, not `onPartitionsRevoked`). */
   | { readonly kind: 'partitions-revoked'; readonly partitions: readonly number[]; readonly lost: boolean }
-  /** An auto-commit (rule C11) or a `commitAsync` changed the committed offset in the background. */
-  | {
-      readonly kind: 'offset-committed';
-      readonly partition: number;
-      readonly previous: number | null;
-      readonly offset: number;
-    }
   /** An auto-commit or a `commitAsync` failed in the background. */
   | { readonly kind: 'commit-failed'; readonly code: string; readonly exception: string }
   /** The client found that it is out of its group, or left because the application polled too late (rule G5). */

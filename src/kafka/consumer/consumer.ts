@@ -1,28 +1,20 @@
-import type { Instant } from '../../base/time.js';
-import type { ResetPolicy } from '../../model/names.js';
+import { earliest, type Instant } from '../../base/time.js';
 import type { LogRecord } from '../../model/record.js';
-import type { BackgroundClient, Cluster } from '../broker/cluster.js';
-import { noMember } from '../broker/offset-commit.js';
-import { commitException } from '../client-exceptions.js';
-import { type ConsumerConfig, type ConsumerOverrides, configureConsumer } from '../config/client-config.js';
+import { type BackgroundClient, BrokerLink, type ClientNetwork } from '../client/broker-link.js';
+import { commitException } from '../client/exceptions.js';
+import { type SentCommit, sendOffsetCommit } from '../client/offset-commit.js';
+import { requireTopic } from '../client/topic-metadata.js';
+import { type ConsumerConfig, configureConsumer } from '../config/client-config.js';
 import { KafkaRefusal } from '../errors.js';
-import { AsyncCommits, type SentCommit } from './async-commits.js';
+import { noMember } from '../protocol/heartbeat.js';
+import { AsyncCommits } from './async-commits.js';
 import { AutoCommit } from './auto-commit.js';
 import type { ConsumerEvent } from './consumer-event.js';
+import type { ConsumerOptions } from './consumer-options.js';
+import { Fetcher } from './fetcher.js';
 import { Membership } from './membership.js';
 import { parseOffsetReset } from './offset-reset.js';
 import { Positions } from './positions.js';
-
-export interface ConsumerOptions {
-  readonly group: string;
-  readonly topic: string;
-  /** Manually assigned partitions (`assign`); null subscribes to the topic as a group member. */
-  readonly partitions: readonly number[] | null;
-  readonly discoversPartitions?: boolean | undefined;
-  /** `auto.offset.reset`. */
-  readonly reset: ResetPolicy;
-  readonly config?: ConsumerOverrides;
-}
 
 /**
  * The simulated `KafkaConsumer`. Java's `poll()` is split up: `poll` does the housekeeping, `readyPartitions` finds
@@ -30,9 +22,10 @@ export interface ConsumerOptions {
  */
 export class Consumer implements BackgroundClient {
   readonly config: ConsumerConfig;
+  readonly fetcher: Fetcher;
   readonly #membership: Membership | null;
   readonly #asyncCommits = new AsyncCommits(
-    (commit, now) => this.#send(commit, 'async', now),
+    (commit, now, inBackground) => this.#send(commit, 'async', now, inBackground),
     (event) => void this.#events.push(event),
   );
   readonly #positions: Positions;
@@ -43,17 +36,19 @@ export class Consumer implements BackgroundClient {
 
   /** @throws KafkaRefusal ConfigException */
   constructor(
-    readonly cluster: Cluster,
+    readonly network: ClientNetwork,
     readonly options: ConsumerOptions,
   ) {
     this.config = configureConsumer(options.config ?? {});
     const { group, topic, partitions } = options;
     const reset = parseOffsetReset(options.reset);
-    this.#positions = new Positions(cluster, { group, topic, reset }, (event) => void this.#events.push(event));
+    const link = new BrokerLink(network, this.config['client.id'] ?? `consumer-${group}-1`);
+    this.fetcher = new Fetcher(link, group, topic);
+    this.#positions = new Positions(this.fetcher, reset, (event) => void this.#events.push(event));
     if (options.discoversPartitions) this.#positions.discoverEvery(this.config['metadata.max.age.ms']);
     this.#autoCommit = new AutoCommit(this.config, {
       positions: () => this.#positions.list(),
-      committed: (partition) => cluster.committed(group, topic, partition),
+      committed: (partition) => this.fetcher.committed(partition),
       send: (partition, offset, now) => this.#asyncCommits.trySend(() => this.prepareCommit(partition, offset), now),
     });
     const listener = {
@@ -61,15 +56,15 @@ export class Consumer implements BackgroundClient {
       assign: (assigned: readonly number[], now: Instant) => this.#assign(assigned, now),
       onLost: (memberId: string, cause: string) => void this.#events.push({ kind: 'membership-lost', memberId, cause }),
     };
-    this.#membership = partitions ? null : new Membership(cluster, { group, topic, config: this.config }, listener);
+    this.#membership = partitions ? null : new Membership(link, { group, topic, config: this.config }, listener);
   }
 
   /** Looks up provisional positions for manually assigned partitions. A subscriber joins at its first poll. */
   start(now: Instant): void {
     this.#state = 'alive';
     this.#autoCommit.restartInterval(now);
-    this.cluster.partitions(this.options.topic); // Throws if the topic does not exist.
-    this.cluster.attach(this);
+    requireTopic(this.fetcher.link, this.options.topic);
+    this.network.attach(this);
     if (this.options.partitions) this.#positions.assignProvisionally(this.options.partitions, now);
   }
 
@@ -113,7 +108,7 @@ export class Consumer implements BackgroundClient {
   /** Stays inside an empty poll until the next `poll`. Meanwhile the consumer rejoins and auto-commits on ticks. */
   waitInPoll(): void {
     this.#waitingInPoll = true;
-    this.#autoCommit.waitInPoll(this.cluster.now);
+    this.#autoCommit.waitInPoll(this.network.now);
     this.#membership?.waitInPoll();
   }
 
@@ -126,7 +121,12 @@ export class Consumer implements BackgroundClient {
     return this.#positions.readyPartitions(now);
   }
 
-  /** Returns the record at the position and advances the position; null at the end of the partition. */
+  /** Up to `max` records from the position on. The position stays where it is. */
+  peek(partition: number, max: number): LogRecord[] {
+    return this.#positions.peek(partition, max);
+  }
+
+  /** Returns the next record and moves the position past it; null at the end of the partition. */
   read(partition: number): LogRecord | null {
     return this.#positions.read(partition);
   }
@@ -141,11 +141,10 @@ export class Consumer implements BackgroundClient {
 
   /**
    * `commitSync`. Asynchronous commits in flight arrive first (rule C10). The position does not move (rule C2).
-   * @returns the previously committed offset, or null.
    * @throws KafkaRefusal an error of `prepareCommit` or of the broker.
    */
-  commit(partition: number, offset: number, now: Instant, metadata = ''): number | null {
-    return this.sendCommit(this.prepareCommit(partition, offset, metadata), now);
+  commit(partition: number, offset: number, now: Instant, metadata = ''): void {
+    this.sendCommit(this.prepareCommit(partition, offset, metadata), now);
   }
 
   /**
@@ -158,9 +157,9 @@ export class Consumer implements BackgroundClient {
   }
 
   /** Delivers a prepared commit synchronously; see `commit`. */
-  sendCommit(commit: SentCommit, now: Instant): number | null {
+  sendCommit(commit: SentCommit, now: Instant): void {
     this.#asyncCommits.flush(now);
-    return this.#send(commit, 'sync', now);
+    this.#send(commit, 'sync', now, false);
   }
 
   /** Puts a commit in flight; follow up with `deliver` or `loseCommit`. Throws like `prepareCommit`. */
@@ -170,10 +169,10 @@ export class Consumer implements BackgroundClient {
 
   /**
    * Delivers an asynchronous commit, after those that were sent before it.
-   * @returns the previously committed offset, or null.
+   * @returns false if it is no longer in flight, because a later commit has delivered it.
    * @throws KafkaRefusal the error that the commit's callback would get.
    */
-  deliver(commit: SentCommit, now: Instant): number | null {
+  deliver(commit: SentCommit, now: Instant): boolean {
     return this.#asyncCommits.deliver(commit, now);
   }
 
@@ -232,10 +231,8 @@ export class Consumer implements BackgroundClient {
   }
 
   nextInstant(): Instant | null {
-    const inPoll = [this.#autoCommit.nextInstant(), this.#positions.nextInstant(this.cluster.now)];
-    const all = [...(this.#isActiveInPoll() ? inPoll : []), this.#membership?.nextInstant() ?? null];
-    const instants = all.filter((instant) => instant !== null);
-    return instants.length === 0 ? null : Math.min(...instants);
+    const inPoll = [this.#autoCommit.nextInstant(), this.#positions.nextInstant(this.network.now)];
+    return earliest([...(this.#isActiveInPoll() ? inPoll : []), this.#membership?.nextInstant() ?? null]);
   }
 
   tick(now: Instant): void {
@@ -268,7 +265,7 @@ export class Consumer implements BackgroundClient {
 
   #markClosed(): void {
     this.#state = 'closed';
-    this.cluster.detach(this);
+    this.network.detach(this);
   }
 
   /** Auto-commits, then gives up all partitions. Runs before every JoinGroup (rules C11, G6). */
@@ -286,14 +283,10 @@ export class Consumer implements BackgroundClient {
     this.#positions.assign(partitions, now);
   }
 
-  #send(commit: SentCommit, kind: 'sync' | 'async', now: Instant): number | null {
-    const { group, topic } = this.options;
-    const { partition, offset, metadata, member } = commit;
-    try {
-      return this.cluster.commitOffset(group, topic, partition, offset, { metadata, member, now });
-    } catch (error) {
-      if (!(error instanceof KafkaRefusal)) throw error;
-      throw new KafkaRefusal(error.code, error.message, this.handleCommitError(commit, kind, error.code));
-    }
+  #send(commit: SentCommit, kind: 'sync' | 'async', now: Instant, inBackground: boolean): void {
+    const error = sendOffsetCommit(this.fetcher.link, this.options, commit, now);
+    if (error)
+      throw new KafkaRefusal(error, `the broker answers ${error}`, this.handleCommitError(commit, kind, error));
+    this.options.onCommit?.(inBackground);
   }
 }

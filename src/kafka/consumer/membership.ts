@@ -1,18 +1,15 @@
-import type { Instant } from '../../base/time.js';
-import type { Cluster } from '../broker/cluster.js';
-import type { JoinReply, MemberIdentity, SyncReply } from '../broker/group.js';
-import type { ConsumerConfig } from '../config/client-config.js';
-import { type BrokerErrorName, KafkaRefusal } from '../errors.js';
-import { TopicMetadata } from '../topic-metadata.js';
+import { earliest, type Instant } from '../../base/time.js';
+import type { BrokerLink } from '../client/broker-link.js';
+import { partitionCount, TopicMetadata } from '../client/topic-metadata.js';
+import { type ErrorCode, KafkaRefusal } from '../errors.js';
+import { decodeAssignment } from '../protocol/consumer-protocol.js';
+import type { MemberIdentity } from '../protocol/heartbeat.js';
+import type { JoinGroupReply } from '../protocol/join-group.js';
+import type { SyncGroupReply } from '../protocol/sync-group.js';
+import { GroupRequests, type MembershipOptions } from './group-requests.js';
 import { HeartbeatTimer } from './heartbeat-timer.js';
 import { PendingReply } from './pending-reply.js';
-import { assignRanges } from './range-assignor.js';
-
-export interface MembershipOptions {
-  readonly group: string;
-  readonly topic: string;
-  readonly config: ConsumerConfig;
-}
+import { assignTopics } from './range-assignor.js';
 
 export interface MembershipListener {
   /** Called before every JoinGroup: the consumer auto-commits and gives up all partitions (rule G6). */
@@ -31,11 +28,8 @@ type MembershipState = 'unjoined' | 'joining' | 'syncing' | 'stable';
  */
 export class Membership {
   #state: MembershipState = 'unjoined';
-  #memberId = '';
-  #generation = -1;
   #isLeader = false;
   #rejoinNeeded = true;
-  #joinMetadataVersion = 0;
   /** The next poll throws this error, once. */
   #failure: KafkaRefusal | null = null;
   #frozen = false;
@@ -45,26 +39,28 @@ export class Membership {
   #lastPoll: Instant = 0;
   /** The background thread has run up to this time. */
   #ranUntil: Instant = 0;
+  readonly #requests: GroupRequests;
   readonly #heartbeats: HeartbeatTimer;
   readonly #metadata: TopicMetadata;
   /** The JoinGroup or SyncGroup in flight. */
   readonly #reply = new PendingReply();
 
   constructor(
-    readonly cluster: Cluster,
+    readonly link: BrokerLink,
     readonly options: MembershipOptions,
     readonly listener: MembershipListener,
   ) {
+    this.#requests = new GroupRequests(link, options);
     this.#heartbeats = new HeartbeatTimer(options.config['heartbeat.interval.ms']);
-    this.#metadata = new TopicMetadata(cluster, options.topic, options.config['metadata.max.age.ms']);
+    this.#metadata = new TopicMetadata(link, options.topic, options.config['metadata.max.age.ms']);
   }
 
   get memberId(): string {
-    return this.#memberId;
+    return this.#requests.memberId;
   }
 
   get generation(): number {
-    return this.#generation;
+    return this.#requests.generationId;
   }
 
   get state(): MembershipState {
@@ -84,7 +80,7 @@ export class Membership {
     }
     if (this.#state !== 'stable')
       throw new KafkaRefusal('RebalanceInProgressException', 'the consumer is joining; commit after the next poll');
-    return this.#currentIdentity();
+    return this.#requests.identity;
   }
 
   /**
@@ -93,7 +89,7 @@ export class Membership {
    * @returns the exception if it depends on the client's state, or null if the usual one for `code` applies.
    */
   handleCommitError(code: string, sender: MemberIdentity): string | null {
-    const isOutdated = sender.memberId !== this.#memberId || sender.generation !== this.#generation;
+    const isOutdated = sender.memberId !== this.memberId || sender.generationId !== this.generation;
     if (code === 'REBALANCE_IN_PROGRESS') this.#rejoinNeeded = true;
     if (code !== 'UNKNOWN_MEMBER_ID' && code !== 'ILLEGAL_GENERATION' && code !== 'FENCED_INSTANCE_ID') return null;
     if (isOutdated && this.#state === 'joining') return 'RebalanceInProgressException';
@@ -117,7 +113,7 @@ export class Membership {
 
   changeMetadata(): void {
     this.#rejoinNeeded = true;
-    this.#joinMetadataVersion++;
+    this.#requests.userDataVersion++;
   }
 
   /** See `Consumer.waitInPoll`. */
@@ -128,17 +124,13 @@ export class Membership {
   /** When the client next needs a tick. Heartbeats that would succeed need no tick. */
   nextInstant(): Instant | null {
     if (this.#frozen || this.#closed || this.#failure) return null;
-    if (this.#waitingInPoll && this.#rejoinNeeded && !this.#reply.isPending) return this.cluster.now;
+    if (this.#waitingInPoll && this.#rejoinNeeded && !this.#reply.isPending) return this.link.network.now;
     if (this.#state !== 'stable') return null;
     const instants = this.#waitingInPoll ? [] : [this.#lastPoll + this.options.config['max.poll.interval.ms']];
-    if (
-      !this.#rejoinNeeded &&
-      this.cluster.coordinator.heartbeatError(this.options.group, this.#currentIdentity()) !== null
-    )
-      instants.push(this.#nextHeartbeat());
+    if (!this.#rejoinNeeded && this.#requests.heartbeatError() !== null) instants.push(this.#nextHeartbeat());
     if (this.#waitingInPoll && this.#isLeader && this.#metadata.isOutdated())
       instants.push(this.#metadata.nextRefresh(this.#ranUntil));
-    return instants.length === 0 ? null : Math.min(...instants);
+    return earliest(instants);
   }
 
   tick(now: Instant): void {
@@ -149,7 +141,7 @@ export class Membership {
     }
     if (!this.#waitingInPoll && now >= this.#lastPoll + this.options.config['max.poll.interval.ms']) {
       // The application polled too late and is now a zombie (rule G5).
-      this.#leaveOrStopHeartbeats(now);
+      this.#requests.leave(now);
       this.#resetMembership('max.poll.interval.ms');
       return;
     }
@@ -158,17 +150,16 @@ export class Membership {
     if (this.#waitingInPoll) this.#maintain(now);
   }
 
-  /** A dynamic member leaves the group; a static one only stops its heartbeats (rule G7). */
   close(now: Instant): void {
     this.#closed = true;
     this.#reply.cancel();
-    this.#leaveOrStopHeartbeats(now);
+    this.#requests.leave(now);
   }
 
   crash(now: Instant): void {
     this.#closed = true;
     this.#reply.cancel();
-    this.cluster.coordinator.stopHeartbeats(this.options.group, this.#memberId, now);
+    this.#requests.implyHeartbeats(null, now);
   }
 
   /** Freezes the background thread too. */
@@ -176,7 +167,7 @@ export class Membership {
     this.#frozen = true;
     this.#reply.freeze();
     this.#heartbeats.freeze(now);
-    this.cluster.coordinator.stopHeartbeats(this.options.group, this.#memberId, now);
+    this.#requests.implyHeartbeats(null, now);
   }
 
   thaw(now: Instant): void {
@@ -184,7 +175,7 @@ export class Membership {
     this.#heartbeats.thaw(now);
     this.#ranUntil = now;
     const { since, interval } = this.#heartbeats;
-    this.cluster.coordinator.resumeHeartbeats(this.options.group, this.#memberId, { since, interval });
+    this.#requests.implyHeartbeats({ since, interval }, now);
     this.#reply.thaw(now);
   }
 
@@ -202,7 +193,7 @@ export class Membership {
   #heartbeat(now: Instant): void {
     this.#heartbeats.markSent();
     this.#ranUntil = now;
-    const error = this.cluster.coordinator.heartbeat(this.options.group, this.#currentIdentity(), now);
+    const error = this.#requests.heartbeat(now);
     // Another instance replaced this one. The next poll throws, and the one after it rejoins (rule G7).
     if (error === 'FENCED_INSTANCE_ID') this.#fail(error);
     if (error === 'REBALANCE_IN_PROGRESS') this.#rejoinNeeded = true;
@@ -210,57 +201,47 @@ export class Membership {
   }
 
   #join(now: Instant): void {
-    const { group, topic, config } = this.options;
-    this.listener.revoke(this.#generation < 0, now);
+    this.listener.revoke(this.generation < 0, now);
     this.#state = 'joining';
     this.#rejoinNeeded = false;
-    const request = {
-      group,
-      topic,
-      memberId: this.#memberId,
-      instanceId: config['group.instance.id'],
-      clientId: config['client.id'] ?? `consumer-${group}-1`,
-      sessionTimeout: config['session.timeout.ms'],
-      rebalanceTimeout: config['max.poll.interval.ms'],
-      heartbeatInterval: config['heartbeat.interval.ms'],
-      metadata: `${this.#generation}/${this.#joinMetadataVersion}`,
-    };
-    const onReply = this.#reply.expect((reply: JoinReply, at) =>
-      reply.error ? this.#onError(reply.error, at) : this.#onJoin(reply, at),
+    const onReply = this.#reply.expect<JoinGroupReply>(
+      (reply, at) => (reply.errorCode ? this.#onError(reply.errorCode, at) : this.#onJoin(reply, at)),
+      ({ errorCode, memberId }, since) => {
+        // A static member learns its id only now, even if another instance has fenced it.
+        this.#requests.memberId ||= memberId;
+        const { interval } = this.#heartbeats;
+        if (!errorCode && !this.#frozen) this.#requests.implyHeartbeats({ since, interval }, since);
+      },
     );
-    const memberId = this.cluster.coordinator.joinGroup(request, now, onReply);
-    // A new member gets its id before the JoinGroup reply.
-    if (this.#state === 'joining' && this.#memberId === '') this.#memberId = memberId;
+    this.#requests.join(now, onReply);
   }
 
-  #onJoin(reply: JoinReply, now: Instant): void {
+  #onJoin(reply: JoinGroupReply, now: Instant): void {
     this.#state = 'syncing';
-    this.#memberId = reply.memberId;
-    this.#generation = reply.generation;
-    this.#isLeader = reply.leader;
+    this.#requests.generationId = reply.generationId;
+    this.#isLeader = reply.leader === reply.memberId;
     this.#heartbeats.restart(now);
     this.#ranUntil = now;
-    const shouldAssign = reply.leader && !reply.skipAssignment;
-    const assignments = shouldAssign ? assignRanges(reply.members, this.#metadata.partitions) : new Map();
-    const onReply = this.#reply.expect((sync: SyncReply, at) =>
-      sync.error ? this.#onError(sync.error, at) : this.#onSync(sync, at),
+    const partitionsOf = (topic: string) =>
+      topic === this.options.topic ? this.#metadata.partitions : partitionCount(this.link, topic);
+    const onReply = this.#reply.expect<SyncGroupReply>((sync, at) =>
+      sync.errorCode ? this.#onError(sync.errorCode, at) : this.#onSync(sync, at),
     );
-    const request = { group: this.options.group, ...this.#currentIdentity(), assignments };
-    this.cluster.coordinator.syncGroup(request, now, onReply);
+    this.#requests.sync(reply.skipAssignment ? [] : assignTopics(reply.members, partitionsOf), now, onReply);
   }
 
-  #onSync(reply: SyncReply, now: Instant): void {
+  #onSync({ assignment }: SyncGroupReply, now: Instant): void {
     this.#state = 'stable';
     this.#lastPoll = now;
-    this.listener.assign(reply.partitions, now);
+    this.listener.assign(decodeAssignment(assignment).get(this.options.topic) ?? [], now);
   }
 
   /** After a JoinGroup or SyncGroup error, either rejoins at once or makes poll throw (`joinGroupIfNeeded`). */
-  #onError(error: BrokerErrorName, now: Instant): void {
+  #onError(error: NonNullable<ErrorCode>, now: Instant): void {
     if (error === 'UNKNOWN_MEMBER_ID' || error === 'ILLEGAL_GENERATION') this.#resetMembership(error);
     else if (error !== 'REBALANCE_IN_PROGRESS') {
       // The client keeps its member id, so a fenced member fails on every poll until it restarts.
-      this.listener.onLost(this.#memberId, error);
+      this.listener.onLost(this.memberId, error);
       this.#rejoinNeeded = true;
       this.#fail(error);
       return;
@@ -268,33 +249,22 @@ export class Membership {
     this.#join(now);
   }
 
-  #fail(error: BrokerErrorName): void {
-    this.#failure = new KafkaRefusal(error, `the broker answers ${error} to ${this.#memberId || 'the consumer'}`);
+  #fail(error: NonNullable<ErrorCode>): void {
+    this.#failure = new KafkaRefusal(error, `the broker answers ${error} to ${this.memberId || 'the consumer'}`);
   }
 
   /** Marks the client as out of the group. It rejoins at its next poll (`resetStateAndRejoin`). */
   #resetMembership(cause: string): void {
-    if (this.#state !== 'unjoined') this.listener.onLost(this.#memberId, cause);
+    if (this.#state !== 'unjoined') this.listener.onLost(this.memberId, cause);
     this.#state = 'unjoined';
-    this.#generation = -1;
+    this.#requests.generationId = -1;
     this.#isLeader = false;
     this.#rejoinNeeded = true;
     this.#reply.cancel();
-    if (cause !== 'ILLEGAL_GENERATION') this.#memberId = '';
-  }
-
-  #leaveOrStopHeartbeats(now: Instant): void {
-    const { group, config } = this.options;
-    if (config['group.instance.id'] === null) this.cluster.coordinator.leaveGroup(group, this.#memberId, now);
-    else this.cluster.coordinator.stopHeartbeats(group, this.#memberId, now);
+    if (cause !== 'ILLEGAL_GENERATION') this.#requests.memberId = '';
   }
 
   #nextHeartbeat(): Instant {
-    return this.#heartbeats.nextAfter(Math.max(this.#ranUntil, this.cluster.now));
-  }
-
-  #currentIdentity(): MemberIdentity {
-    const instanceId = this.options.config['group.instance.id'];
-    return { memberId: this.#memberId, generation: this.#generation, instanceId };
+    return this.#heartbeats.nextAfter(Math.max(this.#ranUntil, this.link.network.now));
   }
 }

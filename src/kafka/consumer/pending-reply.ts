@@ -14,11 +14,15 @@ export class PendingReply {
     return this.#request !== null;
   }
 
-  /** Starts a request and returns its reply callback, which does nothing once the request is cancelled or replaced. */
-  expect<Reply>(onReply: ReplyHandler<Reply>): ReplyHandler<Reply> {
+  /**
+   * Starts a request and returns its reply callback, which does nothing once the request is cancelled or replaced.
+   * `onArrival` runs first, even while the client is frozen.
+   */
+  expect<Reply>(onReply: ReplyHandler<Reply>, onArrival?: ReplyHandler<Reply>): ReplyHandler<Reply> {
     const request = ++this.#lastRequest;
     this.#request = request;
     return (reply, at) => {
+      if (request === this.#request) onArrival?.(reply, at);
       const deliver = (now: Instant) => {
         if (request !== this.#request) return;
         this.#request = null;

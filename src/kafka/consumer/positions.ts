@@ -1,9 +1,10 @@
-import type { Instant } from '../../base/time.js';
+import { earliest, type Instant } from '../../base/time.js';
 import type { LogRecord } from '../../model/record.js';
-import type { Cluster } from '../broker/cluster.js';
+import { TopicMetadata } from '../client/topic-metadata.js';
 import { KafkaRefusal } from '../errors.js';
-import { TopicMetadata } from '../topic-metadata.js';
+import { specialTimestamps } from '../protocol/list-offsets.js';
 import type { ConsumerEvent, PositionCause } from './consumer-event.js';
+import type { Fetcher } from './fetcher.js';
 import type { ParsedReset } from './offset-reset.js';
 
 /** `request.timeout.ms`: how long the client waits before it retries an offset lookup that found nothing. */
@@ -27,8 +28,8 @@ export class Positions {
   #metadata: TopicMetadata | null = null;
 
   constructor(
-    readonly cluster: Cluster,
-    readonly source: { readonly group: string; readonly topic: string; readonly reset: ParsedReset },
+    readonly fetcher: Fetcher,
+    readonly reset: ParsedReset,
     readonly emit: (event: ConsumerEvent) => void,
   ) {}
 
@@ -64,7 +65,7 @@ export class Positions {
 
   /** Extends a manual assignment to each partition that a metadata refresh shows (rule L11). */
   discoverEvery(milliseconds: number): void {
-    this.#metadata = new TopicMetadata(this.cluster, this.source.topic, milliseconds);
+    this.#metadata = new TopicMetadata(this.fetcher.link, this.fetcher.topic, milliseconds);
   }
 
   clear(): void {
@@ -84,9 +85,8 @@ export class Positions {
 
   /** See `Consumer.readyPartitions`. */
   readyPartitions(now: Instant): readonly number[] {
-    const { topic } = this.source;
+    const { topic } = this.fetcher;
     const partitions = this.#assigned.filter((partition) => {
-      const log = this.cluster.partition(topic, partition);
       this.#retryLookupIfDue(partition, now);
       if (this.#failedLookups.has(partition)) return false;
       const position = this.of(partition) ?? this.#moveToCommitted(partition);
@@ -96,19 +96,27 @@ export class Positions {
           `nothing is committed for ${topic}-${partition} and auto.offset.reset is none`,
         );
       }
-      if (position < log.start || position > log.end) this.#resetOutOfRange(partition, position, now);
-      // A `by_duration` reset may leave the partition without a position.
-      const next = this.of(partition);
-      return next !== null && next < log.highWatermark;
+      try {
+        return this.peek(partition, 1).length > 0;
+      } catch (error) {
+        if (!(error instanceof KafkaRefusal) || error.code !== 'OFFSET_OUT_OF_RANGE') throw error;
+      }
+      this.#resetOutOfRange(partition, position, now);
+      return this.peek(partition, 1).length > 0;
     });
     const after = partitions.filter((partition) => partition > this.#lastRead);
     return [...after, ...partitions.filter((partition) => !after.includes(partition))];
   }
 
+  /** See `Consumer.peek`. */
+  peek(partition: number, max: number): LogRecord[] {
+    const position = this.of(partition);
+    return position === null ? [] : this.fetcher.records(partition, position, max);
+  }
+
   /** See `Consumer.read`. */
   read(partition: number): LogRecord | null {
-    const position = this.of(partition);
-    const record = position === null ? null : this.cluster.partition(this.source.topic, partition).read(position);
+    const [record = null] = this.peek(partition, 1);
     if (record) {
       this.#positions.set(partition, record.offset + 1);
       this.#lastRead = partition;
@@ -122,7 +130,7 @@ export class Positions {
     if (!this.#assigned.includes(partition)) {
       throw new KafkaRefusal(
         'IllegalStateException',
-        `No current assignment for partition ${this.source.topic}-${partition}`,
+        `No current assignment for partition ${this.fetcher.topic}-${partition}`,
       );
     }
     this.#provisional = this.#provisional.filter((provisional) => provisional !== partition);
@@ -138,7 +146,7 @@ export class Positions {
       return this.#offsetForReset(partition, at) === null ? [] : [at];
     });
     if (this.#metadata?.isOutdated()) found.push(this.#metadata.nextRefresh(now));
-    return found.length === 0 ? null : Math.min(...found);
+    return earliest(found);
   }
 
   /** Accounts for the refreshes and lookups that the consumer made while it waited in poll until `now`. */
@@ -167,22 +175,22 @@ export class Positions {
 
   #initPosition(partition: number, now: Instant): void {
     if (this.#moveToCommitted(partition) !== null) return;
-    if (this.source.reset.to === 'none') this.#positions.delete(partition);
+    if (this.reset.to === 'none') this.#positions.delete(partition);
     else this.#resetPosition(partition, now);
   }
 
   /** Moves to the committed offset, if any. A partition without a position tries this on every fetch. */
   #moveToCommitted(partition: number): number | null {
-    const committed = this.cluster.committed(this.source.group, this.source.topic, partition);
+    const committed = this.fetcher.committed(partition);
     if (committed !== null) this.#move(partition, committed, 'committed');
     return committed;
   }
 
   #resetOutOfRange(partition: number, position: number, now: Instant): void {
-    if (this.source.reset.to === 'none') {
+    if (this.reset.to === 'none') {
       throw new KafkaRefusal(
         'OffsetOutOfRangeException',
-        `position ${position} of ${this.source.topic}-${partition} is outside the log and auto.offset.reset is none`,
+        `position ${position} of ${this.fetcher.topic}-${partition} is outside the log and auto.offset.reset is none`,
       );
     }
     this.#resetPosition(partition, now);
@@ -201,9 +209,10 @@ export class Positions {
   }
 
   #offsetForReset(partition: number, now: Instant): number | null {
-    const { topic, reset } = this.source;
-    const spec = reset.to === 'by_duration' ? { timestamp: now - reset.duration } : reset.to;
-    return spec === 'none' ? null : this.cluster.listOffset(topic, partition, spec);
+    const { reset, fetcher } = this;
+    if (reset.to === 'none') return null;
+    const timestamp = reset.to === 'by_duration' ? Math.max(0, now - reset.duration) : specialTimestamps[reset.to];
+    return fetcher.offsetFor(partition, timestamp);
   }
 
   #move(partition: number, offset: number, cause: PositionCause): void {

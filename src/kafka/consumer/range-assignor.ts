@@ -1,15 +1,16 @@
 import { compareStrings } from '../../base/compare.js';
+import { decodeSubscribedTopics, encodeAssignment } from '../protocol/consumer-protocol.js';
+import type { JoinedMember } from '../protocol/join-group.js';
+import type { SyncGroupRequest } from '../protocol/sync-group.js';
 
-export interface MemberInfo {
-  readonly memberId: string;
-  readonly instanceId: string | null;
-}
+type MemberInfo = Omit<JoinedMember, 'metadata'>;
 
 /** Static members by instance id, then dynamic members by member id (`AbstractPartitionAssignor.MemberInfo`). */
 function compareMembers(one: MemberInfo, other: MemberInfo): number {
-  if (one.instanceId !== null && other.instanceId !== null) return compareStrings(one.instanceId, other.instanceId);
-  if (one.instanceId !== null) return -1;
-  if (other.instanceId !== null) return 1;
+  if (one.groupInstanceId !== null && other.groupInstanceId !== null)
+    return compareStrings(one.groupInstanceId, other.groupInstanceId);
+  if (one.groupInstanceId !== null) return -1;
+  if (other.groupInstanceId !== null) return 1;
   return compareStrings(one.memberId, other.memberId);
 }
 
@@ -28,4 +29,21 @@ export function assignRanges(members: readonly MemberInfo[], partitions: number)
       return [memberId, Array.from({ length }, (_, offset) => first + offset)];
     }),
   );
+}
+
+/** The leader's work: divides each topic among the members that subscribe to it. */
+export function assignTopics(
+  members: readonly JoinedMember[],
+  partitionsOf: (topic: string) => number,
+): SyncGroupRequest['assignments'] {
+  const subscribers = members.map((member) => ({ ...member, topics: decodeSubscribedTopics(member.metadata) ?? [] }));
+  const ranges = new Map<string, Map<string, readonly number[]>>();
+  for (const topic of new Set(subscribers.flatMap(({ topics }) => topics))) {
+    const readers = subscribers.filter(({ topics }) => topics.includes(topic));
+    ranges.set(topic, assignRanges(readers, partitionsOf(topic)));
+  }
+  return subscribers.map(({ memberId, topics }) => ({
+    memberId,
+    assignment: encodeAssignment(new Map(topics.map((topic) => [topic, ranges.get(topic)?.get(memberId) ?? []]))),
+  }));
 }

@@ -1,11 +1,13 @@
 import type { Instant } from '../../base/time.js';
 import type { LogRecord, NewRecord } from '../../model/record.js';
-import type { Cluster } from '../broker/cluster.js';
-import type { BatchIdentity } from '../broker/producer-state.js';
+import { BrokerLink, type ClientNetwork, only } from '../client/broker-link.js';
+import { TopicMetadata } from '../client/topic-metadata.js';
 import { configureProducer, type ProducerConfig, type ProducerOverrides } from '../config/client-config.js';
 import { KafkaRefusal } from '../errors.js';
-import { recordBatchBytes } from '../record-size.js';
-import { TopicMetadata } from '../topic-metadata.js';
+import { batchBytes } from '../protocol/batch-size.js';
+import type { ProducedPartition } from '../protocol/produce.js';
+import { type BatchIdentity, noProducer } from '../protocol/record-batch.js';
+import { batchOf } from '../protocol/record-text.js';
 import { KeylessPartitioner } from './keyless-partitioner.js';
 import { partitionOfKey } from './partitioner.js';
 
@@ -25,8 +27,6 @@ export interface Acknowledgement {
   readonly enqueued: EnqueuedRecord;
   /** The record in the log; null if the broker rejected it and acks=0 hides the error. */
   readonly appended: LogRecord | null;
-  /** The broker recognised a retry and appended nothing (rule P5). */
-  readonly duplicate: boolean;
   /** The offset that the client sees: -1 with acks=0, null while there is no reply (rule P3). */
   readonly offset: number | null;
   /** The broker error that acks=0 hides from the client. */
@@ -48,6 +48,7 @@ interface Sequences {
  */
 export class Producer {
   readonly config: ProducerConfig;
+  readonly #link: BrokerLink;
   readonly #producerId: number;
   readonly #sequences = new Map<string, Sequences>();
   /** By topic. */
@@ -59,12 +60,11 @@ export class Producer {
   #hasFatalError = false;
 
   /** @throws KafkaRefusal ConfigException */
-  constructor(
-    readonly cluster: Cluster,
-    config: ProducerOverrides = {},
-  ) {
+  constructor(network: ClientNetwork, config: ProducerOverrides = {}, clientId = 'producer-1') {
     this.config = configureProducer(config);
-    this.#producerId = cluster.newProducerId();
+    this.#link = new BrokerLink(network, clientId);
+    // Every producer takes an id, because it also seeds the partitioner.
+    this.#producerId = this.#link.ask('InitProducerId', { transactionalId: null }).producerId;
   }
 
   /**
@@ -105,32 +105,23 @@ export class Producer {
    * record, to retry it after the earlier one.
    */
   ack(enqueued: EnqueuedRecord, now: Instant): Acknowledgement {
-    const { record, createTime } = enqueued;
-    const log = this.cluster.partition(record.topic, record.partition);
-    const identity = this.config['enable.idempotence'] ? this.#assignSequence(enqueued) : null;
-    try {
-      const { record: appended, duplicate } = log.appendBatch(record, {
-        createTime: createTime ?? now,
-        now,
-        identity,
-      });
-      const hasReply = this.config.acks !== 'all' || appended.offset < log.highWatermark;
-      if (hasReply) this.#removeFromInFlight(enqueued);
-      const send = this.#sequencesOf(enqueued).sends.get(enqueued.send);
-      if (send) send.settled = true;
-      return {
-        enqueued: hasReply ? { ...enqueued, state: 'acked' } : enqueued,
-        appended,
-        duplicate,
-        refusal: null,
-        offset: hasReply ? this.#visibleOffset(appended.offset) : null,
-      };
-    } catch (error) {
-      if (!(error instanceof KafkaRefusal) || this.config.acks !== '0') throw error;
+    const timestamp = enqueued.createTime ?? now;
+    const { errorCode, errorMessage, baseOffset, logAppendTimeMs } = this.#produce(enqueued, timestamp, now);
+    const acked: EnqueuedRecord = { ...enqueued, state: 'acked' };
+    if (errorCode !== null && errorCode !== 'REQUEST_TIMED_OUT') {
+      const refusal = new KafkaRefusal(errorCode, errorMessage ?? '');
+      if (this.config.acks !== '0') throw refusal;
       this.#removeFromInFlight(enqueued);
-      const acked: EnqueuedRecord = { ...enqueued, state: 'acked' };
-      return { enqueued: acked, appended: null, duplicate: false, offset: -1, refusal: error };
+      return { enqueued: acked, appended: null, offset: -1, refusal };
     }
+    const send = this.#sequencesOf(enqueued).sends.get(enqueued.send);
+    if (send) send.settled = true;
+    const { topic, partition, key, value, headers } = enqueued.record;
+    const storedAt = logAppendTimeMs === -1 ? timestamp : logAppendTimeMs;
+    const appended: LogRecord = { topic, partition, offset: baseOffset, key, value, headers, timestamp: storedAt };
+    if (errorCode) return { enqueued, appended, offset: null, refusal: null };
+    this.#removeFromInFlight(enqueued);
+    return { enqueued: acked, appended, offset: this.config.acks === '0' ? -1 : baseOffset, refusal: null };
   }
 
   /**
@@ -184,8 +175,17 @@ export class Producer {
     if (sends.includes(send)) sends.splice(sends.indexOf(send), 1);
   }
 
-  #visibleOffset(offset: number): number {
-    return this.config.acks === '0' ? -1 : offset;
+  /** Replication cannot catch up during a step, so the request does not wait for the follower. */
+  #produce(enqueued: EnqueuedRecord, timestamp: Instant, now: Instant): ProducedPartition {
+    const { record } = enqueued;
+    const batch = batchOf(
+      record,
+      timestamp,
+      this.config['enable.idempotence'] ? this.#assignSequence(enqueued) : noProducer,
+    );
+    const topicData = [{ name: record.topic, partitionData: [{ index: record.partition, records: [batch] }] }];
+    const acks = this.config.acks === 'all' ? -1 : Number(this.config.acks);
+    return only(only(this.#link.ask('Produce', { acks, timeoutMs: 0, topicData }, now).responses).partitionResponses);
   }
 
   /** Gives a new send the next sequence number. A retry keeps its number. */
@@ -194,7 +194,7 @@ export class Producer {
     const known = sequences.sends.get(enqueued.send);
     const send = known ?? { epoch: sequences.epoch, sequence: sequences.next++, settled: false };
     sequences.sends.set(enqueued.send, send);
-    return { producerId: this.#producerId, epoch: send.epoch, sequence: send.sequence };
+    return { producerId: this.#producerId, producerEpoch: send.epoch, baseSequence: send.sequence };
   }
 
   #sequencesOf({ record }: EnqueuedRecord): Sequences {
@@ -208,8 +208,8 @@ export class Producer {
     try {
       const count = this.#partitionCount(record);
       const partition = record.partition ?? this.#byKey(record.key, count) ?? this.#keylessPartition(record, count);
-      this.cluster.partition(record.topic, partition); // Throws if the partition does not exist.
-      return partition;
+      if (Number.isInteger(partition) && partition >= 0 && partition < count) return partition;
+      throw new KafkaRefusal('UNKNOWN_TOPIC_OR_PARTITION', `${record.topic} has no partition ${partition}`);
     } catch (error) {
       if (!(error instanceof KafkaRefusal)) throw error;
       // The real client waits for the partition to appear in the metadata, and times out after `max.block.ms`.
@@ -222,11 +222,12 @@ export class Producer {
    * partition (`KafkaProducer.waitOnMetadata`).
    */
   #partitionCount({ topic, partition }: NewRecord): number {
-    const { cluster, config } = this;
-    const metadata = this.#metadata.get(topic) ?? new TopicMetadata(cluster, topic, config['metadata.max.age.ms']);
+    const { now } = this.#link.network;
+    const metadata =
+      this.#metadata.get(topic) ?? new TopicMetadata(this.#link, topic, this.config['metadata.max.age.ms']);
     this.#metadata.set(topic, metadata);
-    metadata.refreshIfExpired(cluster.now);
-    if (partition !== null && partition >= metadata.partitions) metadata.refresh(cluster.now);
+    metadata.refreshIfExpired(now);
+    if (partition !== null && partition >= metadata.partitions) metadata.refresh(now);
     return metadata.partitions;
   }
 
@@ -237,6 +238,6 @@ export class Producer {
   #keylessPartition(record: NewRecord, partitions: number): number {
     const keyless = this.#keyless.get(record.topic) ?? new KeylessPartitioner(this.config, this.#producerId);
     this.#keyless.set(record.topic, keyless);
-    return keyless.next(partitions, recordBatchBytes(record), this.cluster.now);
+    return keyless.next(partitions, batchBytes(batchOf(record, 0)), this.#link.network.now);
   }
 }

@@ -4,6 +4,7 @@ import { PartitionLog } from '../../kafka/broker/partition-log.js';
 import { topicSettings } from '../../kafka/config/broker-config.js';
 import { configure } from '../../kafka/config/settings.js';
 import { KafkaRefusal } from '../../kafka/errors.js';
+import { batchOf } from '../../kafka/protocol/record-text.js';
 import type { Span } from '../../model/diagnostic.js';
 import { numberedRecord } from '../../model/numbered-record.js';
 import type { initialRecords } from '../grammar/record.js';
@@ -74,9 +75,9 @@ function linkInitialRecord(written: ReadRecord, topic: TopicSpec, symbols: Symbo
 /** The broker's error code for the record, or null. Of `count` records, the last is the largest. */
 function refusalOf(record: InitialRecord, { name, config, eventId }: TopicSpec): string | null {
   const log = new PartitionLog(name, 0, configure(topicSettings, config), scenarioStart);
-  const options = { createTime: record.timestamp ?? scenarioStart, now: scenarioStart, identity: null };
+  const largest = numberedRecord(record, record.count, record.count, eventId);
   try {
-    log.appendBatch(numberedRecord(record, record.count, record.count, eventId), options);
+    log.append(batchOf(largest, record.timestamp ?? scenarioStart), scenarioStart);
     return null;
   } catch (error) {
     if (error instanceof KafkaRefusal) return error.code;

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { Producer } from '../../../src/kafka/producer/producer.js';
-import { clusterWith, newRecord } from '../rules/lab.js';
+import { labWith, newRecord } from '../rules/lab.js';
 import { rulesWithRows } from '../rules-with-rows.js';
 import { differs, refusedBeforehand } from './differs.js';
 import { recordingsOf } from './rules.js';
@@ -27,7 +27,7 @@ describe('the simulation comes to what Kafka came to', () => {
 
 it('records without a key stay in a partition as long as with the Java client', () => {
   const lines = [100, 1000, 5000].map((bytes) => {
-    const producer = new Producer(clusterWith(0, 0));
+    const producer = new Producer(labWith(0, 0));
     const record = newRecord({ key: null, partition: null, value: 'x'.repeat(bytes) });
     const partitions = Array.from({ length: 200 }, () => producer.enqueue(record).record.partition);
     return `${bytes} bytes: ${partitions.indexOf(1)} records\n`;

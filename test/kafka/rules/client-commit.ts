@@ -1,32 +1,31 @@
 import { parseIsoDuration } from '../../../src/base/time.js';
-import { Cluster } from '../../../src/kafka/broker/cluster.js';
 import { Consumer } from '../../../src/kafka/consumer/consumer.js';
 import { parseOffsetReset } from '../../../src/kafka/consumer/offset-reset.js';
-import { deeds, groupCluster, member, pair, rejoin, standingOf } from './group-lab.js';
-import { answer, append, clusterWith, newRecord, type Rule, reader, readMany, topic } from './lab.js';
+import { eventsOf, groupLab, groupSummary, member, pair, rejoin } from './group-lab.js';
+import { answer, append, Lab, labWith, newRecord, type Rule, reader, readMany, topic, write } from './lab.js';
 
 const second = 1000;
 const minute = 60 * second;
 const day = 1440 * minute;
 
 /** A consumer with partition 0 for itself, which commits by itself every 5 s. */
-function autoCommitting(cluster: Cluster): Consumer {
-  const consumer = new Consumer(cluster, { group: 'history', topic, partitions: [0], reset: 'earliest' });
+function autoCommitting(lab: Lab): Consumer {
+  const consumer = new Consumer(lab, { group: 'history', topic, partitions: [0], reset: 'earliest' });
   consumer.start(0);
   return consumer;
 }
 
-const committed = (cluster: Cluster, partition = 0) => cluster.committed('history', topic, partition);
+const committed = (lab: Lab, partition = 0) => lab.committed('history', topic, partition);
 
 export const clientCommitRules: readonly Rule[] = [
   {
     rule: 'C5',
     says: 'by_duration goes to the first record that is no older, and takes no position where all are older',
     seen: () => {
-      const cluster = clusterWith(0);
-      for (const timestamp of [0, 3000, 1000, 4000]) cluster.partition(topic, 0).append(newRecord(), timestamp);
+      const lab = labWith(0);
+      for (const timestamp of [0, 3000, 1000, 4000]) write(lab.partition(topic, 0), newRecord(), timestamp);
       return (['PT7.5S', 'PT7S', 'PT6S', 'PT1S', 'P1D'] as const).map((duration) => {
-        const consumer = new Consumer(cluster, {
+        const consumer = new Consumer(lab, {
           ...{ group: 'history', topic, partitions: [0], reset: `by_duration:${duration}` as const },
         });
         consumer.start(10 * second);
@@ -40,16 +39,16 @@ export const clientCommitRules: readonly Rule[] = [
     says: 'it looks again every 30 s while it polls, so that a new record comes late, or never if it is too old by then',
     seen: () =>
       (['PT40S', 'PT10S'] as const).map((duration) => {
-        const cluster = clusterWith(0);
-        append(cluster, 0);
-        const consumer = new Consumer(cluster, {
+        const lab = labWith(0);
+        append(lab, 0);
+        const consumer = new Consumer(lab, {
           ...{ group: 'history', topic, partitions: [0], reset: `by_duration:${duration}` as const },
         });
         consumer.start(0);
-        cluster.tick(50 * second);
+        lab.tick(50 * second);
         const values = [50, 55, 79, 80, 110].map((at) => {
-          cluster.tick(at * second);
-          if (at === 55) cluster.partition(topic, 0).append(newRecord({ value: 'late' }), 55 * second);
+          lab.tick(at * second);
+          if (at === 55) write(lab.partition(topic, 0), newRecord({ value: 'late' }), 55 * second);
           consumer.poll(at * second);
           const read = readMany(consumer, at * second).map(({ value }) => value);
           consumer.waitInPoll();
@@ -79,13 +78,14 @@ export const clientCommitRules: readonly Rule[] = [
     rule: 'C9',
     says: 'a member of the current generation can overwrite the commit of a partition that another one owns',
     seen: () => {
-      const cluster = groupCluster(2, 3);
-      const [one, two] = pair(cluster);
+      const lab = groupLab(2, 3);
+      const [one, two] = pair(lab);
       readMany(two, 0);
       two.commit(1, 3, 0);
-      const before = [standingOf(cluster), committed(cluster, 1)];
-      const overwritten = one.commit(1, 0, 0);
-      return [before, overwritten, committed(cluster, 1), two.position(1)];
+      const before = [groupSummary(lab), committed(lab, 1)];
+      one.commit(1, 0, 0);
+      const overwritten = lab.take('offset-committed').at(-1)?.previous;
+      return [before, overwritten, committed(lab, 1), two.position(1)];
     },
     expected: [['Stable 2 one-1[0] two-2[1]', 3], 3, 0, 3],
   },
@@ -93,12 +93,12 @@ export const clientCommitRules: readonly Rule[] = [
     rule: 'C11',
     says: 'auto-commit happens inside poll, once its interval is over, and commits what the polls before returned',
     seen: () => {
-      const cluster = clusterWith(4);
-      const consumer = autoCommitting(cluster);
+      const lab = labWith(4);
+      const consumer = autoCommitting(lab);
       const seen: unknown[] = [];
       for (const now of [0, 4999, 5000, 9999, 10_000]) {
         consumer.poll(now);
-        seen.push([now, committed(cluster), readMany(consumer, now, 1)[0]?.offset]);
+        seen.push([now, committed(lab), readMany(consumer, now, 1)[0]?.offset]);
       }
       return seen;
     },
@@ -114,18 +114,18 @@ export const clientCommitRules: readonly Rule[] = [
     rule: 'C11',
     says: 'a crash before the next poll loses no record, only the commit; work handed to another thread is lost',
     seen: () => {
-      const cluster = clusterWith(4);
-      const consumer = autoCommitting(cluster);
+      const lab = labWith(4);
+      const consumer = autoCommitting(lab);
       consumer.poll(0);
       readMany(consumer, 0);
       consumer.crash(6000);
-      const redelivered = [committed(cluster), readMany(reader(cluster, { reset: 'earliest' }), 0).length];
-      const threaded = autoCommitting(cluster);
+      const redelivered = [committed(lab), readMany(reader(lab, { reset: 'earliest' }), 0).length];
+      const threaded = autoCommitting(lab);
       threaded.poll(0);
       readMany(threaded, 0);
       threaded.poll(5000);
       threaded.crash(5001);
-      return [redelivered, [committed(cluster), readMany(reader(cluster, { reset: 'earliest' }), 0).length]];
+      return [redelivered, [committed(lab), readMany(reader(lab, { reset: 'earliest' }), 0).length]];
     },
     expected: [
       [null, 4],
@@ -136,19 +136,19 @@ export const clientCommitRules: readonly Rule[] = [
     rule: 'C11',
     says: 'it also commits before a rebalance and on close, and while it waits in poll',
     seen: () => {
-      const cluster = groupCluster(2, 3);
-      const [one, two] = pair(cluster, { 'enable.auto.commit': true });
+      const lab = groupLab(2, 3);
+      const [one, two] = pair(lab, { 'enable.auto.commit': true });
       readMany(one, 0, 2);
       readMany(two, 0, 2);
       two.close(1000);
-      const onClose = [committed(cluster, 0), committed(cluster, 1)];
+      const onClose = [committed(lab, 0), committed(lab, 1)];
       rejoin(one, 1000);
-      const beforeRebalance = committed(cluster, 0);
+      const beforeRebalance = committed(lab, 0);
       readMany(one, 1000, 1);
       one.waitInPoll();
-      const due = cluster.nextInstant(minute);
-      cluster.tick(10 * second);
-      return [onClose, beforeRebalance, due, committed(cluster, 1), cluster.nextInstant(minute)];
+      const due = lab.nextInstant(minute);
+      lab.tick(10 * second);
+      return [onClose, beforeRebalance, due, committed(lab, 1), lab.nextInstant(minute)];
     },
     expected: [[0, 2], 2, 6000, 3, null],
   },
@@ -156,34 +156,40 @@ export const clientCommitRules: readonly Rule[] = [
     rule: 'C11',
     says: 'a position that has not moved is committed at every interval too, which is news to nobody but renews the commit',
     seen: () => {
-      const cluster = clusterWith(1);
-      const consumer = autoCommitting(cluster);
+      const lab = labWith(1);
+      const consumer = autoCommitting(lab);
       consumer.poll(0);
       consumer.read(0);
       consumer.waitInPoll();
-      cluster.tick(6 * day + 12 * second);
+      lab.tick(6 * day + 12 * second);
       consumer.crash(6 * day + 14 * second);
-      const { offset, committedAt } = cluster.committedOffset('history', topic, 0) ?? {};
-      return [offset, committedAt, deeds(consumer)];
+      const { offset, committedAt } = lab.broker.committed('history', topic, 0) ?? {};
+      const changes = lab.take('offset-committed').filter((commit) => commit.previous !== commit.offset);
+      return [
+        offset,
+        committedAt,
+        changes.map((commit) => `committed ${commit.partition}@${commit.offset}`),
+        eventsOf(consumer),
+      ];
     },
-    expected: [1, 6 * day + 10 * second, ['committed 0@1']],
+    expected: [1, 6 * day + 10 * second, ['committed 0@1'], []],
   },
   {
     rule: 'C14',
     says: 'so the offsets of a consumer with assigned partitions do not expire while it polls',
     seen: () => {
-      const cluster = clusterWith(1);
-      const consumer = autoCommitting(cluster);
+      const lab = labWith(1);
+      const consumer = autoCommitting(lab);
       consumer.poll(0);
       consumer.read(0);
       consumer.waitInPoll();
-      cluster.tick(30 * day);
-      const living = committed(cluster);
+      lab.tick(30 * day);
+      const living = committed(lab);
       consumer.crash(30 * day);
-      cluster.tick(37 * day);
-      const dead = committed(cluster);
-      cluster.tick(37 * day + 10 * minute);
-      return [living, dead, committed(cluster)];
+      lab.tick(37 * day);
+      const dead = committed(lab);
+      lab.tick(37 * day + 10 * minute);
+      return [living, dead, committed(lab)];
     },
     expected: [1, null, null],
   },
@@ -191,17 +197,17 @@ export const clientCommitRules: readonly Rule[] = [
     rule: 'C11',
     says: 'what an interval would have committed while the process stood still is committed when it goes on',
     seen: () => {
-      const cluster = clusterWith(1);
-      const consumer = autoCommitting(cluster);
+      const lab = labWith(1);
+      const consumer = autoCommitting(lab);
       consumer.poll(0);
       consumer.read(0);
       consumer.waitInPoll();
       consumer.freeze(1 * second);
-      cluster.tick(63 * second);
-      const frozen = committed(cluster);
+      lab.tick(63 * second);
+      const frozen = committed(lab);
       consumer.thaw(63 * second);
-      cluster.tick(64 * second);
-      return [frozen, cluster.committedOffset('history', topic, 0)?.committedAt];
+      lab.tick(64 * second);
+      return [frozen, lab.broker.committed('history', topic, 0)?.committedAt];
     },
     expected: [null, 63 * second],
   },
@@ -209,14 +215,14 @@ export const clientCommitRules: readonly Rule[] = [
     rule: 'C11',
     says: 'the interval begins when the assignment comes, not when the consumer starts',
     seen: () => {
-      const cluster = groupCluster(1, 3, { 'group.initial.rebalance.delay.ms': 3 * second });
-      const one = member(cluster, 'one', { 'enable.auto.commit': true });
+      const lab = groupLab(1, 3, { 'group.initial.rebalance.delay.ms': 3 * second });
+      const one = member(lab, 'one', { 'enable.auto.commit': true });
       one.poll(0);
-      cluster.tick(3 * second);
+      lab.tick(3 * second);
       one.read(0);
       return [5 * second, 7_999, 8 * second].map((now) => {
         one.poll(now);
-        return committed(cluster);
+        return committed(lab);
       });
     },
     expected: [null, null, 1],
@@ -225,12 +231,12 @@ export const clientCommitRules: readonly Rule[] = [
     rule: 'C11',
     says: 'without enable.auto.commit nothing is committed but by hand',
     seen: () => {
-      const cluster = groupCluster(2, 3);
-      const [one] = pair(cluster);
+      const lab = groupLab(2, 3);
+      const [one] = pair(lab);
       readMany(one, 0);
       one.poll(10_000);
       one.close(20_000);
-      return [committed(cluster), deeds(one)];
+      return [committed(lab), eventsOf(one)];
     },
     expected: [null, []],
   },
@@ -238,19 +244,19 @@ export const clientCommitRules: readonly Rule[] = [
     rule: 'C14',
     says: 'the offsets of a group expire 7 days after it became Empty, at the next check, however old the commit is',
     seen: () => {
-      const cluster = groupCluster(1, 3);
-      const one = member(cluster, 'one');
+      const lab = groupLab(1, 3);
+      const one = member(lab, 'one');
       one.poll(0);
       one.commit(0, 2, 0);
       one.waitInPoll();
-      cluster.tick(30 * day);
-      const living = committed(cluster);
+      lab.tick(30 * day);
+      const living = committed(lab);
       one.close(30 * day + minute);
-      cluster.tick(37 * day);
-      const before = [committed(cluster), cluster.nextInstant(60 * day)];
-      cluster.takeEvents();
-      cluster.tick(37 * day + 10 * minute);
-      return [living, before, committed(cluster), cluster.takeEvents(), standingOf(cluster)];
+      lab.tick(37 * day);
+      const before = [committed(lab), lab.nextInstant(60 * day)];
+      lab.broker.takeEvents();
+      lab.tick(37 * day + 10 * minute);
+      return [living, before, committed(lab), lab.broker.takeEvents(), groupSummary(lab)];
     },
     expected: [
       2,
@@ -260,7 +266,7 @@ export const clientCommitRules: readonly Rule[] = [
         { at: 37 * day + 10 * minute, kind: 'offset-expired', group: 'history', topic, partition: 0, offset: 2 },
         {
           ...{ at: 37 * day + 10 * minute, kind: 'group-changed', group: 'history', state: 'Dead', generation: 2 },
-          ...{ leader: null, members: [] },
+          ...{ protocolType: 'consumer', protocolName: null, leader: null, members: [] },
         },
       ],
       'unknown',
@@ -270,13 +276,13 @@ export const clientCommitRules: readonly Rule[] = [
     rule: 'C14',
     says: 'for a consumer with assigned partitions each offset counts from its own last commit',
     seen: () => {
-      const cluster = clusterWith(3, 3);
-      cluster.commitOffset('history', topic, 0, 1, { now: 0 });
-      cluster.commitOffset('history', topic, 1, 1, { now: 2 * day });
-      cluster.tick(7 * day);
-      const first = [0, 1].map((partition) => committed(cluster, partition));
-      cluster.tick(9 * day);
-      return [first, [0, 1].map((partition) => committed(cluster, partition))];
+      const lab = labWith(3, 3);
+      lab.commitOffset('history', topic, 0, 1, { now: 0 });
+      lab.commitOffset('history', topic, 1, 1, { now: 2 * day });
+      lab.tick(7 * day);
+      const first = [0, 1].map((partition) => committed(lab, partition));
+      lab.tick(9 * day);
+      return [first, [0, 1].map((partition) => committed(lab, partition))];
     },
     expected: [
       [null, 1],
@@ -287,15 +293,15 @@ export const clientCommitRules: readonly Rule[] = [
     rule: 'C14',
     says: 'while the group is Stable only offsets of a topic that it does not subscribe to expire',
     seen: () => {
-      const cluster = groupCluster(1, 3);
-      cluster.createTopic('old', 1);
-      cluster.commitOffset('history', 'old', 0, 1, { now: 0 });
-      cluster.commitOffset('history', topic, 0, 1, { now: 0 });
-      const one = member(cluster, 'one');
+      const lab = groupLab(1, 3);
+      lab.createTopic('old', 1);
+      lab.commitOffset('history', 'old', 0, 1, { now: 0 });
+      lab.commitOffset('history', topic, 0, 1, { now: 0 });
+      const one = member(lab, 'one');
       one.poll(0);
       one.waitInPoll();
-      cluster.tick(8 * day);
-      return [committed(cluster), cluster.committed('history', 'old', 0)];
+      lab.tick(8 * day);
+      return [committed(lab), lab.committed('history', 'old', 0)];
     },
     expected: [1, null],
   },
@@ -303,12 +309,12 @@ export const clientCommitRules: readonly Rule[] = [
     rule: 'C14',
     says: 'a group that comes back after that starts by its reset policy: with latest it loses the gap',
     seen: () => {
-      const cluster = new Cluster({}, 0);
-      cluster.createTopic(topic, 1, { 'retention.ms': -1 });
-      append(cluster, 0, 5);
-      cluster.commitOffset('history', topic, 0, 2);
-      cluster.tick(8 * day);
-      return (['latest', 'earliest'] as const).map((reset) => readMany(reader(cluster, { reset }), 0).length);
+      const lab = new Lab({}, 0);
+      lab.createTopic(topic, 1, { 'retention.ms': -1 });
+      append(lab, 0, 5);
+      lab.commitOffset('history', topic, 0, 2);
+      lab.tick(8 * day);
+      return (['latest', 'earliest'] as const).map((reset) => readMany(reader(lab, { reset }), 0).length);
     },
     expected: [0, 5],
   },

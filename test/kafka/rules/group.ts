@@ -1,6 +1,6 @@
 import { Consumer } from '../../../src/kafka/consumer/consumer.js';
 import { assignRanges } from '../../../src/kafka/consumer/range-assignor.js';
-import { deeds, groupCluster, history, member, pair, rejoin, standingOf } from './group-lab.js';
+import { eventsOf, groupLab, groupSummary, history, member, pair, rejoin } from './group-lab.js';
 import { answer, type Rule, readMany, refusal, topic } from './lab.js';
 
 const second = 1000;
@@ -10,19 +10,19 @@ export const groupRules: readonly Rule[] = [
     rule: 'G1',
     says: 'each completed join phase is one generation more, also when the group becomes Empty',
     seen: () => {
-      const cluster = groupCluster(2);
-      const one = member(cluster, 'one');
-      const two = member(cluster, 'two');
+      const lab = groupLab(2);
+      const one = member(lab, 'one');
+      const two = member(lab, 'two');
       one.poll(0);
-      const alone = standingOf(cluster);
+      const alone = groupSummary(lab);
       two.poll(0);
       rejoin(one, 0);
-      const both = standingOf(cluster);
+      const both = groupSummary(lab);
       two.close(0);
       rejoin(one, 0);
-      const again = standingOf(cluster);
+      const again = groupSummary(lab);
       one.close(0);
-      return [alone, both, again, standingOf(cluster)];
+      return [alone, both, again, groupSummary(lab)];
     },
     expected: ['Stable 1 one-1[0,1]', 'Stable 2 one-1[0] two-2[1]', 'Stable 3 one-1[0,1]', 'Empty 4'],
   },
@@ -30,9 +30,9 @@ export const groupRules: readonly Rule[] = [
     rule: 'G1',
     says: 'a rebalance goes through PreparingRebalance, CompletingRebalance and Stable',
     seen: () => {
-      const cluster = groupCluster(2);
-      member(cluster, 'one').poll(0);
-      return history(cluster);
+      const lab = groupLab(2);
+      member(lab, 'one').poll(0);
+      return history(lab);
     },
     expected: ['0 one-1 joined', '0 PreparingRebalance 0', '0 CompletingRebalance 1', '0 Stable 1'],
   },
@@ -40,18 +40,18 @@ export const groupRules: readonly Rule[] = [
     rule: 'G2',
     says: 'the first rebalance of an empty group waits 3 s, and whoever comes in the meantime extends it by as much',
     seen: () => {
-      const cluster = groupCluster(2, 0, { 'group.initial.rebalance.delay.ms': 3 * second });
-      const one = member(cluster, 'one');
-      const two = member(cluster, 'two');
+      const lab = groupLab(2, 0, { 'group.initial.rebalance.delay.ms': 3 * second });
+      const one = member(lab, 'one');
+      const two = member(lab, 'two');
       one.poll(0);
-      const due = [cluster.nextInstant(60 * second)];
-      cluster.tick(2 * second);
+      const due = [lab.nextInstant(60 * second)];
+      lab.tick(2 * second);
       two.poll(2 * second);
-      due.push(cluster.nextInstant(60 * second));
-      cluster.tick(3 * second);
-      due.push(cluster.nextInstant(60 * second));
-      cluster.tick(6 * second);
-      return [due, history(cluster), one.assignment(), two.assignment()];
+      due.push(lab.nextInstant(60 * second));
+      lab.tick(3 * second);
+      due.push(lab.nextInstant(60 * second));
+      lab.tick(6 * second);
+      return [due, history(lab), one.assignment(), two.assignment()];
     },
     expected: [
       [3000, 3000, 6000],
@@ -64,12 +64,12 @@ export const groupRules: readonly Rule[] = [
     rule: 'G2',
     says: 'the wait is never extended beyond the rebalance timeout',
     seen: () => {
-      const cluster = groupCluster(1, 0, { 'group.initial.rebalance.delay.ms': 3 * second });
+      const lab = groupLab(1, 0, { 'group.initial.rebalance.delay.ms': 3 * second });
       for (let number = 0; number < 4; number++) {
-        member(cluster, `c${number}`, { 'max.poll.interval.ms': 7 * second }).poll(number * 2 * second);
-        cluster.tick((number + 1) * 2 * second);
+        member(lab, `c${number}`, { 'max.poll.interval.ms': 7 * second }).poll(number * 2 * second);
+        lab.tick((number + 1) * 2 * second);
       }
-      return history(cluster).at(-1);
+      return history(lab).at(-1);
     },
     expected: '7000 Stable 1',
   },
@@ -77,18 +77,18 @@ export const groupRules: readonly Rule[] = [
     rule: 'G3',
     says: 'a rebalance waits for the members that are there, and each learns of it by its next heartbeat, at no poll before',
     seen: () => {
-      const cluster = groupCluster(2);
-      const one = member(cluster, 'one');
-      const two = member(cluster, 'two');
+      const lab = groupLab(2);
+      const one = member(lab, 'one');
+      const two = member(lab, 'two');
       one.poll(0);
-      cluster.tick(10 * second);
+      lab.tick(10 * second);
       two.poll(10 * second);
       one.poll(11 * second);
-      const waiting = [standingOf(cluster), one.assignment(), two.assignment(), two.membershipState];
-      cluster.tick(12 * second);
-      const told = standingOf(cluster);
+      const waiting = [groupSummary(lab), one.assignment(), two.assignment(), two.membershipState];
+      lab.tick(12 * second);
+      const told = groupSummary(lab);
       one.poll(12_500);
-      return [waiting, told, history(cluster).at(-1), standingOf(cluster), deeds(one), deeds(two)];
+      return [waiting, told, history(lab).at(-1), groupSummary(lab), eventsOf(one), eventsOf(two)];
     },
     expected: [
       ['PreparingRebalance 1 one-1[] two-2[]', [0, 1], [], 'joining'],
@@ -103,14 +103,14 @@ export const groupRules: readonly Rule[] = [
     rule: 'G3',
     says: 'a member that has not rejoined yet may still commit, for the broker takes commits in PreparingRebalance',
     seen: () => {
-      const cluster = groupCluster(2, 3);
-      const one = member(cluster, 'one');
+      const lab = groupLab(2, 3);
+      const one = member(lab, 'one');
       one.poll(0);
       readMany(one, 0);
-      member(cluster, 'two').poll(10 * second);
-      const before = [standingOf(cluster), refusal(() => one.commit(1, 2, 11 * second))];
+      member(lab, 'two').poll(10 * second);
+      const before = [groupSummary(lab), refusal(() => one.commit(1, 2, 11 * second))];
       one.poll(12 * second);
-      return [before, cluster.committed('history', topic, 1)];
+      return [before, lab.committed('history', topic, 1)];
     },
     expected: [['PreparingRebalance 1 one-1[] two-2[]', 'accepted'], 2],
   },
@@ -118,15 +118,15 @@ export const groupRules: readonly Rule[] = [
     rule: 'G3',
     says: 'a member that waits in poll learns of the rebalance by its next heartbeat and rejoins at once',
     seen: () => {
-      const cluster = groupCluster(2);
-      const one = member(cluster, 'one');
+      const lab = groupLab(2);
+      const one = member(lab, 'one');
       one.poll(0);
       one.waitInPoll();
-      cluster.tick(10 * second);
-      member(cluster, 'two').poll(10 * second);
-      const due = cluster.nextInstant(60 * second);
-      cluster.tick(12 * second);
-      return [due, standingOf(cluster)];
+      lab.tick(10 * second);
+      member(lab, 'two').poll(10 * second);
+      const due = lab.nextInstant(60 * second);
+      lab.tick(12 * second);
+      return [due, groupSummary(lab)];
     },
     expected: [12_000, 'Stable 2 one-1[0] two-2[1]'],
   },
@@ -134,16 +134,16 @@ export const groupRules: readonly Rule[] = [
     rule: 'G3',
     says: 'a dynamic member that has not rejoined by the rebalance timeout is removed, and is a zombie',
     seen: () => {
-      const cluster = groupCluster(2);
-      const [one, two] = pair(cluster, { 'max.poll.interval.ms': 30 * second });
-      cluster.tick(10 * second);
+      const lab = groupLab(2);
+      const [one, two] = pair(lab, { 'max.poll.interval.ms': 30 * second });
+      lab.tick(10 * second);
       two.freeze(10 * second);
-      member(cluster, 'three', { 'max.poll.interval.ms': 30 * second }).poll(12 * second);
+      member(lab, 'three', { 'max.poll.interval.ms': 30 * second }).poll(12 * second);
       one.poll(12 * second);
       one.waitInPoll();
-      cluster.tick(60 * second);
+      lab.tick(60 * second);
       two.thaw(60 * second);
-      return [history(cluster), standingOf(cluster), refusal(() => two.commit(1, 1, 60 * second))];
+      return [history(lab), groupSummary(lab), refusal(() => two.commit(1, 1, 60 * second))];
     },
     expected: [
       [
@@ -161,16 +161,16 @@ export const groupRules: readonly Rule[] = [
     rule: 'G4',
     says: 'heartbeats keep a member for ever; after its death the session runs from the last one',
     seen: () => {
-      const cluster = groupCluster(2);
-      const [one, two] = pair(cluster);
+      const lab = groupLab(2);
+      const [one, two] = pair(lab);
       one.waitInPoll();
       two.waitInPoll();
-      cluster.tick(3600 * second);
-      const alive = [standingOf(cluster), cluster.nextInstant(86_400 * second)];
+      lab.tick(3600 * second);
+      const alive = [groupSummary(lab), lab.nextInstant(86_400 * second)];
       two.crash(3601 * second);
-      const due = cluster.nextInstant(86_400 * second);
-      cluster.tick(3700 * second);
-      return [alive, due, history(cluster), standingOf(cluster)];
+      const due = lab.nextInstant(86_400 * second);
+      lab.tick(3700 * second);
+      return [alive, due, history(lab), groupSummary(lab)];
     },
     expected: [
       ['Stable 2 one-1[0] two-2[1]', null],
@@ -189,15 +189,15 @@ export const groupRules: readonly Rule[] = [
     says: 'a poll renews no session: only the heartbeats of the rhythm count, and the commits',
     seen: () =>
       [false, true].map((commits) => {
-        const cluster = groupCluster(1, 1);
-        const one = member(cluster, 'one');
+        const lab = groupLab(1, 1);
+        const one = member(lab, 'one');
         one.poll(0);
-        cluster.tick(10 * second);
+        lab.tick(10 * second);
         one.poll(10 * second);
         if (commits) one.commit(0, 1, 10 * second);
         one.crash(10_500);
-        cluster.tick(60 * second);
-        return history(cluster).find((line) => line.includes('session'));
+        lab.tick(60 * second);
+        return history(lab).find((line) => line.includes('session'));
       }),
     expected: ['54000 one-1 session-timeout', '55000 one-1 session-timeout'],
   },
@@ -205,16 +205,16 @@ export const groupRules: readonly Rule[] = [
     rule: 'G4',
     says: 'a process that goes on after it stood still sends the heartbeat it has missed at once, and goes on from there',
     seen: () => {
-      const cluster = groupCluster(2);
-      const [one, two] = pair(cluster);
+      const lab = groupLab(2);
+      const [one, two] = pair(lab);
       one.waitInPoll();
       two.freeze(4 * second);
-      cluster.tick(10_500);
+      lab.tick(10_500);
       two.thaw(10_500);
-      cluster.tick(13 * second);
+      lab.tick(13 * second);
       two.crash(13 * second);
-      cluster.tick(80 * second);
-      return history(cluster)[0];
+      lab.tick(80 * second);
+      return history(lab)[0];
     },
     expected: '55500 two-2 session-timeout',
   },
@@ -222,16 +222,16 @@ export const groupRules: readonly Rule[] = [
     rule: 'G4',
     says: 'a process that stands still as a whole sends no heartbeats; what it then commits, the broker refuses',
     seen: () => {
-      const cluster = groupCluster(2, 3);
-      const [one, two] = pair(cluster);
+      const lab = groupLab(2, 3);
+      const [one, two] = pair(lab);
       one.waitInPoll();
       two.read(1);
       two.freeze(10 * second);
-      cluster.tick(60 * second);
+      lab.tick(60 * second);
       two.thaw(60 * second);
-      const evicted = history(cluster)[0];
+      const evicted = history(lab)[0];
       const commit = refusal(() => two.commit(1, 1, 60 * second));
-      return [evicted, standingOf(cluster), commit, refusal(() => two.commit(1, 1, 60 * second))];
+      return [evicted, groupSummary(lab), commit, refusal(() => two.commit(1, 1, 60 * second))];
     },
     expected: [
       '54000 two-2 session-timeout',
@@ -245,7 +245,7 @@ export const groupRules: readonly Rule[] = [
     says: 'a session timeout outside what the broker allows is refused at the first poll',
     seen: () =>
       [5_999, 6_000, 1_800_000, 1_800_001].map((timeout) =>
-        answer(() => member(groupCluster(1), 'one', { 'session.timeout.ms': timeout }).poll(0)),
+        answer(() => member(groupLab(1), 'one', { 'session.timeout.ms': timeout }).poll(0)),
       ),
     expected: ['INVALID_SESSION_TIMEOUT', 'accepted', 'accepted', 'INVALID_SESSION_TIMEOUT'],
   },
@@ -253,17 +253,17 @@ export const groupRules: readonly Rule[] = [
     rule: 'G5',
     says: 'a client that does not poll for max.poll.interval.ms leaves by itself, and works on as a zombie',
     seen: () => {
-      const cluster = groupCluster(2, 3);
-      const [one, two] = pair(cluster);
+      const lab = groupLab(2, 3);
+      const [one, two] = pair(lab);
       one.waitInPoll();
       two.read(1);
-      const due = cluster.nextInstant(3600 * second);
-      cluster.tick(300 * second);
-      const left = [deeds(two), history(cluster)];
+      const due = lab.nextInstant(3600 * second);
+      lab.tick(300 * second);
+      const left = [eventsOf(two), history(lab)];
       const zombie = [two.assignment(), two.read(1)?.offset, refusal(() => two.commit(1, 2, 301 * second))];
-      cluster.tick(303 * second);
+      lab.tick(303 * second);
       two.poll(304 * second);
-      return [due, left, zombie, deeds(two), cluster.committed('history', topic, 1)];
+      return [due, left, zombie, eventsOf(two), lab.committed('history', topic, 1)];
     },
     expected: [
       300_000,
@@ -277,12 +277,12 @@ export const groupRules: readonly Rule[] = [
     rule: 'G6',
     says: 'eager: every member gives up all its partitions before it rejoins, also those that it gets back',
     seen: () => {
-      const cluster = groupCluster(3);
-      const [one, two] = pair(cluster);
-      member(cluster, 'three').poll(0);
+      const lab = groupLab(3);
+      const [one, two] = pair(lab);
+      member(lab, 'three').poll(0);
       rejoin(one, 0);
       rejoin(two, 0);
-      return [deeds(one), deeds(two), standingOf(cluster)];
+      return [eventsOf(one), eventsOf(two), groupSummary(lab)];
     },
     expected: [
       ['revoked 0,1', 'assigned 0 in 3'],
@@ -294,9 +294,9 @@ export const groupRules: readonly Rule[] = [
     rule: 'G10',
     says: 'each partition goes to one member, and members beyond the partitions are idle',
     seen: () => {
-      const cluster = groupCluster(1);
-      pair(cluster);
-      return standingOf(cluster);
+      const lab = groupLab(1);
+      pair(lab);
+      return groupSummary(lab);
     },
     expected: 'Stable 2 one-1[0] two-2[]',
   },
@@ -305,10 +305,10 @@ export const groupRules: readonly Rule[] = [
     says: 'ranges: the first members get one more; static members come first, by instance id, then others by member id',
     seen: () => {
       const members = [
-        { memberId: 'c-1', instanceId: null },
-        { memberId: 'b-2', instanceId: null },
-        { memberId: 'z-3', instanceId: 'z' },
-        { memberId: 'y-4', instanceId: 'y' },
+        { memberId: 'c-1', groupInstanceId: null },
+        { memberId: 'b-2', groupInstanceId: null },
+        { memberId: 'z-3', groupInstanceId: 'z' },
+        { memberId: 'y-4', groupInstanceId: 'y' },
       ];
       return [7, 2].map((partitions) => Object.fromEntries(assignRanges(members, partitions)));
     },
@@ -321,19 +321,19 @@ export const groupRules: readonly Rule[] = [
     rule: 'G11',
     says: 'a record that fails blocks its partition: going on and committing past it is the only way not to see it again',
     seen: () => {
-      const cluster = groupCluster(1, 3);
-      const one = member(cluster, 'one');
+      const lab = groupLab(1, 3);
+      const one = member(lab, 'one');
       one.poll(0);
       const first = readMany(one, 0).map(({ offset }) => offset);
       // Record 1 failed: as long as it is to be tried again, no offset beyond it may be committed.
       one.commit(0, 1, 0);
       one.close(0);
-      const two = member(cluster, 'two');
+      const two = member(lab, 'two');
       two.poll(0);
       const second = readMany(two, 0).map(({ offset }) => offset);
       two.commit(0, 2, 0);
       two.close(0);
-      const three = member(cluster, 'three');
+      const three = member(lab, 'three');
       three.poll(0);
       return [first, second, readMany(three, 0).map(({ offset }) => offset)];
     },
@@ -343,12 +343,12 @@ export const groupRules: readonly Rule[] = [
     rule: 'G6',
     says: 'a consumer that closes while it waits for its assignment leaves the group, and stays away',
     seen: () => {
-      const cluster = groupCluster(1, 0, { 'group.initial.rebalance.delay.ms': 3 * second });
-      const one = member(cluster, 'one');
+      const lab = groupLab(1, 0, { 'group.initial.rebalance.delay.ms': 3 * second });
+      const one = member(lab, 'one');
       one.poll(0);
       one.close(1 * second);
-      cluster.tick(60 * second);
-      return [history(cluster), answer(() => one.poll(60 * second))];
+      lab.tick(60 * second);
+      return [history(lab), answer(() => one.poll(60 * second))];
     },
     expected: [
       ['0 one-1 joined', '0 PreparingRebalance 0', '1000 one-1 left', '3000 Empty 1'],
@@ -359,17 +359,17 @@ export const groupRules: readonly Rule[] = [
     rule: 'G6',
     says: 'a leader that dies while the others have yet to rejoin holds the group up until its session runs out',
     seen: () => {
-      const cluster = groupCluster(2, 0, { 'group.initial.rebalance.delay.ms': 3 * second });
-      const one = member(cluster, 'one');
-      const two = member(cluster, 'two');
+      const lab = groupLab(2, 0, { 'group.initial.rebalance.delay.ms': 3 * second });
+      const one = member(lab, 'one');
+      const two = member(lab, 'two');
       one.poll(0);
       two.poll(0);
       one.crash(1 * second);
-      cluster.tick(10 * second);
-      const held = [standingOf(cluster), two.membershipState, refusal(() => two.commit(0, 0, 10 * second))];
-      history(cluster);
-      cluster.tick(60 * second);
-      return [held, history(cluster), two.assignment()];
+      lab.tick(10 * second);
+      const held = [groupSummary(lab), two.membershipState, refusal(() => two.commit(0, 0, 10 * second))];
+      history(lab);
+      lab.tick(60 * second);
+      return [held, history(lab), two.assignment()];
     },
     expected: [
       [
@@ -383,30 +383,33 @@ export const groupRules: readonly Rule[] = [
   },
   {
     rule: 'G6',
-    says: 'members with different topics are refused by name, not imitated',
+    says: 'a group reads several topics: the leader divides each among the members that subscribe to it',
     seen: () => {
-      const cluster = groupCluster(1);
-      cluster.createTopic('other', 1);
-      member(cluster, 'one').poll(0);
-      const stranger = new Consumer(cluster, { group: 'history', topic: 'other', partitions: null, reset: 'latest' });
-      stranger.start(0);
-      return answer(() => stranger.poll(0));
+      const lab = groupLab(2);
+      lab.createTopic('other', 3);
+      const [one, two] = pair(lab);
+      const third = new Consumer(lab, { group: 'history', topic: 'other', partitions: null, reset: 'latest' });
+      third.start(0);
+      third.poll(0);
+      rejoin(one, 0);
+      rejoin(two, 0);
+      return [one, two, third].map((consumer) => consumer.assignment());
     },
-    expected: 'ConfigException',
+    expected: [[0], [1], [0, 1, 2]],
   },
   {
     rule: 'L11',
     says: 'a group gets new partitions when its leader looks again, after metadata.max.age.ms',
     seen: () => {
-      const cluster = groupCluster(2);
-      const [one, two] = pair(cluster);
-      cluster.addPartitions(topic, 4, 10 * second);
+      const lab = groupLab(2);
+      const [one, two] = pair(lab);
+      lab.admin.createPartitions(topic, 4, 10 * second);
       one.poll(299 * second);
-      const before = standingOf(cluster);
+      const before = groupSummary(lab);
       two.poll(299 * second);
       one.poll(300 * second);
       two.poll(301 * second);
-      return [before, standingOf(cluster)];
+      return [before, groupSummary(lab)];
     },
     expected: ['Stable 2 one-1[0] two-2[1]', 'Stable 3 one-1[0,1] two-2[2,3]'],
   },

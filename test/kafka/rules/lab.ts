@@ -1,10 +1,20 @@
-import { Cluster } from '../../../src/kafka/broker/cluster.js';
+import { Broker } from '../../../src/kafka/broker/broker.js';
+import type { BrokerEvent } from '../../../src/kafka/broker/broker-event.js';
 import type { PartitionLog } from '../../../src/kafka/broker/partition-log.js';
-import { Consumer, type ConsumerOptions } from '../../../src/kafka/consumer/consumer.js';
+import { Admin } from '../../../src/kafka/client/admin.js';
+import { BrokerLink } from '../../../src/kafka/client/broker-link.js';
+import { sendOffsetCommit } from '../../../src/kafka/client/offset-commit.js';
+import type { BrokerOverrides, TopicOverrides } from '../../../src/kafka/config/broker-config.js';
+import { Consumer } from '../../../src/kafka/consumer/consumer.js';
+import type { ConsumerOptions } from '../../../src/kafka/consumer/consumer-options.js';
+import { Fetcher } from '../../../src/kafka/consumer/fetcher.js';
 import { KafkaRefusal } from '../../../src/kafka/errors.js';
+import { Network } from '../../../src/kafka/network.js';
+import { noMember } from '../../../src/kafka/protocol/heartbeat.js';
+import { batchOf, logRecordOf } from '../../../src/kafka/protocol/record-text.js';
 import { type LogRecord, type NewRecord, recordName } from '../../../src/model/record.js';
 
-/** One rule of Kafka, by the code that the sources name it with, as something to watch: what is seen, and what must be seen. */
+/** One test case of a rule in docs/kafka-rules.md. */
 export interface Rule {
   readonly rule: string;
   readonly says: string;
@@ -14,47 +24,104 @@ export interface Rule {
 
 export const topic = 'tickets.status.v1';
 
+/** A broker on a virtual clock, with shortcuts for the requests and the state that many tests need. */
+export class Lab extends Network {
+  readonly admin = new Admin(this);
+  readonly link = new BrokerLink(this, 'c');
+  readonly fetcher = new Fetcher(this.link, 'history', topic);
+
+  constructor(config: BrokerOverrides = {}, now = 0) {
+    super(new Broker(config, now), now);
+  }
+
+  createTopic(name: string, partitions: number, config: TopicOverrides = {}): void {
+    this.broker.createTopic(name, partitions, config);
+  }
+
+  partition(name: string, partition: number): PartitionLog {
+    return this.broker.partition(name, partition);
+  }
+
+  committed(group: string, name: string, partition: number): number | null {
+    return this.broker.committed(group, name, partition)?.offset ?? null;
+  }
+
+  /** @throws KafkaRefusal the broker's error. */
+  commitOffset(
+    group: string,
+    name: string,
+    partition: number,
+    offset: number,
+    { metadata = '', member = noMember, now = this.now } = {},
+  ): void {
+    const error = sendOffsetCommit(this.link, { group, topic: name }, { partition, offset, metadata, member }, now);
+    if (error) throw new KafkaRefusal(error, 'refused');
+  }
+
+  /** The first record that a fetch from `offset` of partition 0 gets. */
+  read(offset: number): LogRecord | null {
+    return this.fetcher.records(0, offset, 1)[0] ?? null;
+  }
+
+  /** Takes all of the broker's events, and returns those of one kind. */
+  take<Kind extends BrokerEvent['kind']>(kind: Kind): (BrokerEvent & { kind: Kind })[] {
+    return this.broker.takeEvents().filter((event): event is BrokerEvent & { kind: Kind } => event.kind === kind);
+  }
+}
+
+/** Appends a batch of one record without a request, and returns the record as it is stored. */
+export function write(log: PartitionLog, record: NewRecord, timestamp: number, now = timestamp): LogRecord {
+  log.append(batchOf(record, timestamp), now);
+  return recordsOf(log).at(-1)!;
+}
+
+export function recordsOf(log: PartitionLog): LogRecord[] {
+  return log
+    .batches()
+    .flatMap((batch) => batch.records.map((each) => logRecordOf(log.topic, log.partition, batch, each)));
+}
+
 export function newRecord(fields: Partial<NewRecord> = {}): NewRecord {
   return { topic, partition: null, key: null, value: null, headers: [], ...fields };
 }
 
-/** A cluster whose one topic has `counts.length` partitions, with so many records in each; values are `a`, `b`, `c`, ... */
-export function clusterWith(...counts: number[]): Cluster {
-  const cluster = new Cluster();
-  cluster.createTopic(topic, counts.length);
+/** One topic with a partition for each of `counts`, holding that many records. The values are `a`, `b`, `c`, ... */
+export function labWith(...counts: number[]): Lab {
+  const lab = new Lab();
+  lab.createTopic(topic, counts.length);
   counts.forEach((count, partition) => {
-    append(cluster, partition, count);
+    append(lab, partition, count);
   });
-  return cluster;
+  return lab;
 }
 
-export function append(cluster: Cluster, partition: number, count = 1): void {
-  const log = cluster.partition(topic, partition);
+export function append(lab: Lab, partition: number, count = 1): void {
+  const log = lab.partition(topic, partition);
   for (let number = 0; number < count; number++) {
-    log.append(newRecord({ value: String.fromCharCode('a'.charCodeAt(0) + log.end) }), 0);
+    write(log, newRecord({ value: String.fromCharCode('a'.charCodeAt(0) + log.end) }), 0);
   }
 }
 
-/** A partition of `end` records, of which those below `start` are deleted, and a group that stands at `committed`. */
-export function standing(at: { end: number; start?: number; committed?: number }): Cluster {
-  const cluster = clusterWith(at.end);
-  cluster.partition(topic, 0).deleteBefore(at.start ?? 0);
-  if (at.committed !== undefined) cluster.commitOffset('history', topic, 0, at.committed);
-  return cluster;
+/** A partition of `end` records, of which those below `start` are deleted, and a group that has committed `committed`. */
+export function labAt(at: { end: number; start?: number; committed?: number }): Lab {
+  const lab = labWith(at.end);
+  lab.partition(topic, 0).deleteBefore(at.start ?? 0);
+  if (at.committed !== undefined) lab.commitOffset('history', topic, 0, at.committed);
+  return lab;
 }
 
 export function bounds({ start, highWatermark, end }: PartitionLog): unknown {
   return { start, highWatermark, end };
 }
 
-/** A consumer that has taken up its partitions, partition 0 of group `history` unless said. */
-export function reader(cluster: Cluster, options: Partial<ConsumerOptions> = {}): Consumer {
-  const consumer = new Consumer(cluster, { group: 'history', topic, partitions: [0], reset: 'latest', ...options });
+/** A started consumer. By default it reads partition 0 for the group `history`. */
+export function reader(lab: Lab, options: Partial<ConsumerOptions> = {}): Consumer {
+  const consumer = new Consumer(lab, { group: 'history', topic, partitions: [0], reset: 'latest', ...options });
   consumer.start(0);
   return consumer;
 }
 
-/** Where the consumer's positions have been moved since it was last asked. */
+/** The consumer's position changes since the last call. */
 export function moves(consumer: Consumer): unknown[] {
   return consumer.takeEvents().flatMap((event) => {
     if (event.kind !== 'position-moved') return [];
@@ -71,17 +138,16 @@ export function fetched(consumer: Consumer): { partitions: readonly number[]; ch
 
 /** What the client remembers and what the broker stores, for one partition. */
 export function offsets(consumer: Consumer, partition = 0): unknown {
-  const { group } = consumer.options;
   return {
     position: consumer.position(partition),
-    committed: consumer.cluster.committed(group, topic, partition),
+    committed: consumer.fetcher.committed(partition),
   };
 }
 
 /** Reads until there is nothing left, the lowest partition first, and names each record with its value. */
 export function readAll(consumer: Consumer): string[] {
   const names: string[] = [];
-  // No log here holds so many records: a position that is reset again and again must not keep the test going for ever.
+  // The limit ends the test if a position is reset again and again.
   while (names.length < 100) {
     const [partition] = consumer.readyPartitions(0);
     if (partition === undefined) return names;

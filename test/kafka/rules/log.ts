@@ -1,13 +1,25 @@
-import { PartitionLog } from '../../../src/kafka/broker/partition-log.js';
 import { lastHeader } from '../../../src/kafka/headers.js';
 import type { Headers } from '../../../src/model/record.js';
-import { answer, append, bounds, clusterWith, newRecord, type Rule, readAll, reader, topic } from './lab.js';
+import {
+  answer,
+  append,
+  bounds,
+  type Lab,
+  labWith,
+  newRecord,
+  type Rule,
+  readAll,
+  reader,
+  recordsOf,
+  topic,
+  write,
+} from './lab.js';
 
 /** A partition that had five records, of which the first two are deleted. */
-function shortened(): PartitionLog {
-  const log = clusterWith(5).partition(topic, 0);
-  log.deleteBefore(2);
-  return log;
+function shortened(): Lab {
+  const lab = labWith(5);
+  lab.admin.deleteRecords(topic, 0, 2, 0);
+  return lab;
 }
 
 const headers: Headers = [
@@ -24,10 +36,10 @@ export const logRules: readonly Rule[] = [
     rule: 'L1',
     says: 'each partition gives its own offsets, from 0, one after another',
     seen: () => {
-      const logs = clusterWith(0, 0).partitions(topic);
+      const logs = labWith(0, 0).broker.partitions(topic);
       return [0, 0, 1, 0].map((partition) => {
-        const appended = logs[partition]?.append(newRecord(), 0);
-        return [appended?.partition, appended?.offset];
+        const appended = write(logs[partition]!, newRecord(), 0);
+        return [appended.partition, appended.offset];
       });
     },
     expected: [
@@ -41,9 +53,9 @@ export const logRules: readonly Rule[] = [
     rule: 'L1',
     says: 'an offset is never used again, even when the partition has become empty',
     seen: () => {
-      const log = clusterWith(3).partition(topic, 0);
+      const log = labWith(3).partition(topic, 0);
       log.deleteBefore(3);
-      return [log.records().length, log.append(newRecord(), 0).offset];
+      return [recordsOf(log).length, write(log, newRecord(), 0).offset];
     },
     expected: [0, 3],
   },
@@ -61,15 +73,15 @@ export const logRules: readonly Rule[] = [
     rule: 'L2',
     says: 'a partition is read in the order in which it was written, whatever the timestamps say',
     seen: () => {
-      const cluster = clusterWith(0);
-      const log = cluster.partition(topic, 0);
+      const lab = labWith(0);
+      const log = lab.partition(topic, 0);
       for (const [value, timestamp] of [
         ['x', 30],
         ['y', 10],
         ['z', 20],
       ] as const)
-        log.append(newRecord({ value }), timestamp);
-      return readAll(reader(cluster, { reset: 'earliest' }));
+        write(log, newRecord({ value }), timestamp);
+      return readAll(reader(lab, { reset: 'earliest' }));
     },
     expected: [`${topic}-0@0 x`, `${topic}-0@1 y`, `${topic}-0@2 z`],
   },
@@ -77,9 +89,9 @@ export const logRules: readonly Rule[] = [
     rule: 'L2',
     says: 'between partitions there is no order: what was written last may be read first',
     seen: () => {
-      const cluster = clusterWith(1, 0);
-      append(cluster, 1);
-      const consumer = reader(cluster, { reset: 'earliest', partitions: [0, 1] });
+      const lab = labWith(1, 0);
+      append(lab, 1);
+      const consumer = reader(lab, { reset: 'earliest', partitions: [0, 1] });
       const first = consumer.readyPartitions(0);
       return [first, consumer.read(1)?.partition, consumer.read(0)?.partition];
     },
@@ -88,7 +100,7 @@ export const logRules: readonly Rule[] = [
   {
     rule: 'L3',
     says: 'the log start is 0 until a deletion moves it to the first offset that stays',
-    seen: () => [bounds(clusterWith(5).partition(topic, 0)), bounds(shortened())],
+    seen: () => [bounds(labWith(5).partition(topic, 0)), bounds(shortened().partition(topic, 0))],
     expected: [
       { start: 0, highWatermark: 5, end: 5 },
       { start: 2, highWatermark: 5, end: 5 },
@@ -98,10 +110,10 @@ export const logRules: readonly Rule[] = [
     rule: 'L3',
     says: 'the log start never goes back',
     seen: () => {
-      const log = shortened();
+      const log = shortened().partition(topic, 0);
       log.deleteBefore(2);
       log.deleteBefore(1);
-      return [bounds(log), log.records().map(({ offset }) => offset)];
+      return [bounds(log), recordsOf(log).map(({ offset }) => offset)];
     },
     expected: [{ start: 2, highWatermark: 5, end: 5 }, [2, 3, 4]],
   },
@@ -109,8 +121,9 @@ export const logRules: readonly Rule[] = [
     rule: 'L3',
     says: 'the log start may reach the high watermark, and never passes it',
     seen: () => {
-      const log = shortened();
-      const refused = answer(() => log.deleteBefore(6));
+      const lab = shortened();
+      const log = lab.partition(topic, 0);
+      const refused = answer(() => lab.admin.deleteRecords(topic, 0, 6, 0));
       const before = bounds(log);
       log.deleteBefore(5);
       return [refused, before, bounds(log)];
@@ -120,7 +133,7 @@ export const logRules: readonly Rule[] = [
   {
     rule: 'L4',
     says: 'the log end is 0 in a partition never written, then one past the last record',
-    seen: () => clusterWith(0, 1, 4).partitions(topic).map(bounds),
+    seen: () => labWith(0, 1, 4).broker.partitions(topic).map(bounds),
     expected: [
       { start: 0, highWatermark: 0, end: 0 },
       { start: 0, highWatermark: 1, end: 1 },
@@ -131,12 +144,12 @@ export const logRules: readonly Rule[] = [
     rule: 'L4',
     says: 'with one replica the high watermark follows the log end at once, and consumers read up to it',
     seen: () => {
-      const cluster = clusterWith(0);
-      const consumer = reader(cluster, { reset: 'earliest' });
+      const lab = labWith(0);
+      const consumer = reader(lab, { reset: 'earliest' });
       const ready = [consumer.readyPartitions(0)];
-      append(cluster, 0);
+      append(lab, 0);
       ready.push(consumer.readyPartitions(0));
-      return [ready, bounds(cluster.partition(topic, 0))];
+      return [ready, bounds(lab.partition(topic, 0))];
     },
     expected: [[[], [0]], { start: 0, highWatermark: 1, end: 1 }],
   },
@@ -149,18 +162,18 @@ export const logRules: readonly Rule[] = [
   {
     rule: 'L6',
     says: 'a fetch at the log end is empty and no error, also in an empty partition',
-    seen: () => [shortened().read(5), new PartitionLog(topic, 0).read(0)],
+    seen: () => [shortened().read(5), labWith(0).read(0)],
     expected: [null, null],
   },
   {
     rule: 'L6',
     says: 'between the high watermark and the log end there is nothing to read yet, and no error',
     seen: () => {
-      const cluster = clusterWith(2);
-      cluster.pauseReplication(topic);
-      append(cluster, 0, 2);
-      const log = cluster.partition(topic, 0);
-      return [bounds(log), [1, 2, 3, 4].map((offset) => log.read(offset)?.value), answer(() => log.read(5))];
+      const lab = labWith(2);
+      lab.broker.pauseReplication(topic);
+      append(lab, 0, 2);
+      const log = lab.partition(topic, 0);
+      return [bounds(log), [1, 2, 3, 4].map((offset) => lab.read(offset)?.value), answer(() => lab.read(5))];
     },
     expected: [{ start: 0, highWatermark: 2, end: 4 }, ['b', undefined, undefined, undefined], 'OFFSET_OUT_OF_RANGE'],
   },
@@ -174,8 +187,8 @@ export const logRules: readonly Rule[] = [
     rule: 'L9',
     says: 'a record carries key, value, timestamp and headers as they were sent, with place and offset',
     seen: () => {
-      const log = clusterWith(0, 1).partition(topic, 1);
-      return log.append(newRecord({ key: 'ticket-42', value: '{}', headers }), 1_234);
+      const log = labWith(0, 1).partition(topic, 1);
+      return write(log, newRecord({ key: 'ticket-42', value: '{}', headers }), 1_234);
     },
     expected: { topic, partition: 1, offset: 1, key: 'ticket-42', value: '{}', headers, timestamp: 1_234 },
   },
@@ -183,10 +196,10 @@ export const logRules: readonly Rule[] = [
     rule: 'L9',
     says: 'key and value may be null, and null is not the empty text',
     seen: () => {
-      const log = clusterWith(0).partition(topic, 0);
-      log.append(newRecord({ key: null, value: null }), 0);
-      log.append(newRecord({ key: '', value: '' }), 0);
-      return log.records().map(({ key, value }) => [key, value]);
+      const log = labWith(0).partition(topic, 0);
+      write(log, newRecord({ key: null, value: null }), 0);
+      write(log, newRecord({ key: '', value: '' }), 0);
+      return recordsOf(log).map(({ key, value }) => [key, value]);
     },
     expected: [
       [null, null],
@@ -196,7 +209,7 @@ export const logRules: readonly Rule[] = [
   {
     rule: 'L9',
     says: 'headers are an ordered list: names may repeat, values may be null',
-    seen: () => clusterWith(0).partition(topic, 0).append(newRecord({ headers }), 0).headers,
+    seen: () => write(labWith(0).partition(topic, 0), newRecord({ headers }), 0).headers,
     expected: [
       ['trace', 'first'],
       ['event', 'event-ticket-900'],

@@ -1,38 +1,59 @@
-import { Cluster } from '../../../src/kafka/broker/cluster.js';
-import { Group, type MemberIdentity } from '../../../src/kafka/broker/group.js';
-import type { SyncRequest } from '../../../src/kafka/broker/group-coordinator.js';
-import { checkOffsetCommit } from '../../../src/kafka/broker/offset-commit.js';
-import { commitException } from '../../../src/kafka/client-exceptions.js';
-import { groupCluster, history, pair, standingOf } from './group-lab.js';
-import { answer, type Rule, topic } from './lab.js';
+import { Group } from '../../../src/kafka/broker/group.js';
+import { commitError } from '../../../src/kafka/broker/requests/offset-commit.js';
+import { commitException } from '../../../src/kafka/client/exceptions.js';
+import { decodeAssignment, encodeAssignment } from '../../../src/kafka/protocol/consumer-protocol.js';
+import { noMember } from '../../../src/kafka/protocol/heartbeat.js';
+import { groupLab, groupSummary, history, pair } from './group-lab.js';
+import { answer, Lab, type Rule, topic } from './lab.js';
 
-/** A group whose members are spoken for request by request, as nothing but the protocol. */
+/** A group without simulated clients: the test sends each request itself. */
 class Wire {
-  readonly cluster = new Cluster({ 'group.initial.rebalance.delay.ms': 0 }, 0);
+  readonly lab = new Lab({ 'group.initial.rebalance.delay.ms': 0 }, 0);
   readonly answers: string[] = [];
 
   constructor() {
-    this.cluster.createTopic(topic, 2);
+    this.lab.createTopic(topic, 2);
   }
 
-  join(memberId = '', instanceId: string | null = null, now = 0, metadata = ''): string {
-    const timeouts = { sessionTimeout: 45_000, rebalanceTimeout: 300_000, heartbeatInterval: null };
-    const request = { group: 'history', topic, memberId, clientId: 'c', instanceId, metadata, ...timeouts };
-    return this.cluster.coordinator.joinGroup(request, now, (reply) => {
-      this.answers.push(reply.error ?? `joined ${reply.generation}`);
+  /** Version 3 needs no extra round for the member id. */
+  join(memberId = '', groupInstanceId: string | null = null): void {
+    const body = {
+      ...{ groupId: 'history', memberId, groupInstanceId, sessionTimeoutMs: 45_000, rebalanceTimeoutMs: 300_000 },
+      ...{ protocolType: 'consumer', protocols: [{ name: 'range', metadata: new Uint8Array() }] },
+    };
+    this.lab.handle({ api: 'JoinGroup', apiVersion: groupInstanceId ? 9 : 3, clientId: 'c', now: 0, body }, (reply) => {
+      this.answers.push(reply.errorCode ?? `joined ${reply.generationId}`);
     });
   }
 
-  sync(memberId: string, generation: number, assigned: SyncRequest['assignments'] = new Map(), now = 0): void {
-    const request = { group: 'history', memberId, generation, instanceId: null, assignments: assigned };
-    this.cluster.coordinator.syncGroup(request, now, (reply) => {
-      this.answers.push(reply.error ?? `synced ${reply.partitions.join(',')}`);
+  sync(memberId: string, generationId: number, assigned = new Map<string, number[]>()): void {
+    const assignments = [...assigned].map(([id, partitions]) => ({
+      memberId: id,
+      assignment: encodeAssignment(new Map([[topic, partitions]])),
+    }));
+    const sender = { groupId: 'history', memberId, generationId, groupInstanceId: null };
+    this.lab.link.send('SyncGroup', { ...sender, protocolType: null, protocolName: null, assignments }, 0, (reply) => {
+      this.answers.push(reply.errorCode ?? `synced ${decodeAssignment(reply.assignment).get(topic) ?? ''}`);
     });
   }
 
-  commit(memberId: string, generation: number, instanceId: string | null = null, now = 0): readonly string[] | string {
-    const member: MemberIdentity = { memberId, generation, instanceId };
-    const code = answer(() => this.cluster.commitOffset('history', topic, 0, 1, { member, now }));
+  heartbeat(memberId: string, generationId: number, now = 0): string | null {
+    return this.lab.link.ask('Heartbeat', { groupId: 'history', memberId, generationId, groupInstanceId: null }, now)
+      .errorCode;
+  }
+
+  leave(memberId: string): void {
+    this.lab.link.ask('LeaveGroup', { groupId: 'history', members: [{ memberId, groupInstanceId: null }] });
+  }
+
+  commit(
+    memberId: string,
+    generationId: number,
+    groupInstanceId: string | null = null,
+    now = 0,
+  ): readonly string[] | string {
+    const member = { memberId, generationId, groupInstanceId };
+    const code = answer(() => this.lab.commitOffset('history', topic, 0, 1, { member, now }));
     return code === 'accepted' ? code : [code, commitException(code, 'sync')];
   }
 }
@@ -58,7 +79,7 @@ export const offsetCommitRules: readonly Rule[] = [
     says: 'group unknown, no generation: accepted, and a simple group comes into being',
     seen: () => {
       const wire = new Wire();
-      return [standingOf(wire.cluster), wire.commit('', -1), standingOf(wire.cluster)];
+      return [groupSummary(wire.lab), wire.commit('', -1), groupSummary(wire.lab)];
     },
     expected: ['unknown', 'accepted', 'Empty 0'],
   },
@@ -74,9 +95,7 @@ export const offsetCommitRules: readonly Rule[] = [
     seen: () => {
       const group = new Group('history', 0);
       group.transitionTo('Dead', 0);
-      return [-1, 1].map((generation) =>
-        answer(() => checkOffsetCommit(group, { memberId: '', generation, instanceId: null })),
-      );
+      return [-1, 1].map((generationId) => commitError(group, { ...noMember, generationId }));
     },
     expected: ['COORDINATOR_NOT_AVAILABLE', 'COORDINATOR_NOT_AVAILABLE'],
   },
@@ -85,8 +104,8 @@ export const offsetCommitRules: readonly Rule[] = [
     says: 'no generation and the group Empty: accepted, which is how offsets are reset',
     seen: () => {
       const wire = stable();
-      wire.cluster.coordinator.leaveGroup('history', 'c-1', 0);
-      return [standingOf(wire.cluster), wire.commit('', -1)];
+      wire.leave('c-1');
+      return [groupSummary(wire.lab), wire.commit('', -1)];
     },
     expected: ['Empty 2', 'accepted'],
   },
@@ -95,7 +114,7 @@ export const offsetCommitRules: readonly Rule[] = [
     says: 'a generation and the group Empty: the member is not there any more',
     seen: () => {
       const wire = stable();
-      wire.cluster.coordinator.leaveGroup('history', 'c-1', 0);
+      wire.leave('c-1');
       return wire.commit('c-1', 2);
     },
     expected: unknown,
@@ -144,9 +163,9 @@ export const offsetCommitRules: readonly Rule[] = [
     says: 'member and generation right, Stable or PreparingRebalance: accepted',
     seen: () => {
       const wire = stable();
-      const before = [standingOf(wire.cluster), wire.commit('c-1', 1)];
+      const before = [groupSummary(wire.lab), wire.commit('c-1', 1)];
       wire.join();
-      return [before, [standingOf(wire.cluster), wire.commit('c-1', 1)]];
+      return [before, [groupSummary(wire.lab), wire.commit('c-1', 1)]];
     },
     expected: [
       ['Stable 1 c-1[0,1]', 'accepted'],
@@ -161,7 +180,7 @@ export const offsetCommitRules: readonly Rule[] = [
       accepted.commit('c-1', 1, null, 20_000);
       const refused = stable();
       refused.commit('c-1', 7, null, 20_000);
-      return [accepted, refused].map(({ cluster }) => cluster.nextInstant(3_600_000));
+      return [accepted, refused].map(({ lab }) => lab.nextInstant(3_600_000));
     },
     expected: [65_000, 45_000],
   },
@@ -176,9 +195,9 @@ export const offsetCommitRules: readonly Rule[] = [
       wire.join('c-1');
       const both = wire.answers.splice(0);
       wire.sync('c-2', 2);
-      const held = [standingOf(wire.cluster), wire.answers.splice(0)];
-      wire.cluster.tick(45_000);
-      return [both, held, standingOf(wire.cluster), wire.answers];
+      const held = [groupSummary(wire.lab), wire.answers.splice(0)];
+      wire.lab.tick(45_000);
+      return [both, held, groupSummary(wire.lab), wire.answers];
     },
     expected: [
       ['joined 1', 'REBALANCE_IN_PROGRESS', 'joined 2', 'joined 2'],
@@ -192,8 +211,7 @@ export const offsetCommitRules: readonly Rule[] = [
     says: 'a heartbeat learns of a rebalance; while the group waits for its assignment all is well',
     seen: () => {
       const wire = new Wire();
-      const beat = (memberId: string, generation: number) =>
-        wire.cluster.coordinator.heartbeat('history', { memberId, generation, instanceId: null }, 0);
+      const beat = (memberId: string, generation: number) => wire.heartbeat(memberId, generation);
       const nobody = beat('c-1', 1);
       wire.join();
       const waiting = beat('c-1', 1);
@@ -219,14 +237,13 @@ export const offsetCommitRules: readonly Rule[] = [
       wire.join('c-1');
       wire.sync('c-1', 2);
       for (let now = 30_000; now < 300_000; now += 30_000) {
-        wire.cluster.tick(now);
-        for (const memberId of ['c-1', 'c-2'])
-          wire.cluster.coordinator.heartbeat('history', { memberId, generation: 2, instanceId: null }, now);
+        wire.lab.tick(now);
+        for (const memberId of ['c-1', 'c-2']) wire.heartbeat(memberId, 2, now);
       }
-      const before = standingOf(wire.cluster);
-      history(wire.cluster);
-      wire.cluster.tick(300_000);
-      return [before, history(wire.cluster)];
+      const before = groupSummary(wire.lab);
+      history(wire.lab);
+      wire.lab.tick(300_000);
+      return [before, history(wire.lab)];
     },
     expected: ['Stable 2 c-1[] c-2[]', ['300000 c-2 sync-timeout', '300000 PreparingRebalance 2']],
   },
@@ -242,7 +259,7 @@ export const offsetCommitRules: readonly Rule[] = [
       wire.answers.length = 0;
       wire.join('c-2');
       wire.sync('c-2', 2);
-      return [wire.answers, standingOf(wire.cluster)];
+      return [wire.answers, groupSummary(wire.lab)];
     },
     expected: [['joined 2', 'synced 0,1'], 'Stable 2 c-1[] c-2[0,1]'],
   },
@@ -250,11 +267,11 @@ export const offsetCommitRules: readonly Rule[] = [
     rule: 'G3',
     says: 'with other metadata it makes the group rebalance: a Java client sends its generation with it',
     seen: () => {
-      const cluster = groupCluster(2);
-      const [, two] = pair(cluster);
+      const lab = groupLab(2);
+      const [, two] = pair(lab);
       two.handleCommitError(two.prepareCommit(1, 0), 'sync', 'REBALANCE_IN_PROGRESS');
       two.poll(0);
-      return [standingOf(cluster), history(cluster)];
+      return [groupSummary(lab), history(lab)];
     },
     expected: ['PreparingRebalance 2 one-1[] two-2[]', ['0 PreparingRebalance 2']],
   },

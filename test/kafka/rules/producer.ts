@@ -1,13 +1,12 @@
 import { limits } from '../../../src/base/limits.js';
-import type { Cluster } from '../../../src/kafka/broker/cluster.js';
 import { Producer } from '../../../src/kafka/producer/producer.js';
 import { eventIdOf } from '../../../src/model/event-id.js';
 import type { NewRecord } from '../../../src/model/record.js';
-import { bounds, clusterWith, newRecord, type Rule, refusal, topic } from './lab.js';
+import { bounds, type Lab, labWith, newRecord, type Rule, recordsOf, refusal, topic } from './lab.js';
 
 /** Where each of `records` is placed, in one producer session over three partitions. */
 function placed(records: readonly Partial<NewRecord>[], partitions = 3): number[] {
-  const producer = new Producer(clusterWith(...Array<number>(partitions).fill(0)));
+  const producer = new Producer(labWith(...Array<number>(partitions).fill(0)));
   return records.map((fields) => producer.enqueue(newRecord(fields)).record.partition);
 }
 
@@ -16,11 +15,8 @@ const bytes = (count: number) => ({ value: 'v'.repeat(count) });
 const row = newRecord({ key: 'ticket-42', value: '{"event_id":"event-ticket-900"}' });
 
 /** The offsets and events of the partition in which `ticket-42` ends up. */
-function stored(cluster: Cluster): unknown {
-  return cluster
-    .partition(topic, 1)
-    .records()
-    .map((record) => [record.offset, eventIdOf(record)]);
+function stored(lab: Lab): unknown {
+  return recordsOf(lab.partition(topic, 1)).map((record) => [record.offset, eventIdOf(record)]);
 }
 
 export const producerRules: readonly Rule[] = [
@@ -70,9 +66,9 @@ export const producerRules: readonly Rule[] = [
     rule: 'P1',
     says: 'each topic has a sticky partition of its own (RecordAccumulator.TopicInfo), and bytes of one do not count in another',
     seen: () => {
-      const cluster = clusterWith(0, 0, 0);
-      cluster.createTopic('audit', 3);
-      const producer = new Producer(cluster);
+      const lab = labWith(0, 0, 0);
+      lab.createTopic('audit', 3);
+      const producer = new Producer(lab);
       return [
         newRecord({ topic: 'audit', ...bytes(batch) }),
         newRecord(bytes(1)),
@@ -89,7 +85,7 @@ export const producerRules: readonly Rule[] = [
     rule: 'P1',
     says: 'a send to a topic or partition that does not exist ends in a TimeoutException after max.block.ms',
     seen: () => {
-      const producer = new Producer(clusterWith(0, 0, 0));
+      const producer = new Producer(labWith(0, 0, 0));
       return [{ topic: 'nowhere' }, { topic: 'nowhere', key: 'ticket-42' }, { partition: 3 }, { partition: -1 }].map(
         (fields) => refusal(() => producer.enqueue(newRecord(fields))),
       );
@@ -100,13 +96,13 @@ export const producerRules: readonly Rule[] = [
     rule: 'P4',
     says: 'a send is enqueued, then acknowledged or refused; only the acknowledgement appends',
     seen: () => {
-      const cluster = clusterWith(0, 0, 0);
-      const producer = new Producer(cluster);
+      const lab = labWith(0, 0, 0);
+      const producer = new Producer(lab);
       const enqueued = producer.enqueue(row);
-      const pending = [enqueued, stored(cluster)];
-      const nacked = [producer.nack(enqueued), stored(cluster)];
+      const pending = [enqueued, stored(lab)];
+      const nacked = [producer.nack(enqueued), stored(lab)];
       const { enqueued: acked, appended } = producer.ack(enqueued, 7);
-      return [pending, nacked, [acked, appended, stored(cluster)]];
+      return [pending, nacked, [acked, appended, stored(lab)]];
     },
     expected: [
       [{ record: { ...row, partition: 1 }, createTime: null, state: 'pending', send: 1 }, []],
@@ -122,12 +118,12 @@ export const producerRules: readonly Rule[] = [
     rule: 'P4',
     says: 'a send that timed out may be in the log all the same: sent again it is there twice',
     seen: () => {
-      const cluster = clusterWith(0, 0, 0);
-      const producer = new Producer(cluster);
+      const lab = labWith(0, 0, 0);
+      const producer = new Producer(lab);
       // The broker did append; that the answer got lost changes nothing for it.
       producer.ack(producer.enqueue(row), 0);
       producer.ack(producer.enqueue(row), 0);
-      return stored(cluster);
+      return stored(lab);
     },
     expected: [
       [0, 'event-ticket-900'],
@@ -138,7 +134,7 @@ export const producerRules: readonly Rule[] = [
     rule: 'P7',
     says: 'a second send of the same row in the same session is a new record with a new offset',
     seen: () => {
-      const producer = new Producer(clusterWith(0, 0, 0));
+      const producer = new Producer(labWith(0, 0, 0));
       return [1, 2].map(() => producer.ack(producer.enqueue(row), 0).offset);
     },
     expected: [0, 1],
@@ -147,12 +143,12 @@ export const producerRules: readonly Rule[] = [
     rule: 'P7',
     says: 'a restarted producer appends the row that it sent before, with the same event and a new offset',
     seen: () => {
-      const cluster = clusterWith(0, 0, 0);
+      const lab = labWith(0, 0, 0);
       for (let session = 1; session <= 2; session++) {
-        const producer = new Producer(cluster);
+        const producer = new Producer(lab);
         producer.ack(producer.enqueue(row), session);
       }
-      return [stored(cluster), cluster.partitions(topic).map(bounds)];
+      return [stored(lab), lab.broker.partitions(topic).map(bounds)];
     },
     expected: [
       [

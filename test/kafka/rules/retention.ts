@@ -1,23 +1,24 @@
-import { Cluster } from '../../../src/kafka/broker/cluster.js';
 import type { TopicOverrides } from '../../../src/kafka/config/broker-config.js';
-import { recordBatchBytes } from '../../../src/kafka/record-size.js';
-import { answer, append, bounds, clusterWith, newRecord, type Rule, reader, topic } from './lab.js';
+import { batchBytes } from '../../../src/kafka/protocol/batch-size.js';
+import { specialTimestamps } from '../../../src/kafka/protocol/list-offsets.js';
+import { batchOf } from '../../../src/kafka/protocol/record-text.js';
+import { answer, append, bounds, Lab, labWith, newRecord, type Rule, reader, topic, write } from './lab.js';
 
 const minute = 60_000;
 const day = 1440 * minute;
 
-/** A cluster whose one partition has got a record at each of `timestamps`, at the broker's time of the last of them. */
-function logged(timestamps: readonly number[], config: TopicOverrides = {}, fields = {}): Cluster {
-  const cluster = new Cluster({}, 0);
-  cluster.createTopic(topic, 1, config);
-  for (const timestamp of timestamps) cluster.partition(topic, 0).append(newRecord(fields), timestamp);
-  return cluster;
+/** A lab whose one partition has got a record at each of `timestamps`, at the broker's time of the last of them. */
+function logged(timestamps: readonly number[], config: TopicOverrides = {}, fields = {}): Lab {
+  const lab = new Lab({}, 0);
+  lab.createTopic(topic, 1, config);
+  for (const timestamp of timestamps) write(lab.partition(topic, 0), newRecord(fields), timestamp);
+  return lab;
 }
 
 /** How the log start moved, in short, up to `now`. */
-function moves(cluster: Cluster, now: number): unknown {
-  cluster.tick(now);
-  return cluster.takeEvents().flatMap((event) => {
+function moves(lab: Lab, now: number): unknown {
+  lab.tick(now);
+  return lab.broker.takeEvents().flatMap((event) => {
     if (event.kind !== 'log-start-moved') return [];
     return [`${event.at / minute}min ${event.from}->${event.to} ${event.cause}`];
   });
@@ -27,8 +28,8 @@ function moves(cluster: Cluster, now: number): unknown {
 const value = 'v'.repeat(32);
 const hundred = { value };
 
-const bases = (cluster: Cluster) =>
-  cluster
+const bases = (lab: Lab) =>
+  lab
     .partition(topic, 0)
     .segments()
     .map(({ base, bytes }) => [base, bytes]);
@@ -39,8 +40,8 @@ export const retentionRules: readonly Rule[] = [
     says: 'segments roll when the next record would not fit; a segment is what retention deletes',
     seen: () => {
       const config = { 'segment.bytes': 250, 'retention.ms': 10 * minute } as const;
-      const cluster = logged([0, 1, 2, 3, 12 * minute], config, hundred);
-      return [recordBatchBytes(newRecord(hundred)), bases(cluster), moves(cluster, 15 * minute), bases(cluster)];
+      const lab = logged([0, 1, 2, 3, 12 * minute], config, hundred);
+      return [batchBytes(batchOf(newRecord(hundred), 0)), bases(lab), moves(lab, 15 * minute), bases(lab)];
     },
     expected: [
       100,
@@ -64,11 +65,10 @@ export const retentionRules: readonly Rule[] = [
     says: 'deletion stops at the first segment that must stay, even if a later one could go',
     seen: () => {
       const config = { 'segment.bytes': 100, 'retention.ms': 10 * minute } as const;
-      const cluster = new Cluster({}, 0);
-      cluster.createTopic(topic, 1, config);
-      for (const createTime of [0, 30 * minute, 0])
-        cluster.partition(topic, 0).appendBatch(newRecord(hundred), { createTime, now: 0, identity: null });
-      return [moves(cluster, 20 * minute), bounds(cluster.partition(topic, 0))];
+      const lab = new Lab({}, 0);
+      lab.createTopic(topic, 1, config);
+      for (const createTime of [0, 30 * minute, 0]) write(lab.partition(topic, 0), newRecord(hundred), createTime, 0);
+      return [moves(lab, 20 * minute), bounds(lab.partition(topic, 0))];
     },
     expected: [['15min 0->1 retention-time'], { start: 1, highWatermark: 3, end: 3 }],
   },
@@ -76,9 +76,9 @@ export const retentionRules: readonly Rule[] = [
     rule: 'R1',
     says: 'by default records stay for 7 days, in any amount, and the check runs every 5 minutes',
     seen: () => {
-      const cluster = logged([0]);
-      const due = [cluster.nextInstant(30 * day), cluster.nextInstant(7 * day)];
-      return [due, moves(cluster, 7 * day + 4 * minute), moves(cluster, 7 * day + 5 * minute)];
+      const lab = logged([0]);
+      const due = [lab.nextInstant(30 * day), lab.nextInstant(7 * day)];
+      return [due, moves(lab, 7 * day + 4 * minute), moves(lab, 7 * day + 5 * minute)];
     },
     expected: [[7 * day + 5 * minute, null], [], ['10085min 0->1 retention-time']],
   },
@@ -93,14 +93,13 @@ export const retentionRules: readonly Rule[] = [
     says: 'the largest timestamp of a record in the segment counts: old ones may go at once, one in the future holds all',
     seen: () => {
       const config = { 'retention.ms': 10 * minute } as const;
-      const backdated = new Cluster({}, 100 * minute);
+      const backdated = new Lab({}, 100 * minute);
       backdated.createTopic(topic, 1, config);
       const log = backdated.partition(topic, 0);
-      log.appendBatch(newRecord(), { createTime: 0, now: 100 * minute, identity: null });
-      const future = new Cluster({}, 0);
+      write(log, newRecord(), 0, 100 * minute);
+      const future = new Lab({}, 0);
       future.createTopic(topic, 1, config);
-      for (const createTime of [0, 50 * minute, 1])
-        future.partition(topic, 0).appendBatch(newRecord(), { createTime, now: 2, identity: null });
+      for (const createTime of [0, 50 * minute, 1]) write(future.partition(topic, 0), newRecord(), createTime, 2);
       return [moves(backdated, 105 * minute), moves(future, 60 * minute), moves(future, 65 * minute)];
     },
     expected: [['105min 0->1 retention-time'], [], ['65min 0->3 retention-time']],
@@ -117,8 +116,8 @@ export const retentionRules: readonly Rule[] = [
     says: 'by size the oldest segments go as long as retention.bytes are left; up to a segment more may stay',
     seen: () =>
       [500, 401, 400, 399, 300, 0].map((limit) => {
-        const cluster = logged([0, 0, 0, 0, 0], { 'segment.bytes': 100, 'retention.bytes': limit }, hundred);
-        return moves(cluster, 5 * minute);
+        const lab = logged([0, 0, 0, 0, 0], { 'segment.bytes': 100, 'retention.bytes': limit }, hundred);
+        return moves(lab, 5 * minute);
       }),
     expected: [
       [],
@@ -133,11 +132,11 @@ export const retentionRules: readonly Rule[] = [
     rule: 'R3',
     says: 'the limit holds for each partition by itself',
     seen: () => {
-      const cluster = new Cluster({}, 0);
-      cluster.createTopic(topic, 2, { 'segment.bytes': 100, 'retention.bytes': 100 });
-      for (const partition of [0, 1, 1]) cluster.partition(topic, partition).append(newRecord(hundred), 0);
-      cluster.tick(5 * minute);
-      return cluster.partitions(topic).map(({ start }) => start);
+      const lab = new Lab({}, 0);
+      lab.createTopic(topic, 2, { 'segment.bytes': 100, 'retention.bytes': 100 });
+      for (const partition of [0, 1, 1]) write(lab.partition(topic, partition), newRecord(hundred), 0);
+      lab.tick(5 * minute);
+      return lab.broker.partitions(topic).map(({ start }) => start);
     },
     expected: [0, 1],
   },
@@ -145,11 +144,11 @@ export const retentionRules: readonly Rule[] = [
     rule: 'R4',
     says: 'the active segment goes too when all of it is old: the partition is empty, and its offsets go on',
     seen: () => {
-      const cluster = logged([0, 0, 0], { 'retention.ms': minute });
-      cluster.tick(5 * minute);
-      const log = cluster.partition(topic, 0);
-      const empty = [bounds(log), bases(cluster), cluster.nextInstant(100 * day)];
-      return [empty, log.append(newRecord(), 6 * minute).offset];
+      const lab = logged([0, 0, 0], { 'retention.ms': minute });
+      lab.tick(5 * minute);
+      const log = lab.partition(topic, 0);
+      const empty = [bounds(log), bases(lab), lab.nextInstant(100 * day)];
+      return [empty, write(log, newRecord(), 6 * minute).offset];
     },
     expected: [[{ start: 3, highWatermark: 3, end: 3 }, [[3, 0]], null], 3],
   },
@@ -157,12 +156,12 @@ export const retentionRules: readonly Rule[] = [
     rule: 'R4',
     says: 'nothing at or above the high watermark is deleted',
     seen: () => {
-      const cluster = logged([0, 0], { 'retention.ms': minute, 'segment.bytes': 100 }, hundred);
-      cluster.pauseReplication(topic);
-      cluster.partition(topic, 0).append(newRecord(hundred), 0);
-      const paused = [moves(cluster, 10 * minute), bounds(cluster.partition(topic, 0))];
-      cluster.resumeReplication(topic);
-      return [paused, moves(cluster, 15 * minute)];
+      const lab = logged([0, 0], { 'retention.ms': minute, 'segment.bytes': 100 }, hundred);
+      lab.broker.pauseReplication(topic);
+      write(lab.partition(topic, 0), newRecord(hundred), 0);
+      const paused = [moves(lab, 10 * minute), bounds(lab.partition(topic, 0))];
+      lab.broker.resumeReplication(topic, lab.now);
+      return [paused, moves(lab, 15 * minute)];
     },
     expected: [[['5min 0->2 retention-time'], { start: 2, highWatermark: 2, end: 3 }], ['15min 2->3 retention-time']],
   },
@@ -170,11 +169,11 @@ export const retentionRules: readonly Rule[] = [
     rule: 'R5',
     says: 'retention does not ask who has read: a group that lags behind loses records and is reset',
     seen: () => {
-      const cluster = logged([0, 0, 0], { 'retention.ms': minute, 'segment.bytes': 100 }, hundred);
-      cluster.commitOffset('history', topic, 0, 1);
-      const consumer = reader(cluster, { reset: 'earliest' });
-      cluster.partition(topic, 0).append(newRecord(hundred), 4.5 * minute);
-      cluster.tick(5 * minute);
+      const lab = logged([0, 0, 0], { 'retention.ms': minute, 'segment.bytes': 100 }, hundred);
+      lab.commitOffset('history', topic, 0, 1);
+      const consumer = reader(lab, { reset: 'earliest' });
+      write(lab.partition(topic, 0), newRecord(hundred), 4.5 * minute);
+      lab.tick(5 * minute);
       return [consumer.position(0), consumer.readyPartitions(5 * minute), consumer.position(0)];
     },
     expected: [1, [0], 3],
@@ -183,9 +182,12 @@ export const retentionRules: readonly Rule[] = [
     rule: 'R6',
     says: 'DeleteRecords moves the log start to any offset, to the high watermark for -1, and never back',
     seen: () => {
-      const cluster = clusterWith(5);
-      const starts = [2, 1, 0, 4, -1].map((offset) => cluster.deleteRecords(topic, 0, offset, 7));
-      return [starts, cluster.takeEvents().map((event) => ('from' in event ? [event.kind, event.from, event.to] : []))];
+      const lab = labWith(5);
+      const starts = [2, 1, 0, 4, -1].map((offset) => lab.admin.deleteRecords(topic, 0, offset, 7));
+      return [
+        starts,
+        lab.broker.takeEvents().map((event) => ('from' in event ? [event.kind, event.from, event.to] : [])),
+      ];
     },
     expected: [
       [2, 2, 2, 4, 5],
@@ -199,33 +201,31 @@ export const retentionRules: readonly Rule[] = [
   {
     rule: 'R6',
     says: 'above the high watermark and below -1 it is OFFSET_OUT_OF_RANGE',
-    seen: () => [6, -2].map((offset) => answer(() => clusterWith(5).deleteRecords(topic, 0, offset))),
+    seen: () => [6, -2].map((offset) => answer(() => labWith(5).admin.deleteRecords(topic, 0, offset, 0))),
     expected: ['OFFSET_OUT_OF_RANGE', 'OFFSET_OUT_OF_RANGE'],
   },
   {
     rule: 'L8',
     says: 'ListOffsets: the log start, the high watermark, or the first offset whose timestamp is late enough',
     seen: () => {
-      const cluster = logged([100, 300, 200, 400]);
-      cluster.deleteRecords(topic, 0, 1);
-      cluster.pauseReplication(topic);
-      append(cluster, 0);
-      const specs = ['earliest', 'latest', ...[0, 250, 301, 401].map((timestamp) => ({ timestamp }))] as const;
-      return specs.map((spec) => cluster.listOffset(topic, 0, spec));
+      const lab = logged([100, 300, 200, 400]);
+      lab.admin.deleteRecords(topic, 0, 1, 0);
+      lab.broker.pauseReplication(topic);
+      append(lab, 0);
+      const { earliest, latest, max } = specialTimestamps;
+      return [earliest, latest, 0, 250, 301, 401, max].map((timestamp) => lab.fetcher.offsetFor(0, timestamp));
     },
-    expected: [1, 4, 1, 1, 3, null],
+    expected: [1, 4, 1, 1, 3, null, 3],
   },
   {
     rule: 'L10',
     says: "CreateTime keeps the producer's clock, in any order; LogAppendTime overwrites it",
     seen: () =>
       (['CreateTime', 'LogAppendTime'] as const).map((type) => {
-        const cluster = new Cluster({}, 0);
-        cluster.createTopic(topic, 1, { 'message.timestamp.type': type });
-        const log = cluster.partition(topic, 0);
-        return [50, 10, 99].map(
-          (createTime) => log.appendBatch(newRecord(), { createTime, now: 60, identity: null }).record.timestamp,
-        );
+        const lab = new Lab({}, 0);
+        lab.createTopic(topic, 1, { 'message.timestamp.type': type });
+        const log = lab.partition(topic, 0);
+        return [50, 10, 99].map((createTime) => write(log, newRecord(), createTime, 60).timestamp);
       }),
     expected: [
       [50, 10, 99],
@@ -236,10 +236,10 @@ export const retentionRules: readonly Rule[] = [
     rule: 'L10',
     says: 'a CreateTime more than an hour in the future is INVALID_TIMESTAMP; one long past is not',
     seen: () => {
-      const log = clusterWith(0).partition(topic, 0);
+      const log = labWith(0).partition(topic, 0);
       const now = 10 * day;
       return [now + 3_600_000, now + 3_600_001, 0].map((createTime) =>
-        answer(() => log.appendBatch(newRecord(), { createTime, now, identity: null })),
+        answer(() => write(log, newRecord(), createTime, now)),
       );
     },
     expected: ['accepted', 'INVALID_TIMESTAMP', 'accepted'],
@@ -248,10 +248,10 @@ export const retentionRules: readonly Rule[] = [
     rule: 'L11',
     says: 'more partitions leave the records where they are, and make their number no smaller again',
     seen: () => {
-      const cluster = clusterWith(2, 1);
-      const refused = [1, 2].map((total) => answer(() => cluster.addPartitions(topic, total, 5)));
-      cluster.addPartitions(topic, 4, 5);
-      return [refused, cluster.partitions(topic).map(({ end }) => end), cluster.takeEvents()];
+      const lab = labWith(2, 1);
+      const refused = [1, 2].map((total) => answer(() => lab.admin.createPartitions(topic, total, 5)));
+      lab.admin.createPartitions(topic, 4, 5);
+      return [refused, lab.broker.partitions(topic).map(({ end }) => end), lab.broker.takeEvents()];
     },
     expected: [
       ['INVALID_PARTITIONS', 'INVALID_PARTITIONS'],

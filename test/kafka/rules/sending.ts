@@ -1,20 +1,24 @@
-import { Cluster } from '../../../src/kafka/broker/cluster.js';
 import type { ProducerOverrides } from '../../../src/kafka/config/client-config.js';
 import { PARTITIONERS } from '../../../src/kafka/producer/partitioner.js';
 import { type EnqueuedRecord, Producer } from '../../../src/kafka/producer/producer.js';
-import { answer, bounds, clusterWith, newRecord, type Rule, readAll, reader, topic } from './lab.js';
+import { answer, bounds, Lab, labWith, newRecord, type Rule, readAll, reader, recordsOf, topic, write } from './lab.js';
 
 /** A producer over one empty partition, and what its log holds. */
 function session(config: ProducerOverrides = {}) {
-  const cluster = clusterWith(0);
-  const producer = new Producer(cluster, config);
-  const log = cluster.partition(topic, 0);
+  const lab = labWith(0);
+  const producer = new Producer(lab, config);
+  const log = lab.partition(topic, 0);
   return {
-    cluster,
+    lab,
     producer,
     log,
     send: (value: string): EnqueuedRecord => producer.enqueue(newRecord({ value })),
-    values: () => log.records().map(({ value }) => value),
+    /** `duplicate` is true if the broker reports no append. */
+    retry: (enqueued: EnqueuedRecord, now: number) => {
+      lab.broker.takeEvents();
+      return { ...producer.ack(enqueued, now), duplicate: lab.take('batch-appended').length === 0 };
+    },
+    values: () => recordsOf(log).map(({ value }) => value),
   };
 }
 
@@ -26,7 +30,7 @@ export const sendingRules: readonly Rule[] = [
     says: 'the same keys over the same partitions go elsewhere with another partitioner',
     seen: () =>
       PARTITIONERS.map((name) => {
-        const producer = new Producer(clusterWith(0, 0, 0), { 'partitioner.class': name });
+        const producer = new Producer(labWith(0, 0, 0), { 'partitioner.class': name });
         const keys = ['order-1', 'order-2', 'order-3', 'order-4', 'order-5'];
         return [name, keys.map((key) => producer.enqueue(newRecord({ key })).record.partition)];
       }),
@@ -42,10 +46,10 @@ export const sendingRules: readonly Rule[] = [
     rule: 'P2',
     says: 'without a key each client has its own way: a batch, 10 ms or one record in a partition, or any partition',
     seen: () => {
-      const cluster = clusterWith(0, 0, 0);
-      const producers = PARTITIONERS.map((name) => new Producer(cluster, { 'partitioner.class': name }));
+      const lab = labWith(0, 0, 0);
+      const producers = PARTITIONERS.map((name) => new Producer(lab, { 'partitioner.class': name }));
       const places = [0, 0, 0, 5, 10, 11, 21, 22, 30].map((now) => {
-        cluster.tick(now);
+        lab.tick(now);
         return producers.map((producer) => producer.enqueue(newRecord({ value: 'v' })).record.partition);
       });
       return PARTITIONERS.map((name, index) => [name, places.map((place) => place[index]).join('')]);
@@ -62,16 +66,16 @@ export const sendingRules: readonly Rule[] = [
     rule: 'P2',
     says: 'with more partitions a key goes elsewhere once its producer has looked again, and its old records stay',
     seen: () => {
-      const cluster = clusterWith(0, 0, 0);
-      const producer = new Producer(cluster);
+      const lab = labWith(0, 0, 0);
+      const producer = new Producer(lab);
       const place = () => producer.ack(producer.enqueue(newRecord({ key: 'order-1' })), 0).appended?.partition;
       const before = place();
-      cluster.addPartitions(topic, 4);
+      lab.admin.createPartitions(topic, 4, 0);
       const seen = [299_999, 300_000].map((now) => {
-        cluster.tick(now);
+        lab.tick(now);
         return place();
       });
-      return [before, seen, cluster.partitions(topic).map(({ end }) => end)];
+      return [before, seen, lab.broker.partitions(topic).map(({ end }) => end)];
     },
     expected: [1, [1, 2], [0, 2, 1, 0]],
   },
@@ -79,13 +83,13 @@ export const sendingRules: readonly Rule[] = [
     rule: 'P2',
     says: 'a new producer knows the partitions that were added; so does one that is asked for one of them by number',
     seen: () => {
-      const cluster = clusterWith(0, 0, 0);
-      const [old, asked] = [new Producer(cluster), new Producer(cluster)];
+      const lab = labWith(0, 0, 0);
+      const [old, asked] = [new Producer(lab), new Producer(lab)];
       const place = (producer: Producer, partition: number | null = null) =>
         producer.enqueue(newRecord({ key: 'order-1', partition })).record.partition;
       const before = [place(old), place(asked)];
-      cluster.addPartitions(topic, 4);
-      return [before, place(old), place(new Producer(cluster)), place(asked, 3), place(asked)];
+      lab.admin.createPartitions(topic, 4, 0);
+      return [before, place(old), place(new Producer(lab)), place(asked, 3), place(asked)];
     },
     expected: [[1, 1], 1, 2, 3, 2],
   },
@@ -141,14 +145,14 @@ export const sendingRules: readonly Rule[] = [
     rule: 'P3',
     says: 'acks 1 is answered by the leader alone, and lost when the leader dies before the follower has it',
     seen: () => {
-      const { cluster, producer, log, send, values } = session({ acks: '1' });
+      const { lab, producer, log, send, values } = session({ acks: '1' });
       producer.ack(send('a'), 0);
-      cluster.pauseReplication(topic);
+      lab.broker.pauseReplication(topic);
       const { enqueued, offset } = producer.ack(send('b'), 0);
-      const read = readAll(reader(cluster, { reset: 'earliest' }));
+      const read = readAll(reader(lab, { reset: 'earliest' }));
       const before = bounds(log);
-      cluster.failOver(topic, 5);
-      return [[enqueued.state, offset], read, before, bounds(log), values(), cluster.takeEvents()];
+      lab.broker.failOver(topic, 5);
+      return [[enqueued.state, offset], read, before, bounds(log), values(), lab.take('log-truncated')];
     },
     expected: [
       ['acked', 1],
@@ -163,16 +167,16 @@ export const sendingRules: readonly Rule[] = [
     rule: 'P3',
     says: 'acks all waits for the follower, and what was answered survives the leader',
     seen: () => {
-      const { cluster, producer, send, values } = session();
-      cluster.pauseReplication(topic);
+      const { lab, producer, send, retry, values } = session();
+      lab.broker.pauseReplication(topic);
       const first = producer.ack(send('a'), 0);
       const waiting = [first.enqueued.state, first.offset];
-      cluster.resumeReplication(topic);
-      const again = producer.ack(first.enqueued, 0);
-      cluster.pauseReplication(topic);
+      lab.broker.resumeReplication(topic, lab.now);
+      const again = retry(first.enqueued, 0);
+      lab.broker.pauseReplication(topic);
       const lost = producer.ack(send('b'), 0).enqueued;
-      cluster.failOver(topic);
-      const sentAgain = producer.ack(lost, 0);
+      lab.broker.failOver(topic, lab.now);
+      const sentAgain = retry(lost, 0);
       return [
         waiting,
         [again.enqueued.state, again.offset, again.duplicate],
@@ -191,16 +195,16 @@ export const sendingRules: readonly Rule[] = [
     rule: 'P3',
     says: 'a fail-over takes back whole segments and parts of one, and their offsets are given anew',
     seen: () => {
-      const cluster = new Cluster({}, 0);
-      cluster.createTopic(topic, 1, { 'segment.bytes': 200 });
-      const log = cluster.partition(topic, 0);
+      const lab = new Lab({}, 0);
+      lab.createTopic(topic, 1, { 'segment.bytes': 200 });
+      const log = lab.partition(topic, 0);
       const record = newRecord({ value: 'v'.repeat(32) });
-      log.append(record, 1);
-      cluster.pauseReplication(topic);
-      for (const timestamp of [9, 2, 3, 4]) log.append(record, timestamp);
+      write(log, record, 1);
+      lab.broker.pauseReplication(topic);
+      for (const timestamp of [9, 2, 3, 4]) write(log, record, timestamp);
       const before = log.segments().map(({ base, bytes }) => [base, bytes]);
-      cluster.failOver(topic);
-      const { offset } = log.append(record, 5);
+      lab.broker.failOver(topic, lab.now);
+      const { offset } = write(log, record, 5);
       return [before, offset, log.segments()];
     },
     expected: [
@@ -217,11 +221,11 @@ export const sendingRules: readonly Rule[] = [
     rule: 'P5',
     says: 'with idempotence a retry is answered with the offset that the record has, and not appended again',
     seen: () => {
-      const { producer, send, values } = session();
+      const { producer, send, retry, values } = session();
       const first = send('a');
-      const answers = [producer.ack(first, 0), producer.ack(first, 9)];
+      const answers = [retry(first, 0), retry(first, 9)];
       producer.ack(send('b'), 9);
-      answers.push(producer.ack(first, 10));
+      answers.push(retry(first, 10));
       return [answers.map(({ offset, duplicate }) => [offset, duplicate]), values()];
     },
     expected: [
@@ -318,7 +322,7 @@ export const sendingRules: readonly Rule[] = [
         { 'max.in.flight.requests.per.connection': 6 },
       ];
       const idempotent = (config: ProducerOverrides) =>
-        answer(() => new Producer(clusterWith(0), config).config['enable.idempotence']);
+        answer(() => new Producer(labWith(0), config).config['enable.idempotence']);
       return contradictions.map((config) =>
         [config, { ...config, 'enable.idempotence': true }, { ...config, 'enable.idempotence': false }].map(idempotent),
       );
@@ -334,7 +338,7 @@ export const sendingRules: readonly Rule[] = [
     says: 'acks other than all and retries=0 switch idempotence off where it is not written down',
     seen: () =>
       [{}, { acks: '-1' }, { acks: '1' }, { acks: '0' }, { retries: 0 }].map(
-        (config) => new Producer(clusterWith(0), config as ProducerOverrides).config['enable.idempotence'],
+        (config) => new Producer(labWith(0), config as ProducerOverrides).config['enable.idempotence'],
       ),
     expected: [true, true, false, false, false],
   },

@@ -1,23 +1,23 @@
 import type { ConsumerOverrides } from '../../../src/kafka/config/client-config.js';
-import { deeds, groupCluster, history, member, pair, rejoin, standingOf } from './group-lab.js';
+import { eventsOf, groupLab, groupSummary, history, member, pair, rejoin } from './group-lab.js';
 import { type Rule, refusal } from './lab.js';
 
 const second = 1000;
 
 /** Two static members, of which `a` leads, in generation 2. */
 function staticPair(records = 0, config: ConsumerOverrides = {}) {
-  const cluster = groupCluster(2, records);
-  const a = member(cluster, 'one', { ...config, 'group.instance.id': 'a' });
-  const b = member(cluster, 'two', { ...config, 'group.instance.id': 'b' });
+  const lab = groupLab(2, records);
+  const a = member(lab, 'one', { ...config, 'group.instance.id': 'a' });
+  const b = member(lab, 'two', { ...config, 'group.instance.id': 'b' });
   a.poll(0);
   b.poll(0);
   rejoin(a, 0);
-  cluster.takeEvents();
+  lab.broker.takeEvents();
   for (const consumer of [a, b]) {
     consumer.waitInPoll();
     consumer.takeEvents();
   }
-  return { cluster, a, b };
+  return { lab, a, b };
 }
 
 export const staticMemberRules: readonly Rule[] = [
@@ -25,13 +25,13 @@ export const staticMemberRules: readonly Rule[] = [
     rule: 'G7',
     says: `the static ${instance === 'a' ? 'leader' : 'follower'} restarts within its session without a rebalance, as a new member with what it had`,
     seen: () => {
-      const { cluster, a, b } = staticPair();
+      const { lab, a, b } = staticPair();
       (instance === 'a' ? a : b).close(10 * second);
-      const closed = [history(cluster), standingOf(cluster)];
-      cluster.tick(30 * second);
-      const next = member(cluster, 'again', { 'group.instance.id': instance });
+      const closed = [history(lab), groupSummary(lab)];
+      lab.tick(30 * second);
+      const next = member(lab, 'again', { 'group.instance.id': instance });
       next.poll(30 * second);
-      return [closed, history(cluster), next.assignment(), cluster.groups()[0]?.leader];
+      return [closed, history(lab), next.assignment(), lab.broker.groups()[0]?.leader];
     },
     expected: [
       [[], 'Stable 2 a-1[0] b-2[1]'],
@@ -44,10 +44,10 @@ export const staticMemberRules: readonly Rule[] = [
     rule: 'G7',
     says: 'a static member that does not come back within its session is removed, and the group rebalances',
     seen: () => {
-      const { cluster, b } = staticPair();
+      const { lab, b } = staticPair();
       b.close(10 * second);
-      cluster.tick(60 * second);
-      return [history(cluster), standingOf(cluster)];
+      lab.tick(60 * second);
+      return [history(lab), groupSummary(lab)];
     },
     expected: [
       ['54000 b-2 session-timeout', '54000 PreparingRebalance 2', '57000 CompletingRebalance 3', '57000 Stable 3'],
@@ -58,16 +58,16 @@ export const staticMemberRules: readonly Rule[] = [
     rule: 'G7',
     says: 'a second living instance fences the first, which takes its place back with the poll after next, and so on',
     seen: () => {
-      const { cluster, b } = staticPair(3);
-      const twin = member(cluster, 'twin', { 'group.instance.id': 'b' });
-      cluster.tick(10 * second);
+      const { lab, b } = staticPair(3);
+      const twin = member(lab, 'twin', { 'group.instance.id': 'b' });
+      lab.tick(10 * second);
       twin.poll(10 * second);
       b.read(1);
       const commit = refusal(() => b.commit(1, 1, 11 * second));
       const polls = [b, b, twin, twin, b].map((consumer, index) => {
         const now = (12 + 3 * index) * second;
-        cluster.tick(now);
-        return [refusal(() => consumer.poll(now)), standingOf(cluster)].flat().join(' ');
+        lab.tick(now);
+        return [refusal(() => consumer.poll(now)), groupSummary(lab)].flat().join(' ');
       });
       return [commit, polls];
     },
@@ -86,12 +86,12 @@ export const staticMemberRules: readonly Rule[] = [
     rule: 'G7',
     says: 'a member that is fenced while it joins keeps its member id, and is refused at every poll',
     seen: () => {
-      const cluster = groupCluster(1);
-      const first = member(cluster, 'one', { 'group.instance.id': 'a' });
-      const other = member(cluster, 'two');
+      const lab = groupLab(1);
+      const first = member(lab, 'one', { 'group.instance.id': 'a' });
+      const other = member(lab, 'two');
       other.poll(0);
       first.poll(0);
-      member(cluster, 'twin', { 'group.instance.id': 'a' }).poll(0);
+      member(lab, 'twin', { 'group.instance.id': 'a' }).poll(0);
       return [1, 2, 3].map(() => refusal(() => first.poll(0)));
     },
     expected: Array(3).fill(['FENCED_INSTANCE_ID', 'FencedInstanceIdException']),
@@ -100,19 +100,19 @@ export const staticMemberRules: readonly Rule[] = [
     rule: 'G7',
     says: 'a static member that does not poll in time does not leave: it only stops its heartbeats',
     seen: () => {
-      const cluster = groupCluster(2);
-      const [one, two] = pair(cluster, { 'max.poll.interval.ms': 60 * second });
-      const late = member(cluster, 'late', { 'group.instance.id': 's', 'max.poll.interval.ms': 60 * second });
+      const lab = groupLab(2);
+      const [one, two] = pair(lab, { 'max.poll.interval.ms': 60 * second });
+      const late = member(lab, 'late', { 'group.instance.id': 's', 'max.poll.interval.ms': 60 * second });
       late.poll(0);
       for (const consumer of [one, two]) {
         rejoin(consumer, 0);
         consumer.waitInPoll();
       }
-      cluster.takeEvents();
-      cluster.tick(60 * second);
-      const still = [history(cluster), deeds(late).at(-1), refusal(() => late.commit(0, 0, 60 * second))];
-      cluster.tick(105 * second);
-      return [still, history(cluster)[0]];
+      lab.broker.takeEvents();
+      lab.tick(60 * second);
+      const still = [history(lab), eventsOf(late).at(-1), refusal(() => late.commit(0, 0, 60 * second))];
+      lab.tick(105 * second);
+      return [still, history(lab)[0]];
     },
     expected: [
       [[], 's-3 out: max.poll.interval.ms', ['CommitFailedException', 'CommitFailedException']],
@@ -124,12 +124,12 @@ export const staticMemberRules: readonly Rule[] = [
     says: 'a static member that is away still gets its partitions when the others rebalance',
     seen: () => {
       const inTime = { 'max.poll.interval.ms': 20 * second };
-      const { cluster, b } = staticPair(0, inTime);
+      const { lab, b } = staticPair(0, inTime);
       b.close(1 * second);
-      cluster.tick(2 * second);
-      member(cluster, 'three', inTime).poll(2 * second);
-      cluster.tick(22 * second);
-      return [history(cluster), standingOf(cluster)];
+      lab.tick(2 * second);
+      member(lab, 'three', inTime).poll(2 * second);
+      lab.tick(22 * second);
+      return [history(lab), groupSummary(lab)];
     },
     expected: [
       ['2000 three-3 joined', '2000 PreparingRebalance 2', '22000 CompletingRebalance 3', '22000 Stable 3'],
@@ -141,16 +141,16 @@ export const staticMemberRules: readonly Rule[] = [
     says: 'a static member that stands still over a rebalance is still in the group, in an old generation',
     seen: () => {
       const inTime = { 'max.poll.interval.ms': 20 * second };
-      const { cluster, b } = staticPair(3, inTime);
+      const { lab, b } = staticPair(3, inTime);
       b.read(1);
-      cluster.tick(1 * second);
+      lab.tick(1 * second);
       b.freeze(1 * second);
-      member(cluster, 'three', inTime).poll(2 * second);
-      cluster.tick(22 * second);
+      member(lab, 'three', inTime).poll(2 * second);
+      lab.tick(22 * second);
       b.thaw(22 * second);
       const commit = refusal(() => b.commit(1, 1, 22 * second));
       b.poll(22 * second);
-      return [standingOf(cluster), commit, b.assignment(), deeds(b)];
+      return [groupSummary(lab), commit, b.assignment(), eventsOf(b)];
     },
     expected: [
       'Stable 3 a-1[0] b-2[1] three-3[]',

@@ -110,6 +110,16 @@ export const storedRule: Rule = (sources) =>
       ),
     );
 
+/** The simulated clients and the protocol know the broker only as `handle`, like a client behind a TCP port. */
+export const kafkaClientRule: Rule = (sources) =>
+  sources
+    .filter(({ path }) => /^kafka\/(?:client|consumer|producer|protocol)\//.test(path))
+    .flatMap((source) =>
+      importsOf(source)
+        .filter(({ file }) => file !== null && /^kafka\/(?:broker\/|network\.ts)/.test(file))
+        .map(({ file, line }) => `${place(source, line)}: src/${file} is the broker's side; send a request instead`),
+    );
+
 /** The folders that may import each package. No folder may import a package that is missing here. */
 const packages: Readonly<Record<string, readonly string[]>> = {
   '@electric-sql/pglite': ['postgres'],

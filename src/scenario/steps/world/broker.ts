@@ -1,5 +1,5 @@
 import { present } from '../../../base/assert.js';
-import { injectableErrors } from '../../../kafka/errors.js';
+import { type InjectedErrorOf, injectableErrors } from '../../../kafka/errors.js';
 import { eventIdOf } from '../../../model/event-id.js';
 import type { LocalText } from '../../../model/text.js';
 import { findByName, type SymbolTable } from '../../link/symbol-table.js';
@@ -15,7 +15,7 @@ interface Target {
 
 export type BrokerChange =
   | { readonly kind: 'down' | 'up' }
-  | ({ readonly kind: 'refuse'; readonly error: string } & Target)
+  | ({ readonly kind: 'refuse'; readonly error: InjectedErrorOf<'produce'> } & Target)
   | ({ readonly kind: 'accept' } & Target)
   | { readonly kind: 'replication-paused' | 'replication-resumed' | 'fail-over'; readonly topic: string };
 
@@ -96,9 +96,9 @@ function linkChange(
     const { error } = written.refuse;
     const target = linkTarget(written.refuse, symbols);
     if (!target) return undefined;
-    const errors: readonly string[] = injectableErrors.produce;
-    if (!errors.includes(error.value)) return reader.unknownName('broker-error', error, errors);
-    return { kind: 'refuse', ...target, error: error.value };
+    const code = injectableErrors.produce.find((each) => each === error.value);
+    if (!code) return reader.unknownName('broker-error', error, injectableErrors.produce);
+    return { kind: 'refuse', ...target, error: code };
   }
   if (written.accept) {
     const target = linkTarget(written.accept, symbols);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { crc32, fnv1a, PARTITIONERS, partitionOfKey } from '../../src/kafka/producer/partitioner.js';
-import { recordBatchBytes } from '../../src/kafka/record-size.js';
+import { batchBytes } from '../../src/kafka/protocol/batch-size.js';
+import { batchOf } from '../../src/kafka/protocol/record-text.js';
 import { newRecord } from './rules/lab.js';
 
 // 68 is the smallest batch with a record; a transaction marker, of 4 and 6 bytes, is known to take 78.
@@ -24,7 +25,7 @@ test.each([
     77,
   ],
 ])('%j takes %d bytes', (fields, bytes) => {
-  expect(recordBatchBytes(newRecord(fields))).toBe(bytes);
+  expect(batchBytes(batchOf(newRecord(fields), 0))).toBe(bytes);
 });
 
 const utf8 = (text: string) => new TextEncoder().encode(text);

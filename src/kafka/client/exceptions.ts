@@ -1,8 +1,8 @@
-import { type BrokerErrorName, exceptionOf, type InjectedErrorOf } from './errors.js';
+import { type BrokerErrorName, exceptionOf, type InjectedErrorOf } from '../errors.js';
 
 /** Needs an entry for every injectable error of the operation. Other broker errors are optional. */
 type ByError<Operation extends 'commit-offset' | 'fetch' | 'join' | 'leave' | 'produce', Reaction> = Readonly<
-  Record<InjectedErrorOf<Operation>, Reaction> & Partial<Record<BrokerErrorName | 'REQUEST_TIMED_OUT', Reaction>>
+  Record<InjectedErrorOf<Operation>, Reaction> & Partial<Record<BrokerErrorName, Reaction>>
 >;
 
 /**

@@ -1,0 +1,19 @@
+import type { BrokerConfig } from '../config/broker-config.js';
+import type { Emit } from './broker-event.js';
+import type { GroupCoordinator } from './group-coordinator.js';
+import type { OffsetStore } from './offset-store.js';
+import type { Outages } from './outages.js';
+import type { Replies } from './replies.js';
+import type { Topics } from './topics.js';
+
+/** What the requests work on. */
+export interface BrokerState {
+  readonly config: BrokerConfig;
+  readonly topics: Topics;
+  readonly coordinator: GroupCoordinator;
+  readonly offsets: OffsetStore;
+  readonly outages: Outages;
+  readonly replies: Replies;
+  readonly emit: Emit;
+  lastProducerId: number;
+}

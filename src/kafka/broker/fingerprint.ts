@@ -1,0 +1,84 @@
+import type { RecordBatch } from '../protocol/record-batch.js';
+import { hexOf, textOf } from '../protocol/record-text.js';
+import type { BrokerState } from './broker-state.js';
+import type { Group } from './group.js';
+import type { PartitionLog } from './partition-log.js';
+
+/** The parts of the state that matter only in some runs. Each of them tells more states apart. */
+export interface FingerprintScope {
+  /** The timestamps of records, and the segments that they fill. */
+  readonly timestamps: boolean;
+  /** The timers of groups and members. */
+  readonly timers: boolean;
+  /** The commit times from which offsets expire. */
+  readonly commitTimes: boolean;
+  /** The client ids of the producers that may send a batch again, or out of order. */
+  readonly retryingProducers: readonly string[];
+}
+
+/** Leaves out producer ids, which only tell producers apart, and the waits of Fetch and Produce. */
+export function fingerprintOf(state: BrokerState, scope: FingerprintScope): unknown {
+  const { topics, coordinator, offsets, outages } = state;
+  const groups = coordinator.groups().map((group) => {
+    // The offsets of a group that has had members age from the moment at which it became empty.
+    const isAgeing = scope.commitTimes && group.protocolType === null;
+    const committed = offsets
+      .of(group.id)
+      .map(({ topic, partition, offset, metadata, committedAt }) => [
+        `${topic}-${partition}`,
+        [offset, metadata, isAgeing && committedAt],
+      ]);
+    return [group.id, [Object.fromEntries(committed), group.protocolType !== null && ofMembers(group, scope)]];
+  });
+  const logs = topics.logs().map((log) => ofLog(log, scope));
+  return [logs, Object.fromEntries(groups), coordinator.memberCount, outages.fingerprint()];
+}
+
+function ofLog(log: PartitionLog, { timestamps, retryingProducers }: FingerprintScope): unknown {
+  const batches = log.batches();
+  return [
+    [log.start, log.end, log.followerEnd],
+    batches.map(contentOf),
+    timestamps && batches.map(({ records }) => records.map(({ timestamp }) => timestamp).join()),
+    timestamps && log.segments().map((each) => [each.base, each.bytes, each.firstTimestamp, each.largestTimestamp]),
+    retryingProducers.map((clientId) => log.producers.fingerprint(clientId)),
+  ];
+}
+
+/** A stored batch never changes, and the explorer asks for it after every move. */
+const contents = new WeakMap<RecordBatch, string>();
+
+function contentOf(batch: RecordBatch): string {
+  const known = contents.get(batch);
+  if (known !== undefined) return known;
+  const field = (bytes: Uint8Array | null) => bytes && textOf(bytes);
+  const records = batch.records.map(({ offsetDelta, key, value, headers }) => [
+    [offsetDelta, field(key), field(value)],
+    headers.map((header) => [header.key, field(header.value)]),
+  ]);
+  const content = JSON.stringify([batch.baseOffset, batch.lastOffsetDelta, records]);
+  contents.set(batch, content);
+  return content;
+}
+
+function ofMembers(group: Group, { timers }: FingerprintScope): unknown {
+  const members = [...group.members.values()].map((member) => [
+    [member.memberId, member.clientId, member.instanceId, member.sessionTimeout, member.rebalanceTimeout],
+    [member.protocols.map(({ name, metadata }) => [name, hexOf(metadata)]), hexOf(member.assignment)],
+    [member.awaitingJoin !== null, member.awaitingSync !== null, group.pendingSync.has(member.memberId)],
+    timers && [member.lastSeen, member.heartbeats],
+  ]);
+  const { state, previousState, generation, protocolType, protocolName, leader, pendingMembers } = group;
+  const isFirstRebalance = state === 'PreparingRebalance' && previousState === 'Empty';
+  return [
+    [state, isFirstRebalance, generation, protocolType, protocolName, leader, [...pendingMembers.keys()]],
+    members,
+    timers && [
+      group.stateSince,
+      group.joinPhase,
+      group.syncDeadline,
+      group.newMemberAdded,
+      [...pendingMembers.values()],
+    ],
+  ];
+}

@@ -1,0 +1,52 @@
+// How the members of a group agree on a protocol (rule G6).
+
+import { consumerProtocolType, decodeSubscribedTopics } from '../protocol/consumer-protocol.js';
+import type { GroupProtocol, JoinGroupRequest } from '../protocol/join-group.js';
+import { type Group, type Member, noBytes } from './group.js';
+
+/** Whether the client shares a protocol with all members (`ClassicGroup.supportsProtocols`). */
+export function fitsGroup(group: Group | undefined, { protocolType, protocols }: JoinGroupRequest): boolean {
+  if (!group || group.state === 'Empty') return protocolType !== '' && protocols.length > 0;
+  return protocolType === group.protocolType && protocols.some(({ name }) => isSupportedByAll(group, name));
+}
+
+/**
+ * Each member votes for the first of its protocols that all support (`ClassicGroup.selectProtocol`). In a tie the
+ * oldest member's vote wins. Null without members.
+ */
+export function selectProtocol(group: Group): string | null {
+  const votes = new Map<string, number>();
+  for (const { protocols } of group.members.values()) {
+    const vote = protocols.find(({ name }) => isSupportedByAll(group, name));
+    if (vote) votes.set(vote.name, (votes.get(vote.name) ?? 0) + 1);
+  }
+  const most = Math.max(...votes.values());
+  return [...votes.keys()].find((name) => votes.get(name) === most) ?? null;
+}
+
+/** The member's metadata for the group's protocol. */
+export function metadataOf(group: Group, { protocols }: Member): Uint8Array {
+  return protocols.find(({ name }) => name === group.protocolName)?.metadata ?? noBytes;
+}
+
+export function areEqualProtocols(one: readonly GroupProtocol[], other: readonly GroupProtocol[]): boolean {
+  const isEqual = ({ name, metadata }: GroupProtocol, second: GroupProtocol | undefined) =>
+    name === second?.name &&
+    metadata.length === second.metadata.length &&
+    metadata.every((byte, index) => byte === second.metadata[index]);
+  return one.length === other.length && one.every((protocol, index) => isEqual(protocol, other[index]));
+}
+
+/**
+ * The one look into the metadata, which Kafka takes only to let unused offsets expire (rule C14,
+ * `ClassicGroup.computeSubscribedTopics`). Null unless all members are consumers with a valid subscription.
+ */
+export function subscribedTopicsOf(group: Group): ReadonlySet<string> | null {
+  if (group.protocolType !== consumerProtocolType) return null;
+  const topics = [...group.members.values()].map((member) => decodeSubscribedTopics(metadataOf(group, member)));
+  return topics.every((each) => each !== null) ? new Set(topics.flat()) : null;
+}
+
+function isSupportedByAll({ members }: Group, name: string): boolean {
+  return [...members.values()].every(({ protocols }) => protocols.some((protocol) => protocol.name === name));
+}

@@ -1,0 +1,20 @@
+import type { ErrorCode } from '../../errors.js';
+import type { Reply, Request } from '../../protocol/api.js';
+import { mapPartitions } from '../../protocol/by-topic.js';
+import type { BrokerState } from '../broker-state.js';
+
+/** Advances the log start of each partition (rule R6). */
+export function deleteRecords(state: BrokerState, { body, now }: Request<'DeleteRecords'>): Reply<'DeleteRecords'> {
+  const failure = (errorCode: ErrorCode) => ({ lowWatermark: -1, errorCode });
+  const topics = mapPartitions(body.topics, (topic, { partitionIndex: partition, offset }) => {
+    const log = state.topics.partition(topic, partition);
+    if (!log) return failure('UNKNOWN_TOPIC_OR_PARTITION');
+    if (offset < -1 || offset > log.highWatermark) return failure('OFFSET_OUT_OF_RANGE');
+    const from = log.start;
+    log.deleteBefore(offset === -1 ? log.highWatermark : offset);
+    if (log.start !== from)
+      state.emit({ kind: 'log-start-moved', topic, partition, from, to: log.start, cause: 'delete-records' }, now);
+    return { lowWatermark: log.start, errorCode: null };
+  });
+  return { topics };
+}

@@ -1,0 +1,21 @@
+import type { Reply, Request } from '../../protocol/api.js';
+import type { BrokerState } from '../broker-state.js';
+import { heartbeatError } from '../group.js';
+
+/** While a member has a schedule, its session never expires. Afterwards it runs from the last heartbeat (rule G4). */
+export function impliedHeartbeats(
+  { coordinator }: BrokerState,
+  { body, now }: Request<'ImpliedHeartbeats'>,
+): Reply<'ImpliedHeartbeats'> {
+  const group = coordinator.group(body.groupId);
+  const member = group?.members.get(body.memberId);
+  if (member && body.schedule !== undefined) {
+    if (member.heartbeats && body.schedule === null) {
+      const { since, interval } = member.heartbeats;
+      const last = since + Math.floor(Math.max(0, now - since) / interval) * interval;
+      member.lastSeen = Math.max(member.lastSeen, last);
+    }
+    member.heartbeats = body.schedule;
+  }
+  return { errorCode: heartbeatError(group, body) };
+}

@@ -1,0 +1,79 @@
+import type { BrokerErrorName } from '../../errors.js';
+import type { Request, Respond } from '../../protocol/api.js';
+import type { BrokerState } from '../broker-state.js';
+import { type Member, noBytes } from '../group.js';
+import { fitsGroup } from '../group-protocols.js';
+import { joinErrorReply } from '../rebalancer.js';
+
+/** From this version on, a new dynamic member first gets its id and then joins with it (KIP-394). */
+const requiresMemberId = 4;
+/** From this version on, the reply can tell a leader to keep the assignment (KIP-814). */
+const hasSkipAssignment = 9;
+
+/** The reply comes when the join phase ends (`GroupMetadataManager.classicGroupJoin`). */
+export function joinGroup(state: BrokerState, request: Request<'JoinGroup'>, respond: Respond<'JoinGroup'>): void {
+  const { coordinator, replies } = state;
+  const { rebalancer } = coordinator;
+  const { body, clientId, now, apiVersion = Number.POSITIVE_INFINITY } = request;
+  const error = joinError(state, request);
+  if (error) {
+    replies.queue(() => respond(joinErrorReply(error, body.memberId), now));
+    return;
+  }
+  const group = coordinator.ensureGroup(body.groupId, now);
+  const memberId = body.memberId || coordinator.newMemberId(body.groupInstanceId ?? clientId);
+  if (body.memberId === '' && body.groupInstanceId === null && apiVersion >= requiresMemberId) {
+    group.pendingMembers.set(memberId, now + body.sessionTimeoutMs);
+    respond(joinErrorReply('MEMBER_ID_REQUIRED', memberId), now);
+    return;
+  }
+  const member = newMember(request, memberId, respond);
+  const known = group.members.get(memberId);
+  const replaced = group.staticMember(body.groupInstanceId);
+  group.protocolType = body.protocolType;
+  if (known) rebalancer.rejoin(group, known, member, now);
+  else if (!replaced) rebalancer.addMember(group, member, now);
+  else {
+    // An older client must not find out that it leads, or it would compute an assignment that the group ignores.
+    if (apiVersion < hasSkipAssignment) {
+      member.awaitingJoin = (reply, at) =>
+        respond(
+          reply.skipAssignment ? { ...reply, leader: replaced.memberId, skipAssignment: false, members: [] } : reply,
+          at,
+        );
+    }
+    rebalancer.replace(group, replaced, member, now);
+  }
+}
+
+function joinError({ config, coordinator }: BrokerState, { body }: Request<'JoinGroup'>): BrokerErrorName | null {
+  const { groupId, memberId, sessionTimeoutMs: timeout } = body;
+  const group = coordinator.group(groupId);
+  if (groupId === '') return 'INVALID_GROUP_ID';
+  if (timeout < config['group.min.session.timeout.ms'] || timeout > config['group.max.session.timeout.ms'])
+    return 'INVALID_SESSION_TIMEOUT';
+  if (!group && memberId !== '') return 'UNKNOWN_MEMBER_ID';
+  if (!fitsGroup(group, body)) return 'INCONSISTENT_GROUP_PROTOCOL';
+  const isNew = memberId === '' || (body.groupInstanceId === null && group?.pendingMembers.has(memberId));
+  return isNew ? null : (group?.validateMember(body) ?? null);
+}
+
+function newMember(
+  { body, clientId, now }: Request<'JoinGroup'>,
+  memberId: string,
+  respond: Respond<'JoinGroup'>,
+): Member {
+  return {
+    memberId,
+    clientId,
+    instanceId: body.groupInstanceId,
+    sessionTimeout: body.sessionTimeoutMs,
+    rebalanceTimeout: body.rebalanceTimeoutMs < 0 ? body.sessionTimeoutMs : body.rebalanceTimeoutMs,
+    protocols: body.protocols,
+    assignment: noBytes,
+    awaitingJoin: respond,
+    awaitingSync: null,
+    heartbeats: null,
+    lastSeen: now,
+  };
+}

@@ -1,0 +1,26 @@
+import type { ErrorCode } from '../../errors.js';
+import type { Reply, Request } from '../../protocol/api.js';
+import type { BrokerState } from '../broker-state.js';
+
+/** Removes members, which starts a rebalance. An administrator may name a static member by its instance id alone. */
+export function leaveGroup({ coordinator }: BrokerState, { body, now }: Request<'LeaveGroup'>): Reply<'LeaveGroup'> {
+  const { rebalancer } = coordinator;
+  const group = coordinator.group(body.groupId);
+  if (!group) return { errorCode: 'UNKNOWN_MEMBER_ID', members: [] };
+  const leave = (memberId: string, groupInstanceId: string | null): ErrorCode => {
+    if (group.pendingMembers.has(memberId)) {
+      rebalancer.removePending(group, memberId, now);
+      return null;
+    }
+    const error = group.validateMember({ memberId, groupInstanceId });
+    const member = group.members.get(memberId);
+    if (member && !error) rebalancer.remove(group, member, 'left', now);
+    return error;
+  };
+  const members = body.members.map(({ memberId, groupInstanceId }) => ({
+    memberId,
+    groupInstanceId,
+    errorCode: leave(memberId || (group.staticMember(groupInstanceId)?.memberId ?? ''), groupInstanceId),
+  }));
+  return { errorCode: null, members };
+}

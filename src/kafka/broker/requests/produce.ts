@@ -1,0 +1,65 @@
+import { type ErrorCode, injectedMessage, KafkaRefusal } from '../../errors.js';
+import type { Request, Respond } from '../../protocol/api.js';
+import type { ProducedPartition } from '../../protocol/produce.js';
+import type { RecordBatch } from '../../protocol/record-batch.js';
+import type { BrokerState } from '../broker-state.js';
+
+/** The reply for one partition as it stands. It says REQUEST_TIMED_OUT while it waits for the follower. */
+type CurrentReply = () => ProducedPartition;
+
+/** Appends a batch to each partition. With acks=all the reply waits for the follower, up to `timeoutMs` (rule P3). */
+export function produce(state: BrokerState, request: Request<'Produce'>, respond: Respond<'Produce'>): void {
+  const { body, now } = request;
+  const topics = body.topicData.map(({ name, partitionData }) => ({
+    name,
+    replies: partitionData.map(({ index, records }) => append(state, request, name, index, records)),
+  }));
+  const isReady = () =>
+    topics.every(({ replies }) => replies.every((each) => each().errorCode !== 'REQUEST_TIMED_OUT'));
+  const responses = () =>
+    topics.map(({ name, replies }) => ({ name, partitionResponses: replies.map((each) => each()) }));
+  state.replies.wait(
+    { deadline: now + body.timeoutMs, isReady, respond: (at) => respond({ responses: responses() }, at) },
+    now,
+  );
+}
+
+function append(
+  { topics, outages, emit }: BrokerState,
+  { body: { acks }, clientId, now }: Request<'Produce'>,
+  topic: string,
+  index: number,
+  [batch, ...otherBatches]: readonly RecordBatch[],
+): CurrentReply {
+  const failure = (errorCode: ErrorCode, errorMessage: string | null = null): CurrentReply => {
+    return () => ({ index, errorCode, baseOffset: -1, logAppendTimeMs: -1, logStartOffset: -1, errorMessage });
+  };
+  const log = topics.partition(topic, index);
+  if (!log) return failure('UNKNOWN_TOPIC_OR_PARTITION');
+  if (acks !== 0 && acks !== 1 && acks !== -1) return failure('INVALID_REQUIRED_ACKS');
+  if (!batch || otherBatches.length > 0 || !isConsecutive(batch))
+    return failure('INVALID_RECORD', 'a partition takes one batch, with records numbered from 0');
+  const refusal = outages.refusalOf(topic, index, batch);
+  if (refusal) return failure(refusal, injectedMessage);
+  try {
+    const { baseOffset, lastOffset, timestamp, stored } = log.append(batch, now, clientId);
+    if (stored) emit({ kind: 'batch-appended', clientId, topic, partition: index, batch: stored }, now);
+    const logAppendTimeMs = stored?.timestampType === 'CreateTime' ? -1 : timestamp;
+    const { leaderEpoch, start: logStartOffset } = log;
+    let errorCode: ErrorCode = acks === -1 ? 'REQUEST_TIMED_OUT' : null;
+    return () => {
+      if (errorCode === 'REQUEST_TIMED_OUT' && log.leaderEpoch !== leaderEpoch) errorCode = 'NOT_LEADER_OR_FOLLOWER';
+      if (errorCode === 'REQUEST_TIMED_OUT' && lastOffset < log.highWatermark) errorCode = null;
+      return { index, errorCode, baseOffset, logAppendTimeMs, logStartOffset, errorMessage: null };
+    };
+  } catch (error) {
+    if (error instanceof KafkaRefusal) return failure(error.code as ErrorCode, error.message);
+    throw error;
+  }
+}
+
+/** A producer cannot leave gaps (`LogValidator`). */
+function isConsecutive({ records, lastOffsetDelta }: RecordBatch): boolean {
+  const count = records.length;
+  return count > 0 && count === lastOffsetDelta + 1 && records.every(({ offsetDelta }, index) => offsetDelta === index);
+}

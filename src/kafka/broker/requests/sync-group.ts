@@ -1,0 +1,44 @@
+import type { ErrorCode } from '../../errors.js';
+import type { Request, Respond } from '../../protocol/api.js';
+import type { SyncGroupRequest } from '../../protocol/sync-group.js';
+import type { BrokerState } from '../broker-state.js';
+import { type Group, heartbeatError, noBytes } from '../group.js';
+import { syncErrorReply } from '../rebalancer.js';
+
+/** The leader's request carries the assignments, and the followers' requests wait for it. */
+export function syncGroup(
+  state: BrokerState,
+  { body, now }: Request<'SyncGroup'>,
+  respond: Respond<'SyncGroup'>,
+): void {
+  const { rebalancer } = state.coordinator;
+  const group = state.coordinator.group(body.groupId);
+  const member = group?.members.get(body.memberId);
+  const error = syncError(group, body);
+  if (!group || !member || error) {
+    state.replies.queue(() => respond(syncErrorReply(error ?? 'UNKNOWN_MEMBER_ID'), now));
+    return;
+  }
+  member.lastSeen = now;
+  member.awaitingSync = respond;
+  group.pendingSync.delete(member.memberId);
+  if (group.pendingSync.size === 0) group.syncDeadline = null;
+  if (group.state === 'CompletingRebalance' && group.leader === member.memberId) {
+    const assignments = new Map(body.assignments.map(({ memberId, assignment }) => [memberId, assignment]));
+    for (const each of group.members.values()) each.assignment = assignments.get(each.memberId) ?? noBytes;
+    rebalancer.transitionTo(group, 'Stable', now);
+  }
+  if (group.state !== 'Stable') return;
+  const { protocolType, protocolName } = group;
+  for (const each of group.members.values())
+    rebalancer.replyToSync(each, { errorCode: null, protocolType, protocolName, assignment: each.assignment }, now);
+}
+
+function syncError(group: Group | undefined, request: SyncGroupRequest): ErrorCode {
+  const error = heartbeatError(group, request);
+  if (!group || (error && error !== 'REBALANCE_IN_PROGRESS')) return error;
+  const { protocolType, protocolName } = group;
+  const fits =
+    (request.protocolType ?? protocolType) === protocolType && (request.protocolName ?? protocolName) === protocolName;
+  return fits ? error : 'INCONSISTENT_GROUP_PROTOCOL';
+}

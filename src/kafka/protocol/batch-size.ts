@@ -1,0 +1,32 @@
+import type { BatchRecord, RecordBatch } from './record-batch.js';
+import { bytesOf } from './record-text.js';
+
+/** The header of a batch in message format v2 (`DefaultRecordBatch.RECORD_BATCH_OVERHEAD`). */
+export const batchHeaderBytes = 61;
+
+/** The size of a signed varint: zigzag-encoded, seven bits per byte (`ByteUtils.sizeOfVarint`). */
+function varintBytes(value: number): number {
+  let rest = value >= 0 ? value * 2 : -value * 2 - 1;
+  let bytes = 1;
+  for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes++;
+  return bytes;
+}
+
+/** The size of a length-prefixed field. Null is encoded as the length -1. */
+function fieldBytes(field: Uint8Array | null): number {
+  return field === null ? varintBytes(-1) : varintBytes(field.length) + field.length;
+}
+
+/** `DefaultRecord.sizeInBytes`. */
+function recordBytes({ offsetDelta, timestamp, key, value, headers }: BatchRecord, baseTimestamp: number): number {
+  const attributesAndDeltas = 1 + varintBytes(offsetDelta) + varintBytes(timestamp - baseTimestamp);
+  const headerBytes = headers.reduce((sum, each) => sum + fieldBytes(bytesOf(each.key)) + fieldBytes(each.value), 0);
+  const body = attributesAndDeltas + fieldBytes(key) + fieldBytes(value) + varintBytes(headers.length) + headerBytes;
+  return varintBytes(body) + body;
+}
+
+/** The size of the batch on disk and on the wire. `segment.bytes`, `retention.bytes` and a fetch count this size. */
+export function batchBytes({ records }: RecordBatch): number {
+  const baseTimestamp = records[0]?.timestamp ?? 0;
+  return records.reduce((sum, record) => sum + recordBytes(record, baseTimestamp), batchHeaderBytes);
+}

@@ -1,0 +1,90 @@
+// What consumers put into the opaque fields of JoinGroup and SyncGroup (`ConsumerProtocolSubscription` and
+// `ConsumerProtocolAssignment`). Each version starts with the fields of version 0, so the readers take every version.
+
+import { bytesOf, textOf } from './record-text.js';
+
+export const consumerProtocolType = 'consumer';
+
+/** Partitions by topic. */
+export type Assignment = ReadonlyMap<string, readonly number[]>;
+
+/** Version 2. An eager member owns no partitions when it joins (rule G6). */
+export function encodeSubscription(topics: readonly string[], userData: Uint8Array, generationId: number): Uint8Array {
+  const [version, ownedPartitions] = [int16(2), int32(0)];
+  const data = [...int32(userData.length), ...userData];
+  return Uint8Array.from([...version, ...array(topics, string), ...data, ...ownedPartitions, ...int32(generationId)]);
+}
+
+/** Version 0, without user data. */
+export function encodeAssignment(assignment: Assignment): Uint8Array {
+  const topics = array([...assignment], ([topic, partitions]) => [...string(topic), ...array(partitions, int32)]);
+  return Uint8Array.from([...int16(0), ...topics, ...int32(-1)]);
+}
+
+/** Null if the bytes are not a subscription. */
+export function decodeSubscribedTopics(bytes: Uint8Array): string[] | null {
+  return decode(bytes, (reader) => reader.array(() => reader.string()));
+}
+
+/** Empty if the bytes are not an assignment. */
+export function decodeAssignment(bytes: Uint8Array): Assignment {
+  return new Map(
+    decode(bytes, (reader) => reader.array(() => [reader.string(), reader.array(() => reader.integer(4))] as const)),
+  );
+}
+
+function int16(value: number): number[] {
+  return [(value >> 8) & 0xff, value & 0xff];
+}
+
+function int32(value: number): number[] {
+  return [...int16(value >> 16), ...int16(value)];
+}
+
+function string(text: string): number[] {
+  const bytes = bytesOf(text);
+  return [...int16(bytes.length), ...bytes];
+}
+
+function array<Item>(items: readonly Item[], encode: (item: Item) => number[]): number[] {
+  return [...int32(items.length), ...items.flatMap(encode)];
+}
+
+function decode<Value>(bytes: Uint8Array, read: (reader: Reader) => Value): Value | null {
+  if (bytes.length === 0) return null;
+  try {
+    return read(new Reader(bytes));
+  } catch (error) {
+    if (error instanceof RangeError) return null;
+    throw error;
+  }
+}
+
+/** Throws a RangeError at the end of the bytes. */
+class Reader {
+  /** Starts after the version. */
+  #at = 2;
+
+  constructor(readonly bytes: Uint8Array) {}
+
+  /** Unsigned, so that a negative length runs past the end. */
+  integer(size: number): number {
+    return this.#take(size).reduce((value, byte) => value * 256 + byte, 0);
+  }
+
+  string(): string {
+    return textOf(this.#take(this.integer(2)));
+  }
+
+  array<Item>(read: () => Item): Item[] {
+    const items: Item[] = [];
+    for (let left = this.integer(4); left > 0; left--) items.push(read());
+    return items;
+  }
+
+  #take(size: number): Uint8Array {
+    this.#at += size;
+    if (this.#at > this.bytes.length) throw new RangeError('the message ends too early');
+    return this.bytes.subarray(this.#at - size, this.#at);
+  }
+}

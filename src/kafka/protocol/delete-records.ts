@@ -1,0 +1,12 @@
+import type { ErrorCode } from '../errors.js';
+import type { ByTopic } from './by-topic.js';
+
+export interface DeleteRecordsRequest {
+  /** Deletes the records below `offset`; -1 means the high watermark. */
+  readonly topics: ByTopic<{ readonly offset: number }>;
+}
+
+export interface DeleteRecordsReply {
+  /** `lowWatermark` is the new log start, or -1 after an error. */
+  readonly topics: ByTopic<{ readonly lowWatermark: number; readonly errorCode: ErrorCode }>;
+}

@@ -1,0 +1,33 @@
+import type { ErrorCode } from '../errors.js';
+import type { RecordBatch } from './record-batch.js';
+
+export interface FetchRequest {
+  /** How long the broker may wait for `minBytes`. */
+  readonly maxWaitMs: number;
+  readonly minBytes: number;
+  /** The first batch of a reply may exceed this limit and `partitionMaxBytes`. */
+  readonly maxBytes: number;
+  readonly topics: readonly {
+    readonly topic: string;
+    readonly partitions: readonly {
+      readonly partition: number;
+      readonly fetchOffset: number;
+      readonly partitionMaxBytes: number;
+    }[];
+  }[];
+}
+
+/** The offsets are -1 after an error. */
+export interface FetchedPartition {
+  readonly partitionIndex: number;
+  readonly errorCode: ErrorCode;
+  readonly highWatermark: number;
+  readonly lastStableOffset: number;
+  readonly logStartOffset: number;
+  /** Whole batches, so the first may have records below `fetchOffset`. */
+  readonly records: readonly RecordBatch[];
+}
+
+export interface FetchReply {
+  readonly responses: readonly { readonly topic: string; readonly partitions: readonly FetchedPartition[] }[];
+}

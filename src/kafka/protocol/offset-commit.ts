@@ -1,0 +1,15 @@
+import type { ErrorCode } from '../errors.js';
+import type { ByTopic } from './by-topic.js';
+
+export interface OffsetCommitRequest {
+  readonly groupId: string;
+  /** -1, with an empty member id, for a client that is not a member. */
+  readonly generationIdOrMemberEpoch: number;
+  readonly memberId: string;
+  readonly groupInstanceId: string | null;
+  readonly topics: ByTopic<{ readonly committedOffset: number; readonly committedMetadata: string | null }>;
+}
+
+export interface OffsetCommitReply {
+  readonly topics: ByTopic<{ readonly errorCode: ErrorCode }>;
+}

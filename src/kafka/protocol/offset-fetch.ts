@@ -1,0 +1,23 @@
+import type { ErrorCode } from '../errors.js';
+import type { ByTopic } from './by-topic.js';
+
+export interface OffsetFetchRequest {
+  readonly groups: readonly {
+    readonly groupId: string;
+    /** Null for all the offsets of the group. */
+    readonly topics: readonly { readonly name: string; readonly partitionIndexes: readonly number[] }[] | null;
+  }[];
+}
+
+export interface OffsetFetchReply {
+  readonly groups: readonly {
+    readonly groupId: string;
+    /** `committedOffset` is -1 if nothing is committed. */
+    readonly topics: ByTopic<{
+      readonly committedOffset: number;
+      readonly metadata: string;
+      readonly errorCode: ErrorCode;
+    }>;
+    readonly errorCode: ErrorCode;
+  }[];
+}
