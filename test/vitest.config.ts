@@ -36,7 +36,8 @@ export default defineConfig({
     // The example is a separate project: test/project/package.test.ts runs its tests with the packed package.
     exclude: [...configDefaults.exclude, 'test/project/example/**'],
     server: { deps: { external: [/\/dist\/(?:[\w-]+\/)*[\w-]+\.js$/] } },
-    execArgv: ['--enable-source-maps'],
+    // Every core has a worker, so helper threads of the garbage collector would only add work.
+    execArgv: ['--enable-source-maps', '--single-threaded-gc'],
     // Loading all modules for each file would take longer than most tests, so the files of a worker share its process.
     isolate: false,
     setupFiles: ['test/support/own-memory.ts'],

@@ -5,6 +5,7 @@ import { advisedCommand } from '../../src/cli/advised-command.js';
 import { launcher } from '../../src/cli/launcher.js';
 import { wrap } from '../../src/text/layout.js';
 import { bin, cli, inFolder, shell } from '../support/cli.js';
+import { slow } from '../support/slow.js';
 
 test.each([
   ['postgres://ann:p@ss@db/shop?password=x&sslmode=require', {}, "'postgres://ann@db/shop?sslmode=require'"],
@@ -44,14 +45,15 @@ test('a command starts with the name only if PATH leads to this installation', (
     expect(launcher({ npm_config_user_agent: 'pnpm/10' }, '/cache/pnpm/dlx/1/bin.js')).toBe('pnpm dlx inbox-sim');
   }));
 
-test('a suggestion runs in a shell that does not know the name', () =>
+slow.test('a suggestion runs in a shell that does not know the name', () =>
   inFolder(async (folder) => {
     symlinkSync(process.execPath, join(folder, 'node'));
     const inShell = (command: string) => shell(`cd ${folder} && PATH=${folder} && ${command}`);
     const { out } = await inShell('$INBOX_SIM explain no-lost-event');
     const command = /Watch it: (.*)/.exec(out)?.[1] ?? '';
     expect(await inShell(command)).toMatchObject({ code: 0, out: expect.stringContaining('inbox-sim.js run') });
-  }));
+  }),
+);
 
 test.each([
   ['--help', 'npx inbox-sim list'],

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { bin, cli, ended, inFolder } from '../support/cli.js';
 import { type EmbeddedServer, sharedServer, startServer } from '../support/embedded-server.js';
+import { slow } from '../support/slow.js';
 
 let embedded: EmbeddedServer;
 beforeAll(async () => {
@@ -65,7 +66,7 @@ test('a run on a server prints the same, except that it names the server, also i
   expect(await left()).toEqual([]);
 });
 
-test('a suite on a server passes with the snapshots of the embedded PostgreSQL', async () => {
+slow.test('a suite on a server passes with the snapshots of the embedded PostgreSQL', async () => {
   // test/engine/on-a-server.test.ts plays all scenarios.
   const args = ['test', 'scenarios', '--filter', 'duplicate-900', '--postgres', embedded.url];
   const { code, out } = await cli(args, {
@@ -135,7 +136,7 @@ describe('a server that cannot be used', () => {
   });
 });
 
-test('Ctrl-C leaves nothing on the server', async () => {
+slow.test('Ctrl-C leaves nothing on the server', async () => {
   await inFolder(async (folder) => {
     writeFileSync(
       join(folder, 'waiting.yaml'),
@@ -152,7 +153,7 @@ test('Ctrl-C leaves nothing on the server', async () => {
   });
 });
 
-test('a server that stops during a run: names the step, exits with 3 and shows the earlier steps', async () => {
+slow.test('a server that stops during a run: names the step, exits with 3 and shows the earlier steps', async () => {
   const lost = await startServer();
   await inFolder(async (folder) => {
     const slow = waiting.replace('- B: SELECT 1', '- A: SELECT count(*) FROM generate_series(1, 100000000)');

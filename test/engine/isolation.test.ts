@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Run } from '../../src/engine/run.js';
 import { play } from '../support/play.js';
 import { openNewServer, openServer } from '../support/server.js';
+import { slow } from '../support/slow.js';
 
 /** Statements of one actor, over the database `shop`; there may be others. */
 function scenario(schema: string, statements: readonly string[], others: readonly string[] = []): string {
@@ -123,7 +124,16 @@ describe('a scenario', () => {
     expect(JSON.parse(expected)).toMatchObject(Array(24).fill({ error: null }));
   });
 
-  it.each(dirt)('sees nothing of the previous one: %s', async (_what, schema, statements) => {
+  it.each(
+    slow.rows(dirt, {
+      except: [
+        'rows, and a transaction left open',
+        'settings of a transaction',
+        'functions, types, comments, privileges, triggers',
+        'a custom setting',
+      ],
+    }),
+  )('sees nothing of the previous one: %s', async (_what, schema, statements) => {
     const before = await play(server, scenario(schema, statements));
     const [first] = operations(before);
     expect(first).toMatchObject({ error: null });
@@ -188,7 +198,7 @@ describe('a scenario that begins with the same tables', () => {
     expect(answersOf(await play(server, asking))).toEqual(expected);
   });
 
-  it('gets new tables if the definition differs', async () => {
+  slow.test('gets new tables if the definition differs', async () => {
     await play(server, scenario(tables, work));
     const other = scenario(`${tables} WHERE k > 0`, questions);
     expect(answersOf(await play(server, other))).toEqual(await onNewServer(other));

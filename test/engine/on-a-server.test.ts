@@ -10,6 +10,7 @@ import { compactJson } from '../support/compact-json.js';
 import { openSharedServer } from '../support/embedded-server.js';
 import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
+import { slow } from '../support/slow.js';
 import { casesIn, realFailures } from '../support/suite.js';
 
 const embedded = openServer();
@@ -40,18 +41,24 @@ const cases = [...casesIn(new URL('../../scenarios/', import.meta.url)), ...real
   ({ scenario, variant }) => variant === null && scenario.databases.length > 0 && coversSomethingNew(scenario),
 );
 
-test.each(cases)('$name has the snapshot of PGlite on a server', async (suiteCase) => {
-  const snapshotOn = async (engine: DatabaseServer) =>
-    renderSnapshot(suiteCase, await playScenario(suiteCase.scenario, engine));
-  expect(await snapshotOn(server)).toBe(await snapshotOn(embedded));
-});
+test.each(slow.rows(cases, { except: ['cdc-relay'] }))(
+  '$name has the snapshot of PGlite on a server',
+  async (suiteCase) => {
+    const snapshotOn = async (engine: DatabaseServer) =>
+      renderSnapshot(suiteCase, await playScenario(suiteCase.scenario, engine));
+    expect(await snapshotOn(server)).toBe(await snapshotOn(embedded));
+  },
+);
 
 /** The scenarios of `test/report/transcripts` show every kind of result that a run can have. */
 const transcripts = ['outbox-by-hand', 'members-by-hand', 'processes-and-replicas', 'other-than-announced'];
 
-test.each(transcripts)('%s has the trace of PGlite on a server', async (name) => {
-  const scenario = scenarioOf(stored(`../report/scenarios/${name}.yaml`));
-  const runs = await playScenario(scenario, server);
-  const trace = traceDocument({ scenario, runs, options: { target: name, variant: null, lang: 'en' } });
-  expect(`${compactJson(trace)}\n`).toBe(stored(`../report/transcripts/${name}.json`));
-});
+test.each(slow.rows(transcripts, { except: ['processes-and-replicas'] }))(
+  '%s has the trace of PGlite on a server',
+  async (name) => {
+    const scenario = scenarioOf(stored(`../report/scenarios/${name}.yaml`));
+    const runs = await playScenario(scenario, server);
+    const trace = traceDocument({ scenario, runs, options: { target: name, variant: null, lang: 'en' } });
+    expect(`${compactJson(trace)}\n`).toBe(stored(`../report/transcripts/${name}.json`));
+  },
+);

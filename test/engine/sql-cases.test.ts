@@ -6,6 +6,7 @@ import { playScenario } from '../../src/suite/play.js';
 import { openSharedServer } from '../support/embedded-server.js';
 import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
+import { slow } from '../support/slow.js';
 
 const folder = new URL('sql-cases/', import.meta.url);
 const embedded = openServer();
@@ -22,12 +23,15 @@ function outcomeOf({ branch, verdict, trace }: Run) {
   return { branch: branch.name, verdict, problems };
 }
 
-test.each(readdirSync(folder))('%s ends as expected, with the same trace on a server', async (name) => {
-  const scenario = scenarioOf(readFileSync(new URL(name, folder), 'utf8'));
-  const real = await playScenario(scenario, server);
-  expect(real.map(outcomeOf)).toEqual(
-    scenario.branches.map((branch) => ({ branch: branch.name, verdict: 'as-announced', problems: [] })),
-  );
-  const runs = await playScenario(scenario, embedded);
-  expect(runs.map(({ trace }) => trace)).toEqual(real.map(({ trace }) => trace));
-});
+test.each(slow.rows(readdirSync(folder), { except: ['kill-blocked.yaml', 'current-timestamp.yaml'] }))(
+  '%s ends as expected, with the same trace on a server',
+  async (name) => {
+    const scenario = scenarioOf(readFileSync(new URL(name, folder), 'utf8'));
+    const real = await playScenario(scenario, server);
+    expect(real.map(outcomeOf)).toEqual(
+      scenario.branches.map((branch) => ({ branch: branch.name, verdict: 'as-announced', problems: [] })),
+    );
+    const runs = await playScenario(scenario, embedded);
+    expect(runs.map(({ trace }) => trace)).toEqual(real.map(({ trace }) => trace));
+  },
+);

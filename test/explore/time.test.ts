@@ -10,6 +10,7 @@ import { stepText } from '../../src/report/listing/step-text.js';
 import { explored } from '../support/explore.js';
 import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
+import { slow } from '../support/slow.js';
 import {
   autoCommit,
   clean,
@@ -98,15 +99,27 @@ const cases: readonly Case[] = [
 ];
 
 describe('each advance is a move', () => {
-  test.for(cases)('%s', async ([, source, bound, violated, unavoidable = []]) => {
+  test.for(
+    slow.rows(cases, {
+      except: [
+        'a cleanup after the marker expires',
+        'a lease that expires',
+        'a session timeout',
+        'an auto-commit between two fetches',
+        'retention',
+      ],
+    }),
+  )('%s', async ([, source, bound, violated, unavoidable = []]) => {
     const exploration = await explored(server, source, { bound });
     expect(resultOf(exploration)).toEqual({ complete: true, violated, unavoidable, hasExample: violated.length > 0 });
     expect(verdictOf(exploration)).toBe('as-expected');
   });
 
-  test('the example has the crash, the time, the cleanup and the second delivery, and no other advance', async () => {
-    const exploration = await explored(server, inbox(['advance: 1s', 'advance: 3h', clean]), { bound: crash });
-    expect(stepsOf(exploration)).toMatchInlineSnapshot(`
+  slow.test(
+    'the example has the crash, the time, the cleanup and the second delivery, and no other advance',
+    async () => {
+      const exploration = await explored(server, inbox(['advance: 1s', 'advance: 3h', clean]), { bound: crash });
+      expect(stepsOf(exploration)).toMatchInlineSnapshot(`
       [
         "C: fetch at most",
         "C: BEGIN",
@@ -124,7 +137,8 @@ describe('each advance is a move', () => {
         "C: commit-offset",
       ]
     `);
-  });
+    },
+  );
 
   test('the example of a wrong variant does not depend on retention', async () => {
     const exploration = await explored(server, retention('offset-first', '8d'), { bound: crash });
@@ -144,10 +158,15 @@ describe('each advance is a move', () => {
     expect(resultOf(exploration)).toMatchObject({ violated: twice, hasExample: true });
   });
 
-  test.each([
-    ['a lease', lease(false, ['1m', '1s']), twice, []],
-    ['retention', retention('inbox', '3d'), [], lost],
-  ])('the search without caches agrees on %s', async (_, source, violated, unavoidable) => {
+  test.each(
+    slow.rows(
+      [
+        ['a lease', lease(false, ['1m', '1s']), twice, []],
+        ['retention', retention('inbox', '3d'), [], lost],
+      ],
+      { except: ['retention'] },
+    ),
+  )('the search without caches agrees on %s', async (_, source, violated, unavoidable) => {
     const base = { source, scenario: scenarioOf(source), branch: null, variant: null, processes: 1 };
     const options = { bound: noFaults, programs: new Map(), shouldStop: () => false };
     const exploration = await exploreStateless(base, server, options);

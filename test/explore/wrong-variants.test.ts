@@ -8,6 +8,7 @@ import { stepText } from '../../src/report/listing/step-text.js';
 import { bundledText } from '../support/bundled.js';
 import { explored } from '../support/explore.js';
 import { openServer } from '../support/server.js';
+import { slow } from '../support/slow.js';
 
 let server: DatabaseServer;
 beforeAll(() => {
@@ -243,7 +244,7 @@ describe('explore breaks a wrong variant in its lesson', () => {
     expect(wrong.map(({ variant }) => variant)).toEqual(all);
   });
 
-  test.each(wrong)(
+  test.each(slow.rows(wrong, { except: ['split-inbox-first', 'offset-first', 'wrapped-error', 'dual-db-first'] }))(
     '$variant',
     async ({ variant, steps, violated, scenario, ...where }) => {
       const wanted = { variant, bound: oneFault, schedules: 25, ...where };

@@ -11,6 +11,7 @@ import { bundledScenarios } from '../support/bundled.js';
 import { type FakeHandler, fakeProgram } from '../support/fake-program.js';
 import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
+import { slow } from '../support/slow.js';
 import { correct, wrong } from './handlers.js';
 
 const server = openServer();
@@ -71,11 +72,11 @@ it.each([
   ['overwrites', 'duplicate-900', ['overwrites-duplicate']],
   ['appliesUpsert', 'duplicate-900', ['applied-for-duplicate']],
   ['savesThroughPool', 'duplicate-900', ['other-connection']],
-  ['beginsOnPool', 'split-transaction-bug', ['other-connection']],
+  ...slow.rows([['beginsOnPool', 'split-transaction-bug', ['other-connection']]]),
   ['commitsAfterSavepoint', 'storage-unavailable', ['commit-after-error']],
   ['keepsLatestRow', 'two-events-901', ['deletes-row']],
   ['answersFirst', 'two-events-901', ['answer-before-commit']],
-  ['noRollback', 'crash-before-offset-commit', ['transaction-left-open']],
+  ...slow.rows([['noRollback', 'crash-before-offset-commit', ['transaction-left-open']]]),
 ] as const)('%s fails %s', async (handler, lesson, expected) => {
   const { failure, mistakes } = await grade(wrong[handler], lesson);
   expect([failure?.kind, mistakes]).toEqual(['violation', expected]);
@@ -102,7 +103,7 @@ describe('the trials', () => {
   });
 
   it.each([
-    ['readsAfterwards', 'each-fault'],
+    ...slow.rows([['readsAfterwards', 'each-fault']]),
     ['rejectsInvalid', 'invalid-records'],
     ['retries', 'retries-run-out'],
     ['retries', 'error-in-a-race'],
@@ -116,14 +117,14 @@ describe('the trials', () => {
     ['rejectsOnError', 'each-fault', 'violation', 'rejects-valid'],
     ['conflictIsDuplicate', 'each-fault', 'violation', 'swallowed-error'],
     ['lockTimeoutIsDuplicate', 'each-fault', 'violation', 'swallowed-error'],
-    ['leaksOnDuplicate', 'long-run', 'violation', 'never-stored'],
+    ...slow.rows([['leaksOnDuplicate', 'long-run', 'violation', 'never-stored']]),
     ['rejectsIfReadOnly', 'long-run', 'violation', 'rejects-valid'],
     ['retriesInAutocommit', 'each-fault', 'violation', 'two-transactions'],
     ['remembersMarkerInRetry', 'error-in-a-race', 'violation', 'applied-for-duplicate'],
     ['savesDuplicateToo', 'same-transition', 'violation', 'overwrites-duplicate'],
     ['retriesRunOut', 'retries-run-out', 'violation', 'swallowed-error'],
     ['highestOffset', 'again-without-restart', 'violation', 'memory-decides'],
-    ['neverReconnects', 'again-without-restart', 'violation', 'no-reconnect'],
+    ...slow.rows([['neverReconnects', 'again-without-restart', 'violation', 'no-reconnect']]),
     ['anyConstraint', 'invalid-records', 'violation', 'any-constraint'],
     ['skipsUnreadable', 'invalid-records', 'violation', 'accepts-invalid'],
     ['defaultsStatus', 'invalid-records', 'violation', 'accepts-invalid'],

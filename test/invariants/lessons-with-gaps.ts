@@ -4,6 +4,7 @@ import { InvariantMonitor } from '../../src/invariants/registry.js';
 import { INVARIANTS } from '../../src/model/names.js';
 import { played } from '../support/played.js';
 import { openServer } from '../support/server.js';
+import { slow } from '../support/slow.js';
 import { casesIn, realFailures } from '../support/suite.js';
 import { SpreadOffsets } from './spread-offsets.js';
 
@@ -26,7 +27,9 @@ function verdictsOf({ trace, branch }: Run, spread: SpreadOffsets | null): unkno
 
 describe('gaps between the offsets change no verdict and no evidence', () => {
   const cases = [...casesIn(new URL('../../scenarios/', import.meta.url)), ...realFailures()];
-  test.each(cases)('of $name', async ({ scenario, variant }) => {
+  test.each(
+    slow.rows(cases, { except: ['duplicate-900', 'two-events-901', 'relay-crash-after-ack', 'new-group-replays'] }),
+  )('of $name', async ({ scenario, variant }) => {
     for (const run of await played(scenario, variant, server)) {
       const expected = verdictsOf(run, null);
       for (const seed of [1, 2, 3]) expect(verdictsOf(run, new SpreadOffsets(seed)), `seed ${seed}`).toEqual(expected);

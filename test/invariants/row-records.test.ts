@@ -4,6 +4,7 @@ import { violatedInvariants } from '../../src/report/explore/summary.js';
 import { explored } from '../support/explore.js';
 import { openServer } from '../support/server.js';
 import { verdictTexts } from '../support/shop.js';
+import { slow } from '../support/slow.js';
 
 const server = openServer();
 afterAll(() => server.close());
@@ -56,7 +57,7 @@ describe.each([
     },
   );
 
-  test('is lost under explore only by the wrong relay', async () => {
+  (publishes === 'with-tombstone' ? test : slow.test)('is lost under explore only by the wrong relay', async () => {
     const bound = { faults: defaultFaults, maxFaults: 2, crashes: 1 };
     const search = async (knobs: string) =>
       violatedInvariants(await explored(server, relay([payload], `publishes: ${publishes}, ${knobs}`, []), { bound }));
@@ -69,7 +70,7 @@ test('the tombstone of a later row does not replace a lost one', async () => {
   expect(await verdictTexts(server, text)).toEqual(['violated', noTombstone('e1'), 'holds']);
 });
 
-test('two relays that interleave their tombstones lose none', async () => {
+slow.test('two relays that interleave their tombstones lose none', async () => {
   const text = relay([deleted, deleted], 'publishes: with-tombstone, strategy: claim, batch: 1', []);
   const bound = { faults: defaultFaults, maxFaults: 1, crashes: 1 };
   expect(violatedInvariants(await explored(server, text, { bound, processes: 2 }))).toEqual([]);

@@ -12,6 +12,7 @@ import { isWider } from '../support/line-width.js';
 import { expectPicturesToFit } from '../support/picture.js';
 import { played } from '../support/played.js';
 import { openServer } from '../support/server.js';
+import { slow } from '../support/slow.js';
 import { casesIn } from '../support/suite.js';
 
 const validate = new Ajv({ allErrors: true, strict: false }).compile(traceSchema);
@@ -44,22 +45,28 @@ describe.each(cases)('$name', (suiteCase) => {
     expect(validate.errors).toBeNull();
   });
 
-  test.each([
+  const widths = [
     [20, 40],
     [80, 80],
     [120, 120],
-  ])('on a terminal of %i columns, no line is wider than %i', (columns, widest) => {
-    for (const lang of LANGUAGES) {
-      const report = { scenario, runs, options: { target: name, variant, lang } };
-      const lines = renderText(report, {
-        ...text,
-        columns,
-        tables: columns === 120 && variant === null ? 'all' : 'changed',
-      }).split('\n');
-      // A command stays in one line, so that it can be copied.
-      expect(lines.filter((line) => isWider(line, widest) && !line.startsWith('   inbox-sim '))).toEqual([]);
-    }
-  });
+  ] as const;
+  const quickWidths = name === 'duplicate-900' ? [20, 80, 120] : variant === null ? [80] : [];
+
+  test.each(slow.rows(widths, { except: quickWidths }))(
+    'on a terminal of %i columns, no line is wider than %i',
+    (columns, widest) => {
+      for (const lang of LANGUAGES) {
+        const report = { scenario, runs, options: { target: name, variant, lang } };
+        const lines = renderText(report, {
+          ...text,
+          columns,
+          tables: columns === 120 && variant === null ? 'all' : 'changed',
+        }).split('\n');
+        // A command stays in one line, so that it can be copied.
+        expect(lines.filter((line) => isWider(line, widest) && !line.startsWith('   inbox-sim '))).toEqual([]);
+      }
+    },
+  );
 
   if (variant === null) {
     test.each(LANGUAGES)('is short by default, answers its questions and suggests what to try, in %s', (lang) => {
@@ -78,7 +85,7 @@ describe.each(cases)('$name', (suiteCase) => {
     });
   }
 
-  test('prints the same text in colour', () => {
+  (variant === null ? test : slow.test)('prints the same text in colour', () => {
     const report = { scenario, runs, options: { target: name, variant, lang: 'en' } } as const;
     const coloured = renderText(report, { ...text, columns: 80, color: 1 });
     // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences are what is taken away.

@@ -8,6 +8,7 @@ import { formatMessage } from 'publint/utils';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { examples, goModuleFiles } from '../../src/cli/commands/new/examples.js';
 import { cli, type Ended, ended } from '../support/cli.js';
+import { slow } from '../support/slow.js';
 import { importsOf } from './tidy/imports.js';
 import { isPackage, packageOf } from './tidy/rules.js';
 import { readSources } from './tidy/source.js';
@@ -42,12 +43,20 @@ const example = join(root, 'test/project/example');
 /** A copy of the example project with the packed package installed. */
 const project = join(folder, 'example');
 
+let installing: Promise<void> | null = null;
+
+/** Installs the package into {@link project}, once. */
+function installed(): Promise<void> {
+  installing ??= install();
+  return installing;
+}
+
 async function install(): Promise<void> {
   cpSync(example, project, { recursive: true });
   const devDependencies = { 'inbox-sim': `file:${tarball}` };
   writeFileSync(join(project, 'package.json'), JSON.stringify({ ...manifest(example), devDependencies }));
-  const installed = await run('npm', ['install', '--no-audit', '--no-fund', '--prefer-offline'], project);
-  expect(installed.code, installed.err).toBe(0);
+  const { code, err } = await run('npm', ['install', '--no-audit', '--no-fund', '--prefer-offline'], project);
+  expect(code, err).toBe(0);
   // Reuse this repository's vitest instead of installing its many packages.
   symlinkSync(join(root, 'node_modules/vitest'), join(project, 'node_modules/vitest'));
   symlinkSync('../vitest/vitest.mjs', join(project, 'node_modules/.bin/vitest'));
@@ -62,7 +71,6 @@ beforeAll(async () => {
   tarball = join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz')) ?? '');
   const [{ files: listed }] = JSON.parse(packed.out) as [{ files: { path: string }[] }];
   files = listed.map(({ path }) => path);
-  await install();
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -88,7 +96,8 @@ describe('the packed package', () => {
     expect(files.filter((path) => path.startsWith('examples/')).sort()).toEqual(sources.sort());
   });
 
-  test('includes only the bundles of the page, with their licences, and no build script', () => {
+  slow.test('includes only the bundles of the page, with their licences, and no build script', async () => {
+    await installed();
     expect(files.filter((path) => /^dist\/(page\/|app\/lab\/|build[./])/.test(path)).sort()).toEqual(
       ['course.css', 'course.js', 'player.css', 'player.js'].map((name) => `dist/page/${name}`),
     );
@@ -121,13 +130,15 @@ describe('the packed package', () => {
     expect(messages.map((message) => formatMessage(message, pkg, { color: false }))).toEqual([]);
   });
 
-  test('passes arethetypeswrong as an ESM-only package', async () => {
+  slow.test('passes arethetypeswrong as an ESM-only package', async () => {
     const { code, out, err } = await tool('attw', [tarball, '--profile', 'esm-only', '--no-color'], folder);
     expect(code, out + err).toBe(0);
   });
 });
 
-describe('in a project', () => {
+slow.describe('in a project', () => {
+  beforeAll(installed);
+
   test('the command works', async () => {
     // The example below shows that PostgreSQL starts in the project.
     const { code, out, err } = await run('npm', ['exec', '--', 'inbox-sim', 'show', 'duplicate-900'], project);
@@ -185,7 +196,9 @@ export function told(error: unknown): string {
 }
 `;
 
-describe('the example', () => {
+slow.describe('the example', () => {
+  beforeAll(installed);
+
   test('requires the same versions as this repository', () => {
     const { version, devDependencies } = manifest(root);
     expect(manifest(example).devDependencies).toEqual({ 'inbox-sim': `^${version}`, vitest: devDependencies.vitest });

@@ -10,6 +10,7 @@ import { normalizeSource } from '../../src/scenario/yaml/normalize-source.js';
 import { bundledIds, bundledText } from '../support/bundled.js';
 import { everyWord } from '../support/every-word.js';
 import { smallWorld } from '../support/play.js';
+import { slow } from '../support/slow.js';
 
 /** Loads `source`, renders the result, and returns the broken rules. */
 function broken(source: string): string[] {
@@ -172,7 +173,7 @@ describe('any input gives a scenario or errors with positions inside the text, a
     expect(loadScenario(everyWord)).toMatchObject({ kind: 'scenario' });
   });
 
-  test.each<[string, fc.Arbitrary<string>]>([
+  test.each<readonly [string, fc.Arbitrary<string>]>([
     ['any text', fc.string({ unit: 'binary', maxLength: 200 })],
     [
       'text of YAML punctuation',
@@ -181,8 +182,10 @@ describe('any input gives a scenario or errors with positions inside the text, a
         .map((all) => all.join('')),
     ],
     ['trees', fc.jsonValue().map((value) => stringify(value))],
-    ['random trees under the keys of a scenario', treeInPlace],
-    ['changed scenarios', mutated],
+    ...slow.rows([
+      ['random trees under the keys of a scenario', treeInPlace],
+      ['changed scenarios', mutated],
+    ]),
   ])('%s', (_, texts) => {
     fc.assert(
       fc.property(texts, (text) => {

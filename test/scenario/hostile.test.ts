@@ -3,6 +3,7 @@ import { limits } from '../../src/base/limits.js';
 import { diagnosticSentence } from '../../src/report/errors/diagnostics.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { normalizeSource } from '../../src/scenario/yaml/normalize-source.js';
+import { slow } from '../support/slow.js';
 
 /** A valid scenario. Each test makes it invalid by changing `from` into `to`. */
 const right = `id: right
@@ -196,7 +197,7 @@ describe('oversized input', () => {
     expect(faultsOf(inValue)).toEqual(['wrong-type at *a', 'wrong-type at *a', 'wrong-type at *b', 'wrong-type at *b']);
   });
 
-  test('10,000 steps and 1,000 events load', () => {
+  slow.test('10,000 steps and 1,000 events load', () => {
     const text = withChange('events: {', `events: {${lines(1_000, (index) => `x${index}: {topic: t, value: v}, `)}`);
     const loaded = loadScenario(text + lines(9_998, (index) => `  - P${index % 50}: {produce: x${index % 1_000}}\n`));
     if (loaded.kind !== 'scenario') throw new Error(JSON.stringify(loaded.diagnostics));
@@ -209,7 +210,7 @@ describe('oversized input', () => {
     expect(faultsOf(withChange('databases: {', `databases: {${databases(8)}`))).toEqual(['wrong-value at d']);
   });
 
-  test('steps that many branches share count for each of them', () => {
+  slow.test('steps that many branches share count for each of them', () => {
     const branches = (count: number) => `branches: {${lines(count, (index) => `b${index}: {}, `)}}\n`;
     const steps = right + lines(997, () => '  - say: hello\n');
     expect(faultsOf(steps + branches(100))).toEqual([]);

@@ -1,13 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { generateScenarioYaml } from '../../src/scenario/generate/scenario-yaml.js';
 import { loadScenario } from '../../src/scenario/load.js';
-import { bundledIds, bundledText } from '../support/bundled.js';
-import { scenarioOf } from '../support/play.js';
+import { bundledIds, bundledScenario, bundledText } from '../support/bundled.js';
 
 /** The setup of a bundled scenario without its steps, written out and loaded again. */
 function free(id: string, branch: string | null, processes: number) {
   const source = bundledText(id);
-  const scenario = scenarioOf(source);
+  const scenario = bundledScenario(id);
   const world = { source, scenario, branch, variant: null, processes };
   const story = { id, title: scenario.title, teaches: scenario.teaches, steps: [], without: {}, end: {} };
   const text = generateScenarioYaml(world, story);
@@ -17,7 +16,7 @@ function free(id: string, branch: string | null, processes: number) {
 
 describe('a generated scenario keeps the setup of its source', () => {
   const branches = bundledIds().flatMap((id) => {
-    return scenarioOf(bundledText(id)).branches.map(({ name }) => [id, name] as const);
+    return bundledScenario(id).branches.map(({ name }) => [id, name] as const);
   });
 
   test.each(branches)('%s, branch %s', (id, branch) => {

@@ -6,9 +6,9 @@ import type { DatabaseServer } from '../../src/postgres/database.js';
 import type { ScheduledStep } from '../../src/scenario/generate/schedule.js';
 import { insertBefore, playByHand, stepsAsWritten } from '../../src/stepping/by-hand.js';
 import { stopsOf } from '../../src/stepping/stops.js';
-import { bundledIds, bundledText } from '../support/bundled.js';
-import { scenarioOf } from '../support/play.js';
+import { bundledIds, bundledScenario, bundledText } from '../support/bundled.js';
 import { openServer } from '../support/server.js';
+import { slow } from '../support/slow.js';
 
 let plain: DatabaseServer;
 let remembered: CachingServerPool;
@@ -20,7 +20,7 @@ afterAll(() => plain.close());
 
 function branchesOf(id: string) {
   const source = bundledText(id);
-  const scenario = scenarioOf(source);
+  const scenario = bundledScenario(id);
   const server = remembered.of(scenario);
   return scenario.branches.map((branch) => {
     const world = { source, scenario, branch: branch.name, variant: null, processes: 1 };
@@ -47,14 +47,22 @@ function endOf({ world, invariants, trace }: Run): unknown {
 }
 
 describe('a run played by hand', () => {
-  test.each(bundledIds())('equals the scenario if nothing is edited: %s', async (id) => {
-    for (const { scenario, branch, play, server } of branchesOf(id)) {
-      const written = endOf(await runBranch(scenario, branch, server));
-      expect(endOf(await play(stepsAsWritten(branch)))).toEqual(written);
-    }
-  });
+  test.each(slow.rows(bundledIds(), { except: ['duplicate-900', 'concurrent-duplicate'] }))(
+    'equals the scenario if nothing is edited: %s',
+    async (id) => {
+      for (const { scenario, branch, play, server } of branchesOf(id)) {
+        const written = endOf(await runBranch(scenario, branch, server));
+        expect(endOf(await play(stepsAsWritten(branch)))).toEqual(written);
+      }
+    },
+  );
 
-  test.each(['duplicate-900', 'two-events-901', 'relay-crash-after-ack', 'commit-lost-in-network', 'processed-events'])(
+  test.each(
+    slow.rows(
+      ['duplicate-900', 'two-events-901', 'relay-crash-after-ack', 'commit-lost-in-network', 'processed-events'],
+      { except: ['two-events-901'] },
+    ),
+  )(
     'ends the same wherever a turn is split, once or twice: %s',
     async (id) => {
       const { branch, play } = present(branchesOf(id)[0], 'branch');

@@ -16,9 +16,15 @@ export function bundledIds(): string[] {
     .sort();
 }
 
-let scenarios: readonly Scenario[] | null = null;
+const scenarios = new Map<string, Scenario>();
+
+/** A bundled scenario, loaded once for all tests of the process. */
+export function bundledScenario(id: string): Scenario {
+  const scenario = scenarios.get(id) ?? scenarioOf(bundledText(id));
+  scenarios.set(id, scenario);
+  return scenario;
+}
 
 export function bundledScenarios(): readonly Scenario[] {
-  scenarios ??= bundledIds().map((id) => scenarioOf(bundledText(id)));
-  return scenarios;
+  return bundledIds().map(bundledScenario);
 }

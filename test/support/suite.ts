@@ -5,11 +5,20 @@ import { hasOnlyDefinitions } from '../../src/scenario/expand/definitions.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { declaredCases, type SuiteCase } from '../../src/suite/cases.js';
 
+const loadedCases = new Map<string, readonly SuiteCase[]>();
+
 /**
  * The cases of all scenarios in `folder`, as `inbox-sim test` plays them. @throws if a scenario has an error or a
  * warning.
  */
-export function casesIn(folder: URL, prefix = ''): SuiteCase[] {
+export function casesIn(folder: URL, prefix = ''): readonly SuiteCase[] {
+  const key = `${folder.href}${prefix}`;
+  const cases = loadedCases.get(key) ?? loadCases(folder, prefix);
+  loadedCases.set(key, cases);
+  return cases;
+}
+
+function loadCases(folder: URL, prefix: string): SuiteCase[] {
   const files = readdirSync(folder).filter((file) => file.startsWith(prefix) && file.endsWith('.yaml'));
   return files.sort().flatMap((file) => {
     const path = fileURLToPath(new URL(file, folder));

@@ -7,6 +7,7 @@ import { course } from '../../../src/course/lesson-order.js';
 import { bundledText } from '../../support/bundled.js';
 import { bin, cli, ended, inFolder, program, shell } from '../../support/cli.js';
 import { smallWorld } from '../../support/play.js';
+import { slow } from '../../support/slow.js';
 
 const transcript = (name: string) => readFileSync(new URL(`../../report/transcripts/${name}`, import.meta.url), 'utf8');
 
@@ -387,7 +388,7 @@ describe('help and version', () => {
   });
 });
 
-describe('a package whose data directory is damaged', () => {
+slow.describe('a package whose data directory is damaged', () => {
   test('runs initdb and says so on stderr', async () => {
     await inFolder(async (folder) => {
       const root = new URL('../../../', import.meta.url);
@@ -432,7 +433,7 @@ describe('pipes and interrupts', () => {
     expect([code, err]).toEqual([2, 'inbox-sim: cannot write to standard output: no space is left on the device\n']);
   });
 
-  test('Ctrl-C during a run exits with 130 and leaves no half-written file', async () => {
+  slow.test('Ctrl-C during a run exits with 130 and leaves no half-written file', async () => {
     await inFolder(async (folder) => {
       writeFileSync(
         join(folder, 'long.yaml'),

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { openProgressFile } from '../../../src/cli/progress.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { OnTerminal } from '../../support/pty.js';
+import { slow } from '../../support/slow.js';
 import { SimulatedTerminal } from '../../support/terminal.js';
 
 const entries = { next: 0, course: 1, search: 2, sandbox: 3, explore: 4, language: 5, quit: 6 } as const;
@@ -84,28 +85,31 @@ describe('inbox-sim without a command', () => {
     });
   });
 
-  test('input at a quiz goes to the lesson, and a progress file that cannot be written stops nothing', async () => {
-    await inFolder(async (cwd) => {
-      // Not even the superuser can create a file below a file.
-      writeFileSync(join(cwd, 'inbox-sim'), '');
-      const terminal = new OnTerminal(['--plain'], { cwd });
-      await terminal.shown(
-        /\(0 of \d+ lessons done\)\n1 next lesson: The same event[\s\S]*A number from 1 to 7 \[1\]: /,
-      );
-      terminal.press('\r');
-      await terminal.shown(
-        /How do you want to take it\?\n1 watch it[\s\S]*5 see it in the browser[\s\S]*A number from 1 to 6 \[1\]: /,
-      );
-      terminal.press('2\r');
-      await terminal.shown(/What will History do[\s\S]*A number from 1 to 3 \[1\]: /);
-      terminal.press('2\r');
-      await terminal.shown(
-        /Right answers: 1 of 1\.[\s\S]*\(1 of \d+ lessons done\)[\s\S]*A number from 1 to 7 \[1\]: /,
-      );
-      terminal.press('7\r');
-      expect(await terminal.ended).toBe(0);
-    });
-  });
+  slow.test(
+    'input at a quiz goes to the lesson, and a progress file that cannot be written stops nothing',
+    async () => {
+      await inFolder(async (cwd) => {
+        // Not even the superuser can create a file below a file.
+        writeFileSync(join(cwd, 'inbox-sim'), '');
+        const terminal = new OnTerminal(['--plain'], { cwd });
+        await terminal.shown(
+          /\(0 of \d+ lessons done\)\n1 next lesson: The same event[\s\S]*A number from 1 to 7 \[1\]: /,
+        );
+        terminal.press('\r');
+        await terminal.shown(
+          /How do you want to take it\?\n1 watch it[\s\S]*5 see it in the browser[\s\S]*A number from 1 to 6 \[1\]: /,
+        );
+        terminal.press('2\r');
+        await terminal.shown(/What will History do[\s\S]*A number from 1 to 3 \[1\]: /);
+        terminal.press('2\r');
+        await terminal.shown(
+          /Right answers: 1 of 1\.[\s\S]*\(1 of \d+ lessons done\)[\s\S]*A number from 1 to 7 \[1\]: /,
+        );
+        terminal.press('7\r');
+        expect(await terminal.ended).toBe(0);
+      });
+    },
+  );
 });
 
 test.each([

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { filesBeside } from '../../../src/app/scenario-files.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
+import { slow } from '../../support/slow.js';
 import { SimulatedTerminal } from '../../support/terminal.js';
 
 function inProject(files: Record<string, string>, use: (cwd: string) => Promise<void>): Promise<void> {
@@ -22,14 +23,17 @@ steps:\n  - A: SELECT 1\nend: { tables: { d.t: ${rows} } }\n`;
 }
 
 // The SQL files are the unedited output of `pg_dump --schema-only` 18.6.
-test.each(['shop', 'queue', 'outbox'])('the dump "%s" plays the same in both engines', async (name) => {
-  const cwd = new URL('dumps/', import.meta.url);
-  const args = ['run', `${name}.yaml`];
-  const embedded = await cli(args, { cwd });
-  expect([embedded.code, embedded.err], embedded.out).toEqual([0, '']);
-  const real = await cli([...args, '--postgres', (await sharedServer()).url], { cwd });
-  expect({ ...real, out: real.out.replace(/^on PostgreSQL .*\n| --postgres \S+/gm, '') }).toEqual(embedded);
-});
+test.each(slow.rows(['shop', 'queue', 'outbox'], { except: ['shop'] }))(
+  'the dump "%s" plays the same in both engines',
+  async (name) => {
+    const cwd = new URL('dumps/', import.meta.url);
+    const args = ['run', `${name}.yaml`];
+    const embedded = await cli(args, { cwd });
+    expect([embedded.code, embedded.err], embedded.out).toEqual([0, '']);
+    const real = await cli([...args, '--postgres', (await sharedServer()).url], { cwd });
+    expect({ ...real, out: real.out.replace(/^on PostgreSQL .*\n| --postgres \S+/gm, '') }).toEqual(embedded);
+  },
+);
 
 const migrations = {
   '.git': '',

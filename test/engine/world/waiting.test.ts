@@ -5,6 +5,7 @@ import type { DatabaseServer } from '../../../src/postgres/database.js';
 import { openSharedServer } from '../../support/embedded-server.js';
 import { play, smallWorld } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
+import { slow } from '../../support/slow.js';
 
 const engines = new Map<string, DatabaseServer>();
 beforeAll(async () => {
@@ -16,7 +17,7 @@ afterAll(async () => {
 });
 
 /** Both engines must give the same results. */
-const names = ['a server', 'PGlite'];
+const names = slow.rows(['a server', 'PGlite'], { except: ['PGlite'] });
 
 function on(engine: string): DatabaseServer {
   return present(engines.get(engine), engine);

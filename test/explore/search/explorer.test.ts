@@ -10,6 +10,7 @@ import type { DatabaseServer } from '../../../src/postgres/database.js';
 import { consumer, outbox, steps } from '../../support/actor-services.js';
 import { scenarioOf, smallWorld } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
+import { slow } from '../../support/slow.js';
 import * as timed from '../../support/timed-scenarios.js';
 
 let server: DatabaseServer;
@@ -186,17 +187,22 @@ describe('an exploration', () => {
     expect([endless, ends]).toEqual([1, []]);
   });
 
-  it.each([
-    ['two sessions, of which one waits', waiting, 1, noFaults, 14n],
-    ['a function that writes', unseen('SELECT take()'), 1, noFaults, 4n],
-    [
-      'a write next to an INSERT that does nothing',
-      unseen("WITH took AS (UPDATE stock SET n = n - 1) INSERT INTO inbox VALUES ('e1') ON CONFLICT DO NOTHING"),
-      ...([1, noFaults, 4n] as const),
-    ],
-    ['one consumer, one fault of every kind', oneEvent, 1, { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 }, 41n],
-    ['two consumers of one event, no fault', oneEvent, 2, noFaults, 332n],
-  ] as const)(
+  it.each(
+    slow.rows(
+      [
+        ['two sessions, of which one waits', waiting, 1, noFaults, 14n],
+        ['a function that writes', unseen('SELECT take()'), 1, noFaults, 4n],
+        [
+          'a write next to an INSERT that does nothing',
+          unseen("WITH took AS (UPDATE stock SET n = n - 1) INSERT INTO inbox VALUES ('e1') ON CONFLICT DO NOTHING"),
+          ...([1, noFaults, 4n] as const),
+        ],
+        ['one consumer, one fault of every kind', oneEvent, 1, { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 }, 41n],
+        ['two consumers of one event, no fault', oneEvent, 2, noFaults, 332n],
+      ] as const,
+      { except: ['two sessions, of which one waits', 'a function that writes'] },
+    ),
+  )(
     'gives the same result as playing every schedule on PostgreSQL: %s',
     async (_, world, processes, bound, count) => {
       // Hundreds of schedules are played on cached replies, which caching-server.test.ts compares with PostgreSQL's.
@@ -210,11 +216,21 @@ describe('an exploration', () => {
     300_000,
   );
 
-  it.each([
-    ['an inbox consumer', consumer(steps.inbox), FAULT_KINDS, 1],
-    ['a consumer without an inbox', consumer([steps.fetch, steps.save, steps.commitOffset], 2), ['lost-reply'], 2],
-    ['a writer and a relay', outbox([steps.write, steps.poll, steps.mark, steps.send]), ['crash-after', 'delay'], 1],
-  ] as const)('gives the same result as playing every schedule of actors: %s', async (_, world, faults, maxFaults) => {
+  it.each(
+    slow.rows(
+      [
+        ['an inbox consumer', consumer(steps.inbox), FAULT_KINDS, 1],
+        ['a consumer without an inbox', consumer([steps.fetch, steps.save, steps.commitOffset], 2), ['lost-reply'], 2],
+        [
+          'a writer and a relay',
+          outbox([steps.write, steps.poll, steps.mark, steps.send]),
+          ['crash-after', 'delay'],
+          1,
+        ],
+      ] as const,
+      { except: ['a writer and a relay'] },
+    ),
+  )('gives the same result as playing every schedule of actors: %s', async (_, world, faults, maxFaults) => {
     const bound = { faults, maxFaults, crashes: maxFaults };
     const naive = await explored(world, bound, naively(new CachingServer(server)));
     const quick = await explored(world, bound, new CachingServer(server));
@@ -234,17 +250,22 @@ describe('an exploration', () => {
   });
 
   // Hundreds of schedules are played on cached replies, and the others on PostgreSQL itself.
-  it.each([
-    ['the clocks of SQL', timed.clocks, noFaults, false],
-    ['a lease', timed.lease(false, ['1m']), noFaults, false],
-    ['a lease after a crash', timed.leasingRelay('30s'), crash, true],
-    ['a cleanup', timed.inbox(['advance: 3h', timed.clean]), noFaults, true],
-    ['an idle timeout', timed.inbox(['advance: 6s', 'advance: 6s'], timed.ignoredIdleTimeout), noFaults, false],
-    ['a lock timeout', timed.lockWait(timed.takeOneOrGoOn, ['2s']), noFaults, true],
-    ['a session timeout', timed.zombie(false, '1m'), noFaults, true],
-    ['auto-commit', timed.autoCommit(['3s', '3s']), crash, true],
-    ['retention', `${timed.retention('inbox', '1d', 'latest')}  - advance: 7d`, crash, true],
-  ] as const)('gives the same result as playing every schedule with time: %s', async (_, world, bound, isCached) => {
+  it.each(
+    slow.rows(
+      [
+        ['the clocks of SQL', timed.clocks, noFaults, false],
+        ['a lease', timed.lease(false, ['1m']), noFaults, false],
+        ['a lease after a crash', timed.leasingRelay('30s'), crash, true],
+        ['a cleanup', timed.inbox(['advance: 3h', timed.clean]), noFaults, true],
+        ['an idle timeout', timed.inbox(['advance: 6s', 'advance: 6s'], timed.ignoredIdleTimeout), noFaults, false],
+        ['a lock timeout', timed.lockWait(timed.takeOneOrGoOn, ['2s']), noFaults, true],
+        ['a session timeout', timed.zombie(false, '1m'), noFaults, true],
+        ['auto-commit', timed.autoCommit(['3s', '3s']), crash, true],
+        ['retention', `${timed.retention('inbox', '1d', 'latest')}  - advance: 7d`, crash, true],
+      ] as const,
+      { except: ['the clocks of SQL'] },
+    ),
+  )('gives the same result as playing every schedule with time: %s', async (_, world, bound, isCached) => {
     const naive = await explored(world, bound, naively(isCached ? new CachingServer(server) : server));
     const quick = await explored(world, bound, new CachingServer(server));
     expect([quick.ends, quick.unavoidable, quick.refused.size]).toEqual([naive.ends, naive.unavoidable, 0]);

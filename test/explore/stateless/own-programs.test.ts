@@ -14,6 +14,7 @@ import { historyWorld } from '../../support/explore.js';
 import { type FakeHandler, fakeProgram, inboxHandler, saveHistory, tryInbox } from '../../support/fake-program.js';
 import { scenarioOf } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
+import { slow } from '../../support/slow.js';
 
 let server: DatabaseServer;
 beforeAll(() => {
@@ -35,7 +36,7 @@ async function explored(handler: FakeHandler, options: Partial<StatelessOptions>
   return { ...exploration, text, markdown: renderExplorationMarkdown(named, 'en') };
 }
 
-test('the reduction shows a program every sequence of replies that playing all orders shows', async () => {
+slow.test('the reduction shows a program every sequence of replies that playing all orders shows', async () => {
   const program = fakeProgram(async (_, { query }) => {
     await query('SELECT count(*) FROM inbox');
     await query("INSERT INTO inbox VALUES ('e0')");
@@ -129,14 +130,17 @@ const correctHandlers: Record<string, FakeHandler> = {
   },
 };
 
-test.each(Object.entries(correctHandlers))('a program with %s passes where inbox breaks too', async (_, handler) => {
-  const found = await explored(handler, {}, withCleaner());
-  expect([verdictOf(found), found.complete, found.counterexample]).toEqual(['as-expected', true, null]);
-  expect(found.callSites.filter(({ verdict }) => verdict !== 'held')).toEqual([]);
-  expect(found.text).toMatch(/Your program passes.*Not counted: one-row-per-event/);
-});
+test.each(slow.rows(Object.entries(correctHandlers), { except: ['one statement without BEGIN'] }))(
+  'a program with %s passes where inbox breaks too',
+  async (_, handler) => {
+    const found = await explored(handler, {}, withCleaner());
+    expect([verdictOf(found), found.complete, found.counterexample]).toEqual(['as-expected', true, null]);
+    expect(found.callSites.filter(({ verdict }) => verdict !== 'held')).toEqual([]);
+    expect(found.text).toMatch(/Your program passes.*Not counted: one-row-per-event/);
+  },
+);
 
-test('a program fails if inbox violates the same invariant only under other schedules', async () => {
+slow.test('a program fails if inbox violates the same invariant only under other schedules', async () => {
   const ignoresMarker: FakeHandler = async (record, { query }) => {
     await query('BEGIN');
     await tryInbox(query, record);
@@ -223,10 +227,15 @@ test('one event is too few for that mistake, and the result says so', async () =
   );
 });
 
-test.each([
-  ['hides', true, ['no-lost-event', 'honest-outcome', 'repository-contract']],
-  ['reports', false, undefined],
-])('time ends the transaction of a program that %s the error', async (_, hides, violated) => {
+test.each(
+  slow.rows(
+    [
+      ['hides', true, ['no-lost-event', 'honest-outcome', 'repository-contract']],
+      ['reports', false, undefined],
+    ],
+    { except: ['hides'] },
+  ),
+)('time ends the transaction of a program that %s the error', async (_, hides, violated) => {
   const handler: FakeHandler = async (record, { query }) => {
     await query('BEGIN');
     await query("SET LOCAL idle_in_transaction_session_timeout = '10s'");

@@ -11,6 +11,7 @@ import type { DatabaseServer } from '../../../src/postgres/database.js';
 import { historyWorld } from '../../support/explore.js';
 import { scenarioOf } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
+import { slow } from '../../support/slow.js';
 
 let server: DatabaseServer;
 beforeAll(() => {
@@ -29,7 +30,7 @@ const cases: [variant: string, processes: number, partitions: number[], faults: 
   ];
 
 // The cached search covers every order; explorer.test.ts compares it with playing each one.
-test.each(cases)(
+test.each(slow.rows(cases, { except: ['split-inbox-first'] }))(
   'the reduction loses no end state: %s, %i processes, %j, %j',
   async (variant, processes, partitions, faults, time) => {
     const source = historyWorld(partitions) + (time ? `  - advance: ${time}\n` : '');

@@ -52,7 +52,10 @@ const schema = `CREATE TABLE t(
   CREATE TRIGGER touch BEFORE INSERT ON t FOR EACH ROW EXECUTE FUNCTION touch();
   CREATE FUNCTION quoted() RETURNS text LANGUAGE sql AS 'SELECT ''it''''s '' || ''today''::date || '' '' || CURRENT_DATE';
   CREATE FUNCTION own_path() RETURNS timestamptz LANGUAGE sql SET search_path = pg_catalog AS $$ SELECT now() $$;
-  CREATE FUNCTION standard() RETURNS date RETURN CURRENT_DATE;
+  CREATE FUNCTION standard() RETURNS date RETURN CURRENT_DATE`;
+
+/** Dynamic SQL makes the next reset replace PGlite's thread, so only the test that calls this function defines it. */
+const dynamic = `
   CREATE FUNCTION dynamic() RETURNS text LANGUAGE plpgsql AS $$
     DECLARE found text; BEGIN EXECUTE format('SELECT CURRENT_DATE + %s', 1) INTO found; RETURN found; END $$`;
 
@@ -63,10 +66,10 @@ async function columnAndValue(session: Session, expression: string): Promise<unk
 
 export function describeClocks(server: ServerOf, { saves }: EngineTraits): void {
   /** A has a transaction that began two minutes ago, and B has run since. */
-  async function inTransaction(kind: 'session' | 'driverSession' = 'session'): Promise<[Session, Session]> {
+  async function inTransaction(kind: 'session' | 'driverSession' = 'session', more = ''): Promise<[Session, Session]> {
     const database = await server().createDatabase(
       'd',
-      `${schema}; CREATE TABLE plain(id int PRIMARY KEY, at timestamptz)`,
+      `${schema}; CREATE TABLE plain(id int PRIMARY KEY, at timestamptz); ${more}`,
     );
     const [a, b] = [database[kind]('A'), database.session('B')];
     server().setClock(begun);
@@ -86,7 +89,7 @@ export function describeClocks(server: ServerOf, { saves }: EngineTraits): void 
     });
 
     it('follows it in defaults, triggers, views and functions', async () => {
-      const [a] = await inTransaction();
+      const [a] = await inTransaction('session', dynamic);
       const read = async (text: string) => brief(await a.execute(text)).split(',');
       expect(await read('INSERT INTO t VALUES (1) RETURNING *')).toEqual([
         ...[

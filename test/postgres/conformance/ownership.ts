@@ -64,7 +64,7 @@ export function describeOwnership(server: ServerOf, { alone }: EngineTraits): vo
       'SELECT leaves()',
       'SET LOCAL ROLE inbox_sim_owner_1',
     ])('and can take no other role in a transaction: %s', async (statement) => {
-      const { session } = await two(leaves);
+      const { session } = await two(statement.includes('leaves') ? leaves : '');
       await session.begin();
       const { answer } = await session.execute(statement);
       // On a shared server the other roles have other names, so this role does not exist.

@@ -51,7 +51,7 @@ export type Part = (server: ServerOf, traits: EngineTraits) => void;
 export type ServerOf = () => DatabaseServer;
 
 /** The tests that every engine must pass. */
-const parts: readonly Part[] = [
+export const parts: readonly Part[] = [
   ...[describeTransactions, describeChanges, describeValues, describeClock, describeSessions, describeDatabases],
   ...[describeDefinitions, describeOwnership, describeTableKinds, describeColumnNames, describeSaving, describeReset],
   ...[

@@ -5,6 +5,7 @@ import type { DatabaseServer } from '../../../src/postgres/database.js';
 import { openPostgres } from '../../../src/postgres/server/open-postgres.js';
 import { type EmbeddedServer, sharedServer } from '../../support/embedded-server.js';
 import { openServer } from '../../support/server.js';
+import { slow } from '../../support/slow.js';
 import { compare, emptyTally } from './compare.js';
 import { fixed, scheduleOf } from './fixed.js';
 import { Player } from './player.js';
@@ -40,7 +41,7 @@ describe('the embedded engine and a server give the same replies', () => {
     expect(await compare(scheduleOf(steps), players.ours, players.real, emptyTally())).toBe(null);
   });
 
-  it(
+  slow.test(
     `${count} schedules`,
     async () => {
       const tally = emptyTally();

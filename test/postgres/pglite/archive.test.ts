@@ -6,6 +6,7 @@ import type { Answer, DatabaseServer, TableRows } from '../../../src/postgres/da
 import { readArchive } from '../../../src/postgres/pglite/archive.js';
 import { bootstrapSql, serverSettings } from '../../../src/postgres/pglite/bootstrap.js';
 import { openNewServer, openServer } from '../../support/server.js';
+import { slow } from '../../support/slow.js';
 
 const folder = fileURLToPath(new URL('../../../dist/postgres/', import.meta.url));
 const pglite = JSON.parse(
@@ -28,7 +29,7 @@ describe('the archive', () => {
   });
 });
 
-describe('a server without the archive', () => {
+slow.describe('a server without the archive', () => {
   const plain = openNewServer({ useArchive: false });
   const archived = openServer();
   afterAll(() => Promise.all([plain.close(), archived.close()]));

@@ -9,6 +9,7 @@ import { PgliteServer } from '../../../src/postgres/pglite/pglite-server.js';
 import { done } from '../../support/answers.js';
 import { script } from '../../support/cli.js';
 import { openNewServer, openServer } from '../../support/server.js';
+import { slow } from '../../support/slow.js';
 
 const schema = 'CREATE TABLE t(id int PRIMARY KEY)';
 const answer42 = done('SELECT 1', { columns: ['answer'], rows: [['42']] });
@@ -146,7 +147,7 @@ describe('close', () => {
     server.setClock(0);
   });
 
-  it('leaves no unhandled rejection, which would end the process', async () => {
+  slow.test('leaves no unhandled rejection, which would end the process', async () => {
     const ended = await script(`
       const { PgliteServer } = await import(${built('postgres/pglite/pglite-server.js')});
       const server = new PgliteServer();
@@ -161,7 +162,7 @@ describe('close', () => {
   });
 });
 
-describe('the process', () => {
+slow.describe('the process', () => {
   it('stays alive while a reply is pending or a thread is replaced, and exits when the server is idle', async () => {
     const ended = await script(`
       const { PgliteServer } = await import(${built('postgres/pglite/pglite-server.js')});
@@ -220,7 +221,7 @@ describe('reset', () => {
   });
 });
 
-describe('a server that reaches the limit of databases per thread', () => {
+slow.describe('a server that reaches the limit of databases per thread', () => {
   it('starts a new thread, whose OIDs start again', async () => {
     const server = open();
     const oids: number[] = [];

@@ -6,6 +6,7 @@ import type { PostgresServer } from '../../../src/postgres/server/postgres-serve
 import type { EngineLimits } from '../../../src/postgres/watchdog.js';
 import { blocked, done, inserted } from '../../support/answers.js';
 import { type EmbeddedServer, sharedServer } from '../../support/embedded-server.js';
+import { slow } from '../../support/slow.js';
 
 const answer42 = done('SELECT 1', { columns: ['answer'], rows: [['42']] });
 
@@ -111,7 +112,7 @@ describe('a reply', () => {
     expect((await session.commit()).changes.length).toBe(4);
   });
 
-  test('of one large text is discarded unread', async () => {
+  slow.test('of one large text is discarded unread', async () => {
     const [session] = await sessionWith({});
     const bytes = 16 * 1024 * 1024;
     expect(await limitOf(session.execute("SELECT repeat('x', 60000000)"))).toEqual(['answer-bytes', bytes, 'bytes']);

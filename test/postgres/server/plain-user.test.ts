@@ -4,6 +4,7 @@ import { openPostgres } from '../../../src/postgres/server/open-postgres.js';
 import type { PostgresServer } from '../../../src/postgres/server/postgres-server.js';
 import { blocked, done, failed, inserted, resumedWith } from '../../support/answers.js';
 import { type EmbeddedServer, sharedServer } from '../../support/embedded-server.js';
+import { slow } from '../../support/slow.js';
 import { describeChanges } from '../conformance/changes.js';
 import { describeReplicas } from '../conformance/replicas.js';
 import { describeConformance } from '../conformance/suite.js';
@@ -27,12 +28,14 @@ function open(): Promise<PostgresServer> {
   return openPostgres(`postgres://plain:plain@127.0.0.1:${embedded.port}/app`, { host: nodeHost });
 }
 
-describeConformance(
-  'a user who may only create schemas',
-  { alone: false, ownSessions: true, saves: false, allWait: true, exactVictims: false, aboveReadCommitted: true },
-  open,
-  [describeChanges, describeWaitOrder, describeReplicas],
-);
+slow.describe('conformance', () => {
+  describeConformance(
+    'a user who may only create schemas',
+    { alone: false, ownSessions: true, saves: false, allWait: true, exactVictims: false, aboveReadCommitted: true },
+    open,
+    [describeChanges, describeWaitOrder, describeReplicas],
+  );
+});
 
 test('such a user gets no roles and no notices of lock waits', async () => {
   const server = await open();

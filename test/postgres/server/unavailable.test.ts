@@ -8,6 +8,7 @@ import type { PostgresServer } from '../../../src/postgres/server/postgres-serve
 import { readFacts } from '../../../src/postgres/server/server-facts.js';
 import { reasonOf, ServerUnavailable } from '../../../src/postgres/server/unavailable.js';
 import { type EmbeddedServer, sharedServer, startServer, startStandby } from '../../support/embedded-server.js';
+import { slow } from '../../support/slow.js';
 
 let embedded: EmbeddedServer;
 beforeAll(async () => {
@@ -161,7 +162,7 @@ describe('a server is unavailable', () => {
       .toBe('no-right');
   });
 
-  test('if it is read-only', async () => {
+  slow.test('if it is read-only', async () => {
     const standby = await startStandby();
     expect(await reasonFor(standby.url)).toMatchObject({ reason: 'read-only' });
     await standby.stop();
@@ -203,7 +204,7 @@ describe('a server is unavailable', () => {
 describe('a server that goes away during a run', () => {
   const gone = { name: 'ServerUnavailable', reason: 'gone' };
 
-  test('rejects pending and later requests, until it is back and reset', async () => {
+  slow.test('rejects pending and later requests, until it is back and reset', async () => {
     const lost = await startServer();
     const server = await open(lost.url);
     const database = await server.createDatabase('shop', 'CREATE TABLE t(id int)');

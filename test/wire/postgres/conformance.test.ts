@@ -5,6 +5,7 @@ import { serveWire, type WireServer } from '../../../src/wire/postgres/wire-serv
 import { type EmbeddedServer, openSharedServer, sharedServer } from '../../support/embedded-server.js';
 import { plainHost } from '../../support/plain-host.js';
 import { openServer } from '../../support/server.js';
+import { slow } from '../../support/slow.js';
 import {
   bind,
   close,
@@ -208,10 +209,15 @@ const nameQueries: [text: string, ...parameters: string[]][] = [
   ['SET SESSION AUTHORIZATION $user'],
 ];
 
-describe.each([
-  ['the embedded PostgreSQL', async () => openServer()],
-  ['a server', openSharedServer],
-])('the wire server on %s', (_engine, openEngine) => {
+describe.each(
+  slow.rows(
+    [
+      ['the embedded PostgreSQL', async () => openServer()],
+      ['a server', openSharedServer],
+    ],
+    { except: ['the embedded PostgreSQL'] },
+  ),
+)('the wire server on %s', (_engine, openEngine) => {
   let engine: DatabaseServer;
   let real: EmbeddedServer;
   let wire: WireServer;

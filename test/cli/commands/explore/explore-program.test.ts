@@ -6,11 +6,12 @@ import { shellWord } from '../../../../src/text/visible.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { historyWorld } from '../../../support/explore.js';
+import { slow } from '../../../support/slow.js';
 
 const script = fileURLToPath(new URL('../../../support/programs/history.mjs', import.meta.url));
 const correct = [process.execPath, script].map(shellWord).join(' ');
 
-test('breaks an own program, and the token and the saved scenario fail until it is fixed', async () => {
+slow.test('breaks an own program, and the token and the saved scenario fail until it is fixed', async () => {
   await inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'small.yaml'), historyWorld([0]));
     const wrong = ['--program', `${correct} applied-after-failed-commit`];
@@ -51,7 +52,7 @@ test('passes a correct program although a wrong relay beside it violates an inva
   expect([code, counterexample, stateless.builtInBreaksToo]).toEqual([0, null, true]);
 });
 
-test('--postgres gives a built-in variant the same table as the embedded PostgreSQL', async () => {
+slow.test('--postgres gives a built-in variant the same table as the embedded PostgreSQL', async () => {
   const args = ['explore', 'split-transaction-bug', '--faults', 'lost-reply', '--format', 'json'];
   const resultOf = async (...more: string[]) => {
     const { code, out } = await cli([...args, ...more]);

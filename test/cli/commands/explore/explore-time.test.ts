@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, inFolder } from '../../../support/cli.js';
+import { slow } from '../../../support/slow.js';
 import { clean, inbox, retention, zombie } from '../../../support/timed-scenarios.js';
 
 function inFile(source: string, ...commands: readonly (readonly string[])[]) {
@@ -20,7 +21,7 @@ function firstLines(out = ''): string {
 
 const crash = ['--faults', 'crash-after'];
 
-test('finds the duplicate after a cleanup, and saves it with its time', async () => {
+slow.test('finds the duplicate after a cleanup, and saves it with its time', async () => {
   const explore = ['explore', 'a.yaml', ...crash, '--save', 'b.yaml'];
   const [found, played] = await inFile(inbox(['advance: 3h', clean]), explore, ['run', 'b.yaml']);
   expect(firstLines(found?.out)).toBe("It breaks when a fault hits an actor's step. Violated: one-row-per-event.");

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { cli, inFolder } from '../../../support/cli.js';
 import { OnTerminal } from '../../../support/pty.js';
+import { slow } from '../../../support/slow.js';
 
 /** One order, and the program that charges the customer for it. */
 const charge = `id: charge
@@ -44,7 +45,7 @@ describe('explore', () => {
     });
   });
 
-  test('saves the counterexample, whichever of two variants breaks', async () => {
+  slow.test('saves the counterexample, whichever of two variants breaks', async () => {
     await inFolder(async (cwd) => {
       const both = ['--variant', 'inbox', '--against', 'split-inbox-first', '--save', 'broken.yaml'];
       expect((await cli(['explore', 'split-transaction-bug', ...both], { cwd })).code).toBe(0);
@@ -111,7 +112,7 @@ describe('explore', () => {
     expect(err).toContain('this token does not match duplicate-900');
   });
 
-  test('shows its progress, and the results so far on Ctrl-C', async () => {
+  slow.test('shows its progress, and the results so far on Ctrl-C', async () => {
     await inFolder(async (cwd) => {
       const terminal = new OnTerminal(['explore', 'processed-events', '--processes', '3'], { cwd });
       await terminal.shown(/\d schedules played, [\d,]+ states, [\d,]+ a second/);

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { cli, type Ended, inFolder } from '../../../support/cli.js';
+import { slow } from '../../../support/slow.js';
 import { SimulatedTerminal } from '../../../support/terminal.js';
 
 /** Types lines into a sandbox without a terminal. */
@@ -62,7 +63,7 @@ describe('play', () => {
     });
   });
 
-  test('continues after errors, comments and a timeout, and saves the remaining steps', async () => {
+  slow.test('continues after errors, comments and a timeout, and saves the remaining steps', async () => {
     await inFolder(async (cwd) => {
       const { code, out, err } = await typed(
         cwd,
@@ -94,7 +95,7 @@ describe('play', () => {
     });
   });
 
-  test('does not wait for a silent pipe', async () => {
+  slow.test('does not wait for a silent pipe', async () => {
     const { code, out } = await cli(['play'], { input: null });
     expect([code, out]).toEqual([0, expect.stringContaining('Nothing has happened yet.')]);
   });

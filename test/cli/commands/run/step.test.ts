@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { cli, inFolder } from '../../../support/cli.js';
 import { OnTerminal } from '../../../support/pty.js';
+import { slow } from '../../../support/slow.js';
 import { SimulatedTerminal, type Terminal } from '../../../support/terminal.js';
 
 /** The positions of the menu entries. */
@@ -202,7 +203,7 @@ describe('run --step', () => {
     });
   });
 
-  test('continues when the terminal is resized', async () => {
+  slow.test('continues when the terminal is resized', async () => {
     await inFolder(async (cwd) => {
       const terminal = new OnTerminal(['run', 'duplicate-900', '--step'], { cwd });
       await terminal.shown(/Next: publisher: produce[\s\S]*↑ ↓/);

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { declaredCases } from '../../../../src/suite/cases.js';
 import { bundledScenarios, bundledText } from '../../../support/bundled.js';
 import { bin, cli, type Ended, ended, inFolder } from '../../../support/cli.js';
+import { slow } from '../../../support/slow.js';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const env = { PATH: process.env.PATH, HOME: process.env.HOME };
@@ -269,7 +270,7 @@ describe('failures', () => {
     });
   });
 
-  test('a scenario that reaches a limit is inconclusive, and the next one runs', async () => {
+  slow.test('a scenario that reaches a limit is inconclusive, and the next one runs', async () => {
     const files = { 'a.yaml': tiny('a'), 'b.yaml': tiny('endless', '{tag: DO}', endless), 'c.yaml': tiny('c') };
     await suite(files, async (run) => {
       const { code, out } = await run('.', '--statement-timeout', '500ms');
@@ -329,7 +330,7 @@ describe('failures', () => {
     });
   });
 
-  test('Ctrl-C reports the finished cases, also in files, and exits with 130', async () => {
+  slow.test('Ctrl-C reports the finished cases, also in files, and exits with 130', async () => {
     await suite({ 'a.yaml': tiny('a'), 'b.yaml': tiny('b', '{tag: DO}', endless) }, async (_, folder) => {
       const args = ['test', '.', '--reporter', 'default', '--reporter', 'tap:out.tap'];
       const child = spawn(process.execPath, [bin, ...args], { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'] });

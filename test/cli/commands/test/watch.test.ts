@@ -2,6 +2,7 @@ import { mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { inFolder } from '../../../support/cli.js';
+import { slow } from '../../../support/slow.js';
 import { SimulatedTerminal } from '../../../support/terminal.js';
 
 const scenario = (id: string, schema: string) => `id: ${id}
@@ -96,9 +97,12 @@ test('--watch works in a project under a hidden folder', async () => {
   });
 });
 
-test.each([[[]], [['duplicate-900']]])('--watch with the paths %j watches the lessons', async (paths) => {
-  await inFolder(async (cwd) => {
-    const terminal = new SimulatedTerminal(['test', ...paths, '--watch', '--filter', '^duplicate-900$'], { cwd });
-    await expectRerun(terminal, new URL('../../../../scenarios/duplicate-900.yaml', import.meta.url));
-  });
-});
+test.each<readonly [readonly string[]]>([...slow.rows([[[]]]), [['duplicate-900']]])(
+  '--watch with the paths %j watches the lessons',
+  async (paths) => {
+    await inFolder(async (cwd) => {
+      const terminal = new SimulatedTerminal(['test', ...paths, '--watch', '--filter', '^duplicate-900$'], { cwd });
+      await expectRerun(terminal, new URL('../../../../scenarios/duplicate-900.yaml', import.meta.url));
+    });
+  },
+);
