@@ -1,4 +1,17 @@
+import { KAFKA_OPERATIONS, type Operation } from '../model/names.js';
 import type { CastMember, Moment, Picture } from './picture.js';
+
+export const brokerId = ':kafka';
+export const outsideId = ':outside';
+
+export function databaseId(name: string): string {
+  return `db:${name}`;
+}
+
+export function serverOf(operation: Operation, database: string): string {
+  if (operation === 'effect') return outsideId;
+  return KAFKA_OPERATIONS.some((name) => name === operation) ? brokerId : databaseId(database);
+}
 
 /** The cast without the databases that the run neither queries nor changes. A replica stays with its primary. */
 export function activeCast({ cast, moments }: Picture): CastMember[] {
@@ -8,11 +21,12 @@ export function activeCast({ cast, moments }: Picture): CastMember[] {
     moments.flatMap(({ actor, message, changes }) => [
       actor,
       message?.to,
-      ...changes.flatMap((change) => ('database' in change ? `db:${change.database}` : [])),
+      ...changes.flatMap((change) => ('database' in change ? databaseId(change.database) : [])),
     ]),
   );
   const active = cast.filter(
-    (member) => member.kind !== 'database' || used.has(member.id) || used.has(`db:${member.replicaOf ?? member.name}`),
+    (member) =>
+      member.kind !== 'database' || used.has(member.id) || used.has(databaseId(member.replicaOf ?? member.name)),
   );
   return active.length > 0 ? active : [...cast];
 }
@@ -24,5 +38,7 @@ export function replicationOf(
 ): { from: string; to: string } | null {
   const member = cast.find(({ id }) => id === moment?.actor);
   if (member?.kind !== 'database' || member.replicaOf === null) return null;
-  return moment?.changes.some(({ kind }) => kind === 'row') ? { from: `db:${member.replicaOf}`, to: member.id } : null;
+  return moment?.changes.some(({ kind }) => kind === 'row')
+    ? { from: databaseId(member.replicaOf), to: member.id }
+    : null;
 }

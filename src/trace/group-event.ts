@@ -46,6 +46,11 @@ export interface GroupChanged {
   readonly members: readonly GroupMember[];
 }
 
+/** After a restart, the old member stays until its session times out. Only the member id distinguishes the two. */
+export function memberName({ memberId, process }: GroupMember, { members }: GroupChanged): string {
+  return process === null || members.filter((other) => other.process === process).length > 1 ? memberId : process;
+}
+
 export function isRebalancing(group: GroupChanged | undefined): boolean {
   return group?.state === 'PreparingRebalance' || group?.state === 'CompletingRebalance';
 }

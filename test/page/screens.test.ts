@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { align, sharedLength } from '../../src/page/player/align.js';
+import { inStep, sharedLength } from '../../src/page/player/align.js';
 import { jumpTarget, partingOf, screensOf } from '../../src/page/player/screens.js';
 import type { Moment } from '../../src/picture/picture.js';
 
@@ -29,13 +29,13 @@ it.each([
   ['a replaced operation', 'begin commit fetch', 'begin rollback fetch', '1,1 2,2 3,3'],
   ['a retry', 'fetch save', 'fetch save fetch save', '1,1 2,2 2,3 2,4'],
 ])('keeps two runs in step across %s', (_, one, other, pairs) => {
-  expect(align(run(one), run(other)).join(' ')).toBe(pairs);
+  expect(inStep(run(one), run(other)).join(' ')).toBe(pairs);
 });
 
 it('plays every moment of both runs in order, however long they are', () => {
   const words = fc.array(fc.constantFrom('a', 'b', 'c')).map((all) => all.join(' '));
   const property = fc.property(words, words, (one, other) => {
-    const pairs = align(run(one), run(other));
+    const pairs = inStep(run(one), run(other));
     const played = [0, 1].map((side) => [...new Set(pairs.map((pair) => pair[side]))].filter(Boolean));
     expect(played).toEqual([one, other].map((each) => run(each).map((_, index) => index + 1)));
   });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sqlText } from '../../src/report/story/sql.js';
+import { sqlText } from '../../src/report/narration/sql.js';
 import { summarizeSql } from '../../src/scenario/sql-summary.js';
 
 test.each([

@@ -181,47 +181,67 @@ end: {violates: {default: [], no-claim: [one-row-per-event]}}
       expect((await run('show pay.yaml')).out).toMatch(/\* default +the steps as written\n +no-claim +replaces claim/);
       expect((await run('compare pay.yaml default no-claim')).out).toMatchInlineSnapshot(`
         "pay · Pay
-        variant default: the steps as written
-        variant no-claim (wrong on purpose): replaces claim
+        pay: variant default: the steps as written
+        pay: variant no-claim, wrong on purpose: replaces claim
 
         Branch 1 of 1: again
 
-        = 1  C1 begins a transaction
+        1  C1 begins a transaction
 
-             the first difference
-        ≠ 2  C1: INSERT INTO inbox VALUES ($1), params [e1]
-             default                              │ no-claim
-           ≠ -                                    │ not run
-           ≠ sql            INSERT 0 1            │ -
+        The first difference
+        ── default ─────────────────────────────────────────────────────────────────────
+        2  C1 inserts into inbox                                                   1 row
+        ≠  INSERT INTO inbox VALUES ('e1')
+        ── no-claim ────────────────────────────────────────────────────────────────────
+        ≠  this variant has no such step
 
-        = 3  C1 inserts into payments
+        3  C1 inserts into payments                                                1 row
+           INSERT INTO payments VALUES ('e1')
 
-        ≠ 4  C1 commits
-             default                              │ no-claim
-           ≠ shop.inbox     + e1                  │ -
-             shop.payments  + e1                  │ shop.payments  + e1
-             commit         COMMIT                │ commit         COMMIT
+        ── default ─────────────────────────────────────────────────────────────────────
+        4  C1 commits
+        ≠  inbox
+             event_id
+           + e1
+           payments
+             event_id
+           + e1
+        ── no-claim ────────────────────────────────────────────────────────────────────
+        3  C1 commits
+           payments
+             event_id
+           + e1
+        ≠  unchanged: inbox empty
 
-        ≠ 5  C1 inserts into payments
-             default                              │ no-claim
-           ≠ -                                    │ shop.payments  + e1
-           ≠ sql            INSERT 0 0            │ sql            INSERT 0 1
+        ── default ─────────────────────────────────────────────────────────────────────
+        5  C1 inserts into payments                                      no rows changed
+           INSERT INTO payments SELECT 'e1'::text EXCEPT SELECT event_id FROM inbox
+        ── no-claim ────────────────────────────────────────────────────────────────────
+        4  C1 inserts into payments                                                1 row
+           INSERT INTO payments SELECT 'e1'::text EXCEPT SELECT event_id FROM inbox
+        ≠  payments
+        ≠    event_id
+        ≠    e1
+        ≠  + e1
+        ≠  unchanged: inbox empty
 
-        = 6  the state now
+        ── default ─────────────────────────────────────────────────────────────────────
+        6  the state now
+        ≠  tables: inbox 1 row, payments 1 row
+           Kafka: orders empty
+        ── no-claim ────────────────────────────────────────────────────────────────────
+        5  the state now
+        ≠  tables: inbox empty, payments 2 rows
+           Kafka: orders empty
 
-        final state
-             default                              │ no-claim
-           ≠ shop.inbox     e1                    │ -
-           ≠ -                                    │ shop.payments  e1
-             shop.payments  e1                    │ shop.payments  e1
-
-        end
-                                default  no-claim
-           ≠ one-row-per-event  ✓ holds  ✗ violated
-
-        default violates no invariants.
-        no-claim violates one-row-per-event.
-           e1 has 2 rows in shop.payments. (step 4)
+        What you saw
+        ── default ─────────────────────────────────────────────────────────────────────
+           at the end: inbox 1 row, payments 1 row
+           ✓ Invariant one-row-per-event holds.
+        ── no-claim ────────────────────────────────────────────────────────────────────
+           at the end: inbox empty, payments 2 rows
+           ✗ Invariant one-row-per-event is violated, as expected:
+             step 4: e1 has 2 rows in shop.payments.
         "
       `);
     }));

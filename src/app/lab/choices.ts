@@ -3,7 +3,7 @@
 import type { FaultKind } from '../../model/fault.js';
 import type { LocalText } from '../../model/text.js';
 import type { Picture } from '../../picture/picture.js';
-import { operationName } from '../../report/story/operation.js';
+import { operationName } from '../../report/narration/reply.js';
 import { possibleFaults } from '../../stepping/by-hand.js';
 import { type Action, type Point, pointKey } from '../../stepping/edit.js';
 import { type AppliedEdit, type EditedRun, isChanged, operationsIn } from '../../stepping/edited-run.js';

@@ -1,5 +1,5 @@
 import type { Language, LocalText } from '../../model/text.js';
-import { operationName } from '../../report/story/operation.js';
+import { operationName } from '../../report/narration/reply.js';
 import type { AppliedEdit, EditedRun } from '../../stepping/edited-run.js';
 import { edits as en } from '../../wording/en/edits.js';
 import { stepping as steppingEn } from '../../wording/en/stepping.js';

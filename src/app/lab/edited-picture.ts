@@ -4,10 +4,10 @@ import { present } from '../../base/assert.js';
 import type { Run } from '../../engine/run.js';
 import type { LocalText } from '../../model/text.js';
 import type { Picture } from '../../picture/picture.js';
-import { failureNotes } from '../../report/picture/event-texts.js';
 import { sentences } from '../../report/picture/local-text.js';
 import { pictureOf } from '../../report/picture/picture.js';
 import { type EditedRun, isChanged } from '../../stepping/edited-run.js';
+import { stopText } from '../../stored/problems/stop.js';
 import { eventsOf, stepsOf } from '../../trace/steps.js';
 import { editText, type editWords } from './edit-texts.js';
 import { isStopped, type PlayedSpec } from './played-spec.js';
@@ -67,7 +67,9 @@ function problemsOf({ trace }: Run): LocalText[] {
     ...eventsOf(trace, 'fault-unfired').map(({ fault, operation, step }) =>
       editText(({ stepping }) => stepping.unfired(fault, operation, step)),
     ),
-    ...eventsOf(trace, 'run-stopped').flatMap(failureNotes),
-    ...sentences((_, { wording }) => [blocked && wording.atEnd.stillBlocked(blocked)]),
+    ...sentences(({ wording }) => [
+      ...eventsOf(trace, 'run-stopped').map((event) => stopText(event, wording)),
+      blocked && wording.atEnd.stillBlocked(blocked),
+    ]),
   ];
 }

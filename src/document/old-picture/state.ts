@@ -13,11 +13,16 @@ export function rowChange({ before, after, ...rest }: ChangesDocument['rows'][nu
   return { ...rest, kind: 'row', before: before && Object.values(before), after: after && Object.values(after) };
 }
 
+/** Offsets may have gaps, so they are no indices of a log. */
+const keysByLog = new WeakMap<object, ReadonlyMap<number, string | null>>();
+
 /** The key of a record is known only if the record is still in the log at the end. */
 export function recordChange({ final }: BranchDocument, record: RecordRefDocument): Change {
   const { topic, partition, offset, event } = record;
   const log = final.log[topic]?.[partition] ?? [];
-  return { kind: 'record', topic, partition, offset, event, key: log[offset - (log[0]?.offset ?? 0)]?.key ?? null };
+  const keys = keysByLog.get(log) ?? new Map(log.map((each) => [each.offset, each.key]));
+  keysByLog.set(log, keys);
+  return { kind: 'record', topic, partition, offset, event, key: keys.get(offset) ?? null };
 }
 
 /** An initial row that only a TRUNCATE touched is not in the trace. */

@@ -34,3 +34,12 @@ export function overriddenProcesses({ processes }: Scenario, override: string | 
   );
   return new Set(changed.map(({ name }) => name));
 }
+
+/** Whether `override` is one of the scenario's own variants, which have other steps. */
+export function isOwnVariant({ variants }: Scenario, override: string | null): boolean {
+  return variants?.some(({ name }) => name === override) === true;
+}
+
+export function runsAsWritten(scenario: Scenario, override: string | null): boolean {
+  return overriddenProcesses(scenario, override).size === 0 && !isOwnVariant(scenario, override);
+}

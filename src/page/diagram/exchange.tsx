@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { replicationOf } from '../../picture/cast.js';
-import { durationText } from '../../report/picture/duration.js';
+import { durationText } from '../../text/duration.js';
 import { Arrows, ReplicationArrow } from './arrows.js';
 import { Badge } from './card.js';
 import { Steady, scrollable } from './parts.js';

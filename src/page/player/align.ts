@@ -1,3 +1,4 @@
+import { align } from '../../base/align.js';
 import type { Moment } from '../../picture/picture.js';
 
 /** Longer runs are paired moment by moment, because the table of scores would stall the page. */
@@ -9,7 +10,7 @@ export function sharedLength(one: readonly Moment[], other: readonly Moment[]): 
   return index < 0 ? one.length : index;
 }
 
-/** The pairs of `align` before the first difference. A changed run lacks the moments in which the author only comments. */
+/** The pairs of `inStep` before the first difference. A changed run lacks the moments in which the author only comments. */
 export function sharedPairs(one: readonly Moment[], other: readonly Moment[]): [number, number][] {
   const pairs: [number, number][] = [];
   for (let [a, b] = [0, 0]; ; pairs.push([a, b])) {
@@ -24,24 +25,12 @@ export function sharedPairs(one: readonly Moment[], other: readonly Moment[]): [
  * Keeps two runs in step, like the two sides of a diff. Each pair holds the number of moments played in each run.
  * The same operations share a pair, and one run waits while the other does something extra.
  */
-export function align(one: readonly Moment[], other: readonly Moment[]): [number, number][] {
-  const best = one.length * other.length > MAX_SCORES ? null : bestScores(one, other);
+export function inStep(one: readonly Moment[], other: readonly Moment[]): [number, number][] {
   const pairs = sharedPairs(one, other);
   let [a, b] = pairs.at(-1) ?? [0, 0];
-  const shared = pairs.length;
-  while (a < one.length || b < other.length) {
-    if (a === one.length) b++;
-    else if (b === other.length) a++;
-    else if (
-      !best ||
-      (pairs.length === shared && differInFault(one[a], other[b])) ||
-      best(a, b) === best(a + 1, b + 1) + similarity(one[a], other[b])
-    )
-      [a, b] = [a + 1, b + 1];
-    else if (best(a, b) === best(a + 1, b)) a++;
-    else b++;
-    pairs.push([a, b]);
-  }
+  if (differInFault(one[a], other[b])) pairs.push([++a, ++b]);
+  for (const { left, right } of align(one.slice(a), other.slice(b), similarity, MAX_SCORES))
+    pairs.push([left ? ++a : a, right ? ++b : b]);
   return pairs;
 }
 
@@ -68,19 +57,4 @@ function similarity(one?: Moment, other?: Moment): number {
   if (!one || !other || one.actor !== other.actor) return 0;
   const isSameKind = one.label.en === other.label.en || (one.outcome && other.outcome);
   return isSameKind ? 2 + Number(one.step === other.step) : 0;
-}
-
-/** The highest total similarity that the moments from `a` and `b` on can reach. */
-function bestScores(one: readonly Moment[], other: readonly Moment[]): (a: number, b: number) => number {
-  const width = other.length + 1;
-  const scores = new Uint32Array((one.length + 1) * width);
-  const best = (a: number, b: number) => scores[a * width + b] ?? 0;
-  for (let a = one.length - 1; a >= 0; a--)
-    for (let b = other.length - 1; b >= 0; b--)
-      scores[a * width + b] = Math.max(
-        best(a + 1, b),
-        best(a, b + 1),
-        best(a + 1, b + 1) + similarity(one[a], other[b]),
-      );
-  return best;
 }

@@ -1,5 +1,5 @@
 import type { Moment, PictureQuestion } from '../../picture/picture.js';
-import { align, sharedPairs } from './align.js';
+import { inStep, sharedPairs } from './align.js';
 
 /** What the player shows between two presses of Next. The arrays have one entry for each side. */
 export interface Screen {
@@ -19,7 +19,7 @@ export function questionKey(question: PictureQuestion, at: number): string {
 
 export function screensOf(sides: readonly (readonly Moment[])[]): Screen[] {
   const [one = [], other] = sides;
-  const rows = other ? align(one, other) : one.map((_, index) => [index + 1]);
+  const rows = other ? inStep(one, other) : one.map((_, index) => [index + 1]);
   const acts = sides.map(() => true);
   let before = sides.map(() => 0);
   const screens: Screen[] = [{ id: '0', kind: 'start', at: before, acts }];

@@ -1,14 +1,17 @@
+import { align, commonEnds, type Pair } from '../../base/align.js';
 import { limits } from '../../base/limits.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
 import type { Language } from '../../model/text.js';
 import type { ProgramVariant } from '../../programs/program.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import { stepDocument } from '../../stored/trace-document.js';
+import { StepCollector } from '../../trace/step-collector.js';
 import { type StepEvents, stepsOf } from '../../trace/steps.js';
-import { wordings } from '../../wording/wordings.js';
-import { stepText } from '../listing/step-text.js';
-import { stepHeading } from '../story/heading.js';
-import { align, type Pair, type Similarity } from './alignment.js';
-import { endFacts, type Fact, stepFacts } from './facts.js';
+import { WorldState } from '../../trace/world-state.js';
+import { Formatter } from '../formatter.js';
+import { stepHeading } from '../narration/heading.js';
+import { type NarratedStep, Narrator, withoutAuthor } from '../narration/narrator.js';
+import { endFacts, type Fact } from './final-state.js';
 
 /** One scenario, played with two variants of a program. */
 export interface Comparison {
@@ -29,20 +32,18 @@ export interface ComparedBranch {
   readonly branch: BranchSpec;
   readonly runs: Both<Run>;
   readonly steps: readonly ComparedStep[];
-  /** The number of the first step that differs, if any. */
+  /** The `index` of the first step that differs, if any. */
   readonly firstDifference: number | null;
   /** The final state. */
   readonly end: readonly Pair<Fact>[];
   readonly invariants: readonly ComparedInvariant[];
 }
 
-export interface ComparedStep {
-  readonly number: number;
-  readonly heading: string;
-  readonly facts: readonly Pair<Fact>[];
+/** A side is null if that run has no such step. */
+export interface ComparedStep extends Pair<StepEvents> {
+  /** Counts the rows of the comparison. Each run has its own step numbers. */
+  readonly index: number;
   readonly differs: boolean;
-  /** The step's events in each run; null if that run did not reach the step. */
-  readonly steps: Both<StepEvents | null>;
 }
 
 export interface ComparedInvariant extends Both<CheckedInvariant | null> {
@@ -60,65 +61,77 @@ export function compare(
 ): Comparison {
   const branches = runs.left.flatMap((left) => {
     const right = runs.right.find(({ branch }) => branch.name === left.branch.name);
-    return right ? [compareBranch(scenario, { left, right }, lang)] : [];
+    return right ? [compareBranch(scenario, { left, right })] : [];
   });
   return { scenario, variants, branches, lang, server };
 }
 
-function compareBranch(scenario: Scenario, runs: Both<Run>, lang: Language): ComparedBranch {
+/** The narrated steps of a run, each with the world after it. The author's texts and expectations fit one variant only. */
+export function* narratedSteps(scenario: Scenario, { trace, variant }: Run): Generator<[NarratedStep, WorldState]> {
+  const [narrator, world, steps] = [new Narrator(scenario, variant), new WorldState(), new StepCollector()];
+  for (const event of trace) {
+    world.apply(event);
+    const step = event.kind === 'expectation' ? null : steps.add(event);
+    if (step) yield [narrator.narrate(withoutAuthor(step), world), world];
+  }
+}
+
+const plain = new Formatter('en', { columns: 80, color: 0, tables: 'none' });
+
+/** By step number: what the narration says about the step, and what it changes. Equal steps have equal summaries. */
+function summariesOf(scenario: Scenario, run: Run): Map<number, string> {
+  const summaries = new Map<number, string>();
+  for (const [step, world] of narratedSteps(scenario, run)) {
+    const told = step.moments.flatMap(({ actor, brief, request }) =>
+      brief(plain).map(({ text }) => [actor, text, request?.appended?.event ?? request?.appended?.record.value]),
+    );
+    const { changes } = stepDocument(step, world, 'en');
+    summaries.set(step.began.step, JSON.stringify([stepHeading(step, plain.wording, 'en'), told, changes]));
+  }
+  return summaries;
+}
+
+/** The scores of an alignment. */
+const [same, alike, unrelated] = [2, 1, -1];
+
+function compareBranch(scenario: Scenario, runs: Both<Run>): ComparedBranch {
   const { branch } = runs.left;
   // The drain and late arrivals may occur in one run only, so they are matched by action, not by number.
   const key = ({ began }: StepEvents) => `${began.line === null ? '' : began.step} ${began.action}`;
-  const similarity = (one: StepEvents, other: StepEvents): Similarity => {
-    if (branch === runs.right.branch) return key(one) === key(other) ? 'same' : 'other';
+  const score = (one: StepEvents, other: StepEvents) => {
+    if (branch === runs.right.branch) return key(one) === key(other) ? same : unrelated;
     // The scenario's own variants have different steps, so their numbers do not match.
-    if (one.began.line !== other.began.line || one.began.action !== other.began.action) return 'other';
-    return one.began.subject.text === other.began.subject.text ? 'same' : 'alike';
+    if (one.began.line !== other.began.line || one.began.action !== other.began.action) return unrelated;
+    return one.began.subject.text === other.began.subject.text ? same : alike;
   };
-  const steps = align(stepsOf(runs.left.trace), stepsOf(runs.right.trace), similarity).map((pair, index) =>
-    compareStep(pair, index + 1, scenario, pair.left ? branch : runs.right.branch, lang),
-  );
+  const [ofLeft, ofRight] = [summariesOf(scenario, runs.left), summariesOf(scenario, runs.right)];
+  const steps = pairUp(stepsOf(runs.left.trace), stepsOf(runs.right.trace), score).map(({ left, right }, at) => {
+    const differs = !left || !right || ofLeft.get(left.began.step) !== ofRight.get(right.began.step);
+    return { left, right, index: at + 1, differs };
+  });
   return {
     branch,
     runs,
     steps,
-    firstDifference: steps.find(({ differs }) => differs)?.number ?? null,
-    end: align(endFacts(runs.left.world), endFacts(runs.right.world), similarityOf),
+    firstDifference: steps.find(({ differs }) => differs)?.index ?? null,
+    end: pairUp(endFacts(runs.left.world), endFacts(runs.right.world), (one, other) =>
+      one.label !== other.label ? unrelated : one.text === other.text ? same : alike,
+    ),
     invariants: compareInvariants(runs),
   };
 }
 
-function compareStep(
-  { left, right }: Pair<StepEvents>,
-  number: number,
-  { events }: Scenario,
-  branch: BranchSpec,
-  lang: Language,
-): ComparedStep {
-  const wording = wordings[lang];
-  const facts = (step: StepEvents | null) => (step ? stepFacts(step, wording, limits.report.records) : []);
-  const heading = (step: StepEvents | null) => step && stepHeading(step, wording, lang);
-  const headings = { left: heading(left), right: heading(right) };
-  const written = branch.steps[((left ?? right)?.began.step ?? number) - 1];
-  // A heading may include a result, such as the record read. If the headings differ, show the step as written.
-  const isSame = headings.left === headings.right || !written;
-  const pairs = align(facts(left), facts(right), similarityOf);
-  return {
-    number,
-    heading: isSame ? (headings.left ?? headings.right ?? '') : stepText(written, events),
-    facts: pairs,
-    differs: !left || !right || !isSame || pairs.some(isDifferent),
-    steps: { left, right },
-  };
-}
-
-export function isDifferent({ left, right }: Pair<Fact>): boolean {
-  return !left || !right || similarityOf(left, right) !== 'same';
-}
-
-function similarityOf(one: Fact, other: Fact): Similarity {
-  if (one.label !== other.label) return 'other';
-  return one.text === other.text ? 'same' : one.label === '' ? 'other' : 'alike';
+/** Two runs share most of their items, so only what lies between their common ends needs a search. */
+function pairUp<T>(left: readonly T[], right: readonly T[], score: (one: T, other: T) => number): Pair<T>[] {
+  const [start, end] = commonEnds(left, right, (one, other) => score(one, other) === same);
+  const parts = (list: readonly T[]) => [
+    list.slice(0, start),
+    list.slice(start, list.length - end),
+    list.slice(list.length - end),
+  ];
+  return parts(left).flatMap((part, at) =>
+    align(part, parts(right)[at] ?? [], score, at === 1 ? limits.report.comparedPairs : 0),
+  );
 }
 
 /** Distinguishes an invariant that the variant does not claim from one that the run did not exercise. */

@@ -1,11 +1,11 @@
+import type { Pair } from '../../base/align.js';
 import type { StepDocument } from '../../document/document.js';
 import type { InvariantVerdict } from '../../model/names.js';
 import { stepDocument } from '../../stored/trace-document.js';
 import { escapedJson } from '../../text/escaped-json.js';
 import { wordings } from '../../wording/wordings.js';
-import type { Pair } from './alignment.js';
 import type { Both, ComparedBranch, Comparison } from './comparison.js';
-import type { Fact } from './facts.js';
+import type { Fact } from './final-state.js';
 
 /** The JSON output of `compare`. Increase `version` when an existing key changes or is removed. */
 export interface ComparisonDocument {
@@ -66,9 +66,9 @@ function branchDocument(compared: ComparedBranch, { lang }: Comparison): Compari
     branch: branch.name,
     firstDifference,
     steps: steps.map((step) => ({
-      index: step.number,
+      index: step.index,
       differs: step.differs,
-      ...sides(step.steps, (one, side) => stepDocument(one, runs[side].world, lang)),
+      ...sides(step, (one, side) => stepDocument(one, runs[side].world, lang)),
     })),
     end,
     invariants: invariants.map(({ name, differs, ...both }) => ({

@@ -8,7 +8,7 @@ import type { OperationDone } from '../../trace/event.js';
 import { eventsOf, stepsOf } from '../../trace/steps.js';
 import { programFailureText } from '../../wording/program-failure.js';
 import type { Wording } from '../../wording/wordings.js';
-import { stepHeading } from '../story/heading.js';
+import { stepHeading } from '../narration/heading.js';
 import { numberedOperation } from './matrix.js';
 import { describeMistake, ownMistakesOf } from './mistakes.js';
 

@@ -7,7 +7,7 @@ import { runsOwnProgram } from '../../trace/own-program.js';
 import { eventsOf, stepsOf } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { Wording } from '../../wording/wordings.js';
-import { sqlText } from '../story/sql.js';
+import { sqlText } from '../narration/sql.js';
 
 type Words = Pick<Wording, 'programReport'>;
 

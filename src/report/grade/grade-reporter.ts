@@ -4,9 +4,9 @@ import { differenceLine, hanging, paragraph } from '../../text/layout.js';
 import { type Paint, paintFor } from '../../text/paint.js';
 import { visible } from '../../text/visible.js';
 import { wordings } from '../../wording/wordings.js';
+import type { TextOptions } from '../formatter.js';
 import { colourOf, signs } from '../reporters/default.js';
 import { type SuiteReporter, type SuiteSummary, worstStatus } from '../reporters/reporter.js';
-import type { TextOptions } from '../story/formatter.js';
 import { gradeWords } from './grade-words.js';
 import type { LessonResult } from './lesson-result.js';
 

@@ -8,7 +8,7 @@ import { ownVariants } from '../../scenario/variants.js';
 import { excerpt } from '../../text/excerpt.js';
 import { padEnd, paragraph } from '../../text/layout.js';
 import { wordings } from '../../wording/wordings.js';
-import { scenarioHeading } from '../story/heading.js';
+import { scenarioHeading } from '../narration/heading.js';
 import { expectationTexts, stateTexts } from './expectation-text.js';
 import { setupLines } from './script-setup.js';
 import { stepText } from './step-text.js';

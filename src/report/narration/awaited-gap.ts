@@ -1,11 +1,9 @@
-import type { OperationDone } from '../../trace/event.js';
-import { eventsOf, type StepEvents } from '../../trace/steps.js';
+import type { OperationDone, StepBegan } from '../../trace/event.js';
 
 /** The first missing `seq`, if a relay with `gap-timeout` ends its unit of work with `last` to wait for it. */
-export function awaitedGap(last: OperationDone, { began, events }: StepEvents): string | null {
+export function awaitedGap(last: OperationDone, unit: readonly OperationDone[], began: StepBegan): string | null {
   // A paused relay may yet skip the gap.
   if (last.unit === 0 || (began.subject.until ?? 'idle') !== 'idle') return null;
-  const unit = eventsOf(events, 'operation').filter((each) => each.actor === last.actor && each.unit === last.unit);
   if (unit.at(-1) !== last || last.client !== 'ok') return null;
   const polled = unit.findLast(({ name }) => name === 'poll')?.result;
   // Only the poll of a relay with `gap-timeout` returns the cursor.

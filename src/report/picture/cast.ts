@@ -1,18 +1,6 @@
-import { KAFKA_OPERATIONS, type Operation } from '../../model/names.js';
+import { brokerId, databaseId, outsideId } from '../../picture/cast.js';
 import type { CastMember, Moment } from '../../picture/picture.js';
 import type { WorldState } from '../../trace/world-state.js';
-
-export const brokerId = ':kafka';
-const outsideId = ':outside';
-
-export function databaseId(name: string): string {
-  return `db:${name}`;
-}
-
-export function serverOf(operation: Operation, database: string): string {
-  if (operation === 'effect') return outsideId;
-  return KAFKA_OPERATIONS.some((name) => name === operation) ? brokerId : databaseId(database);
-}
 
 /** Omits the participants that do nothing in this branch. */
 export function castOf(world: WorldState, moments: readonly Moment[]): CastMember[] {

@@ -8,8 +8,14 @@ import type { WorldState } from '../../trace/world-state.js';
 
 /** Applies the event to `world` and returns what it changes in the picture. */
 export function applyEvent(event: TraceEvent, world: WorldState): Change[] {
-  const changes = [...storeChanges(event), ...participantChanges(event, world)];
+  const changes = changesOf(event, world);
   world.apply(event);
+  if (event.kind === 'operation') {
+    for (const { topic, partition } of new Map(fetchedRecords(event).map((each) => [each.partition, each])).values()) {
+      const offset = world.position(event.actor, topic, partition);
+      changes.push({ kind: 'position', consumer: event.actor, topic, partition, offset });
+    }
+  }
   const consumer = event.kind === 'process' ? event.name : event.kind === 'assignment-changed' ? event.process : '';
   const info = world.processes.get(consumer);
   if (info?.group)
@@ -29,7 +35,7 @@ function offsetOf({ topic, partition, offset }: { topic: string; partition: numb
   return { topic, partition, offset };
 }
 
-function storeChanges(event: TraceEvent): Change[] {
+function changesOf(event: TraceEvent, before: WorldState): Change[] {
   switch (event.kind) {
     case 'world-began':
       return event.topics.map(({ name, partitions }) => ({ kind: 'partitions', topic: name, count: partitions }));
@@ -53,13 +59,6 @@ function storeChanges(event: TraceEvent): Change[] {
       return [{ kind: 'effect', effect: event.effect, event: event.event, actor: event.actor }];
     case 'clock-advanced':
       return [{ kind: 'clock', elapsed: event.clock - scenarioStart }];
-    default:
-      return [];
-  }
-}
-
-function participantChanges(event: TraceEvent, before: WorldState): Change[] {
-  switch (event.kind) {
     case 'process': {
       const { name, state } = event;
       if (state === 'started') return [{ kind: 'participant', name, state: 'running' }];
@@ -69,16 +68,26 @@ function participantChanges(event: TraceEvent, before: WorldState): Change[] {
       return lostPositions(event.process, event.partitions, before);
     case 'position-moved':
       return [{ kind: 'position', consumer: event.process, ...offsetOf(event) }];
-    case 'operation': {
-      const last = new Map(fetchedRecords(event).map((record) => [record.partition, record]));
-      return [...last.values()].map((record) => ({
-        kind: 'position',
-        consumer: event.actor,
-        ...offsetOf(record),
-        offset: record.offset + 1,
-      }));
-    }
-    default:
+    case 'operation':
+    case 'concluded':
+    case 'record-queued':
+    case 'group-changed':
+    case 'member-removed':
+    case 'membership-lost':
+    case 'commit-refused':
+    case 'session-ended':
+    case 'step-began':
+    case 'step-skipped':
+    case 'step-ended':
+    case 'expectation':
+    case 'fault-unfired':
+    case 'query-answered':
+    case 'program-failed':
+    case 'program-log':
+    case 'transaction-left-open':
+    case 'drain-began':
+    case 'run-stopped':
+    case 'run-ended':
       return [];
   }
 }

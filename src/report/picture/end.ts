@@ -1,5 +1,5 @@
 import { limits } from '../../base/limits.js';
-import { overriddenProcesses } from '../../engine/participants/running-variants.js';
+import { runsAsWritten } from '../../engine/participants/running-variants.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
 import { INVARIANTS } from '../../model/names.js';
 import type { PictureEnd } from '../../picture/picture.js';
@@ -18,25 +18,22 @@ import { formats, sentence, sentences } from './local-text.js';
 export function endOf(report: Report, run: Run): PictureEnd {
   const { scenario, options } = report;
   const hasOwnProgram = ownProgramsOf(scenario).size > 0;
-  const isAsWritten =
-    overriddenProcesses(scenario, options.variant).size === 0 &&
-    !scenario.variants?.some(({ name }) => name === options.variant);
   const blocked = eventsOf(run.trace, 'run-ended')
     .flatMap((ended) => ended.blocked)
     .join(', ');
   return {
-    summary: sentence((_, { wording }) => (hasOwnProgram ? wording.programReport.verdict : wording.run)[run.verdict]),
+    summary: sentence(({ wording }) => (hasOwnProgram ? wording.programReport.verdict : wording.run)[run.verdict]),
     invariants: run.invariants
       .filter(({ applies }) => applies)
       .map((invariant) => verdictOf(invariant, run, hasOwnProgram)),
-    problems: sentences((_, format) => [
+    problems: sentences((format) => [
       ...problemsOf(run, format.wording, limits.report).map(({ text }) => text),
       ...invariantReasons(run, format),
       ...(run.verdict === 'as-announced' ? [] : missingIdTexts(run, format)),
       ...mistakeTexts(run, format.wording),
       blocked && format.wording.atEnd.stillBlocked(blocked),
     ]),
-    teaches: isAsWritten && run.verdict === 'as-announced' ? scenario.teaches : null,
+    teaches: runsAsWritten(scenario, options.variant) && run.verdict === 'as-announced' ? scenario.teaches : null,
     next: suggestionsOf(report),
   };
 }
@@ -44,13 +41,14 @@ export function endOf(report: Report, run: Run): PictureEnd {
 function verdictOf(invariant: CheckedInvariant, run: Run, hasOwnProgram: boolean): PictureEnd['invariants'][number] {
   const { name, verdict, announced } = invariant;
   const builtIn = INVARIANTS.find((each) => each === name);
-  const text = sentence(({ invariants, world }, { words }) => {
+  const text = sentence(({ words, wording }) => {
+    const { invariants, world } = wording.moments;
     if (verdict === 'not-exercised') return words.notExercised(name);
     if (builtIn) return invariants[builtIn][verdict];
     return verdict === 'holds' ? words.holdingNames(name, 1) : world.violated(name);
   });
   const skipped = invariant.columns?.skipped.join(', ') ?? '';
-  const evidence = sentences((_, format) => [
+  const evidence = sentences((format) => [
     ...evidenceTexts(invariant, format),
     verdict === 'not-exercised' && notExercisedReason(invariant, format.wording),
     hasOwnProgram && announced && format.wording.programReport.unavoidable(name),
@@ -69,7 +67,7 @@ function suggestionsOf({ scenario, runs, options }: Report): PictureEnd['next'] 
     const lesson = /^run (\S+)$/.exec(command)?.[1];
     const variant = /^compare .* (\S+)$/.exec(command)?.[1];
     return {
-      text: sentence((_, { language }) => all[language][index]?.why ?? ''),
+      text: sentence(({ language }) => all[language][index]?.why ?? ''),
       command: `inbox-sim ${command}`,
       ...(lesson && { lesson }),
       ...(variant && { lesson: scenario.id, variant }),

@@ -1,7 +1,6 @@
 import type { Language } from '../../model/text.js';
-import type { picture } from '../../wording/en/picture.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
-import { Formatter } from '../story/formatter.js';
+import { Formatter } from '../formatter.js';
 
 /** Kafka's own name for a partition, such as `tickets.v1-1`, looks like a typo to a student. */
 export function spellPartitions(names: string, spell: (topic: string, partition: string) => string): string {
@@ -13,9 +12,10 @@ export class PictureFormatter extends Formatter {
   override readonly wording: Wording;
   override readonly words: Wording['story'];
 
-  constructor(language: Language, { partition }: typeof picture) {
+  constructor(language: Language) {
     super(language, { columns: 80, color: 0, tables: 'changed' });
-    const { story, step, background, evidence } = wordings[language];
+    const { story, step, background, evidence, moments } = wordings[language];
+    const { partition } = moments;
     const alone = (names: string) => spellPartitions(names, partition.alone);
     const inside = (name: string) => spellPartitions(name, partition.afterPreposition);
     this.words = {

@@ -1,27 +1,26 @@
 import type { LocalText } from '../../model/text.js';
-import { picture as en } from '../../wording/en/picture.js';
-import { picture as ru } from '../../wording/ru/picture.js';
+import type { Write } from '../narration/moment.js';
 import { toSentence } from '../predict/answer.js';
-import type { Formatter } from '../story/formatter.js';
 import { PictureFormatter } from './formatter.js';
 
-export type PictureWords = typeof en;
-export type Write<T> = (words: PictureWords, format: Formatter) => T;
-
-export const formats = { en: new PictureFormatter('en', en), ru: new PictureFormatter('ru', ru) };
+export const formats = { en: new PictureFormatter('en'), ru: new PictureFormatter('ru') };
 
 export function localText(write: Write<string>): LocalText {
-  return { en: write(en, formats.en), ru: write(ru, formats.ru) };
+  return { en: write(formats.en), ru: write(formats.ru) };
 }
 
+/** A text of several lines ends with a row of a diff or with the author's own words, so it gets no full stop. */
 export function sentence(write: Write<string>): LocalText {
-  return localText((words, format) => capitalize(toSentence(format.truncate(write(words, format)))));
+  return localText((format) => {
+    const text = format.truncate(write(format));
+    return capitalize(text.includes('\n') ? text : toSentence(text));
+  });
 }
 
 /** Skips the entries that are null, false or empty. */
 export function sentences(write: Write<readonly (string | null | false)[]>): LocalText[] {
-  const lists = { en: write(en, formats.en), ru: write(ru, formats.ru) };
-  return lists.en.flatMap((text, index) => (text ? sentence((_, { language }) => lists[language][index] || '') : []));
+  const lists = { en: write(formats.en), ru: write(formats.ru) };
+  return lists.en.flatMap((text, index) => (text ? sentence(({ language }) => lists[language][index] || '') : []));
 }
 
 /** Many texts start with a name from the scenario, which must keep its case. */

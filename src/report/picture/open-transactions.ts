@@ -1,6 +1,6 @@
 import type { OperationDone } from '../../trace/event.js';
 import type { TransactionChange } from '../../trace/session-history.js';
-import type { OperationFacts } from './views.js';
+import type { OperationFacts } from '../narration/sides.js';
 
 /** Tells how each operation leaves its session's transaction. */
 export class OpenTransactions {
@@ -14,10 +14,6 @@ export class OpenTransactions {
     const latest = this.#latest.get(connection);
     // The end of an old, lost session says nothing about the new one.
     if (change.rows || latest?.session === change.session) this.#latest.set(connection, change);
-  }
-
-  wasExecuted(id: number): boolean {
-    return this.#executed.has(id);
   }
 
   /** `isLost` says whether the session has ended with this very operation. */

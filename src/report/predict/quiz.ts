@@ -1,8 +1,8 @@
-import { overriddenProcesses } from '../../engine/participants/running-variants.js';
+import { runsAsWritten } from '../../engine/participants/running-variants.js';
 import type { Run } from '../../engine/run.js';
 import { stepsOf } from '../../trace/steps.js';
+import type { Formatter } from '../formatter.js';
 import { stepText } from '../listing/step-text.js';
-import type { Formatter } from '../story/formatter.js';
 import { statementLines } from '../story/step.js';
 import type { Story } from '../story/story.js';
 import { toSentence } from './answer.js';
@@ -33,9 +33,7 @@ export interface QuizQuestion {
 export function quizOf(story: Story, runs: readonly Run[]): QuizQuestion[][] {
   const { scenario, options, format } = story;
   const isAsWritten =
-    overriddenProcesses(scenario, options.variant).size === 0 &&
-    !scenario.variants?.some(({ name }) => name === options.variant) &&
-    runs.every(({ verdict }) => verdict !== 'not-as-announced');
+    runsAsWritten(scenario, options.variant) && runs.every(({ verdict }) => verdict !== 'not-as-announced');
   const written = runs.map((run) => writtenQuestions(run, format));
   const all = isAsWritten && written.flat().length > 0 ? written : generatedQuestions(story, runs);
   const asked = new Set<string>();

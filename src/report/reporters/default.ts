@@ -6,7 +6,7 @@ import { visible } from '../../text/visible.js';
 import type { Wording } from '../../wording/wordings.js';
 import type { DiagnosticLayout } from '../errors/diagnostics.js';
 import { type Cause, groupByCause } from '../findings/causes.js';
-import type { TextOptions } from '../story/formatter.js';
+import type { TextOptions } from '../formatter.js';
 import { type SuiteReporter, type SuiteSummary, statusCounts, worstStatus } from './reporter.js';
 import type { CaseResult, Finding } from './result.js';
 

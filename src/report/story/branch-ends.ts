@@ -1,7 +1,7 @@
 import type { Run } from '../../engine/run.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { eventsOf } from '../../trace/steps.js';
-import type { Formatter } from './formatter.js';
+import type { Formatter } from '../formatter.js';
 import { databasesOf, namedTables } from './tables.js';
 
 const maxFacts = 4;
@@ -12,11 +12,15 @@ type Facts = ReadonlyMap<string, string>;
 
 /** For each run, the facts that distinguish its final state. If no fact differs, compares the last outcomes. */
 export function differingEnds(scenario: Scenario, runs: readonly Run[], format: Formatter): string[][] {
+  const stores = differingStores(scenario, runs, format);
+  return stores.flat().length > 0 ? stores : differences(runs.map((run) => lastOutcome(run, format)));
+}
+
+export function differingStores(scenario: Scenario, runs: readonly Run[], format: Formatter): string[][] {
   const updated = updatedColumns(runs);
-  const stores = differences(
+  return differences(
     runs.map((run) => new Map([...tableFacts(scenario, run, updated, format), ...kafkaFacts(run, format)])),
   );
-  return stores.flat().length > 0 ? stores : differences(runs.map((run) => lastOutcome(run, format)));
 }
 
 function differences(ends: readonly Facts[]): string[][] {

@@ -2,8 +2,8 @@ import type { Run } from '../../engine/run.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { grid } from '../../text/table.js';
 import { visible } from '../../text/visible.js';
+import type { Formatter } from '../formatter.js';
 import { differingEnds } from './branch-ends.js';
-import type { Formatter } from './formatter.js';
 
 /** Table cells do not wrap at this space. */
 const noBreakSpace = '\u00a0';
@@ -15,6 +15,15 @@ export function branchNumber({ branches }: Scenario, { name }: BranchSpec): numb
 
 export function branchTitle({ title, name }: BranchSpec, { language }: Formatter): string {
   return title?.[language] ?? name ?? '';
+}
+
+export function branchHeading(scenario: Scenario, branch: BranchSpec, format: Formatter): string[] {
+  const text = format.wording.branch(
+    branchTitle(branch, format),
+    branchNumber(scenario, branch),
+    scenario.branches.length,
+  );
+  return format.prose(text, 0).map(format.paint.heading);
 }
 
 /** A row for each branch: its title, what differs at the end, and the invariants that it violates. A refused branch has no run. */

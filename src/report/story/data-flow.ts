@@ -4,7 +4,7 @@ import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { summarizeSql } from '../../scenario/sql-summary.js';
 import { packItems } from '../../text/layout.js';
 import type { WorldState } from '../../trace/world-state.js';
-import type { Formatter } from './formatter.js';
+import type { Formatter } from '../formatter.js';
 
 /** A directed graph: maps each node to the nodes it sends data to. A node is `actor X`, `database X` or `topic X`. */
 type Flows = Map<string, Set<string>>;

@@ -1,6 +1,6 @@
 import type { Run } from '../../engine/run.js';
 import { findMissingIds } from '../../invariants/missing-ids.js';
-import type { Formatter } from './formatter.js';
+import type { Formatter } from '../formatter.js';
 
 /**
  * Names the topics without event ids. The warning at load time cannot see records whose values come

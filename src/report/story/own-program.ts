@@ -5,7 +5,7 @@ import { differenceLine } from '../../text/layout.js';
 import { isOptionalOperation } from '../../trace/own-program.js';
 import { eventsOf } from '../../trace/steps.js';
 import { comparisonNotes, logLines, mistakeTexts, ownProcesses } from '../findings/own-program.js';
-import { type Formatter, indent } from './formatter.js';
+import { type Formatter, indent } from '../formatter.js';
 
 /** One sentence for each command, with the processes that run it. */
 export function commandNotes(scenario: Scenario, { wording }: Formatter): string[] {

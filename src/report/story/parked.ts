@@ -3,7 +3,7 @@ import type { Run } from '../../engine/run.js';
 import type { LogRecord } from '../../model/record.js';
 import { parkedRecords } from '../../trace/parked-records.js';
 import type { WorldState } from '../../trace/world-state.js';
-import type { Formatter } from './formatter.js';
+import type { Formatter } from '../formatter.js';
 
 /** A sentence for each record that waits in a dead-letter topic. */
 export function parkedTexts(world: WorldState, format: Formatter): string[] {

@@ -3,8 +3,8 @@ import type { Language } from '../../model/text.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { eventsOf } from '../../trace/steps.js';
 import { WorldState } from '../../trace/world-state.js';
+import { block, Formatter, type TextOptions } from '../formatter.js';
 import type { Report } from '../report.js';
-import { block, Formatter, type TextOptions } from './formatter.js';
 import { allStoreLines } from './stores.js';
 import { Story } from './story.js';
 

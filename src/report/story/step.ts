@@ -8,11 +8,12 @@ import { fetchedRecords } from '../../trace/fetched-records.js';
 import { fetchObstacleOf } from '../../trace/step-facts.js';
 import { eventsOf, ownOperations, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
-import { type Formatter, indent } from './formatter.js';
-import { stepHeading } from './heading.js';
-import { isImmediateSuccess, partitionNote, replyText } from './operation.js';
-import { sqlText } from './sql.js';
-import { stepEventLines } from './step-events.js';
+import { type Formatter, indent } from '../formatter.js';
+import { stepHeading } from '../narration/heading.js';
+import type { NarratedStep } from '../narration/narrator.js';
+import { isImmediateSuccess, partitionNote, replyText } from '../narration/reply.js';
+import { sqlText } from '../narration/sql.js';
+import { momentLines } from './moment-lines.js';
 
 /** Results are right-aligned to this column at most, to keep them near their headings on a wide terminal. */
 const resultColumn = 80;
@@ -24,7 +25,7 @@ export interface StepLines {
   readonly body: readonly string[];
 }
 
-export function stepLines(step: StepEvents, world: WorldState, format: Formatter): StepLines {
+export function stepLines(step: NarratedStep, world: WorldState, format: Formatter): StepLines {
   const { began } = step;
   const result = resultOf(step, world, format);
   const narration = began.say && began.action !== 'say' ? format.prose(began.say[format.language]) : [];
@@ -36,7 +37,7 @@ export function stepLines(step: StepEvents, world: WorldState, format: Formatter
   else if (result.text !== '') heading.push(...format.item(`→ ${result.text}`).map(result.paint));
   return {
     heading: [...heading, ...narration],
-    body: [...statementLines(step, format), ...stepEventLines(step, new Set(result.events), world, format)],
+    body: [...statementLines(step, format), ...momentLines(step, new Set(result.events), format)],
   };
 }
 

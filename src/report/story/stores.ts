@@ -21,8 +21,8 @@ import type { PartitionState } from '../../trace/partition-state.js';
 import { changedPartitions, changesTable, removedRows, unchangedGroups } from '../../trace/step-facts.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
-import { backgroundEventText } from '../narration/background.js';
-import { type Formatter, indent } from './formatter.js';
+import { type Formatter, indent } from '../formatter.js';
+import { groupMoment } from '../narration/events.js';
 import { type NamedTable, namedTables } from './tables.js';
 
 const shownCounts = limits.report;
@@ -71,7 +71,7 @@ function mayHaveWritten(event: TraceEvent): boolean {
   return event.unit > 0 || event.name === 'commit' || event.name === 'rollback' || event.fault !== null;
 }
 
-function labelledList(label: string, all: readonly string[], { wording, columns }: Formatter): string[] {
+export function labelledList(label: string, all: readonly string[], { wording, columns }: Formatter): string[] {
   const omitted = all.length - shownCounts.rows;
   const [first, ...rest] = [...all.slice(0, shownCounts.rows), ...(omitted > 0 ? [wording.furtherItems(omitted)] : [])];
   return first === undefined ? [] : packItems([`${label}: ${first}`, ...rest], ',', indent, columns);
@@ -244,7 +244,9 @@ function groupLines(events: readonly TraceEvent[], world: WorldState, format: Fo
     ...grid(fits(rows, indent, columns) ? rows : withoutConsumer, indent, columns),
     ...omittedNote(all.length - (rows.length - 1), wording.furtherPartitions, format),
     ...unchangedGroups(world, events).flatMap((group) =>
-      format.item(backgroundEventText(group, wording) ?? '', indent + 2).map(paint.quiet),
+      groupMoment(group)
+        .brief(format)
+        .flatMap(({ text }) => format.item(text, indent + 2).map(paint.quiet)),
     ),
   ];
 }

@@ -10,15 +10,14 @@ import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { ownVariants } from '../../scenario/variants.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { StepCollector } from '../../trace/step-collector.js';
-import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
+import { block, Formatter, indent, type TextOptions } from '../formatter.js';
+import { scenarioHeading } from '../narration/heading.js';
+import { isIdleDrain, type NarratedStep, Narrator } from '../narration/narrator.js';
 import { answerText } from '../predict/answer.js';
 import type { ReportOptions } from '../report.js';
-import { branchNumber, branchTable, branchTitle } from './branches.js';
+import { branchHeading, branchTable } from './branches.js';
 import { dataFlowLines } from './data-flow.js';
-import { block, Formatter, indent, type TextOptions } from './formatter.js';
-import { scenarioHeading } from './heading.js';
-import { isImmediateSuccess } from './operation.js';
 import { commandNotes, diagnosisLines } from './own-program.js';
 import { SharedSteps } from './shared-steps.js';
 import { headingLines, statementLines, stepLines } from './step.js';
@@ -39,12 +38,7 @@ const emptyStep: StepText = ['', '', ''];
 export class Story {
   readonly format: Formatter;
   readonly #steps = new StepCollector();
-  /** The processes whose variant `--variant` changed. The author's narration describes the original variant. */
-  readonly #overridden: ReadonlySet<string>;
-  /** Set once an overridden process has run, because the narration may no longer be true. */
-  #hidesNarration = false;
-  /** Set by an unmet expectation, a skipped step or a stop. Hides quiz answers, which may no longer be true. */
-  #hasFailed = false;
+  #narrator: Narrator;
   /** Whether the previous step was only a heading. Such steps get no empty line between them. */
   #wasHeadingOnly = false;
   /** Taken when the first step begins, and printed above it. */
@@ -59,7 +53,7 @@ export class Story {
     textOptions: TextOptions,
   ) {
     this.format = new Formatter(options.lang, textOptions);
-    this.#overridden = overriddenProcesses(scenario, options.variant);
+    this.#narrator = new Narrator(scenario, options.variant);
   }
 
   /** Whether a branch is shown in full; the others are rows of a table. */
@@ -105,29 +99,18 @@ export class Story {
     const { format, scenario } = this;
     if (branch.name === null) return '';
     this.#databases = databasesOf(scenario, branch);
-    const heading = format.wording.branch(
-      branchTitle(branch, format),
-      branchNumber(scenario, branch),
-      scenario.branches.length,
-    );
-    return block(format.prose(heading, 0).map(format.paint.heading));
+    return block(branchHeading(scenario, branch, format));
   }
 
   /** Apply `event` to `world` first. Returns the step's text if the event ends a step, otherwise empty parts. */
   addEvent(event: TraceEvent, world: WorldState): StepText {
-    if (event.kind === 'world-began') this.#hidesNarration = this.#hasFailed = this.#wasHeadingOnly = false;
-    this.#hidesNarration ||= this.scenario.variants?.some(({ name }) => name === this.options.variant) === true;
-    this.#hidesNarration ||= event.kind === 'operation' && this.#overridden.has(event.actor);
-    this.#hasFailed ||=
-      (event.kind === 'expectation' && !event.met) || event.kind === 'step-skipped' || event.kind === 'run-stopped';
+    if (event.kind === 'world-began') {
+      this.#narrator = new Narrator(this.scenario, this.options.variant);
+      this.#wasHeadingOnly = false;
+    }
     const step = this.#steps.add(event);
     if (event.kind === 'step-began' && event.step === 1) this.#initialKafka = initialKafkaLines(world, this.format);
-    if (!step || isIdleDrain(step)) return emptyStep;
-    if (!this.#hidesNarration && !this.#hasOwnProgram) return this.#stepText(step, world);
-    const { quiz, ...began } = step.began;
-    // A `say` step is empty without its narration, so show the state instead, as `check` does.
-    const action = began.action === 'say' ? 'check' : began.action;
-    return this.#stepText({ ...step, began: { ...began, action, ask: null, say: null } }, world);
+    return !step || isIdleDrain(step) ? emptyStep : this.#stepText(this.#narrator.narrate(step, world), world);
   }
 
   /** Tracks an event of a hidden branch, so that {@link abortedEnding} can name its step. */
@@ -135,14 +118,13 @@ export class Story {
     this.#steps.add(event);
   }
 
-  #stepText(step: StepEvents, world: WorldState): StepText {
+  #stepText(step: NarratedStep, world: WorldState): StepText {
     const { format } = this;
     const { language, wording, words, paint } = format;
     const { ask, quiz } = step.began;
     const { heading, body } = stepLines(step, world, format);
     const question = ask ? format.prose(wording.question(ask[language])).map(paint.question) : [];
-    const answer =
-      quiz && !this.#hasFailed ? format.prose(words.answer(answerText(quiz, language))).map(paint.question) : [];
+    const answer = quiz ? format.prose(words.answer(answerText(quiz, language))).map(paint.question) : [];
     const lines = [...heading, ...body, ...storeLines(step, world, this.#databases, format), ...answer];
     const folds = format.options.branch === 'all' && format.options.tables !== 'all';
     const folded = folds ? this.#shared.foldedBefore(step.began, [...heading, ...body].join('\n')) : 0;
@@ -193,7 +175,7 @@ export class Story {
     if (isExpected && runs.length < scenario.branches.length) return '';
     const verdictText = (this.#hasOwnProgram ? wording.programReport.verdict : wording.run)[verdict];
     const conclusion = [
-      ...(isExpected && scenario.teaches && this.#overridden.size === 0
+      ...(isExpected && scenario.teaches && overriddenProcesses(scenario, options.variant).size === 0
         ? format.prose(scenario.teaches[options.lang])
         : []),
       ...(scenario.branches.length > 1 ? [] : runs.flatMap((run) => invariantLines(run, format))),
@@ -235,21 +217,4 @@ export class Story {
       (branch) => this.shows(branch) && branch.steps.some((step) => 'actor' in step && step.actor === process),
     );
   }
-}
-
-/** Whether the processes find nothing to do after the last step. */
-export function isIdleDrain({ began, events }: StepEvents): boolean {
-  if (began.action !== 'drain') return false;
-  const activityKinds = [
-    'rows-committed',
-    'record-appended',
-    'offset-committed',
-    'concluded',
-    'run-stopped',
-    'step-skipped',
-    'expectation',
-  ];
-  return (
-    !events.some(({ kind }) => activityKinds.includes(kind)) && eventsOf(events, 'operation').every(isImmediateSuccess)
-  );
 }

@@ -4,9 +4,9 @@ import type { Run } from '../../engine/run.js';
 import { programOf } from '../../programs/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { shellWord } from '../../text/visible.js';
+import type { Formatter } from '../formatter.js';
 import type { Report } from '../report.js';
 import { branchNumber, branchTitle } from './branches.js';
-import type { Formatter } from './formatter.js';
 
 export interface Suggestion {
   /** Without the leading `inbox-sim`. */

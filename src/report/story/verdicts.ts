@@ -8,7 +8,7 @@ import { differenceLine } from '../../text/layout.js';
 import { visible } from '../../text/visible.js';
 import { isOptionalOperation } from '../../trace/own-program.js';
 import { eventsOf } from '../../trace/steps.js';
-import { type Formatter, indent } from './formatter.js';
+import { type Formatter, indent } from '../formatter.js';
 import { missingIdTexts } from './missing-ids.js';
 import { excuseLines } from './own-program.js';
 import { deadLetterAdvice, parkedTexts } from './parked.js';

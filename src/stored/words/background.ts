@@ -1,5 +1,6 @@
 import type { TraceEvent } from '../../trace/event.js';
 import type { GroupChanged } from '../../trace/group-event.js';
+import { memberName } from '../../trace/group-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 
 const removals = {
@@ -63,13 +64,8 @@ export function backgroundText(event: TraceEvent, world: WorldState): string | n
 }
 
 /** Lists a group's members, with their partitions if the group is stable. */
-export function memberNames({ state, members }: GroupChanged): string {
-  const hasSeveralMembers = (name: string) => members.filter(({ process }) => process === name).length > 1;
-  return members
-    .map(({ memberId, process, partitions }) => {
-      // After a restart, the old member stays until its session times out. Only the member id distinguishes the two.
-      const name = process === null || hasSeveralMembers(process) ? memberId : process;
-      return state === 'Stable' ? `${name} [${partitions.join(', ')}]` : name;
-    })
+export function memberNames(group: GroupChanged): string {
+  return group.members
+    .map((member) => memberName(member, group) + (group.state === 'Stable' ? ` [${member.partitions.join(', ')}]` : ''))
     .join(', ');
 }

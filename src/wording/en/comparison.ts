@@ -1,18 +1,15 @@
-/** Texts of `compare`. */
+/** The texts that `compare` adds to those of `run`. */
 export const comparison = {
   /** Above the step in which two variants begin to differ. */
-  firstDifference: 'the first difference',
+  firstDifference: 'The first difference',
   noDifference: 'Both variants do the same in every step.',
   sameFinalState: 'The final state is the same.',
-  finalState: 'final state',
-  notInVariant: 'not run',
-  notReached: 'not reached',
-  furtherRows: (count: number) => `... ${count} more`,
+  finalState: 'at the end',
+  notInVariant: 'this variant has no such step',
+  notReached: 'the run has no such step',
   /** For a branch without invariants. */
   noInvariants: 'No invariants are checked here.',
-  violatesNothing: (variant: string) => `${variant} violates no invariants.`,
-  violates: (variant: string, invariants: string) => `${variant} violates ${invariants}.`,
-  /** For a variant that missed a step, a fault or a check of the scenario. */
-  inconclusive: (variant: string) =>
-    `${variant}: a step was skipped, a fault never fired or a check never ran; "run" shows which.`,
+  writtenFor: (variant: string, left: string, right: string) =>
+    `This branch is written for variant ${variant}, and its title and process names describe that one. Here it is played with ${left} and with ${right}.`,
+  notInBranch: 'No process with these variants takes a step in this branch.',
 };

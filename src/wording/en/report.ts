@@ -2,7 +2,6 @@ import type { RunVerdict } from '../../engine/run.js';
 import { evidenceSentences } from '../../invariants/registry.js';
 import type { FaultKind } from '../../model/fault.js';
 import type { InvariantVerdict, Operation } from '../../model/names.js';
-import { describeOperation } from '../../programs/operations.js';
 import type { MemberRemoved } from '../../trace/group-event.js';
 import type { ProgramFailed } from '../../trace/program-event.js';
 import type { StepSkipped } from '../../trace/skip-event.js';
@@ -12,6 +11,7 @@ import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';
 import { exploration } from './exploration.js';
 import { failure } from './failure.js';
+import { moments } from './moments.js';
 import { prediction } from './prediction.js';
 import { programReport } from './program-report.js';
 import { step } from './step.js';
@@ -20,12 +20,10 @@ import { suite } from './suite.js';
 
 /** Every text of a report. */
 export const en = {
-  variant: 'variant',
   wrongOnPurpose: 'wrong on purpose',
   branch: (name: string, number: number, of: number) => `Branch ${number} of ${of}: ${name}`,
   /** The author's question before a step. */
   question: (text: string) => `Question: ${text}`,
-  end: 'end',
   noRows: 'no rows',
   nothingCommitted: 'nothing in the log and nothing committed',
   /** Appended to truncated text. */
@@ -37,14 +35,13 @@ export const en = {
 
   step,
   story,
+  moments,
   programReport,
   programFailure: (failed: ProgramFailed) => programFailureText(failed, { programReport }),
 
   /** Background activity of servers and client libraries. */
   background: {
     queued: (place: string) => `queued for ${place}; not sent to the broker yet`,
-    effect: (effect: string, event: string | null) =>
-      `${effect}${event === null ? '' : ` for ${event}`} is done, outside the databases`,
     group: (group: string, state: string, generation: number, members: string) =>
       `group ${group}: ${state}, generation ${generation}, ${members}`,
     noMembers: 'no members',
@@ -92,35 +89,12 @@ export const en = {
 
   /** The reply to an operation, printed after its name. */
   reply: {
-    noReply: 'no reply',
-    crashed: 'dies',
-    notSent: 'not sent',
-    inFlight: 'under way',
     error: (code: string) => `error ${code}`,
-    acked: 'acked',
     changes: (count: number) => `${count} ${count === 1 ? 'transaction' : 'transactions'}`,
     confirmed: (position: number) => `position ${position}`,
     offset: (offset: number) => `offset ${offset}`,
     nothingNew: 'nothing new',
-    late: 'arrives late',
-    /** `by` names the blocking sessions. */
-    blocked: (by: string) => `blocked (by ${by})`,
   },
-  note: {
-    markerNew: 'the marker is new, not yet committed',
-    markerKnown: 'no row came back: the marker is there already',
-    sessionGone: 'the session is gone',
-    clientAndServer: (server: string) => `the client knows nothing; the server has: ${server}`,
-    died: (server: string) => `the process is gone; the server has: ${server}`,
-    /** The result of `operation` at the server. */
-    serverHas: (operation: Operation, done: boolean) => (done ? describeOperation(operation).serverHas.en : 'nothing'),
-    fault: (text: string) => `fault: ${text}`,
-    pending: 'the server has nothing of it yet',
-    rolledBackInstead: 'the answer was ROLLBACK: the transaction had been aborted',
-    /** The Kafka client does not pass the broker's error to the application. */
-    unseenError: 'the application sees no error',
-  },
-  outcome: 'outcome',
   checkpointPasses: (offset: number) => `the program skips the record anyway and commits offset ${offset}`,
   furtherUnits: (count: number, outcomes: string) => `... ${count} more records: ${outcomes}`,
   furtherOperations: (count: number) => `... ${count} more operations`,
@@ -129,7 +103,6 @@ export const en = {
     InvariantVerdict,
     string
   >,
-  notClaimed: 'not claimed by this variant',
   notExpected: 'not expected',
   expectedViolationMissing: 'expected a violation, found none',
   atStep: (step: number) => (step === 0 ? '' : ` (step ${step})`),

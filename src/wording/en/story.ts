@@ -49,6 +49,7 @@ export const story = {
     waiting: 'waits',
   },
   notReplicated: 'no ack, because the record is not replicated',
+  rolledBackInstead: 'the answer was ROLLBACK: the transaction had been aborted',
   connectionGone: 'the connection is gone',
   notSent: (operation: string, why: string) => `${operation} is not sent: ${why}`,
   waitsFor: (operation: string, sessions: string) => `${operation} waits for ${sessions}`,

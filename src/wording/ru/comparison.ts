@@ -1,16 +1,14 @@
 import type * as en from '../en/comparison.js';
 
 export const comparison = {
-  firstDifference: 'первое различие',
+  firstDifference: 'Первое различие',
   noDifference: 'Оба варианта делают на каждом шаге одно и то же.',
   sameFinalState: 'Итоговое состояние одинаковое.',
-  finalState: 'итоговое состояние',
-  notInVariant: 'не выполняется',
-  notReached: 'не дошёл',
-  furtherRows: (count) => `... ещё ${count}`,
+  finalState: 'в конце',
+  notInVariant: 'в этом варианте такого шага нет',
+  notReached: 'в этом прогоне такого шага нет',
   noInvariants: 'Инварианты здесь не проверяются.',
-  violatesNothing: (variant) => `${variant} не нарушает инварианты.`,
-  violates: (variant, invariants) => `${variant} нарушает ${invariants}.`,
-  inconclusive: (variant) =>
-    `${variant}: пропущен шаг, не сработал сбой или не выполнилась проверка; подробности покажет run.`,
+  writtenFor: (variant, left, right) =>
+    `Ветка написана для варианта ${variant}: заголовок и имена процессов относятся к нему. Здесь она запущена с вариантами ${left} и ${right}.`,
+  notInBranch: 'В этой ветке нет шагов процесса с такими вариантами.',
 } satisfies typeof en.comparison;

@@ -1,11 +1,11 @@
 import { evidenceSentences } from '../../invariants/registry.js';
-import { describeOperation } from '../../programs/operations.js';
 import type { en } from '../en/report.js';
 import { programFailureText } from '../program-failure.js';
 import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';
 import { exploration } from './exploration.js';
 import { failure } from './failure.js';
+import { moments } from './moments.js';
 import { prediction } from './prediction.js';
 import { programReport } from './program-report.js';
 import { step } from './step.js';
@@ -13,11 +13,9 @@ import { story } from './story.js';
 import { suite } from './suite.js';
 
 export const ru = {
-  variant: 'вариант',
   wrongOnPurpose: 'с намеренной ошибкой',
   branch: (name, number, of) => `Ветка ${number} из ${of}: ${name}`,
   question: (text) => `Вопрос: ${text}`,
-  end: 'итог',
   noRows: 'строк нет',
   nothingCommitted: 'в логе пусто и offset не закоммичен',
   furtherCharacters: (count) => `… (ещё символов: ${count})`,
@@ -28,12 +26,12 @@ export const ru = {
 
   step,
   story,
+  moments,
   programReport,
   programFailure: (failed) => programFailureText(failed, { programReport }),
 
   background: {
     queued: (place) => `в очереди для ${place}; брокер о записи ещё не знает`,
-    effect: (effect, event) => `${effect}${event === null ? '' : ` для ${event}`}: сделано, вне баз данных`,
     group: (group, state, generation, members) => `группа ${group}: ${state}, generation ${generation}, ${members}`,
     noMembers: 'участников нет',
     removed: (member, group, why) =>
@@ -75,38 +73,17 @@ export const ru = {
   ledger: 'эффекты вне баз данных',
 
   reply: {
-    noReply: 'ответа нет',
-    crashed: 'упал',
-    notSent: 'не отправлен',
-    inFlight: 'в пути',
     error: (code) => `ошибка ${code}`,
-    acked: 'ack',
     changes: (count) => `прочитано транзакций — ${count}`,
     confirmed: (position) => `позиция ${position}`,
     offset: (offset) => `offset ${offset}`,
     nothingNew: 'новых нет',
-    late: 'дошло с опозданием',
-    blocked: (by) => `ждёт (${by})`,
   },
-  note: {
-    markerNew: 'маркер новый, ещё не закоммичен',
-    markerKnown: 'строка не вернулась: маркер уже есть',
-    sessionGone: 'сессии больше нет',
-    clientAndServer: (server) => `клиент ничего не знает; на сервере: ${server}`,
-    died: (server) => `процесс упал; на сервере: ${server}`,
-    serverHas: (operation, done) => (done ? describeOperation(operation).serverHas.ru : 'ничего'),
-    fault: (text) => `сбой: ${text}`,
-    pending: 'до сервера ещё не дошло',
-    rolledBackInstead: 'ответ был ROLLBACK: транзакция уже была прервана',
-    unseenError: 'приложение ошибки не видит',
-  },
-  outcome: 'результат',
   checkpointPasses: (offset) => `программа всё равно пропускает запись и коммитит offset ${offset}`,
   furtherUnits: (count, outcomes) => `... ещё записей: ${count} (${outcomes})`,
   furtherOperations: (count) => `... ещё операций: ${count}`,
 
   verdict: { holds: 'соблюдён', violated: 'нарушен', 'not-exercised': 'не проверялся' },
-  notClaimed: 'для этого варианта не заявлен',
   notExpected: 'этого не ожидалось',
   expectedViolationMissing: 'ожидалось нарушение, но его нет',
   atStep: (step) => (step === 0 ? '' : ` (шаг ${step})`),

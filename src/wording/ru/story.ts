@@ -48,6 +48,7 @@ export const story = {
     waiting: 'ждёт',
   },
   notReplicated: 'ack не пришёл, потому что запись не дошла до реплики',
+  rolledBackInstead: 'ответ был ROLLBACK: транзакция уже была прервана',
   connectionGone: 'соединения уже нет',
   notSent: (operation, why) => `${operation} не отправлен: ${why}`,
   waitsFor: (operation, sessions) => `${operation} ждёт ${sessions}`,

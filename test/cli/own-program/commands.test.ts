@@ -80,7 +80,7 @@ test('compare --program sets the program beside a variant', async () => {
     'while read r; do echo applied; done',
   ]);
   expect(code).toBe(0);
-  expect(unwrapped(out)).toMatch(/inbox │ own-program.*own-program violates.*Mistake in step/);
+  expect(unwrapped(out)).toMatch(/── inbox ─.*── own-program ─.*no-lost-event is violated.*Mistake in step/);
 });
 
 test.each([

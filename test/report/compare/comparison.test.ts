@@ -5,6 +5,7 @@ import { programs } from '../../../src/programs/registry.js';
 import { type Comparison, compare } from '../../../src/report/compare/comparison.js';
 import { comparisonDocument } from '../../../src/report/compare/json.js';
 import { renderComparison } from '../../../src/report/compare/text.js';
+import { renderStep } from '../../../src/report/story/render.js';
 import { playScenario } from '../../../src/suite/play.js';
 import { bundledText } from '../../support/bundled.js';
 import { isWider } from '../../support/line-width.js';
@@ -57,16 +58,18 @@ describe('a comparison', () => {
     }
   });
 
-  test('in colour is the same text', async () => {
+  test('has the same text with colours, in one column and in two', async () => {
     const comparison = await compared(twice, ['inbox', 'no-inbox']);
-    const coloured = renderComparison(comparison, { columns: 80, color: 1 });
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences are what is taken away.
-    const bare = coloured.replace(/\u001b\[\d+m/g, '');
-    expect(bare).not.toBe(coloured);
-    expect(bare).toBe(renderComparison(comparison, { columns: 80, color: 0 }));
+    for (const columns of [80, 120]) {
+      const coloured = renderComparison(comparison, { columns, color: 1 });
+      // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences are what is taken away.
+      const bare = coloured.replace(/\u001b\[\d+m/g, '');
+      expect(bare).not.toBe(coloured);
+      expect(bare).toBe(renderComparison(comparison, { columns, color: 0 }));
+    }
   });
 
-  test('knows the first difference, what is left and the verdicts', async () => {
+  test('has the first difference, the final states and the verdicts in its JSON', async () => {
     const [branch] = comparisonDocument(await compared(twice, ['inbox', 'no-inbox'])).branches;
     expect(branch?.firstDifference).toBe(3);
     expect(branch?.steps.map(({ index, differs }) => [index, differs])).toEqual([
@@ -95,33 +98,67 @@ describe('a comparison', () => {
     ]);
   });
 
-  test('of two that do the same says so', async () => {
+  test('says so if both variants do the same', async () => {
     const idle = smallWorld('  - publisher: {produce: e1}', 'actors: {publisher: {}}');
     const text = renderComparison(await compared(idle, ['inbox', 'no-inbox']), { columns: 120, color: 0 });
-    expect(text).toBe(`small
-variant inbox: commits the marker and the history row together, then the offset
-variant no-inbox (wrong on purpose): has no inbox, so every delivery adds a row
+    expect(text).toMatchInlineSnapshot(`
+      "small
+      p: variant inbox: commits the marker and the history row together, then the offset
+      p: variant no-inbox, wrong on purpose: has no inbox, so every delivery adds a row
 
-= 1  publisher sends e1
-Both variants do the same in every step.
-The final state is the same.
+      1  publisher sends e1                                                   offset 0
 
-No invariants are checked here.
-`);
+      What you saw
+         Both variants do the same in every step.
+         The final state is the same.
+         No invariants are checked here.
+      "
+    `);
   });
 
-  test('tells whose fault never fired', async () => {
+  test('names the fault that never fired in one variant', async () => {
     const fault = smallWorld(
       '  - publisher: {produce: e1}\n  - publisher: {produce: e1}\n  - run: p\n    fault: {tryInbox: crash-before}\n  - restart: p\n  - run: p',
       'actors: {publisher: {}}\ninvariants: [one-row-per-event]',
     );
     const text = renderComparison(await compared(fault, ['inbox', 'no-inbox']), { columns: 120, color: 0 });
-    expect(text.split('\n').slice(-5)).toEqual([
-      'inbox violates no invariants.',
-      'no-inbox violates one-row-per-event.',
-      '   e1 has 2 rows in history.history_events. (step 5)',
-      '   no-inbox: a step was skipped, a fault never fired or a check never ran; "run" shows which.',
-      '',
+    expect(text.slice(text.indexOf('What you saw'))).toMatchInlineSnapshot(`
+      "What you saw
+      ── inbox ───────────────────────────────────────────────── │ ── no-inbox ──────────────────────────────────────────────
+         at the end: history_events 1 row, group at offset 1     │    at the end: history_events 2 rows, group at offset 2
+         ✓ Invariant one-row-per-event holds.                    │    line 17: the fault crash-before of step 3 never
+                                                                 │      fired: no tryInbox number 1 was sent
+                                                                 │    ✗ Invariant one-row-per-event is violated:
+                                                                 │      step 5: e1 has 2 rows in history.history_events.
+      "
+    `);
+  });
+
+  test('names the variant that each branch is written for, if the branches run different ones', async () => {
+    const notes = async (id: string, names: readonly [string, string]) =>
+      renderComparison(await compared(bundledText(id), names), { columns: 200, color: 0 }).match(
+        /(?<=written for variant )[\w-]+/g,
+      );
+    expect(await notes('reserved-twice', ['processed-events', 'reserve-then-mark'])).toEqual([
+      'reserve-then-mark',
+      'mark-then-reserve',
+      'select-then-insert-no-key',
+      'select-then-insert',
     ]);
+    expect(await notes('relay-marks-first', ['after-ack', 'before-send'])).toBeNull();
+  });
+
+  test('prints each side of a step that differs as run prints it', async () => {
+    const comparison = await compared(twice, ['inbox', 'no-inbox']);
+    const { scenario, branches } = comparison;
+    const display = { columns: 80, color: 0 } as const;
+    const printed = Object.values(branches[0]?.runs ?? {}).map((run) => {
+      const options = { target: 'small', variant: run.variant, lang: 'en' } as const;
+      const step = renderStep({ scenario, runs: [run], options }, { ...display, tables: 'changed' }, 4);
+      return `── ${run.variant} `.padEnd(80, '─') + step;
+    });
+    expect(renderComparison(comparison, display).replaceAll('≠', ' ')).toContain(
+      `\n\n${printed.join('')}\nWhat you saw`,
+    );
   });
 });

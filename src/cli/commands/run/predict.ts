@@ -1,6 +1,6 @@
 import type { Run } from '../../../engine/run.js';
+import { block } from '../../../report/formatter.js';
 import { feedbackLines, type QuizQuestion, quizOf } from '../../../report/predict/quiz.js';
-import { block } from '../../../report/story/formatter.js';
 import type { Story } from '../../../report/story/story.js';
 import { visible } from '../../../text/visible.js';
 import type { TraceEvent } from '../../../trace/event.js';

@@ -1,11 +1,11 @@
 import { words } from '../../../app/words.js';
 import type { Run } from '../../../engine/run.js';
 import type { Language } from '../../../model/text.js';
+import type { TextOptions } from '../../../report/formatter.js';
+import { sqlText } from '../../../report/narration/sql.js';
 import type { ReportOptions } from '../../../report/report.js';
-import type { TextOptions } from '../../../report/story/formatter.js';
-import { operationLines } from '../../../report/story/operation.js';
+import { operationLines } from '../../../report/story/moment-lines.js';
 import { renderStep, renderStores } from '../../../report/story/render.js';
-import { sqlText } from '../../../report/story/sql.js';
 import { type StoreCounts, storeCountsOf, storeCountsText } from '../../../report/story/store-counts.js';
 import { Story } from '../../../report/story/story.js';
 import type { Scenario, Step } from '../../../scenario/scenario.js';

@@ -6,7 +6,7 @@ import { cli, inFolder } from '../../../support/cli.js';
 const text = (name: string) => readFileSync(new URL(`../../../report/compare/texts/${name}`, import.meta.url), 'utf8');
 
 describe('compare', () => {
-  test('prints two variants side by side and exits with 0, whatever they violate', async () => {
+  test('prints both variants and exits with 0, whatever they violate', async () => {
     expect(await cli(['compare', 'duplicate-900', 'inbox', 'no-inbox'])).toEqual({
       code: 0,
       signal: null,

@@ -10,7 +10,7 @@ const answeringOperations: readonly (readonly [RegExp, (message: Message) => boo
 ];
 
 /** Adds the author's question and remark to a step's moments. A remark is about the whole step, so it comes last. */
-export function withNarration(moments: readonly Moment[], { ask, quiz, say, action }: StepBegan): Moment[] {
+export function withAuthor(moments: readonly Moment[], { ask, quiz, say, action }: StepBegan): Moment[] {
   const askedAt = ask ? answeringMoment(moments, ask.en) : -1;
   const answers = quiz && { quiz: { answers: quiz.answers, right: quiz.right - 1, because: quiz.because } };
   return moments.map((moment, index) => ({

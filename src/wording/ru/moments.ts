@@ -1,10 +1,13 @@
-import type * as en from '../en/picture.js';
+import type * as en from '../en/moments.js';
 import { pluralize } from './pluralize.js';
 
-export const picture = {
+export const moments = {
   labels: {
-    running: 'запуск',
-    restart: 'рестарт',
+    started: 'запуск',
+    restarted: 'рестарт',
+    enqueue: 'enqueue',
+    commit: 'commit-offset',
+    rollback: 'rollback',
     crashed: 'падение',
     stopped: 'остановка',
     freeze: 'завис',
@@ -162,4 +165,4 @@ export const picture = {
     },
     drained: { holds: 'В конце вся работа сделана', violated: 'В конце часть работы так и не сделана' },
   },
-} satisfies typeof en.picture;
+} satisfies typeof en.moments;

@@ -1,11 +1,14 @@
 import type { InvariantName } from '../../model/names.js';
 import { pluralize } from './pluralize.js';
 
-/** The texts of a picture that the `run` report does not have. */
-export const picture = {
+/** Labels and whole sentences, for the views that show a moment on its own: the page and the drawings. */
+export const moments = {
   labels: {
-    running: 'start',
-    restart: 'restart',
+    started: 'start',
+    restarted: 'restart',
+    enqueue: 'enqueue',
+    commit: 'commit-offset',
+    rollback: 'rollback',
     crashed: 'crash',
     stopped: 'stop',
     freeze: 'freeze',

@@ -1,25 +1,56 @@
 // What the client knows about an operation, and what the server has.
 
+import { KAFKA_OPERATIONS } from '../../model/names.js';
 import { rowCountOf } from '../../model/sql.js';
 import { statementKindOf } from '../../programs/operations.js';
-import type { OperationDone } from '../../trace/event.js';
+import type { OperationDone, ServerView } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
-import type { WorldState } from '../../trace/world-state.js';
-import type { Formatter } from '../story/formatter.js';
-import { errorText, partitionNote, replyText } from '../story/operation.js';
-import type { PictureWords } from './local-text.js';
+import type { Wording } from '../../wording/wordings.js';
+import type { Formatter } from '../formatter.js';
+import type { Request } from './moment.js';
+import { errorText, replyOf } from './reply.js';
 
-export interface OperationFacts {
-  readonly operation: OperationDone;
-  readonly world: WorldState;
-  readonly session: string;
-  readonly database: string;
-  /** Whether an earlier moment has shown the execution, so that only the reply is left. */
-  readonly wasExecuted: boolean;
-  /** Whether a log gets a record in this moment. */
-  readonly hasAppended: boolean;
+export interface OperationFacts extends Request {
   /** The session's transaction after the operation. It is `lost` if it was rolled back because the session ended. */
   readonly transaction: 'none' | 'open' | 'ended' | 'lost';
+}
+
+type Words = Wording['moments'];
+
+/** With acks=0 the client reports success and offset -1, even for a record that the broker rejects. */
+export function isOneWay({ name, client, server, result }: OperationDone): boolean {
+  const hasNoOffset = result?.kind === 'record' && result.record?.offset === -1;
+  return name === 'produce' && client === 'ok' && (server === 'refused' || hasNoOffset);
+}
+
+/** The trace of a one-way send does not say whether the broker has stored the record. */
+export function serverView({ operation, appended, wasExecuted }: Request): ServerView {
+  if (!isOneWay(operation)) return operation.server;
+  return appended || wasExecuted ? 'done' : 'refused';
+}
+
+/** Both sides of an operation that went wrong, in one line. */
+export function bothSides(operation: OperationDone, format: Formatter): string {
+  return `${clientSide(operation, format)}; ${serverSide(operation, format)}`;
+}
+
+function clientSide({ actor, client, error, name, server }: OperationDone, { words }: Formatter): string {
+  if (client === 'ok' || (client === 'no-reply' && name === 'fetch')) return words.client.noError;
+  if (server === 'refused' && client === 'error' && error?.exception === 'TimeoutException')
+    return words.client.timesOut;
+  if (client === 'error') return words.client.gets(error?.exception ?? null);
+  if (client === 'crashed') return words.client.dead(actor);
+  return client === 'waiting' ? words.client.waits : words.client.knowsNothing;
+}
+
+function serverSide({ name, server, result }: OperationDone, { words }: Formatter): string {
+  const serverName = KAFKA_OPERATIONS.some((each) => each === name) ? words.broker : words.server.name;
+  if (name === 'commit' && (server === 'refused' || (result?.kind === 'sql' && result.tag === 'ROLLBACK')))
+    return words.server.done(serverName, 'rollback');
+  if (server !== 'done') return words.server[server](serverName);
+  return result?.kind === 'offset'
+    ? words.server.offset(serverName, result.offset)
+    : words.server.done(serverName, name);
 }
 
 /** A client that has not sent a request, or has the server's reply, is in no doubt. */
@@ -31,9 +62,11 @@ export function viewsDiffer({ client, server, fault, error }: OperationDone): bo
   return fault?.kind !== 'crash-before';
 }
 
-export function clientKnows(facts: OperationFacts, words: PictureWords, format: Formatter): string {
+export function clientKnows(facts: OperationFacts, format: Formatter): string {
   const { operation } = facts;
+  const words = format.wording.moments;
   const { client } = words;
+  if (isOneWay(operation)) return client.sent;
   switch (operation.client) {
     case 'crashed':
     case 'waiting':
@@ -51,7 +84,7 @@ export function clientKnows(facts: OperationFacts, words: PictureWords, format: 
   }
 }
 
-function knownReply(facts: OperationFacts, words: PictureWords, format: Formatter): string {
+function knownReply(facts: OperationFacts, words: Words, format: Formatter): string {
   const { operation } = facts;
   const { name, result } = operation;
   const tag = result?.kind === 'sql' ? result.tag : '';
@@ -62,9 +95,11 @@ function knownReply(facts: OperationFacts, words: PictureWords, format: Formatte
   return isRead(operation) ? words.client.got(readText(facts, words, format)) : resultText(facts, words, format);
 }
 
-export function serverHas(facts: OperationFacts, words: PictureWords, format: Formatter): string {
+export function serverHas(facts: OperationFacts, format: Formatter): string {
+  const words = format.wording.moments;
   const { name, server, blockedBy = [] } = facts.operation;
   if (facts.transaction === 'lost') return words.server.rolledBack;
+  if (isOneWay(facts.operation)) return serverView(facts) === 'done' ? words.server.stored : words.server.refused;
   switch (server) {
     case 'nothing':
       return words.server.nothing(name === 'sql' ? 'SQL' : name);
@@ -86,23 +121,15 @@ function isRead({ name, result }: OperationDone): boolean {
   );
 }
 
-/** The reply in a few words, whether or not the client got it. */
-export function replyOf({ operation, world }: OperationFacts, format: Formatter): string {
-  const { result } = operation;
-  if (result?.kind === 'offset')
-    return format.wording.reply.offset(result.offset) + partitionNote(result, world, format);
-  return replyText({ ...operation, client: 'ok' }, world, format);
-}
-
 /** Counts the records of a batch, which the moment's sentence already lists. */
-function readText(facts: OperationFacts, { server }: PictureWords, format: Formatter): string {
+function readText(facts: OperationFacts, { server }: Words, format: Formatter): string {
   const { result } = facts.operation;
   return result?.kind === 'records' && result.records.length > 1
     ? server.records(result.records.length)
     : replyOf(facts, format);
 }
 
-function resultText(facts: OperationFacts, words: PictureWords, format: Formatter): string {
+function resultText(facts: OperationFacts, words: Words, format: Formatter): string {
   const { name, result } = facts.operation;
   const { server } = words;
   const reply = replyOf(facts, format);
@@ -121,7 +148,7 @@ function resultText(facts: OperationFacts, words: PictureWords, format: Formatte
   }
 }
 
-function sqlResultText(tag: string, { operation, transaction }: OperationFacts, { server }: PictureWords): string {
+function sqlResultText(tag: string, { operation, transaction }: OperationFacts, { server }: Words): string {
   const { name } = operation;
   if (name === 'begin') return server.begun;
   if (name === 'commit' || name === 'rollback') {

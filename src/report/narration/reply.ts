@@ -1,18 +1,15 @@
 import { limits } from '../../base/limits.js';
 import { faultTexts } from '../../model/fault.js';
-import { isSqlOperation, KAFKA_OPERATIONS } from '../../model/names.js';
 import { type Row, rowCountOf } from '../../model/sql.js';
 import { statementKindOf } from '../../programs/operations.js';
 import { summarizeSql } from '../../scenario/sql-summary.js';
-import { wrap } from '../../text/layout.js';
-import { statementFrame } from '../../text/statement-frame.js';
-import { visible } from '../../text/visible.js';
 import type { OperationDone, OperationResult, RecordRef } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import { fetchObstacleOf } from '../../trace/step-facts.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { sessionLabel } from '../findings/own-program.js';
-import { type Formatter, indent } from './formatter.js';
+import type { Formatter } from '../formatter.js';
+import type { Request } from './moment.js';
 import { conditionNames } from './sql.js';
 
 type SqlResult = OperationResult & { readonly kind: 'sql' };
@@ -36,23 +33,6 @@ function plainName({ name, sql, subject }: OperationDone): string {
   const word = verb === 'lock' ? 'SELECT' : verb.toUpperCase();
   if (table === null) return word;
   return `${word} ${verb === 'update' ? '' : verb === 'insert' ? 'INTO ' : 'FROM '}${table}`;
-}
-
-/** Renders a single operation while its step is still in progress. */
-export function operationLines(operation: OperationDone, world: WorldState, format: Formatter): string[] {
-  return isImmediateSuccess(operation)
-    ? format.item(successText(operation, world, format))
-    : abnormalOperationLines(operation, operationName(operation), world, format);
-}
-
-/** A successful operation and its reply, short enough to share a line with others. */
-export function successText(operation: OperationDone, world: WorldState, format: Formatter): string {
-  const { name, result } = operation;
-  if (result?.kind === 'offset') return `${name} ${result.offset}${partitionNote(result, world, format)}`;
-  const summary = name === 'effect' ? '' : replyText(operation, world, format);
-  return summary === ''
-    ? operationName(operation)
-    : `${operationName(operation)}${statementKindOf(name) === 'marker' ? '' : ':'} ${summary}`;
 }
 
 /** A short summary of the server's reply. Empty if the reply has nothing to show. */
@@ -142,58 +122,6 @@ function truncatedList<T>(items: readonly T[], textOf: (item: T) => string, { wo
   );
 }
 
-/** A table of the rows that an actor's statement returned. */
-export function returnedRowLines({ result, subject, client }: OperationDone, format: Formatter): string[] {
-  if (subject === null || client !== 'ok' || result?.kind !== 'sql' || result.rows.length === 0) return [];
-  const { paint, wording } = format;
-  const rows = result.rows
-    .slice(0, limits.report.rows)
-    .map((row) => ({ cells: row.map((value) => format.value(value)) }));
-  const omitted = result.rows.length - rows.length;
-  return [
-    ...format.table([{ sign: '→', cells: result.columns.map(visible), paint: paint.quiet }, ...rows]),
-    ...(omitted > 0 ? format.item(wording.furtherItems(omitted), indent + 2).map(paint.quiet) : []),
-  ];
-}
-
-/** Renders a failed, waiting or late operation: the cause, then the client's view and the server's state. */
-export function abnormalOperationLines(
-  operation: OperationDone,
-  name: string,
-  world: WorldState,
-  format: Formatter,
-): string[] {
-  const { words, paint } = format;
-  const { client, arrived, blockedBy, error, resumed } = operation;
-  if (client === 'waiting' && blockedBy)
-    return format.item(`… ${words.waitsFor(name, blockedBy.join(', '))}`).map(paint.warning);
-  if (client === 'not-sent') {
-    const why = isSqlOperation(operation.name) ? words.connectionGone : errorText(operation);
-    return format.item(`✗ ${words.notSent(name, why)}`).map(paint.warning);
-  }
-  const lateLabel = resumed === undefined ? words.endsLate(name) : words.resumes(name);
-  if (arrived && isImmediateSuccess({ ...operation, arrived: false })) {
-    return format.item([lateLabel, replyText(operation, world, format)].filter(Boolean).join(' → '));
-  }
-  const cause = causeOf(operation, format);
-  const first = `${client === 'waiting' ? '…' : '✗'} ${arrived ? lateLabel : name}${cause === '' ? '' : `: ${cause}`}`;
-  const frame =
-    operation.subject !== null && error?.position != null
-      ? statementFrame(operation.subject, error.position, format.columns - indent - 2)
-      : [];
-  // The client library throws these itself, so there is no server state to show.
-  if (error?.code.endsWith('Exception')) return format.item(first).map(paint.bad);
-  const sides = `${clientSide(operation, format)}; ${serverSide(operation, format)}`;
-  const margin = ' '.repeat(indent);
-  return [
-    ...format.item(first).map(paint.bad),
-    ...frame.map((line) => `${margin}  ${paint.quiet(line)}`),
-    ...wrap(visible(sides), format.columns - indent - 2).map(
-      (line, index) => margin + paint.alarm(`${index === 0 ? '▶' : ' '} ${line}`),
-    ),
-  ];
-}
-
 /** The error code, followed by its condition name and constraint if known. */
 export function errorText({ error }: OperationDone): string {
   if (!error) return '';
@@ -210,26 +138,15 @@ export function causeOf(operation: OperationDone, { words, wording, language }: 
   if (client === 'error' && operation.error?.code === 'REQUEST_TIMED_OUT') return words.deliveryTimedOut;
   if (server === 'refused' || (client === 'error' && server !== 'done'))
     return wording.reply.error(errorText(operation));
-  if (client === 'error' || (client === 'ok' && server === 'done')) return wording.note.rolledBackInstead;
+  if (client === 'error' || (client === 'ok' && server === 'done')) return words.rolledBackInstead;
   if (server === 'nothing') return wording.background.brokerDown;
   return arrived ? '' : words.notReplicated;
 }
 
-function clientSide({ actor, client, error, name, server }: OperationDone, { words }: Formatter): string {
-  if (client === 'ok' || (client === 'no-reply' && name === 'fetch')) return words.client.noError;
-  if (server === 'refused' && client === 'error' && error?.exception === 'TimeoutException')
-    return words.client.timesOut;
-  if (client === 'error') return words.client.gets(error?.exception ?? null);
-  if (client === 'crashed') return words.client.dead(actor);
-  return client === 'waiting' ? words.client.waits : words.client.knowsNothing;
-}
-
-function serverSide({ name, server, result }: OperationDone, { words }: Formatter): string {
-  const serverName = KAFKA_OPERATIONS.some((each) => each === name) ? words.broker : words.server.name;
-  if (name === 'commit' && (server === 'refused' || (result?.kind === 'sql' && result.tag === 'ROLLBACK')))
-    return words.server.done(serverName, 'rollback');
-  if (server !== 'done') return words.server[server](serverName);
-  return result?.kind === 'offset'
-    ? words.server.offset(serverName, result.offset)
-    : words.server.done(serverName, name);
+/** The reply in a few words, whether or not the client got it. */
+export function replyOf({ operation, world }: Request, format: Formatter): string {
+  const { result } = operation;
+  if (result?.kind === 'offset')
+    return format.wording.reply.offset(result.offset) + partitionNote(result, world, format);
+  return replyText({ ...operation, client: 'ok' }, world, format);
 }

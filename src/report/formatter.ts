@@ -1,12 +1,12 @@
-import { limits } from '../../base/limits.js';
-import type { Language } from '../../model/text.js';
-import { excerpt } from '../../text/excerpt.js';
-import { hanging, packItems, paragraph } from '../../text/layout.js';
-import { type ColourLevel, type Paint, paintFor } from '../../text/paint.js';
-import { type GridRow, grid } from '../../text/table.js';
-import { visible } from '../../text/visible.js';
-import type { StoryWording } from '../../wording/en/story.js';
-import { type Wording, wordings } from '../../wording/wordings.js';
+import { limits } from '../base/limits.js';
+import type { Language } from '../model/text.js';
+import { excerpt } from '../text/excerpt.js';
+import { hanging, packItems, paragraph } from '../text/layout.js';
+import { type ColourLevel, type Paint, paintFor } from '../text/paint.js';
+import { type GridRow, grid } from '../text/table.js';
+import { visible } from '../text/visible.js';
+import type { StoryWording } from '../wording/en/story.js';
+import { type Wording, wordings } from '../wording/wordings.js';
 
 /** Which tables the report shows after each step. */
 export type TableChoice = 'all' | 'changed' | 'none';

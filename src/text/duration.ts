@@ -1,4 +1,4 @@
-import type { Language } from '../../model/text.js';
+import type { Language } from '../model/text.js';
 
 const sizes = [86_400_000, 3_600_000, 60_000, 1000, 1];
 const units = { en: ['d', 'h', 'min', 's', 'ms'], ru: ['сут', 'ч', 'мин', 'с', 'мс'] };

@@ -1,16 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { limits } from '../../../src/base/limits.js';
-import { align, type Similarity } from '../../../src/report/compare/alignment.js';
+import { align, commonEnds } from '../../src/base/align.js';
 
 /** Texts are alike where their first letters are the same. */
-function likeness(one: string, other: string): Similarity {
-  if (one === other) return 'same';
-  return one[0] === other[0] ? 'alike' : 'other';
+function score(one: string, other: string): number {
+  if (one === other) return 2;
+  return one[0] === other[0] ? 1 : -1;
 }
 
 /** Both sides of each row, `-` for what only one side has. */
-function rows(left: readonly string[], right: readonly string[]): string[] {
-  return align(left, right, likeness).map((pair) => `${pair.left ?? '-'} | ${pair.right ?? '-'}`);
+function rows(left: readonly string[], right: readonly string[], maxPairs = 100): string[] {
+  return align(left, right, score, maxPairs).map((pair) => `${pair.left ?? '-'} | ${pair.right ?? '-'}`);
 }
 
 describe('two lists', () => {
@@ -35,18 +34,16 @@ describe('two lists', () => {
     expect(rows(left, right)).toEqual(expected);
   });
 
-  test('that are too long to be matched are matched at their beginning and end', () => {
-    const many = Math.ceil(Math.sqrt(limits.report.comparedPairs)) + 1;
-    const list = (letter: string) => ['first', ...Array.from({ length: many }, () => `m${letter}`), 'last'];
-    const found = rows(list('1'), list('2'));
-    expect(found).toHaveLength(2 * many + 2);
-    expect([found[0], found[1], found[many], found[many + 1], found[2 * many], found[2 * many + 1]]).toEqual([
-      'first | first',
-      'm1 | -',
-      'm1 | -',
-      '- | m2',
-      '- | m2',
-      'last | last',
+  test('that are too long for a search are paired by position, unless the items are unrelated', () => {
+    expect(rows(['a', 'x', 'b1', 'c'], ['a', 'y', 'b2'], 11)).toEqual(['a | a', 'x | -', '- | y', 'b1 | b2', 'c | -']);
+  });
+
+  test('share a start and an end that do not overlap', () => {
+    const ends = (left: string, right: string) => commonEnds([...left], [...right], Object.is);
+    expect([ends('abxc', 'abyyc'), ends('aa', 'aaa'), ends('', 'a')]).toEqual([
+      [2, 1],
+      [2, 0],
+      [0, 0],
     ]);
   });
 });

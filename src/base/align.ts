@@ -1,0 +1,53 @@
+/** One row of an alignment. A side is null if the item has no counterpart there. */
+export interface Pair<T> {
+  readonly left: T | null;
+  readonly right: T | null;
+}
+
+/**
+ * Pairs the items of two lists in order, for the highest total score. Scores are integers, and items with a negative
+ * one are never paired. Among equal totals a pair comes first, then an item of `left`. The work is quadratic, so lists
+ * with more than `maxPairs` combinations are paired by position.
+ */
+export function align<T>(
+  left: readonly T[],
+  right: readonly T[],
+  score: (one: T, other: T) => number,
+  maxPairs: number,
+): Pair<T>[] {
+  const scoreAt = (i: number, j: number) => score(left[i] as T, right[j] as T);
+  const isSearched = left.length * right.length <= maxPairs;
+  const width = right.length + 1;
+  const totals = new Int32Array(isSearched ? (left.length + 1) * width : 0);
+  /** The highest total of `left.slice(i)` with `right.slice(j)`. */
+  const best = (i: number, j: number) => totals[i * width + j] ?? 0;
+  for (let i = left.length - 1; isSearched && i >= 0; i--)
+    for (let j = right.length - 1; j >= 0; j--)
+      totals[i * width + j] = Math.max(best(i + 1, j), best(i, j + 1), best(i + 1, j + 1) + scoreAt(i, j));
+  const pairs: Pair<T>[] = [];
+  let [i, j] = [0, 0];
+  while (i < left.length && j < right.length) {
+    if (isSearched ? best(i, j) === best(i + 1, j + 1) + scoreAt(i, j) : scoreAt(i, j) >= 0)
+      pairs.push({ left: left[i++] as T, right: right[j++] as T });
+    else if (isSearched ? best(i, j) === best(i + 1, j) : i <= j) pairs.push({ left: left[i++] as T, right: null });
+    else pairs.push({ left: null, right: right[j++] as T });
+  }
+  const rest = [
+    left.slice(i).map((one) => ({ left: one, right: null })),
+    right.slice(j).map((one) => ({ left: null, right: one })),
+  ];
+  return [...pairs, ...rest.flat()];
+}
+
+/** How many items two lists share at their start, and how many others at their end. */
+export function commonEnds<T>(
+  left: readonly T[],
+  right: readonly T[],
+  isSame: (one: T, other: T) => boolean,
+): [number, number] {
+  const shorter = Math.min(left.length, right.length);
+  let [start, end] = [0, 0];
+  while (start < shorter && isSame(left[start] as T, right[start] as T)) start++;
+  while (end < shorter - start && isSame(left.at(-1 - end) as T, right.at(-1 - end) as T)) end++;
+  return [start, end];
+}

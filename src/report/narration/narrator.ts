@@ -1,0 +1,110 @@
+import { scenarioStart } from '../../base/time.js';
+import { isOwnVariant, overriddenProcesses } from '../../engine/participants/running-variants.js';
+import { ownProgramsOf } from '../../scenario/own-programs.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { OperationDone, TraceEvent } from '../../trace/event.js';
+import type { SessionHistory } from '../../trace/session-history.js';
+import { fetchObstacleOf, isEmptyPoll, transientGroupStates } from '../../trace/step-facts.js';
+import { eventsOf, ownOperations, type StepEvents } from '../../trace/steps.js';
+import type { RecordAppended } from '../../trace/store-event.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { eventMoment, timeMoment } from './events.js';
+import type { Moment, StepContext } from './moment.js';
+import { operationMoment } from './operation.js';
+import { isImmediateSuccess } from './reply.js';
+
+/** A step with its moments. `began` has only those texts of the author that are still true. */
+export interface NarratedStep extends StepEvents {
+  readonly moments: readonly Moment[];
+}
+
+/** Turns the steps of one run, in order, into the moments that every view of the run takes its words from. */
+export class Narrator {
+  /** The processes whose variant `--variant` changed. The author's texts describe the original variant. */
+  readonly #overridden: ReadonlySet<string>;
+  #hidesAuthor: boolean;
+  /** After a failure, the answers of a quiz may no longer be true. */
+  #hasFailed = false;
+  #clock = scenarioStart;
+  /** The operations that are executed and whose reply is still on its way. */
+  readonly #executed = new Set<number>();
+
+  /** With `sessions`, a sentence names the session that sends a statement instead of its owner. */
+  constructor(
+    scenario: Scenario,
+    variant: string | null,
+    readonly sessions?: SessionHistory,
+  ) {
+    this.#overridden = overriddenProcesses(scenario, variant);
+    this.#hidesAuthor = isOwnVariant(scenario, variant) || ownProgramsOf(scenario).size > 0;
+  }
+
+  narrate(step: StepEvents, world: WorldState): NarratedStep {
+    const moments = this.#momentsOf(step, world);
+    this.#hidesAuthor ||= eventsOf(step.events, 'operation').some(({ actor }) => this.#overridden.has(actor));
+    this.#hasFailed ||= moments.some(({ kind }) => kind === 'failure');
+    if (this.#hidesAuthor) return { ...withoutAuthor(step), moments };
+    const { quiz, ...withoutQuiz } = step.began;
+    return { began: this.#hasFailed ? withoutQuiz : step.began, events: step.events, moments };
+  }
+
+  #momentsOf(step: StepEvents, world: WorldState): Moment[] {
+    const context = contextOf(step, world);
+    const { action, subject } = step.began;
+    const endsIdle = action === 'drain' || (subject.until === 'idle' && context.own.length > 1);
+    const transient = transientGroupStates(step.events);
+    // The trace reports an appended record before the operation that sent it.
+    let appended: RecordAppended | null = null;
+    return step.events.flatMap((event) => {
+      if (event.kind === 'record-appended') appended = event;
+      if (event.kind === 'clock-advanced') {
+        const elapsed = event.clock - this.#clock;
+        this.#clock = event.clock;
+        return elapsed === 0 ? [] : timeMoment(event, elapsed);
+      }
+      if (event.kind !== 'operation') return transient.has(event) ? [] : (eventMoment(event, context) ?? []);
+      if (endsIdle && isEmptyPoll(event) && !event.fault && !fetchObstacleOf(event)) return [];
+      const session = this.sessions?.targets.get(event.id)?.session ?? event.actor;
+      const request = { operation: event, world, session, wasExecuted: this.#executed.has(event.id), appended };
+      if (event.client === 'waiting' && event.server === 'done') this.#executed.add(event.id);
+      appended = null;
+      return operationMoment(request, context);
+    });
+  }
+}
+
+function contextOf(step: StepEvents, world: WorldState): StepContext {
+  const units = new Map<string, OperationDone[]>();
+  for (const operation of eventsOf(step.events, 'operation')) {
+    const key = `${operation.actor} ${operation.unit}`;
+    if (!units.get(key)?.push(operation)) units.set(key, [operation]);
+  }
+  return {
+    began: step.began,
+    world,
+    own: ownOperations(step),
+    unit: (actor, unit) => units.get(`${actor} ${unit}`) ?? [],
+  };
+}
+
+/** A `say` step is empty without its remark, so it shows the state instead, as `check` does. */
+export function withoutAuthor({ began: { quiz, ...began }, events }: StepEvents): StepEvents {
+  return { began: { ...began, action: began.action === 'say' ? 'check' : began.action, ask: null, say: null }, events };
+}
+
+/** Whether the processes find nothing to do after the last step. */
+export function isIdleDrain({ began, events }: StepEvents): boolean {
+  if (began.action !== 'drain') return false;
+  const activityKinds: readonly TraceEvent['kind'][] = [
+    'rows-committed',
+    'record-appended',
+    'offset-committed',
+    'concluded',
+    'run-stopped',
+    'step-skipped',
+    'expectation',
+  ];
+  return (
+    !events.some(({ kind }) => activityKinds.includes(kind)) && eventsOf(events, 'operation').every(isImmediateSuccess)
+  );
+}

@@ -1,0 +1,51 @@
+import { recordName } from '../../model/record.js';
+import type { RecordConcluded } from '../../trace/event.js';
+import { runsOwnProgram } from '../../trace/own-program.js';
+import { checkpointStatus } from '../../trace/step-facts.js';
+import type { Line, Moment, StepContext, Write } from './moment.js';
+import { errorText, operationName } from './reply.js';
+
+/** What a consumer concludes about a record, and what that means for the committed offset. */
+export function outcomeMoment(event: RecordConcluded, { began, world, own, unit }: StepContext): Moment {
+  const { process, outcome, record, reason, errorFrom } = event;
+  const operations = unit(process, event.unit);
+  const isActor = event.unit === 0;
+  /** The error that the program returned, or the actor's last one. */
+  const error: Write<string | null> = ({ words }) => {
+    if (errorFrom === 'other') return words.programError(reason ?? '');
+    const source = isActor ? own.findLast((each) => each.error) : operations.findLast(({ id }) => id === errorFrom);
+    return source ? words.errorOf(operationName(source), errorText(source)) : null;
+  };
+  const brief: Write<Line> = (format) => {
+    const { words, wording } = format;
+    if (outcome === 'unknown' && runsOwnProgram(process, world))
+      return { text: wording.programReport.answersUnknown(process, reason ?? ''), tone: 'warning' };
+    if (outcome === 'unknown') return { text: words.returnsUnknown(process, error(format)), tone: 'warning' };
+    if (outcome === 'rejected' && !isActor) return { text: words.rejects(process, reason), tone: 'warning' };
+    const text = `${isActor && record.event ? `${record.event} ` : ''}${words.outcome[outcome]}`;
+    return { text, tone: 'done', lacksActor: true };
+  };
+  return {
+    kind: 'outcome',
+    event,
+    actor: process,
+    label: ({ words }) => words.outcome[outcome],
+    sentences: (format) => {
+      const { moments } = format.wording;
+      const returned = (!isActor && error(format)) || (reason && format.words.programError(reason));
+      return [
+        moments.outcome[outcome](process, record.event ?? recordName(record)),
+        returned && moments.world.returnsError(returned),
+      ];
+    },
+    brief: (format) => [brief(format)],
+    notes: ({ words, wording }) => {
+      const status = checkpointStatus(event, operations, world);
+      // A paused process may yet commit, and the offset of a rejected record depends on the send that follows.
+      if (status === 'stays' && began.subject.until !== 'commit-offset' && outcome !== 'rejected')
+        return [{ text: words.offsetStays(outcome === 'unknown'), tone: 'warning' }];
+      const isSkipped = outcome === 'unknown' && typeof status === 'object';
+      return isSkipped ? [{ text: wording.checkpointPasses(status.past), tone: 'bad' }] : [];
+    },
+  };
+}
