@@ -1,4 +1,4 @@
-/** Does on `db`, a PGlite, what was recorded, as somebody would write it who wants nothing but its effect. */
+/** Repeats recorded requests on the PGlite `db`, with the least SQL that has the same effect. */
 export async function bareWork(db, asked) {
   let schemas = [];
   for (const { kind, name, definition, tables, text, parameters } of asked) {
@@ -10,11 +10,11 @@ export async function bareWork(db, asked) {
       await db.exec(`CREATE SCHEMA ${name}; SET search_path = ${name}; ${definition}`);
       schemas.push({ name, tables });
     } else if (kind === 'statement') {
-      // An error is an answer, too.
+      // Some lessons expect an error.
       await (parameters.length > 0 ? db.query(text, parameters) : db.exec(text)).catch(() => {});
     } else {
       for (const schema of schemas) {
-        // In a transaction that has failed, PostgreSQL shows nothing.
+        // The query fails in an aborted transaction.
         for (const table of schema.tables) await db.query(`SELECT * FROM ${schema.name}.${table}`).catch(() => {});
       }
     }

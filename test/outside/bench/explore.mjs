@@ -1,60 +1,29 @@
-import { fileURLToPath } from 'node:url';
-import { measure, median } from './process.mjs';
+import { measure, pathOf } from './process.mjs';
 
-const script = fileURLToPath(new URL('explored.mjs', import.meta.url));
-
-/** How long a world of the table may take, in seconds. */
-const longest = 8;
-
-async function explored(consumers, events, crashes, seconds, ...how) {
-  const { printed, mebibytes } = await measure([script, ...[consumers, events, crashes, seconds].map(String), ...how]);
+/** Explores a world with one crash, to its end or for `seconds`. */
+async function explored({ consumers, events = 1, seconds = Number.POSITIVE_INFINITY, naive = false }) {
+  const world = [consumers, events, 1, seconds].map(String);
+  const { printed, mebibytes } = await measure([pathOf('explore-world.mjs'), ...world, ...(naive ? ['naive'] : [])]);
   return { ...JSON.parse(printed), mebibytes };
 }
 
-/**
- * What an exploration of so many consumers takes: for a schedule, beside playing each on PostgreSQL; for a state, beside the
- * world of one consumer less, which has far fewer schedules. Schedule by schedule it is played for `seconds`.
- */
-export async function exploration(pairs, consumers, seconds) {
-  const toNaive = [];
-  const perState = [];
-  for (let pair = 0; pair < pairs; pair++) {
-    const many = await explored(consumers, 1, 1, 60);
-    const few = await explored(consumers - 1, 1, 1, 60);
-    const naive = await explored(consumers, 1, 1, seconds, 'naive');
-    toNaive.push(many.milliseconds / Number(many.schedules) / (naive.milliseconds / naive.played));
-    perState.push(many.milliseconds / many.states / (few.milliseconds / few.states));
-  }
-  return { toNaive: median(toNaive), perState: median(perState) };
+export function explore({ isShort, repeat }) {
+  const consumers = isShort ? 2 : 3;
+  return repeat(async () => {
+    const many = await explored({ consumers });
+    const fewer = await explored({ consumers: consumers - 1 });
+    const naive = await explored({ consumers, seconds: isShort ? 0.5 : 3, naive: true });
+    return {
+      'explore-schedule': [many.milliseconds / many.schedules, naive.milliseconds / naive.played],
+      'explore-state': [many.milliseconds / many.states, fewer.milliseconds / fewer.states],
+    };
+  });
 }
 
-/** Whether an exploration comes to the same ends as playing every schedule on PostgreSQL, and of how many schedules. */
-export async function sameEnds({ consumers, crashes }) {
-  const quick = await explored(consumers, 1, crashes, 600);
-  const naive = await explored(consumers, 1, crashes, 600, 'naive');
-  return { isSame: String(quick.ends) === String(naive.ends) && naive.complete, schedules: naive.played };
-}
-
-const columns = ['consumers', 'events', 'crashes', 'schedules', 'states', 'queries', 'seconds', 'states/s', 'MiB'];
-const widths = [9, 6, 7, 28, 8, 9, 7, 8, 5];
-
-/** What is covered of larger and larger worlds, a line for each as soon as it is known. */
-export async function explorations(numbers, print) {
-  const line = (cells) => cells.map((cell, column) => String(cell).padStart(widths[column])).join('  ');
-  print(line(columns));
-  const sum = { states: 0, seconds: 0 };
-  for (const consumers of numbers) {
-    for (const events of [1, 2, 3].slice(0, numbers.length)) {
-      for (const crashes of [0, 1, 2].slice(0, numbers.length)) {
-        const found = await explored(consumers, events, crashes, longest);
-        const { complete, schedules, states, queries, milliseconds, mebibytes } = found;
-        const seconds = milliseconds / 1000;
-        sum.states += states;
-        sum.seconds += seconds;
-        const figures = [states, queries, seconds.toFixed(1), Math.round(states / seconds), Math.round(mebibytes)];
-        print(line([consumers, events, crashes, `${complete ? '' : '> '}${schedules}`, ...figures]));
-      }
-    }
-  }
-  print(`all of them: ${Math.round(sum.states / sum.seconds)} states a second`);
+/** A world in which the explorer, not PostgreSQL, takes most of the time. */
+export function exploreLarge({ isShort, repeat }) {
+  return repeat(async () => {
+    const { milliseconds, mebibytes } = await explored(isShort ? { consumers: 1 } : { consumers: 3, events: 2 });
+    return { explore: [milliseconds], 'explore-memory': [mebibytes] };
+  });
 }

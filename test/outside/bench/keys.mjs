@@ -1,28 +1,24 @@
-import { fileURLToPath } from 'node:url';
 import { spawn } from '@lydell/node-pty';
-import { median } from './process.mjs';
+import { bin, median } from './process.mjs';
 
-const bin = fileURLToPath(new URL('../../../bin/inbox-sim.js', import.meta.url));
-/** Stands below every menu. */
+/** The hint below every menu. */
 const prompt = /↑ ↓/;
 
-/** What a key takes until the next menu is there, in starts of the program until its first one, with `run --step`. */
-export async function answerToKey(pairs) {
-  const ratios = [];
-  for (let pair = 0; pair < pairs; pair++) {
+/** The time from a key to the next menu of `run --step`, and from the start to the first menu. */
+export function keys({ repeat }) {
+  return repeat(async () => {
     const env = { ...process.env, TERM: 'xterm', INBOX_SIM_LANG: 'en' };
     const terminal = spawn(process.execPath, [bin, 'run', 'duplicate-900', '--step'], { cols: 80, rows: 24, env });
-    const shown = new Screen(terminal);
-    const start = await shown.next();
-    const keys = [];
+    const screen = new Screen(terminal);
+    const start = await screen.next();
+    const times = [];
     for (let key = 0; key < 6; key++) {
       terminal.write('\r');
-      keys.push(await shown.next());
+      times.push(await screen.next());
     }
     terminal.kill();
-    ratios.push(median(keys) / start);
-  }
-  return median(ratios);
+    return { key: [median(times), start] };
+  });
 }
 
 class Screen {
@@ -37,7 +33,7 @@ class Screen {
     });
   }
 
-  /** Milliseconds until the next menu stands there, since the last one did. */
+  /** Waits for the next menu. Returns the milliseconds since the previous one. */
   async next() {
     while (!prompt.test(this.#text)) {
       await new Promise((resolve) => {

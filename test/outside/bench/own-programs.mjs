@@ -1,49 +1,65 @@
-// Schedules a second of `explore --program`, beside the bare cost of starting the process and resetting the database.
-// Runs alone too: `node test/outside/bench/own-programs.mjs [pairs | --short]`. The short form needs no Go.
-import { spawn, spawnSync } from 'node:child_process';
+// One schedule of `explore --program`. Its floor is a database reset, the starts of the program and its own statements.
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { readFileSync } from 'node:fs';
 import { defaultFaults } from '../../../dist/app/explore-defaults.js';
 import { childProgram } from '../../../dist/cli/own-program/child-program.js';
 import { startRun } from '../../../dist/explore/free-run/setup.js';
 import { setupWithPrograms } from '../../../dist/explore/stateless/program-setup.js';
 import { StatelessSearch } from '../../../dist/explore/stateless/stateless-search.js';
 import { PgliteServer } from '../../../dist/postgres/pglite/pglite-server.js';
+import { builtInSchemas } from '../../../dist/programs/schemas.js';
 import { loadScenario } from '../../../dist/scenario/load.js';
-import { shellWord } from '../../../dist/text/visible.js';
-import { median } from './process.mjs';
+import { median, pathOf, timed } from './process.mjs';
+import { goCommand, nodeCommand } from './programs.mjs';
 
-const path = (name) => fileURLToPath(new URL(name, import.meta.url));
-const print = (line) => process.stdout.write(`${line}\n`);
-const isShort = process.argv[2] === '--short';
-const pairs = isShort ? 1 : Number(process.argv[2] ?? 3);
-const goal = 1.5;
-const source = readFileSync(path('../../../scenarios/duplicate-900.yaml'), 'utf8');
+const source = readFileSync(pathOf('../../../scenarios/duplicate-900.yaml'), 'utf8');
 const base = { source, scenario: loadScenario(source).scenario, branch: null, variant: null, processes: 1 };
 const bound = { faults: defaultFaults, maxFaults: 1, crashes: 1 };
 const server = new PgliteServer({});
 
-/** The milliseconds and the process starts of an average schedule. */
-async function search(command, schedules) {
+/** Adds a list to `connections` for each connection to `host`, with a function that repeats each of its statements. */
+function recording(host, connections) {
+  const connect = () => {
+    const session = host.connect();
+    const calls = [];
+    connections.push(calls);
+    const record = (method, repeat) => {
+      const call = session[method].bind(session);
+      session[method] = async (...args) => {
+        const reply = await call(...args);
+        // A fault may have kept a failed statement from PostgreSQL.
+        if (reply.kind === 'done') calls.push((direct) => repeat(direct, ...args));
+        return reply;
+      };
+    };
+    record('describe', (direct, statement, types) => direct.describe(statement, types));
+    record('execute', (direct, sent) => direct.execute(sent.statement, sent.parameters, sent.parameterTypes));
+    return session;
+  };
+  return { database: host.database, connect };
+}
+
+/** Plays at most `most` schedules. Returns their time, and the starts and connections of the program in each. */
+async function search(command, most) {
   const program = childProgram(command, {});
-  let starts = 0;
+  const schedules = [];
   const start = (host) => {
-    starts++;
-    return program.start(host);
+    schedules.at(-1).starts++;
+    return program.start(recording(host, schedules.at(-1).connections));
   };
   const setup = setupWithPrograms(base, new Map([['history', { command, start }]]));
   const running = new StatelessSearch(setup, server, { bound });
-  const begun = performance.now();
-  while (running.played < schedules && (await running.playNext()));
+  const milliseconds = await timed(async () => {
+    do schedules.push({ starts: 0, connections: [] });
+    while ((await running.playNext()) && schedules.length < most);
+  });
   if (running.violations.size > 0) throw new Error(`${command} breaks: ${[...running.violations.keys()]}`);
-  return { milliseconds: (performance.now() - begun) / running.played, starts: starts / running.played };
+  return { milliseconds, schedules };
 }
 
 /** The milliseconds to reset a used database, and to start the program, which exits at the end of its empty input. */
-async function floor(command, rounds) {
+async function resetAndStart(command, rounds) {
   const setup = setupWithPrograms(base, new Map());
   const [resets, starts] = [[], []];
   let run = await startRun(setup, server);
@@ -61,41 +77,41 @@ async function floor(command, rounds) {
   return { reset: median(resets), start: median(starts) };
 }
 
-async function compare(language, command) {
-  await search(command, isShort ? 1 : 20);
-  const figures = [];
-  for (let pair = 0; pair < pairs; pair++) {
-    figures.push({ ...(await search(command, isShort ? 2 : 1000)), ...(await floor(command, isShort ? 1 : 15)) });
+/** The milliseconds that the recorded statements take in the embedded PostgreSQL, without the port and the engine. */
+async function replay(schedules) {
+  let milliseconds = 0;
+  for (const { connections } of schedules) {
+    await server.reset();
+    const database = await server.createDatabase('history', builtInSchemas.history.sql);
+    for (const calls of connections) {
+      const session = database.driverSession('history');
+      milliseconds += await timed(async () => {
+        for (const call of calls) await call(session);
+      });
+      await session.close();
+    }
   }
-  const [milliseconds, starts, reset, start] = ['milliseconds', 'starts', 'reset', 'start'].map((key) =>
-    median(figures.map((each) => each[key])),
-  );
-  // A crash or a redelivery after the final restart needs a second process.
-  const bare = reset + starts * start;
-  const ratio = milliseconds / bare;
-  const word = ratio <= goal ? 'within' : 'BEYOND';
-  print(
-    `${ratio.toFixed(3).padStart(8)}  ${word} ${goal}  a schedule of a ${language} program : its starts and a reset, time`,
-  );
-  const parts = `${starts.toFixed(2)} starts of ${start.toFixed(1)} ms, a reset of ${reset.toFixed(1)} ms`;
-  print(
-    `          ${(1000 / milliseconds).toFixed(1)} schedules a second; bare ${(1000 / bare).toFixed(1)} (${parts})`,
-  );
+  return milliseconds;
 }
 
-await compare('Node', [process.execPath, path('../../support/programs/history.mjs')].map(shellWord).join(' '));
-if (!isShort) {
-  const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-bench-'));
-  try {
-    const binary = join(folder, 'history');
-    const built = spawnSync('go', ['build', '-o', binary, '.'], {
-      cwd: path('../../../examples/go'),
-      encoding: 'utf8',
-    });
-    if (built.status === 0) await compare('Go', shellWord(binary));
-    else print(`The Go program was not measured: ${built.error?.message ?? built.stderr}`);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+async function compare(figure, command, { isShort, repeat }) {
+  if (!isShort) await search(command, 20);
+  return repeat(async () => {
+    const { milliseconds, schedules } = await search(command, isShort ? 2 : Number.POSITIVE_INFINITY);
+    const { reset, start } = await resetAndStart(command, isShort ? 1 : 15);
+    // A crash or the final restart needs another process.
+    const starts = schedules.reduce((sum, schedule) => sum + schedule.starts, 0);
+    const floor = schedules.length * reset + starts * start + (await replay(schedules));
+    return { [figure]: [milliseconds / schedules.length, floor / schedules.length] };
+  });
 }
-process.exit(0);
+
+export function nodeProgram(plan) {
+  return compare('own-node', nodeCommand, plan);
+}
+
+/** Gives no result without Go. */
+export function goProgram(plan) {
+  const command = goCommand();
+  return command === null ? [] : compare('own-go', command, plan);
+}

@@ -1,17 +1,16 @@
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
-const usage = fileURLToPath(new URL('./usage.mjs', import.meta.url));
+export const pathOf = (name) => fileURLToPath(new URL(name, import.meta.url));
+export const bin = pathOf('../../../bin/inbox-sim.js');
 
-/**
- * Runs `node` with `args` to its end and answers its wall time in milliseconds, its peak resident memory in MiB, and what
- * it printed.
- * The memory is told by a module that every measured process loads first, so that it costs all of them the same.
- */
+/** Runs `node` with `args` to its end. Returns its wall time, its peak resident memory and what it printed. */
 export function measure(args, { allowExit = [0] } = {}) {
   const begun = performance.now();
-  const child = spawn(process.execPath, ['--import', usage, ...args], { stdio: ['ignore', 'pipe', 'pipe', 'pipe'] });
-  let told = '';
+  const child = spawn(process.execPath, ['--import', pathOf('peak-memory.mjs'), ...args], {
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+  });
+  let peak = '';
   let errors = '';
   let printed = '';
   child.stdout.setEncoding('utf8').on('data', (text) => {
@@ -21,36 +20,27 @@ export function measure(args, { allowExit = [0] } = {}) {
     errors += text;
   });
   child.stdio[3].setEncoding('utf8').on('data', (text) => {
-    told += text;
+    peak += text;
   });
   return new Promise((resolve, reject) => {
     child.on('error', reject);
     child.on('close', (code) => {
       if (!allowExit.includes(code)) reject(new Error(`node ${args.join(' ')} exited with ${code}: ${errors}`));
-      else resolve({ milliseconds: performance.now() - begun, mebibytes: Number(told) / 1024, printed });
+      else resolve({ milliseconds: performance.now() - begun, mebibytes: Number(peak) / 1024, printed });
     });
   });
 }
 
-/**
- * Runs two commands in turn, where there are several pairs after one of each that does not count. Answers the figures of both
- * and their ratios.
- */
-export async function paired(first, second, pairs) {
-  if (pairs > 1) {
-    await measure(first.args, first);
-    await measure(second.args, second);
-  }
-  const figures = [];
-  for (let pair = 0; pair < pairs; pair++) {
-    figures.push([await measure(first.args, first), await measure(second.args, second)]);
-  }
-  return {
-    time: median(figures.map(([a, b]) => a.milliseconds / b.milliseconds)),
-    memory: median(figures.map(([a, b]) => a.mebibytes / b.mebibytes)),
-    first: median(figures.map(([a]) => a.milliseconds)),
-    second: median(figures.map(([, b]) => b.milliseconds)),
-  };
+/** Like {@link measure}, for a command of inbox-sim. */
+export function measureCommand(args, options) {
+  return measure([bin, ...args], options);
+}
+
+/** How long `work` takes, in milliseconds. */
+export async function timed(work) {
+  const begun = performance.now();
+  await work();
+  return performance.now() - begun;
 }
 
 export function median(numbers) {

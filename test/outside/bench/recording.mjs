@@ -1,9 +1,8 @@
-import { playScenario } from './bundled.mjs';
+import { playScenario } from './lessons.mjs';
 
 /**
- * What scenarios ask of PostgreSQL, in their order: each is played on `server` through a port that writes down what goes
- * through it. `schema`, `statement` and `reset` are asked as they are; `look` stands behind each step. Only those scenarios are
- * answered whose sessions never have two transactions open: the others cannot be asked of one connection.
+ * Plays the scenarios on `server` and records their requests to PostgreSQL: `schema`, `statement`, `reset`, and a `look` at
+ * the tables after each step. Returns only the scenarios that one connection can serve, with their requests.
  */
 export async function recorded(scenarios, server) {
   const alone = [];
@@ -18,16 +17,16 @@ export async function recorded(scenarios, server) {
     alone.push(scenario);
     asked.push(...recording.asked);
   }
-  // Each branch begins with a reset, and needs it behind itself just as well.
+  // Each branch begins with a reset. The first one moves to the end, where it cleans up for the next round.
   return { alone, asked: [...asked.slice(1), ...asked.slice(0, 1)] };
 }
 
-/** A server that writes down what it is asked. */
+/** A server that records its requests. */
 class Recording {
   asked = [];
   isAlone = true;
   #open = new Set();
-  /** The sessions that the engine knows, by those of the server. */
+  /** Maps the server's sessions to their recording wrappers. */
   #sessions = new Map();
 
   constructor(server) {

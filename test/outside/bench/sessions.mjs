@@ -1,5 +1,5 @@
 import { PgliteServer } from '../../../dist/postgres/pglite/pglite-server.js';
-import { median } from './process.mjs';
+import { timed } from './process.mjs';
 
 const schema = `
 CREATE TABLE inbox (event_id text PRIMARY KEY);
@@ -11,34 +11,28 @@ const read = "SELECT reserved FROM inventory WHERE product_id = 'p1'";
 const write = "UPDATE inventory SET reserved = reserved + 1 WHERE product_id = 'p20'";
 const statements = 40;
 
-async function each(times, work) {
-  const begun = performance.now();
-  for (let time = 0; time < times; time++) await work(time);
-  return (performance.now() - begun) / times;
+async function timeOfOne(execute) {
+  const all = await timed(async () => {
+    for (let at = 0; at < statements; at++) await execute(at);
+  });
+  return all / statements;
 }
 
-/**
- * Two sessions on one server, each with a transaction open that holds two rows: what a statement costs whose session is
- * not the one that spoke last, in statements of a session that goes on speaking.
- */
-export async function sessionSwitch(pairs) {
-  const server = new PgliteServer();
-  const database = await server.createDatabase('shop', schema);
+/** Two sessions have open transactions with two rows each. A statement runs in the same session or in the other one. */
+export async function sessions({ repeat }) {
+  const database = await new PgliteServer().createDatabase('shop', schema);
   const [a, b] = ['A', 'B'].map((name) => database.session(name));
-  const plain = { read: [], write: [], switching: [] };
-  for (let pair = 0; pair < pairs; pair++) {
+  return repeat(async () => {
     for (const session of [a, b]) {
       await session.begin();
       await session.execute('INSERT INTO inbox VALUES ($1)', [session.name]);
       await session.execute('INSERT INTO history_events VALUES ($1, 1)', [session.name]);
     }
-    plain.read.push(await each(statements, () => b.execute(read)));
-    plain.switching.push(await each(statements, (time) => [a, b][time % 2].execute(read)));
+    const reading = await timeOfOne(() => b.execute(read));
+    const switching = await timeOfOne((at) => [a, b][at % 2].execute(read));
     await b.rollback();
-    plain.write.push(await each(statements, () => a.execute(write)));
+    const writing = await timeOfOne(() => a.execute(write));
     await a.rollback();
-  }
-  await server.close();
-  const ratio = (kind) => median(plain.switching.map((figure, pair) => figure / plain[kind][pair]));
-  return { toRead: ratio('read'), toWrite: ratio('write') };
+    return { 'switch-read': [switching, reading], 'switch-write': [switching, writing] };
+  });
 }

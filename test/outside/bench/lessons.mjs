@@ -4,8 +4,8 @@ import { loadScenario } from '../../../dist/scenario/load.js';
 
 const folder = new URL('../../../scenarios/', import.meta.url);
 
-/** Every scenario of the bundle, read and checked. */
-export const bundled = readdirSync(folder)
+/** Every lesson, loaded. */
+export const lessons = readdirSync(folder)
   .filter((file) => file.endsWith('.yaml'))
   .map((file) => loadScenario(readFileSync(new URL(file, folder), 'utf8')).scenario);
 

@@ -1,4 +1,4 @@
-// Loaded first into every measured process: tells its peak resident memory, in KiB, on file descriptor 3.
+// Loaded first into every measured process: writes its peak resident memory, in KiB, to file descriptor 3.
 import { writeSync } from 'node:fs';
 import { isMainThread } from 'node:worker_threads';
 

@@ -1,5 +1,5 @@
-// What `run duplicate-900` asks of PostgreSQL, and nothing else: the floor that the whole program is compared with.
-// `node bare.mjs plain` starts with initdb, `node bare.mjs archive` from the archive of the build.
+// The floor of `run duplicate-900`: its SQL and nothing else.
+// `node bare-lesson.mjs initdb` starts with initdb, `node bare-lesson.mjs archive` from the archive of the build.
 import { readFileSync } from 'node:fs';
 import { PGlite } from '@electric-sql/pglite';
 import { archivePath } from '../../../dist/postgres/pglite/archive.js';

@@ -1,4 +1,4 @@
-// Loads a scenario of many steps in this process. `node many-steps.mjs STEPS` tells the milliseconds on standard output.
+// Loads a scenario of many steps in this process. `node load-steps.mjs STEPS` prints the milliseconds.
 import { loadScenario } from '../../../dist/scenario/load.js';
 
 const [steps] = process.argv.slice(2).map(Number);

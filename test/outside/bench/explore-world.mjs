@@ -1,5 +1,5 @@
-// One world, explored for as long as it may take: `node explored.mjs <consumers> <events> <crashes> <seconds> [naive]`.
-// Prints as JSON what was covered. `naive` plays every schedule by itself, to its end, on PGlite.
+// Explores one world and prints the counts as JSON: `node explore-world.mjs CONSUMERS EVENTS CRASHES SECONDS [naive]`.
+// `naive` plays every schedule to its end on PGlite.
 
 import { prepareSetup } from '../../../dist/explore/free-run/setup.js';
 import { CachingServer } from '../../../dist/explore/reply-cache/caching-server.js';
@@ -24,35 +24,36 @@ steps:
 ${numbers.map((n) => `  - publisher: {produce: e${n}}`).join('\n')}`;
 
 const { scenario } = loadScenario(source);
-const stage = prepareSetup({ source, scenario, branch: null, variant: null, processes: consumers });
+const setup = prepareSetup({ source, scenario, branch: null, variant: null, processes: consumers });
 const plain = new PgliteServer({ limits: { scenarioMilliseconds: 3_600_000 } });
-const server = process.argv[6] === 'naive' ? neverBefore(plain) : new CachingServer(plain);
+const server = process.argv[6] === 'naive' ? withoutCaches(plain) : new CachingServer(plain);
 const bound = { faults: ['crash-before', 'crash-after'], maxFaults: crashes, crashes };
 // PostgreSQL starts before anything is measured.
-const explorer = await Explorer.open(stage, server, bound);
+const explorer = await Explorer.open(setup, server, bound);
 const begun = performance.now();
 const isLate = () => performance.now() - begun > seconds * 1000;
 let more = true;
 while (more && !isLate()) more = await explorer.explore();
 const milliseconds = performance.now() - begun;
-const ends = endsOf(explorer.root);
-const schedules = ends.reduce((sum, { count }) => sum + count, 0n);
+const schedules = endsOf(explorer.root).reduce((sum, { count }) => sum + count, 0n);
 const found = {
-  ...{ complete: !more, milliseconds, schedules: String(schedules), states: explorer.space.size },
-  ...{ played: explorer.played.schedules, queries: server.queries ?? null },
-  ends: ends.map(({ violated, count }) => `${count} ${violated.join(' ')}`.trim()),
+  milliseconds,
+  schedules: Number(schedules),
+  states: explorer.space.size,
+  played: explorer.played.schedules,
 };
 process.stdout.write(JSON.stringify(found));
 process.exit(0);
 
-/** The server as it is, but never in a state in which it has been before. */
-function neverBefore(real) {
+/** A server that reports a new state every time, so that the explorer can neither cache nor merge. */
+function withoutCaches(real) {
   let state = 0;
-  const told = {
+  const overrides = {
     get state() {
       return ++state;
     },
     openSessions: [],
+    stopClock: () => {},
     takeQueries: () => null,
     cachedReply: () => null,
     loadReplies: async () => {},
@@ -60,7 +61,7 @@ function neverBefore(real) {
   };
   return new Proxy(real, {
     get: (target, name) => {
-      const value = Reflect.get(name in told ? told : target, name);
+      const value = Reflect.get(name in overrides ? overrides : target, name);
       return typeof value === 'function' ? value.bind(target) : value;
     },
   });

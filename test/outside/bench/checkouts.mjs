@@ -1,0 +1,24 @@
+import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+export const root = fileURLToPath(new URL('../../..', import.meta.url));
+export const benchFolder = fileURLToPath(new URL('.', import.meta.url));
+
+/** A folder that is removed when the process ends, also by Ctrl-C. */
+export function temporaryFolder() {
+  const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-bench-'));
+  process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+  process.on('SIGINT', () => process.exit(130));
+  return folder;
+}
+
+/** Returns a copy of the bench whose relative imports lead to `checkout`, so that the same code measures both. */
+export function benchFor(checkout) {
+  const copy = temporaryFolder();
+  for (const name of ['bin', 'dist', 'node_modules', 'scenarios']) symlinkSync(join(checkout, name), join(copy, name));
+  for (const name of [relative(root, benchFolder), 'test/support/programs', 'examples/go'])
+    cpSync(join(root, name), join(copy, name), { recursive: true });
+  return join(copy, relative(root, benchFolder));
+}

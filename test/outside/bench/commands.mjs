@@ -1,0 +1,45 @@
+// Whole commands, from the start of the process to its end.
+import { readdirSync } from 'node:fs';
+import { measure, measureCommand, pathOf } from './process.mjs';
+import { nodeCommand } from './programs.mjs';
+
+const scenarios = pathOf('../../../scenarios');
+const timeOf = async (args, options) => (await measureCommand(args, options)).milliseconds;
+const lesson = () => measureCommand(['run', 'duplicate-900']);
+const bareLesson = (start) => measure([pathOf('bare-lesson.mjs'), start]);
+
+export function run({ repeat }) {
+  return repeat(async () => {
+    const both = [await lesson(), await bareLesson('archive')];
+    return { run: both.map((each) => each.milliseconds), 'run-memory': both.map((each) => each.mebibytes) };
+  });
+}
+
+export function runAndInitdb({ repeat }) {
+  return repeat(async () => ({
+    'run-initdb': [await lesson(), await bareLesson('initdb')].map((each) => each.milliseconds),
+  }));
+}
+
+export function withoutPostgres({ repeat }) {
+  const lessons = readdirSync(scenarios).filter((name) => name.endsWith('.yaml')).length;
+  return repeat(async () => {
+    const node = (await measure(['-e', '0'])).milliseconds;
+    const help = await timeOf(['--help']);
+    return {
+      help: [help, node],
+      list: [await timeOf(['list']), node],
+      'usage-error': [await timeOf(['rnu'], { allowExit: [2] }), node],
+      validate: [((await timeOf(['validate'])) - help) / lessons, node],
+    };
+  });
+}
+
+export function workers({ isShort, repeat }) {
+  const test = (count) => timeOf(['test', isShort ? 'duplicate-900' : scenarios, '--workers', count]);
+  return repeat(async () => ({ workers: [await test('2'), await test('1')] }));
+}
+
+export function check({ isShort, repeat }) {
+  return repeat(async () => ({ check: [await timeOf(['check', nodeCommand, ...(isShort ? ['duplicate-900'] : [])])] }));
+}

@@ -1,0 +1,62 @@
+// The figures of docs/performance.md. One measurement can give several figures.
+
+const time = (name, limit) => ({ name, unit: 'ms', limit });
+const memory = (name, limit) => ({ name, unit: 'MiB', limit });
+
+/**
+ * `file` exports the function `run`, which returns a list of pairs. Each pair maps the name of a figure to
+ * `[measured, floor]`. A measurement starts no further pair that would take it beyond `seconds`, which keeps the whole
+ * bench within ten minutes. `limit` is the highest acceptable ratio; a figure without one has no floor.
+ */
+export const measurements = [
+  { file: 'commands.mjs', run: 'run', seconds: 25, figures: [time('run', 1.25), memory('run-memory', 1.15)] },
+  { file: 'commands.mjs', run: 'runAndInitdb', seconds: 15, figures: [time('run-initdb', 0.4)] },
+  {
+    file: 'commands.mjs',
+    run: 'withoutPostgres',
+    seconds: 15,
+    figures: [time('help', 3), time('list', 3), time('usage-error', 3), time('validate', 0.4)],
+  },
+  { file: 'keys.mjs', run: 'keys', seconds: 10, figures: [time('key', 0.1)] },
+  {
+    file: 'warm-lessons.mjs',
+    run: 'warmLessons',
+    seconds: 40,
+    figures: [time('lessons', 1.5), time('lessons-initdb', 0.025)],
+  },
+  { file: 'commands.mjs', run: 'workers', seconds: 40, figures: [time('workers', 1)] },
+  {
+    file: 'sessions.mjs',
+    run: 'sessions',
+    seconds: 5,
+    figures: [time('switch-read', 12), time('switch-write', 12)],
+  },
+  {
+    file: 'growth.mjs',
+    run: 'manyScenarios',
+    seconds: 60,
+    figures: [time('scenarios', 1.1), memory('scenarios-memory', 1.1)],
+  },
+  {
+    file: 'growth.mjs',
+    run: 'manyRecords',
+    seconds: 60,
+    figures: [time('records', 2.2), memory('records-memory', 1.5)],
+  },
+  { file: 'growth.mjs', run: 'manySteps', seconds: 15, figures: [time('steps', 2.3)] },
+  {
+    file: 'explore.mjs',
+    run: 'explore',
+    seconds: 35,
+    figures: [time('explore-schedule', 0.005), time('explore-state', 2)],
+  },
+  { file: 'explore.mjs', run: 'exploreLarge', seconds: 20, figures: [time('explore'), memory('explore-memory')] },
+  { file: 'own-programs.mjs', run: 'nodeProgram', seconds: 30, figures: [time('own-node', 1.5)] },
+  { file: 'own-programs.mjs', run: 'goProgram', seconds: 20, figures: [time('own-go', 2)] },
+  { file: 'commands.mjs', run: 'check', seconds: 30, figures: [time('check')] },
+];
+
+/** The measurements that `--short` leaves out: they need Go, or use only what other measurements and the tests use. */
+export const notInShort = ['runAndInitdb', 'workers', 'manyRecords', 'exploreLarge', 'goProgram', 'check'];
+
+export const figures = measurements.flatMap((measurement) => measurement.figures);

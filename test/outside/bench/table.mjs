@@ -1,0 +1,48 @@
+// The two tables that the bench prints. A row takes a figure and its pairs of `[measured, floor]`.
+import { median } from './process.mjs';
+
+/** Rows appear one by one, so the widths are fixed. */
+function tableOf(columns, cellsOf) {
+  const widths = Object.values(columns);
+  const line = (cells) =>
+    `| ${widths.map((width, at) => (at === 0 ? cells[0].padEnd(width) : (cells[at] ?? '').padStart(width))).join(' | ')} |`;
+  const rule = widths.map((width, at) => (at === 0 ? '-' : ':').padStart(width, '-'));
+  return {
+    head: `${line(Object.keys(columns))}\n${line(rule)}`,
+    row: (figure, ...results) => line([`\`${figure.name}\``, ...cellsOf(figure, ...results)]),
+  };
+}
+
+const digits = (number) => (number >= 100 ? number.toFixed(0) : number.toPrecision(3));
+
+function amountOf(pairs, side, unit) {
+  if (pairs.length === 0) return 'no result';
+  const amount = median(pairs.map((pair) => pair[side]));
+  if (unit === 'ms' && amount >= 1000) return `${digits(amount / 1000)} s`;
+  return unit === 'ms' && amount < 0.1 ? `${digits(amount * 1000)} µs` : `${digits(amount)} ${unit}`;
+}
+
+export const ownTable = tableOf(
+  { Figure: 18, Pairs: 5, Measured: 9, Floor: 9, Ratio: 8, Limit: 12 },
+  ({ unit, limit }, pairs) => {
+    const cells = [String(pairs.length), amountOf(pairs, 0, unit)];
+    if (limit === undefined || pairs.length === 0) return cells;
+    const ratio = median(pairs.map(([measured, floor]) => measured / floor));
+    const shown = ratio < 0.001 ? ratio.toExponential(1) : digits(ratio);
+    return [...cells, amountOf(pairs, 1, unit), shown, `${ratio > limit ? 'BEYOND ' : ''}${limit}`];
+  },
+);
+
+/** The spread shows how much of a change may be noise. */
+export const comparedTable = tableOf(
+  { Figure: 18, Here: 9, Spread: 6, There: 9, 'Its spread': 10, Change: 7 },
+  ({ unit }, ...results) => {
+    const sorted = results.map((pairs) => pairs.map(([measured]) => measured).sort((a, b) => a - b));
+    const spreads = sorted.map((each) =>
+      each.length < 2 ? '' : `±${((50 * (each.at(-1) - each[0])) / median(each)).toFixed(0)} %`,
+    );
+    const change = Math.round(100 * (median(sorted[0]) / median(sorted[1]) - 1));
+    const cells = results.flatMap((pairs, at) => [amountOf(pairs, 0, unit), spreads[at]]);
+    return Number.isNaN(change) ? cells : [...cells, `${change > 0 ? '+' : ''}${change} %`];
+  },
+);
