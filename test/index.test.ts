@@ -313,7 +313,7 @@ test('concurrent runs give the same results as sequential ones', async () => {
 test('every type of the trace can be imported by name', () => {
   const source = (path: string) => readFileSync(new URL(`../src/${path}`, import.meta.url), 'utf8');
   const words = (text: string) => text.match(/\w+/g) ?? [];
-  const document = source('trace/document.ts');
+  const document = source('document/document.ts');
   const declared = [...document.matchAll(/^export (?:interface|type) (\w+)/gm)].flatMap(([, name]) => name ?? []);
   const imported = [...document.matchAll(/^import type \{(.*?)\}/gm)].flatMap(([, names]) => words(names ?? ''));
   const exported = [...source('index.ts').matchAll(/^export type \{(.*?)\} from/gms)].flatMap(([, names]) =>

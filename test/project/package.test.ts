@@ -77,7 +77,14 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 describe('the packed package', () => {
   test('declares its entry point and no internal types', () => {
     const declared = files.filter((path) => path.endsWith('.d.ts')).map(dirname);
-    expect([...new Set(declared)].sort()).toEqual(['dist', 'dist/base', 'dist/model', 'dist/trace']);
+    expect([...new Set(declared)].sort()).toEqual([
+      'dist',
+      'dist/base',
+      'dist/document',
+      'dist/model',
+      'dist/picture',
+      'dist/trace',
+    ]);
     expect(files.filter((path) => /\.map$|^(test|src)\//.test(path))).toEqual([]);
   });
 

@@ -33,7 +33,7 @@ export async function buildProject(cwd: string, language: ExampleName, edit?: Ed
   for (const command of printed.match(/(?<=^ {2}).+/gm)!.slice(0, -1)) {
     outputOf(command, await ended(spawn(command, { cwd, env, shell: true, stdio: ['ignore', 'pipe', 'pipe'] })));
   }
-  const start = /inbox-sim check '(.+)'/.exec(printed)![1]!;
+  const start = / check '(.+)'/.exec(printed)![1]!;
   writeFileSync(startFile, start);
   return { cwd, start };
 }
