@@ -53,7 +53,10 @@ function toTraceEvents(event: BrokerEvent, world: WorldState): TraceEvent | Trac
       return { kind: 'partitions-added', topic: event.topic, partitions: event.to };
     case 'group-changed':
       return groupChangedEvent(event, world);
+    case 'batch-repeated':
     case 'member-joined':
+    case 'topic-created':
+    case 'topic-deleted':
       return [];
     case 'member-removed': {
       const { group, memberId, clientId, cause } = event;

@@ -33,6 +33,10 @@ interface PartitionName {
 
 type Change =
   | ({ readonly kind: 'batch-appended'; readonly clientId: string; readonly batch: RecordBatch } & PartitionName)
+  /** An idempotent producer has sent a batch again, and the broker has kept only the first copy. */
+  | ({ readonly kind: 'batch-repeated'; readonly clientId: string; readonly baseOffset: number } & PartitionName)
+  | { readonly kind: 'topic-created'; readonly clientId: string; readonly topic: string; readonly partitions: number }
+  | { readonly kind: 'topic-deleted'; readonly clientId: string; readonly topic: string }
   | ({
       readonly kind: 'log-start-moved';
       readonly from: number;
