@@ -124,6 +124,9 @@ export const kafkaClientRule: Rule = (sources) =>
 const packages: Readonly<Record<string, readonly string[]>> = {
   '@electric-sql/pglite': ['postgres'],
   pg: ['postgres'],
+  hysnappy: ['wire'],
+  lz4js: ['wire'],
+  zstddec: ['wire'],
   yaml: ['scenario'],
   'fastest-levenshtein': ['scenario', 'cli'],
   commander: ['cli'],

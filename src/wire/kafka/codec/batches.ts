@@ -1,0 +1,150 @@
+// Batches of message format v2 (`DefaultRecordBatch`).
+
+import { batchHeaderBytes } from '../../../kafka/protocol/batch-size.js';
+import { type BatchRecord, maxTimestampOf, type RecordBatch } from '../../../kafka/protocol/record-batch.js';
+import { ByteReader } from './byte-reader.js';
+import { ByteWriter } from './byte-writer.js';
+import { BrokenBatch, BrokenMessage } from './codec-errors.js';
+import { unpack } from './compression/unpack.js';
+import { crc32c } from './crc32c.js';
+import { decodeRecords, encodeRecords, type ItemBudget } from './records.js';
+
+/** The records and headers of one call of `decodeBatches`. Seven bytes of a record can take hundreds in memory. */
+export const maxBatchItems = 1_000_000;
+
+/** Where the parts of the header start. The length counts from `leaderEpoch`, and the CRC from `attributes`. */
+const starts = { leaderEpoch: 12, magic: 16, crc: 17, attributes: 21 };
+const flags = { compression: 0x07, logAppendTime: 0x08, transactional: 0x10, control: 0x20 };
+
+/** A batch whose records have not been read. */
+export interface PackedBatch extends Omit<RecordBatch, 'records'> {
+  readonly crc: number;
+  readonly attributes: number;
+  readonly baseTimestamp: number;
+  readonly maxTimestamp: number;
+  readonly count: number;
+  /** With the header. */
+  readonly bytes: Uint8Array;
+}
+
+interface EncodedRecords {
+  readonly bytes: Uint8Array;
+  readonly baseTimestamp: number;
+  readonly maxTimestamp: number;
+}
+
+/** The bytes that records were decoded from. Their keys and values are views of these, so this takes no memory. */
+const sources = new WeakMap<readonly BatchRecord[], EncodedRecords>();
+
+/** The whole batches of format v2 at the start of `bytes`, unchecked. A fetch may end in the middle of a batch. */
+export function packedBatches(bytes: Uint8Array): PackedBatch[] {
+  const batches: PackedBatch[] = [];
+  const reader = new ByteReader(bytes);
+  while (reader.left >= batchHeaderBytes && bytes[reader.at + starts.magic] === 2) {
+    const start = reader.at;
+    const baseOffset = reader.int64();
+    const end = start + starts.leaderEpoch + reader.int32();
+    if (end < start + batchHeaderBytes || end > bytes.length) break;
+    reader.at = start + starts.crc;
+    const crc = reader.int32();
+    const attributes = reader.int16();
+    batches.push({
+      baseOffset,
+      crc,
+      attributes,
+      timestampType: attributes & flags.logAppendTime ? 'LogAppendTime' : 'CreateTime',
+      lastOffsetDelta: reader.int32(),
+      baseTimestamp: reader.int64(),
+      maxTimestamp: reader.int64(),
+      producerId: reader.int64(),
+      producerEpoch: reader.int16(),
+      baseSequence: reader.int32(),
+      count: reader.int32(),
+      bytes: bytes.subarray(start, end),
+    });
+    reader.at = end;
+  }
+  return batches;
+}
+
+/**
+ * Throws `BrokenBatch`. `maxUnpackedBytes` is for the records of all batches together, compressed or not. Keys and
+ * values are views of `bytes`, which must not change afterwards.
+ */
+export async function decodeBatches(bytes: Uint8Array, maxUnpackedBytes: number): Promise<RecordBatch[]> {
+  const packed = packedBatches(bytes);
+  const rest = bytes.subarray(packed.reduce((sum, batch) => sum + batch.bytes.length, 0));
+  const magic = rest[starts.magic];
+  if (magic === 0 || magic === 1) throw new BrokenBatch('INVALID_RECORD', `the message format is v${magic}, not v2`);
+  if (rest.length > 0) throw new BrokenBatch('CORRUPT_MESSAGE', 'the records do not end with a whole batch');
+  const budget = { bytes: maxUnpackedBytes, items: maxBatchItems };
+  const batches: RecordBatch[] = [];
+  for (const batch of packed) {
+    check(batch);
+    const body = await unpack(
+      batch.attributes & flags.compression,
+      batch.bytes.subarray(batchHeaderBytes),
+      budget.bytes,
+    );
+    budget.bytes -= body.length;
+    const { baseOffset, lastOffsetDelta, timestampType, producerId, producerEpoch, baseSequence } = batch;
+    const records = recordsOf(batch, body, budget);
+    batches.push({ baseOffset, lastOffsetDelta, timestampType, producerId, producerEpoch, baseSequence, records });
+  }
+  return batches;
+}
+
+function check({ bytes, crc, attributes }: PackedBatch): void {
+  if (crc32c(bytes.subarray(starts.attributes)) !== crc)
+    throw new BrokenBatch('CORRUPT_MESSAGE', 'the CRC of a batch is wrong');
+  if (attributes & flags.transactional)
+    throw new BrokenBatch('TRANSACTIONAL_ID_AUTHORIZATION_FAILED', 'the batch belongs to a transaction');
+  if (attributes & flags.control) throw new BrokenBatch('INVALID_RECORD', 'a client may not write control records');
+}
+
+function recordsOf(batch: PackedBatch, bytes: Uint8Array, budget: ItemBudget): BatchRecord[] {
+  const { count, baseTimestamp, timestampType } = batch;
+  try {
+    if (timestampType === 'LogAppendTime') return decodeRecords(bytes, count, () => batch.maxTimestamp, budget);
+    let maxTimestamp = -1;
+    const timestampOf = (delta: number) => {
+      maxTimestamp = Math.max(maxTimestamp, baseTimestamp + delta);
+      return baseTimestamp + delta;
+    };
+    const records = decodeRecords(bytes, count, timestampOf, budget);
+    sources.set(records, { bytes, baseTimestamp, maxTimestamp });
+    return records;
+  } catch (error) {
+    throw error instanceof BrokenMessage ? new BrokenBatch('INVALID_RECORD', error.message) : error;
+  }
+}
+
+function encodedRecordsOf(batch: RecordBatch): EncodedRecords {
+  const baseTimestamp = batch.records[0]?.timestamp ?? -1;
+  return { bytes: encodeRecords(batch.records, baseTimestamp), baseTimestamp, maxTimestamp: maxTimestampOf(batch) };
+}
+
+/** Without compression. A batch that still has the `records` array of `decodeBatches` costs only a copy and a CRC. */
+export function encodeBatches(batches: readonly RecordBatch[], leaderEpoch = 0): Uint8Array {
+  const parts = batches.map((batch) => ({ batch, encoded: sources.get(batch.records) ?? encodedRecordsOf(batch) }));
+  const writer = new ByteWriter(parts.reduce((sum, { encoded }) => sum + batchHeaderBytes + encoded.bytes.length, 0));
+  for (const { batch, encoded } of parts) {
+    const start = writer.length;
+    writer.int64(batch.baseOffset);
+    writer.int32(batchHeaderBytes - starts.leaderEpoch + encoded.bytes.length);
+    writer.int32(leaderEpoch);
+    writer.int8(2);
+    writer.int32(0);
+    writer.int16(batch.timestampType === 'LogAppendTime' ? flags.logAppendTime : 0);
+    writer.int32(batch.lastOffsetDelta);
+    writer.int64(encoded.baseTimestamp);
+    writer.int64(encoded.maxTimestamp);
+    writer.int64(batch.producerId);
+    writer.int16(batch.producerEpoch);
+    writer.int32(batch.baseSequence);
+    writer.int32(batch.records.length);
+    writer.bytes(encoded.bytes);
+    writer.setInt32(start + starts.crc, crc32c(writer.written(start + starts.attributes)));
+  }
+  return writer.written();
+}

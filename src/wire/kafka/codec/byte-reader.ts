@@ -1,0 +1,89 @@
+import { BrokenMessage } from './codec-errors.js';
+
+/** Reads Kafka's primitive types. Throws `BrokenMessage` rather than pass the end. */
+export class ByteReader {
+  at = 0;
+  readonly #bytes: Buffer;
+  readonly #memory: ArrayBufferLike;
+  readonly #start: number;
+
+  constructor(bytes: Uint8Array) {
+    this.#memory = bytes.buffer;
+    this.#start = bytes.byteOffset;
+    this.#bytes = Buffer.from(this.#memory, this.#start, bytes.length);
+  }
+
+  get left(): number {
+    return this.#bytes.length - this.at;
+  }
+
+  /** Returns where the skipped bytes start. */
+  skip(size: number): number {
+    if (size < 0) throw new BrokenMessage('a length is negative');
+    if (size > this.left) throw new BrokenMessage('the bytes end too early');
+    this.at += size;
+    return this.at - size;
+  }
+
+  uint8(): number {
+    return this.#bytes[this.skip(1)] ?? 0;
+  }
+
+  int8(): number {
+    return (this.uint8() << 24) >> 24;
+  }
+
+  int16(): number {
+    return this.#bytes.readInt16BE(this.skip(2));
+  }
+
+  int32(): number {
+    return this.#bytes.readInt32BE(this.skip(4));
+  }
+
+  int64(): number {
+    const value = this.int32() * 2 ** 32 + (this.int32() >>> 0);
+    return Math.max(Number.MIN_SAFE_INTEGER, Math.min(value, Number.MAX_SAFE_INTEGER));
+  }
+
+  /** An unsigned integer of at most six bytes, the lowest first, as compression formats have them. */
+  littleEndian(size: number): number {
+    return this.#bytes.readUIntLE(this.skip(size), size);
+  }
+
+  unsignedVarint(): number {
+    let value = 0;
+    for (let shift = 0; shift < 35; shift += 7) {
+      const byte = this.uint8();
+      value |= (byte & 0x7f) << shift;
+      if (byte < 0x80) return value >>> 0;
+    }
+    throw new BrokenMessage('a varint is longer than 5 bytes');
+  }
+
+  varint(): number {
+    const zigzag = this.unsignedVarint();
+    return (zigzag >>> 1) ^ -(zigzag & 1);
+  }
+
+  varlong(): number {
+    let byte = this.uint8();
+    const isNegative = (byte & 1) === 1;
+    let size = (byte & 0x7f) >> 1;
+    for (let weight = 64; byte >= 0x80; weight *= 128) {
+      if (weight > 2 ** 62) throw new BrokenMessage('a varlong is longer than 10 bytes');
+      byte = this.uint8();
+      size += (byte & 0x7f) * weight;
+    }
+    return isNegative ? -size - 1 : size;
+  }
+
+  /** A view, not a copy. */
+  bytes(size: number): Uint8Array {
+    return new Uint8Array(this.#memory, this.#start + this.skip(size), size);
+  }
+
+  text(size: number, encoding: 'utf8' | 'base64url' = 'utf8'): string {
+    return this.#bytes.toString(encoding, this.skip(size), this.at);
+  }
+}

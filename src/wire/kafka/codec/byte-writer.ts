@@ -1,0 +1,82 @@
+/** Writes Kafka's primitive types into a buffer that grows. */
+export class ByteWriter {
+  #bytes: Buffer;
+  #length = 0;
+
+  constructor(expectedSize = 256) {
+    this.#bytes = Buffer.allocUnsafe(expectedSize);
+  }
+
+  get length(): number {
+    return this.#length;
+  }
+
+  int8(value: number): void {
+    const at = this.#reserve(1);
+    this.#bytes[at] = value;
+  }
+
+  int16(value: number): void {
+    const at = this.#reserve(2);
+    this.#bytes.writeInt16BE(value, at);
+  }
+
+  int32(value: number): void {
+    this.setInt32(this.#reserve(4), value);
+  }
+
+  /** Replaces four bytes that are already written. */
+  setInt32(at: number, value: number): void {
+    this.#bytes.writeInt32BE(value, at);
+  }
+
+  int64(value: number): void {
+    if (Math.abs(value) >= Number.MAX_SAFE_INTEGER) {
+      this.int32(value > 0 ? 2 ** 31 - 1 : -(2 ** 31));
+      this.int32(value > 0 ? -1 : 0);
+    } else {
+      this.int32(Math.floor(value / 2 ** 32));
+      this.int32(value | 0);
+    }
+  }
+
+  unsignedVarint(value: number): void {
+    let rest = value;
+    for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) this.int8((rest & 0x7f) | 0x80);
+    this.int8(rest);
+  }
+
+  /** A varint or a varlong: they differ only in their range. */
+  varint(value: number): void {
+    const size = value < 0 ? -value - 1 : value;
+    this.int8(((size & 0x3f) << 1) | (value < 0 ? 1 : 0) | (size >= 64 ? 0x80 : 0));
+    if (size >= 64) this.unsignedVarint(Math.floor(size / 64));
+  }
+
+  bytes(value: Uint8Array): void {
+    const at = this.#reserve(value.length);
+    this.#bytes.set(value, at);
+  }
+
+  /** `size` is the length of the text in UTF-8. */
+  text(value: string, size: number): void {
+    const at = this.#reserve(size);
+    this.#bytes.write(value, at);
+  }
+
+  /** A view of what has been written since `start`. */
+  written(start = 0): Uint8Array {
+    return new Uint8Array(this.#bytes.buffer, this.#bytes.byteOffset + start, this.#length - start);
+  }
+
+  #reserve(size: number): number {
+    const at = this.#length;
+    this.#length += size;
+    if (this.#length > this.#bytes.length) {
+      const larger = Buffer.allocUnsafe(Math.max(2 * this.#bytes.length, this.#length + 256));
+      this.#bytes.copy(larger, 0, 0, at);
+      this.#bytes = larger;
+    }
+    return at;
+  }
+}

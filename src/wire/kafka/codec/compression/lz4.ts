@@ -1,0 +1,61 @@
+// The library checks neither sizes nor distances, so it gets only blocks that have been measured here.
+
+import { decompressBlock } from 'lz4js';
+import { ByteReader } from '../byte-reader.js';
+import { BrokenMessage } from '../codec-errors.js';
+import { checkSize } from './size-limit.js';
+
+const magic = 0x184d2204;
+const flags = { version: 0xc0, blockChecksum: 0x10, contentSize: 0x08, dictionary: 0x01 };
+
+export function unpack(packed: Uint8Array, limit: number): Uint8Array {
+  let size = 0;
+  for (const { bytes, isStored } of blocksOf(packed)) size = isStored ? size + bytes.length : endOf(bytes, size);
+  checkSize(size, limit);
+  const unpacked = new Uint8Array(size);
+  let at = 0;
+  for (const { bytes, isStored } of blocksOf(packed)) {
+    if (isStored) unpacked.set(bytes, at);
+    at = isStored ? at + bytes.length : decompressBlock(bytes, unpacked, 0, bytes.length, at);
+  }
+  return unpacked;
+}
+
+/** The blocks of a frame. Its checksums are skipped, because the CRC of the batch covers the same bytes. */
+function* blocksOf(frame: Uint8Array): Generator<{ readonly bytes: Uint8Array; readonly isStored: boolean }> {
+  const reader = new ByteReader(frame);
+  if (reader.littleEndian(4) !== magic) throw new BrokenMessage('not a frame');
+  const descriptor = reader.uint8();
+  if ((descriptor & (flags.version | flags.dictionary)) !== 0x40) throw new BrokenMessage('an unknown kind of frame');
+  reader.skip(descriptor & flags.contentSize ? 10 : 2);
+  for (let head = reader.littleEndian(4); head !== 0; head = reader.littleEndian(4)) {
+    yield { bytes: reader.bytes(head & 0x7fffffff), isStored: head >= 2 ** 31 };
+    if (descriptor & flags.blockChecksum) reader.skip(4);
+  }
+}
+
+/** Where the output of a block ends, if it starts at `start`. */
+function endOf(block: Uint8Array, start: number): number {
+  const reader = new ByteReader(block);
+  let end = start;
+  for (;;) {
+    const token = reader.uint8();
+    const literals = lengthOf(token >> 4, reader);
+    reader.skip(literals);
+    end += literals;
+    if (reader.left === 0) return end;
+    const distance = reader.littleEndian(2);
+    if (distance === 0 || distance > end) throw new BrokenMessage('a match starts outside the output');
+    end += 4 + lengthOf(token & 0x0f, reader);
+  }
+}
+
+function lengthOf(nibble: number, reader: ByteReader): number {
+  let length = nibble;
+  for (let goesOn = nibble === 0x0f; goesOn; ) {
+    const byte = reader.uint8();
+    length += byte;
+    goesOn = byte === 0xff;
+  }
+  return length;
+}

@@ -1,0 +1,33 @@
+import { snappyUncompressor } from 'hysnappy';
+import { ByteReader } from '../byte-reader.js';
+import { checkSize } from './size-limit.js';
+
+const uncompress = snappyUncompressor();
+
+/** Java's client writes this, two version numbers, and blocks with their sizes. librdkafka writes one bare block. */
+const xerialMagic = Buffer.from('\x82SNAPPY\0', 'latin1');
+
+export function unpack(packed: Uint8Array, limit: number): Uint8Array {
+  let size = 0;
+  for (const block of blocksOf(packed)) size += sizeOf(block);
+  checkSize(size, limit);
+  const unpacked = new Uint8Array(size);
+  let at = 0;
+  for (const block of blocksOf(packed)) {
+    const part = uncompress(block, sizeOf(block));
+    unpacked.set(part, at);
+    at += part.length;
+  }
+  return unpacked;
+}
+
+function sizeOf(block: Uint8Array): number {
+  return new ByteReader(block).unsignedVarint();
+}
+
+function* blocksOf(packed: Uint8Array): Generator<Uint8Array> {
+  if (!xerialMagic.equals(packed.subarray(0, xerialMagic.length))) return yield packed;
+  const reader = new ByteReader(packed);
+  reader.skip(xerialMagic.length + 8);
+  while (reader.left > 0) yield reader.bytes(reader.int32());
+}

@@ -1,0 +1,45 @@
+import { ZSTDDecoder } from 'zstddec';
+import { ByteReader } from '../byte-reader.js';
+import { BrokenMessage } from '../codec-errors.js';
+import { checkSize } from './size-limit.js';
+
+const decoder = new ZSTDDecoder();
+await decoder.init();
+
+const magic = 0xfd2fb528;
+const flags = { singleSegment: 0x20, checksum: 0x04, dictionaryId: 0x03 };
+const blockTypes = { repeatedByte: 1, compressed: 2 };
+const maxBlockBytes = 128 * 1024;
+
+export function unpack(packed: Uint8Array, limit: number): Uint8Array {
+  const reader = new ByteReader(packed);
+  let bound = 0;
+  while (reader.left > 0) bound += frameBound(reader);
+  // The library writes no more than it is told to. It returns no bytes if that is too little, or the data is broken.
+  const room = Math.min(bound, limit);
+  const unpacked = room > 0 ? decoder.decode(packed, room) : new Uint8Array();
+  if (unpacked.length > 0) return unpacked;
+  checkSize(bound, limit);
+  throw new BrokenMessage('the frames hold nothing');
+}
+
+/** The most that a frame can hold (RFC 8878, 3.1.1). Java's client does not state the size. */
+function frameBound(reader: ByteReader): number {
+  if (reader.littleEndian(4) !== magic) throw new BrokenMessage('not a frame');
+  const descriptor = reader.uint8();
+  const isSingleSegment = (descriptor & flags.singleSegment) !== 0;
+  const windowBytes = isSingleSegment ? 0 : 1;
+  const dictionaryBytes = (1 << (descriptor & flags.dictionaryId)) >> 1;
+  const sizeBytes = descriptor >> 6 === 0 ? 1 - windowBytes : 1 << (descriptor >> 6);
+  reader.skip(windowBytes + dictionaryBytes + sizeBytes);
+  let bound = 0;
+  for (let isLast = false; !isLast; ) {
+    const head = reader.littleEndian(3);
+    const [type, size] = [(head >> 1) & 3, head >> 3];
+    reader.skip(type === blockTypes.repeatedByte ? 1 : size);
+    bound += type === blockTypes.compressed ? maxBlockBytes : size;
+    isLast = (head & 1) === 1;
+  }
+  if (descriptor & flags.checksum) reader.skip(4);
+  return bound;
+}

@@ -1,0 +1,35 @@
+/** Table `n` has the CRC of each byte that `n` zero bytes follow, so that a step can take eight bytes. */
+const tables = new Int32Array(8 * 256);
+const entry = (index: number) => tables[index] as number;
+
+for (let byte = 0; byte < 256; byte++) {
+  let crc = byte;
+  for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ 0x82f63b78 : crc >>> 1;
+  tables[byte] = crc;
+}
+for (let index = 256; index < tables.length; index++) {
+  const shorter = entry(index - 256);
+  tables[index] = (shorter >>> 8) ^ entry(shorter & 0xff);
+}
+
+/** The Castagnoli CRC as a signed integer. Node has only the other CRC-32. */
+export function crc32c(bytes: Uint8Array): number {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  let crc = -1;
+  let at = 0;
+  for (const last = bytes.length - 8; at <= last; at += 8) {
+    const low = crc ^ view.getInt32(at, true);
+    const high = view.getInt32(at + 4, true);
+    crc =
+      entry(0x700 + (low & 0xff)) ^
+      entry(0x600 + ((low >>> 8) & 0xff)) ^
+      entry(0x500 + ((low >>> 16) & 0xff)) ^
+      entry(0x400 + (low >>> 24)) ^
+      entry(0x300 + (high & 0xff)) ^
+      entry(0x200 + ((high >>> 8) & 0xff)) ^
+      entry(0x100 + ((high >>> 16) & 0xff)) ^
+      entry(high >>> 24);
+  }
+  for (; at < bytes.length; at++) crc = (crc >>> 8) ^ entry((crc ^ view.getUint8(at)) & 0xff);
+  return ~crc;
+}

@@ -1,0 +1,110 @@
+import { type ErrorName, errorNumber } from './error-codes.js';
+import type { WireRequest } from './frames.js';
+import type { ApiName, Draft, ReplyBody, RequestBody } from './messages.js';
+
+interface Failure {
+  readonly errorCode: number;
+  readonly errorMessage: string | null;
+}
+
+type Failer<A extends ApiName> = (body: RequestBody<A>, failure: Failure, version: number) => Draft<ReplyBody<A>>;
+
+const noNode = { nodeId: -1, host: '', port: -1 };
+const whole = (_body: unknown, failure: Failure) => failure;
+
+// A draft may have more than its reply: the codec drops `errorMessage` where there is no such field.
+const failers: { readonly [A in ApiName]: Failer<A> } = {
+  Produce: ({ topicData }, failure) => ({
+    responses: topicData.map(({ name, topicId, partitionData }) => ({
+      name,
+      topicId,
+      partitionResponses: partitionData.map(({ index }) => ({ index, baseOffset: -1, ...failure })),
+    })),
+  }),
+  // Kafka also fails the whole Fetch. Clients take that for a problem of the session, and just ask again.
+  Fetch: ({ topics }, { errorCode }) => ({
+    errorCode: topics.length === 0 ? errorCode : 0,
+    responses: topics.map(({ topic, topicId, partitions }) => ({
+      topic,
+      topicId,
+      partitions: partitions.map(({ partition }) => ({
+        partitionIndex: partition,
+        errorCode,
+        highWatermark: -1,
+        records: new Uint8Array(),
+      })),
+    })),
+  }),
+  ListOffsets: ({ topics }, { errorCode }) => ({
+    topics: topics.map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
+    })),
+  }),
+  Metadata: ({ topics }, { errorCode }) => ({
+    errorCode,
+    topics: (topics ?? []).map(({ name, topicId }) => ({ name: name ?? '', topicId, errorCode })),
+  }),
+  OffsetCommit: ({ topics }, { errorCode }) => ({
+    topics: topics.map(({ name, topicId, partitions }) => ({
+      name,
+      topicId,
+      partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
+    })),
+  }),
+  OffsetFetch: ({ topics, groups }, { errorCode }, version) => ({
+    errorCode,
+    topics: (version < 2 ? (topics ?? []) : []).map(({ name, partitionIndexes }) => ({
+      name,
+      partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, committedOffset: -1, errorCode })),
+    })),
+    groups: groups.map(({ groupId }) => ({ groupId, errorCode })),
+  }),
+  FindCoordinator: ({ coordinatorKeys }, failure) => ({
+    ...failure,
+    ...noNode,
+    coordinators: coordinatorKeys.map((key) => ({ key, ...failure, ...noNode })),
+  }),
+  JoinGroup: (_body, { errorCode }) => ({ errorCode, protocolName: null }),
+  Heartbeat: whole,
+  LeaveGroup: whole,
+  SyncGroup: whole,
+  DescribeGroups: ({ groups }, failure) => ({ groups: groups.map((groupId) => ({ groupId, ...failure })) }),
+  ListGroups: whole,
+  SaslHandshake: whole,
+  ApiVersions: whole,
+  CreateTopics: ({ topics }, failure) => ({ topics: topics.map(({ name }) => ({ name, ...failure })) }),
+  DeleteTopics: ({ topics, topicNames }, failure) => ({
+    responses: [...topics, ...topicNames.map((name) => ({ name }))].map((topic) => ({ ...topic, ...failure })),
+  }),
+  DeleteRecords: ({ topics }, { errorCode }) => ({
+    topics: topics.map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, lowWatermark: -1, errorCode })),
+    })),
+  }),
+  InitProducerId: (_body, { errorCode }) => ({ errorCode, producerEpoch: -1 }),
+  OffsetForLeaderEpoch: ({ topics }, { errorCode }) => ({
+    topics: topics.map(({ topic, partitions }) => ({
+      topic,
+      partitions: partitions.map(({ partition }) => ({ partition, errorCode })),
+    })),
+  }),
+  DescribeConfigs: ({ resources }, failure) => ({
+    results: resources.map(({ resourceType, resourceName }) => ({ resourceType, resourceName, ...failure })),
+  }),
+  CreatePartitions: ({ topics }, failure) => ({ results: topics.map(({ name }) => ({ name, ...failure })) }),
+  DeleteGroups: ({ groupsNames }, failure) => ({ results: groupsNames.map((groupId) => ({ groupId, ...failure })) }),
+  DescribeCluster: whole,
+  ConsumerGroupHeartbeat: whole,
+};
+
+/** A reply in which every part of the request fails, as Kafka's `getErrorResponse` makes it. */
+export function errorReply<A extends ApiName>(
+  request: WireRequest<A>,
+  name: ErrorName,
+  message: string | null = null,
+): Draft<ReplyBody<A>> {
+  const fail: Failer<A> = failers[request.api];
+  return fail(request.body, { errorCode: errorNumber(name), errorMessage: message }, request.version);
+}

@@ -1,0 +1,111 @@
+// Decoders take a frame without its four bytes of size, and encoders return it with them. The bytes in a decoded body
+// are views of the frame.
+
+import { BrokenMessage, UnsupportedRequest } from './codec-errors.js';
+import { errorNumber } from './error-codes.js';
+import { keyNames } from './generated/keys.js';
+import { tables } from './generated/tables.js';
+import { type Layout, layoutOf, type Struct } from './layout.js';
+import { type ApiName, apiNames, type Draft, type ReplyBody, type RequestBody } from './messages.js';
+import { StructReader } from './struct-reader.js';
+import { StructWriter } from './struct-writer.js';
+
+/** What a reply needs to know of its request. */
+export interface RequestHead<A extends ApiName = ApiName> {
+  readonly api: A;
+  readonly version: number;
+  readonly correlationId: number;
+}
+
+export type WireRequest<A extends ApiName = ApiName> = {
+  readonly [Name in A]: RequestHead<Name> & { readonly clientId: string; readonly body: RequestBody<Name> };
+}[A];
+
+export interface DraftRequest<A extends ApiName = ApiName> extends RequestHead<A> {
+  readonly clientId: string;
+  readonly body: Draft<RequestBody<NoInfer<A>>>;
+}
+
+/** The items of all lists in one request. One byte of a list can take a hundred in memory. */
+export const maxRequestItems = 100_000;
+
+const apiByKey = new Map(apiNames.map((name) => [tables[name].key, name]));
+const layouts = new Map<string, Layout>();
+
+function layoutFor(api: ApiName, side: 'request' | 'reply', version: number): Layout {
+  const key = `${api} ${side} ${version}`;
+  let layout = layouts.get(key);
+  if (layout === undefined) {
+    const table = tables[api];
+    layout = layoutOf(table[side], version, version >= (table.firstFlexibleVersion ?? Infinity));
+    layouts.set(key, layout);
+  }
+  return layout;
+}
+
+/** Throws `UnsupportedRequest` or `BrokenMessage`. Like a broker, it ignores bytes after the body. */
+export function decodeRequest(frame: Uint8Array): WireRequest {
+  const reader = new StructReader(frame, maxRequestItems);
+  const key = reader.int16();
+  const version = reader.int16();
+  const correlationId = reader.int32();
+  const clientId = reader.text(Math.max(0, reader.int16()));
+  const api = apiByKey.get(key);
+  if (api === undefined || version < tables[api].minVersion || version > tables[api].maxVersion)
+    throw new UnsupportedRequest(keyNames[key] ?? `key ${key}`, key, version, correlationId, clientId);
+  const layout = layoutFor(api, 'request', version);
+  if (layout.isFlexible) reader.taggedFields();
+  return { api, version, correlationId, clientId, body: reader.struct(layout) } as WireRequest;
+}
+
+export function encodeRequest<A extends ApiName>(request: DraftRequest<A>): Uint8Array {
+  const layout = layoutFor(request.api, 'request', request.version);
+  return framed((writer) => {
+    writer.int16(tables[request.api].key);
+    writer.int16(request.version);
+    writer.int32(request.correlationId);
+    writer.string('clientId', request.clientId, false);
+    if (layout.isFlexible) writer.unsignedVarint(0);
+    writer.struct(layout, request.body as Struct);
+  });
+}
+
+export function encodeReply<A extends ApiName>(
+  request: RequestHead<A>,
+  draft: Draft<ReplyBody<NoInfer<A>>>,
+): Uint8Array {
+  const layout = replyLayout(request, (draft as Struct).errorCode);
+  return framed((writer) => {
+    writer.int32(request.correlationId);
+    if (layout.isFlexible && request.api !== 'ApiVersions') writer.unsignedVarint(0);
+    writer.struct(layout, draft as Struct);
+  });
+}
+
+/** Throws `BrokenMessage`, also for the reply to another request. */
+export function decodeReply<A extends ApiName>(request: RequestHead<A>, frame: Uint8Array): ReplyBody<A> {
+  const reader = new StructReader(frame, Infinity);
+  const correlationId = reader.int32();
+  if (correlationId !== request.correlationId)
+    throw new BrokenMessage(`the reply is for request ${correlationId}, not ${request.correlationId}`);
+  const layout = replyLayout(request, ((frame[4] ?? 0) << 8) | (frame[5] ?? 0));
+  if (layout.isFlexible && request.api !== 'ApiVersions') reader.taggedFields();
+  return reader.struct(layout) as ReplyBody<A>;
+}
+
+/**
+ * A client must be able to read the reply to ApiVersions before it knows any version. So that reply never has tags in
+ * its header, and has version 0 if it refuses the version of the request (KIP-511).
+ */
+function replyLayout({ api, version }: RequestHead, errorCode: unknown): Layout {
+  const isRefusal = api === 'ApiVersions' && errorCode === errorNumber('UNSUPPORTED_VERSION');
+  return layoutFor(api, 'reply', isRefusal ? 0 : version);
+}
+
+function framed(write: (writer: StructWriter) => void): Uint8Array {
+  const writer = new StructWriter();
+  writer.int32(0);
+  write(writer);
+  writer.setInt32(0, writer.length - 4);
+  return writer.written();
+}

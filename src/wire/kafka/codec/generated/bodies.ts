@@ -1,0 +1,670 @@
+// Written by `npm run kafka-codec` from Apache Kafka 4.4.0 (Apache-2.0, see NOTICE). Do not edit.
+// biome-ignore-all lint/style/noExcessiveLinesPerFile: as long as the protocol
+
+export interface Requests {
+  readonly Produce: {
+    readonly transactionalId: string | null;
+    readonly acks: number;
+    readonly timeoutMs: number;
+    readonly topicData: readonly {
+      readonly name: string;
+      readonly topicId: string;
+      readonly partitionData: readonly {
+        readonly index: number;
+        readonly records: Uint8Array | null;
+      }[];
+    }[];
+  };
+  readonly Fetch: {
+    readonly clusterId: string | null;
+    readonly replicaId: number;
+    readonly replicaState: {
+      readonly replicaId: number;
+      readonly replicaEpoch: number;
+    };
+    readonly maxWaitMs: number;
+    readonly minBytes: number;
+    readonly maxBytes: number;
+    readonly isolationLevel: number;
+    readonly sessionId: number;
+    readonly sessionEpoch: number;
+    readonly topics: readonly {
+      readonly topic: string;
+      readonly topicId: string;
+      readonly partitions: readonly {
+        readonly partition: number;
+        readonly currentLeaderEpoch: number;
+        readonly fetchOffset: number;
+        readonly lastFetchedEpoch: number;
+        readonly logStartOffset: number;
+        readonly partitionMaxBytes: number;
+        readonly replicaDirectoryId: string;
+        readonly highWatermark: number;
+      }[];
+    }[];
+    readonly forgottenTopicsData: readonly {
+      readonly topic: string;
+      readonly topicId: string;
+      readonly partitions: readonly number[];
+    }[];
+    readonly rackId: string;
+  };
+  readonly ListOffsets: {
+    readonly replicaId: number;
+    readonly isolationLevel: number;
+    readonly topics: readonly {
+      readonly name: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly currentLeaderEpoch: number;
+        readonly timestamp: number;
+      }[];
+    }[];
+    readonly timeoutMs: number;
+  };
+  readonly Metadata: {
+    readonly topics:
+      | readonly {
+          readonly topicId: string;
+          readonly name: string | null;
+        }[]
+      | null;
+    readonly allowAutoTopicCreation: boolean;
+    readonly includeClusterAuthorizedOperations: boolean;
+    readonly includeTopicAuthorizedOperations: boolean;
+  };
+  readonly OffsetCommit: {
+    readonly groupId: string;
+    readonly generationIdOrMemberEpoch: number;
+    readonly memberId: string;
+    readonly groupInstanceId: string | null;
+    readonly retentionTimeMs: number;
+    readonly topics: readonly {
+      readonly name: string;
+      readonly topicId: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly committedOffset: number;
+        readonly committedLeaderEpoch: number;
+        readonly committedMetadata: string | null;
+      }[];
+    }[];
+  };
+  readonly OffsetFetch: {
+    readonly groupId: string;
+    readonly topics:
+      | readonly {
+          readonly name: string;
+          readonly partitionIndexes: readonly number[];
+        }[]
+      | null;
+    readonly groups: readonly {
+      readonly groupId: string;
+      readonly memberId: string | null;
+      readonly memberEpoch: number;
+      readonly topics:
+        | readonly {
+            readonly name: string;
+            readonly topicId: string;
+            readonly partitionIndexes: readonly number[];
+          }[]
+        | null;
+    }[];
+    readonly requireStable: boolean;
+  };
+  readonly FindCoordinator: {
+    readonly key: string;
+    readonly keyType: number;
+    readonly coordinatorKeys: readonly string[];
+  };
+  readonly JoinGroup: {
+    readonly groupId: string;
+    readonly sessionTimeoutMs: number;
+    readonly rebalanceTimeoutMs: number;
+    readonly memberId: string;
+    readonly groupInstanceId: string | null;
+    readonly protocolType: string;
+    readonly protocols: readonly {
+      readonly name: string;
+      readonly metadata: Uint8Array;
+    }[];
+    readonly reason: string | null;
+  };
+  readonly Heartbeat: {
+    readonly groupId: string;
+    readonly generationId: number;
+    readonly memberId: string;
+    readonly groupInstanceId: string | null;
+  };
+  readonly LeaveGroup: {
+    readonly groupId: string;
+    readonly memberId: string;
+    readonly members: readonly {
+      readonly memberId: string;
+      readonly groupInstanceId: string | null;
+      readonly reason: string | null;
+    }[];
+  };
+  readonly SyncGroup: {
+    readonly groupId: string;
+    readonly generationId: number;
+    readonly memberId: string;
+    readonly groupInstanceId: string | null;
+    readonly protocolType: string | null;
+    readonly protocolName: string | null;
+    readonly assignments: readonly {
+      readonly memberId: string;
+      readonly assignment: Uint8Array;
+    }[];
+  };
+  readonly DescribeGroups: {
+    readonly groups: readonly string[];
+    readonly includeAuthorizedOperations: boolean;
+  };
+  readonly ListGroups: {
+    readonly statesFilter: readonly string[];
+    readonly typesFilter: readonly string[];
+  };
+  readonly SaslHandshake: {
+    readonly mechanism: string;
+  };
+  readonly ApiVersions: {
+    readonly clientSoftwareName: string;
+    readonly clientSoftwareVersion: string;
+    readonly clusterId: string | null;
+    readonly nodeId: number;
+  };
+  readonly CreateTopics: {
+    readonly topics: readonly {
+      readonly name: string;
+      readonly numPartitions: number;
+      readonly replicationFactor: number;
+      readonly assignments: readonly {
+        readonly partitionIndex: number;
+        readonly brokerIds: readonly number[];
+      }[];
+      readonly configs: readonly {
+        readonly name: string;
+        readonly value: string | null;
+      }[];
+    }[];
+    readonly timeoutMs: number;
+    readonly validateOnly: boolean;
+  };
+  readonly DeleteTopics: {
+    readonly topics: readonly {
+      readonly name: string | null;
+      readonly topicId: string;
+    }[];
+    readonly topicNames: readonly string[];
+    readonly timeoutMs: number;
+  };
+  readonly DeleteRecords: {
+    readonly topics: readonly {
+      readonly name: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly offset: number;
+      }[];
+    }[];
+    readonly timeoutMs: number;
+  };
+  readonly InitProducerId: {
+    readonly transactionalId: string | null;
+    readonly transactionTimeoutMs: number;
+    readonly producerId: number;
+    readonly producerEpoch: number;
+    readonly enable2Pc: boolean;
+    readonly keepPreparedTxn: boolean;
+  };
+  readonly OffsetForLeaderEpoch: {
+    readonly replicaId: number;
+    readonly topics: readonly {
+      readonly topic: string;
+      readonly partitions: readonly {
+        readonly partition: number;
+        readonly currentLeaderEpoch: number;
+        readonly leaderEpoch: number;
+      }[];
+    }[];
+  };
+  readonly DescribeConfigs: {
+    readonly resources: readonly {
+      readonly resourceType: number;
+      readonly resourceName: string;
+      readonly configurationKeys: readonly string[] | null;
+    }[];
+    readonly includeSynonyms: boolean;
+    readonly includeDocumentation: boolean;
+  };
+  readonly CreatePartitions: {
+    readonly topics: readonly {
+      readonly name: string;
+      readonly count: number;
+      readonly assignments:
+        | readonly {
+            readonly brokerIds: readonly number[];
+          }[]
+        | null;
+    }[];
+    readonly timeoutMs: number;
+    readonly validateOnly: boolean;
+  };
+  readonly DeleteGroups: {
+    readonly groupsNames: readonly string[];
+  };
+  readonly DescribeCluster: {
+    readonly includeClusterAuthorizedOperations: boolean;
+    readonly endpointType: number;
+    readonly includeFencedBrokers: boolean;
+  };
+  readonly ConsumerGroupHeartbeat: {
+    readonly groupId: string;
+    readonly memberId: string;
+    readonly memberEpoch: number;
+    readonly instanceId: string | null;
+    readonly rackId: string | null;
+    readonly rebalanceTimeoutMs: number;
+    readonly subscribedTopicNames: readonly string[] | null;
+    readonly subscribedTopicRegex: string | null;
+    readonly serverAssignor: string | null;
+    readonly topicPartitions:
+      | readonly {
+          readonly topicId: string;
+          readonly partitions: readonly number[];
+        }[]
+      | null;
+  };
+}
+
+export interface Replies {
+  readonly Produce: {
+    readonly responses: readonly {
+      readonly name: string;
+      readonly topicId: string;
+      readonly partitionResponses: readonly {
+        readonly index: number;
+        readonly errorCode: number;
+        readonly baseOffset: number;
+        readonly logAppendTimeMs: number;
+        readonly logStartOffset: number;
+        readonly recordErrors: readonly {
+          readonly batchIndex: number;
+          readonly batchIndexErrorMessage: string | null;
+        }[];
+        readonly errorMessage: string | null;
+        readonly currentLeader: {
+          readonly leaderId: number;
+          readonly leaderEpoch: number;
+        };
+      }[];
+    }[];
+    readonly throttleTimeMs: number;
+    readonly nodeEndpoints: readonly {
+      readonly nodeId: number;
+      readonly host: string;
+      readonly port: number;
+      readonly rack: string | null;
+    }[];
+  };
+  readonly Fetch: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly sessionId: number;
+    readonly responses: readonly {
+      readonly topic: string;
+      readonly topicId: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly errorCode: number;
+        readonly highWatermark: number;
+        readonly lastStableOffset: number;
+        readonly logStartOffset: number;
+        readonly divergingEpoch: {
+          readonly epoch: number;
+          readonly endOffset: number;
+        };
+        readonly currentLeader: {
+          readonly leaderId: number;
+          readonly leaderEpoch: number;
+        };
+        readonly snapshotId: {
+          readonly endOffset: number;
+          readonly epoch: number;
+        };
+        readonly abortedTransactions:
+          | readonly {
+              readonly producerId: number;
+              readonly firstOffset: number;
+            }[]
+          | null;
+        readonly preferredReadReplica: number;
+        readonly records: Uint8Array | null;
+      }[];
+    }[];
+    readonly nodeEndpoints: readonly {
+      readonly nodeId: number;
+      readonly host: string;
+      readonly port: number;
+      readonly rack: string | null;
+    }[];
+  };
+  readonly ListOffsets: {
+    readonly throttleTimeMs: number;
+    readonly topics: readonly {
+      readonly name: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly errorCode: number;
+        readonly timestamp: number;
+        readonly offset: number;
+        readonly leaderEpoch: number;
+      }[];
+    }[];
+  };
+  readonly Metadata: {
+    readonly throttleTimeMs: number;
+    readonly brokers: readonly {
+      readonly nodeId: number;
+      readonly host: string;
+      readonly port: number;
+      readonly rack: string | null;
+    }[];
+    readonly clusterId: string | null;
+    readonly controllerId: number;
+    readonly topics: readonly {
+      readonly errorCode: number;
+      readonly name: string | null;
+      readonly topicId: string;
+      readonly isInternal: boolean;
+      readonly partitions: readonly {
+        readonly errorCode: number;
+        readonly partitionIndex: number;
+        readonly leaderId: number;
+        readonly leaderEpoch: number;
+        readonly replicaNodes: readonly number[];
+        readonly isrNodes: readonly number[];
+        readonly offlineReplicas: readonly number[];
+      }[];
+      readonly topicAuthorizedOperations: number;
+    }[];
+    readonly clusterAuthorizedOperations: number;
+    readonly errorCode: number;
+  };
+  readonly OffsetCommit: {
+    readonly throttleTimeMs: number;
+    readonly topics: readonly {
+      readonly name: string;
+      readonly topicId: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly errorCode: number;
+      }[];
+    }[];
+  };
+  readonly OffsetFetch: {
+    readonly throttleTimeMs: number;
+    readonly topics: readonly {
+      readonly name: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly committedOffset: number;
+        readonly committedLeaderEpoch: number;
+        readonly metadata: string | null;
+        readonly errorCode: number;
+      }[];
+    }[];
+    readonly errorCode: number;
+    readonly groups: readonly {
+      readonly groupId: string;
+      readonly topics: readonly {
+        readonly name: string;
+        readonly topicId: string;
+        readonly partitions: readonly {
+          readonly partitionIndex: number;
+          readonly committedOffset: number;
+          readonly committedLeaderEpoch: number;
+          readonly metadata: string | null;
+          readonly errorCode: number;
+        }[];
+      }[];
+      readonly errorCode: number;
+    }[];
+  };
+  readonly FindCoordinator: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+    readonly nodeId: number;
+    readonly host: string;
+    readonly port: number;
+    readonly coordinators: readonly {
+      readonly key: string;
+      readonly nodeId: number;
+      readonly host: string;
+      readonly port: number;
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+    }[];
+  };
+  readonly JoinGroup: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly generationId: number;
+    readonly protocolType: string | null;
+    readonly protocolName: string | null;
+    readonly leader: string;
+    readonly skipAssignment: boolean;
+    readonly memberId: string;
+    readonly members: readonly {
+      readonly memberId: string;
+      readonly groupInstanceId: string | null;
+      readonly metadata: Uint8Array;
+    }[];
+  };
+  readonly Heartbeat: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+  };
+  readonly LeaveGroup: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly members: readonly {
+      readonly memberId: string;
+      readonly groupInstanceId: string | null;
+      readonly errorCode: number;
+    }[];
+  };
+  readonly SyncGroup: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly protocolType: string | null;
+    readonly protocolName: string | null;
+    readonly assignment: Uint8Array;
+  };
+  readonly DescribeGroups: {
+    readonly throttleTimeMs: number;
+    readonly groups: readonly {
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+      readonly groupId: string;
+      readonly groupState: string;
+      readonly protocolType: string;
+      readonly protocolData: string;
+      readonly members: readonly {
+        readonly memberId: string;
+        readonly groupInstanceId: string | null;
+        readonly clientId: string;
+        readonly clientHost: string;
+        readonly memberMetadata: Uint8Array;
+        readonly memberAssignment: Uint8Array;
+      }[];
+      readonly authorizedOperations: number;
+    }[];
+  };
+  readonly ListGroups: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly groups: readonly {
+      readonly groupId: string;
+      readonly protocolType: string;
+      readonly groupState: string;
+      readonly groupType: string;
+    }[];
+  };
+  readonly SaslHandshake: {
+    readonly errorCode: number;
+    readonly mechanisms: readonly string[];
+  };
+  readonly ApiVersions: {
+    readonly errorCode: number;
+    readonly apiKeys: readonly {
+      readonly apiKey: number;
+      readonly minVersion: number;
+      readonly maxVersion: number;
+    }[];
+    readonly throttleTimeMs: number;
+    readonly supportedFeatures: readonly {
+      readonly name: string;
+      readonly minVersion: number;
+      readonly maxVersion: number;
+    }[];
+    readonly finalizedFeaturesEpoch: number;
+    readonly finalizedFeatures: readonly {
+      readonly name: string;
+      readonly maxVersionLevel: number;
+      readonly minVersionLevel: number;
+    }[];
+    readonly zkMigrationReady: boolean;
+  };
+  readonly CreateTopics: {
+    readonly throttleTimeMs: number;
+    readonly topics: readonly {
+      readonly name: string;
+      readonly topicId: string;
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+      readonly topicConfigErrorCode: number;
+      readonly numPartitions: number;
+      readonly replicationFactor: number;
+      readonly configs:
+        | readonly {
+            readonly name: string;
+            readonly value: string | null;
+            readonly readOnly: boolean;
+            readonly configSource: number;
+            readonly isSensitive: boolean;
+          }[]
+        | null;
+    }[];
+  };
+  readonly DeleteTopics: {
+    readonly throttleTimeMs: number;
+    readonly responses: readonly {
+      readonly name: string | null;
+      readonly topicId: string;
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+    }[];
+  };
+  readonly DeleteRecords: {
+    readonly throttleTimeMs: number;
+    readonly topics: readonly {
+      readonly name: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly lowWatermark: number;
+        readonly errorCode: number;
+      }[];
+    }[];
+  };
+  readonly InitProducerId: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly producerId: number;
+    readonly producerEpoch: number;
+    readonly ongoingTxnProducerId: number;
+    readonly ongoingTxnProducerEpoch: number;
+  };
+  readonly OffsetForLeaderEpoch: {
+    readonly throttleTimeMs: number;
+    readonly topics: readonly {
+      readonly topic: string;
+      readonly partitions: readonly {
+        readonly errorCode: number;
+        readonly partition: number;
+        readonly leaderEpoch: number;
+        readonly endOffset: number;
+      }[];
+    }[];
+  };
+  readonly DescribeConfigs: {
+    readonly throttleTimeMs: number;
+    readonly results: readonly {
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+      readonly resourceType: number;
+      readonly resourceName: string;
+      readonly configs: readonly {
+        readonly name: string;
+        readonly value: string | null;
+        readonly readOnly: boolean;
+        readonly configSource: number;
+        readonly isSensitive: boolean;
+        readonly synonyms: readonly {
+          readonly name: string;
+          readonly value: string | null;
+          readonly source: number;
+        }[];
+        readonly configType: number;
+        readonly documentation: string | null;
+      }[];
+    }[];
+  };
+  readonly CreatePartitions: {
+    readonly throttleTimeMs: number;
+    readonly results: readonly {
+      readonly name: string;
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+    }[];
+  };
+  readonly DeleteGroups: {
+    readonly throttleTimeMs: number;
+    readonly results: readonly {
+      readonly groupId: string;
+      readonly errorCode: number;
+      readonly errorMessage: string | null;
+    }[];
+  };
+  readonly DescribeCluster: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+    readonly endpointType: number;
+    readonly clusterId: string;
+    readonly controllerId: number;
+    readonly brokers: readonly {
+      readonly brokerId: number;
+      readonly host: string;
+      readonly port: number;
+      readonly rack: string | null;
+      readonly isFenced: boolean;
+    }[];
+    readonly clusterAuthorizedOperations: number;
+  };
+  readonly ConsumerGroupHeartbeat: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+    readonly memberId: string | null;
+    readonly memberEpoch: number;
+    readonly heartbeatIntervalMs: number;
+    readonly assignment: {
+      readonly topicPartitions: readonly {
+        readonly topicId: string;
+        readonly partitions: readonly number[];
+      }[];
+    } | null;
+  };
+}

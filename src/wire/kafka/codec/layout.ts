@@ -1,0 +1,75 @@
+import { noUuid } from './messages.js';
+import { type Field, hasVersion, type ItemType, type ScalarType } from './table.js';
+
+export type Struct = Readonly<Record<string, unknown>>;
+
+/** A field as one version has it. */
+export interface Slot {
+  readonly name: string;
+  readonly type: ItemType;
+  readonly isArray: boolean;
+  readonly isNullable: boolean;
+  readonly tag: number | null;
+  readonly default: unknown;
+  /** What stands for null where the version has none. */
+  readonly empty: unknown;
+  /** Of a struct. */
+  readonly layout: Layout;
+}
+
+/** A struct as one version has it. */
+export interface Layout {
+  readonly isFlexible: boolean;
+  readonly plain: readonly Slot[];
+  /** In the order of their tags. */
+  readonly tagged: readonly Slot[];
+  /** For the fields of all versions. */
+  readonly defaults: Struct;
+}
+
+const noItems = Object.freeze([]);
+const noBytes = new Uint8Array();
+const emptyScalars: Readonly<Record<ScalarType, unknown>> = {
+  bool: false,
+  int8: 0,
+  int16: 0,
+  int32: 0,
+  int64: 0,
+  string: '',
+  uuid: noUuid,
+  bytes: noBytes,
+  records: noBytes,
+};
+
+export function layoutOf(fields: readonly Field[], version: number, isFlexible: boolean): Layout {
+  const all = fields.map((field) => ({ slot: slotOf(field, version, isFlexible), versions: field[2] }));
+  const slots = all.filter(({ versions }) => hasVersion(versions, version)).map(({ slot }) => slot);
+  return {
+    isFlexible,
+    plain: slots.filter(({ tag }) => tag === null),
+    tagged: slots.filter(({ tag }) => tag !== null).sort((a, b) => Number(a.tag) - Number(b.tag)),
+    defaults: Object.fromEntries(all.map(({ slot }) => [slot.name, slot.default])),
+  };
+}
+
+function slotOf([name, fullType, , more = {}]: Field, version: number, isFlexible: boolean): Slot {
+  const type = fullType.replace('[]', '') as ItemType;
+  const isArray = type !== fullType;
+  const layout = layoutOf(more.fields ?? [], version, isFlexible);
+  const emptyItem = type === 'struct' ? layout.defaults : emptyScalars[type];
+  const empty = isArray ? noItems : emptyItem;
+  const ofType = type === 'records' ? null : empty;
+  return {
+    name,
+    type,
+    isArray,
+    isNullable: hasVersion(more.nullable, version),
+    tag: more.tag ?? null,
+    default: more.default === undefined ? ofType : more.default,
+    empty,
+    layout,
+  };
+}
+
+/** The longest string of the protocol, in bytes. */
+export const maxStringBytes = 0x7fff;

@@ -1,0 +1,81 @@
+// The records inside a batch of message format v2 (`DefaultRecord`).
+
+import type { BatchRecord } from '../../../kafka/protocol/record-batch.js';
+import { ByteReader } from './byte-reader.js';
+import { ByteWriter } from './byte-writer.js';
+import { BrokenBatch, BrokenMessage } from './codec-errors.js';
+
+/** How many more records and headers may be read. */
+export interface ItemBudget {
+  items: number;
+}
+
+const noHeaders: BatchRecord['headers'] = Object.freeze([]);
+
+/** Throws `BrokenMessage` unless the bytes are exactly `count` records, and `BrokenBatch` at the end of the budget. */
+export function decodeRecords(
+  bytes: Uint8Array,
+  count: number,
+  timestampOf: (delta: number) => number,
+  budget: ItemBudget,
+): BatchRecord[] {
+  const reader = new ByteReader(bytes);
+  const records: BatchRecord[] = [];
+  spend(budget, count, reader);
+  while (records.length < count) {
+    const size = reader.varint();
+    const end = reader.at + size;
+    reader.skip(1); // Attributes, none of which is in use.
+    const timestamp = timestampOf(reader.varlong());
+    const offsetDelta = reader.varint();
+    const key = readField(reader);
+    const value = readField(reader);
+    records.push({ offsetDelta, timestamp, key, value, headers: readHeaders(reader, budget) });
+    if (reader.at !== end) throw new BrokenMessage('a record has another size than it states');
+  }
+  if (reader.left > 0) throw new BrokenMessage(`the batch has more than the ${count} records that it states`);
+  return records;
+}
+
+function spend(budget: ItemBudget, count: number, reader: ByteReader): void {
+  if (count < 0 || count > reader.left) throw new BrokenMessage(`${reader.left} bytes cannot hold ${count} items`);
+  budget.items -= count;
+  if (budget.items < 0) throw new BrokenBatch('MESSAGE_TOO_LARGE', 'there are too many records and headers');
+}
+
+function readField(reader: ByteReader): Uint8Array | null {
+  const size = reader.varint();
+  return size < 0 ? null : reader.bytes(size);
+}
+
+function readHeaders(reader: ByteReader, budget: ItemBudget): BatchRecord['headers'] {
+  const count = reader.varint();
+  if (count === 0) return noHeaders;
+  spend(budget, count, reader);
+  return Array.from({ length: count }, () => ({ key: reader.text(reader.varint()), value: readField(reader) }));
+}
+
+export function encodeRecords(records: readonly BatchRecord[], baseTimestamp: number): Uint8Array {
+  const all = new ByteWriter();
+  const bodies = new ByteWriter();
+  for (const { offsetDelta, timestamp, key, value, headers } of records) {
+    const start = bodies.length;
+    bodies.int8(0);
+    bodies.varint(timestamp - baseTimestamp);
+    bodies.varint(offsetDelta);
+    writeField(bodies, key);
+    writeField(bodies, value);
+    bodies.varint(headers.length);
+    for (const header of headers) {
+      writeField(bodies, Buffer.from(header.key));
+      writeField(bodies, header.value);
+    }
+    writeField(all, bodies.written(start));
+  }
+  return all.written();
+}
+
+function writeField(writer: ByteWriter, field: Uint8Array | null): void {
+  writer.varint(field === null ? -1 : field.length);
+  if (field !== null) writer.bytes(field);
+}

@@ -1,0 +1,81 @@
+import { ByteReader } from './byte-reader.js';
+import { BrokenMessage } from './codec-errors.js';
+import { type Layout, maxStringBytes, type Slot, type Struct } from './layout.js';
+
+export class StructReader extends ByteReader {
+  #items = 0;
+
+  /** `maxItems` counts the items of all arrays together. */
+  constructor(
+    bytes: Uint8Array,
+    readonly maxItems: number,
+  ) {
+    super(bytes);
+  }
+
+  struct({ isFlexible, plain, tagged, defaults }: Layout): Struct {
+    const struct = { ...defaults };
+    for (const slot of plain) struct[slot.name] = this.#field(slot, isFlexible);
+    if (isFlexible) this.taggedFields(tagged, struct);
+    return struct;
+  }
+
+  /** Skips the tags that it does not know. */
+  taggedFields(known: readonly Slot[] = [], struct: Record<string, unknown> = {}): void {
+    for (let left = this.unsignedVarint(); left > 0; left--) {
+      const tag = this.unsignedVarint();
+      const size = this.unsignedVarint();
+      const end = this.at + size;
+      const slot = known.find((each) => each.tag === tag);
+      if (slot !== undefined) struct[slot.name] = this.#field(slot, true);
+      this.skip(end - this.at);
+    }
+  }
+
+  #field(slot: Slot, isFlexible: boolean): unknown {
+    if (!slot.isArray) return this.#item(slot, slot.isNullable, isFlexible);
+    const count = isFlexible ? this.unsignedVarint() - 1 : this.int32();
+    if (count < 0) return nullIn(slot, slot.isNullable);
+    if (count > this.left) throw new BrokenMessage(`${slot.name} has ${count} items in ${this.left} bytes`);
+    this.#items += count;
+    if (this.#items > this.maxItems) throw new BrokenMessage(`the lists have more than ${this.maxItems} items`);
+    const items: unknown[] = [];
+    while (items.length < count) items.push(this.#item(slot, false, isFlexible));
+    return items;
+  }
+
+  #item(slot: Slot, isNullable: boolean, isFlexible: boolean): unknown {
+    switch (slot.type) {
+      case 'bool':
+        return this.int8() !== 0;
+      case 'int8':
+      case 'int16':
+      case 'int32':
+      case 'int64':
+        return this[slot.type]();
+      case 'uuid':
+        return this.text(16, 'base64url');
+      case 'string': {
+        const size = isFlexible ? this.unsignedVarint() - 1 : this.int16();
+        if (size < 0) return nullIn(slot, isNullable);
+        const text = this.text(size);
+        // A byte that is not UTF-8 becomes three, and a reply may have to repeat the string.
+        if (3 * size > maxStringBytes && Buffer.byteLength(text) > maxStringBytes)
+          throw new BrokenMessage(`${slot.name} is longer than ${maxStringBytes} bytes`);
+        return text;
+      }
+      case 'bytes':
+      case 'records': {
+        const size = isFlexible ? this.unsignedVarint() - 1 : this.int32();
+        return size < 0 ? nullIn(slot, isNullable) : this.bytes(size);
+      }
+      case 'struct':
+        return isNullable && this.int8() < 0 ? null : this.struct(slot.layout);
+    }
+  }
+}
+
+function nullIn({ name }: Slot, isNullable: boolean): null {
+  if (!isNullable) throw new BrokenMessage(`${name} is null`);
+  return null;
+}

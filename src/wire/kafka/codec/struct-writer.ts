@@ -1,0 +1,79 @@
+import { ByteWriter } from './byte-writer.js';
+import { BrokenMessage } from './codec-errors.js';
+import { type Layout, maxStringBytes, type Slot, type Struct } from './layout.js';
+
+export class StructWriter extends ByteWriter {
+  struct({ isFlexible, plain, tagged }: Layout, draft: Struct): void {
+    for (const slot of plain) this.#field(slot, draft[slot.name], isFlexible);
+    if (!isFlexible) return;
+    const given = tagged.filter((slot) => !isDefault(slot, draft[slot.name]));
+    this.unsignedVarint(given.length);
+    for (const slot of given) {
+      const field = new StructWriter();
+      field.#field(slot, draft[slot.name], true);
+      this.unsignedVarint(Number(slot.tag));
+      this.unsignedVarint(field.length);
+      this.bytes(field.written());
+    }
+  }
+
+  string(name: string, text: string | null, isFlexible: boolean): void {
+    const size = text === null ? -1 : Buffer.byteLength(text);
+    if (size > maxStringBytes) throw new BrokenMessage(`${name} is longer than ${maxStringBytes} bytes`);
+    if (isFlexible) this.unsignedVarint(size + 1);
+    else this.int16(size);
+    if (text !== null) this.text(text, size);
+  }
+
+  #field(slot: Slot, given: unknown, isFlexible: boolean): void {
+    const value = (given === undefined ? slot.default : given) ?? (slot.isNullable ? null : slot.empty);
+    if (slot.isArray) {
+      const items = value as readonly unknown[] | null;
+      this.#size(items, isFlexible);
+      for (const item of items ?? []) this.#item(slot, item, isFlexible);
+      return;
+    }
+    if (slot.type === 'struct' && slot.isNullable) this.int8(value === null ? -1 : 1);
+    this.#item(slot, value, isFlexible);
+  }
+
+  #item({ name, type, layout }: Slot, value: unknown, isFlexible: boolean): void {
+    switch (type) {
+      case 'bool':
+        this.int8(value ? 1 : 0);
+        break;
+      case 'uuid': {
+        const bytes = Buffer.from(value as string, 'base64url');
+        if (bytes.length !== 16) throw new BrokenMessage(`${name} is not a uuid`);
+        this.bytes(bytes);
+        break;
+      }
+      case 'string':
+        this.string(name, value as string | null, isFlexible);
+        break;
+      case 'bytes':
+      case 'records':
+        this.#size(value as Uint8Array | null, isFlexible);
+        if (value !== null) this.bytes(value as Uint8Array);
+        break;
+      case 'struct':
+        if (value !== null) this.struct(layout, value as Struct);
+        break;
+      default:
+        this[type](value as number);
+    }
+  }
+
+  #size(value: { readonly length: number } | null, isFlexible: boolean): void {
+    const size = value === null ? -1 : value.length;
+    if (isFlexible) this.unsignedVarint(size + 1);
+    else this.int32(size);
+  }
+}
+
+function isDefault(slot: Slot, value: unknown): boolean {
+  if (value === undefined || value === slot.default) return true;
+  if (value === null || slot.default === null) return false;
+  if (slot.isArray) return (value as readonly unknown[]).length === 0;
+  return slot.type === 'struct' && slot.layout.plain.every((each) => isDefault(each, (value as Struct)[each.name]));
+}
