@@ -1,14 +1,14 @@
 import { present } from '../../base/assert.js';
 import { pollException } from '../../kafka/client/exceptions.js';
 import type { SentCommit } from '../../kafka/client/offset-commit.js';
-import { KafkaRefusal } from '../../kafka/errors.js';
 import type { LogRecord } from '../../model/record.js';
-import { type ConsumedRecord, KafkaError } from '../../programs/ports.js';
+import type { ConsumedRecord } from '../../programs/ports.js';
 import type { RecordRef } from '../../trace/event.js';
 import type { FetchObstacle } from '../../trace/group-event.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
-import { failureOf, injectedFailure, KafkaCall } from './kafka-call.js';
-import { type NoReply, type ServerCall, type ServerResult, successResult } from './server-call.js';
+import { kafkaClient, silentKafkaClient } from './client-library.js';
+import { injectedFailure, KafkaCall, preparing } from './kafka-call.js';
+import { type ClientLibrary, type ServerCall, type ServerResult, successResult } from './server-call.js';
 
 /** Programs fetch one record at a time. */
 export function fetchOne(consumer: ConsumerSession): ServerCall {
@@ -23,6 +23,15 @@ export function commitOne(consumer: ConsumerSession, partition: number, offset: 
 /** Fetches the next records. The consumer's positions advance only when it receives the reply. */
 export class FetchCall extends KafkaCall {
   readonly name = 'fetch';
+  override readonly client: ClientLibrary = {
+    ...kafkaClient,
+    receive: (fetched: readonly RecordRef[]) => {
+      const records = fetched.flatMap(({ partition }) => this.consumer.client.read(partition) ?? []);
+      return this.shape === 'many' ? records : this.#toConsumedRecord(records[0]);
+    },
+    // A fetch without a reply is an empty poll. The next poll retries.
+    noReply: () => ({ value: this.shape === 'one' ? null : [] }),
+  };
 
   constructor(
     readonly consumer: ConsumerSession,
@@ -59,11 +68,6 @@ export class FetchCall extends KafkaCall {
     return this.#resultFor(records);
   }
 
-  /** A fetch without a reply is an empty poll. The next poll retries. */
-  override noReply(): NoReply {
-    return { value: this.shape === 'one' ? null : [] };
-  }
-
   async refuse(code: string): Promise<ServerResult> {
     return injectedFailure(code, pollException('fetch', code), this.#resultFor([]));
   }
@@ -85,11 +89,8 @@ export class FetchCall extends KafkaCall {
 
   #resultFor(records: readonly RecordRef[], obstacle: FetchObstacle | null = null): ServerResult {
     const why = obstacle ? { obstacle } : {};
-    const read = () => records.flatMap(({ partition }) => this.consumer.client.read(partition) ?? []);
-    if (this.shape === 'many') return successResult({ kind: 'records', records, ...why }, read);
-    return successResult({ kind: 'record', record: records[0] ?? null, ...why }, () =>
-      this.#toConsumedRecord(read()[0]),
-    );
+    if (this.shape === 'many') return successResult({ kind: 'records', records, ...why }, records);
+    return successResult({ kind: 'record', record: records[0] ?? null, ...why }, records);
   }
 
   #toConsumedRecord(record: LogRecord | undefined): ConsumedRecord | null {
@@ -104,6 +105,15 @@ export class FetchCall extends KafkaCall {
 export class CommitOffsetCall extends KafkaCall {
   readonly name = 'commit-offset';
   #sent: SentCommit | null = null;
+  /**
+   * An async commit is in flight once it is prepared, and the consumer's later commits queue behind it (rule C10). A
+   * consumer that knows it is no longer a member sends nothing, so no fault can hit its commit.
+   */
+  override readonly client = preparing(() => {
+    const { consumer, partition, offset, metadata } = this;
+    if (this.async) this.#sent = consumer.client.commitAsync(partition, offset, metadata);
+    else this.#sent = consumer.client.prepareCommit(partition, offset, metadata);
+  });
 
   constructor(
     readonly consumer: ConsumerSession,
@@ -113,23 +123,6 @@ export class CommitOffsetCall extends KafkaCall {
     readonly async: boolean,
   ) {
     super(consumer.world);
-  }
-
-  /**
-   * An async commit is in flight from now on, and the consumer's later commits queue behind it (rule C10). A consumer
-   * that knows it is no longer a member sends nothing, so no fault can hit its commit.
-   */
-  override prepare(): Error | null {
-    const { client } = this.consumer;
-    const { partition, offset, metadata } = this;
-    try {
-      if (this.async) this.#sent = client.commitAsync(partition, offset, metadata);
-      else this.#sent = client.prepareCommit(partition, offset, metadata);
-      return null;
-    } catch (error) {
-      if (error instanceof KafkaRefusal) return this.errorFor(failureOf(error));
-      throw error;
-    }
   }
 
   override async loseConnection(): Promise<void> {
@@ -175,15 +168,10 @@ export class CommitOffsetCall extends KafkaCall {
   }
 }
 
-/** The application does not see this timeout, but a scenario can still expect it. */
-const silentPollTimeout: NoReply = {
-  value: undefined,
-  swallowed: new KafkaError('REQUEST_TIMED_OUT', 'no answer came in time', null),
-};
-
 /** Joins the group. The assignment arrives with a later poll, once all members have joined. */
 export class JoinCall extends KafkaCall {
   readonly name = 'join';
+  override readonly client = silentKafkaClient;
 
   constructor(readonly consumer: ConsumerSession) {
     super(consumer.world);
@@ -206,15 +194,12 @@ export class JoinCall extends KafkaCall {
     this.consumer.subscribe();
     if (!this.world.broker.outages.isDown) this.consumer.waitInPoll();
   }
-
-  override noReply(): NoReply {
-    return silentPollTimeout;
-  }
 }
 
 /** Leaves the group, which reassigns the partitions to the remaining members. */
 export class LeaveCall extends KafkaCall {
   readonly name = 'leave';
+  override readonly client = silentKafkaClient;
   #arrived = false;
 
   constructor(readonly consumer: ConsumerSession) {
@@ -235,9 +220,5 @@ export class LeaveCall extends KafkaCall {
 
   override async loseConnection(): Promise<void> {
     if (!this.#arrived) this.consumer.end(this.world.broker.outages.isDown ? 'crashed' : 'leave-lost');
-  }
-
-  override noReply(): NoReply {
-    return silentPollTimeout;
   }
 }

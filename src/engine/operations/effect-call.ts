@@ -1,11 +1,12 @@
 import type { SqlValue } from '../../model/sql.js';
-import { EffectError } from '../../programs/ports.js';
 import type { Recorder } from '../recorder.js';
-import type { Failure, ServerCall, ServerResult } from './server-call.js';
+import { effectClient } from './client-library.js';
+import { failureResult, type ServerCall, type ServerResult, successResult } from './server-call.js';
 
 /** A call to an outside system, such as a mail or a charge. It happens on arrival and cannot be rolled back. */
 export class EffectCall implements ServerCall {
   readonly name = 'effect';
+  readonly client = effectClient;
 
   constructor(
     readonly world: { readonly recorder: Recorder },
@@ -22,10 +23,6 @@ export class EffectCall implements ServerCall {
     return this.event === null ? [] : [this.event];
   }
 
-  prepare(): null {
-    return null;
-  }
-
   isServerDown(): boolean {
     return false;
   }
@@ -33,23 +30,14 @@ export class EffectCall implements ServerCall {
   async apply(): Promise<ServerResult> {
     const { actor, effect, event } = this;
     this.world.recorder.emit({ kind: 'effect-done', actor, effect, event });
-    return { failure: null, summary: { kind: 'effect' }, receive: () => undefined };
+    return successResult({ kind: 'effect' });
   }
 
   async refuse(code: string): Promise<ServerResult> {
-    const failure: Failure = { code, constraint: null, position: null, message: 'refused' };
-    return { failure, summary: null, receive: () => undefined };
+    return failureResult({ code, constraint: null, position: null, message: 'refused' });
   }
 
   async loseConnection(): Promise<void> {}
 
   async setInFlight(): Promise<void> {}
-
-  errorFor({ code, message }: Failure): Error {
-    return new EffectError(code, message);
-  }
-
-  noReply(): { readonly error: Error } {
-    return { error: new EffectError('NO_REPLY', 'no answer came') };
-  }
 }

@@ -1,21 +1,21 @@
 import { type ClientExceptionName, injectedMessage, KafkaRefusal } from '../../kafka/errors.js';
 import type { KafkaOperation } from '../../model/names.js';
-import { KafkaError } from '../../programs/ports.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
-import { type Failure, failureResult, type NoReply, type ServerCall, type ServerResult } from './server-call.js';
+import { kafkaClient } from './client-library.js';
+import { type ClientLibrary, type Failure, failureResult, type ServerCall, type ServerResult } from './server-call.js';
 
-/** The base of all Kafka requests. Unlike in PostgreSQL, a lost connection rolls nothing back. */
+/**
+ * The base of all Kafka requests, which the simulated client takes to `Broker.handle`. Unlike in PostgreSQL, a lost
+ * connection rolls nothing back.
+ */
 export abstract class KafkaCall implements ServerCall {
   abstract readonly name: KafkaOperation;
   readonly subject: string | null = null;
+  readonly client: ClientLibrary = kafkaClient;
 
   constructor(readonly world: KafkaWorld) {}
 
   abstract execute(): ServerResult | Promise<ServerResult>;
-
-  prepare(): Error | null {
-    return null;
-  }
 
   isServerDown(): boolean {
     return this.world.broker.outages.isDown;
@@ -37,17 +37,23 @@ export abstract class KafkaCall implements ServerCall {
   async loseConnection(): Promise<void> {}
 
   async setInFlight(): Promise<void> {}
-
-  errorFor({ code, exception, message }: Failure): Error {
-    return new KafkaError(code, message, exception);
-  }
-
-  noReply(): NoReply {
-    return { error: new KafkaError('REQUEST_TIMED_OUT', 'no answer came in time', 'TimeoutException') };
-  }
 }
 
-export function failureOf({ code, exception, message }: KafkaRefusal): Failure {
+/** The client's work before sending, which may refuse to send. */
+export function preparing(work: () => void): ClientLibrary {
+  const prepare = () => {
+    try {
+      work();
+      return null;
+    } catch (error) {
+      if (error instanceof KafkaRefusal) return kafkaClient.errorFor(failureOf(error));
+      throw error;
+    }
+  };
+  return { ...kafkaClient, prepare };
+}
+
+function failureOf({ code, exception, message }: KafkaRefusal): Failure {
   return { code, constraint: null, position: null, exception, message, sent: !clientSideExceptions.includes(code) };
 }
 
@@ -72,7 +78,7 @@ const clientSideExceptions: readonly string[] = [
 export function injectedFailure(
   code: string,
   exception: string | null,
-  fallback: Pick<ServerResult, 'summary' | 'receive'> = { summary: null, receive: () => undefined },
+  fallback: Pick<ServerResult, 'summary' | 'reply'> = { summary: null },
 ): ServerResult {
   return { ...fallback, failure: { code, constraint: null, position: null, exception, message: injectedMessage } };
 }

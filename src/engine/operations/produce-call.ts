@@ -6,13 +6,17 @@ import type { LogRecord } from '../../model/record.js';
 import type { SqlValue } from '../../model/sql.js';
 import type { ProducerSession } from '../clients/producer-session.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
-import { failureOf, injectedFailure, KafkaCall } from './kafka-call.js';
+import { injectedFailure, KafkaCall, preparing } from './kafka-call.js';
 import { type ServerResult, successResult } from './server-call.js';
 
 /** Sends one record to the broker. */
 export class ProduceCall extends KafkaCall {
   readonly name = 'produce';
   #enqueued: EnqueuedRecord | null = null;
+  override readonly client = preparing(() => {
+    this.#enqueued = this.enqueue();
+    this.producer.client.checkUsable();
+  });
 
   constructor(
     world: KafkaWorld,
@@ -30,17 +34,6 @@ export class ProduceCall extends KafkaCall {
     return this.subject === null ? [] : [this.subject];
   }
 
-  override prepare(): Error | null {
-    try {
-      this.#enqueued = this.enqueue();
-      this.producer.client.checkUsable();
-      return null;
-    } catch (error) {
-      if (error instanceof KafkaRefusal) return this.errorFor(failureOf(error));
-      throw error;
-    }
-  }
-
   execute(): ServerResult {
     const { producer, subject: event } = this;
     const ack = this.#send(this.#record());
@@ -51,7 +44,7 @@ export class ProduceCall extends KafkaCall {
     const record = reported && { topic: reported.topic, partition: reported.partition, offset: reported.offset, event };
     // With acks=all the broker does not reply until the followers have the record.
     return {
-      ...successResult({ kind: 'record', record }, () => reported),
+      ...successResult({ kind: 'record', record }, reported),
       unanswered: appended !== null && offset === null,
     };
   }
@@ -86,7 +79,7 @@ export class ProduceCall extends KafkaCall {
     const { record, createTime } = this.#record();
     const { topic, partition } = record;
     const sent: LogRecord = { ...record, offset: -1, timestamp: createTime ?? this.world.now() };
-    return successResult({ kind: 'record', record: { topic, partition, offset: -1, event: this.subject } }, () => sent);
+    return successResult({ kind: 'record', record: { topic, partition, offset: -1, event: this.subject } }, sent);
   }
 
   #exceptionFor(code: string): string {

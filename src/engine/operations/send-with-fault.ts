@@ -40,7 +40,7 @@ export async function sendWithFault(
   const id = world.recorder.nextOperation();
   plan.operationIds.add(id);
   if (call.connection) world.recorder.sessions?.addOperation(id, call.connection);
-  const clientError = call.prepare();
+  const clientError = call.client.prepare?.();
   const fault = clientError ? null : plan.take(call.name);
   const operation: PendingOperation = { world, id, sender, call, fault, resume };
   if (clientError) {
@@ -50,7 +50,7 @@ export async function sendWithFault(
   // Two faults ignore an outage: crash-before sends nothing, and a delayed request may find the server up again.
   if (call.isServerDown() && fault?.kind !== 'crash-before' && fault?.kind !== 'delay') {
     await call.loseConnection(undefined);
-    if (fault?.kind === 'crash-after') return crashSender(operation, null, errorOf(call.noReply()));
+    if (fault?.kind === 'crash-after') return crashSender(operation, null, errorOf(call.client.noReply()));
     return receiveNothing(operation, 'at-once', null);
   }
   switch (fault?.kind) {
@@ -123,7 +123,7 @@ async function deliverLateRequest(operation: PendingOperation): Promise<void> {
     await call.setInFlight(false);
     return sender.gate.deliver(async () => {
       if (sender.isAlive()) await resume(receiveNothing(operation, 'late', null));
-      else record(operation, 'late', 'crashed', null, errorOf(call.noReply()));
+      else record(operation, 'late', 'crashed', null, errorOf(call.client.noReply()));
     });
   }
   const result = await call.apply();
@@ -145,14 +145,15 @@ function deliverLateReply(operation: PendingOperation, timing: ResultTiming, res
 
 /** Turns the server's result into the value or error that the client library gives the application. */
 function receiveReply(operation: PendingOperation, timing: ResultTiming, result: ServerResult): ClientResult {
-  const { failure } = result;
+  const { failure, reply } = result;
+  const { client } = operation.call;
   if (failure && failure.exception !== null) {
-    const error = operation.call.errorFor(failure);
+    const error = client.errorFor(failure);
     record(operation, timing, failure.sent === false ? 'not-sent' : 'error', result, error);
     return { kind: 'error', error };
   }
   if (result.unanswered) return receiveNothing(operation, timing, result);
-  const value = result.receive();
+  const value = client.receive ? client.receive(reply) : reply;
   if (value instanceof Error) {
     record(operation, timing, 'error', result, value);
     return { kind: 'error', error: value };
@@ -162,7 +163,7 @@ function receiveReply(operation: PendingOperation, timing: ResultTiming, result:
 }
 
 function receiveNothing(operation: PendingOperation, timing: ResultTiming, result: ServerResult | null): ClientResult {
-  const noReply = operation.call.noReply();
+  const noReply = operation.call.client.noReply();
   record(operation, timing, 'no-reply', result, errorOf(noReply));
   return 'error' in noReply ? { kind: 'error', error: noReply.error } : { kind: 'value', value: noReply.value };
 }

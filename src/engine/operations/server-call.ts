@@ -10,7 +10,7 @@ export interface Failure {
   readonly constraint: string | null;
   /** The position of the error in the statement, in characters from 1. */
   readonly position: number | null;
-  /** The exception that Kafka's Java client throws. If null, the application gets the value of `receive()`. */
+  /** The exception that Kafka's Java client throws. If null, the application gets the reply. */
   readonly exception?: string | null;
   readonly message: string;
   /** False if the client rejected the request without sending it. */
@@ -27,11 +27,8 @@ export interface ServerResult {
   readonly unanswered?: boolean;
   /** Set if the request waits for a lock and has no result yet. */
   readonly blocked?: LockWait;
-  /**
-   * Called at most once, when the client receives the reply. Updates client state, such as the fetch position, and
-   * returns the value or the Error for the application.
-   */
-  receive(): unknown;
+  /** What the server sends back, for `ClientLibrary.receive`. */
+  readonly reply?: unknown;
 }
 
 /** Records the result of a request that was blocked. Returns the sender's continuation, which runs later. */
@@ -46,9 +43,23 @@ export interface LockWait {
 /** What the application gets if no reply comes: an error, or a value if the client library swallows the error. */
 export type NoReply = { readonly error: Error } | { readonly value: unknown; readonly swallowed?: Error };
 
+/** The client's half of a call. */
+export interface ClientLibrary {
+  /** Does the client's work before sending. Returns an error if the client refuses to send. */
+  prepare?(): Error | null;
+  /**
+   * Called at most once, when the reply arrives. Updates client state, such as the fetch position, and returns the
+   * value or the Error for the application. Without it the application gets the reply.
+   */
+  receive?(reply: unknown): unknown;
+  /** The error that the client library throws for a failure. */
+  errorFor(failure: Failure): Error;
+  noReply(): NoReply;
+}
+
 /**
- * One request, ready to be sent. Every kind of operation implements this interface, so that `sendWithFault` can apply
- * the same faults to all of them.
+ * One request, ready to be sent. Its methods are the server's half. Every kind of operation implements this interface,
+ * so that `sendWithFault` can apply the same faults to all of them.
  */
 export interface ServerCall {
   readonly name: Operation;
@@ -62,9 +73,8 @@ export interface ServerCall {
   readonly sql?: SentSql;
   /** Set for a statement of an own program that takes no fault or pause. */
   readonly isPassive?: boolean;
+  readonly client: ClientLibrary;
   isServerDown(): boolean;
-  /** Does the client's work before sending. Returns an error if the client refuses to send. */
-  prepare(): Error | null;
   /** The server executes the request. */
   apply(): Promise<ServerResult>;
   /** The server replies with this error code instead of executing the request. */
@@ -73,15 +83,12 @@ export interface ServerCall {
   loseConnection(noticed: Arrival | undefined): Promise<void>;
   /** Called with true when the request is delayed, and with false when it has arrived. */
   setInFlight(isInFlight: boolean): Promise<void>;
-  /** The error that the client library throws for a failure. */
-  errorFor(failure: Failure): Error;
-  noReply(): NoReply;
 }
 
-export function successResult(summary: OperationResult, receive: () => unknown = () => undefined): ServerResult {
-  return { failure: null, summary, receive };
+export function successResult(summary: OperationResult, reply?: unknown): ServerResult {
+  return { failure: null, summary, reply };
 }
 
 export function failureResult(failure: Failure): ServerResult {
-  return { failure, summary: null, receive: () => undefined };
+  return { failure, summary: null };
 }

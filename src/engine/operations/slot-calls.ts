@@ -1,13 +1,14 @@
 import type { Arrival } from '../../model/fault.js';
 import type { SlotOperation } from '../../model/names.js';
-import { SqlError } from '../../programs/ports.js';
 import type { Slot, Slots, Stream } from '../world/slots.js';
-import { type Failure, failureResult, type ServerCall, type ServerResult } from './server-call.js';
+import { replicationDriver } from './client-library.js';
+import { type ClientLibrary, failureResult, type ServerCall, type ServerResult, successResult } from './server-call.js';
 
 /** A request on a replication connection. */
 abstract class SlotCall implements ServerCall {
   abstract readonly name: SlotOperation;
   readonly subject = null;
+  readonly client = replicationDriver;
 
   constructor(
     readonly world: { readonly slots: Slots },
@@ -16,10 +17,6 @@ abstract class SlotCall implements ServerCall {
   ) {}
 
   abstract execute(slot: Slot): ServerResult;
-
-  prepare(): Error | null {
-    return null;
-  }
 
   isServerDown(): boolean {
     return false;
@@ -44,18 +41,17 @@ abstract class SlotCall implements ServerCall {
   }
 
   async setInFlight(): Promise<void> {}
-
-  errorFor({ code, message }: Failure): Error {
-    return new SqlError(code, null, message);
-  }
-
-  noReply(): { readonly error: Error } {
-    return { error: new SqlError('08006', null, 'the connection was lost before the reply came') };
-  }
 }
 
 export class ReadChangesCall extends SlotCall {
   readonly name = 'read-changes';
+  override readonly client: ClientLibrary = {
+    ...replicationDriver,
+    receive: (found: readonly { readonly position: number }[]) => {
+      this.stream.position = found.at(-1)?.position ?? this.stream.position;
+      return found;
+    },
+  };
 
   constructor(
     world: { readonly slots: Slots },
@@ -69,14 +65,7 @@ export class ReadChangesCall extends SlotCall {
   execute({ database }: Slot): ServerResult {
     const found = this.world.slots.commitsAfter(database, this.stream.position, this.maxRows);
     const position = found.at(-1)?.position ?? null;
-    return {
-      failure: null,
-      summary: { kind: 'changes', transactions: found.length, position },
-      receive: () => {
-        this.stream.position = position ?? this.stream.position;
-        return found;
-      },
-    };
+    return successResult({ kind: 'changes', transactions: found.length, position }, found);
   }
 }
 
@@ -95,6 +84,6 @@ export class ConfirmCall extends SlotCall {
 
   execute(slot: Slot): ServerResult {
     slot.confirmed = Math.max(slot.confirmed, this.position);
-    return { failure: null, summary: { kind: 'position', position: slot.confirmed }, receive: () => undefined };
+    return successResult({ kind: 'position', position: slot.confirmed });
   }
 }

@@ -1,13 +1,20 @@
 import type { Arrival } from '../../model/fault.js';
 import type { SqlOperation } from '../../model/names.js';
-import { closesSession, type SentSql, type SqlResult, type SqlValue, textOffset } from '../../model/sql.js';
+import { closesSession, type SentSql, type SqlValue, textOffset } from '../../model/sql.js';
 import type { Database, ResumedStatement, Session, SessionResult } from '../../postgres/database.js';
-import { SqlError } from '../../programs/ports.js';
 import type { Connection } from '../clients/connection.js';
 import type { DriverSessions } from '../own-program/driver-sessions.js';
 import type { Replication } from '../world/replication.js';
+import { postgresDriver } from './client-library.js';
 import type { OperationWorld } from './send-with-fault.js';
-import { type Failure, failureResult, type ReleaseHandler, type ServerCall, type ServerResult } from './server-call.js';
+import {
+  type ClientLibrary,
+  type Failure,
+  failureResult,
+  type ReleaseHandler,
+  type ServerCall,
+  type ServerResult,
+} from './server-call.js';
 
 /** A statement and its parameters. BEGIN, COMMIT and ROLLBACK are statements too. */
 export interface SqlRequest {
@@ -37,6 +44,7 @@ export interface SqlWorld extends OperationWorld {
 
 export class SqlCall implements ServerCall {
   readonly name: SqlOperation;
+  readonly client: ClientLibrary;
 
   constructor(
     readonly world: SqlWorld,
@@ -44,6 +52,8 @@ export class SqlCall implements ServerCall {
     readonly request: SqlRequest,
   ) {
     this.name = request.name;
+    // An actor gets the tag of a COMMIT unchanged.
+    this.client = postgresDriver(connection, request.name === 'commit' && request.source === null);
   }
 
   get session(): string {
@@ -61,10 +71,6 @@ export class SqlCall implements ServerCall {
   get sql(): SentSql {
     const { statement, source, parameters, tracedParameters } = this.request;
     return { text: statement, values: source === null ? parameters : tracedParameters };
-  }
-
-  prepare(): Error | null {
-    return this.connection.lost ? new SqlError('08003', null, 'the connection is gone') : null;
   }
 
   async apply(): Promise<ServerResult> {
@@ -114,15 +120,6 @@ export class SqlCall implements ServerCall {
     return this.connection.setInFlight(isInFlight);
   }
 
-  errorFor(failure: Failure): Error {
-    return new SqlError(failure.code, failure.constraint, failure.message);
-  }
-
-  noReply(): { readonly error: Error } {
-    if (!this.connection.lost) return { error: new SqlError('08007', null, 'no reply to COMMIT came in time') };
-    return { error: new SqlError('08006', null, 'the connection was lost before the reply came') };
-  }
-
   /** The error for a request to a session that has ended. It takes precedence over an injected error. */
   #failIfEnded(): ServerResult | null {
     const { connection } = this;
@@ -157,14 +154,14 @@ export class SqlCall implements ServerCall {
     if (answer.kind === 'blocked') {
       const whenReleased = (handler: ReleaseHandler) => this.connection.block(this, handler);
       const by = this.world.driverSessions.tracedNames(answer.by);
-      return { failure: null, summary: null, blocked: { by, whenReleased }, receive: () => undefined };
+      return { failure: null, summary: null, blocked: { by, whenReleased } };
     }
     const { result } = answer;
     return {
       failure: null,
       summary: { kind: 'sql', tag: result.tag, columns: result.columns, rows: result.rows },
       inTransaction: transaction !== 'none',
-      receive: () => this.#checkCommitTag(result),
+      reply: result,
     };
   }
 
@@ -172,12 +169,6 @@ export class SqlCall implements ServerCall {
     const { source, statement } = this.request;
     if (source === null || failure.position === null) return failure;
     return { ...failure, position: sourcePosition(source, statement, failure.position) };
-  }
-
-  /** A program's COMMIT fails unless the command tag is COMMIT. An actor gets the tag unchanged. */
-  #checkCommitTag(result: SqlResult): SqlResult | Error {
-    if (this.name !== 'commit' || this.request.source !== null || result.tag === 'COMMIT') return result;
-    return new SqlError('40000', null, `COMMIT was answered ${result.tag}: the transaction had been aborted`);
   }
 }
 

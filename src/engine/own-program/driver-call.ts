@@ -3,7 +3,8 @@ import type { HostReply, HostRequest } from '../../model/own-program.js';
 import { rowCountOf, type SqlResult } from '../../model/sql.js';
 import { EngineRefusal, type ResumedStatement, type SessionResult } from '../../postgres/database.js';
 import { isQuery } from '../../postgres/sql/statement.js';
-import { type Failure, failureResult, type ServerResult } from '../operations/server-call.js';
+import { postgresDriver } from '../operations/client-library.js';
+import { type ClientLibrary, type Failure, failureResult, type ServerResult } from '../operations/server-call.js';
 import { SqlCall, type SqlWorld } from '../operations/sql-call.js';
 import type { DriverConnection, ProgramCall } from './driver-sessions.js';
 import type { ErrorReply } from './refusal-reply.js';
@@ -42,6 +43,8 @@ export const cancelled: Failure = {
   message: 'canceling statement due to user request',
 };
 
+const completionUnknown: Failure = { ...cancelled, code: '40003', message: 'no reply to COMMIT came in time' };
+
 /** A statement from the driver of an own program. */
 export class DriverCall extends SqlCall implements ProgramCall {
   waitsForSender = false;
@@ -50,6 +53,19 @@ export class DriverCall extends SqlCall implements ProgramCall {
   isPassive: boolean;
   errorReply: HostReply<never> = { kind: 'lost' };
   #refusal: ErrorReply | null = null;
+  /** The program's own driver decides what the tag ROLLBACK means after a COMMIT. */
+  readonly #library = postgresDriver(this.connection, false);
+  override readonly client: ClientLibrary = {
+    ...this.#library,
+    errorFor: (failure) => {
+      this.errorReply = this.#refusal ?? { kind: 'error', failure };
+      if (this.waitsForSender) this.sent.reply(this.errorReply);
+      return this.#library.errorFor(failure);
+    },
+    // A driver would wait for ever on a kept connection, so it gets statement_completion_unknown instead of silence.
+    noReply: () =>
+      this.connection.lost ? this.#library.noReply() : { error: this.client.errorFor(completionUnknown) },
+  };
 
   constructor(
     readonly host: DriverHost,
@@ -117,20 +133,6 @@ export class DriverCall extends SqlCall implements ProgramCall {
     // The rest of the engine sees only the handler's transactions.
     connection.inTransaction &&= current.isHandlers;
     if (answer.kind === 'done' && rowCountOf(answer.result.tag)) current.hasWritten ||= !isQuery(this.sent.statement);
-    // The driver decides what the tag ROLLBACK means after a COMMIT.
-    return answer.kind === 'done' ? { ...result, receive: () => answer.result } : result;
-  }
-
-  override errorFor(failure: Failure): Error {
-    this.errorReply = this.#refusal ?? { kind: 'error', failure };
-    if (this.waitsForSender) this.sent.reply(this.errorReply);
-    return super.errorFor(failure);
-  }
-
-  /** A driver would wait for ever on a kept connection, so it gets statement_completion_unknown instead of silence. */
-  override noReply(): { readonly error: Error } {
-    if (this.connection.lost) return super.noReply();
-    const failure = { code: '40003', constraint: null, position: null, message: 'no reply to COMMIT came in time' };
-    return { error: this.errorFor(failure) };
+    return result;
   }
 }

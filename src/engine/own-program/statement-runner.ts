@@ -75,14 +75,14 @@ export class StatementRunner {
         if (this.host.postponeRefused(error, () => this.#runHidden(session, request, triaged, false))) return;
         call.executed = await call.refused(error);
       }
-      const { blocked, failure, receive } = call.executed;
+      const { blocked, failure, reply } = call.executed;
       if (triaged.operation && driver.usedBy === null) driver.usedBy = 'other';
       if (blocked) return void (await this.#send(call));
       if (triaged.operation) driver.current.held.push(call);
-      if (!failure) return request.reply({ kind: 'done', value: receive() as SqlResult });
+      if (!failure) return request.reply({ kind: 'done', value: reply as SqlResult });
       this.host.turn.hidden.errors++;
       if (failure.code === undefinedTable) this.missingTable = failure.message;
-      call.errorFor(failure);
+      call.client.errorFor(failure);
       request.reply(call.errorReply);
     });
   }
