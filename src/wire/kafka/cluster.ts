@@ -18,13 +18,15 @@ export interface PortHost {
   report(event: PortEvent): void;
 }
 
+export type AnyReply = Draft<ReplyBody<ApiName>>;
+
 /** The cluster's end of one client connection. It gets one request at a time, as a real broker reads them. */
 export interface ClusterConnection {
   /**
    * A Produce with acks=0 gets a reply too, perhaps an empty one, which the port does not send. Rejects with
    * `ConnectionLost` to close the client's connection.
    */
-  send(request: WireRequest): Promise<Draft<ReplyBody<ApiName>>>;
+  send(request: WireRequest): Promise<AnyReply>;
   /** The client has gone. A request that waits need not be answered. */
   close(): void;
 }

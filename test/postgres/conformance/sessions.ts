@@ -71,7 +71,7 @@ export function describeSessions(server: ServerOf, { ownSessions }: EngineTraits
       );
     });
 
-    const changes: (readonly [setting: string, statement: string, where?: string])[] = [
+    it.each([
       ['search_path', "DO $$ BEGIN EXECUTE 'SET search_' || 'path TO pg_catalog'; END $$"],
       ...slow.rows([
         ['search_path', "SELECT set_config(lower('SEARCH_PATH'), 'pg_catalog', length('') > 0)", 'in a transaction'],
@@ -81,10 +81,9 @@ export function describeSessions(server: ServerOf, { ownSessions }: EngineTraits
       ...slow.rows([
         ['TimeZone', "DO $$ BEGIN EXECUTE $a$SET timezone = 'Europe/Moscow'$a$; COMMIT; PERFORM 1 / 0; END $$"],
       ]),
-    ];
-    it.each(changes)(
+    ])(
       'that changes %s by %s is refused, and the next session finds it unchanged',
-      async (...[setting, statement, where]) => {
+      async (setting = '', statement = '', where = '') => {
         const [first, second] = (await sessions('first', 'second')) as [Session, Session];
         if (where) await first.begin();
         await expect(first.execute(statement)).rejects.toThrow(new EngineRefusal('setting', ['first', setting]));

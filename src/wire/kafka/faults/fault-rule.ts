@@ -1,4 +1,5 @@
 import type { KafkaOperation } from '../../../model/names.js';
+import type { ErrorName } from '../codec/error-codes.js';
 
 /**
  * The faults of the scenarios, on a TCP connection. A lost request or reply closes the connection. `delay` holds the
@@ -6,8 +7,8 @@ import type { KafkaOperation } from '../../../model/names.js';
  */
 export type LinkFault =
   | { readonly kind: 'lost-request' | 'lost-reply' }
-  /** `code` is the name of one of Kafka's errors. The broker does not get the request. */
-  | { readonly kind: 'error'; readonly code: string }
+  /** The broker does not get the request. */
+  | { readonly kind: 'error'; readonly code: ErrorName }
   | { readonly kind: 'delay' | 'late-reply'; readonly milliseconds: number | null };
 
 /** Picks the first request that meets every condition given. */

@@ -1,0 +1,137 @@
+import type { Socket } from 'node:net';
+import type { ByteBudget } from './byte-budget.js';
+import { ClientSocket } from './client-socket.js';
+import { type AnyReply, type Cluster, type ClusterConnection, ConnectionLost, type PortHost } from './cluster.js';
+import { BrokenMessage, UnsupportedRequest } from './codec/codec-errors.js';
+import { decodeRequest, encodeReply, type WireRequest } from './codec/frames.js';
+import type { ArmedFaults } from './faults/armed-faults.js';
+import { firstErrorOf } from './faults/broker-side.js';
+import { sendWithFault } from './faults/send-with-fault.js';
+import type { Refusal } from './port-event.js';
+import { unsupportedFeature } from './unsupported-features.js';
+import { offers, versionsReply, versionsRetryReply } from './versions.js';
+
+/** How long the port waits for the cluster's reply after the client has gone. Other requests may be behind it. */
+const lingerMilliseconds = 1000;
+
+export interface ConnectionHost extends PortHost {
+  readonly cluster: Cluster;
+  readonly faults: ArmedFaults;
+  readonly budget: ByteBudget;
+}
+
+/** Serves one client, a request at a time and in order, as Kafka does. Whatever goes wrong ends only this connection. */
+export class ClientConnection {
+  readonly #client: ClientSocket;
+  readonly #upstream: ClusterConnection;
+  #clientId: string | null = null;
+  /** Ends the wait for the cluster's reply. */
+  #giveUp: (() => void) | null = null;
+  #linger: NodeJS.Timeout | undefined;
+  #isAborted = false;
+
+  constructor(
+    socket: Socket,
+    nodeId: number | null,
+    readonly host: ConnectionHost,
+  ) {
+    this.#client = new ClientSocket(socket, {
+      limits: host.limits,
+      budget: host.budget,
+      refused: (refusal) => this.#report(refusal),
+      closed: () => this.#startLinger(),
+    });
+    this.#upstream = host.cluster.connect(nodeId, () => this.abort());
+  }
+
+  /** Resolves when the connection has ended. */
+  async serve(): Promise<void> {
+    try {
+      for (let frame = await this.#client.next(); frame; frame = await this.#client.next()) {
+        const reply = await this.#answer(frame);
+        if (reply) await this.#client.write(reply);
+      }
+    } catch (error) {
+      if (error instanceof BrokenMessage) this.#report({ reason: 'broken-request', detail: error.message });
+      else if (!(error instanceof ConnectionLost)) this.host.report({ kind: 'bug', error });
+    } finally {
+      this.#client.dispose();
+      this.#upstream.close();
+    }
+  }
+
+  /** Closes the connection at once. No further request reaches the cluster, not even a held one. */
+  abort(): void {
+    this.#isAborted = true;
+    this.#client.close();
+    this.#giveUp?.();
+  }
+
+  /** Null if Kafka sends no reply. */
+  async #answer(frame: Uint8Array): Promise<Uint8Array | null> {
+    const { cluster, faults, report } = this.host;
+    let request: WireRequest;
+    try {
+      request = decodeRequest(frame);
+    } catch (error) {
+      if (!(error instanceof UnsupportedRequest)) throw error;
+      if (error.name === 'ApiVersions') return versionsRetryReply(error.correlationId);
+      return this.#refuseRequest(error.clientId, error.name, error.version);
+    }
+    this.#clientId = request.clientId;
+    if (request.api === 'ApiVersions') return encodeReply(request, versionsReply(cluster));
+    const unsupported = unsupportedFeature(request);
+    if (unsupported) {
+      this.#report(unsupported.refusal);
+      return encodeReply(request, unsupported.reply);
+    }
+    if (!offers(cluster, request)) return this.#refuseRequest(request.clientId, request.api, request.version);
+    const reply = await sendWithFault(this.#withinLimits(request), {
+      faults,
+      report,
+      topicName: (id) => cluster.topicName(id),
+      send: (sent) => this.#send(sent),
+      clientWaits: () => this.#client.isOpen,
+    });
+    if (request.api !== 'Produce' || request.body.acks !== 0) return encodeReply(request, reply);
+    // Without a reply, closing the connection is Kafka's only way to tell a producer of an error.
+    if (firstErrorOf(reply)) throw new ConnectionLost();
+    return null;
+  }
+
+  /** A broker may send less than a fetch allows (`fetch.max.bytes`). */
+  #withinLimits(request: WireRequest): WireRequest {
+    if (request.api !== 'Fetch') return request;
+    const maxBytes = Math.min(request.body.maxBytes, this.host.limits.requestBytes);
+    return { ...request, body: { ...request.body, maxBytes } };
+  }
+
+  async #send(request: WireRequest): Promise<AnyReply> {
+    if (this.#isAborted) throw new ConnectionLost();
+    try {
+      return await new Promise((resolve, reject) => {
+        this.#giveUp = () => reject(new ConnectionLost());
+        if (!this.#client.isOpen) this.#startLinger();
+        this.#upstream.send(request).then(resolve, reject);
+      });
+    } finally {
+      this.#giveUp = null;
+      clearTimeout(this.#linger);
+    }
+  }
+
+  #startLinger(): void {
+    if (this.#giveUp) this.#linger = setTimeout(this.#giveUp, lingerMilliseconds);
+  }
+
+  /** The protocol has no reply for an unknown request, so Kafka closes the connection too. */
+  #refuseRequest(clientId: string | null, api: string, version: number): never {
+    this.#clientId = clientId;
+    this.#report({ reason: 'unsupported-request', api, version });
+    throw new ConnectionLost();
+  }
+
+  #report(refusal: Refusal): void {
+    this.host.report({ kind: 'refused', clientId: this.#clientId, refusal });
+  }
+}

@@ -1,0 +1,151 @@
+import type { Socket } from 'node:net';
+import type { ByteBudget } from './byte-budget.js';
+import { FrameSplitter } from './frame-splitter.js';
+import type { Refusal } from './port-event.js';
+import type { PortLimits } from './port-limits.js';
+
+/** The fatal TLS alert `handshake_failure`. A client that only sees the connection close would try again. */
+const tlsAlert = Uint8Array.of(0x15, 0x03, 0x03, 0x00, 0x02, 0x02, 0x28);
+
+/** Reading stops while this many requests or bytes wait for their turn. Below that it goes on, to see a client hang up. */
+const backlog = { frames: 256, bytes: 1024 * 1024 };
+
+export interface SocketOwner {
+  readonly limits: PortLimits;
+  readonly budget: ByteBudget;
+  refused(refusal: Refusal): void;
+  /** The socket has closed, from either side. */
+  closed(): void;
+}
+
+/** One client's socket as a sequence of frames, within the limits of the port. */
+export class ClientSocket {
+  readonly #frames: Buffer[] = [];
+  readonly #splitter: FrameSplitter;
+  #waitingBytes = 0;
+  /** This socket's share of the budget, and the part of it that the current request has. */
+  #taken = 0;
+  #currentBytes = 0;
+  #deadline: NodeJS.Timeout | null = null;
+  #wake = () => {};
+  #isOpen = true;
+
+  constructor(
+    readonly socket: Socket,
+    readonly owner: SocketOwner,
+  ) {
+    this.#splitter = new FrameSplitter(
+      owner.limits.requestBytes,
+      (bytes) => this.#take(bytes),
+      (frame) => this.#add(frame),
+    );
+    socket.on('data', (chunk: Buffer) => this.#read(chunk));
+    // A reset is an ordinary way for a client to go, and 'close' follows it.
+    socket.on('error', () => {});
+    socket.on('close', () => this.#stop());
+  }
+
+  get isOpen(): boolean {
+    return this.#isOpen;
+  }
+
+  /** The next request; null if there will be none. Those that had arrived when the client hung up still come. */
+  async next(): Promise<Buffer | null> {
+    this.#giveBack(this.#currentBytes);
+    while (this.#frames.length === 0 && this.#isOpen) await this.#change();
+    const frame = this.#frames.shift() ?? null;
+    this.#currentBytes = frame?.length ?? 0;
+    this.#waitingBytes -= this.#currentBytes;
+    this.#pace();
+    return frame;
+  }
+
+  /** Resolves when the system has taken the reply, so a client that does not read holds only one. */
+  async write(reply: Uint8Array): Promise<void> {
+    if (!this.#isOpen) return;
+    let isWritten = false;
+    this.socket.write(reply, () => {
+      isWritten = true;
+      this.#wake();
+    });
+    if (this.socket.writableLength === 0) return;
+    if (!this.#take(reply.length)) this.refuse({ reason: 'limit', limit: 'bufferedBytes' });
+    while (!isWritten && this.#isOpen) await this.#change();
+    this.#giveBack(reply.length);
+  }
+
+  refuse(refusal: Refusal): void {
+    this.owner.refused(refusal);
+    if (refusal.reason === 'tls') this.socket.write(tlsAlert);
+    this.close();
+  }
+
+  /** Drops the requests that wait. */
+  close(): void {
+    this.#frames.length = 0;
+    this.socket.destroy();
+    this.#stop();
+  }
+
+  /** Call it last. */
+  dispose(): void {
+    this.close();
+    this.#giveBack(this.#taken);
+  }
+
+  #read(chunk: Buffer): void {
+    const refusal = this.#isOpen ? this.#splitter.push(chunk) : null;
+    if (refusal) this.refuse(refusal);
+    else this.#pace();
+  }
+
+  #add(frame: Buffer): void {
+    this.#frames.push(frame);
+    this.#waitingBytes += frame.length;
+    this.#clearDeadline();
+    this.#wake();
+  }
+
+  /** Pauses or resumes reading. The time for a request runs only while the port reads. */
+  #pace(): void {
+    if (!this.#isOpen) return;
+    const isFull = this.#frames.length >= backlog.frames || this.#waitingBytes >= backlog.bytes;
+    if (isFull) this.socket.pause();
+    else this.socket.resume();
+    if (isFull || !this.#splitter.isInsideFrame) this.#clearDeadline();
+    else
+      this.#deadline ??= setTimeout(
+        () => this.refuse({ reason: 'limit', limit: 'requestMilliseconds' }),
+        this.owner.limits.requestMilliseconds,
+      );
+  }
+
+  #stop(): void {
+    if (!this.#isOpen) return;
+    this.#isOpen = false;
+    this.#clearDeadline();
+    this.#wake();
+    this.owner.closed();
+  }
+
+  #change(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#wake = resolve;
+    });
+  }
+
+  #clearDeadline(): void {
+    if (this.#deadline) clearTimeout(this.#deadline);
+    this.#deadline = null;
+  }
+
+  #take(bytes: number): boolean {
+    this.#taken += bytes;
+    return this.owner.budget.take(bytes);
+  }
+
+  #giveBack(bytes: number): void {
+    this.#taken -= bytes;
+    this.owner.budget.giveBack(bytes);
+  }
+}

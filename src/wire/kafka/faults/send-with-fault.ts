@@ -1,0 +1,76 @@
+import { injectedMessage } from '../../../kafka/errors.js';
+import { type AnyReply, ConnectionLost } from '../cluster.js';
+import { errorReply } from '../codec/error-reply.js';
+import type { WireRequest } from '../codec/frames.js';
+import type { Draft, ReplyBody } from '../codec/messages.js';
+import type { BrokerSide, PortEvent } from '../port-event.js';
+import type { ArmedFaults } from './armed-faults.js';
+import { brokerSideOf } from './broker-side.js';
+import type { FaultRule, RequestMeaning } from './fault-rule.js';
+import { meaningOf, meaningOfFetch, type TopicNames } from './meaning.js';
+
+/** The way from one client to the cluster. */
+export interface Link {
+  readonly faults: ArmedFaults;
+  readonly topicName: TopicNames;
+  send(request: WireRequest): Promise<AnyReply>;
+  report(event: PortEvent): void;
+  clientWaits(): boolean;
+}
+
+const nothing: BrokerSide = { did: 'nothing' };
+
+/**
+ * Takes a request to the cluster and its reply back, with the fault of the first rule that picks it.
+ * @throws ConnectionLost for a lost request or reply.
+ */
+export async function sendWithFault(request: WireRequest, link: Link): Promise<AnyReply> {
+  const { faults, topicName } = link;
+  if (request.api !== 'Fetch') {
+    const hit = faults.take(() => meaningOf(request, topicName));
+    return hit ? inject(request, hit, () => link.send(request), link) : link.send(request);
+  }
+  // A fetch arrives before its records. It changes nothing, so its fault can wait for the reply.
+  const reply = await link.send(request);
+  const hit = faults.take(() => meaningOfFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName));
+  return hit ? inject(request, hit, async () => reply, link) : reply;
+}
+
+async function inject(
+  request: WireRequest,
+  hit: { readonly rule: FaultRule; readonly request: RequestMeaning },
+  send: () => Promise<AnyReply>,
+  { faults, report, clientWaits }: Link,
+): Promise<AnyReply> {
+  const { fault } = hit.rule;
+  const fired = (broker: BrokerSide) => report({ kind: 'fault', broker, ...hit });
+  const released = (broker: BrokerSide) => report({ kind: 'released', broker, clientWaits: clientWaits(), ...hit });
+  switch (fault.kind) {
+    case 'lost-request':
+      fired(nothing);
+      throw new ConnectionLost();
+    case 'lost-reply':
+      fired(brokerSideOf(await send()));
+      throw new ConnectionLost();
+    case 'error':
+      fired(nothing);
+      return errorReply(request, fault.code, injectedMessage);
+    case 'delay': {
+      // The hold begins first, so that a listener can count or release it.
+      const held = faults.hold(fault.milliseconds);
+      fired(nothing);
+      await held;
+      const reply = await send();
+      released(brokerSideOf(reply));
+      return reply;
+    }
+    case 'late-reply': {
+      const reply = await send();
+      const held = faults.hold(fault.milliseconds);
+      fired(brokerSideOf(reply));
+      await held;
+      released(brokerSideOf(reply));
+      return reply;
+    }
+  }
+}

@@ -1,0 +1,83 @@
+import { once } from 'node:events';
+import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
+import { ByteBudget } from './byte-budget.js';
+import { ClientConnection, type ConnectionHost } from './client-connection.js';
+import { type Address, type Cleanup, type Cluster, ConnectionLost } from './cluster.js';
+import { ArmedFaults } from './faults/armed-faults.js';
+import type { PortEvent } from './port-event.js';
+import { type PortLimits, portLimits } from './port-limits.js';
+
+/** The port has no authentication, so it never listens on another address. */
+const loopback = '127.0.0.1';
+
+export interface PortOptions {
+  /** 0 for a free one. */
+  readonly port: number;
+  readonly cluster: Cluster;
+  onEvent(event: PortEvent): void;
+  readonly limits?: Partial<PortLimits>;
+}
+
+export interface KafkaPort {
+  readonly address: Address;
+  readonly faults: ArmedFaults;
+  /** Frees the listeners at once, and then closes the cluster. */
+  close(): Promise<Cleanup | null>;
+}
+
+/**
+ * Serves Kafka's protocol for a cluster.
+ * @throws Node's error if it cannot listen. The cluster is then still open.
+ */
+export async function openKafkaPort({ port, cluster, onEvent, limits: changed }: PortOptions): Promise<KafkaPort> {
+  const limits = { ...portLimits, ...changed };
+  const servers: Server[] = [];
+  const connections = new Set<ClientConnection>();
+  const brokerListeners = new Map<number, Promise<Address>>();
+  let closing: Promise<Cleanup | null> | null = null;
+
+  function accept(socket: Socket, nodeId: number | null): void {
+    if (connections.size >= limits.connections) {
+      socket.destroy();
+      onEvent({ kind: 'refused', clientId: null, refusal: { reason: 'limit', limit: 'connections' } });
+      return;
+    }
+    const connection = new ClientConnection(socket, nodeId, host);
+    connections.add(connection);
+    void connection.serve().finally(() => connections.delete(connection));
+  }
+
+  async function listen(wanted: number, nodeId: number | null): Promise<Address> {
+    if (closing) throw new ConnectionLost();
+    const server = createServer({ noDelay: true }, (socket) => accept(socket, nodeId));
+    servers.push(server);
+    await once(server.listen(wanted, loopback), 'listening');
+    if (closing) server.close();
+    // The system has no socket left for a new connection.
+    server.on('error', () =>
+      onEvent({ kind: 'refused', clientId: null, refusal: { reason: 'limit', limit: 'connections' } }),
+    );
+    return { host: loopback, port: (server.address() as AddressInfo | null)?.port ?? wanted };
+  }
+
+  function listenerFor(nodeId: number): Promise<Address> {
+    const listener = brokerListeners.get(nodeId) ?? listen(0, nodeId);
+    brokerListeners.set(nodeId, listener);
+    return listener;
+  }
+
+  const address = await listen(port, null);
+  const faults = new ArmedFaults();
+  const budget = new ByteBudget(limits.bufferedBytes);
+  const host: ConnectionHost = { address, limits, listenerFor, report: onEvent, cluster, faults, budget };
+  cluster.attach(host);
+
+  function close(): Promise<Cleanup | null> {
+    for (const server of servers) server.close();
+    for (const connection of connections) connection.abort();
+    faults.drop();
+    return cluster.close();
+  }
+
+  return { address, faults, close: () => (closing ??= close()) };
+}

@@ -1,0 +1,31 @@
+import type { Cluster } from './cluster.js';
+import { errorNumber } from './codec/error-codes.js';
+import { encodeReply, type RequestHead } from './codec/frames.js';
+import { type ApiName, apiNames, apis, type Draft, type ReplyBody } from './codec/messages.js';
+
+/** The port answers these itself. It offers the last two only to refuse them, or a client would give up without a trace. */
+const ownApis: readonly ApiName[] = ['ApiVersions', 'SaslHandshake', 'ConsumerGroupHeartbeat'];
+
+export function offers({ versions }: Pick<Cluster, 'versions'>, { api, version }: RequestHead): boolean {
+  const range = versions.get(api);
+  return range !== undefined && version >= range.min && version <= range.max;
+}
+
+export function versionsReply({ versions }: Pick<Cluster, 'versions'>): Draft<ReplyBody<'ApiVersions'>> {
+  const apiKeys = apiNames.flatMap((api) => {
+    const { key: apiKey, minVersion, maxVersion, offeredMinVersion } = apis[api];
+    const range = ownApis.includes(api) ? { min: minVersion, max: maxVersion } : versions.get(api);
+    if (!range) return [];
+    return [{ apiKey, minVersion: range.min <= minVersion ? offeredMinVersion : range.min, maxVersion: range.max }];
+  });
+  return { apiKeys };
+}
+
+/** Tells a client that is newer than the port which version of ApiVersions to ask with (KIP-511). */
+export function versionsRetryReply(correlationId: number): Uint8Array {
+  const { key: apiKey, minVersion, maxVersion } = apis.ApiVersions;
+  return encodeReply(
+    { api: 'ApiVersions', version: 0, correlationId },
+    { errorCode: errorNumber('UNSUPPORTED_VERSION'), apiKeys: [{ apiKey, minVersion, maxVersion }] },
+  );
+}
