@@ -1,0 +1,138 @@
+import { type ErrorName, errorName, errorNumber } from '../codec/error-codes.js';
+import { errorReply } from '../codec/error-reply.js';
+import type { WireRequest } from '../codec/frames.js';
+import { noUuid } from '../codec/messages.js';
+import { ownVersions } from './brokers.js';
+import { atPort, type Exchange, type Handlers, reported } from './exchange.js';
+import { byName, type TopicName } from './own-topics.js';
+import { sendAllowed, type Verdict } from './verdict.js';
+
+const topicResource = 2;
+const groupResource = 32;
+const metadataWithIds = 10;
+
+const isAbsent = ({ error }: Verdict) => error === 'UNKNOWN_TOPIC_OR_PARTITION';
+
+export const adminRequests: Handlers<
+  | 'Metadata'
+  | 'DescribeCluster'
+  | 'CreateTopics'
+  | 'CreatePartitions'
+  | 'DeleteTopics'
+  | 'DescribeConfigs'
+  | 'InitProducerId'
+> = {
+  async Metadata(request, exchange) {
+    const { version, body } = request;
+    const wantsAll = body.topics === null || (version === 0 && body.topics.length === 0);
+    const asked = wantsAll ? exchange.topics.live : (body.topics ?? []);
+    const verdicts = reported(exchange, await createOnFirstUse(request, exchange, asked));
+    const allowed = asked.flatMap((topic, index) =>
+      verdicts[index]?.error ? [] : (exchange.topics.find(topic) ?? []),
+    );
+    const reply = await exchange.send(
+      { topics: allowed.map(({ name }) => ({ name })), allowAutoTopicCreation: false },
+      version < metadataWithIds ? ownVersions.Metadata.min : version,
+    );
+    // Another party may have taken a name since the last look.
+    const own = reply.topics.map((topic) =>
+      topic.topicId === noUuid || exchange.topics.nameOf(topic.topicId) !== null
+        ? topic
+        : { name: topic.name, errorCode: errorNumber('TOPIC_AUTHORIZATION_FAILED') },
+    );
+    const refused = asked.flatMap(({ name, topicId }, index) => {
+      const error = verdicts[index]?.error;
+      return error ? [{ name, topicId, errorCode: errorNumber(error) }] : [];
+    });
+    return {
+      ...reply,
+      brokers: await Promise.all(reply.brokers.map((node) => atPort(exchange, node))),
+      topics: wantsAll ? own.filter((topic) => 'topicId' in topic && topic.topicId !== noUuid) : [...own, ...refused],
+    };
+  },
+
+  async DescribeCluster(_request, exchange) {
+    const reply = await exchange.send();
+    const nodes = reply.brokers.map((broker) => atPort(exchange, { ...broker, nodeId: broker.brokerId }));
+    return { ...reply, brokers: await Promise.all(nodes) };
+  },
+
+  async CreateTopics(request, exchange) {
+    const { clientId, body } = request;
+    const verdicts = reported(exchange, await exchange.topics.judge(body.topics.map(({ name }) => byName(name))));
+    const allowed = verdicts.map((verdict) => (isAbsent(verdict) ? { error: null } : verdict));
+    return sendAllowed(request, ['topics', 'topics'], allowed, async (topics) => ({
+      topics: await exchange.topics.create(topics, body.validateOnly, clientId),
+    }));
+  },
+
+  async CreatePartitions(request, exchange) {
+    const { topics, validateOnly } = request.body;
+    const names = topics.map(({ name }) => byName(name));
+    const verdicts = reported(exchange, await exchange.topics.judge(names, 0));
+    return sendAllowed(request, ['topics', 'results'], verdicts, async (allowed) => ({
+      results: await exchange.topics.grow(allowed, validateOnly, (topics) => exchange.send({ topics })),
+    }));
+  },
+
+  async DeleteTopics(request, exchange) {
+    const topics = [...request.body.topics, ...request.body.topicNames.map(byName)];
+    const verdicts = reported(exchange, await exchange.topics.judge(topics, 0));
+    const inOneList = { ...request, body: { ...request.body, topics, topicNames: [] } };
+    return sendAllowed<'DeleteTopics', 'topics'>(inOneList, ['topics', 'responses'], verdicts, async (allowed) => {
+      const responses = await exchange.topics.delete(() => allowed);
+      for (const { name, errorCode } of responses)
+        if (name && errorCode === 0) exchange.tell({ kind: 'topic-deleted', clientId: request.clientId, topic: name });
+      return { responses };
+    });
+  },
+
+  /** A broker's settings are refused, because they hold the cluster's real addresses. */
+  async DescribeConfigs(request, exchange) {
+    const verdicts: Verdict[] = [];
+    for (const { resourceType, resourceName } of request.body.resources) {
+      if (resourceType === topicResource) verdicts.push(...(await exchange.topics.judge([byName(resourceName)])));
+      else if (resourceType === groupResource)
+        verdicts.push(await exchange.groups.judge(resourceName, 'GROUP_ID_NOT_FOUND'));
+      else verdicts.push({ error: 'CLUSTER_AUTHORIZATION_FAILED' });
+    }
+    return sendAllowed(request, ['resources', 'results'], reported(exchange, verdicts), (resources) =>
+      exchange.send({ resources }),
+    );
+  },
+
+  /** With a transactional id, it would fence the producer that has this id. */
+  async InitProducerId(request, exchange) {
+    if (!request.body.transactionalId) return exchange.send();
+    exchange.refuse({ reason: 'transactions' });
+    return errorReply<'InitProducerId'>(request, 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED');
+  },
+};
+
+/** The port creates the topics itself: a cluster that does it on its own does not say who has caused it. */
+async function createOnFirstUse(
+  { clientId, body }: WireRequest<'Metadata'>,
+  { topics }: Exchange<'Metadata'>,
+  asked: readonly TopicName[],
+): Promise<readonly Verdict[]> {
+  const verdicts = await topics.judge(asked);
+  const absent = new Set(
+    asked.flatMap(({ name }, index) => (name && isAbsent(verdicts[index] as Verdict) ? name : [])),
+  );
+  if (!body.allowAutoTopicCreation || absent.size === 0) return verdicts;
+  const defaults = { numPartitions: -1, replicationFactor: -1, assignments: [], configs: [] };
+  const created = await topics.create(
+    [...absent].map((name) => ({ name, ...defaults })),
+    false,
+    clientId,
+  );
+  const errors = new Map(created.map(({ name, errorCode = 0 }) => [name ?? null, errorName(errorCode)]));
+  return (await topics.judge(asked)).map((verdict, index) =>
+    isAbsent(verdict) ? { error: errorForMetadata(errors.get(asked[index]?.name ?? null) ?? null) } : verdict,
+  );
+}
+
+/** A client asks again after LEADER_NOT_AVAILABLE. */
+function errorForMetadata(ofCreation: ErrorName | null): ErrorName {
+  return ofCreation === null || ofCreation === 'TOPIC_ALREADY_EXISTS' ? 'LEADER_NOT_AVAILABLE' : ofCreation;
+}

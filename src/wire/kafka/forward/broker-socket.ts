@@ -1,0 +1,113 @@
+import { connect, type Socket } from 'node:net';
+import { type Address, ConnectionLost } from '../cluster.js';
+import { BrokenMessage } from '../codec/codec-errors.js';
+import { type DraftRequest, decodeReply, encodeRequest } from '../codec/frames.js';
+import type { ApiName, ReplyBody } from '../codec/messages.js';
+import { forwardLimits } from './forward-limits.js';
+
+export function addressText({ host, port }: Address): string {
+  return `${host.includes(':') ? `[${host}]` : host}:${port}`;
+}
+
+/** `closed`: the broker has hung up. `dropped`: we have. */
+type FailureKind = 'unreachable' | 'closed' | 'not-kafka' | 'dropped';
+
+export class SocketFailure extends ConnectionLost {
+  constructor(
+    readonly kind: FailureKind,
+    readonly address: Address,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
+interface Waiter {
+  resolve(frame: Uint8Array): void;
+  reject(failure: SocketFailure): void;
+}
+
+/** One connection to a real broker. It sends only what the codec has encoded, never a client's bytes. */
+export class BrokerSocket {
+  readonly #socket: Socket;
+  readonly #waiters: Waiter[] = [];
+  #chunks: Buffer[] = [];
+  #received = 0;
+  /** How many bytes the next step of reading needs. */
+  #needed = 4;
+  #correlationId = 0;
+  #failure: SocketFailure | null = null;
+
+  constructor(
+    readonly address: Address,
+    readonly onEnd: (failure: SocketFailure) => void,
+  ) {
+    let isConnected = false;
+    const { host, port } = address;
+    this.#socket = connect({ host, port, noDelay: true, timeout: forwardLimits.answerMilliseconds })
+      .on('connect', () => {
+        isConnected = true;
+        this.#socket.setTimeout(0);
+      })
+      .on('timeout', () => this.#end('unreachable', 'the connection timed out'))
+      .on('error', (error: NodeJS.ErrnoException) =>
+        // With several addresses for a name, the error has only a code.
+        this.#end(isConnected ? 'closed' : 'unreachable', error.message || String(error.code)),
+      )
+      .on('close', () => this.#end('closed', 'the broker closed the connection'))
+      .on('data', (chunk) => this.#take(chunk));
+  }
+
+  /** Rejects with `SocketFailure`. The connection ends if no reply has come after `milliseconds`. */
+  async send<A extends ApiName>(
+    request: Omit<DraftRequest<A>, 'correlationId'>,
+    milliseconds: number,
+  ): Promise<ReplyBody<A>> {
+    if (this.#failure) throw this.#failure;
+    this.#correlationId = (this.#correlationId + 1) % 2 ** 31;
+    const numbered = { ...request, correlationId: this.#correlationId };
+    this.#socket.write(encodeRequest<A>(numbered));
+    const giveUp = () => this.#end('unreachable', `no reply to ${request.api} in ${milliseconds} ms`);
+    const timer = setTimeout(giveUp, Math.min(milliseconds, 2 ** 31 - 1));
+    try {
+      const frame = await new Promise<Uint8Array>((resolve, reject) => this.#waiters.push({ resolve, reject }));
+      return decodeReply<A>(numbered, frame);
+    } catch (error) {
+      throw error instanceof BrokenMessage ? this.#end('not-kafka', error.message) : error;
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  close(): void {
+    this.#end('dropped', 'the port closed the connection');
+  }
+
+  #take(chunk: Buffer): void {
+    this.#chunks.push(chunk);
+    this.#received += chunk.length;
+    if (this.#received < this.#needed) return;
+    let bytes = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks);
+    for (this.#needed = 4; bytes.length >= 4; this.#needed = 4) {
+      this.#needed += bytes.readUInt32BE(0);
+      if (this.#needed > forwardLimits.replyBytes || this.#waiters.length === 0) {
+        this.#end('not-kafka', `the answer starts with the bytes ${bytes.toString('hex', 0, 4)}`);
+        return;
+      }
+      if (bytes.length < this.#needed) break;
+      this.#waiters.shift()?.resolve(bytes.subarray(4, this.#needed));
+      bytes = bytes.subarray(this.#needed);
+    }
+    this.#chunks = bytes.length > 0 ? [bytes] : [];
+    this.#received = bytes.length;
+  }
+
+  #end(kind: FailureKind, message: string): SocketFailure {
+    if (this.#failure) return this.#failure;
+    this.#failure = new SocketFailure(kind, this.address, message);
+    this.#socket.destroy();
+    for (const { reject } of this.#waiters.splice(0)) reject(this.#failure);
+    this.onEnd(this.#failure);
+    return this.#failure;
+  }
+}

@@ -1,0 +1,123 @@
+import type { Address, Cluster } from '../cluster.js';
+import type { ApiName, Draft, ReplyBody, RequestBody } from '../codec/messages.js';
+import { addressText, BrokerSocket, SocketFailure } from './broker-socket.js';
+import { forwardLimits } from './forward-limits.js';
+
+/** The versions that the port's own requests can work with. */
+export const ownVersions = {
+  ApiVersions: { min: 0, max: 0 },
+  SaslHandshake: { min: 1, max: 1 },
+  Metadata: { min: 12, max: 13 },
+  CreateTopics: { min: 7, max: 7 },
+  DeleteTopics: { min: 6, max: 6 },
+  FindCoordinator: { min: 1, max: 3 },
+  ListGroups: { min: 0, max: 5 },
+  DescribeGroups: { min: 4, max: 5 },
+  OffsetFetch: { min: 2, max: 7 },
+  LeaveGroup: { min: 3, max: 5 },
+  DeleteGroups: { min: 0, max: 2 },
+} as const;
+
+export type OwnApi = keyof typeof ownVersions;
+
+/** The brokers of a real cluster: their addresses, and all connections to them. */
+export class Brokers {
+  versions: Cluster['versions'] = new Map();
+  onUnreachable: (failure: SocketFailure) => void = () => {};
+  readonly #addresses = new Map<number, Address>();
+  readonly #own = new Map<string, BrokerSocket>();
+  readonly #clients = new Set<BrokerSocket>();
+  #anyBroker: Address;
+  #controllerId = -1;
+  #takes: 'all' | 'own requests' | 'nothing' = 'all';
+
+  constructor(bootstrap: Address) {
+    this.#anyBroker = bootstrap;
+  }
+
+  get addresses(): readonly Address[] {
+    return [...this.#addresses.values()];
+  }
+
+  /** Before KRaft, only the controller creates and deletes topics. */
+  get controller(): Address {
+    return this.addressOf(this.#controllerId);
+  }
+
+  /** For null, the broker that has last answered the port. */
+  addressOf(nodeId: number | null): Address {
+    return this.#addresses.get(nodeId ?? -1) ?? this.#anyBroker;
+  }
+
+  remember({ nodeId, host, port }: Address & { readonly nodeId: number }): void {
+    if (nodeId >= 0 && port > 0 && port <= 0xffff) this.#addresses.set(nodeId, { host, port });
+  }
+
+  has(api: ApiName, version: number): boolean {
+    const range = this.versions.get(api);
+    return range !== undefined && range.min <= version && version <= range.max;
+  }
+
+  /** A connection for the requests of one client. */
+  connect(nodeId: number | null, onEnd: () => void): BrokerSocket {
+    const socket = this.#open(this.addressOf(nodeId), this.#takes === 'all', () => {
+      this.#clients.delete(socket);
+      onEnd();
+    });
+    this.#clients.add(socket);
+    return socket;
+  }
+
+  /** Sends a request of the port's own. */
+  async ask<A extends OwnApi>(address: Address, api: A, body: Draft<RequestBody<A>>): Promise<ReplyBody<A>> {
+    const key = addressText(address);
+    const socket = this.#own.get(key) ?? this.#open(address, this.#takes !== 'nothing', () => this.#own.delete(key));
+    this.#own.set(key, socket);
+    const version = Math.min(ownVersions[api].max, this.versions.get(api)?.max ?? Infinity);
+    return socket.send<A>({ api, version, clientId: 'inbox-sim', body }, forwardLimits.answerMilliseconds);
+  }
+
+  /** Tries one broker after another, so the request must be one that only reads. */
+  async askAny<A extends OwnApi>(api: A, body: Draft<RequestBody<A>>): Promise<ReplyBody<A>> {
+    const first = this.#anyBroker;
+    let failure: unknown;
+    for (const address of [first, ...this.addresses.filter((each) => addressText(each) !== addressText(first))]) {
+      try {
+        const reply = await this.ask(address, api, body);
+        this.#anyBroker = address;
+        return reply;
+      } catch (error) {
+        if (!(error instanceof SocketFailure)) throw error;
+        failure = error;
+      }
+    }
+    throw failure;
+  }
+
+  /** Null asks for all topics. It never creates one. */
+  async metadata(topics: Draft<RequestBody<'Metadata'>['topics']>): Promise<ReplyBody<'Metadata'>> {
+    const reply = await this.askAny('Metadata', { topics, allowAutoTopicCreation: false });
+    for (const broker of reply.brokers) this.remember(broker);
+    this.#controllerId = reply.controllerId;
+    return reply;
+  }
+
+  closeClients(): void {
+    this.#takes = 'own requests';
+    for (const socket of this.#clients) socket.close();
+  }
+
+  close(): void {
+    this.closeClients();
+    this.#takes = 'nothing';
+    for (const socket of this.#own.values()) socket.close();
+  }
+
+  #open(address: Address, isAllowed: boolean, onEnd: () => void): BrokerSocket {
+    if (!isAllowed) throw new SocketFailure('dropped', address, 'the port is closed');
+    return new BrokerSocket(address, (failure) => {
+      onEnd();
+      if (failure.kind === 'unreachable' || failure.kind === 'not-kafka') this.onUnreachable(failure);
+    });
+  }
+}

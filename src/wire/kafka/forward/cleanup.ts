@@ -1,0 +1,72 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Cleanup, ConnectionLost } from '../cluster.js';
+import { errorName } from '../codec/error-codes.js';
+import type { Forwarding } from './exchange.js';
+import { forwardLimits } from './forward-limits.js';
+import { byName } from './own-topics.js';
+
+const attempts = 5;
+
+/** Removes what the run has provably created, and closes all connections. */
+export async function cleanUp(forwarding: Forwarding): Promise<Cleanup> {
+  const { brokers, topics, groups } = forwarding;
+  const removed = { topics: [] as string[], groups: [] as string[] };
+  let doubtful = topics.doubtful;
+  brokers.closeClients();
+  // Whatever still waits for the cluster fails then.
+  const deadline = setTimeout(() => brokers.close(), forwardLimits.cleanupMilliseconds);
+  const removeTopics = async () => {
+    const responses = await topics.delete(() => topics.live);
+    removed.topics.push(...responses.flatMap(({ name, errorCode }) => (name && errorCode === 0 ? name : [])));
+    const verdicts = await topics.judge(topics.doubtful.map(byName), 0);
+    doubtful = topics.doubtful.filter((_, index) => verdicts[index]?.error !== 'UNKNOWN_TOPIC_OR_PARTITION');
+    return topics.live.length === 0;
+  };
+  const removeGroups = async () => {
+    const results = await Promise.allSettled(
+      groups.names.map((group) => removeGroup(forwarding, group, removed.groups)),
+    );
+    for (const result of results) if (result.status === 'rejected') throw result.reason;
+    return groups.names.length === 0 || !brokers.versions.has('DeleteGroups');
+  };
+  try {
+    await Promise.all([repeat(removeTopics), repeat(removeGroups)]);
+  } finally {
+    clearTimeout(deadline);
+    brokers.close();
+  }
+  const sorted = (names: Iterable<string>) => [...new Set(names)].sort();
+  return {
+    removed: { topics: sorted(removed.topics), groups: sorted(removed.groups) },
+    left: {
+      topics: sorted([...topics.live.map(({ name }) => name), ...doubtful]),
+      groups: sorted([...groups.names, ...groups.lost]),
+    },
+  };
+}
+
+/** Until `step` says that it is done. A coordinator may be moving, or a member's last request may be under way. */
+async function repeat(step: () => Promise<boolean>): Promise<void> {
+  for (let attempt = 0; attempt < attempts; attempt++) {
+    if (attempt > 0) await sleep(50 * attempt);
+    try {
+      if (await step()) return;
+    } catch (error) {
+      if (!(error instanceof ConnectionLost)) throw error;
+    }
+  }
+}
+
+async function removeGroup({ brokers, groups }: Forwarding, groupId: string, removed: string[]): Promise<void> {
+  const finding = await groups.inspect(groupId);
+  if (finding.is !== 'own') return;
+  // A member that has an id but has not joined with it is not described, and yet keeps the group busy.
+  const ids = new Set([...finding.members.map(({ memberId }) => memberId), ...groups.memberIdsOf(groupId)]);
+  const members = [...ids].map((memberId) => ({ memberId }));
+  if (members.length > 0) await brokers.ask(finding.coordinator, 'LeaveGroup', { groupId, members });
+  if (!brokers.versions.has('DeleteGroups')) return;
+  const { results } = await brokers.ask(finding.coordinator, 'DeleteGroups', { groupsNames: [groupId] });
+  const error = errorName(results[0]?.errorCode ?? -1);
+  if (error === null) removed.push(groupId);
+  if (error === null || error === 'GROUP_ID_NOT_FOUND') groups.forget(groupId);
+}

@@ -1,0 +1,52 @@
+import type { Address, PortHost } from '../cluster.js';
+import type { WireRequest } from '../codec/frames.js';
+import type { ApiName, Draft, ReplyBody, RequestBody } from '../codec/messages.js';
+import type { Refusal } from '../port-event.js';
+import type { Brokers } from './brokers.js';
+import type { GroupEvents } from './group-events.js';
+import type { LogEvents } from './log-events.js';
+import type { OwnGroups } from './own-groups.js';
+import type { OwnTopics } from './own-topics.js';
+import type { Tell, Verdict } from './verdict.js';
+
+/** What all connections to one real cluster share. */
+export interface Forwarding {
+  readonly brokers: Brokers;
+  readonly topics: OwnTopics;
+  readonly groups: OwnGroups;
+  readonly logEvents: LogEvents;
+  readonly groupEvents: GroupEvents;
+  readonly tell: Tell;
+}
+
+/** One request of a client on its way to the cluster. */
+export interface Exchange<A extends ApiName> extends Forwarding {
+  readonly host: PortHost;
+  /** Sends the request on the client's own connection, with these fields replaced. */
+  send(changes?: Draft<RequestBody<A>>, version?: number): Promise<ReplyBody<A>>;
+  refuse(refusal: Refusal): void;
+}
+
+export type Handler<A extends ApiName> = (
+  request: WireRequest<A>,
+  exchange: Exchange<A>,
+) => Promise<Draft<ReplyBody<A>>>;
+
+export type Handlers<Names extends ApiName> = { readonly [A in Names]: Handler<A> };
+
+/** Reports the foreign names among the verdicts, and returns the verdicts. */
+export function reported({ refuse }: Pick<Exchange<ApiName>, 'refuse'>, verdicts: readonly Verdict[]) {
+  for (const { foreign } of verdicts) if (foreign) refuse({ reason: 'foreign', ...foreign });
+  return verdicts;
+}
+
+/** The same broker with the address of its listener at the port. */
+export async function atPort<Node extends Address & { readonly nodeId: number }>(
+  { brokers, host }: Pick<Exchange<ApiName>, 'brokers' | 'host'>,
+  node: Node,
+): Promise<Node> {
+  if (node.nodeId < 0 || node.port <= 0) return { ...node, host: '', port: -1 };
+  brokers.remember(node);
+  const { host: name, port } = await host.listenerFor(node.nodeId);
+  return { ...node, host: name, port };
+}

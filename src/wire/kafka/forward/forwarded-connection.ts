@@ -1,0 +1,84 @@
+import { type ClusterConnection, ConnectionLost, type PortHost } from '../cluster.js';
+import { errorReply } from '../codec/error-reply.js';
+import type { WireRequest } from '../codec/frames.js';
+import type { ApiName, Draft, ReplyBody } from '../codec/messages.js';
+import { adminRequests } from './admin-requests.js';
+import type { BrokerSocket } from './broker-socket.js';
+import type { Forwarding, Handler, Handlers } from './exchange.js';
+import { forwardLimits } from './forward-limits.js';
+import { groupRequests } from './group-requests.js';
+import { recordRequests } from './record-requests.js';
+
+async function notForwarded<A extends ApiName>(request: WireRequest<A>): Promise<Draft<ReplyBody<A>>> {
+  return errorReply(request, 'UNSUPPORTED_VERSION');
+}
+
+/** There is no default: a new API reaches a real cluster only when it has a handler that guards it. */
+const handlers: Handlers<ApiName> = {
+  ...recordRequests,
+  ...adminRequests,
+  ...groupRequests,
+  ApiVersions: notForwarded,
+  SaslHandshake: notForwarded,
+  ConsumerGroupHeartbeat: notForwarded,
+};
+
+/** One client's connection, and its own connection to a real broker. */
+export class ForwardedConnection implements ClusterConnection {
+  #socket: BrokerSocket | null = null;
+  #current: ApiName | null = null;
+  #isClosed = false;
+
+  constructor(
+    readonly forwarding: Forwarding,
+    readonly host: PortHost,
+    readonly nodeId: number | null,
+    readonly hangUp: () => void,
+  ) {}
+
+  async send(request: WireRequest): Promise<Draft<ReplyBody<ApiName>>> {
+    if (this.#isClosed) throw new ConnectionLost('the connection is closed');
+    this.#current = request.api;
+    try {
+      return await this.#handle(request);
+    } finally {
+      this.#current = null;
+      if (this.#isClosed) this.#socket?.close();
+    }
+  }
+
+  #handle<A extends ApiName>(request: WireRequest<A>): Promise<Draft<ReplyBody<A>>> {
+    const { api, clientId, body } = request;
+    const handler: Handler<A> = handlers[api];
+    return handler(request, {
+      ...this.forwarding,
+      host: this.host,
+      refuse: (refusal) => this.host.report({ kind: 'refused', clientId, refusal }),
+      send: async (changes, version = request.version) => {
+        this.#socket ??= this.forwarding.brokers.connect(this.nodeId, () => this.#ended());
+        const changed = { ...body, ...changes } as NonNullable<typeof changes>;
+        return this.#socket.send<A>({ api, version, clientId, body: changed }, patienceFor(request as WireRequest));
+      },
+    });
+  }
+
+  #ended(): void {
+    const isIdle = this.#current === null && !this.#isClosed;
+    if (isIdle) this.hangUp();
+  }
+
+  /** The reply to a request under way still shows what the cluster has done, so it gets some time to come. */
+  close(): void {
+    this.#isClosed = true;
+    if (this.#current === null || this.#current === 'Fetch') this.#socket?.close();
+    else setTimeout(() => this.#socket?.close(), forwardLimits.answerMilliseconds).unref();
+  }
+}
+
+/** SyncGroup may wait as long as the rebalance, and does not say how long that is. */
+function patienceFor({ api, body }: WireRequest): number {
+  const margin = forwardLimits.clientAnswerMilliseconds;
+  if (api === 'Fetch') return margin + Math.max(0, body.maxWaitMs);
+  if (api === 'JoinGroup' || api === 'SyncGroup') return margin + 3_600_000;
+  return margin + ('timeoutMs' in body ? Math.max(0, body.timeoutMs) : 0);
+}

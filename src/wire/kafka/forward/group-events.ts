@@ -1,0 +1,131 @@
+import type { GroupState, GroupView, RemovalCause } from '../../../kafka/broker/broker-event.js';
+import type { GroupMember } from '../cluster.js';
+import { errorName } from '../codec/error-codes.js';
+import type { WireRequest } from '../codec/frames.js';
+import type { ReplyBody, RequestBody } from '../codec/messages.js';
+import type { Tell } from './verdict.js';
+
+type Member = GroupView['members'][number];
+
+interface Group extends Omit<GroupView, 'members'> {
+  readonly members: Map<string, Member>;
+}
+
+const noBytes = new Uint8Array();
+
+/**
+ * Tells what happens in the run's groups, as far as replies show it. The end of a session shows only when the leader
+ * next joins, or when the member itself is turned away.
+ */
+export class GroupEvents {
+  readonly #groups = new Map<string, Group>();
+  readonly #offsets = new Map<string, Map<string, number>>();
+
+  constructor(readonly tell: Tell) {}
+
+  members(): GroupMember[] {
+    return [...this.#groups.values()].flatMap(({ group, members }) =>
+      [...members.values()].map(({ memberId, clientId }) => ({ group, memberId, clientId })),
+    );
+  }
+
+  joined({ clientId, body }: WireRequest<'JoinGroup'>, reply: ReplyBody<'JoinGroup'>): void {
+    const { groupId, groupInstanceId: instanceId, protocolType } = body;
+    const { errorCode, memberId, generationId: generation, protocolName, leader } = reply;
+    if (errorCode !== 0) {
+      this.answered(body, errorCode);
+      return;
+    }
+    const known = this.#groups.get(groupId);
+    if (known && known.state !== 'Empty' && generation < known.generation) return;
+    const members = known?.members ?? new Map<string, Member>();
+    const isNew = !members.has(memberId);
+    if (isNew) {
+      const replaced = [...members.values()].find((member) => instanceId !== null && member.instanceId === instanceId);
+      if (replaced) this.#drop(groupId, replaced.memberId, 'fenced');
+      members.set(memberId, { memberId, clientId, instanceId, assignment: replaced?.assignment ?? noBytes });
+      this.tell({ kind: 'member-joined', group: groupId, memberId, clientId, instanceId });
+    }
+    const isCurrent = known !== undefined && known.state !== 'Empty' && generation === known.generation;
+    const state = isCurrent ? known.state : 'CompletingRebalance';
+    const group = { group: groupId, state, generation, protocolType, protocolName, leader, members };
+    this.#groups.set(groupId, group);
+    if (memberId === leader) {
+      const listed = new Set(reply.members.map((member) => member.memberId));
+      for (const id of members.keys()) if (!listed.has(id)) this.#drop(groupId, id, 'session-timeout');
+    }
+    // A static member that comes back takes over without a rebalance.
+    if (state === 'Stable' ? isNew : memberId === leader) this.#change(group, state);
+  }
+
+  synced(request: RequestBody<'SyncGroup'>, { errorCode }: ReplyBody<'SyncGroup'>): void {
+    this.answered(request, errorCode);
+    const group = this.#groups.get(request.groupId);
+    if (errorCode !== 0 || group?.state !== 'CompletingRebalance') return;
+    if (request.memberId !== group.leader || request.generationId !== group.generation) return;
+    const assignments = new Map(request.assignments.map(({ memberId, assignment }) => [memberId, assignment]));
+    for (const [memberId, member] of group.members)
+      group.members.set(memberId, { ...member, assignment: assignments.get(memberId)?.slice() ?? noBytes });
+    this.#change(group, 'Stable');
+  }
+
+  /** Takes the error code of any request of a member. */
+  answered({ groupId, memberId }: { readonly groupId: string; readonly memberId: string }, errorCode: number): void {
+    if (errorName(errorCode) === 'UNKNOWN_MEMBER_ID') this.removed(groupId, memberId, 'session-timeout');
+  }
+
+  left({ version, body }: WireRequest<'LeaveGroup'>, reply: ReplyBody<'LeaveGroup'>): void {
+    if (reply.errorCode !== 0) return;
+    const members = [...(this.#groups.get(body.groupId)?.members.values() ?? [])];
+    const gone = version < 3 ? [{ memberId: body.memberId, groupInstanceId: null, errorCode: 0 }] : reply.members;
+    for (const { memberId, groupInstanceId, errorCode } of gone) {
+      const id = memberId || members.find(({ instanceId }) => instanceId && instanceId === groupInstanceId)?.memberId;
+      if (errorCode === 0 && id) this.removed(body.groupId, id, 'left');
+    }
+  }
+
+  removed(groupId: string, memberId: string, cause: RemovalCause): void {
+    const group = this.#groups.get(groupId);
+    if (!group?.members.has(memberId)) return;
+    this.#drop(groupId, memberId, cause);
+    if (group.members.size === 0)
+      this.#change({ ...group, generation: group.generation + 1, protocolName: null, leader: null }, 'Empty');
+    else if (group.state !== 'PreparingRebalance') this.#change(group, 'PreparingRebalance');
+  }
+
+  /** `topicId` tells the offsets of a topic from those of a deleted one with the same name. */
+  committed(
+    clientId: string,
+    group: string,
+    topic: { name: string; topicId: string },
+    partition: number,
+    offset: number,
+  ) {
+    const offsets = this.#offsets.get(group) ?? new Map<string, number>();
+    const key = `${topic.topicId} ${partition}`;
+    const previous = offsets.get(key) ?? null;
+    this.#offsets.set(group, offsets.set(key, offset));
+    this.tell({ kind: 'offset-committed', clientId, group, topic: topic.name, partition, previous, offset });
+  }
+
+  deleted(groupId: string): void {
+    const group = this.#groups.get(groupId);
+    if (group) this.#change({ ...group, members: new Map() }, 'Dead');
+    this.#groups.delete(groupId);
+    this.#offsets.delete(groupId);
+  }
+
+  #drop(group: string, memberId: string, cause: RemovalCause): void {
+    const members = this.#groups.get(group)?.members;
+    const member = members?.get(memberId);
+    if (!member) return;
+    members?.delete(memberId);
+    const { clientId, instanceId } = member;
+    this.tell({ kind: 'member-removed', group, cause, memberId, clientId, instanceId });
+  }
+
+  #change(group: Group, state: GroupState): void {
+    this.#groups.set(group.group, { ...group, state });
+    this.tell({ kind: 'group-changed', ...group, state, members: [...group.members.values()] });
+  }
+}

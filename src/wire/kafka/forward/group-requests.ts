@@ -1,0 +1,183 @@
+import { type ErrorName, errorNumber } from '../codec/error-codes.js';
+import { errorReply } from '../codec/error-reply.js';
+import type { WireRequest } from '../codec/frames.js';
+import { type ApiName, noUuid, type ReplyBody, type RequestBody } from '../codec/messages.js';
+import { atPort, type Exchange, type Handlers, reported } from './exchange.js';
+import type { OwnGroups } from './own-groups.js';
+import { sendAllowed, type Verdict } from './verdict.js';
+
+type Judging = Pick<Exchange<ApiName>, 'groups' | 'topics' | 'refuse'>;
+type Options = Parameters<OwnGroups['judge']>[2];
+
+const groupKey = 0;
+
+/** One after another, so that a long list does not flood the cluster. */
+async function judgeGroups(exchange: Judging, names: readonly string[], ifAbsent: ErrorName | null, options?: Options) {
+  const verdicts: Verdict[] = [];
+  for (const name of names) verdicts.push(await exchange.groups.judge(name, ifAbsent, options));
+  return reported(exchange, verdicts);
+}
+
+async function errorFor(exchange: Judging, group: string, ifAbsent: ErrorName | null, memberId = '') {
+  const [verdict] = await judgeGroups(exchange, [group], ifAbsent, { memberId });
+  return verdict?.error ?? null;
+}
+
+export const groupRequests: Handlers<
+  | 'FindCoordinator'
+  | 'JoinGroup'
+  | 'SyncGroup'
+  | 'Heartbeat'
+  | 'LeaveGroup'
+  | 'OffsetCommit'
+  | 'OffsetFetch'
+  | 'ListGroups'
+  | 'DescribeGroups'
+  | 'DeleteGroups'
+> = {
+  async FindCoordinator(request, exchange) {
+    const { key, keyType, coordinatorKeys } = request.body;
+    if (keyType !== groupKey) {
+      exchange.refuse({ reason: 'transactions' });
+      return errorReply<'FindCoordinator'>(request, 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED');
+    }
+    if (request.version < 4) {
+      const error = await errorFor(exchange, key, null);
+      return error ? errorReply<'FindCoordinator'>(request, error) : atPort(exchange, await exchange.send());
+    }
+    const verdicts = await judgeGroups(exchange, coordinatorKeys, null);
+    return sendAllowed(request, ['coordinatorKeys', 'coordinators'], verdicts, async (coordinatorKeys) => {
+      const reply = await exchange.send({ coordinatorKeys });
+      return { ...reply, coordinators: await Promise.all(reply.coordinators.map((node) => atPort(exchange, node))) };
+    });
+  },
+
+  async JoinGroup(request, exchange) {
+    const { groupId, memberId } = request.body;
+    const error = await errorFor(exchange, groupId, null, memberId);
+    if (error) return errorReply<'JoinGroup'>(request, error);
+    const reply = await exchange.groups.join(groupId, { clientId: request.clientId, memberId }, () => exchange.send());
+    exchange.groupEvents.joined(request, reply);
+    return reply;
+  },
+
+  async SyncGroup(request, exchange) {
+    const error = await errorFor(exchange, request.body.groupId, 'UNKNOWN_MEMBER_ID', request.body.memberId);
+    if (error) return errorReply<'SyncGroup'>(request, error);
+    const reply = await exchange.send();
+    exchange.groupEvents.synced(request.body, reply);
+    return reply;
+  },
+
+  async Heartbeat(request, exchange) {
+    const error = await errorFor(exchange, request.body.groupId, 'UNKNOWN_MEMBER_ID', request.body.memberId);
+    if (error) return errorReply<'Heartbeat'>(request, error);
+    const reply = await exchange.send();
+    exchange.groupEvents.answered(request.body, reply.errorCode);
+    return reply;
+  },
+
+  async LeaveGroup(request, exchange) {
+    const error = await errorFor(exchange, request.body.groupId, 'UNKNOWN_MEMBER_ID');
+    if (error) return errorReply<'LeaveGroup'>(request, error);
+    const reply = await exchange.send();
+    exchange.groupEvents.left(request, reply);
+    return reply;
+  },
+
+  async OffsetCommit(request, exchange) {
+    const { groupId, memberId, generationIdOrMemberEpoch: generation, topics } = request.body;
+    const verdicts = reported(exchange, await exchange.topics.judge(topics));
+    // Without a generation, a coordinator does not look at the member id.
+    const error = await errorFor(exchange, groupId, null, generation < 0 ? '' : memberId);
+    if (error) return errorReply<'OffsetCommit'>(request, error);
+    return sendAllowed(request, ['topics', 'topics'], verdicts, async (topics) => {
+      const reply = await exchange.groups.commit(groupId, () => exchange.send({ topics }));
+      tellCommits(request, exchange, reply);
+      return reply;
+    });
+  },
+
+  async OffsetFetch(request, exchange) {
+    const { groupId, topics, groups } = request.body;
+    if (request.version < 8) {
+      const error = await errorFor(exchange, groupId, null);
+      if (error) return errorReply<'OffsetFetch'>(request, error);
+      const { allowed, refused } = await splitTopics(exchange, topics);
+      const reply = await exchange.send({ topics: allowed });
+      return { ...reply, topics: [...reply.topics, ...refused] };
+    }
+    const names = groups.map((group) => group.groupId);
+    return sendAllowed(request, ['groups', 'groups'], await judgeGroups(exchange, names, null), async (groups) => {
+      const parts = await Promise.all(
+        groups.map(async (group) => ({ group, ...(await splitTopics(exchange, group.topics)) })),
+      );
+      const reply = await exchange.send({ groups: parts.map(({ group, allowed }) => ({ ...group, topics: allowed })) });
+      const refused = new Map(parts.map(({ group, refused }) => [group.groupId, refused]));
+      const whole = reply.groups.map((group) => ({
+        ...group,
+        topics: [...group.topics, ...(refused.get(group.groupId) ?? [])],
+      }));
+      return { ...reply, groups: whole };
+    });
+  },
+
+  async ListGroups(_request, exchange) {
+    const reply = await exchange.send();
+    return { ...reply, groups: reply.groups.filter(({ groupId }) => exchange.groups.has(groupId)) };
+  },
+
+  async DescribeGroups(request, exchange) {
+    const verdicts = await judgeGroups(exchange, request.body.groups, null);
+    return sendAllowed(request, ['groups', 'groups'], verdicts, (groups) => exchange.send({ groups }));
+  },
+
+  async DeleteGroups(request, exchange) {
+    const verdicts = await judgeGroups(exchange, request.body.groupsNames, 'GROUP_ID_NOT_FOUND', { trust: 0 });
+    return sendAllowed(request, ['groupsNames', 'results'], verdicts, async (groupsNames) => {
+      const reply = await exchange.send({ groupsNames });
+      for (const { groupId } of reply.results.filter(({ errorCode }) => errorCode === 0)) {
+        exchange.groups.forget(groupId);
+        exchange.groupEvents.deleted(groupId);
+      }
+      return reply;
+    });
+  },
+};
+
+function tellCommits(
+  { clientId, body }: WireRequest<'OffsetCommit'>,
+  { topics, groupEvents }: Exchange<'OffsetCommit'>,
+  reply: ReplyBody<'OffsetCommit'>,
+): void {
+  const offsets = new Map(
+    body.topics.flatMap(({ name, topicId, partitions }) =>
+      partitions.map((each) => [`${name || topicId} ${each.partitionIndex}`, each.committedOffset] as const),
+    ),
+  );
+  for (const answered of reply.topics) {
+    const topic = topics.find(answered);
+    for (const { partitionIndex, errorCode } of answered.partitions) {
+      const offset = offsets.get(`${answered.name || answered.topicId} ${partitionIndex}`);
+      groupEvents.answered(body, errorCode);
+      if (topic && offset !== undefined && errorCode === 0)
+        groupEvents.committed(clientId, body.groupId, topic, partitionIndex, offset);
+    }
+  }
+}
+
+/** The topics of an OffsetFetch. A broker does not mind one that does not exist, so that one goes to the cluster. */
+async function splitTopics<Topic extends NonNullable<RequestBody<'OffsetFetch'>['topics']>[number]>(
+  exchange: Judging,
+  topics: readonly Topic[] | null,
+) {
+  const named = (topics ?? []).map((topic) => ({ topicId: noUuid, ...topic }));
+  const verdicts = reported(exchange, await exchange.topics.judge(named));
+  const errors = verdicts.map(({ error }) => (error === 'UNKNOWN_TOPIC_OR_PARTITION' ? null : error));
+  const refused = named.flatMap(({ name, topicId, partitionIndexes }, index) => {
+    const errorCode = errorNumber(errors[index] ?? null);
+    const partitions = partitionIndexes.map((partitionIndex) => ({ partitionIndex, committedOffset: -1, errorCode }));
+    return errorCode === 0 ? [] : [{ name, topicId, partitions }];
+  });
+  return { allowed: topics?.filter((_, index) => errors[index] === null) ?? null, refused };
+}

@@ -1,0 +1,55 @@
+import type { RecordBatch } from '../../../kafka/protocol/record-batch.js';
+import type { ReplyBody } from '../codec/messages.js';
+import type { Tell } from './verdict.js';
+
+interface Topic {
+  readonly name: string;
+  readonly topicId: string;
+}
+
+type Stored = ReplyBody<'Produce'>['responses'][number]['partitionResponses'][number];
+
+/** A broker knows the last five batches of each producer in each partition. We know this many in all. */
+const rememberedBatches = 50_000;
+
+/** Tells what happens in the run's partitions, as far as replies show it. */
+export class LogEvents {
+  /** In two halves, so that the older one can be dropped whole. */
+  #batches = [new Set<string>(), new Set<string>()] as const;
+  readonly #logStarts = new Map<string, number>();
+
+  constructor(readonly tell: Tell) {}
+
+  /** A broker answers a repeated batch as it answered the first copy. */
+  produced(clientId: string, topic: Topic, { index, baseOffset, logAppendTimeMs }: Stored, sent: RecordBatch): void {
+    const place = { clientId, topic: topic.name, partition: index };
+    if (sent.producerId >= 0 && this.#isRepeated(`${topic.topicId} ${index} ${sent.producerId} ${baseOffset}`)) {
+      this.tell({ kind: 'batch-repeated', ...place, baseOffset });
+      return;
+    }
+    const stamped: Partial<RecordBatch> =
+      logAppendTimeMs < 0
+        ? {}
+        : {
+            timestampType: 'LogAppendTime',
+            records: sent.records.map((record) => ({ ...record, timestamp: logAppendTimeMs })),
+          };
+    this.tell({ kind: 'batch-appended', ...place, batch: { ...sent, baseOffset, ...stamped } });
+  }
+
+  #isRepeated(key: string): boolean {
+    const [newer, older] = this.#batches;
+    if (newer.has(key) || older.has(key)) return true;
+    if (newer.add(key).size >= rememberedBatches / 2) this.#batches = [new Set(), newer];
+    return false;
+  }
+
+  /** Takes the reply to DeleteRecords. Retention moves the start too, but no reply says when or why. */
+  recordsDeleted({ name, topicId }: Topic, partition: number, to: number): void {
+    const key = `${topicId} ${partition}`;
+    const from = this.#logStarts.get(key) ?? 0;
+    if (to <= from) return;
+    this.#logStarts.set(key, to);
+    this.tell({ kind: 'log-start-moved', topic: name, partition, from, to, cause: 'delete-records' });
+  }
+}

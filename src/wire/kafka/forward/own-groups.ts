@@ -1,0 +1,181 @@
+import type { Address } from '../cluster.js';
+import { type ErrorName, errorName } from '../codec/error-codes.js';
+import type { ReplyBody } from '../codec/messages.js';
+import type { Brokers } from './brokers.js';
+import { forwardLimits } from './forward-limits.js';
+import type { OwnTopics } from './own-topics.js';
+import type { Verdict } from './verdict.js';
+
+interface OwnGroup {
+  /** False until the cluster has shown that the run's request has created the group. */
+  isProven: boolean;
+  /** The requests under way that create the group if it does not exist. */
+  writes: number;
+  seenAt: number;
+  /** Every member id that has gone to a client of the port. */
+  readonly memberIds: Set<string>;
+  /** The joins without a member id that have had no reply. Each may have added a member whose id we do not know. */
+  readonly blindJoins: Set<{ readonly clientId: string }>;
+}
+
+type Members = ReplyBody<'DescribeGroups'>['groups'][number]['members'];
+
+export type Finding =
+  | { readonly is: 'own'; readonly coordinator: Address; readonly members: Members }
+  | { readonly is: 'absent' | 'foreign' }
+  | { readonly is: 'unknown'; readonly error: ErrorName };
+
+/**
+ * A group has no id and no request that only creates it. It is the run's own if its coordinator did not have it just
+ * before a client of the port joined or committed, and for as long as it has no member and no offset of another party.
+ */
+export class OwnGroups {
+  /** Groups that the run has written to, and can no longer call its own. */
+  readonly lost = new Set<string>();
+  readonly #own = new Map<string, OwnGroup>();
+  readonly #foreign: Set<string>;
+  readonly #inspections = new Map<string, Promise<Finding>>();
+
+  constructor(
+    readonly brokers: Brokers,
+    readonly topics: OwnTopics,
+    before: readonly string[],
+  ) {
+    this.#foreign = new Set(before);
+  }
+
+  get names(): readonly string[] {
+    return [...this.#own.keys()];
+  }
+
+  has(group: string): boolean {
+    return this.#own.has(group);
+  }
+
+  memberIdsOf(group: string): readonly string[] {
+    return [...(this.#own.get(group)?.memberIds ?? [])];
+  }
+
+  forget(group: string): void {
+    this.#own.delete(group);
+  }
+
+  /**
+   * `ifAbsent` is the error for a group that does not exist. A `memberId` that the run was given needs no look at the
+   * group: another party's group would not know it.
+   */
+  async judge(
+    group: string,
+    ifAbsent: ErrorName | null,
+    { memberId = '', trust = forwardLimits.trustMilliseconds }: { memberId?: string; trust?: number } = {},
+  ): Promise<Verdict> {
+    const own = this.#own.get(group);
+    if (own && (own.memberIds.has(memberId) || performance.now() - own.seenAt < trust)) return { error: null };
+    const finding = await this.inspect(group);
+    if (finding.is === 'unknown') return { error: finding.error };
+    if (finding.is === 'foreign')
+      return { error: 'GROUP_AUTHORIZATION_FAILED', foreign: { what: 'group', name: group } };
+    if (finding.is === 'own') return { error: null };
+    return { error: ifAbsent ?? (this.#own.size < forwardLimits.groups ? null : 'POLICY_VIOLATION') };
+  }
+
+  /** Sends a JoinGroup that `judge` has allowed. */
+  join(
+    group: string,
+    { clientId, memberId }: { readonly clientId: string; readonly memberId: string },
+    send: () => Promise<ReplyBody<'JoinGroup'>>,
+  ): Promise<ReplyBody<'JoinGroup'>> {
+    return this.#write(group, async (own) => {
+      const join = { clientId };
+      if (memberId === '') own.blindJoins.add(join);
+      const reply = await send();
+      if (reply.errorCode === 0 || errorName(reply.errorCode) === 'MEMBER_ID_REQUIRED') {
+        own.memberIds.add(reply.memberId);
+        own.isProven = true;
+      }
+      own.blindJoins.delete(join);
+      return reply;
+    });
+  }
+
+  /** Sends an OffsetCommit that `judge` has allowed. */
+  commit(group: string, send: () => Promise<ReplyBody<'OffsetCommit'>>): Promise<ReplyBody<'OffsetCommit'>> {
+    return this.#write(group, async (own) => {
+      const reply = await send();
+      own.isProven ||= reply.topics.some(({ partitions }) => partitions.some(({ errorCode }) => errorCode === 0));
+      return reply;
+    });
+  }
+
+  async #write<Reply>(group: string, send: (own: OwnGroup) => Promise<Reply>): Promise<Reply> {
+    const own = this.#own.get(group) ?? newGroup();
+    this.#own.set(group, own);
+    own.writes++;
+    try {
+      return await send(own);
+    } finally {
+      // A failed request may have created the group or not. Later, we could not tell it from another party's.
+      if (--own.writes === 0 && !own.isProven) {
+        const finding = await this.inspect(group).catch(() => null);
+        const isUndecided = finding === null || finding.is === 'unknown';
+        if (isUndecided && own.writes === 0 && !own.isProven) this.#own.delete(group);
+      }
+    }
+  }
+
+  /** Asks the group's coordinator. All who ask meanwhile get the same finding, so none of them writes before it. */
+  inspect(group: string): Promise<Finding> {
+    if (this.#foreign.has(group)) return Promise.resolve({ is: 'foreign' });
+    const running = this.#inspections.get(group);
+    if (running) return running;
+    const inspection = this.#find(group)
+      .then((finding) => this.#note(group, finding))
+      .finally(() => this.#inspections.delete(group));
+    this.#inspections.set(group, inspection);
+    return inspection;
+  }
+
+  #note(group: string, finding: Finding): Finding {
+    const own = this.#own.get(group);
+    if (own && finding.is === 'own') own.seenAt = performance.now();
+    if (own && finding.is === 'own' && own.writes === 0) own.isProven = true;
+    if (own && finding.is === 'foreign') this.lost.add(group);
+    if (finding.is === 'foreign') this.#foreign.add(group);
+    if (finding.is === 'foreign' || finding.is === 'absent') this.#own.delete(group);
+    return finding;
+  }
+
+  async #find(group: string): Promise<Finding> {
+    const own = this.#own.get(group);
+    const isBeingCreated = own !== undefined && own.writes > 0;
+    const coordinator = await this.brokers.askAny('FindCoordinator', { key: group });
+    if (coordinator.errorCode !== 0) return unknown(coordinator.errorCode);
+    const [described] = (await this.brokers.ask(coordinator, 'DescribeGroups', { groups: [group] })).groups;
+    if (described?.errorCode !== 0) return unknown(described?.errorCode ?? -1);
+    const { groupState, members } = described;
+    if (groupState === 'Dead') {
+      if (isBeingCreated) return { is: 'own', coordinator, members };
+      // DescribeGroups also says this of a group that is not of the classic protocol.
+      const { errorCode, groups } = await this.brokers.ask(coordinator, 'ListGroups', {});
+      if (errorCode !== 0) return unknown(errorCode);
+      return { is: groups.some(({ groupId }) => groupId === group) ? 'foreign' : 'absent' };
+    }
+    if (!own || !members.every((member) => isOwnMember(own, member))) return { is: 'foreign' };
+    const offsets = await this.brokers.ask(coordinator, 'OffsetFetch', { groupId: group, topics: null });
+    if (offsets.errorCode !== 0) return unknown(offsets.errorCode);
+    const isOwn = offsets.topics.every(({ name }) => this.topics.hasCreated(name));
+    return isOwn ? { is: 'own', coordinator, members } : { is: 'foreign' };
+  }
+}
+
+function newGroup(): OwnGroup {
+  return { isProven: false, writes: 0, seenAt: performance.now(), memberIds: new Set(), blindJoins: new Set() };
+}
+
+function isOwnMember({ memberIds, blindJoins }: OwnGroup, { memberId, clientId }: Members[number]): boolean {
+  return memberIds.has(memberId) || [...blindJoins].some((join) => join.clientId === clientId);
+}
+
+function unknown(errorCode: number): Finding {
+  return { is: 'unknown', error: errorName(errorCode) ?? 'UNKNOWN_SERVER_ERROR' };
+}

@@ -1,0 +1,226 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type ErrorName, errorName, errorNumber } from '../codec/error-codes.js';
+import { type Draft, noUuid, type ReplyBody, type RequestBody } from '../codec/messages.js';
+import type { Brokers } from './brokers.js';
+import { forwardLimits } from './forward-limits.js';
+import type { Tell, Verdict } from './verdict.js';
+
+/** As in Kafka, the id counts unless it is `noUuid`. */
+export interface TopicName {
+  readonly name: string | null;
+  readonly topicId: string;
+}
+
+interface OwnTopic {
+  readonly name: string;
+  readonly topicId: string;
+  partitions: number;
+  /** When the cluster has last shown this id under this name. */
+  seenAt: number;
+}
+
+type Listed = ReplyBody<'Metadata'>['topics'][number];
+type NewTopic = RequestBody<'CreateTopics'>['topics'][number];
+type Created = Draft<ReplyBody<'CreateTopics'>['topics'][number]>;
+type Grown = Draft<ReplyBody<'CreatePartitions'>['results'][number]>;
+
+const timeoutMs = forwardLimits.answerMilliseconds / 2;
+const overLimit = {
+  errorCode: errorNumber('POLICY_VIOLATION'),
+  errorMessage: `inbox-sim creates at most ${forwardLimits.partitions} partitions in a real cluster.`,
+};
+/** After these, the cluster may have created the topic or not. */
+const undecided: readonly (ErrorName | null)[] = ['REQUEST_TIMED_OUT', 'UNKNOWN_SERVER_ERROR'];
+
+/** Kafka takes two names for one if they differ only in `.` and `_`. */
+const unified = (name: string) => name.replaceAll('.', '_');
+
+export const byName = (name: string): TopicName => ({ name, topicId: noUuid });
+
+/** A topic is the run's own if the cluster has answered the port's CreateTopics with its id. */
+export class OwnTopics {
+  /** By id, until they are deleted. */
+  readonly #live = new Map<string, OwnTopic>();
+  readonly #byName = new Map<string, OwnTopic>();
+  /** The names of all topics that the run has created, by id. */
+  readonly #created = new Map<string, string>();
+  /** The names of other parties' topics, by unified name and by id. They stay here to the end of the run. */
+  readonly #foreign = new Map<string, string>();
+  /** The port has asked for these topics, and does not know the outcome. */
+  readonly #doubtful = new Set<string>();
+  #last: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    readonly brokers: Brokers,
+    readonly tell: Tell,
+    before: readonly Listed[],
+  ) {
+    for (const topic of before) this.#learn(topic);
+  }
+
+  get live(): readonly Readonly<OwnTopic>[] {
+    return [...this.#live.values()];
+  }
+
+  get doubtful(): readonly string[] {
+    return [...this.#doubtful];
+  }
+
+  nameOf(topicId: string): string | null {
+    return this.#created.get(topicId) ?? null;
+  }
+
+  /** Whether the run has ever created a topic with this name. */
+  hasCreated(name: string): boolean {
+    return [...this.#created.values()].includes(name);
+  }
+
+  /** The last that the run has created under this name or id. */
+  find({ name, topicId }: TopicName): Readonly<OwnTopic> | undefined {
+    return topicId === noUuid ? this.#byName.get(name ?? '') : this.#live.get(topicId);
+  }
+
+  /** Asks the cluster about the topics that it does not know, or has not seen for `trust` milliseconds. */
+  async judge(topics: readonly TopicName[], trust: number = forwardLimits.trustMilliseconds): Promise<Verdict[]> {
+    const now = performance.now();
+    const known = topics.map((topic) => this.#known(topic, now - trust));
+    if (known.every((verdict) => verdict !== undefined)) return known;
+    return this.#inTurn(async () => {
+      const errors = await this.#lookUp(topics.filter((topic) => !this.#known(topic, now - trust)));
+      return topics.map((topic) => {
+        const error = errors.get(topic.topicId === noUuid ? topic.name : topic.topicId) ?? 'LEADER_NOT_AVAILABLE';
+        return this.#known(topic, now - trust) ?? { error };
+      });
+    });
+  }
+
+  #known(topic: TopicName, seenSince: number): Verdict | undefined {
+    const { name, topicId } = topic;
+    const isById = topicId !== noUuid;
+    // Kafka's internal topics start like this, and a cluster creates them only when it needs them.
+    const internal = !isById && name?.startsWith('__') ? name : undefined;
+    const foreign = this.#foreign.get(isById ? `id ${topicId}` : unified(name ?? '')) ?? internal;
+    if (foreign !== undefined)
+      return { error: 'TOPIC_AUTHORIZATION_FAILED', foreign: { what: 'topic', name: foreign } };
+    const own = this.find(topic);
+    if (own && (isById || own.seenAt >= seenSince)) return { error: null };
+    if (isById) return this.#created.has(topicId) ? { error: 'UNKNOWN_TOPIC_ID' } : undefined;
+    return name ? undefined : { error: 'INVALID_TOPIC_EXCEPTION' };
+  }
+
+  /** Returns the errors by name or id. Kafka ignores the names in a request that has ids. */
+  async #lookUp(topics: readonly TopicName[]): Promise<Map<string | null, ErrorName | null>> {
+    const names = topics.filter(({ topicId }) => topicId === noUuid);
+    const ids = topics.filter(({ topicId }) => topicId !== noUuid).map(({ topicId }) => ({ name: null, topicId }));
+    const errors = new Map<string | null, ErrorName | null>();
+    for (const asked of [names, ids].filter(({ length }) => length > 0)) {
+      for (const topic of (await this.brokers.metadata(asked)).topics) {
+        this.#learn(topic);
+        errors.set(asked === ids ? topic.topicId : topic.name, errorName(topic.errorCode));
+      }
+    }
+    return errors;
+  }
+
+  #learn({ name, topicId, errorCode, partitions }: Listed): void {
+    const own = this.#live.get(topicId);
+    if (own && name === own.name) {
+      own.seenAt = performance.now();
+      own.partitions = Math.max(own.partitions, partitions.length);
+    } else if (name && !this.#created.has(topicId) && (errorCode === 0 || topicId !== noUuid)) {
+      this.#foreign.set(unified(name), name).set(`id ${topicId}`, name);
+    }
+  }
+
+  /** Only for names that `judge` has not called foreign. The cluster itself refuses a name that exists by now. */
+  create(topics: readonly NewTopic[], validateOnly: boolean, clientId: string): Promise<Created[]> {
+    return this.#inTurn(async () => {
+      const fits = this.#fitting(topics.map((topic) => Math.max(1, topic.numPartitions, topic.assignments.length)));
+      const refused = topics.filter((_, index) => !fits[index]).map(({ name }) => ({ name, ...overLimit }));
+      const asked = topics.filter((_, index) => fits[index]);
+      if (asked.length === 0) return refused;
+      if (!validateOnly) for (const { name } of asked) this.#doubtful.add(name);
+      const body = { topics: asked, validateOnly, timeoutMs };
+      const reply = await this.brokers.ask(this.brokers.controller, 'CreateTopics', body);
+      for (const { name, topicId, errorCode, numPartitions } of validateOnly ? [] : reply.topics) {
+        const isCreated = errorCode === 0 && topicId !== noUuid;
+        if (isCreated)
+          this.#add({ name, topicId, partitions: Math.max(1, numPartitions), seenAt: -Infinity }, clientId);
+        if (isCreated || (errorCode !== 0 && !undecided.includes(errorName(errorCode)))) this.#doubtful.delete(name);
+      }
+      await this.#waitToSee(reply.topics);
+      return [...reply.topics, ...refused];
+    });
+  }
+
+  #add(topic: OwnTopic, clientId: string): void {
+    this.#live.set(topic.topicId, topic);
+    this.#byName.set(topic.name, topic);
+    this.#created.set(topic.topicId, topic.name);
+    this.tell({ kind: 'topic-created', clientId, topic: topic.name, partitions: topic.partitions });
+  }
+
+  /** A broker learns of a new topic a moment after the controller has answered. */
+  async #waitToSee(topics: readonly TopicName[]): Promise<void> {
+    for (let attempt = 0; attempt < 50; attempt++) {
+      const unseen = topics.filter(({ topicId }) => this.#live.get(topicId)?.seenAt === -Infinity);
+      if (unseen.length === 0) return;
+      if (attempt > 0) await sleep(20);
+      await this.#lookUp(unseen.map(({ name }) => byName(name ?? '')));
+    }
+  }
+
+  /** Which of these numbers of new partitions stay within the limit. */
+  #fitting(counts: readonly number[]): boolean[] {
+    let room = forwardLimits.partitions - this.live.reduce((sum, { partitions }) => sum + partitions, 0);
+    return counts.map((count) => {
+      if (count > room) return false;
+      room -= count;
+      return true;
+    });
+  }
+
+  /** Only for topics that `judge` has just seen. `send` sends the client's CreatePartitions for some of them. */
+  grow<Topic extends { readonly name: string; readonly count: number }>(
+    topics: readonly Topic[],
+    validateOnly: boolean,
+    send: (topics: readonly Topic[]) => Promise<ReplyBody<'CreatePartitions'>>,
+  ): Promise<Grown[]> {
+    return this.#inTurn(async () => {
+      const added = ({ name, count }: Topic) => Math.max(0, count - (this.#byName.get(name)?.partitions ?? 0));
+      const fits = this.#fitting(topics.map(added));
+      const { results } = await send(topics.filter((_, index) => fits[index]));
+      for (const { name, count } of validateOnly ? [] : topics) {
+        const own = this.#byName.get(name);
+        if (!own || !results.some((result) => result.name === name && result.errorCode === 0)) continue;
+        this.tell({ kind: 'partitions-added', topic: name, from: own.partitions, to: count });
+        own.partitions = count;
+      }
+      return [...results, ...topics.filter((_, index) => !fits[index]).map(({ name }) => ({ name, ...overLimit }))];
+    });
+  }
+
+  /** Deletes by id, so it cannot hit a topic that another party has created under the same name. */
+  delete(pick: () => readonly TopicName[]): Promise<ReplyBody<'DeleteTopics'>['responses']> {
+    return this.#inTurn(async () => {
+      const ids = new Set(pick().flatMap((topic) => this.find(topic)?.topicId ?? []));
+      if (ids.size === 0) return [];
+      const topics = [...ids].map((topicId) => ({ topicId }));
+      const { responses } = await this.brokers.ask(this.brokers.controller, 'DeleteTopics', { topics, timeoutMs });
+      for (const { topicId, errorCode } of responses) {
+        const own = this.#live.get(topicId);
+        if (!own || (errorCode !== 0 && errorName(errorCode) !== 'UNKNOWN_TOPIC_ID')) continue;
+        this.#live.delete(topicId);
+        if (this.#byName.get(own.name) === own) this.#byName.delete(own.name);
+      }
+      return responses.map((response) => ({ ...response, name: this.nameOf(response.topicId) }));
+    });
+  }
+
+  /** One at a time, or a look-up could take a topic that the port is creating for another party's. */
+  #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
+    const result = this.#last.then(work);
+    this.#last = result.catch(() => {});
+    return result;
+  }
+}

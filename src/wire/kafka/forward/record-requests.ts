@@ -1,0 +1,136 @@
+import { batchBytes } from '../../../kafka/protocol/batch-size.js';
+import type { RecordBatch } from '../../../kafka/protocol/record-batch.js';
+import { decodeBatches } from '../codec/batches.js';
+import { BrokenBatch } from '../codec/codec-errors.js';
+import { errorName, errorNumber } from '../codec/error-codes.js';
+import { errorReply } from '../codec/error-reply.js';
+import type { WireRequest } from '../codec/frames.js';
+import type { ReplyBody, RequestBody } from '../codec/messages.js';
+import { atPort, type Exchange, type Handlers, reported } from './exchange.js';
+import { byName } from './own-topics.js';
+import { sendAllowed } from './verdict.js';
+
+type ProducedTopics = RequestBody<'Produce'>['topicData'];
+
+/** A request with another replica id would pass for a follower's, and could move the high watermark. */
+const consumer = -1;
+const produceById = 13;
+
+export const recordRequests: Handlers<'Produce' | 'Fetch' | 'ListOffsets' | 'OffsetForLeaderEpoch' | 'DeleteRecords'> =
+  {
+    async Produce(request, exchange) {
+      const { transactionalId, topicData } = request.body;
+      if (transactionalId) {
+        exchange.refuse({ reason: 'transactions' });
+        return errorReply<'Produce'>(request, 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED');
+      }
+      const verdicts = reported(exchange, await exchange.topics.judge(topicData));
+      return sendAllowed(request, ['topicData', 'responses'], verdicts, (allowed) =>
+        produce(request, exchange, allowed).catch((error: unknown) => {
+          if (!(error instanceof BrokenBatch)) throw error;
+          if (error.errorName === 'MESSAGE_TOO_LARGE') exchange.refuse({ reason: 'limit', limit: 'unpackedBytes' });
+          else exchange.refuse({ reason: 'broken-batch', detail: error.message });
+          const refused = { ...request, body: { ...request.body, topicData: allowed } };
+          return errorReply<'Produce'>(refused, error.errorName, error.message);
+        }),
+      );
+    },
+
+    /** Declines fetch sessions, in which a request no longer names its partitions. */
+    async Fetch(request, exchange) {
+      const { body } = request;
+      if (body.sessionEpoch > 0) return { errorCode: errorNumber('FETCH_SESSION_ID_NOT_FOUND') };
+      const names = body.topics.map(({ topic, topicId }) => ({ name: topic, topicId }));
+      const verdicts = reported(exchange, await exchange.topics.judge(names));
+      return sendAllowed(request, ['topics', 'responses'], verdicts, async (topics) => {
+        const reply = await exchange.send({
+          topics,
+          replicaId: consumer,
+          replicaState: {},
+          clusterId: null,
+          sessionId: 0,
+          sessionEpoch: -1,
+          forgottenTopicsData: [],
+        });
+        const nodeEndpoints = await Promise.all(reply.nodeEndpoints.map((node) => atPort(exchange, node)));
+        return { ...reply, sessionId: 0, nodeEndpoints };
+      });
+    },
+
+    async ListOffsets(request, exchange) {
+      const verdicts = await exchange.topics.judge(request.body.topics.map(({ name }) => byName(name)));
+      return sendAllowed(request, ['topics', 'topics'], reported(exchange, verdicts), (topics) =>
+        exchange.send({ topics, replicaId: consumer }),
+      );
+    },
+
+    async OffsetForLeaderEpoch(request, exchange) {
+      const verdicts = await exchange.topics.judge(request.body.topics.map(({ topic }) => byName(topic)));
+      return sendAllowed(request, ['topics', 'topics'], reported(exchange, verdicts), (topics) =>
+        exchange.send({ topics, replicaId: consumer }),
+      );
+    },
+
+    async DeleteRecords(request, exchange) {
+      const names = request.body.topics.map(({ name }) => byName(name));
+      const verdicts = reported(exchange, await exchange.topics.judge(names, 0));
+      return sendAllowed(request, ['topics', 'topics'], verdicts, async (topics) => {
+        const reply = await exchange.send({ topics });
+        for (const { name, partitions } of reply.topics) {
+          const topic = exchange.topics.find(byName(name));
+          for (const { partitionIndex, lowWatermark, errorCode } of partitions)
+            if (topic && errorCode === 0) exchange.logEvents.recordsDeleted(topic, partitionIndex, lowWatermark);
+        }
+        return reply;
+      });
+    },
+  };
+
+/**
+ * Names the topics by id if the cluster can take that, whatever the client's version. Asks for a reply even with
+ * acks=0, because only the reply shows the offset.
+ */
+async function produce(
+  { clientId, version, body }: WireRequest<'Produce'>,
+  exchange: Exchange<'Produce'>,
+  allowed: ProducedTopics,
+): Promise<ReplyBody<'Produce'>> {
+  const topicData = allowed.map((topic) => {
+    const { name, topicId } = exchange.topics.find(topic) ?? topic;
+    return { name, topicId, partitionData: topic.partitionData };
+  });
+  const batches = await batchesOf(topicData, exchange.host.limits.unpackedBytes);
+  const sentVersion = exchange.brokers.has('Produce', produceById) ? Math.max(version, produceById) : version;
+  const reply = await exchange.send({ topicData, transactionalId: null, acks: body.acks || 1 }, sentVersion);
+  const sent = new Map(topicData.map((topic) => [sentVersion < produceById ? topic.name : topic.topicId, topic]));
+  const responses = reply.responses.map((response) => {
+    const { name, topicId } = sent.get(response.name || response.topicId) ?? response;
+    for (const stored of response.partitionResponses) {
+      const batch = batches.get(`${topicId} ${stored.index}`);
+      if (batch && stored.errorCode === 0) exchange.logEvents.produced(clientId, { name, topicId }, stored, batch);
+    }
+    const partitionResponses = response.partitionResponses.map((stored) =>
+      version < produceById && errorName(stored.errorCode) === 'UNKNOWN_TOPIC_ID'
+        ? { ...stored, errorCode: errorNumber('UNKNOWN_TOPIC_OR_PARTITION') }
+        : stored,
+    );
+    return { name, topicId, partitionResponses };
+  });
+  const nodeEndpoints = await Promise.all(reply.nodeEndpoints.map((node) => atPort(exchange, node)));
+  return { ...reply, responses, nodeEndpoints };
+}
+
+/** By topic id and partition. A broker takes exactly one batch for a partition. */
+async function batchesOf(topics: ProducedTopics, maxUnpackedBytes: number): Promise<Map<string, RecordBatch>> {
+  const batches = new Map<string, RecordBatch>();
+  let room = maxUnpackedBytes;
+  for (const { topicId, partitionData } of topics) {
+    for (const { index, records } of partitionData) {
+      for (const batch of await decodeBatches(records ?? new Uint8Array(), room)) {
+        room -= batchBytes(batch);
+        batches.set(`${topicId} ${index}`, batch);
+      }
+    }
+  }
+  return batches;
+}

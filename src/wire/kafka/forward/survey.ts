@@ -1,0 +1,90 @@
+import { connect } from 'node:tls';
+import type { Address, Cluster } from '../cluster.js';
+import { errorName } from '../codec/error-codes.js';
+import { type ApiName, apiNames, apis, type ReplyBody } from '../codec/messages.js';
+import { addressText, SocketFailure } from './broker-socket.js';
+import { type Brokers, type OwnApi, ownVersions } from './brokers.js';
+import { ClusterUnavailable } from './cluster-unavailable.js';
+
+/** What the cluster had before the run. */
+export interface Survey {
+  readonly topics: ReplyBody<'Metadata'>['topics'];
+  readonly groups: readonly string[];
+}
+
+/** The port itself refuses these. */
+const neverForwarded: readonly ApiName[] = ['SaslHandshake', 'ConsumerGroupHeartbeat'];
+
+/** Without DeleteGroups the run's groups stay, and the cleanup says so. */
+const optional: readonly ApiName[] = ['SaslHandshake', 'DeleteGroups'];
+
+/** Learns the brokers and their versions, and lists topics and groups. Throws `ClusterUnavailable`. */
+export async function survey(brokers: Brokers): Promise<Survey> {
+  try {
+    await agreeOnVersions(brokers, brokers.addressOf(null));
+    const { topics, errorCode } = await brokers.metadata(null);
+    if (errorCode !== 0 || brokers.addresses.length === 0)
+      throw cannotList(brokers.addressOf(null), `Metadata: ${errorName(errorCode) ?? 'no brokers'}`);
+    const groups = await Promise.all(brokers.addresses.map((address) => groupsOf(brokers, address)));
+    return { topics, groups: groups.flat() };
+  } catch (error) {
+    if (!(error instanceof SocketFailure)) throw error;
+    throw new ClusterUnavailable(await diagnose(brokers, error), addressText(error.address), error.message);
+  }
+}
+
+async function groupsOf(brokers: Brokers, address: Address): Promise<string[]> {
+  await agreeOnVersions(brokers, address);
+  const { errorCode, groups } = await brokers.ask(address, 'ListGroups', {});
+  if (errorCode !== 0) throw cannotList(address, `ListGroups: ${errorName(errorCode)}`);
+  return groups.map(({ groupId }) => groupId);
+}
+
+function cannotList(address: Address, detail: string): ClusterUnavailable {
+  return new ClusterUnavailable('cannot-list', addressText(address), detail);
+}
+
+/** Narrows the versions to those that this broker has too. */
+async function agreeOnVersions(brokers: Brokers, address: Address): Promise<void> {
+  const { apiKeys } = await brokers.ask(address, 'ApiVersions', {});
+  const known = brokers.versions.size > 0 ? brokers.versions : codecVersions();
+  const common = new Map(
+    [...known].flatMap(([api, ours]) => {
+      const theirs = apiKeys.find(({ apiKey }) => apiKey === apis[api].key);
+      if (theirs === undefined) return [];
+      const range = { min: Math.max(ours.min, theirs.minVersion), max: Math.min(ours.max, theirs.maxVersion) };
+      return range.min <= range.max ? [[api, range] as const] : [];
+    }),
+  );
+  for (const api of Object.keys(ownVersions) as OwnApi[]) {
+    const [range, needed] = [common.get(api), ownVersions[api]];
+    if (optional.includes(api) || (range && range.max >= needed.min && range.min <= needed.max)) continue;
+    throw new ClusterUnavailable('too-old', addressText(address), `no ${api} v${needed.min}`);
+  }
+  brokers.versions = common;
+}
+
+function codecVersions(): Cluster['versions'] {
+  const names = apiNames.filter((api) => !neverForwarded.includes(api));
+  return new Map(names.map((api) => [api, { min: apis[api].minVersion, max: apis[api].maxVersion }]));
+}
+
+/** A listener that wants SASL answers ApiVersions and hangs up at the next request. One that wants TLS does at once. */
+async function diagnose(brokers: Brokers, { kind, address }: SocketFailure): Promise<ClusterUnavailable['reason']> {
+  if (kind === 'unreachable') return kind;
+  const handshake = await brokers.ask(address, 'SaslHandshake', { mechanism: '' }).catch(() => null);
+  if (handshake === null) return (await speaksTls(address)) ? 'tls' : 'not-kafka';
+  return errorName(handshake.errorCode) === 'UNSUPPORTED_SASL_MECHANISM' ? 'sasl' : 'cannot-list';
+}
+
+/** An alert about the handshake, or a certificate that we do not trust, is an answer in TLS too. */
+function speaksTls({ host, port }: Address): Promise<boolean> {
+  const socket = connect({ host, port, timeout: 2000 });
+  return new Promise<boolean>((resolve) => {
+    socket
+      .on('secureConnect', () => resolve(true))
+      .on('error', ({ code }: NodeJS.ErrnoException) => resolve(/ALERT|CERT|UNABLE_TO_/.test(code ?? '')))
+      .on('timeout', () => resolve(false))
+      .on('close', () => resolve(false));
+  }).finally(() => socket.destroy());
+}

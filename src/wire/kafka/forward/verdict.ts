@@ -1,0 +1,38 @@
+import type { Emit } from '../../../kafka/broker/broker-event.js';
+import type { ErrorName } from '../codec/error-codes.js';
+import { errorReply } from '../codec/error-reply.js';
+import type { WireRequest } from '../codec/frames.js';
+import type { ApiName, Draft, ReplyBody, RequestBody } from '../codec/messages.js';
+
+/** Reports a change in the cluster. */
+export type Tell = (change: Parameters<Emit>[0]) => void;
+
+/** Whether the part of a request that names one topic or group may go to the cluster. It may if `error` is null. */
+export interface Verdict {
+  readonly error: ErrorName | null;
+  readonly foreign?: { readonly what: 'topic' | 'group'; readonly name: string };
+}
+
+type Lists = Readonly<Record<PropertyKey, readonly unknown[] | undefined>>;
+
+/**
+ * Gives `send` only the allowed items of the request's `list`, and adds an error for each other item to the reply's
+ * `replyList`, as a broker with ACLs does. There is one verdict for each item.
+ */
+export async function sendAllowed<A extends ApiName, List extends keyof RequestBody<A>>(
+  request: { readonly api: A; readonly body: RequestBody<A> },
+  [list, replyList]: readonly [List, keyof ReplyBody<A>],
+  verdicts: readonly Verdict[],
+  send: (allowed: RequestBody<A>[List]) => Promise<Draft<ReplyBody<A>>>,
+): Promise<Draft<ReplyBody<A>>> {
+  if (verdicts.every(({ error }) => error === null)) return send(request.body[list]);
+  const items = request.body[list] as readonly unknown[];
+  const allowed = items.filter((_, index) => verdicts[index]?.error === null);
+  const reply = (allowed.length > 0 ? await send(allowed as RequestBody<A>[List]) : {}) as Lists;
+  const refused = verdicts.flatMap(({ error }, index) => {
+    if (error === null) return [];
+    const part = { ...request, body: { ...request.body, [list]: [items[index]] } } as unknown as WireRequest;
+    return (errorReply(part, error) as Lists)[replyList] ?? [];
+  });
+  return { ...reply, [replyList]: [...(reply[replyList] ?? []), ...refused] } as Draft<ReplyBody<A>>;
+}
