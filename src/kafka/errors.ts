@@ -2,26 +2,39 @@
 export type BrokerErrorName =
   | 'COORDINATOR_NOT_AVAILABLE'
   | 'FENCED_INSTANCE_ID'
+  | 'FENCED_LEADER_EPOCH'
   | 'GROUP_ID_NOT_FOUND'
+  | 'GROUP_MAX_SIZE_REACHED'
   | 'ILLEGAL_GENERATION'
   | 'INCONSISTENT_GROUP_PROTOCOL'
+  | 'INVALID_COMMIT_OFFSET_SIZE'
+  | 'INVALID_CONFIG'
   | 'INVALID_GROUP_ID'
   | 'INVALID_PARTITIONS'
   | 'INVALID_PRODUCER_EPOCH'
   | 'INVALID_RECORD'
+  | 'INVALID_REPLICA_ASSIGNMENT'
+  | 'INVALID_REPLICATION_FACTOR'
   | 'INVALID_REQUEST'
   | 'INVALID_REQUIRED_ACKS'
   | 'INVALID_SESSION_TIMEOUT'
   | 'INVALID_TIMESTAMP'
+  | 'INVALID_TOPIC_EXCEPTION'
   | 'MEMBER_ID_REQUIRED'
+  | 'MESSAGE_TOO_LARGE'
   | 'NOT_LEADER_OR_FOLLOWER'
   | 'OFFSET_METADATA_TOO_LARGE'
   | 'OFFSET_OUT_OF_RANGE'
   | 'OUT_OF_ORDER_SEQUENCE_NUMBER'
+  | 'POLICY_VIOLATION'
   | 'REBALANCE_IN_PROGRESS'
   | 'RECORD_LIST_TOO_LARGE'
   | 'REQUEST_TIMED_OUT'
+  | 'TOPIC_ALREADY_EXISTS'
+  | 'UNKNOWN_LEADER_EPOCH'
   | 'UNKNOWN_MEMBER_ID'
+  | 'UNKNOWN_SERVER_ERROR'
+  | 'UNKNOWN_TOPIC_ID'
   | 'UNKNOWN_TOPIC_OR_PARTITION';
 
 /** The `errorCode` of a reply; null for success. */
@@ -70,19 +83,25 @@ const exceptions: Readonly<Record<string, string>> = {
   COORDINATOR_NOT_AVAILABLE: 'CoordinatorNotAvailableException',
   CORRUPT_MESSAGE: 'CorruptRecordException',
   FENCED_INSTANCE_ID: 'FencedInstanceIdException',
+  FENCED_LEADER_EPOCH: 'FencedLeaderEpochException',
   GROUP_AUTHORIZATION_FAILED: 'GroupAuthorizationException',
   GROUP_ID_NOT_FOUND: 'GroupIdNotFoundException',
   GROUP_MAX_SIZE_REACHED: 'GroupMaxSizeReachedException',
   ILLEGAL_GENERATION: 'IllegalGenerationException',
   INCONSISTENT_GROUP_PROTOCOL: 'InconsistentGroupProtocolException',
+  INVALID_COMMIT_OFFSET_SIZE: 'InvalidCommitOffsetSizeException',
+  INVALID_CONFIG: 'InvalidConfigurationException',
   INVALID_GROUP_ID: 'InvalidGroupIdException',
   INVALID_PARTITIONS: 'InvalidPartitionsException',
   INVALID_PRODUCER_EPOCH: 'InvalidProducerEpochException',
   INVALID_RECORD: 'InvalidRecordException',
+  INVALID_REPLICA_ASSIGNMENT: 'InvalidReplicaAssignmentException',
+  INVALID_REPLICATION_FACTOR: 'InvalidReplicationFactorException',
   INVALID_REQUEST: 'InvalidRequestException',
   INVALID_REQUIRED_ACKS: 'InvalidRequiredAcksException',
   INVALID_SESSION_TIMEOUT: 'InvalidSessionTimeoutException',
   INVALID_TIMESTAMP: 'InvalidTimestampException',
+  INVALID_TOPIC_EXCEPTION: 'InvalidTopicException',
   KAFKA_STORAGE_ERROR: 'KafkaStorageException',
   LEADER_NOT_AVAILABLE: 'LeaderNotAvailableException',
   MEMBER_ID_REQUIRED: 'MemberIdRequiredException',
@@ -97,9 +116,12 @@ const exceptions: Readonly<Record<string, string>> = {
   REBALANCE_IN_PROGRESS: 'RebalanceInProgressException',
   RECORD_LIST_TOO_LARGE: 'RecordBatchTooLargeException',
   REQUEST_TIMED_OUT: 'TimeoutException',
+  TOPIC_ALREADY_EXISTS: 'TopicExistsException',
   TOPIC_AUTHORIZATION_FAILED: 'TopicAuthorizationException',
+  UNKNOWN_LEADER_EPOCH: 'UnknownLeaderEpochException',
   UNKNOWN_MEMBER_ID: 'UnknownMemberIdException',
   UNKNOWN_SERVER_ERROR: 'UnknownServerException',
+  UNKNOWN_TOPIC_ID: 'UnknownTopicIdException',
   UNKNOWN_TOPIC_OR_PARTITION: 'UnknownTopicOrPartitionException',
 } satisfies Record<NonNullable<ErrorCode>, string>;
 

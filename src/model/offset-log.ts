@@ -50,13 +50,13 @@ export class OffsetLog<Entry> {
 
   /** The entry that spans `offset`, or else the next one. It may lie above the high watermark. */
   firstFrom(offset: number): Entry | undefined {
-    return this.#entries[this.#countBelow(offset, this.#lastOffsetOf)];
+    return this.#entries[this.countBelow(offset, this.#lastOffsetOf)];
   }
 
   /** The entries that span an offset from `from` up to, but not including, `to`. */
   between(from: number, to = this.#end): Entry[] {
     if (from >= to) return [];
-    return this.#entries.slice(this.#countBelow(from, this.#lastOffsetOf), this.#countBelow(to, this.#firstOffsetOf));
+    return this.#entries.slice(this.countBelow(from, this.#lastOffsetOf), this.countBelow(to, this.#firstOffsetOf));
   }
 
   /** An entry above the log end leaves a gap before it. */
@@ -76,7 +76,7 @@ export class OffsetLog<Entry> {
   deleteBefore(start: number): Entry[] {
     this.#start = Math.max(this.#start, start);
     this.extendTo(start);
-    return this.#entries.splice(0, this.#countBelow(start, this.#lastOffsetOf));
+    return this.#entries.splice(0, this.countBelow(start, this.#lastOffsetOf));
   }
 
   /** Sets the log end and returns the lost entries. A batch that spans `end` is lost whole. */
@@ -84,7 +84,7 @@ export class OffsetLog<Entry> {
     this.#start = Math.min(this.#start, end);
     this.#end = end;
     if (this.#followerEnd !== null) this.#followerEnd = Math.min(this.#followerEnd, end);
-    return this.#entries.splice(this.#countBelow(end, this.#lastOffsetOf));
+    return this.#entries.splice(this.countBelow(end, this.#lastOffsetOf));
   }
 
   /** The follower stops fetching, so the high watermark stays where it is (rule P3). */
@@ -97,11 +97,12 @@ export class OffsetLog<Entry> {
     this.#followerEnd = null;
   }
 
-  #countBelow(offset: number, offsetOf: (entry: Entry) => number): number {
+  /** How many entries have a value below `limit`. The values must not fall along the log. */
+  countBelow(limit: number, measure: (entry: Entry) => number): number {
     let [low, high] = [0, this.#entries.length];
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if (offsetOf(this.#entries[middle] as Entry) < offset) low = middle + 1;
+      if (measure(this.#entries[middle] as Entry) < limit) low = middle + 1;
       else high = middle;
     }
     return low;

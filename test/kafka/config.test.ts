@@ -37,6 +37,8 @@ test("the defaults are Kafka's", () => {
     'message.timestamp.after.max.ms': 3_600_000,
   });
   expect(configure(brokerSettings, {})).toEqual({
+    'auto.create.topics.enable': true,
+    'num.partitions': 1,
     'group.initial.rebalance.delay.ms': 3000,
     'group.min.session.timeout.ms': 6000,
     'group.max.session.timeout.ms': 1_800_000,

@@ -138,9 +138,10 @@ describe('a log with gaps', () => {
   test('can start inside a batch, whose earlier records ListOffsets then ignores', () => {
     const { client } = withGaps();
     client.send('DeleteRecords', { topics: [{ name: 't', partitions: [{ partitionIndex: 0, offset: 2 }] }] });
-    const partitions = [-2, -1, 0, 1].map((timestamp) => ({ partitionIndex: 0, timestamp }));
-    const [reply] = client.send('ListOffsets', { topics: [{ name: 't', partitions }] });
-    expect(reply?.topics[0]?.partitions.map(({ offset }) => offset)).toEqual([2, 10, 3, 7]);
+    const replies = [-2, -1, 0, 1].flatMap((timestamp) =>
+      client.send('ListOffsets', { topics: [{ name: 't', partitions: [{ partitionIndex: 0, timestamp }] }] }),
+    );
+    expect(replies.map(({ topics }) => topics[0]?.partitions[0]?.offset)).toEqual([2, 10, 3, 7]);
   });
 
   test('loses whole segments to retention', () => {

@@ -1,6 +1,7 @@
 import type { BrokerConfig } from '../config/broker-config.js';
 import type { Emit } from './broker-event.js';
 import type { GroupCoordinator } from './group-coordinator.js';
+import type { Memory } from './memory.js';
 import type { OffsetStore } from './offset-store.js';
 import type { Outages } from './outages.js';
 import type { Replies } from './replies.js';
@@ -14,6 +15,7 @@ export interface BrokerState {
   readonly offsets: OffsetStore;
   readonly outages: Outages;
   readonly replies: Replies;
+  readonly memory: Memory;
   readonly emit: Emit;
   lastProducerId: number;
 }

@@ -1,30 +1,39 @@
 import { present } from '../../base/assert.js';
 import { earliest, type Instant } from '../../base/time.js';
 import { eventIdOf } from '../../model/event-id.js';
-import { type BrokerOverrides, brokerSettings, type TopicOverrides, topicSettings } from '../config/broker-config.js';
+import { type BrokerOverrides, brokerSettings, type TopicOverrides } from '../config/broker-config.js';
 import { configure } from '../config/settings.js';
+import { scenarioSetup } from '../config/topic-setup.js';
 import type { Api, Endpoint, Reply, Request, Respond } from '../protocol/api.js';
 import type { RecordBatch } from '../protocol/record-batch.js';
 import type { BrokerEvent, Emit, GroupView } from './broker-event.js';
 import type { BrokerState } from './broker-state.js';
 import { type FingerprintScope, fingerprintOf } from './fingerprint.js';
 import { GroupCoordinator } from './group-coordinator.js';
+import { Memory, memoryOfState } from './memory.js';
 import { type CommittedOffset, OffsetStore } from './offset-store.js';
 import { type EventIdReader, Outages } from './outages.js';
 import type { PartitionLog } from './partition-log.js';
+import { syncErrorReply } from './rebalancer.js';
 import { Replies } from './replies.js';
 import { createPartitions } from './requests/create-partitions.js';
+import { createTopics } from './requests/create-topics.js';
 import { deleteRecords } from './requests/delete-records.js';
+import { deleteTopics } from './requests/delete-topics.js';
+import { describeConfigs } from './requests/describe-configs.js';
+import { describeGroups } from './requests/describe-groups.js';
 import { fetch } from './requests/fetch.js';
 import { heartbeat } from './requests/heartbeat.js';
 import { impliedHeartbeats } from './requests/implied-heartbeats.js';
 import { initProducerId } from './requests/init-producer-id.js';
 import { joinGroup } from './requests/join-group.js';
 import { leaveGroup } from './requests/leave-group.js';
+import { listGroups } from './requests/list-groups.js';
 import { listOffsets } from './requests/list-offsets.js';
 import { metadata } from './requests/metadata.js';
 import { offsetCommit } from './requests/offset-commit.js';
 import { offsetFetch } from './requests/offset-fetch.js';
+import { offsetForLeaderEpoch } from './requests/offset-for-leader-epoch.js';
 import { produce } from './requests/produce.js';
 import { syncGroup } from './requests/sync-group.js';
 import { Retention } from './retention.js';
@@ -38,17 +47,23 @@ function neverWaits<A extends Api>(replyTo: (state: BrokerState, request: Reques
 
 const handlers: { readonly [A in Api]: Handler<A> } = {
   CreatePartitions: neverWaits(createPartitions),
+  CreateTopics: neverWaits(createTopics),
   DeleteRecords: neverWaits(deleteRecords),
+  DeleteTopics: neverWaits(deleteTopics),
+  DescribeConfigs: neverWaits(describeConfigs),
+  DescribeGroups: neverWaits(describeGroups),
   Fetch: fetch,
   Heartbeat: neverWaits(heartbeat),
   ImpliedHeartbeats: neverWaits(impliedHeartbeats),
   InitProducerId: neverWaits(initProducerId),
   JoinGroup: joinGroup,
   LeaveGroup: neverWaits(leaveGroup),
+  ListGroups: neverWaits(listGroups),
   ListOffsets: neverWaits(listOffsets),
   Metadata: neverWaits(metadata),
   OffsetCommit: neverWaits(offsetCommit),
   OffsetFetch: neverWaits(offsetFetch),
+  OffsetForLeaderEpoch: neverWaits(offsetForLeaderEpoch),
   Produce: produce,
   SyncGroup: syncGroup,
 };
@@ -77,6 +92,7 @@ export class Broker implements Endpoint {
       offsets: new OffsetStore(),
       outages: this.outages,
       replies,
+      memory: new Memory(() => this.storedBytes()),
       emit,
       lastProducerId: 0,
     };
@@ -85,8 +101,14 @@ export class Broker implements Endpoint {
 
   handle<A extends Api>(request: Request<A>, respond: Respond<A>): void {
     if (this.outages.isDown && !request.ignoresOutage) return;
+    this.#state.memory.beginRequest();
     handlers[request.api](this.#state, request, respond);
     this.#state.replies.flush(request.now);
+  }
+
+  /** Drops the waiting Fetch or Produce that was to be answered through `respond`, because its client has gone. */
+  abandon<A extends Api>(respond: Respond<A>): void {
+    this.#state.replies.abandon(respond);
   }
 
   /** When the broker next needs a tick; null if it has no timer running. Any request can change this. */
@@ -95,7 +117,7 @@ export class Broker implements Endpoint {
     return earliest([coordinator.nextInstant(), replies.nextInstant(), this.#retention.nextInstant()]);
   }
 
-  /** Fires the timers that are due at `now`. Skip no `nextInstant`; `Network.tick` shows how. */
+  /** Fires the timers that are due at `now`. On a virtual clock, skip no `nextInstant`; `Network.tick` shows how. */
   tick(now: Instant): void {
     const { coordinator, replies } = this.#state;
     coordinator.tick(now);
@@ -120,7 +142,29 @@ export class Broker implements Endpoint {
 
   /** @throws KafkaRefusal ConfigException */
   createTopic(topic: string, partitions: number, config: TopicOverrides = {}, now = this.#retention.startedAt): void {
-    this.#state.topics.growTo(topic, partitions, configure(topicSettings, config), now);
+    this.#state.topics.create(topic, partitions, scenarioSetup(config), now);
+  }
+
+  /** From now on, a request that would take the state past `bytes` of memory fails and calls `onRefusal`. */
+  limitMemory(bytes: number, onRefusal: () => void): void {
+    this.#state.memory.limit(bytes, onRefusal);
+  }
+
+  /** An estimate, from above, of the memory that the state takes. */
+  storedBytes(): number {
+    const { topics, coordinator, offsets } = this.#state;
+    return memoryOfState(topics.all(), coordinator.groups(), offsets);
+  }
+
+  /** Removes the member, if it is there, as the end of its session would (rule G4). */
+  expireMember(groupId: string, memberId: string, now: Instant): void {
+    const { coordinator, replies } = this.#state;
+    const group = coordinator.group(groupId);
+    const member = group?.members.get(memberId);
+    if (!group || !member) return;
+    coordinator.rebalancer.replyToSync(member, syncErrorReply('UNKNOWN_MEMBER_ID'), now);
+    coordinator.rebalancer.remove(group, member, 'session-timeout', now);
+    replies.flush(now);
   }
 
   /**
@@ -151,6 +195,16 @@ export class Broker implements Endpoint {
       if (log.end < from) this.#state.emit({ kind: 'log-truncated', topic, partition, from, to: log.end }, now);
     }
     this.#state.replies.flush(now);
+  }
+
+  /** Null if no topic has this id. */
+  topicName(topicId: string): string | null {
+    return this.#state.topics.withId(topicId)?.name ?? null;
+  }
+
+  /** Null if the topic does not exist. */
+  topicId(topic: string): string | null {
+    return this.#state.topics.named(topic)?.id ?? null;
   }
 
   /** Empty if the topic does not exist. */

@@ -7,7 +7,8 @@ import { type Group, type Member, noBytes } from './group.js';
 /** Whether the client shares a protocol with all members (`ClassicGroup.supportsProtocols`). */
 export function fitsGroup(group: Group | undefined, { protocolType, protocols }: JoinGroupRequest): boolean {
   if (!group || group.state === 'Empty') return protocolType !== '' && protocols.length > 0;
-  return protocolType === group.protocolType && protocols.some(({ name }) => isSupportedByAll(group, name));
+  const isShared = sharedBy(group);
+  return protocolType === group.protocolType && protocols.some(isShared);
 }
 
 /**
@@ -16,8 +17,9 @@ export function fitsGroup(group: Group | undefined, { protocolType, protocols }:
  */
 export function selectProtocol(group: Group): string | null {
   const votes = new Map<string, number>();
+  const isShared = sharedBy(group);
   for (const { protocols } of group.members.values()) {
-    const vote = protocols.find(({ name }) => isSupportedByAll(group, name));
+    const vote = protocols.find(isShared);
     if (vote) votes.set(vote.name, (votes.get(vote.name) ?? 0) + 1);
   }
   const most = Math.max(...votes.values());
@@ -47,6 +49,11 @@ export function subscribedTopicsOf(group: Group): ReadonlySet<string> | null {
   return topics.every((each) => each !== null) ? new Set(topics.flat()) : null;
 }
 
-function isSupportedByAll({ members }: Group, name: string): boolean {
-  return [...members.values()].every(({ protocols }) => protocols.some((protocol) => protocol.name === name));
+/** A test of whether all members support a protocol. */
+function sharedBy({ members }: Group): (protocol: GroupProtocol) => boolean {
+  const supporters = new Map<string, number>();
+  for (const { protocols } of members.values())
+    for (const name of new Set(protocols.map((each) => each.name)))
+      supporters.set(name, (supporters.get(name) ?? 0) + 1);
+  return ({ name }) => (supporters.get(name) ?? 0) === members.size;
 }

@@ -108,7 +108,7 @@ export class Group {
   }
 
   get rebalanceTimeout(): number {
-    return Math.max(0, ...[...this.members.values()].map(({ rebalanceTimeout }) => rebalanceTimeout));
+    return [...this.members.values()].reduce((most, { rebalanceTimeout }) => Math.max(most, rebalanceTimeout), 0);
   }
 
   get allHaveJoined(): boolean {

@@ -6,6 +6,8 @@ export interface CommittedOffset {
   readonly partition: number;
   /** The next offset that the group will read (rule C1). */
   readonly offset: number;
+  /** The leader epoch of the last record read, or -1. */
+  readonly leaderEpoch: number;
   readonly metadata: string;
   readonly committedAt: Instant;
 }
@@ -24,7 +26,14 @@ export class OffsetStore {
   }
 
   delete(group: string, { topic, partition }: CommittedOffset): void {
-    this.#groups.get(group)?.delete(keyOf(topic, partition));
+    const offsets = this.#groups.get(group);
+    offsets?.delete(keyOf(topic, partition));
+    if (offsets?.size === 0) this.#groups.delete(group);
+  }
+
+  deleteTopics(topics: ReadonlySet<string>): void {
+    for (const group of this.#groups.keys())
+      for (const committed of this.of(group)) if (topics.has(committed.topic)) this.delete(group, committed);
   }
 
   /** The group's offsets, ordered by each partition's first commit. */

@@ -21,6 +21,16 @@ const batchesKept = 5;
 /** A partition's state for deduplicating and ordering the batches of idempotent producers (rules P5, P6). */
 export class ProducerState {
   readonly #producers = new Map<number, KnownProducer>();
+  #nameLengths = 0;
+
+  get count(): number {
+    return this.#producers.size;
+  }
+
+  /** The length of all the client ids that it has kept. */
+  get nameLengths(): number {
+    return this.#nameLengths;
+  }
 
   /**
    * Returns the original's place for a retry, or null for a new batch in sequence. The first batch of an unknown
@@ -34,8 +44,7 @@ export class ProducerState {
     if (epoch < producer.epoch)
       throw new KafkaRefusal('INVALID_PRODUCER_EPOCH', `epoch ${epoch} is older than ${producer.epoch}`);
     const earlier = epoch === producer.epoch ? producer.batches : [];
-    const next = nextSequenceOf(batch);
-    const original = earlier.find((each) => each.baseSequence === baseSequence && each.nextSequence === next);
+    const original = originalOf(batch, producer);
     if (original) return original;
     const expected = earlier.at(-1)?.nextSequence ?? 0;
     if (baseSequence === expected) return null;
@@ -43,6 +52,10 @@ export class ProducerState {
       'OUT_OF_ORDER_SEQUENCE_NUMBER',
       `sequence number ${baseSequence} came where ${expected} was the next`,
     );
+  }
+
+  isRetry(batch: RecordBatch): boolean {
+    return originalOf(batch, this.#producers.get(batch.producerId)) !== undefined;
   }
 
   /** Ignores the batch of a producer that is not idempotent. */
@@ -53,6 +66,7 @@ export class ProducerState {
     const earlier = producer?.epoch === epoch ? producer.batches : [];
     const place = { baseOffset, lastOffset: lastOffsetOf(batch), timestamp: maxTimestampOf(batch) };
     const batches = [...earlier, { ...place, baseSequence, nextSequence: nextSequenceOf(batch) }];
+    this.#nameLengths += clientId.length - (producer?.clientId.length ?? 0);
     this.#producers.set(producerId, { clientId, epoch, batches: batches.slice(-batchesKept) });
   }
 
@@ -71,6 +85,12 @@ export class ProducerState {
       .filter((producer) => producer.clientId === clientId)
       .map(({ epoch, batches }) => [epoch, batches.map(({ baseSequence, baseOffset }) => [baseSequence, baseOffset])]);
   }
+}
+
+function originalOf(batch: RecordBatch, producer: KnownProducer | undefined): BatchPlace | undefined {
+  if (producer?.epoch !== batch.producerEpoch) return undefined;
+  const next = nextSequenceOf(batch);
+  return producer.batches.find((each) => each.baseSequence === batch.baseSequence && each.nextSequence === next);
 }
 
 /** Sequence numbers start again at 0 after the largest int32. */

@@ -1,8 +1,13 @@
 import { earliest, type Instant } from '../../base/time.js';
+import type { PartitionLog } from './partition-log.js';
 
 /** A Fetch that waits for records, or a Produce that waits for the follower. Kafka calls it a delayed operation. */
 interface Wait {
+  /** The callback that came with the request. */
+  readonly sender: object;
   readonly deadline: Instant;
+  /** Only a change of one of these can make it ready. */
+  readonly logs: readonly PartitionLog[];
   isReady(): boolean;
   respond(now: Instant): void;
 }
@@ -10,7 +15,9 @@ interface Wait {
 /** The replies that are not sent yet. They go out only after the current request or tick is fully applied. */
 export class Replies {
   readonly #queue: (() => void)[] = [];
-  readonly #waits = new Set<Wait>();
+  /** Each wait with the watcher that it has on its logs. */
+  readonly #waits = new Map<Wait, () => void>();
+  readonly #changed = new Set<Wait>();
   #flushing = false;
 
   queue(respond: () => void): void {
@@ -19,19 +26,28 @@ export class Replies {
 
   /** Responds as soon as the request is ready, or else at its deadline. */
   wait(wait: Wait, now: Instant): void {
-    if (wait.deadline <= now || wait.isReady()) wait.respond(now);
-    else this.#waits.add(wait);
+    if (wait.deadline <= now || wait.isReady()) {
+      wait.respond(now);
+      return;
+    }
+    const watcher = () => void this.#changed.add(wait);
+    for (const log of wait.logs) log.watchers.add(watcher);
+    this.#waits.set(wait, watcher);
+  }
+
+  abandon(sender: object): void {
+    for (const [wait, watcher] of this.#waits) if (wait.sender === sender) this.#end(wait, watcher);
   }
 
   nextInstant(): Instant | null {
-    return earliest([...this.#waits].map(({ deadline }) => deadline));
+    return earliest([...this.#waits.keys()].map(({ deadline }) => deadline));
   }
 
   /** A callback may send another request at once. A queued reply to it goes behind the ones already queued. */
   flush(now: Instant): void {
-    for (const wait of this.#waits) {
-      if (wait.deadline > now && !wait.isReady()) continue;
-      this.#waits.delete(wait);
+    for (const [wait, watcher] of this.#waits) {
+      if (wait.deadline > now && !(this.#changed.delete(wait) && wait.isReady())) continue;
+      this.#end(wait, watcher);
       this.queue(() => wait.respond(now));
     }
     if (this.#flushing) return;
@@ -41,5 +57,11 @@ export class Replies {
     } finally {
       this.#flushing = false;
     }
+  }
+
+  #end(wait: Wait, watcher: () => void): void {
+    this.#waits.delete(wait);
+    this.#changed.delete(wait);
+    for (const log of wait.logs) log.watchers.delete(watcher);
   }
 }

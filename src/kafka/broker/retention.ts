@@ -20,8 +20,8 @@ export class Retention {
   }
 
   tick(now: Instant): void {
-    if (this.#nextSegmentCheck() === now) this.#deleteOldSegments(now);
-    if (this.#nextOffsetCheck() === now) this.#expireOffsets(now);
+    if ((this.#nextSegmentCheck() ?? Number.POSITIVE_INFINITY) <= now) this.#deleteOldSegments(now);
+    if ((this.#nextOffsetCheck() ?? Number.POSITIVE_INFINITY) <= now) this.#expireOffsets(now);
     this.#checkedUntil = Math.max(this.#checkedUntil, now);
   }
 

@@ -1,35 +1,82 @@
 import type { Instant } from '../../base/time.js';
-import type { TopicConfig } from '../config/broker-config.js';
+import type { TopicSetup } from '../config/topic-setup.js';
 import { PartitionLog } from './partition-log.js';
 
-/** The logs of all topics, in creation order. */
-export class Topics {
-  readonly #logs = new Map<string, readonly PartitionLog[]>();
+export interface Topic {
+  readonly name: string;
+  /** A uuid as Kafka prints it. A topic that is created again gets another one. */
+  readonly id: string;
+  readonly setup: TopicSetup;
+  readonly logs: PartitionLog[];
+}
 
-  names(): string[] {
-    return [...this.#logs.keys()];
+/** All topics, in creation order. */
+export class Topics {
+  readonly #byName = new Map<string, Topic>();
+  readonly #byId = new Map<string, Topic>();
+  readonly #byMetricName = new Map<string, Topic>();
+  #created = 0;
+
+  all(): Topic[] {
+    return [...this.#byName.values()];
+  }
+
+  named(name: string): Topic | undefined {
+    return this.#byName.get(name);
+  }
+
+  withId(id: string): Topic | undefined {
+    return this.#byId.get(id);
+  }
+
+  /** The topic whose name differs at most in `.` against `_`, which Kafka's metrics cannot tell apart. */
+  collidingWith(name: string): Topic | undefined {
+    return this.#byMetricName.get(metricNameOf(name));
   }
 
   logs(): PartitionLog[] {
-    return [...this.#logs.values()].flat();
+    return this.all().flatMap(({ logs }) => logs);
   }
 
   /** Empty if the topic does not exist. */
   partitions(topic: string): readonly PartitionLog[] {
-    return this.#logs.get(topic) ?? [];
+    return this.#byName.get(topic)?.logs ?? [];
   }
 
   partition(topic: string, partition: number): PartitionLog | undefined {
-    return this.#logs.get(topic)?.[partition];
+    return this.#byName.get(topic)?.logs[partition];
   }
 
-  /** Creates the topic, or adds partitions to it. */
-  growTo(topic: string, total: number, config: TopicConfig, now: Instant): void {
-    const logs = this.partitions(topic);
-    const logOf = (partition: number) => logs[partition] ?? new PartitionLog(topic, partition, config, now);
-    this.#logs.set(
-      topic,
-      Array.from({ length: total }, (_, partition) => logOf(partition)),
-    );
+  create(name: string, partitions: number, setup: TopicSetup, now: Instant): Topic {
+    const topic = { name, id: topicIdOf(++this.#created, now), setup, logs: [] };
+    this.#byName.set(name, topic);
+    this.#byId.set(topic.id, topic);
+    this.#byMetricName.set(metricNameOf(name), topic);
+    this.grow(topic, partitions, now);
+    return topic;
   }
+
+  grow({ name, setup, logs }: Topic, total: number, now: Instant): void {
+    while (logs.length < total) logs.push(new PartitionLog(name, logs.length, setup.config, now));
+  }
+
+  delete({ name, id, logs }: Topic): void {
+    this.#byName.delete(name);
+    this.#byId.delete(id);
+    this.#byMetricName.delete(metricNameOf(name));
+    for (const log of logs) log.close();
+  }
+}
+
+function metricNameOf(name: string): string {
+  return name.replaceAll('.', '_');
+}
+
+/**
+ * A counter replaces Kafka's random uuid, so that runs are repeatable. The time keeps a client that has outlived an
+ * earlier broker from reaching another topic under an old id. The last of the 22 digits holds only two bits.
+ */
+function topicIdOf(number: number, now: Instant): string {
+  const digits = (value: number) => Math.abs(Math.trunc(value)).toString(36).padStart(10, '0').slice(-10);
+  return `T${digits(now)}${digits(number)}A`;
 }

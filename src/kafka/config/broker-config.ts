@@ -1,3 +1,4 @@
+import { limits } from '../../base/limits.js';
 import type { Overrides, ResolvedConfig, Settings, SettingTable } from './settings.js';
 
 const day = 86_400_000;
@@ -46,6 +47,10 @@ export type TopicConfig = ResolvedConfig<typeof topicTable>;
 export type TopicOverrides = Overrides<typeof topicTable>;
 
 const brokerTable = {
+  /** Whether a real client's Metadata request creates the topics that it names. */
+  'auto.create.topics.enable': { type: 'bool', default: true },
+  /** For a topic that a real client creates without a number of its own. */
+  'num.partitions': { type: 'int', default: 1, min: 1, max: limits.partitions },
   /** How long the first rebalance of an empty group waits for more members (rule G2). */
   'group.initial.rebalance.delay.ms': { type: 'duration-ms', default: 3_000, min: 0, max: int32 },
   'group.min.session.timeout.ms': { type: 'duration-ms', default: 6_000, min: 1, max: int32 },
@@ -60,7 +65,6 @@ export const brokerSettings: Settings<typeof brokerTable> = {
   of: 'broker',
   known: brokerTable,
   notSimulated: {
-    'auto.create.topics.enable': 'said-by-scenario',
     'delete.topic.enable': 'no-deletion',
     'group.consumer.session.timeout.ms': 'classic-protocol',
     'group.max.size': 'no-size-limit',

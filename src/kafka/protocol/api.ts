@@ -4,33 +4,45 @@
 
 import type { Instant } from '../../base/time.js';
 import type { CreatePartitionsReply, CreatePartitionsRequest } from './create-partitions.js';
+import type { CreateTopicsReply, CreateTopicsRequest } from './create-topics.js';
 import type { DeleteRecordsReply, DeleteRecordsRequest } from './delete-records.js';
+import type { DeleteTopicsReply, DeleteTopicsRequest } from './delete-topics.js';
+import type { DescribeConfigsReply, DescribeConfigsRequest } from './describe-configs.js';
+import type { DescribeGroupsReply, DescribeGroupsRequest } from './describe-groups.js';
 import type { FetchReply, FetchRequest } from './fetch.js';
 import type { HeartbeatReply, HeartbeatRequest } from './heartbeat.js';
 import type { ImpliedHeartbeatsRequest } from './implied-heartbeats.js';
 import type { InitProducerIdReply, InitProducerIdRequest } from './init-producer-id.js';
 import type { JoinGroupReply, JoinGroupRequest } from './join-group.js';
 import type { LeaveGroupReply, LeaveGroupRequest } from './leave-group.js';
+import type { ListGroupsReply, ListGroupsRequest } from './list-groups.js';
 import type { ListOffsetsReply, ListOffsetsRequest } from './list-offsets.js';
 import type { MetadataReply, MetadataRequest } from './metadata.js';
 import type { OffsetCommitReply, OffsetCommitRequest } from './offset-commit.js';
 import type { OffsetFetchReply, OffsetFetchRequest } from './offset-fetch.js';
+import type { OffsetForLeaderEpochReply, OffsetForLeaderEpochRequest } from './offset-for-leader-epoch.js';
 import type { ProduceReply, ProduceRequest } from './produce.js';
 import type { SyncGroupReply, SyncGroupRequest } from './sync-group.js';
 
 interface Messages {
   CreatePartitions: [CreatePartitionsRequest, CreatePartitionsReply];
+  CreateTopics: [CreateTopicsRequest, CreateTopicsReply];
   DeleteRecords: [DeleteRecordsRequest, DeleteRecordsReply];
+  DeleteTopics: [DeleteTopicsRequest, DeleteTopicsReply];
+  DescribeConfigs: [DescribeConfigsRequest, DescribeConfigsReply];
+  DescribeGroups: [DescribeGroupsRequest, DescribeGroupsReply];
   Fetch: [FetchRequest, FetchReply];
   Heartbeat: [HeartbeatRequest, HeartbeatReply];
   ImpliedHeartbeats: [ImpliedHeartbeatsRequest, HeartbeatReply];
   InitProducerId: [InitProducerIdRequest, InitProducerIdReply];
   JoinGroup: [JoinGroupRequest, JoinGroupReply];
   LeaveGroup: [LeaveGroupRequest, LeaveGroupReply];
+  ListGroups: [ListGroupsRequest, ListGroupsReply];
   ListOffsets: [ListOffsetsRequest, ListOffsetsReply];
   Metadata: [MetadataRequest, MetadataReply];
   OffsetCommit: [OffsetCommitRequest, OffsetCommitReply];
   OffsetFetch: [OffsetFetchRequest, OffsetFetchReply];
+  OffsetForLeaderEpoch: [OffsetForLeaderEpochRequest, OffsetForLeaderEpochReply];
   Produce: [ProduceRequest, ProduceReply];
   SyncGroup: [SyncGroupRequest, SyncGroupReply];
 }

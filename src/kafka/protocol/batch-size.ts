@@ -26,7 +26,9 @@ function recordBytes({ offsetDelta, timestamp, key, value, headers }: BatchRecor
 }
 
 /** The size of the batch on disk and on the wire. `segment.bytes`, `retention.bytes` and a fetch count this size. */
-export function batchBytes({ records }: RecordBatch): number {
+export function batchBytes(batch: RecordBatch): number {
+  if (batch.encoded) return batch.encoded.bytes.length;
+  const { records } = batch;
   const baseTimestamp = records[0]?.timestamp ?? 0;
   return records.reduce((sum, record) => sum + recordBytes(record, baseTimestamp), batchHeaderBytes);
 }

@@ -1,8 +1,12 @@
 import type { ErrorCode } from '../errors.js';
 
 export interface CreatePartitionsRequest {
-  /** `count` is the new total. */
-  readonly topics: readonly { readonly name: string; readonly count: number }[];
+  /** `count` is the new total. `assignments` has an entry for each new partition. */
+  readonly topics: readonly {
+    readonly name: string;
+    readonly count: number;
+    readonly assignments?: readonly unknown[] | null;
+  }[];
   readonly validateOnly: boolean;
 }
 

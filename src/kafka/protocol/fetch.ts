@@ -1,6 +1,14 @@
 import type { ErrorCode } from '../errors.js';
 import type { RecordBatch } from './record-batch.js';
 
+export interface FetchPartition {
+  readonly partition: number;
+  /** Checked unless absent or -1. */
+  readonly currentLeaderEpoch?: number;
+  readonly fetchOffset: number;
+  readonly partitionMaxBytes: number;
+}
+
 export interface FetchRequest {
   /** How long the broker may wait for `minBytes`. */
   readonly maxWaitMs: number;
@@ -9,11 +17,7 @@ export interface FetchRequest {
   readonly maxBytes: number;
   readonly topics: readonly {
     readonly topic: string;
-    readonly partitions: readonly {
-      readonly partition: number;
-      readonly fetchOffset: number;
-      readonly partitionMaxBytes: number;
-    }[];
+    readonly partitions: readonly FetchPartition[];
   }[];
 }
 

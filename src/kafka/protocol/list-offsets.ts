@@ -1,14 +1,29 @@
 import type { ErrorCode } from '../errors.js';
 import type { ByTopic } from './by-topic.js';
 
-/** The values of `timestamp` that are not times. `max` asks for the record with the largest timestamp. */
-export const specialTimestamps = { latest: -1, earliest: -2, max: -3 } as const;
+/**
+ * The values of `timestamp` that are not times. `max` asks for the record with the largest timestamp, and the last
+ * three are about tiered storage.
+ */
+export const specialTimestamps = {
+  latest: -1,
+  earliest: -2,
+  max: -3,
+  earliestLocal: -4,
+  latestTiered: -5,
+  earliestPendingUpload: -6,
+} as const;
 
 export interface ListOffsetsRequest {
-  readonly topics: ByTopic<{ readonly timestamp: number }>;
+  readonly topics: ByTopic<{ readonly timestamp: number; readonly currentLeaderEpoch?: number }>;
 }
 
 export interface ListOffsetsReply {
   /** `offset` is -1 if no record matches. `timestamp` is the record's, or else -1. */
-  readonly topics: ByTopic<{ readonly errorCode: ErrorCode; readonly timestamp: number; readonly offset: number }>;
+  readonly topics: ByTopic<{
+    readonly errorCode: ErrorCode;
+    readonly timestamp: number;
+    readonly offset: number;
+    readonly leaderEpoch: number;
+  }>;
 }

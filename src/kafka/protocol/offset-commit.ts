@@ -7,7 +7,11 @@ export interface OffsetCommitRequest {
   readonly generationIdOrMemberEpoch: number;
   readonly memberId: string;
   readonly groupInstanceId: string | null;
-  readonly topics: ByTopic<{ readonly committedOffset: number; readonly committedMetadata: string | null }>;
+  readonly topics: ByTopic<{
+    readonly committedOffset: number;
+    readonly committedLeaderEpoch?: number;
+    readonly committedMetadata: string | null;
+  }>;
 }
 
 export interface OffsetCommitReply {

@@ -15,6 +15,7 @@ export interface OffsetFetchReply {
     /** `committedOffset` is -1 if nothing is committed. */
     readonly topics: ByTopic<{
       readonly committedOffset: number;
+      readonly committedLeaderEpoch: number;
       readonly metadata: string;
       readonly errorCode: ErrorCode;
     }>;

@@ -18,13 +18,23 @@ export interface BatchIdentity {
 
 export const noProducer: BatchIdentity = { producerId: -1, producerEpoch: -1, baseSequence: -1 };
 
-/** An uncompressed batch of message format v2. Compaction removes records from it but keeps `lastOffsetDelta`. */
+/** A batch as a real client has sent it, perhaps compressed. */
+export interface EncodedBatch {
+  readonly bytes: Uint8Array;
+  readRecords(): readonly BatchRecord[];
+}
+
+/** A batch of message format v2. Compaction removes records from it but keeps `lastOffsetDelta`. */
 export interface RecordBatch extends BatchIdentity {
   /** The broker sets it. */
   readonly baseOffset: number;
   readonly lastOffsetDelta: number;
   readonly timestampType: 'CreateTime' | 'LogAppendTime';
   readonly records: readonly BatchRecord[];
+  /** The leader epoch in which the broker appended it; absent for 0. */
+  readonly leaderEpoch?: number;
+  /** The log keeps these bytes in place of `records`, which take many times the memory. */
+  readonly encoded?: EncodedBatch;
 }
 
 export function lastOffsetOf({ baseOffset, lastOffsetDelta }: RecordBatch): number {
@@ -32,6 +42,40 @@ export function lastOffsetOf({ baseOffset, lastOffsetDelta }: RecordBatch): numb
 }
 
 /** -1 for a batch without records. */
-export function maxTimestampOf({ records }: RecordBatch): Instant {
+export function maxTimestampOf(batch: RecordBatch): Instant {
+  if (batch instanceof LazyBatch) return batch.maxTimestamp;
+  const { records } = batch;
   return records.reduce((max, { timestamp }) => Math.max(max, timestamp), records[0]?.timestamp ?? -1);
+}
+
+/** A stored batch that parses its records anew for each reader. */
+export class LazyBatch implements RecordBatch {
+  readonly baseOffset: number;
+  readonly lastOffsetDelta: number;
+  readonly timestampType: RecordBatch['timestampType'];
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  readonly baseSequence: number;
+  readonly leaderEpoch: number;
+  readonly maxTimestamp: Instant;
+
+  constructor(
+    batch: RecordBatch,
+    readonly encoded: EncodedBatch,
+  ) {
+    this.baseOffset = batch.baseOffset;
+    this.lastOffsetDelta = batch.lastOffsetDelta;
+    this.timestampType = batch.timestampType;
+    this.producerId = batch.producerId;
+    this.producerEpoch = batch.producerEpoch;
+    this.baseSequence = batch.baseSequence;
+    this.leaderEpoch = batch.leaderEpoch ?? 0;
+    this.maxTimestamp = maxTimestampOf(batch);
+  }
+
+  get records(): readonly BatchRecord[] {
+    const records = this.encoded.readRecords();
+    if (this.timestampType === 'CreateTime') return records;
+    return records.map((record) => ({ ...record, timestamp: this.maxTimestamp }));
+  }
 }

@@ -1,4 +1,5 @@
 import { limits } from '../../base/limits.js';
+import { topicNamePattern } from '../../kafka/protocol/topic-name.js';
 import { integer, matching } from '../yaml/rules.js';
 
 const largestOffset = Number.MAX_SAFE_INTEGER - 1;
@@ -9,7 +10,7 @@ export const name = matching(/^[\p{L}\p{N}][\p{L}\p{N}._-]{0,99}$/u, 'name');
 export const actorName = matching(/^[\p{L}\p{N}][\p{L}\p{N}_-]{0,99}$/u, 'actor-name');
 export const rememberedName = matching(/^[\p{L}\p{N}_][\p{L}\p{N}_-]{0,99}$/u, 'actor-name');
 export const databaseName = matching(/^[a-z][a-z0-9_]{0,50}$/, 'database-name');
-export const topicName = matching(/^(?!\.{1,2}$)[A-Za-z0-9._-]{1,249}$/, 'topic-name');
+export const topicName = matching(topicNamePattern, 'topic-name');
 export const partition = integer(0, limits.partitions - 1);
 export const partitionKey = matching(/^(0|[1-9]\d{0,3})$/, 'partition-number');
 export const offset = integer(0, largestOffset);

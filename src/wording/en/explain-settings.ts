@@ -14,6 +14,8 @@ export const settings: Readonly<Record<string, string>> = {
   'offsets.retention.minutes': 'How long the broker keeps the committed offsets of a group without members.',
   'offsets.retention.check.interval.ms': 'How often the broker looks for expired offsets.',
   'log.retention.check.interval.ms': 'How often the broker looks for segments to delete.',
+  'auto.create.topics.enable': 'For "serve": whether the broker creates a topic when a client first asks for it.',
+  'num.partitions': 'For "serve": how many partitions a new topic gets if the client gives no number.',
   'group.instance.id': 'Makes the member static: it keeps its partitions if it restarts within the session timeout.',
   'client.id': 'The name by which the broker knows the client.',
   'session.timeout.ms': 'How long the group waits for a heartbeat before it removes the member.',

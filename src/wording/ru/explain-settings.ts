@@ -12,6 +12,8 @@ export const settings: Readonly<Record<string, string>> = {
   'offsets.retention.minutes': 'Сколько брокер хранит закоммиченные offset группы без участников.',
   'offsets.retention.check.interval.ms': 'Как часто брокер ищет устаревшие offset.',
   'log.retention.check.interval.ms': 'Как часто брокер ищет сегменты, которые пора удалить.',
+  'auto.create.topics.enable': 'Для "serve": создаёт ли брокер топик, когда клиент впервые к нему обращается.',
+  'num.partitions': 'Для "serve": сколько партиций получит новый топик, если клиент не указал их число.',
   'group.instance.id': 'Делает участника статическим: он сохранит партиции, если перезапустится до таймаута сессии.',
   'client.id': 'Имя, под которым клиента видит брокер.',
   'session.timeout.ms': 'Сколько группа ждёт heartbeat, прежде чем исключить участника.',

@@ -1,20 +1,34 @@
 import type { BrokerErrorName } from '../../errors.js';
 import type { Reply, Request } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
+import { memoryMessage, memoryOfTopic } from '../memory.js';
+import { partitionsPerRequest, tooManyPartitions } from './create-topics.js';
+import { distinct } from './distinct.js';
 
 /** Grows topics. Existing records do not move (rule L11). */
 export function createPartitions(
-  { topics, emit }: BrokerState,
+  { topics, memory, emit }: BrokerState,
   { body, now }: Request<'CreatePartitions'>,
 ): Reply<'CreatePartitions'> {
-  const results = body.topics.map(({ name, count }) => {
+  let created = 0;
+  const results = distinct(body.topics, ({ name }) => name).map(({ entry, isRepeated }) => {
+    const { name, count, assignments } = entry;
     const failure = (errorCode: BrokerErrorName, errorMessage: string) => ({ name, errorCode, errorMessage });
-    const { 0: first, length } = topics.partitions(name);
-    if (!first) return failure('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic ${name}`);
-    if (count <= length)
+    if (isRepeated) return failure('INVALID_REQUEST', 'the request names the topic twice');
+    const topic = topics.named(name);
+    if (!topic) return failure('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic ${name.slice(0, 249)}`);
+    const { length } = topic.logs;
+    const added = count - length;
+    if (added <= 0)
       return failure('INVALID_PARTITIONS', `topic ${name} has ${length} partitions; ${count} would not be an increase`);
+    if (assignments && assignments.length !== added)
+      return failure('INVALID_REPLICA_ASSIGNMENT', `${added} new partitions need as many assignments`);
+    if (created + added > partitionsPerRequest) return failure('POLICY_VIOLATION', tooManyPartitions);
+    created += added;
     if (!body.validateOnly) {
-      topics.growTo(name, count, first.config, now);
+      if (!memory.take(memoryOfTopic(name, topic.setup, added), 'logs'))
+        return failure('POLICY_VIOLATION', memoryMessage);
+      topics.grow(topic, count, now);
       emit({ kind: 'partitions-added', topic: name, from: length, to: count }, now);
     }
     return { name, errorCode: null, errorMessage: null };

@@ -1,59 +1,70 @@
 import type { BrokerErrorName } from '../../errors.js';
 import type { Request, Respond } from '../../protocol/api.js';
-import { batchBytes } from '../../protocol/batch-size.js';
-import type { FetchedPartition, FetchReply, FetchRequest } from '../../protocol/fetch.js';
-import { lastOffsetOf, type RecordBatch } from '../../protocol/record-batch.js';
+import type { FetchedPartition, FetchPartition, FetchReply } from '../../protocol/fetch.js';
 import type { BrokerState } from '../broker-state.js';
-import type { Topics } from '../topics.js';
+import type { PartitionLog } from '../partition-log.js';
+
+/** A partition of the request, with the log that it named when the request came. */
+interface Source {
+  readonly asked: FetchPartition;
+  readonly log: PartitionLog | undefined;
+}
 
 /** Replies once there are `minBytes` to read or a partition has an error, or else after `maxWaitMs` (rule L6). */
-export function fetch(
-  { topics, replies }: BrokerState,
-  { body, now }: Request<'Fetch'>,
-  respond: Respond<'Fetch'>,
-): void {
-  const isReady = () => {
-    const { reply, bytes } = read(topics, body);
-    const partitions = reply.responses.flatMap((each) => each.partitions);
-    return bytes >= body.minBytes || partitions.length === 0 || partitions.some(({ errorCode }) => errorCode !== null);
-  };
-  replies.wait(
-    { deadline: now + body.maxWaitMs, isReady, respond: (at) => respond(read(topics, body).reply, at) },
+export function fetch(state: BrokerState, { body, now }: Request<'Fetch'>, respond: Respond<'Fetch'>): void {
+  const topics = body.topics.map(({ topic, partitions }) => ({
+    topic,
+    sources: partitions.map((asked) => ({ asked, log: state.topics.partition(topic, asked.partition) })),
+  }));
+  const sources = topics.flatMap((each) => each.sources);
+  state.replies.wait(
+    {
+      sender: respond,
+      deadline: now + body.maxWaitMs,
+      logs: sources.flatMap(({ log }) => log ?? []),
+      isReady: () => isReady(sources, body.minBytes),
+      respond: (at) => respond(read(topics, body.maxBytes), at),
+    },
     now,
   );
 }
 
-function read(topics: Topics, request: FetchRequest): { readonly reply: FetchReply; readonly bytes: number } {
+/** Counts bytes without reading a batch (`DelayedFetch.tryComplete`). */
+function isReady(sources: readonly Source[], minBytes: number): boolean {
   let bytes = 0;
-  const responses = request.topics.map(({ topic, partitions }) => ({
-    topic,
-    partitions: partitions.map(({ partition, fetchOffset, partitionMaxBytes }): FetchedPartition => {
-      const log = topics.partition(topic, partition);
-      if (!log) return failure(partition, 'UNKNOWN_TOPIC_OR_PARTITION');
-      const { start, end, highWatermark } = log;
-      if (fetchOffset < start || fetchOffset > end) return failure(partition, 'OFFSET_OUT_OF_RANGE');
-      const limit = Math.min(request.maxBytes, bytes + partitionMaxBytes);
-      const records: RecordBatch[] = [];
-      for (let batch = log.readableFrom(fetchOffset); batch; batch = log.readableFrom(lastOffsetOf(batch) + 1)) {
-        const total = bytes + batchBytes(batch);
-        // The first batch always fits, or a large one would block its consumer.
-        if (bytes > 0 && total > limit) break;
-        records.push(batch);
-        bytes = total;
-      }
-      return {
-        partitionIndex: partition,
-        errorCode: null,
-        highWatermark,
-        lastStableOffset: highWatermark,
-        logStartOffset: start,
-        records,
-      };
-    }),
-  }));
-  return { reply: { responses }, bytes };
+  for (const { asked, log } of sources) {
+    if (!log || errorOf(asked, log)) return true;
+    bytes += log.readableBytes(asked.fetchOffset, asked.partitionMaxBytes);
+    if (bytes >= minBytes) return true;
+  }
+  return sources.length === 0;
 }
 
-function failure(partitionIndex: number, errorCode: BrokerErrorName): FetchedPartition {
-  return { partitionIndex, errorCode, highWatermark: -1, lastStableOffset: -1, logStartOffset: -1, records: [] };
+function read(topics: readonly { topic: string; sources: readonly Source[] }[], maxBytes: number): FetchReply {
+  let total = 0;
+  const readPartition = ({ asked, log }: Source): FetchedPartition => {
+    const { partition: partitionIndex, fetchOffset, partitionMaxBytes } = asked;
+    const errorCode = log ? errorOf(asked, log) : 'UNKNOWN_TOPIC_OR_PARTITION';
+    if (!log || errorCode)
+      return { partitionIndex, errorCode, highWatermark: -1, lastStableOffset: -1, logStartOffset: -1, records: [] };
+    // The first batch of a reply always fits, or a large one would block its consumer.
+    const { batches, bytes } = log.read(fetchOffset, Math.min(maxBytes - total, partitionMaxBytes), total === 0);
+    total += bytes;
+    const { start: logStartOffset, highWatermark } = log;
+    return {
+      partitionIndex,
+      errorCode,
+      highWatermark,
+      lastStableOffset: highWatermark,
+      logStartOffset,
+      records: batches,
+    };
+  };
+  return { responses: topics.map(({ topic, sources }) => ({ topic, partitions: sources.map(readPartition) })) };
+}
+
+function errorOf({ fetchOffset, currentLeaderEpoch }: FetchPartition, log: PartitionLog): BrokerErrorName | null {
+  if (log.isClosed) return 'UNKNOWN_TOPIC_OR_PARTITION';
+  const isOutOfRange = fetchOffset < log.start || fetchOffset > log.end;
+  return log.epochs.errorFor(currentLeaderEpoch) ?? (isOutOfRange ? 'OFFSET_OUT_OF_RANGE' : null);
 }

@@ -3,6 +3,7 @@ import type { Request, Respond } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
 import { type Member, noBytes } from '../group.js';
 import { fitsGroup } from '../group-protocols.js';
+import { memoryOfMember, memoryOfText, overhead } from '../memory.js';
 import { joinErrorReply } from '../rebalancer.js';
 
 /** From this version on, a new dynamic member first gets its id and then joins with it (KIP-394). */
@@ -15,7 +16,7 @@ export function joinGroup(state: BrokerState, request: Request<'JoinGroup'>, res
   const { coordinator, replies } = state;
   const { rebalancer } = coordinator;
   const { body, clientId, now, apiVersion = Number.POSITIVE_INFINITY } = request;
-  const error = joinError(state, request);
+  const error = joinError(state, request) ?? (takeMemory(state, request) ? null : 'GROUP_MAX_SIZE_REACHED');
   if (error) {
     replies.queue(() => respond(joinErrorReply(error, body.memberId), now));
     return;
@@ -56,6 +57,16 @@ function joinError({ config, coordinator }: BrokerState, { body }: Request<'Join
   if (!fitsGroup(group, body)) return 'INCONSISTENT_GROUP_PROTOCOL';
   const isNew = memberId === '' || (body.groupInstanceId === null && group?.pendingMembers.has(memberId));
   return isNew ? null : (group?.validateMember(body) ?? null);
+}
+
+/** A member that joins again needs only as much as its protocols have grown. */
+function takeMemory({ coordinator, memory }: BrokerState, { body, clientId }: Request<'JoinGroup'>): boolean {
+  const { groupId, memberId, groupInstanceId, protocolType, protocols } = body;
+  const group = coordinator.group(groupId);
+  const known = group?.members.get(memberId);
+  if (known) return memory.take(memoryOfMember([], protocols) - memoryOfMember([], known.protocols), 'groups');
+  const member = memoryOfMember([groupInstanceId ?? clientId, clientId, groupInstanceId, protocolType], protocols);
+  return memory.take(member + (group ? 0 : overhead.group + memoryOfText(groupId)), 'groups');
 }
 
 function newMember(

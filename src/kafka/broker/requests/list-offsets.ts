@@ -3,27 +3,40 @@ import type { Reply, Request } from '../../protocol/api.js';
 import { mapPartitions } from '../../protocol/by-topic.js';
 import { specialTimestamps } from '../../protocol/list-offsets.js';
 import type { BrokerState } from '../broker-state.js';
-import type { PartitionLog } from '../partition-log.js';
-
-const notFound = { timestamp: -1, offset: -1 };
+import type { PartitionLog, RecordPlace } from '../partition-log.js';
+import { distinct } from './distinct.js';
 
 /** Looks up an offset in each partition (rule L8). */
 export function listOffsets(state: BrokerState, { body }: Request<'ListOffsets'>): Reply<'ListOffsets'> {
-  const topics = mapPartitions(body.topics, (topic, { partitionIndex, timestamp }) => {
+  const keys = body.topics.flatMap(({ name, partitions }) =>
+    partitions.map((each) => `${each.partitionIndex} ${name}`),
+  );
+  const repeated = new Set(distinct(keys, (key) => key).flatMap(({ entry, isRepeated }) => (isRepeated ? entry : [])));
+  const failure = (errorCode: ErrorCode) => ({ errorCode, timestamp: -1, offset: -1, leaderEpoch: -1 });
+  const topics = mapPartitions(body.topics, (topic, { partitionIndex, timestamp, currentLeaderEpoch }) => {
     const log = state.topics.partition(topic, partitionIndex);
-    const errorCode: ErrorCode = log ? null : 'UNKNOWN_TOPIC_OR_PARTITION';
-    return { errorCode, ...(log ? lookUp(log, timestamp) : notFound) };
+    if (!log) return failure('UNKNOWN_TOPIC_OR_PARTITION');
+    if (repeated.has(`${partitionIndex} ${topic}`)) return failure('INVALID_REQUEST');
+    const errorCode = log.epochs.errorFor(currentLeaderEpoch);
+    const place = errorCode ? null : lookUp(log, timestamp);
+    return place ? { errorCode, ...place, leaderEpoch: log.epochs.at(place.offset) } : failure(errorCode);
   });
   return { topics };
 }
 
-function lookUp(log: PartitionLog, timestamp: number): typeof notFound {
-  if (timestamp === specialTimestamps.earliest) return { timestamp: -1, offset: log.start };
-  if (timestamp === specialTimestamps.latest) return { timestamp: -1, offset: log.highWatermark };
-  let newest = notFound;
-  for (const record of log.readableRecords()) {
-    if (timestamp !== specialTimestamps.max && record.timestamp >= timestamp) return record;
-    if (record.timestamp > newest.timestamp) newest = record;
+function lookUp(log: PartitionLog, timestamp: number): RecordPlace | null {
+  switch (timestamp) {
+    case specialTimestamps.earliest:
+    case specialTimestamps.earliestLocal:
+      return { timestamp: -1, offset: log.start };
+    case specialTimestamps.latest:
+      return { timestamp: -1, offset: log.highWatermark };
+    case specialTimestamps.max:
+      return log.newestRecord();
+    case specialTimestamps.latestTiered:
+    case specialTimestamps.earliestPendingUpload:
+      return null;
+    default:
+      return log.firstRecordSince(timestamp);
   }
-  return timestamp === specialTimestamps.max ? newest : notFound;
 }

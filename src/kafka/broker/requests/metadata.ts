@@ -1,15 +1,32 @@
+import type { ErrorCode } from '../../errors.js';
 import type { Reply, Request } from '../../protocol/api.js';
+import type { TopicMetadata } from '../../protocol/metadata.js';
+import { topicNamePattern } from '../../protocol/topic-name.js';
 import type { BrokerState } from '../broker-state.js';
+import type { Topic } from '../topics.js';
+import { createTopics } from './create-topics.js';
 
-/** Lists the partitions of topics. It creates no topic. */
-export function metadata({ topics }: BrokerState, { body }: Request<'Metadata'>): Reply<'Metadata'> {
-  const names = body.topics?.map(({ name }) => name) ?? topics.names();
-  return {
-    topics: names.map((name) => {
-      const partitions = topics
-        .partitions(name)
-        .map(({ partition }) => ({ errorCode: null, partitionIndex: partition }));
-      return { errorCode: partitions.length > 0 ? null : 'UNKNOWN_TOPIC_OR_PARTITION', name, partitions };
-    }),
-  };
+/** Lists the partitions of topics. A topic that it creates is listed from the next request on. */
+export function metadata(state: BrokerState, request: Request<'Metadata'>): Reply<'Metadata'> {
+  const { topics: asked, allowAutoTopicCreation = false } = request.body;
+  if (asked === null) return { topics: state.topics.all().map(describe) };
+  const names = [...new Set(asked.map(({ name }) => name))];
+  const topics = names.map((name) => {
+    const topic = state.topics.named(name);
+    if (topic) return describe(topic);
+    const errorCode: ErrorCode = topicNamePattern.test(name) ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'INVALID_TOPIC_EXCEPTION';
+    return { errorCode, name, topicId: null, partitions: [] };
+  });
+  if (allowAutoTopicCreation && state.config['auto.create.topics.enable']) {
+    const missing = topics
+      .filter(({ errorCode }) => errorCode === 'UNKNOWN_TOPIC_OR_PARTITION')
+      .map(({ name }) => ({ name, numPartitions: -1, replicationFactor: -1, assignments: [], configs: [] }));
+    createTopics(state, { ...request, api: 'CreateTopics', body: { topics: missing, validateOnly: false } });
+  }
+  return { topics };
+}
+
+function describe({ name, id, logs }: Topic): TopicMetadata {
+  const partitions = logs.map(({ partition, epochs }) => ({ partitionIndex: partition, leaderEpoch: epochs.current }));
+  return { errorCode: null, name, topicId: id, partitions };
 }

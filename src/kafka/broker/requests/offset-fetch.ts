@@ -1,16 +1,23 @@
 import type { Reply, Request } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
 import type { CommittedOffset } from '../offset-store.js';
+import { distinct } from './distinct.js';
 
 /** Reads committed offsets. An unknown group, topic or partition has none, which is not an error. */
 export function offsetFetch({ offsets }: BrokerState, { body }: Request<'OffsetFetch'>): Reply<'OffsetFetch'> {
-  const groups = body.groups.map(({ groupId, topics }) => ({
+  const groups = distinct(body.groups, ({ groupId }) => groupId).map(({ entry: { groupId, topics } }) => ({
     groupId,
     topics: (topics ?? partitionsOf(offsets.of(groupId))).map(({ name, partitionIndexes }) => ({
       name,
-      partitions: partitionIndexes.map((partitionIndex) => {
-        const { offset = -1, metadata = '' } = offsets.get(groupId, name, partitionIndex) ?? {};
-        return { partitionIndex, committedOffset: offset, metadata, errorCode: null };
+      partitions: [...new Set(partitionIndexes)].map((partitionIndex) => {
+        const { offset = -1, leaderEpoch = -1, metadata = '' } = offsets.get(groupId, name, partitionIndex) ?? {};
+        return {
+          partitionIndex,
+          committedOffset: offset,
+          committedLeaderEpoch: leaderEpoch,
+          metadata,
+          errorCode: null,
+        };
       }),
     })),
     errorCode: null,
@@ -19,8 +26,10 @@ export function offsetFetch({ offsets }: BrokerState, { body }: Request<'OffsetF
 }
 
 function partitionsOf(offsets: readonly CommittedOffset[]): { name: string; partitionIndexes: readonly number[] }[] {
-  return [...new Set(offsets.map(({ topic }) => topic))].map((name) => ({
-    name,
-    partitionIndexes: offsets.filter(({ topic }) => topic === name).map(({ partition }) => partition),
-  }));
+  const topics = new Map<string, number[]>();
+  for (const { topic, partition } of offsets) {
+    if (!topics.has(topic)) topics.set(topic, []);
+    topics.get(topic)?.push(partition);
+  }
+  return [...topics].map(([name, partitionIndexes]) => ({ name, partitionIndexes }));
 }

@@ -1,8 +1,12 @@
+import type { Instant } from '../../../base/time.js';
+import type { TopicSetup } from '../../config/topic-setup.js';
 import { type ErrorCode, injectedMessage, KafkaRefusal } from '../../errors.js';
 import type { Request, Respond } from '../../protocol/api.js';
+import { batchBytes } from '../../protocol/batch-size.js';
 import type { ProducedPartition } from '../../protocol/produce.js';
-import type { RecordBatch } from '../../protocol/record-batch.js';
+import type { BatchRecord, RecordBatch } from '../../protocol/record-batch.js';
 import type { BrokerState } from '../broker-state.js';
+import { memoryMessage, memoryOfText, overhead } from '../memory.js';
 
 /** The reply for one partition as it stands. It says REQUEST_TIMED_OUT while it waits for the follower. */
 type CurrentReply = () => ProducedPartition;
@@ -18,14 +22,23 @@ export function produce(state: BrokerState, request: Request<'Produce'>, respond
     topics.every(({ replies }) => replies.every((each) => each().errorCode !== 'REQUEST_TIMED_OUT'));
   const responses = () =>
     topics.map(({ name, replies }) => ({ name, partitionResponses: replies.map((each) => each()) }));
+  const logs = body.topicData.flatMap(({ name, partitionData }) =>
+    partitionData.flatMap(({ index }) => state.topics.partition(name, index) ?? []),
+  );
   state.replies.wait(
-    { deadline: now + body.timeoutMs, isReady, respond: (at) => respond({ responses: responses() }, at) },
+    {
+      sender: respond,
+      deadline: now + body.timeoutMs,
+      logs,
+      isReady,
+      respond: (at) => respond({ responses: responses() }, at),
+    },
     now,
   );
 }
 
 function append(
-  { topics, outages, emit }: BrokerState,
+  { topics, outages, memory, emit }: BrokerState,
   { body: { acks }, clientId, now }: Request<'Produce'>,
   topic: string,
   index: number,
@@ -34,21 +47,28 @@ function append(
   const failure = (errorCode: ErrorCode, errorMessage: string | null = null): CurrentReply => {
     return () => ({ index, errorCode, baseOffset: -1, logAppendTimeMs: -1, logStartOffset: -1, errorMessage });
   };
-  const log = topics.partition(topic, index);
-  if (!log) return failure('UNKNOWN_TOPIC_OR_PARTITION');
+  const { logs, setup } = topics.named(topic) ?? {};
+  const log = logs?.[index];
+  if (!log || !setup) return failure('UNKNOWN_TOPIC_OR_PARTITION');
   if (acks !== 0 && acks !== 1 && acks !== -1) return failure('INVALID_REQUIRED_ACKS');
   if (!batch || otherBatches.length > 0 || !isConsecutive(batch))
     return failure('INVALID_RECORD', 'a partition takes one batch, with records numbered from 0');
   const refusal = outages.refusalOf(topic, index, batch);
   if (refusal) return failure(refusal, injectedMessage);
   try {
+    checkSetup(batch, setup, now);
+    const bytes = overhead.batch + overhead.segment + overhead.producer + memoryOfText(clientId) + batchBytes(batch);
+    // A retry needs no room, and its producer must learn that the batch is stored.
+    if (!log.producers.isRetry(batch) && !memory.take(bytes, 'logs')) return failure('POLICY_VIOLATION', memoryMessage);
     const { baseOffset, lastOffset, timestamp, stored } = log.append(batch, now, clientId);
     if (stored) emit({ kind: 'batch-appended', clientId, topic, partition: index, batch: stored }, now);
+    else emit({ kind: 'batch-repeated', clientId, topic, partition: index, baseOffset }, now);
     const logAppendTimeMs = stored?.timestampType === 'CreateTime' ? -1 : timestamp;
-    const { leaderEpoch, start: logStartOffset } = log;
+    const [leaderEpoch, logStartOffset] = [log.epochs.current, log.start];
     let errorCode: ErrorCode = acks === -1 ? 'REQUEST_TIMED_OUT' : null;
     return () => {
-      if (errorCode === 'REQUEST_TIMED_OUT' && log.leaderEpoch !== leaderEpoch) errorCode = 'NOT_LEADER_OR_FOLLOWER';
+      if (errorCode === 'REQUEST_TIMED_OUT' && (log.isClosed || log.epochs.current !== leaderEpoch))
+        errorCode = 'NOT_LEADER_OR_FOLLOWER';
       if (errorCode === 'REQUEST_TIMED_OUT' && lastOffset < log.highWatermark) errorCode = null;
       return { index, errorCode, baseOffset, logAppendTimeMs, logStartOffset, errorMessage: null };
     };
@@ -56,6 +76,22 @@ function append(
     if (error instanceof KafkaRefusal) return failure(error.code as ErrorCode, error.message);
     throw error;
   }
+}
+
+/** Only the batches of real clients have a size limit. */
+function checkSetup({ encoded, records }: RecordBatch, setup: TopicSetup, now: Instant): void {
+  const { maxBatchBytes, maxRecordAge, isCompacted, config } = setup;
+  const bytes = encoded?.bytes.length ?? 0;
+  if (bytes > maxBatchBytes)
+    throw new KafkaRefusal('MESSAGE_TOO_LARGE', `a batch of ${bytes} bytes exceeds max.message.bytes=${maxBatchBytes}`);
+  if (isCompacted && records.some(({ key }) => key === null))
+    throw new KafkaRefusal('INVALID_RECORD', 'a compacted topic takes no record without a key');
+  const isTooOld = ({ timestamp }: BatchRecord) => timestamp !== -1 && now - timestamp > maxRecordAge;
+  if (config['message.timestamp.type'] === 'CreateTime' && records.some(isTooOld))
+    throw new KafkaRefusal(
+      'INVALID_TIMESTAMP',
+      `a CreateTime may lie at most ${maxRecordAge} ms before the broker's clock`,
+    );
 }
 
 /** A producer cannot leave gaps (`LogValidator`). */

@@ -14,7 +14,7 @@ export function syncGroup(
   const { rebalancer } = state.coordinator;
   const group = state.coordinator.group(body.groupId);
   const member = group?.members.get(body.memberId);
-  const error = syncError(group, body);
+  const error = syncError(group, body) ?? (takeMemory(state, body) ? null : 'UNKNOWN_SERVER_ERROR');
   if (!group || !member || error) {
     state.replies.queue(() => respond(syncErrorReply(error ?? 'UNKNOWN_MEMBER_ID'), now));
     return;
@@ -32,6 +32,12 @@ export function syncGroup(
   const { protocolType, protocolName } = group;
   for (const each of group.members.values())
     rebalancer.replyToSync(each, { errorCode: null, protocolType, protocolName, assignment: each.assignment }, now);
+}
+
+/** Kafka answers UNKNOWN_SERVER_ERROR too when it cannot store the assignments. */
+function takeMemory({ memory }: BrokerState, { assignments }: SyncGroupRequest): boolean {
+  const bytes = assignments.reduce((sum, { assignment }) => sum + assignment.length, 0);
+  return memory.take(bytes, 'groups');
 }
 
 function syncError(group: Group | undefined, request: SyncGroupRequest): ErrorCode {

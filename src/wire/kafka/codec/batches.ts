@@ -13,8 +13,8 @@ import { decodeRecords, encodeRecords, type ItemBudget } from './records.js';
 export const maxBatchItems = 1_000_000;
 
 /** Where the parts of the header start. The length counts from `leaderEpoch`, and the CRC from `attributes`. */
-const starts = { leaderEpoch: 12, magic: 16, crc: 17, attributes: 21 };
-const flags = { compression: 0x07, logAppendTime: 0x08, transactional: 0x10, control: 0x20 };
+export const starts = { leaderEpoch: 12, magic: 16, crc: 17, attributes: 21 };
+export const flags = { compression: 0x07, logAppendTime: 0x08, transactional: 0x10, control: 0x20 };
 
 /** A batch whose records have not been read. */
 export interface PackedBatch extends Omit<RecordBatch, 'records'> {

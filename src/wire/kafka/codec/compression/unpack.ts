@@ -31,3 +31,8 @@ export async function unpack(compression: number, packed: Uint8Array, limit: num
     throw new BrokenBatch('INVALID_RECORD', `the records are not valid ${format.name}`);
   }
 }
+
+/** For bytes that `unpack` has accepted, so that their library is loaded and their size is within a limit. */
+export function unpackAgain(compression: number, packed: Uint8Array): Uint8Array {
+  return loaded.get(compression)?.(packed, 2 ** 31 - 1) ?? packed;
+}

@@ -1,0 +1,39 @@
+import type { BrokerErrorName } from '../errors.js';
+import type { EpochEnd } from '../protocol/offset-for-leader-epoch.js';
+
+export const unknownEpoch: EpochEnd = { leaderEpoch: -1, endOffset: -1 };
+
+/** Where each leader of a partition began to write (`LeaderEpochFileCache`). */
+export class LeaderEpochs {
+  #starts = [{ epoch: 0, offset: 0 }];
+  #current = 0;
+
+  /** The number of failovers. */
+  get current(): number {
+    return this.#current;
+  }
+
+  /** A new leader writes from `offset` on. An epoch that is left without records is forgotten. */
+  begin(offset: number): void {
+    this.#starts = [...this.#starts.filter((start) => start.offset < offset), { epoch: ++this.#current, offset }];
+  }
+
+  at(offset: number): number {
+    return this.#starts.findLast((start) => start.offset <= offset)?.epoch ?? -1;
+  }
+
+  /** The end of `epoch`, or of the latest known epoch before it. */
+  endOf(epoch: number, log: { readonly start: number; readonly end: number }): EpochEnd {
+    if (epoch === this.#current) return { leaderEpoch: epoch, endOffset: log.end };
+    const next = this.#starts.find((start) => start.epoch > epoch);
+    if (epoch === -1 || !next) return unknownEpoch;
+    const leaderEpoch = this.#starts.findLast((start) => start.epoch <= epoch)?.epoch ?? epoch;
+    return { leaderEpoch, endOffset: Math.max(next.offset, log.start) };
+  }
+
+  /** The error for a client that takes `believed` for the current epoch. With -1 it asks for no check. */
+  errorFor(believed = -1): BrokerErrorName | null {
+    if (believed === -1 || believed === this.#current) return null;
+    return believed < this.#current ? 'FENCED_LEADER_EPOCH' : 'UNKNOWN_LEADER_EPOCH';
+  }
+}

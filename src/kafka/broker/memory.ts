@@ -1,0 +1,110 @@
+import type { TopicSetup } from '../config/topic-setup.js';
+import type { GroupProtocol } from '../protocol/join-group.js';
+import type { Group } from './group.js';
+import type { OffsetStore } from './offset-store.js';
+import type { PartitionLog } from './partition-log.js';
+import type { Topic } from './topics.js';
+
+/** What each thing takes beside its bytes and names, in V8 on 64 bits, rounded up. */
+export const overhead = {
+  topic: 1_500,
+  setting: 100,
+  partition: 1_500,
+  segment: 150,
+  batch: 700,
+  producer: 1_000,
+  group: 2_000,
+  member: 2_000,
+  protocol: 500,
+  offset: 400,
+} as const;
+
+export const memoryMessage = 'the simulated broker has reached its memory limit; delete records or topics';
+
+/** Records and topics leave the rest to groups and offsets, so that the consumers of a full broker can go on. */
+const shareOfLogs = 15 / 16;
+
+/**
+ * Keeps the broker's state within a number of bytes. It adds up what requests take, and measures the state only when
+ * that sum reaches the limit, so nothing has to report what it frees.
+ */
+export class Memory {
+  #limit: { readonly bytes: number; readonly onRefusal: () => void } | null = null;
+  /** At least what the state takes. */
+  #taken = Number.POSITIVE_INFINITY;
+  #isMeasured = false;
+
+  constructor(readonly measure: () => number) {}
+
+  limit(bytes: number, onRefusal: () => void): void {
+    this.#limit = { bytes, onRefusal };
+  }
+
+  /** One measurement serves a whole request. */
+  beginRequest(): void {
+    this.#isMeasured = false;
+  }
+
+  /** Returns false if there is no room. */
+  take(bytes: number, purpose: 'logs' | 'groups'): boolean {
+    if (!this.#limit || bytes <= 0) return true;
+    const most = this.#limit.bytes * (purpose === 'logs' ? shareOfLogs : 1) - bytes;
+    if (this.#taken > most && !this.#isMeasured) {
+      this.#taken = this.measure();
+      this.#isMeasured = true;
+    }
+    const fits = this.#taken <= most;
+    if (fits) this.#taken += bytes;
+    else this.#limit.onRefusal();
+    return fits;
+  }
+}
+
+/** A character may take two bytes. */
+export function memoryOfText(...texts: readonly (string | null)[]): number {
+  return sum(texts, (text) => 2 * (text?.length ?? 0));
+}
+
+export function memoryOfTopic(name: string, { given }: TopicSetup, partitions: number): number {
+  const settings = sum(given, (setting) => overhead.setting + memoryOfText(...setting));
+  return overhead.topic + memoryOfText(name) + settings + partitions * (overhead.partition + overhead.segment);
+}
+
+export function memoryOfMember(names: readonly (string | null)[], protocols: readonly GroupProtocol[]): number {
+  const offered = sum(protocols, ({ name, metadata }) => overhead.protocol + memoryOfText(name) + metadata.length);
+  return overhead.member + memoryOfText(...names) + offered;
+}
+
+/** The topic's name is also in the key. */
+export function memoryOfOffset(topic: string, metadata: string): number {
+  return overhead.offset + memoryOfText(topic, topic, metadata);
+}
+
+export function memoryOfState(topics: readonly Topic[], groups: readonly Group[], offsets: OffsetStore): number {
+  const ofOffsets = (group: Group) => sum(offsets.of(group.id), (each) => memoryOfOffset(each.topic, each.metadata));
+  return (
+    sum(topics, ({ name, setup, logs }) => memoryOfTopic(name, setup, 0) + sum(logs, memoryOfLog)) +
+    sum(groups, (group) => memoryOfGroup(group) + ofOffsets(group))
+  );
+}
+
+function memoryOfLog(log: PartitionLog): number {
+  const { batches, bytes } = log.size;
+  const producers = log.producers.count * overhead.producer + 2 * log.producers.nameLengths;
+  return overhead.partition + log.segments().length * overhead.segment + batches * overhead.batch + bytes + producers;
+}
+
+function memoryOfGroup({ id, protocolType, protocolName, members, pendingMembers, subscribedTopics }: Group): number {
+  const ofMembers = sum(members.values(), ({ memberId, clientId, instanceId, protocols, assignment }) => {
+    return memoryOfMember([memberId, clientId, instanceId], protocols) + assignment.length;
+  });
+  const ofNames = (names: Iterable<string>) => sum(names, (name) => overhead.setting + memoryOfText(name));
+  const names = memoryOfText(id, protocolType, protocolName) + ofNames(pendingMembers.keys());
+  return overhead.group + names + ofMembers + ofNames(subscribedTopics ?? []);
+}
+
+function sum<Item>(items: Iterable<Item>, bytesOf: (item: Item) => number): number {
+  let total = 0;
+  for (const item of items) total += bytesOf(item);
+  return total;
+}

@@ -1,0 +1,27 @@
+import type { ErrorCode } from '../../errors.js';
+import type { Reply, Request } from '../../protocol/api.js';
+import type { BrokerState } from '../broker-state.js';
+import { distinct } from './distinct.js';
+
+/** Deletes topics with their records and committed offsets (`ControllerApis.deleteTopics`). */
+export function deleteTopics(
+  { topics, offsets, emit }: BrokerState,
+  { body, clientId, now }: Request<'DeleteTopics'>,
+): Reply<'DeleteTopics'> {
+  const deleted = new Set<string>();
+  const responses = distinct(body.topics, (each) => JSON.stringify(each)).map(({ entry, isRepeated }) => {
+    const { name, topicId } = entry;
+    const failure = (errorCode: ErrorCode, errorMessage: string) => ({ name, topicId, errorCode, errorMessage });
+    if ((name === null) === (topicId === null)) return failure('INVALID_REQUEST', 'give either a name or an id');
+    if (isRepeated) return failure('INVALID_REQUEST', 'the request names the topic twice');
+    const topic = name === null ? topics.withId(topicId ?? '') : topics.named(name);
+    if (!topic)
+      return failure(name === null ? 'UNKNOWN_TOPIC_ID' : 'UNKNOWN_TOPIC_OR_PARTITION', 'there is no such topic');
+    topics.delete(topic);
+    deleted.add(topic.name);
+    emit({ kind: 'topic-deleted', clientId, topic: topic.name }, now);
+    return { name: topic.name, topicId: topic.id, errorCode: null, errorMessage: null };
+  });
+  offsets.deleteTopics(deleted);
+  return { responses };
+}

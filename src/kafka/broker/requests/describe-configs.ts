@@ -1,0 +1,49 @@
+import { brokerSettings } from '../../config/broker-config.js';
+import { describeSetup } from '../../config/topic-setup.js';
+import type { ErrorCode } from '../../errors.js';
+import type { Reply, Request } from '../../protocol/api.js';
+import { configSources, configTypes, type DescribedSetting, resourceTypes } from '../../protocol/describe-configs.js';
+import { topicNamePattern } from '../../protocol/topic-name.js';
+import type { BrokerState } from '../broker-state.js';
+import { distinct } from './distinct.js';
+
+/** Describes all settings of a topic, or the simulated settings of the broker (`ConfigHelper`). */
+export function describeConfigs(state: BrokerState, { body }: Request<'DescribeConfigs'>): Reply<'DescribeConfigs'> {
+  const resources = distinct(body.resources, ({ resourceType, resourceName }) => `${resourceType} ${resourceName}`);
+  const results = resources.map(({ entry: { resourceType, resourceName, configurationKeys } }) => {
+    const resource = { resourceType, resourceName };
+    const failure = (errorCode: ErrorCode, errorMessage: string) => ({
+      ...resource,
+      errorCode,
+      errorMessage,
+      configs: [],
+    });
+    const keys = new Set(configurationKeys);
+    const success = (all: readonly DescribedSetting[]) => {
+      const configs = all.filter(({ name }) => keys.size === 0 || keys.has(name));
+      return { ...resource, errorCode: null, errorMessage: null, configs };
+    };
+    // Without a name, the request asks what has been changed for all brokers while they ran.
+    if (resourceType === resourceTypes.broker) {
+      if (!/^\d{0,3}$/.test(resourceName)) return failure('INVALID_REQUEST', 'there is no such broker');
+      return success(resourceName === '' ? [] : describeBroker(state));
+    }
+    if (resourceType !== resourceTypes.topic)
+      return failure('INVALID_REQUEST', 'only topics and the broker have settings');
+    if (!topicNamePattern.test(resourceName)) return failure('INVALID_TOPIC_EXCEPTION', 'no topic can have this name');
+    const topic = state.topics.named(resourceName);
+    return topic
+      ? success(describeSetup(topic.setup))
+      : failure('UNKNOWN_TOPIC_OR_PARTITION', 'there is no such topic');
+  });
+  return { results };
+}
+
+function describeBroker({ config }: BrokerState): DescribedSetting[] {
+  return Object.entries(brokerSettings.known).map(([name, setting]) => {
+    const value = config[name as keyof typeof config];
+    const configSource = value === setting.default ? configSources.default : configSources.brokerFile;
+    const type = setting.type === 'bool' ? 'boolean' : setting.max < 2 ** 31 ? 'int' : 'long';
+    return { name, value: String(value), readOnly: true, configSource, configType: configTypes[type] };
+  });
+}

@@ -1,0 +1,42 @@
+import type { Reply, Request } from '../../protocol/api.js';
+import type { DescribedGroup } from '../../protocol/describe-groups.js';
+import type { BrokerState } from '../broker-state.js';
+import { type Group, noBytes } from '../group.js';
+import { metadataOf } from '../group-protocols.js';
+
+/** From this version on, an unknown group is an error and not only `Dead` (KIP-1043). */
+const failsForUnknownGroup = 6;
+
+/** Describes groups and their members (`GroupMetadataManager.describeGroups`). */
+export function describeGroups(
+  { coordinator }: BrokerState,
+  { body, apiVersion = Number.POSITIVE_INFINITY }: Request<'DescribeGroups'>,
+): Reply<'DescribeGroups'> {
+  const groups = [...new Set(body.groups)].map((groupId): DescribedGroup => {
+    const group = coordinator.group(groupId);
+    if (group) return describe(group);
+    const dead = { groupId, groupState: 'Dead', protocolType: '', protocolData: '', members: [] };
+    if (apiVersion < failsForUnknownGroup) return { errorCode: null, errorMessage: null, ...dead };
+    return { errorCode: 'GROUP_ID_NOT_FOUND', errorMessage: `Group ${groupId.slice(0, 1000)} not found.`, ...dead };
+  });
+  return { groups };
+}
+
+function describe(group: Group): DescribedGroup {
+  const isStable = group.state === 'Stable';
+  return {
+    errorCode: null,
+    errorMessage: null,
+    groupId: group.id,
+    groupState: group.state,
+    protocolType: group.protocolType ?? '',
+    protocolData: isStable ? (group.protocolName ?? '') : '',
+    members: [...group.members.values()].map((member) => ({
+      memberId: member.memberId,
+      groupInstanceId: member.instanceId,
+      clientId: member.clientId,
+      memberMetadata: isStable ? metadataOf(group, member) : noBytes,
+      memberAssignment: isStable ? member.assignment : noBytes,
+    })),
+  };
+}

@@ -1,0 +1,14 @@
+/** The first of a request's entries for each key, so that a short request cannot ask for a huge reply. */
+export function distinct<Entry>(
+  entries: readonly Entry[],
+  keyOf: (entry: Entry) => string,
+): { readonly entry: Entry; readonly isRepeated: boolean }[] {
+  const firsts = new Map<string, { entry: Entry; isRepeated: boolean }>();
+  for (const entry of entries) {
+    const key = keyOf(entry);
+    const first = firsts.get(key);
+    if (first) first.isRepeated = true;
+    else firsts.set(key, { entry, isRepeated: false });
+  }
+  return [...firsts.values()];
+}

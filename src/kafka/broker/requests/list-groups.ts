@@ -1,0 +1,19 @@
+import type { Reply, Request } from '../../protocol/api.js';
+import type { BrokerState } from '../broker-state.js';
+
+/** Lists the groups that have members or offsets, or had them until recently. */
+export function listGroups({ coordinator }: BrokerState, { body }: Request<'ListGroups'>): Reply<'ListGroups'> {
+  const [hasState, hasType] = [filterOf(body.statesFilter), filterOf(body.typesFilter)];
+  const groups = coordinator.groups().map(({ id, protocolType, state }) => ({
+    groupId: id,
+    protocolType: protocolType ?? '',
+    groupState: state,
+    groupType: 'classic',
+  }));
+  return { groups: groups.filter(({ groupState, groupType }) => hasState(groupState) && hasType(groupType)) };
+}
+
+function filterOf(values: readonly string[]): (value: string) => boolean {
+  const wanted = new Set(values.map((value) => value.trim().toLowerCase()));
+  return (value) => wanted.size === 0 || wanted.has(value.toLowerCase());
+}

@@ -1,0 +1,20 @@
+import type { ErrorCode } from '../../errors.js';
+import type { Reply, Request } from '../../protocol/api.js';
+import type { BrokerState } from '../broker-state.js';
+import { unknownEpoch } from '../leader-epochs.js';
+
+/** Tells a client where an epoch ended, so that it can find out whether a failover has cut the log. */
+export function offsetForLeaderEpoch(
+  state: BrokerState,
+  { body }: Request<'OffsetForLeaderEpoch'>,
+): Reply<'OffsetForLeaderEpoch'> {
+  const topics = body.topics.map(({ topic, partitions }) => ({
+    topic,
+    partitions: partitions.map(({ partition, currentLeaderEpoch, leaderEpoch }) => {
+      const log = state.topics.partition(topic, partition);
+      const errorCode: ErrorCode = log ? log.epochs.errorFor(currentLeaderEpoch) : 'UNKNOWN_TOPIC_OR_PARTITION';
+      return { partition, errorCode, ...(log && !errorCode ? log.epochs.endOf(leaderEpoch, log) : unknownEpoch) };
+    }),
+  }));
+  return { topics };
+}

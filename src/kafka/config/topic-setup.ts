@@ -1,0 +1,177 @@
+// A topic's settings as real clients give and read them: all that Kafka has, as text.
+
+import { KafkaRefusal } from '../errors.js';
+import { configSources, configTypes, type DescribedSetting } from '../protocol/describe-configs.js';
+import { type TopicConfig, type TopicOverrides, topicSettings } from './broker-config.js';
+import { configure } from './settings.js';
+
+export interface TopicSetup {
+  /** The settings that were given for the topic. */
+  readonly given: ReadonlyMap<string, string>;
+  readonly config: TopicConfig;
+  /** `max.message.bytes`. */
+  readonly maxBatchBytes: number;
+  /** `message.timestamp.before.max.ms`. */
+  readonly maxRecordAge: number;
+  /** Whether `cleanup.policy` has `compact`. Records then need a key, but none is ever compacted away. */
+  readonly isCompacted: boolean;
+  /** Whether `cleanup.policy` has `delete`. */
+  readonly deletes: boolean;
+}
+
+interface KafkaSetting {
+  readonly type: keyof typeof configTypes;
+  readonly default: string;
+  readonly accepts: (value: string) => boolean;
+}
+
+const largestLong = '9223372036854775807';
+const { known } = topicSettings;
+
+function whole(type: 'int' | 'long', initial: number | string, min: number, max?: number): KafkaSetting {
+  const largest = BigInt(max ?? (type === 'int' ? 2 ** 31 - 1 : largestLong));
+  const accepts = (value: string) => /^[+-]?\d{1,30}$/.test(value) && Number(value) >= min && BigInt(value) <= largest;
+  return { type, default: String(initial), accepts };
+}
+
+function oneOf(initial: string, values: readonly string[]): KafkaSetting {
+  return { type: 'string', default: initial, accepts: (value) => values.includes(value) };
+}
+
+const itemsOf = (list: string) => (list === '' ? [] : list.split(',').map((item) => item.trim()));
+const flag: KafkaSetting = { type: 'boolean', default: 'false', accepts: (value) => /^(?:true|false)$/i.test(value) };
+const replicas: KafkaSetting = {
+  type: 'list',
+  default: '',
+  accepts: (value) => value === '*' || itemsOf(value).every((item) => /^(?:\d+:\d+)?$/.test(item)),
+};
+
+/** Mirrors Kafka's `LogConfig`. */
+const kafkaSettings = new Map<string, KafkaSetting>(
+  Object.entries({
+    'cleanup.policy': {
+      type: 'list',
+      default: known['cleanup.policy'].default,
+      accepts: (value) => itemsOf(value).every((item) => item === 'compact' || item === 'delete'),
+    },
+    'compression.gzip.level': whole('int', -1, -1, 9),
+    'compression.lz4.level': whole('int', 9, 1, 17),
+    'compression.type': oneOf('producer', ['uncompressed', 'zstd', 'lz4', 'snappy', 'gzip', 'producer']),
+    'compression.zstd.level': whole('int', 3, -131_072, 22),
+    'delete.retention.ms': whole('long', 86_400_000, 0),
+    'file.delete.delay.ms': whole('long', 60_000, 0),
+    'flush.messages': whole('long', largestLong, 1),
+    'flush.ms': whole('long', largestLong, 0),
+    'follower.replication.throttled.replicas': replicas,
+    'index.interval.bytes': whole('int', 4096, 0),
+    'leader.replication.throttled.replicas': replicas,
+    'local.retention.bytes': whole('long', -2, -2),
+    'local.retention.ms': whole('long', -2, -2),
+    'max.compaction.lag.ms': whole('long', largestLong, 1),
+    'max.message.bytes': whole('int', 1_048_588, 0),
+    'message.timestamp.after.max.ms': whole('long', known['message.timestamp.after.max.ms'].default, 0),
+    'message.timestamp.before.max.ms': whole('long', largestLong, 0),
+    'message.timestamp.type': oneOf(known['message.timestamp.type'].default, known['message.timestamp.type'].values),
+    'min.cleanable.dirty.ratio': {
+      type: 'double',
+      default: '0.5',
+      accepts: (value) => value !== '' && Number(value) >= 0 && Number(value) <= 1,
+    },
+    'min.compaction.lag.ms': whole('long', 0, 0),
+    'min.insync.replicas': whole('int', 1, 1),
+    preallocate: flag,
+    'remote.log.copy.disable': flag,
+    'remote.log.delete.on.disable': flag,
+    'remote.storage.enable': flag,
+    'retention.bytes': whole('long', known['retention.bytes'].default, -(2 ** 63)),
+    'retention.ms': whole('long', known['retention.ms'].default, -1),
+    'segment.bytes': whole('int', known['segment.bytes'].default, 2 ** 20),
+    'segment.index.bytes': whole('int', 10_485_760, 4),
+    'segment.jitter.ms': whole('long', 0, 0),
+    'segment.ms': whole('long', known['segment.ms'].default, 1),
+    'unclean.leader.election.enable': flag,
+  } satisfies Record<string, KafkaSetting>),
+);
+
+/** Kafka's own tests get segments below 1 MiB with this setting, which it does not describe unless it is set. */
+const smallSegments = { name: 'internal.segment.bytes', setting: whole('int', 0, known['segment.bytes'].min) };
+
+const settingOf = (name: string) => (name === smallSegments.name ? smallSegments.setting : kafkaSettings.get(name));
+
+/**
+ * The setup of a scenario's topic.
+ * @throws KafkaRefusal ConfigException
+ */
+export function scenarioSetup(overrides: TopicOverrides): TopicSetup {
+  const given = new Map(Object.entries(overrides).map(([name, value]) => [name, String(value)]));
+  return { ...setupOf(given), config: configure(topicSettings, overrides) };
+}
+
+/**
+ * The setup that a client asks for.
+ * @throws KafkaRefusal INVALID_CONFIG
+ */
+export function requestedSetup(configs: readonly { name: string; value: string | null }[]): TopicSetup {
+  const given = new Map<string, string>();
+  for (const { name, value } of configs) {
+    const setting = settingOf(name);
+    if (!setting) throw new KafkaRefusal('INVALID_CONFIG', `a topic has no setting ${name.slice(0, 200)}`);
+    if (value === null || !setting.accepts(value.trim()))
+      throw new KafkaRefusal('INVALID_CONFIG', `${name} cannot be ${value?.slice(0, 200) ?? null}`);
+    given.set(name, value.trim());
+  }
+  if (numberOf(given, 'min.compaction.lag.ms') > numberOf(given, 'max.compaction.lag.ms'))
+    throw new KafkaRefusal('INVALID_CONFIG', 'min.compaction.lag.ms cannot exceed max.compaction.lag.ms');
+  return setupOf(given);
+}
+
+/** A test could wait for compaction that is promised sooner than this, and would wait in vain. */
+const shortestCompactionLag = 3_600_000;
+
+/** The setting that promises something that the simulation does not do; null if there is none. */
+export function misleadingSetting({ given, isCompacted }: TopicSetup): string | null {
+  if (textOf(given, 'remote.storage.enable').toLowerCase() === 'true') return 'remote.storage.enable';
+  const awaitsCompaction = isCompacted && numberOf(given, 'max.compaction.lag.ms') < shortestCompactionLag;
+  return awaitsCompaction ? 'max.compaction.lag.ms' : null;
+}
+
+/** Every setting, by name. */
+export function describeSetup({ given }: TopicSetup): DescribedSetting[] {
+  return [...new Set([...kafkaSettings.keys(), ...given.keys()])].sort().map((name) => ({
+    name,
+    value: textOf(given, name),
+    readOnly: false,
+    configSource: given.has(name) ? configSources.topic : configSources.default,
+    configType: configTypes[settingOf(name)?.type ?? 'string'],
+  }));
+}
+
+function setupOf(given: ReadonlyMap<string, string>): TopicSetup {
+  const policies = itemsOf(textOf(given, 'cleanup.policy'));
+  const deletes = policies.includes('delete');
+  return {
+    given,
+    config: {
+      'cleanup.policy': 'delete',
+      'retention.ms': deletes ? numberOf(given, 'retention.ms') : -1,
+      'retention.bytes': deletes ? numberOf(given, 'retention.bytes') : -1,
+      'segment.bytes': numberOf(given, given.has(smallSegments.name) ? smallSegments.name : 'segment.bytes'),
+      'segment.ms': numberOf(given, 'segment.ms'),
+      'message.timestamp.type':
+        given.get('message.timestamp.type') === 'LogAppendTime' ? 'LogAppendTime' : 'CreateTime',
+      'message.timestamp.after.max.ms': numberOf(given, 'message.timestamp.after.max.ms'),
+    },
+    maxBatchBytes: numberOf(given, 'max.message.bytes'),
+    maxRecordAge: numberOf(given, 'message.timestamp.before.max.ms'),
+    isCompacted: policies.includes('compact'),
+    deletes,
+  };
+}
+
+function textOf(given: ReadonlyMap<string, string>, name: string): string {
+  return given.get(name) ?? settingOf(name)?.default ?? '';
+}
+
+function numberOf(given: ReadonlyMap<string, string>, name: string): number {
+  return Number(textOf(given, name));
+}

@@ -1,0 +1,33 @@
+import type { ErrorCode } from '../errors.js';
+import type { DescribedSetting } from './describe-configs.js';
+
+export interface NewTopic {
+  readonly name: string;
+  /** -1, like `replicationFactor`, for the broker's default or beside `assignments`. */
+  readonly numPartitions: number;
+  readonly replicationFactor: number;
+  readonly assignments: readonly { readonly partitionIndex: number }[];
+  readonly configs: readonly { readonly name: string; readonly value: string | null }[];
+}
+
+export interface CreateTopicsRequest {
+  readonly topics: readonly NewTopic[];
+  readonly validateOnly: boolean;
+}
+
+export interface CreatedTopic {
+  readonly name: string;
+  /** Null unless the topic has been created. */
+  readonly topicId: string | null;
+  readonly errorCode: ErrorCode;
+  readonly errorMessage: string | null;
+  /** Not one of Kafka's fields: the setting that Kafka would take and the simulation refuses. */
+  readonly notSimulated: string | null;
+  /** -1 after an error. */
+  readonly numPartitions: number;
+  readonly configs: readonly DescribedSetting[];
+}
+
+export interface CreateTopicsReply {
+  readonly topics: readonly CreatedTopic[];
+}

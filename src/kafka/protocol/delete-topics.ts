@@ -1,0 +1,18 @@
+import type { ErrorCode } from '../errors.js';
+
+/** A request gives either the name or the id. */
+export interface TopicReference {
+  readonly name: string | null;
+  readonly topicId: string | null;
+}
+
+export interface DeleteTopicsRequest {
+  readonly topics: readonly TopicReference[];
+}
+
+export interface DeleteTopicsReply {
+  readonly responses: readonly (TopicReference & {
+    readonly errorCode: ErrorCode;
+    readonly errorMessage: string | null;
+  })[];
+}

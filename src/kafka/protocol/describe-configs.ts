@@ -1,0 +1,31 @@
+import type { ErrorCode } from '../errors.js';
+
+export const resourceTypes = { topic: 2, broker: 4 } as const;
+export const configSources = { topic: 1, brokerFile: 4, default: 5 } as const;
+export const configTypes = { boolean: 1, string: 2, int: 3, long: 5, double: 6, list: 7 } as const;
+
+interface Resource {
+  readonly resourceType: number;
+  readonly resourceName: string;
+}
+
+export interface DescribeConfigsRequest {
+  /** Without keys, all settings are described. */
+  readonly resources: readonly (Resource & { readonly configurationKeys: readonly string[] | null })[];
+}
+
+export interface DescribedSetting {
+  readonly name: string;
+  readonly value: string;
+  readonly readOnly: boolean;
+  readonly configSource: number;
+  readonly configType: number;
+}
+
+export interface DescribeConfigsReply {
+  readonly results: readonly (Resource & {
+    readonly errorCode: ErrorCode;
+    readonly errorMessage: string | null;
+    readonly configs: readonly DescribedSetting[];
+  })[];
+}

@@ -1,0 +1,15 @@
+/** An empty filter lets every group pass. Case does not matter. */
+export interface ListGroupsRequest {
+  readonly statesFilter: readonly string[];
+  readonly typesFilter: readonly string[];
+}
+
+export interface ListGroupsReply {
+  readonly groups: readonly {
+    readonly groupId: string;
+    /** Empty for a group that never had members. */
+    readonly protocolType: string;
+    readonly groupState: string;
+    readonly groupType: string;
+  }[];
+}

@@ -1,0 +1,2 @@
+/** The names that Kafka allows (`Topic.validate`). */
+export const topicNamePattern = /^(?!\.{1,2}$)[A-Za-z0-9._-]{1,249}$/;

@@ -1,0 +1,38 @@
+// The requests of a group's members and observers.
+
+import { errorNumber } from '../codec/error-codes.js';
+import { type Converter, copyOf, numbered } from './exchange.js';
+import { authorizedOperations } from './nodes.js';
+
+/** Before this version, one member leaves, and its error is that of the request. */
+const leavesInBatches = 3;
+
+export const joinGroup: Converter<'JoinGroup'> = async (body, { ask }) => {
+  const protocols = body.protocols.map(({ name, metadata }) => ({ name, metadata: copyOf(metadata) }));
+  return numbered(await ask('JoinGroup', { ...body, protocols }));
+};
+
+export const syncGroup: Converter<'SyncGroup'> = async (body, { ask }) => {
+  const assignments = body.assignments.map(({ memberId, assignment }) => ({
+    memberId,
+    assignment: copyOf(assignment),
+  }));
+  return numbered(await ask('SyncGroup', { ...body, assignments }));
+};
+
+export const leaveGroup: Converter<'LeaveGroup'> = async ({ groupId, memberId, members }, { ask, version }) => {
+  if (version >= leavesInBatches) {
+    const reply = await ask('LeaveGroup', { groupId, members });
+    return { ...numbered(reply), members: reply.members.map(numbered) };
+  }
+  const reply = await ask('LeaveGroup', { groupId, members: [{ memberId, groupInstanceId: null }] });
+  return { errorCode: errorNumber(reply.errorCode ?? reply.members[0]?.errorCode ?? null) };
+};
+
+export const describeGroups: Converter<'DescribeGroups'> = async (body, { ask, host }) => ({
+  groups: (await ask('DescribeGroups', body)).groups.map((group) => ({
+    ...numbered(group),
+    members: group.members.map((member) => ({ ...member, clientHost: `/${host.address.host}` })),
+    authorizedOperations: authorizedOperations('group', body.includeAuthorizedOperations && !group.errorCode),
+  })),
+});

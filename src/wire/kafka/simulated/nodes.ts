@@ -1,0 +1,85 @@
+// The broker knows nothing of nodes. To its clients it is a cluster of one, which leads and coordinates everything.
+
+import { errorNumber } from '../codec/error-codes.js';
+import { noUuid } from '../codec/messages.js';
+import { type Converter, type Exchange, numbered } from './exchange.js';
+
+export const nodeId = 1;
+const clusterId = 'inbox-sim-kafka-brokeQ';
+const keyTypes = { group: 0 };
+const endpointTypes = { broker: 1 };
+
+/** What a client may do where there are no ACLs: every operation of the resource, as bits (`AclEntry`). */
+const operations = {
+  topic: bitsOf(3, 4, 5, 6, 7, 8, 10, 11),
+  group: bitsOf(3, 6, 8, 10, 11),
+  cluster: bitsOf(5, 7, 8, 9, 10, 11, 12),
+};
+
+function bitsOf(...positions: number[]): number {
+  return positions.reduce((bits, position) => bits | (1 << position), 0);
+}
+
+export function authorizedOperations(resource: keyof typeof operations, isAsked: boolean): number | undefined {
+  return isAsked ? operations[resource] : undefined;
+}
+
+export const metadata: Converter<'Metadata'> = async (body, exchange) => {
+  const { version, host } = exchange;
+  const asked = version === 0 && body.topics?.length === 0 ? null : body.topics;
+  const { names, unknownIds } = resolve(asked ?? [], exchange);
+  const { topics } = await exchange.ask('Metadata', {
+    topics: asked && names.map((name) => ({ name })),
+    allowAutoTopicCreation: body.allowAutoTopicCreation,
+  });
+  const known = topics.map((topic) => ({
+    ...numbered(topic),
+    topicId: topic.topicId ?? noUuid,
+    partitions: topic.partitions.map((each) => ({
+      ...each,
+      leaderId: nodeId,
+      replicaNodes: [nodeId],
+      isrNodes: [nodeId],
+    })),
+    topicAuthorizedOperations: authorizedOperations('topic', body.includeTopicAuthorizedOperations),
+  }));
+  const unknown = unknownIds.map((topicId) => ({ errorCode: errorNumber('UNKNOWN_TOPIC_ID'), name: null, topicId }));
+  return {
+    brokers: [{ nodeId, ...host.address }],
+    clusterId,
+    controllerId: nodeId,
+    topics: [...unknown, ...known],
+    clusterAuthorizedOperations: authorizedOperations('cluster', body.includeClusterAuthorizedOperations),
+  };
+};
+
+/** If a request has any id, Kafka ignores its names (`KafkaApis.handleTopicMetadataRequest`). */
+function resolve(asked: readonly { name: string | null; topicId: string }[], { topics }: Exchange) {
+  const ids = [...new Set(asked.map(({ topicId }) => topicId))].filter((id) => id !== noUuid);
+  const names = ids.length > 0 ? ids.flatMap((id) => topics.topicName(id) ?? []) : asked.map(({ name }) => name ?? '');
+  return { names, unknownIds: ids.filter((id) => topics.topicName(id) === null) };
+}
+
+export const findCoordinator: Converter<'FindCoordinator'> = async ({ keyType, coordinatorKeys }, { host }) => {
+  const found =
+    keyType === keyTypes.group
+      ? { errorCode: 0, errorMessage: null, nodeId, ...host.address }
+      : {
+          errorCode: errorNumber('INVALID_REQUEST'),
+          errorMessage: 'only groups have a coordinator',
+          nodeId: -1,
+          port: -1,
+        };
+  return { ...found, coordinators: coordinatorKeys.map((key) => ({ key, ...found })) };
+};
+
+export const describeCluster: Converter<'DescribeCluster'> = async (body, { host }) => {
+  if (body.endpointType !== endpointTypes.broker)
+    return { errorCode: errorNumber('MISMATCHED_ENDPOINT_TYPE'), errorMessage: 'this port belongs to a broker' };
+  return {
+    clusterId,
+    controllerId: nodeId,
+    brokers: [{ brokerId: nodeId, ...host.address }],
+    clusterAuthorizedOperations: authorizedOperations('cluster', body.includeClusterAuthorizedOperations),
+  };
+};

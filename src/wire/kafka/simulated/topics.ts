@@ -1,0 +1,44 @@
+// The requests that manage topics.
+
+import { configSources } from '../../../kafka/protocol/describe-configs.js';
+import { noUuid } from '../codec/messages.js';
+import { type Converter, numbered } from './exchange.js';
+
+export const createTopics: Converter<'CreateTopics'> = async (body, { ask, refused }) => {
+  const { topics } = await ask('CreateTopics', body);
+  for (const { name, notSimulated } of topics)
+    if (notSimulated !== null) refused({ reason: 'topic-setting', topic: name, setting: notSimulated });
+  return {
+    topics: topics.map((topic) => ({
+      ...numbered(topic),
+      topicId: topic.topicId ?? noUuid,
+      replicationFactor: topic.errorCode ? -1 : 1,
+    })),
+  };
+};
+
+export const deleteTopics: Converter<'DeleteTopics'> = async ({ topics, topicNames }, { ask }) => {
+  const { responses } = await ask('DeleteTopics', {
+    topics: [
+      ...topicNames.map((name) => ({ name, topicId: null })),
+      ...topics.map(({ name, topicId }) => ({ name, topicId: topicId === noUuid ? null : topicId })),
+    ],
+  });
+  return { responses: responses.map((each) => ({ ...numbered(each), topicId: each.topicId ?? noUuid })) };
+};
+
+export const createPartitions: Converter<'CreatePartitions'> = async (body, { ask }) => ({
+  results: (await ask('CreatePartitions', body)).results.map(numbered),
+});
+
+/** Synonyms are the places that a value could come from. Here a value that was set has just one. */
+export const describeConfigs: Converter<'DescribeConfigs'> = async (body, { ask }) => ({
+  results: (await ask('DescribeConfigs', body)).results.map((result) => ({
+    ...numbered(result),
+    configs: result.configs.map((config) => {
+      const { name, value, configSource: source } = config;
+      const synonyms = body.includeSynonyms && source !== configSources.default ? [{ name, value, source }] : [];
+      return { ...config, synonyms, documentation: null };
+    }),
+  })),
+});
