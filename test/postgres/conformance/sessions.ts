@@ -71,19 +71,18 @@ export function describeSessions(server: ServerOf, { ownSessions }: EngineTraits
       );
     });
 
-    it.each([
-      ['search_path', "DO $$ BEGIN EXECUTE 'SET search_' || 'path TO pg_catalog'; END $$"],
-      ...slow.rows([
+    const changes: [setting: string, statement: string, where: string][] = [
+      ['search_path', "DO $$ BEGIN EXECUTE 'SET search_' || 'path TO pg_catalog'; END $$", ''],
+      ['inbox_sim.now', "DO $$ BEGIN EXECUTE $a$SET inbox_sim.now = '2001-01-01'$a$; END $$", ''],
+      ...slow.rows<[string, string, string]>([
         ['search_path', "SELECT set_config(lower('SEARCH_PATH'), 'pg_catalog', length('') > 0)", 'in a transaction'],
         ['search_path', "DO $$ BEGIN EXECUTE 'SET LOCAL search_' || 'path TO pg_catalog'; END $$", 'in a transaction'],
+        ['TimeZone', "DO $$ BEGIN EXECUTE $a$SET timezone = 'Europe/Moscow'$a$; COMMIT; PERFORM 1 / 0; END $$", ''],
       ]),
-      ['inbox_sim.now', "DO $$ BEGIN EXECUTE $a$SET inbox_sim.now = '2001-01-01'$a$; END $$"],
-      ...slow.rows([
-        ['TimeZone', "DO $$ BEGIN EXECUTE $a$SET timezone = 'Europe/Moscow'$a$; COMMIT; PERFORM 1 / 0; END $$"],
-      ]),
-    ])(
+    ];
+    it.each(changes)(
       'that changes %s by %s is refused, and the next session finds it unchanged',
-      async (setting = '', statement = '', where = '') => {
+      async (setting, statement, where) => {
         const [first, second] = (await sessions('first', 'second')) as [Session, Session];
         if (where) await first.begin();
         await expect(first.execute(statement)).rejects.toThrow(new EngineRefusal('setting', ['first', setting]));
