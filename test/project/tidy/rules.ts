@@ -20,10 +20,12 @@ export const ranks: Readonly<Record<string, number>> = {
   document: 4,
   scenario: 4,
   engine: 5,
+  service: 5,
   explore: 6,
   grade: 6,
   suite: 6,
   stored: 6,
+  verify: 6,
   stepping: 7,
   wording: 7,
   course: 7,
@@ -78,7 +80,7 @@ const nondeterministic: readonly (readonly [pattern: RegExp, instead: string])[]
 /** The core uses neither the real date nor randomness. Biome bans Node's modules and globals there. */
 export const determinismRule: Rule = (sources) =>
   sources
-    .filter(({ path }) => !['cli', 'wire'].includes(folderOf(path)) && path !== 'build.ts')
+    .filter(({ path }) => !['cli', 'wire', 'verify'].includes(folderOf(path)) && path !== 'build.ts')
     .flatMap((source) =>
       nondeterministic.flatMap(([pattern, instead]) =>
         [...source.code.matchAll(pattern)].map(

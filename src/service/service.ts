@@ -1,0 +1,82 @@
+import type { Headers } from '../model/record.js';
+
+/** A text in which `${...}` stands for an address or a path of the schedule. `src/service/template.ts` fills it in. */
+export type Template = string;
+
+/** A checked service file, or what the command line says in its place. Paths are absolute. */
+export interface Service {
+  /** As the user has named it; null if the service is a command on the command line. */
+  readonly file: string | null;
+  readonly setup: readonly SetupStep[];
+  readonly topics: readonly { readonly name: string; readonly partitions: number }[];
+  /** For the setup commands and every process. */
+  readonly env: Readonly<Record<string, Template>>;
+  /** Config files, rendered into the temporary folder `${files}`. */
+  readonly files: readonly { readonly path: string; readonly text: Template }[];
+  /** In the order in which they start. */
+  readonly processes: readonly ServiceProcess[];
+  /** HTTP peers that answer every call and count it. */
+  readonly stubs: readonly Stub[];
+  readonly input: readonly Input[];
+  /** Tables, columns, topics and fields that are not compared, as written: `outbox.note`. */
+  readonly ignore: readonly string[];
+  /** `port` is set if the service has it written into its code. */
+  readonly postgres: { readonly port: number | null; readonly connects: 'at-start' | 'later' | 'never' };
+  readonly kafka: { readonly port: number | null };
+  /** How long a difference must last before it counts, in milliseconds. */
+  readonly patience: number;
+  /** How long a start may take, in milliseconds. */
+  readonly startTimeout: number;
+  readonly parallel: boolean;
+}
+
+export interface Command {
+  /** For the shell. */
+  readonly run: Template;
+  readonly cwd: Template;
+  readonly env: Readonly<Record<string, Template>>;
+}
+
+export type SetupStep =
+  /** SQL files in the order in which they run, without the down parts of migrations. */
+  | { readonly kind: 'sql'; readonly files: readonly { readonly path: string; readonly text: string }[] }
+  | ({ readonly kind: 'run' } & Command);
+
+export interface ServiceProcess extends Command {
+  readonly name: string;
+  /** Set if the process has it written into its code. Otherwise `${port}` is a free one. */
+  readonly port: number | null;
+}
+
+export interface Stub {
+  readonly name: string;
+  readonly port: number | null;
+  readonly status: number;
+  readonly contentType: string;
+  readonly body: string;
+}
+
+export type Input = SendInput | HttpInput;
+
+export interface SendInput {
+  readonly kind: 'send';
+  readonly topic: string;
+  /** Null leaves it to the key, as in the Java client; a record without a key goes to partition 0. */
+  readonly partition: number | null;
+  readonly key: string | null;
+  readonly value: string | null;
+  readonly headers: Headers;
+}
+
+export interface HttpInput {
+  readonly kind: 'http';
+  /** The name of a process. */
+  readonly to: string;
+  readonly method: string;
+  readonly path: string;
+  /** With the content type of the body. */
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: string | null;
+  /** The service promises that sending it again does no harm. */
+  readonly idempotent: boolean;
+}

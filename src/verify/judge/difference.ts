@@ -1,0 +1,46 @@
+/** A table, a topic or a stub. */
+export interface Place {
+  readonly kind: 'table' | 'topic' | 'stub';
+  readonly name: string;
+}
+
+/** A row, a record or a call, as its fields: columns, or `key`, `value` and headers, or `request` and `body`. */
+export type Item = readonly (readonly [field: string, value: string | null])[];
+
+/** One way in which a state differs from the one without faults. Values are the real ones, not renamed. */
+export type Difference = { readonly place: Place } & (
+  | { readonly kind: 'missing'; readonly item: Item }
+  /** `isCopy`: the run without faults has such an item too, but fewer of them. */
+  | { readonly kind: 'extra'; readonly item: Item; readonly isCopy: boolean }
+  | {
+      readonly kind: 'changed';
+      /** The fields that tell which item it is. */
+      readonly item: Item;
+      readonly fields: readonly {
+        readonly field: string;
+        readonly found: string | null;
+        readonly expected: string | null;
+      }[];
+    }
+) & {
+    /** How many items the place has, without the copies that count once. */
+    readonly count: { readonly found: number; readonly expected: number };
+  };
+
+/**
+ * - `half-done`: the tables and the events disagree, because an event is lost or is a phantom;
+ * - `parked`: the service has given up by design, and has kept the work;
+ * - `different`: none of the others fits.
+ */
+export type Diagnosis =
+  | { readonly name: 'lost' | 'doubled' | 'different' }
+  | { readonly name: 'half-done'; readonly event: 'lost' | 'phantom' }
+  | { readonly name: 'parked'; readonly place: Place };
+
+/** Something that is not compared as it stands. `field` is null for the whole place. */
+export interface SetAside {
+  readonly place: Place;
+  readonly field: string | null;
+  /** `id`, `sequence` and `time` are renamed; the others are left out. */
+  readonly why: 'id' | 'sequence' | 'time' | 'retry-counter' | 'bookkeeping' | 'migrations' | 'background' | 'ignored';
+}

@@ -1,0 +1,203 @@
+import type { BrokerEvent } from '../kafka/broker/broker-event.js';
+import type { RowChange } from '../model/sql.js';
+import type { Refusal } from '../wire/kafka/port-event.js';
+import type { Diagnosis, Difference, SetAside } from './judge/difference.js';
+import type { Call, State } from './state.js';
+
+/** A lasting change, by its meaning. */
+export type Change =
+  | { readonly kind: 'commit'; readonly writes: readonly Write[] }
+  | { readonly kind: 'produce'; readonly topic: string }
+  | { readonly kind: 'offset-commit'; readonly group: string; readonly topic: string }
+  | { readonly kind: 'call'; readonly stub: string; readonly method: string };
+
+export interface Write {
+  readonly table: string;
+  readonly kind: RowChange['kind'];
+}
+
+/** Where a change happens in the run without faults. */
+export interface Site {
+  readonly change: Change;
+  /** The index of the input that causes it. */
+  readonly input: number;
+  /** From 1, among the equal changes of this input. */
+  readonly occurrence: number;
+  /** The change that follows it; null for the input's last. */
+  readonly next: Change | null;
+}
+
+/** `id` is the argument of `--replay`: the number of a change and a letter, such as `3c`, or a word and a number. */
+export type Schedule = {
+  readonly id: string;
+} & /** `kill` comes after the change, before its reply. `outage` is an error at each of a dozen attempts. */
+(
+  | { readonly kind: 'kill' | 'lost-request' | 'lost-reply' | 'error' | 'outage'; readonly site: Site }
+  /** The commit is held until the service has committed the record's offset, and then the service is killed. */
+  | { readonly kind: 'hold'; readonly site: Site }
+  /** The service is frozen before the commit, and a second copy takes over its record. */
+  | { readonly kind: 'two-copies'; readonly site: Site }
+  /** Each record, and each idempotent request, comes twice. */
+  | { readonly kind: 'twice' }
+);
+
+/** What has happened in a schedule, from its first input on. `at` is in milliseconds since then. */
+export type Happening = { readonly at: number } & (
+  | { readonly kind: 'input'; readonly index: number; readonly isRepeat: boolean }
+  /** `status` is null if no reply has come. */
+  | { readonly kind: 'response'; readonly index: number; readonly status: number | null }
+  | { readonly kind: 'broker'; readonly event: BrokerEvent }
+  /** The service has got records, up to `offset`. */
+  | { readonly kind: 'fetched'; readonly topic: string; readonly partition: number; readonly offset: number }
+  | { readonly kind: 'commit'; readonly rows: readonly RowChange[] }
+  | { readonly kind: 'call'; readonly call: Call }
+  /** If the change has lasted, it has its own happening just before. */
+  | {
+      readonly kind: 'fault';
+      readonly change: Change;
+      readonly fault: 'lost-request' | 'lost-reply' | 'held' | 'released';
+    }
+  | { readonly kind: 'fault'; readonly change: Change; readonly fault: 'error'; readonly code: string }
+  /** `stopped` is the SIGTERM of the restart before a difference counts. */
+  | {
+      readonly kind: 'service';
+      readonly what: 'killed' | 'stopped' | 'restarted' | 'frozen' | 'second-copy' | 'thawed';
+    }
+  /** The process has ended by itself, and is started again. */
+  | { readonly kind: 'exited'; readonly process: string; readonly status: string }
+);
+
+/** Why a service makes no progress. */
+export type Stuck =
+  | { readonly name: 'stuck'; readonly how: 'crash-loop'; readonly process: string }
+  | {
+      readonly name: 'stuck';
+      readonly how: 'lag';
+      readonly group: string;
+      readonly topic: string;
+      readonly records: number;
+    };
+
+export interface Finding {
+  readonly diagnosis: Diagnosis | Stuck;
+  /** From the run without faults after the input with this index. */
+  readonly input: number;
+  readonly differences: readonly Difference[];
+  /** The consumer had no committed offset, and after its restart it began at the end of the log. */
+  readonly startsAtLatest: boolean;
+  /** The last lines of the service's output. */
+  readonly log: readonly string[];
+}
+
+export type Outcome =
+  | { readonly kind: 'same' }
+  /** `parked` is a warning, and any other finding a failure. */
+  | { readonly kind: 'finding'; readonly finding: Finding }
+  /** It ends as the schedule `like` does, whose finding is confirmed. */
+  | { readonly kind: 'like'; readonly like: string; readonly finding: Finding }
+  /** It differed once, and not when it was played alone. */
+  | { readonly kind: 'not-confirmed'; readonly finding: Finding }
+  /** The change did not come, so the schedule has shown nothing. */
+  | { readonly kind: 'not-fired' }
+  /** Two copies cannot share a port that is written into the code. */
+  | { readonly kind: 'impossible'; readonly why: 'fixed-port' }
+  | { readonly kind: 'out-of-time' };
+
+export interface Played {
+  readonly schedule: Schedule;
+  readonly outcome: Outcome;
+  /** The state before the first input; null if the schedule was not played. */
+  readonly start: State | null;
+  readonly happenings: readonly Happening[];
+  readonly milliseconds: number;
+}
+
+/** What the run without faults has shown. */
+export interface CleanRun {
+  /** In order, with the sites that get no schedule because equal ones have them. */
+  readonly sites: readonly Site[];
+  readonly groups: readonly { readonly group: string; readonly topics: readonly string[] }[];
+  readonly hints: readonly Hint[];
+}
+
+/** Something that limits what the verdict is worth, with a cure in the service file. */
+export type Hint =
+  /** Neither the input nor the service writes to a topic that the service reads. */
+  | { readonly kind: 'topic-without-input'; readonly topic: string }
+  | { readonly kind: 'input-changed-nothing'; readonly input: number; readonly status: number | null }
+  /** No record has another behind it in its partition, so a skipped record cannot show. */
+  | { readonly kind: 'no-second-record'; readonly topic: string };
+
+/** Why the run without faults gives nothing to compare with. */
+export type Obstacle =
+  | { readonly kind: 'setup-failed'; readonly step: string; readonly detail: string }
+  | { readonly kind: 'port-taken'; readonly port: number }
+  | { readonly kind: 'exits'; readonly process: string; readonly status: string }
+  | { readonly kind: 'no-postgres' | 'no-kafka' }
+  | { readonly kind: 'not-listening'; readonly process: string; readonly port: number }
+  /** No consumer reads the input's topic. `reads` are the topics that the service does read. */
+  | { readonly kind: 'topic-not-read'; readonly topic: string; readonly reads: readonly string[] }
+  | { readonly kind: 'request-failed'; readonly input: number; readonly status: number | null; readonly body: string }
+  /** No input has changed a table, a topic or a stub. `statuses` are those of the requests. */
+  | { readonly kind: 'nothing-changed'; readonly statuses: readonly number[] }
+  | { readonly kind: 'never-quiet'; readonly input: number; readonly differences: readonly Difference[] }
+  | { readonly kind: 'clean-runs-differ'; readonly differences: readonly Difference[] }
+  /** The service has asked for something that the Kafka port lacks. */
+  | { readonly kind: 'refused'; readonly refusal: Refusal }
+  | { readonly kind: 'too-many-rows'; readonly table: string; readonly limit: number };
+
+export class CannotVerify extends Error {
+  constructor(
+    readonly obstacle: Obstacle,
+    /** The last lines of the service's output. */
+    readonly log: readonly string[] = [],
+  ) {
+    super(obstacle.kind);
+  }
+}
+
+export type Progress =
+  | { readonly phase: 'setup' | 'starting' }
+  | { readonly phase: 'clean-run'; readonly input: number; readonly inputs: number }
+  /** `waiting` schedules differ and sit out the patience; the longest of them has `secondsLeft`. */
+  | {
+      readonly phase: 'schedules';
+      readonly done: number;
+      readonly total: number;
+      readonly waiting: number;
+      readonly secondsLeft: number;
+    };
+
+export interface VerifyOptions {
+  /** The id of the one schedule to play. */
+  readonly replay: string | null;
+  /** `index` is from 1. */
+  readonly shard: { readonly index: number; readonly count: number } | null;
+  /** The total time, in milliseconds. */
+  readonly budget: number;
+  /** The most schedules at a time; null to take it from the machine. */
+  readonly workers: number | null;
+  /** A real cluster behind the Kafka port. */
+  readonly kafka: { readonly host: string; readonly port: number } | null;
+  /** Ends everything that the run has started; `verify` then rejects with the signal's reason. */
+  readonly signal: AbortSignal;
+  onProgress(progress: Progress): void;
+  /** Again, if a late change has made it necessary to repeat the clean run and the schedules. */
+  onCleanRun(clean: CleanRun, schedules: readonly Schedule[]): void;
+  /** Once for each schedule, when its outcome is final. */
+  onPlayed(played: Played): void;
+}
+
+export class UnknownSchedule extends Error {
+  constructor(readonly schedules: readonly Schedule[]) {
+    super('unknown schedule');
+  }
+}
+
+export interface Verification {
+  /** Null if the budget has ended before it. */
+  readonly clean: CleanRun | null;
+  /** In the order of the plan. */
+  readonly played: readonly Played[];
+  readonly setAside: readonly SetAside[];
+}
