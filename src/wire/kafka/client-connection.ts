@@ -4,8 +4,8 @@ import { ClientSocket } from './client-socket.js';
 import { type AnyReply, type Cluster, type ClusterConnection, ConnectionLost, type PortHost } from './cluster.js';
 import { BrokenMessage, UnsupportedRequest } from './codec/codec-errors.js';
 import { decodeRequest, encodeReply, type WireRequest } from './codec/frames.js';
-import type { ArmedFaults } from './faults/armed-faults.js';
 import { firstErrorOf } from './faults/broker-side.js';
+import type { KafkaFaults } from './faults/fault-rule.js';
 import { sendWithFault } from './faults/send-with-fault.js';
 import type { Refusal } from './port-event.js';
 import { unsupportedFeature } from './unsupported-features.js';
@@ -16,7 +16,7 @@ const lingerMilliseconds = 1000;
 
 export interface ConnectionHost extends PortHost {
   readonly cluster: Cluster;
-  readonly faults: ArmedFaults;
+  readonly faults: KafkaFaults;
   readonly budget: ByteBudget;
 }
 

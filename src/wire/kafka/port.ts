@@ -1,9 +1,10 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
+import { ArmedFaults } from '../armed-faults.js';
 import { ByteBudget } from './byte-budget.js';
 import { ClientConnection, type ConnectionHost } from './client-connection.js';
 import { type Address, type Cleanup, type Cluster, ConnectionLost } from './cluster.js';
-import { ArmedFaults } from './faults/armed-faults.js';
+import { type KafkaFaults, meetsRule } from './faults/fault-rule.js';
 import type { PortEvent } from './port-event.js';
 import { type PortLimits, portLimits } from './port-limits.js';
 
@@ -20,7 +21,7 @@ export interface PortOptions {
 
 export interface KafkaPort {
   readonly address: Address;
-  readonly faults: ArmedFaults;
+  readonly faults: KafkaFaults;
   /** Frees the listeners at once, and then closes the cluster. */
   close(): Promise<Cleanup | null>;
 }
@@ -67,7 +68,7 @@ export async function openKafkaPort({ port, cluster, onEvent, limits: changed }:
   }
 
   const address = await listen(port, null);
-  const faults = new ArmedFaults();
+  const faults = new ArmedFaults(meetsRule);
   const budget = new ByteBudget(limits.bufferedBytes);
   const host: ConnectionHost = { address, limits, listenerFor, report: onEvent, cluster, faults, budget };
   cluster.attach(host);

@@ -1,18 +1,11 @@
 import type { KafkaOperation } from '../../../model/names.js';
+import type { ArmedFaults, WireFault, WireRule } from '../../armed-faults.js';
 import type { ErrorName } from '../codec/error-codes.js';
 
-/**
- * The faults of the scenarios, on a TCP connection. A lost request or reply closes the connection. `delay` holds the
- * request and `late-reply` the reply: for `milliseconds`, or with null until they are released.
- */
-export type LinkFault =
-  | { readonly kind: 'lost-request' | 'lost-reply' }
-  /** The broker does not get the request. */
-  | { readonly kind: 'error'; readonly code: ErrorName }
-  | { readonly kind: 'delay' | 'late-reply'; readonly milliseconds: number | null };
+export type LinkFault = WireFault<ErrorName>;
 
 /** Picks the first request that meets every condition given. */
-export interface FaultRule {
+export interface FaultRule extends WireRule<RequestMeaning> {
   readonly operation: KafkaOperation;
   readonly fault: LinkFault;
   readonly clientId?: string;
@@ -23,8 +16,6 @@ export interface FaultRule {
   readonly partition?: number;
   /** A commit of a greater offset, or a fetch that brings a record with a greater offset. */
   readonly pastOffset?: number;
-  /** How many requests in a row get the fault; 1 unless given. */
-  readonly times?: number;
 }
 
 /** What a request means, whatever its version. */
@@ -38,4 +29,19 @@ export interface RequestMeaning {
     readonly partition: number;
     readonly offset: number | null;
   }[];
+}
+
+export type KafkaFaults = ArmedFaults<FaultRule, RequestMeaning>;
+
+export function meetsRule(rule: FaultRule, request: RequestMeaning): boolean {
+  const meets = <Value>(wanted: Value | undefined, found: Value) => wanted === undefined || wanted === found;
+  if (rule.operation !== request.operation) return false;
+  if (!meets(rule.clientId, request.clientId) || !meets<string | null>(rule.group, request.group)) return false;
+  if (rule.topic === undefined && rule.partition === undefined && rule.pastOffset === undefined) return true;
+  return request.partitions.some(
+    ({ topic, partition, offset }) =>
+      meets(rule.topic, topic) &&
+      meets(rule.partition, partition) &&
+      (rule.pastOffset === undefined || (offset !== null && offset > rule.pastOffset)),
+  );
 }

@@ -4,14 +4,13 @@ import { errorReply } from '../codec/error-reply.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { Draft, ReplyBody } from '../codec/messages.js';
 import type { BrokerSide, PortEvent } from '../port-event.js';
-import type { ArmedFaults } from './armed-faults.js';
 import { brokerSideOf } from './broker-side.js';
-import type { FaultRule, RequestMeaning } from './fault-rule.js';
+import type { FaultRule, KafkaFaults, RequestMeaning } from './fault-rule.js';
 import { meaningOf, meaningOfFetch, type TopicNames } from './meaning.js';
 
 /** The way from one client to the cluster. */
 export interface Link {
-  readonly faults: ArmedFaults;
+  readonly faults: KafkaFaults;
   readonly topicName: TopicNames;
   send(request: WireRequest): Promise<AnyReply>;
   report(event: PortEvent): void;
@@ -59,7 +58,7 @@ async function inject(
       // The hold begins first, so that a listener can count or release it.
       const held = faults.hold(fault.milliseconds);
       fired(nothing);
-      await held;
+      if (!(await held)) throw new ConnectionLost();
       const reply = await send();
       released(brokerSideOf(reply));
       return reply;
@@ -68,7 +67,7 @@ async function inject(
       const reply = await send();
       const held = faults.hold(fault.milliseconds);
       fired(brokerSideOf(reply));
-      await held;
+      if (!(await held)) throw new ConnectionLost();
       released(brokerSideOf(reply));
       return reply;
     }
