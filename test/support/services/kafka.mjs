@@ -1,0 +1,20 @@
+import kafkajs from 'kafkajs';
+
+export const retry = { initialRetryTime: 20, maxRetryTime: 100, retries: 3 };
+
+export const kafka = new kafkajs.Kafka({
+  clientId: 'shop',
+  brokers: process.env.KAFKA_BROKERS?.split(',') ?? [],
+  logLevel: kafkajs.logLevel.ERROR,
+  retry,
+});
+
+const producer = kafka.producer({ createPartitioner: kafkajs.Partitioners.DefaultPartitioner });
+
+export function connectProducer() {
+  return producer.connect();
+}
+
+export function publish(topic, key, value) {
+  return producer.send({ topic, messages: [{ key, value: JSON.stringify(value) }] });
+}
