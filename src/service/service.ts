@@ -7,6 +7,8 @@ export type Template = string;
 export interface Service {
   /** As the user has named it; null if the service is a command on the command line. */
   readonly file: string | null;
+  /** The folder of the file, or the current one. It is `${folder}`, and a relative `cwd` starts there. */
+  readonly folder: string;
   readonly setup: readonly SetupStep[];
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
   /** For the setup commands and every process. */

@@ -1,0 +1,66 @@
+import type { Lookup } from '../../service/template.js';
+
+/** The user's variables that a process inherits. None of them names a server of the service or holds a key. */
+const inheritedNames = new RegExp(
+  `^(?:${[
+    'PATH|HOME|USER|LOGNAME|SHELL|LANG|LANGUAGE|LC_[A-Z]+|TZ|TZDIR|LOCALE_ARCHIVE|XDG_(?:CACHE|CONFIG|DATA)_HOME',
+    'LD_LIBRARY_PATH|DYLD_(?:FALLBACK_)?LIBRARY_PATH|SSL_CERT_(?:FILE|DIR)|CC|CXX|PKG_CONFIG_PATH|SDKROOT|DEVELOPER_DIR',
+    'ASDF_(?:DIR|DATA_DIR|[A-Z]+_VERSION)|MISE_(?:DATA|CONFIG|CACHE)_DIR',
+    'GO(?:ROOT|PATH|BIN|CACHE|MODCACHE|ENV|FLAGS|WORK|TOOLCHAIN|EXPERIMENT|PROXY|NOPROXY|PRIVATE|SUMDB|NOSUMDB)',
+    'CGO_(?:ENABLED|CFLAGS|LDFLAGS)',
+    'JAVA_HOME|JDK_HOME|CLASSPATH|M2_HOME|MAVEN_HOME|MAVEN_USER_HOME|GRADLE_HOME|GRADLE_USER_HOME|SDKMAN_DIR',
+    'NODE_PATH|NODE_EXTRA_CA_CERTS|NVM_DIR|VOLTA_HOME|PNPM_HOME|COREPACK_HOME|BUN_INSTALL|DENO_DIR',
+    'PYTHON(?:PATH|HOME|USERBASE|UTF8)|VIRTUAL_ENV|CONDA_PREFIX|PYENV_(?:ROOT|VERSION)|POETRY_HOME',
+    'UV_(?:CACHE_DIR|PYTHON|PYTHON_INSTALL_DIR|PROJECT_ENVIRONMENT)',
+    'CARGO_HOME|CARGO_TARGET_DIR|RUSTUP_HOME|RUSTUP_TOOLCHAIN|RUSTFLAGS',
+    'DOTNET_(?:ROOT(?:_[A-Z0-9]+)?|CLI_HOME|CLI_TELEMETRY_OPTOUT|NOLOGO|SYSTEM_GLOBALIZATION_INVARIANT)|NUGET_PACKAGES',
+    'GEM_HOME|GEM_PATH|RBENV_(?:ROOT|VERSION)',
+  ].join('|')})$`,
+);
+
+/** A URL with a login, as GOPROXY may have. */
+const hasLogin = /:\/\/[^/\s]*@/;
+
+/** Each variable with the template that gives its value. */
+const addressVariables = {
+  DATABASE_URL: 'postgres.url',
+  PGHOST: 'postgres.host',
+  PGPORT: 'postgres.port',
+  PGUSER: 'postgres.user',
+  PGPASSWORD: 'postgres.password',
+  PGDATABASE: 'postgres.database',
+  KAFKA_BROKERS: 'kafka.brokers',
+  PORT: 'port',
+};
+
+/** The whole environment of a command. `own` is what the service file sets, and `temporary` a folder that we remove. */
+export function environmentOf(
+  user: NodeJS.ProcessEnv,
+  own: Readonly<Record<string, string>>,
+  lookup: Lookup,
+  temporary: string,
+): Record<string, string> {
+  const env: Record<string, string> = {};
+  for (const [name, value] of Object.entries(user)) {
+    if (value !== undefined && inheritedNames.test(name) && !hasLogin.test(value)) env[name] = value;
+  }
+  for (const [name, template] of Object.entries(addressVariables)) {
+    const value = lookup(template);
+    if (value !== undefined) env[name] = value;
+  }
+  const before = (name: string, options: string) => ({ [name]: `${options} ${own[name] ?? ''}`.trimEnd() });
+  const quote = temporary.includes('"') ? "'" : '"';
+  return {
+    ...env,
+    ...('PGHOST' in env && { PGSSLMODE: 'disable' }),
+    TMPDIR: temporary,
+    // A killed process would lose the last lines of its log.
+    PYTHONUNBUFFERED: '1',
+    // A build daemon would be shared by the copies of the service, and killed with one of them.
+    MSBUILDDISABLENODEREUSE: '1',
+    ...own,
+    ...before('GRADLE_OPTS', '-Dorg.gradle.daemon=false'),
+    // The JVM ignores TMPDIR, and a killed one leaves its counters in /tmp.
+    ...before('JAVA_TOOL_OPTIONS', `-Djava.io.tmpdir=${quote}${temporary}${quote} -XX:+PerfDisableSharedMem`),
+  };
+}

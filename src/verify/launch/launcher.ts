@@ -1,0 +1,53 @@
+import { join } from 'node:path';
+import { Bug } from '../../base/assert.js';
+import type { Service } from '../../service/service.js';
+import type { Addresses } from './addresses.js';
+import { Custody } from './custody.js';
+import { PortPool, type PortRange, quietRange } from './ports.js';
+import { type CopyListener, ServiceCopy } from './service-copy.js';
+
+/** Starts the copies of a service. After {@link close}, or the death of this process, no process or file is left. */
+export interface Launcher {
+  /** Chooses the ports and writes the files of a copy, but starts nothing. @throws CannotVerify */
+  prepare(service: Service, addresses: Addresses, listener: CopyListener): Promise<ServiceCopy>;
+  close(): Promise<void>;
+}
+
+export interface LauncherOptions {
+  /** Where `${port}` comes from. */
+  readonly ports?: PortRange;
+  /** The user's environment. */
+  readonly env?: NodeJS.ProcessEnv;
+}
+
+/** @throws CannotVerify if there is no temporary folder. */
+export async function openLauncher({
+  ports = quietRange(),
+  env = process.env,
+}: LauncherOptions = {}): Promise<Launcher> {
+  const custody = new Custody();
+  const pool = new PortPool(ports);
+  const copies = new Set<ServiceCopy>();
+  let count = 0;
+  let closed: Promise<void> | null = null;
+  return {
+    async prepare(service, addresses, listener) {
+      if (closed) throw new Bug('the launcher is closed');
+      const folder = join(custody.folder, String(++count));
+      const onClosed = () => void copies.delete(copy);
+      const copy: ServiceCopy = new ServiceCopy(service, listener, { folder, custody, pool, userEnv: env, onClosed });
+      copies.add(copy);
+      try {
+        await copy.prepare(addresses);
+      } catch (error) {
+        await copy.close();
+        throw error;
+      }
+      return copy;
+    },
+    close() {
+      closed ??= Promise.all([...copies].map((copy) => copy.close())).then(() => custody.close());
+      return closed;
+    },
+  };
+}

@@ -1,0 +1,104 @@
+import { randomInt } from 'node:crypto';
+import { createSocket } from 'node:dgram';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { CannotVerify } from '../result.js';
+
+export interface PortRange {
+  readonly first: number;
+  readonly last: number;
+}
+
+export interface ReservedPort {
+  readonly port: number;
+  release(): void;
+}
+
+const loopback = ['127.0.0.1', '::1'];
+const wildcards = ['0.0.0.0', '::'];
+
+/** The error of an attempt to listen; null if it works. This sends nothing to a program that has the port. */
+function bindError(port: number, host: string): Promise<string | null> {
+  return new Promise((resolve) => {
+    const server = createServer((socket) => socket.destroy());
+    server.on('error', ({ code }: NodeJS.ErrnoException) => resolve(code ?? 'unknown'));
+    server.listen({ port, host, ipv6Only: host.includes(':'), exclusive: true }, () =>
+      server.close(() => resolve(null)),
+    );
+  });
+}
+
+async function isInUse(port: number, hosts: readonly string[]): Promise<boolean> {
+  for (const host of hosts) if ((await bindError(port, host)) === 'EADDRINUSE') return true;
+  return false;
+}
+
+/** Whether a connection to `localhost` at this port would reach a program. */
+export function isListenedOn(port: number): Promise<boolean> {
+  // Only Linux refuses a loopback address while a program listens on all addresses.
+  return isInUse(port, process.platform === 'linux' ? loopback : [...loopback, ...wildcards]);
+}
+
+/** @throws CannotVerify if a program listens on the port, at any address. */
+export async function requireFree(port: number): Promise<void> {
+  if (await isInUse(port, [...loopback, ...wildcards])) throw new CannotVerify({ kind: 'port-taken', port });
+}
+
+/** Ports that the system does not give to outgoing connections or to a listener on port 0. */
+export function quietRange(systemRange = readSystemRange()): PortRange {
+  const usual = { first: 12_000, last: 19_999 };
+  const size = ({ first, last }: PortRange) => last - first + 1;
+  const candidates = [
+    { first: usual.first, last: Math.min(usual.last, systemRange.first - 1) },
+    { first: Math.max(usual.first, systemRange.last + 1), last: 65_535 },
+    { first: 1024, last: systemRange.first - 1 },
+  ];
+  return candidates.find((range) => size(range) >= 500) ?? usual;
+}
+
+function readSystemRange(): PortRange {
+  try {
+    const [first, last] = readFileSync('/proc/sys/net/ipv4/ip_local_port_range', 'utf8').split(/\s+/).map(Number);
+    if (first && last) return { first, last };
+  } catch {
+    // This is not Linux.
+  }
+  return { first: 49_152, last: 65_535 };
+}
+
+/**
+ * Hands out the ports of a range in turn. A port is free while its process is down, so a UDP socket with the same number
+ * reserves it, also against other runs of inbox-sim on this machine.
+ */
+export class PortPool {
+  readonly #range: PortRange;
+  #next: number;
+
+  constructor(range: PortRange) {
+    this.#range = range;
+    this.#next = randomInt(range.first, range.last + 1);
+  }
+
+  /** @throws CannotVerify if the whole range is taken. */
+  async reserve(): Promise<ReservedPort> {
+    const { first, last } = this.#range;
+    for (let tried = first; tried <= last; tried++) {
+      const port = this.#next;
+      this.#next = port === last ? first : port + 1;
+      const reserved = await lock(port);
+      if (reserved && !(await isInUse(port, [...loopback, ...wildcards]))) return reserved;
+      reserved?.release();
+    }
+    throw new CannotVerify({ kind: 'port-taken', port: last });
+  }
+}
+
+function lock(port: number): Promise<ReservedPort | null> {
+  return new Promise((resolve) => {
+    const socket = createSocket('udp4').unref();
+    socket.once('error', () => socket.close(() => resolve(null)));
+    socket.bind({ port, address: '127.0.0.1', exclusive: true }, () =>
+      resolve({ port, release: () => socket.close() }),
+    );
+  });
+}

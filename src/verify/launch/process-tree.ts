@@ -1,0 +1,137 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+/** The variable that every process of a tree inherits, with a value that no other tree has. */
+export const markVariable = 'INBOX_SIM_PROCESS';
+
+/** All that the keeper needs to find a tree. */
+export interface TreeRoot {
+  /** The leader of the tree's session and process group. */
+  readonly pid: number;
+  readonly mark: string;
+  /** When the leader started, in the ticks of `/proc`; null on a system without it. */
+  readonly started: number | null;
+}
+
+interface Entry {
+  readonly pid: number;
+  readonly parent: number;
+  readonly group: number;
+  readonly session: number;
+  readonly started: number;
+  /** It has closed its files and ports, although its parent may not have collected it. */
+  readonly hasEnded: boolean;
+}
+
+const pollMilliseconds = 5;
+/** After SIGKILL, only a process that hangs in the kernel takes longer. */
+const killMilliseconds = 5000;
+/** A process may fork between the search and the signal, so the search is repeated. */
+const searchRounds = 10;
+
+/** Call this before the leader can be collected. */
+export function rootOf(pid: number, mark: string): TreeRoot {
+  return { pid, mark, started: entryOf(pid)?.started ?? null };
+}
+
+/**
+ * A process with all that it has started. That is its process group and, on Linux, also the processes that have left the
+ * group, as `timeout`, `setsid` and daemons do.
+ */
+export class ProcessTree {
+  #members: readonly Entry[] = [];
+
+  constructor(readonly root: TreeRoot) {}
+
+  /** Each process gets the signal once. */
+  signal(signal: NodeJS.Signals): void {
+    // Search first: a child cannot be traced to a parent that has died.
+    let members = this.#search();
+    send(-this.root.pid, signal);
+    const reached = new Set<number>();
+    for (let round = 0; round < searchRounds; round++) {
+      const strays = members.filter(({ pid, group }) => group !== this.root.pid && !reached.has(pid));
+      for (const { pid } of strays) {
+        reached.add(pid);
+        send(pid, signal);
+      }
+      if (strays.length === 0) return;
+      members = this.#search();
+    }
+  }
+
+  /** Sends SIGKILL at once, and resolves when the processes have let go of their ports. */
+  async kill(): Promise<void> {
+    const deadline = performance.now() + killMilliseconds;
+    do this.signal('SIGKILL');
+    while (!(await this.endsWithin(100)) && performance.now() < deadline);
+  }
+
+  /** Whether all processes end in time. `isCancelled` ends the wait early. */
+  async endsWithin(milliseconds: number, isCancelled = () => false): Promise<boolean> {
+    const deadline = performance.now() + milliseconds;
+    while (this.#isAlive()) {
+      if (performance.now() >= deadline || isCancelled()) return false;
+      await sleep(pollMilliseconds);
+    }
+    return true;
+  }
+
+  #isAlive(): boolean {
+    if (this.root.started === null) return send(-this.root.pid, 0);
+    const isStillThere = ({ pid, started }: Entry) => {
+      const now = entryOf(pid);
+      return now?.started === started && !now.hasEnded;
+    };
+    return this.#members.some(isStillThere) || this.#search().length > 0;
+  }
+
+  #search(): readonly Entry[] {
+    const { pid: leader, mark, started } = this.root;
+    if (started === null) return [];
+    const younger = readdirSync('/proc')
+      .flatMap((name) => (/^\d+$/.test(name) ? (entryOf(Number(name)) ?? []) : []))
+      .filter((entry) => entry.started >= started && !entry.hasEnded);
+    const youngerIds = new Set(younger.map(({ pid }) => pid));
+    const isKnown = (entry: Entry) =>
+      this.#members.some(({ pid, started }) => pid === entry.pid && started === entry.started);
+    // An orphan has been adopted by an older process. If it has also left the session, only the mark tells its origin.
+    const isMarked = ({ pid, parent }: Entry) =>
+      !youngerIds.has(parent) &&
+      parent !== process.pid &&
+      `\0${readProc(pid, 'environ')}`.includes(`\0${markVariable}=${mark}\0`);
+    const found = new Set(younger.filter((entry) => entry.session === leader || isKnown(entry) || isMarked(entry)));
+    for (const { pid } of found) for (const entry of younger) if (entry.parent === pid) found.add(entry);
+    this.#members = [...found];
+    return this.#members;
+  }
+}
+
+/** Whether there is such a process or, for a negative number, such a group. */
+function send(pid: number, signal: NodeJS.Signals | 0): boolean {
+  try {
+    return process.kill(pid, signal);
+  } catch {
+    return false;
+  }
+}
+
+/** Empty if the process is gone or belongs to another user. */
+function readProc(pid: number, file: string): string {
+  try {
+    return readFileSync(`/proc/${pid}/${file}`, 'latin1');
+  } catch {
+    return '';
+  }
+}
+
+/** The fields are those of proc_pid_stat(5). The name before them may contain blanks and parentheses. */
+function entryOf(pid: number): Entry | null {
+  const stat = readProc(pid, 'stat');
+  if (stat === '') return null;
+  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  const field = (number: number) => Number(fields[number - 3]);
+  // The main thread is a zombie before the other threads have ended.
+  const hasEnded = /^[ZX]$/.test(fields[0] ?? '') && field(20) <= 1;
+  return { pid, parent: field(4), group: field(5), session: field(6), started: field(22), hasEnded };
+}

@@ -1,0 +1,84 @@
+import { spawn } from 'node:child_process';
+import type { Custody } from './custody.js';
+import { markVariable, ProcessTree, rootOf } from './process-tree.js';
+
+export interface ShellCommand {
+  readonly command: string;
+  readonly cwd: string;
+  readonly env: Readonly<Record<string, string>>;
+  /** The path that gets standard output and standard error. */
+  readonly output: string;
+}
+
+/** The command starts only after a line of input, which comes when the keeper knows the process. */
+const gate = 'read -r line || exit; exec </dev/null >"$3" 2>&1; cd "$2" && exec /bin/sh -c "$1" sh';
+
+/** A shell command with all that it starts. As in a container, the other processes end when the first one does. */
+export class RunningCommand {
+  /** Resolves when all processes are gone: to `exit 1` or `SIGSEGV`, or to null after {@link kill} or {@link stop}. */
+  readonly ended: Promise<string | null>;
+  readonly #tree: ProcessTree | null = null;
+  readonly #custody: Custody;
+  #state: 'running' | 'stopping' | 'ending' = 'running';
+  #status: string | null = null;
+  #onEnded: (status: string | null) => void = () => {};
+
+  constructor({ command, cwd, env, output }: ShellCommand, custody: Custody) {
+    this.#custody = custody;
+    this.ended = new Promise((resolve) => {
+      this.#onEnded = resolve;
+    });
+    const mark = custody.newMark();
+    const child = spawn('/bin/sh', ['-c', gate, 'sh', command, cwd, output], {
+      env: { ...env, [markVariable]: mark },
+      stdio: ['pipe', 'ignore', 'ignore'],
+      detached: true,
+    });
+    child.on('error', (error: NodeJS.ErrnoException) => this.#onExit(error.code ?? error.message));
+    child.on('exit', (code, signal) => this.#onExit(signal ?? `exit ${code}`));
+    if (child.pid === undefined) return;
+    child.stdin.on('error', () => {});
+    this.#tree = new ProcessTree(rootOf(child.pid, mark));
+    custody.keep(this.#tree, () => child.stdin.end('\n'));
+  }
+
+  signal(signal: 'SIGSTOP' | 'SIGCONT'): void {
+    if (this.#state !== 'ending') this.#tree?.signal(signal);
+  }
+
+  /** Has sent SIGKILL when it returns. */
+  async kill(): Promise<void> {
+    this.#status = null;
+    await this.#end();
+  }
+
+  /** A shell dies of SIGTERM at once, so the grace time lasts until its last child has ended. */
+  async stop(graceMilliseconds: number): Promise<void> {
+    if (this.#state === 'running') {
+      this.#state = 'stopping';
+      this.#tree?.signal('SIGTERM');
+      this.#tree?.signal('SIGCONT');
+    }
+    const isEnding = () => this.#state === 'ending';
+    this.#status = null;
+    if (!isEnding()) await this.#tree?.endsWithin(graceMilliseconds, isEnding);
+    await this.#end();
+  }
+
+  #onExit(status: string): void {
+    if (this.#state !== 'running') return;
+    this.#status = status;
+    void this.#end();
+  }
+
+  async #end(): Promise<unknown> {
+    if (this.#state === 'ending') return this.ended;
+    this.#state = 'ending';
+    if (this.#tree) {
+      await this.#tree.kill();
+      this.#custody.forget(this.#tree);
+    }
+    this.#onEnded(this.#status);
+    return this.ended;
+  }
+}

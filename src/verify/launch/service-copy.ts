@@ -1,0 +1,201 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { Bug, present } from '../../base/assert.js';
+import type { Command, Service } from '../../service/service.js';
+import { fillCommand, fillTemplate, type Lookup } from '../../service/template.js';
+import { CannotVerify } from '../result.js';
+import { type Addresses, addressValues } from './addresses.js';
+import { type Custody, removeFolder } from './custody.js';
+import { environmentOf } from './environment.js';
+import { type PortPool, type ReservedPort, requireFree } from './ports.js';
+import { RunningCommand } from './running-command.js';
+import { ServiceLog } from './service-log.js';
+
+export interface CopyListener {
+  /** The process has ended by itself, and its children are gone. `status` is `exit 1` or a signal such as `SIGSEGV`. */
+  onExit(process: string, status: string): void;
+}
+
+/** What the launcher gives to each copy. */
+export interface CopyHome {
+  /** Does not exist yet. */
+  readonly folder: string;
+  readonly custody: Custody;
+  readonly pool: PortPool;
+  readonly userEnv: NodeJS.ProcessEnv;
+  onClosed(): void;
+}
+
+/** Stands for a setup command among the names of the processes, which are never empty. */
+const setup = '';
+const setupLogLines = 20;
+
+/** One copy of a service: its ports, its files, its processes and their log. */
+export class ServiceCopy {
+  readonly #service: Service;
+  readonly #listener: CopyListener;
+  readonly #home: CopyHome;
+  readonly #ports = new Map<string, number>();
+  readonly #reserved: ReservedPort[] = [];
+  readonly #running = new Map<string, RunningCommand>();
+  readonly #log = new ServiceLog();
+  #values = new Map<string, string>();
+  #prepared: Promise<unknown> = Promise.resolve();
+  #closed: Promise<void> | null = null;
+
+  constructor(service: Service, listener: CopyListener, home: CopyHome) {
+    this.#service = service;
+    this.#listener = listener;
+    this.#home = home;
+  }
+
+  /** The launcher calls this once. */
+  prepare(addresses: Addresses): Promise<void> {
+    const prepared = this.#prepare(addresses);
+    this.#prepared = prepared.catch(() => {});
+    return prepared;
+  }
+
+  async #prepare(addresses: Addresses): Promise<void> {
+    const { processes, files, folder } = this.#service;
+    for (const { name, port } of processes) {
+      if (port !== null) await requireFree(port);
+      this.#ports.set(name, port ?? (await this.#reservePort()));
+    }
+    const filesFolder = join(this.#home.folder, 'files');
+    this.#values = addressValues(addresses, this.#ports).set('files', filesFolder).set('folder', folder);
+    for (const path of [filesFolder, this.#temporaryFolder]) mkdirSync(path, { recursive: true });
+    // The loader allows `${port}` in a file only if there is one process.
+    const lookup = this.#lookup(this.portOf(present(processes[0], 'process').name));
+    for (const { path, text } of files) {
+      mkdirSync(dirname(join(filesFolder, path)), { recursive: true });
+      const mode = text.startsWith('#!') ? 0o700 : 0o600;
+      writeFileSync(join(filesFolder, path), fillTemplate(text, lookup), { mode });
+    }
+    const prefixOf = (name: string) => (name === setup || processes.length === 1 ? '' : `${name}: `);
+    await this.#log.open(
+      [setup, ...this.#ports.keys()].map((name) => ({ path: this.#pipeOf(name), prefix: prefixOf(name) })),
+    );
+  }
+
+  /** Rejects with the signal's reason if it is aborted. @throws CannotVerify if the command fails. */
+  async runSetup(step: Command, signal: AbortSignal): Promise<void> {
+    const port = await this.#reservePort();
+    signal.throwIfAborted();
+    const running = this.#run(setup, step, port);
+    const kill = () => void running?.kill();
+    signal.addEventListener('abort', kill);
+    const status = await running?.ended;
+    signal.removeEventListener('abort', kill);
+    signal.throwIfAborted();
+    if (status === 'exit 0') return;
+    throw new CannotVerify(
+      { kind: 'setup-failed', step: step.run, detail: status ?? 'SIGKILL' },
+      this.log(setupLogLines),
+    );
+  }
+
+  /** Does nothing after {@link close}, which a restart may race with. */
+  start(name: string): void {
+    const process = present(
+      this.#service.processes.find((each) => each.name === name),
+      `process ${name}`,
+    );
+    void this.#run(name, process, this.portOf(name))?.ended.then((status) => {
+      if (status !== null) this.#listener.onExit(name, status);
+    });
+  }
+
+  /** True until `onExit` is called, or until {@link kill} or {@link stop} has finished. */
+  isRunning(name: string): boolean {
+    return this.#running.has(name);
+  }
+
+  portOf(name: string): number {
+    return present(this.#ports.get(name), `port of ${name}`);
+  }
+
+  freeze(): void {
+    for (const running of this.#running.values()) running.signal('SIGSTOP');
+  }
+
+  thaw(): void {
+    for (const running of this.#running.values()) running.signal('SIGCONT');
+  }
+
+  /** Has sent SIGKILL when it returns, and resolves when the ports are free again. */
+  async kill(): Promise<void> {
+    await Promise.all([...this.#running.values()].map((running) => running.kill()));
+  }
+
+  /** Sends SIGTERM, and SIGKILL to the processes that are left after the grace time. */
+  async stop(graceMilliseconds: number): Promise<void> {
+    await Promise.all([...this.#running.values()].map((running) => running.stop(graceMilliseconds)));
+  }
+
+  /** The last lines of all processes, over all their starts. */
+  log(lines: number): string[] {
+    return this.#log.last(lines);
+  }
+
+  close(): Promise<void> {
+    this.#closed ??= Promise.all([this.kill(), this.#prepared]).then(() => {
+      this.#log.close();
+      for (const reserved of this.#reserved.splice(0)) reserved.release();
+      removeFolder(this.#home.folder);
+      this.#home.onClosed();
+    });
+    return this.#closed;
+  }
+
+  #run(name: string, { run, cwd, env }: Command, port: number): RunningCommand | null {
+    if (this.#closed) return null;
+    if (this.#running.has(name)) throw new Bug(`${name || 'a setup command'} is already running`);
+    const lookup = this.#lookup(port);
+    const { command, variables } = fillCommand(run, lookup);
+    const own = Object.entries({ ...this.#service.env, ...env }).map(([key, value]) => [
+      key,
+      fillTemplate(value, lookup),
+    ]);
+    const running = new RunningCommand(
+      {
+        command,
+        cwd: resolve(this.#service.folder, fillTemplate(cwd, lookup)),
+        env: {
+          ...environmentOf(this.#home.userEnv, Object.fromEntries(own), lookup, this.#temporaryFolder),
+          ...variables,
+        },
+        output: this.#pipeOf(name),
+      },
+      this.#home.custody,
+    );
+    this.#running.set(name, running);
+    void running.ended.then(() => {
+      this.#running.delete(name);
+      this.#log.endLine(this.#pipeOf(name));
+    });
+    return running;
+  }
+
+  #lookup(port: number): Lookup {
+    return (name) => {
+      if (name === 'port') return String(port);
+      return name.startsWith('env.') ? (this.#home.userEnv[name.slice('env.'.length)] ?? '') : this.#values.get(name);
+    };
+  }
+
+  async #reservePort(): Promise<number> {
+    const reserved = await this.#home.pool.reserve();
+    if (this.#closed) reserved.release();
+    else this.#reserved.push(reserved);
+    return reserved.port;
+  }
+
+  get #temporaryFolder(): string {
+    return join(this.#home.folder, 'tmp');
+  }
+
+  #pipeOf(name: string): string {
+    return join(this.#home.folder, `output-${this.#service.processes.findIndex((each) => each.name === name) + 1}`);
+  }
+}

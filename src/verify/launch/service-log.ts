@@ -1,0 +1,98 @@
+import { execFile } from 'node:child_process';
+import { constants, openSync, readSync } from 'node:fs';
+import { Socket } from 'node:net';
+import { StringDecoder } from 'node:string_decoder';
+import { promisify, stripVTControlCharacters } from 'node:util';
+import { CannotVerify } from '../result.js';
+
+const keptLines = 500;
+const lineChars = 1000;
+
+/** The JVM's echo of a variable that we have set. */
+const javaNotice = 'Picked up JAVA_TOOL_OPTIONS:';
+
+interface Source {
+  readonly prefix: string;
+  readonly descriptor: number;
+  readonly socket: Socket;
+  readonly decoder: StringDecoder;
+  /** The line that has no end yet. */
+  rest: string;
+}
+
+/**
+ * The last lines that some processes have written, in the order of their arrival. They write to named pipes: Node's own
+ * "pipes" are sockets, and on Linux a program that opens `/dev/stdout` fails on a socket.
+ */
+export class ServiceLog {
+  readonly #sources = new Map<string, Source>();
+  #lines: string[] = [];
+
+  /** Makes a pipe at each path. Its lines begin with `prefix`. @throws CannotVerify */
+  async open(pipes: readonly { readonly path: string; readonly prefix: string }[]): Promise<void> {
+    await promisify(execFile)(
+      'mkfifo',
+      pipes.map(({ path }) => path),
+      { env: { PATH: `/usr/bin:/bin:${process.env.PATH}` } },
+    ).catch(({ message }: Error) => {
+      throw new CannotVerify({ kind: 'setup-failed', step: 'mkfifo', detail: message });
+    });
+    for (const { path, prefix } of pipes) {
+      // As a writer too, so that the pipe does not end between two starts of the process.
+      const descriptor = openSync(path, constants.O_RDWR | constants.O_NONBLOCK);
+      const socket = new Socket({ fd: descriptor, readable: true, writable: false });
+      const source = { prefix, descriptor, socket, decoder: new StringDecoder(), rest: '' };
+      socket.on('data', (bytes: Buffer) => this.#add(source, bytes)).on('error', () => {});
+      socket.unref();
+      this.#sources.set(path, source);
+    }
+  }
+
+  /** Call this when the writer of a pipe has ended, so that the next one starts a new line. */
+  endLine(path: string): void {
+    const source = this.#sources.get(path);
+    if (!source) return;
+    this.#drain(source);
+    this.#add(source, Buffer.from('\n'));
+  }
+
+  /** Without empty lines and colours. */
+  last(count: number): string[] {
+    const sources = [...this.#sources.values()];
+    for (const source of sources) this.#drain(source);
+    const lines = [...this.#lines, ...sources.flatMap(({ prefix, rest }) => shown(prefix, rest))];
+    return lines.slice(Math.max(0, lines.length - Math.min(count, keptLines)));
+  }
+
+  /** The lines stay readable. */
+  close(): void {
+    for (const [path, { socket }] of this.#sources) {
+      this.endLine(path);
+      socket.destroy();
+    }
+    this.#sources.clear();
+  }
+
+  /** Reads what the event loop has not yet seen. One read empties a pipe. */
+  #drain(source: Source): void {
+    if (source.socket.destroyed) return;
+    const bytes = Buffer.allocUnsafe(64 * 1024);
+    try {
+      this.#add(source, bytes.subarray(0, readSync(source.descriptor, bytes)));
+    } catch {
+      // The pipe is empty.
+    }
+  }
+
+  #add(source: Source, bytes: Buffer): void {
+    const lines = (source.rest + source.decoder.write(bytes)).split('\n');
+    source.rest = (lines.pop() ?? '').slice(0, lineChars + 1);
+    for (const line of lines.slice(-keptLines)) this.#lines.push(...shown(source.prefix, line));
+    if (this.#lines.length > 2 * keptLines) this.#lines = this.#lines.slice(-keptLines);
+  }
+}
+
+function shown(prefix: string, line: string): string[] {
+  const text = stripVTControlCharacters(line.length > lineChars ? `${line.slice(0, lineChars)}…` : line).trimEnd();
+  return text === '' || text.startsWith(javaNotice) ? [] : [prefix + text];
+}
