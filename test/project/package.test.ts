@@ -6,7 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { examples, goModuleFiles } from '../../src/cli/commands/new/examples.js';
+import { examples, goModuleFiles, serviceFiles } from '../../src/cli/commands/new/examples.js';
+import { springFiles } from '../outside/services/services.js';
 import { cli, type Ended, ended } from '../support/cli.js';
 import { slow } from '../support/slow.js';
 import { importsOf } from './tidy/imports.js';
@@ -99,6 +100,10 @@ describe('the packed package', () => {
   test('includes the files of the examples and no build output', () => {
     const sources = Object.entries(examples).flatMap(([name, example]) =>
       [...example.files, ...(name === 'go' ? goModuleFiles : [])].map((file) => `examples/${name}/${file}`),
+    );
+    sources.push(
+      ...serviceFiles.map((file) => `examples/service-go/${file}`),
+      ...springFiles.map((file) => `examples/service-spring/${file}`),
     );
     expect(files.filter((path) => path.startsWith('examples/')).sort()).toEqual(sources.sort());
   });

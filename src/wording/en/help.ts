@@ -91,9 +91,10 @@ export const help = {
     strict: 'treat warnings as errors',
   },
   new: {
-    about: 'create a scenario or your own consumer from a template',
-    id: 'the id of the scenario, also used as the file name; for a consumer, its folder (default: history)',
-    template: 'operations: actors and SQL; program: a consumer and a fault; a language: your own consumer',
+    about: 'create a scenario, a consumer or a service from a template',
+    id: 'the id of the scenario, also used as the file name; for a consumer or a service, its folder (default: history or shop)',
+    template:
+      'operations: actors and SQL; program: a consumer and a fault; a language: your own consumer; service: a whole service in Go',
     dir: 'the folder for the new file',
     noInput: 'never prompt, even on a terminal',
   },

@@ -6,10 +6,13 @@ export const examples = {
     typescript: 'typescript: свой консьюмер на TypeScript',
     python: 'python: свой консьюмер на Python',
     java: 'java: свой консьюмер на Java',
+    service: 'service: целый сервис на Go с outbox и inbox',
   },
   moduleFileExists: (name) => `${name} уже существует; переместите его или укажите другую папку в --dir`,
   next: 'Подготовьте программу и проверьте её:',
   handler: (file) => `Обработчик лежит в ${file}.`,
+  verifyNext: 'Соберите сервис и проверьте его:',
+  serviceStart: (file) => `Читать код начните с ${file}.`,
   checkAgain: 'После каждой правки повторяйте последнюю команду.',
   buildAgain: 'После каждой правки повторяйте две последние команды.',
 } satisfies typeof en;

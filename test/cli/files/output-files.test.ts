@@ -208,7 +208,7 @@ describe('an id that two files use', () => {
 test.each<readonly [string, number]>(
   slow.rows(
     [
-      ...['go', 'typescript', 'python', 'java', 'program'].map((template) => [template, 0] as const),
+      ...['go', 'typescript', 'python', 'java', 'service', 'program'].map((template) => [template, 0] as const),
       ['go', 1],
       ['operations', 8],
     ],

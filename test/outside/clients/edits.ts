@@ -65,7 +65,7 @@ export const edits: readonly Edit[] = [
   },
 ];
 
-export function applyEdit(source: string, { from, to, file }: Edit): string {
+export function applyEdit(source: string, { from, to, file }: Pick<Edit, 'file' | 'from' | 'to'>): string {
   const pieces = source.split(from);
   if (pieces.length !== 2) throw new Error(`${file} must contain this exactly once: ${from}`);
   return pieces.join(to);

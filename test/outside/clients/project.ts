@@ -30,12 +30,15 @@ export async function buildProject(cwd: string, language: ExampleName, edit?: Ed
     const path = join(cwd, 'history', edit.file);
     writeFileSync(path, applyEdit(readFileSync(path, 'utf8'), edit));
   }
-  for (const command of printed.match(/(?<=^ {2}).+/gm)!.slice(0, -1)) {
-    outputOf(command, await ended(spawn(command, { cwd, env, shell: true, stdio: ['ignore', 'pipe', 'pipe'] })));
-  }
+  for (const command of printed.match(/(?<=^ {2}).+/gm)!.slice(0, -1)) await runInShell(cwd, command);
   const start = / check '(.+)'/.exec(printed)![1]!;
   writeFileSync(startFile, start);
   return { cwd, start };
+}
+
+/** @throws if the command fails. */
+export async function runInShell(cwd: string, command: string): Promise<void> {
+  outputOf(command, await ended(spawn(command, { cwd, env, shell: true, stdio: ['ignore', 'pipe', 'pipe'] })));
 }
 
 function outputOf(command: string, { code, out, err }: Ended): string {

@@ -24,6 +24,18 @@ interface Place {
 /** They go next to the program's folder, because `go run ./history` looks for a module in the current one. */
 export const goModuleFiles = ['go.mod', 'go.sum'];
 
+/** The files of `examples/service-go`, which is a module of its own. */
+export const serviceFiles = [
+  'go.mod',
+  'go.sum',
+  'main.go',
+  'orders.go',
+  'relay.go',
+  'payments.go',
+  'migrations/001_shop.sql',
+  'service.yaml',
+];
+
 export const examples: Readonly<Record<ExampleName, Example>> = {
   go: {
     files: ['main.go', 'process.go', 'repository.go'],

@@ -8,12 +8,12 @@ import { examples, goModuleFiles } from './examples.js';
 import { createFiles, isTaken } from './new-files.js';
 import type { ExampleName } from './templates/template.js';
 
-interface ExampleFlags {
+export interface ExampleFlags {
   readonly dir: string;
   readonly lang?: string;
 }
 
-const examplesFolder = new URL('../../../../examples/', import.meta.url);
+export const examplesFolder = new URL('../../../../examples/', import.meta.url);
 
 /** Copies an example into the new folder `id`. Returns the text to print: the files and the next commands. */
 export function newExample(name: ExampleName, id: string, flags: ExampleFlags): string {
@@ -32,9 +32,7 @@ export function newExample(name: ExampleName, id: string, flags: ExampleFlags): 
 }
 
 function nextSteps(name: ExampleName, id: string, { dir, lang }: ExampleFlags, isInGoModule: boolean): string[] {
-  // A package script runs in its package's folder, but the user's shell stays in INIT_CWD.
-  const { INIT_CWD = '.', ...env } = process.env;
-  const folder = join(isAbsolute(dir) ? dir : relative(INIT_CWD, dir), id);
+  const { folder, env } = seenFromShell(dir, id);
   const { commands, handler, needsRebuild } = examples[name];
   const { setup, start } = commands({ id, folder, isInGoModule });
   const check = advisedCommand(`check ${shellWord(start)}`, { lang }, env);
@@ -46,6 +44,12 @@ function nextSteps(name: ExampleName, id: string, { dir, lang }: ExampleFlags, i
     texts.handler(visible(join(folder, handler))),
     needsRebuild ? texts.buildAgain : texts.checkAgain,
   ];
+}
+
+/** A package script runs in its package's folder, but the user's shell stays in INIT_CWD. */
+export function seenFromShell(dir: string, id: string): { readonly folder: string; readonly env: NodeJS.ProcessEnv } {
+  const { INIT_CWD = '.', ...env } = process.env;
+  return { folder: join(isAbsolute(dir) ? dir : relative(INIT_CWD, dir), id), env };
 }
 
 function hasGoModule(folder: string): boolean {

@@ -11,6 +11,7 @@ import { writeStderr } from '../../stderr.js';
 import { isInCi, languageOf } from '../../terminal/terminal.js';
 import { newExample } from './new-example.js';
 import { createFiles, isTaken } from './new-files.js';
+import { newService } from './new-service.js';
 import { operationsTemplate } from './templates/operations.js';
 import { programTemplate } from './templates/program.js';
 import {
@@ -34,7 +35,7 @@ const templates: Readonly<Record<ScenarioTemplateName, Template>> = {
   program: programTemplate,
 };
 
-/** Creates a scenario file or an own program from a template. Returns the exit code. */
+/** Creates a scenario file, an own program or a service from a template. Returns the exit code. */
 export async function newScenario(id: string | undefined, flags: NewFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   if (id !== undefined) checkId(id);
@@ -45,6 +46,7 @@ export async function newScenario(id: string | undefined, flags: NewFlags): Prom
     return exitCodes.interrupted;
   }
   if (isExample(choice.template)) return print(newExample(choice.template, choice.id, flags));
+  if (choice.template === 'service') return print(newService(choice.id, flags));
   const file = `${choice.id}.yaml`;
   const path = join(flags.dir, file);
   refuseExisting(path);
@@ -79,6 +81,7 @@ interface ScenarioChoice {
 async function resolveChoice(id: string | undefined, flags: NewFlags): Promise<ScenarioChoice | null> {
   const { template } = flags;
   if (isExample(template)) return { id: id ?? 'history', template };
+  if (template === 'service') return { id: id ?? 'shop', template };
   if (id !== undefined && template !== undefined) return { id, template };
   const canPrompt =
     flags.input && process.stdin.isTTY === true && process.stdout.isTTY === true && !isInCi(process.env);

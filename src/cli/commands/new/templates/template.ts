@@ -7,7 +7,7 @@ export type ScenarioTemplateName = (typeof SCENARIO_TEMPLATES)[number];
 export const EXAMPLES = ['go', 'typescript', 'python', 'java'] as const;
 export type ExampleName = (typeof EXAMPLES)[number];
 
-export const TEMPLATES = [...SCENARIO_TEMPLATES, ...EXAMPLES] as const;
+export const TEMPLATES = [...SCENARIO_TEMPLATES, ...EXAMPLES, 'service'] as const;
 export type TemplateName = (typeof TEMPLATES)[number];
 
 export function isExample(template: TemplateName | undefined): template is ExampleName {

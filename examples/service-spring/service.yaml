@@ -1,0 +1,39 @@
+# mvn -q package
+# inbox-sim verify service.yaml
+
+setup: [./migrations]
+
+topics:
+  payments: { partitions: 3 }
+  order-events: { partitions: 3 }
+
+env:
+  SPRING_DATASOURCE_URL: ${postgres.jdbc}
+  SPRING_DATASOURCE_USERNAME: ${postgres.user}
+  SPRING_DATASOURCE_PASSWORD: ${postgres.password}
+  SPRING_KAFKA_BOOTSTRAP_SERVERS: ${kafka.brokers}
+
+processes:
+  shop:
+    # The service starts many times, and these options make a start cheaper.
+    run: java -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar target/shop.jar
+    env:
+      SERVER_ADDRESS: 127.0.0.1
+      SERVER_PORT: ${port}
+
+input:
+  - http:
+      to: shop
+      post: /orders
+      json: { id: o1, customer: anna, total: 70 }
+      # The client chooses the id, so it may repeat the request.
+      idempotent: true
+  # Two records in one partition show whether a failed one is skipped.
+  - send:
+      topic: payments
+      key: anna
+      value: { event_id: p1, customer: anna, amount: 30 }
+  - send:
+      topic: payments
+      key: anna
+      value: { event_id: p2, customer: anna, amount: 50 }

@@ -1,0 +1,26 @@
+spring:
+  main:
+    banner-mode: "off"
+  jackson:
+    property-naming-strategy: SNAKE_CASE
+  datasource:
+    hikari:
+      maximum-pool-size: 4
+  kafka:
+    consumer:
+      group-id: shop
+      # A group without a committed offset must not skip what is already in the log.
+      auto-offset-reset: earliest
+    listener:
+      # Commit a record's offset when the listener has returned.
+      ack-mode: record
+  task:
+    scheduling:
+      shutdown:
+        # Let the relay finish its batch.
+        await-termination: true
+        await-termination-period: 15s
+
+logging:
+  level:
+    org.apache.kafka: warn

@@ -1,0 +1,7 @@
+setup: [./schema.sql]
+processes:
+  stock: { run: .venv/bin/python main.py }
+input:
+  - send: { topic: orders, key: tea, value: { id: e1, product: tea, amount: 2 } }
+  - send: { topic: orders, key: tea, value: { id: e2, product: tea, amount: 3 } }
+patience: 3s

@@ -1,0 +1,59 @@
+import { serviceFiles } from '../../../src/cli/commands/new/examples.js';
+import { readText } from '../../project/docs/pages.js';
+import { applyEdit, type Edit } from '../clients/edits.js';
+
+/** A service with real client libraries, and the verdict that it deserves. */
+export interface TestedService {
+  /** From the root of the repository. */
+  readonly source: string;
+  /** Listed by name, so that build output in a clone is never copied. */
+  readonly files: readonly string[];
+  readonly edits?: readonly Pick<Edit, 'file' | 'from' | 'to'>[];
+  /** For the shell, in a copy of the files. */
+  readonly build: string;
+  /** The names of the findings in the report; none for a pass. */
+  readonly findings: readonly string[];
+}
+
+export const springFiles = [
+  'pom.xml',
+  'service.yaml',
+  'migrations/001_shop.sql',
+  'src/main/resources/application.yaml',
+  ...['Shop', 'Orders', 'Relay', 'Payments'].map((name) => `src/main/java/shop/${name}.java`),
+];
+
+const spring = { source: 'examples/service-spring', files: springFiles, build: 'mvn -q -B package' };
+
+export const services: Readonly<Record<string, TestedService>> = {
+  go: { source: 'examples/service-go', files: serviceFiles, build: 'go build -o bin/shop', findings: [] },
+  spring: { ...spring, findings: [] },
+  'default-error-handler': {
+    ...spring,
+    edits: [
+      { file: 'src/main/java/shop/Shop.java', from: '    @Bean\n', to: '' },
+      { file: 'service.yaml', from: '\ninput:', to: '\npatience: 10s\n\ninput:' },
+    ],
+    findings: ['Lost'],
+  },
+  'auto-commit': {
+    source: 'test/outside/services/auto-commit',
+    files: ['main.py', 'requirements.txt', 'schema.sql', 'service.yaml'],
+    build: 'python3 -m venv .venv && .venv/bin/pip install -q -r requirements.txt',
+    findings: ['Lost'],
+  },
+  'read-message': {
+    source: 'test/outside/services/read-message',
+    files: ['go.mod', 'go.sum', 'main.go', 'schema.sql', 'service.yaml'],
+    build: 'go build -o bin/stock',
+    findings: ['Lost'],
+  },
+};
+
+/** The service's files after its edits. */
+export function sourcesOf({ source, files, edits = [] }: TestedService): [path: string, text: string][] {
+  return files.map((file) => [
+    file,
+    edits.filter((edit) => edit.file === file).reduce(applyEdit, readText(`${source}/${file}`)),
+  ]);
+}

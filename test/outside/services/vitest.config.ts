@@ -1,0 +1,10 @@
+import { mergeConfig } from 'vitest/config';
+import base from '../../vitest.config.js';
+
+export default mergeConfig(base, {
+  test: {
+    include: ['test/outside/services/verify.services.ts'],
+    // A verification starts the JVM about a hundred times.
+    testTimeout: 60 * 60_000,
+  },
+});
