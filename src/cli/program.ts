@@ -18,7 +18,9 @@ import type { NewFlags } from './commands/new/new.js';
 import { TEMPLATES } from './commands/new/templates/template.js';
 import { defineOpen, defineSite, type OpenFlags } from './commands/pages/page-flags.js';
 import type { PlayFlags } from './commands/play/play.js';
+import { definePlay } from './commands/play/play-flags.js';
 import { RUN_FORMATS, type RunFlags } from './commands/run/run-flags.js';
+import { defineServe, type ServeFlags } from './commands/serve/serve-flags.js';
 import type { ShowFlags } from './commands/show.js';
 import { parseFilter, parseRepeat, parseReporter, parseWorkers, type TestFlags } from './commands/test/test-flags.js';
 import type { ValidateFlags } from './commands/validate.js';
@@ -82,9 +84,14 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
 
   addCompare(program, setExitCode);
   addExplore(program, setExitCode);
-  addPlay(program, setExitCode);
+  definePlay(program).action(async (scenario: string | undefined, flags: PlayFlags) =>
+    setExitCode(await (await import('./commands/play/play.js')).play(scenario, flags)),
+  );
   defineCheck(program).action(async (command: string, lessons: string[], flags: CheckFlags) =>
     setExitCode(await (await import('./commands/check/check.js')).check(command, lessons, flags)),
+  );
+  defineServe(program).action(async (scenario: string | undefined, flags: ServeFlags) =>
+    setExitCode(await (await import('./commands/serve/serve.js')).serve(scenario, flags)),
   );
   defineSite(program).action(async (folder: string, flags: ForceFlag) =>
     setExitCode(await (await import('./commands/pages/site.js')).site(folder, flags)),
@@ -274,22 +281,5 @@ function addExplore(program: Command, setExitCode: (code: number) => void): void
     .addHelpText('after', exitCodesHelp('explore'))
     .action(async (scenario: string, flags: ExploreFlags) =>
       setExitCode(await (await import('./commands/explore/explore.js')).explore(scenario, flags)),
-    );
-}
-
-function addPlay(program: Command, setExitCode: (code: number) => void): void {
-  const { help } = words();
-  program
-    .command('play')
-    .description(help.play.about)
-    .argument('[scenario]', help.play.scenario)
-    .option('--variant <name>', help.play.variant)
-    .option('--plain', help.play.plain)
-    .addOption(languageOption())
-    .addOption(postgresOption())
-    .option('--statement-timeout <duration>', help.shared.statementTimeout, parseTimeout)
-    .option('--memory-limit <MiB>', help.shared.memoryLimit, parseMemoryLimit)
-    .action(async (scenario: string | undefined, flags: PlayFlags) =>
-      setExitCode(await (await import('./commands/play/play.js')).play(scenario, flags)),
     );
 }

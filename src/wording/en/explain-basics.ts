@@ -4,6 +4,10 @@ export const basics = {
     name: 'broker',
     text: 'A Kafka server. It stores records from producers, serves them to consumers and keeps the committed offsets. It does not know whether a consumer has processed a record.',
   },
+  serve: {
+    name: 'serve',
+    text: 'The command that puts the simulated broker on a TCP port, so that your service can use it with its own Kafka client. A rule such as "commit-offset past 1: lost-reply" breaks the next request that fits it. The fault hits one request, so the client may retry and hide it. "inbox-sim serve --help" lists the options.',
+  },
   topic: {
     name: 'topic',
     text: 'A named log of records in Kafka, such as tickets.status.v1, split into partitions. Reading does not remove a record, so each consumer group reads the topic independently.',

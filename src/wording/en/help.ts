@@ -85,6 +85,19 @@ export const help = {
     variant: 'use another variant of the program',
     plain: 'read plain lines without completion, for screen readers',
   },
+  serve: {
+    about: 'start a Kafka broker for real clients, and break their requests',
+    scenario: 'take the broker settings, topics and first records of this scenario',
+    port: 'the port on 127.0.0.1 (default: a free one)',
+    topic: 'create a topic, such as orders:3 for three partitions; can be repeated',
+    fault: 'arm a fault; can be repeated',
+    kafka: 'forward to this real cluster; only new topics and groups are allowed',
+    branch: 'the branch of the scenario, by number or name (default: the first)',
+    plain: 'read typed lines instead of keys, for screen readers',
+    examples: 'Faults:',
+    input:
+      'On a terminal, one key arms a fault. Otherwise, write rules, "release",\n"disarm" or "expire CLIENT" to standard input, one on each line.',
+  },
   validate: {
     about: 'check scenario files without running them',
     paths: 'files, or folders with *.yaml and *.yml files (default: all bundled scenarios)',
@@ -140,6 +153,12 @@ export const help = {
       1: 'the program failed a lesson or did not start',
       2: 'wrong usage, or the program needs --postgres',
       3: 'a lesson could not be played to its end',
+    },
+    serve: {
+      ...commonExitCodes,
+      0: 'you quit, or the standard output was closed',
+      1: 'a topic or group of this run is left in the real cluster',
+      2: 'wrong usage, or the port or the real cluster is not available',
     },
     validate: { 0: 'all files are valid', 2: 'a file is invalid or cannot be read' },
   },

@@ -2,11 +2,10 @@ import type { RunVerdict } from '../../engine/run.js';
 import { evidenceSentences } from '../../invariants/registry.js';
 import type { FaultKind } from '../../model/fault.js';
 import type { InvariantVerdict, Operation } from '../../model/names.js';
-import type { MemberRemoved } from '../../trace/group-event.js';
 import type { ProgramFailed } from '../../trace/program-event.js';
 import type { StepSkipped } from '../../trace/skip-event.js';
-import type { LogStartMoved } from '../../trace/store-event.js';
 import { programFailureText } from '../program-failure.js';
+import { brokerFacts } from './broker.js';
 import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';
 import { exploration } from './exploration.js';
@@ -42,19 +41,7 @@ export const en = {
   /** Background activity of servers and client libraries. */
   background: {
     queued: (place: string) => `queued for ${place}; not sent to the broker yet`,
-    group: (group: string, state: string, generation: number, members: string) =>
-      `group ${group}: ${state}, generation ${generation}, ${members}`,
-    noMembers: 'no members',
-    removed: (member: string, group: string, why: MemberRemoved['why']) =>
-      `${member} is out of group ${group}: ${
-        {
-          left: 'its client has sent LeaveGroup',
-          'session-timeout': 'no heartbeat within session.timeout.ms',
-          'rebalance-timeout': 'it did not join again in time',
-          'sync-timeout': 'it did not fetch its assignment in time',
-          fenced: 'another member has taken its group.instance.id',
-        }[why]
-      }`,
+    ...brokerFacts,
     membershipLost: (process: string, group: string, cause: string) => {
       if (cause === 'ILLEGAL_GENERATION')
         return `${process} learns that group ${group} has a newer generation, and has to rejoin`;
@@ -66,16 +53,6 @@ export const en = {
     assigned: (process: string, partitions: string) => `${process} gets ${partitions || 'no partition'}`,
     partitionsReleased: (process: string, cause: 'revoked' | 'lost') =>
       cause === 'lost' ? `${process} has lost its partitions` : `${process} gives up its partitions`,
-    logStart: (partition: string, from: number, offset: number, cause: LogStartMoved['cause']) =>
-      `${partition}: ${offset - from === 1 ? `record ${from} is` : `records ${from} to ${offset - 1} are`} deleted (${
-        { 'retention-time': 'retention.ms', 'retention-size': 'retention.bytes', 'delete-records': 'DeleteRecords' }[
-          cause
-        ]
-      }); the log starts at ${offset}`,
-    truncated: (partition: string, offset: number) =>
-      `${partition}: the new leader has nothing from offset ${offset} on`,
-    expired: (group: string, partition: string, offset: number) =>
-      `group ${group}: its committed offset ${offset} of ${partition} has expired (offsets.retention.minutes)`,
     committed: (process: string, partition: string, offset: number) =>
       `the client of ${process} commits offset ${offset} of ${partition} in the background`,
     commitRefused: (process: string, code: string, exception: string) =>

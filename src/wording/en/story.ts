@@ -1,5 +1,6 @@
 import type { Operation } from '../../model/names.js';
 import { describeOperation } from '../../programs/operations.js';
+import { sides } from './broker.js';
 import { pluralize } from './pluralize.js';
 
 /** Texts of the `run` report, which `src/report/story` lays out. */
@@ -54,24 +55,10 @@ export const story = {
   notSent: (operation: string, why: string) => `${operation} is not sent: ${why}`,
   waitsFor: (operation: string, sessions: string) => `${operation} waits for ${sessions}`,
   resumes: (operation: string) => `${operation} stops waiting`,
-  endsLate: (operation: string) => `${operation} arrives at last`,
-  client: {
-    knowsNothing: 'the client knows nothing',
-    dead: (actor: string) => `${actor} is dead`,
-    timesOut: 'the client retries, then gets TimeoutException',
-    waits: 'the client has no answer yet',
-    noError: 'the client sees no error',
-    gets: (exception: string | null) => `the client gets ${exception ?? 'the error'}`,
-  },
-  broker: 'the broker',
+  ...sides,
   server: {
-    name: 'the server',
+    ...sides.server,
     done: (server: string, operation: Operation) => `${server} ${describeOperation(operation).done.en}`,
-    offset: (server: string, offset: number) => `${server} has stored offset ${offset}`,
-    nothing: (server: string) => `${server} never got the request`,
-    refused: (server: string) => `${server} has not carried out the request`,
-    pending: (server: string) => `${server} has not got the request yet`,
-    blocked: (server: string) => `${server} still waits for a lock`,
   },
 
   emptyEach: (variable: string) => `nothing sent: "${variable}" is empty`,

@@ -19,6 +19,10 @@ export const usage = {
   faults: (kinds: string) => `Expected "all", "none", or a comma-separated list of ${kinds}.`,
   budget: 'Expected a number of schedules, such as 5000, or a duration, such as 30s.',
   reporter: (names: string) => `Expected one of ${names}, or one of them with a file: junit:FILE.`,
+  address: 'Expected HOST:PORT, such as localhost:9092.',
+  topic: (max: number) =>
+    `Expected NAME or NAME:PARTITIONS, such as orders:3. A name has at most 249 Latin letters, digits, ".", "_" and "-", and a topic has 1 to ${max} partitions.`,
+  topicTwice: 'This topic is given twice.',
   reportersShareStdout: (reporters: readonly string[], needsFile: string) =>
     `${reporters.join(' and ')} cannot share the standard output; give ${needsFile} a file: ${needsFile}:FILE.`,
   reportersShareFile: 'Two reporters cannot write to the same file.',

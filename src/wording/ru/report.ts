@@ -1,6 +1,7 @@
 import { evidenceSentences } from '../../invariants/registry.js';
 import type { en } from '../en/report.js';
 import { programFailureText } from '../program-failure.js';
+import { brokerFacts } from './broker.js';
 import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';
 import { exploration } from './exploration.js';
@@ -32,18 +33,7 @@ export const ru = {
 
   background: {
     queued: (place) => `в очереди для ${place}; брокер о записи ещё не знает`,
-    group: (group, state, generation, members) => `группа ${group}: ${state}, generation ${generation}, ${members}`,
-    noMembers: 'участников нет',
-    removed: (member, group, why) =>
-      `${member} больше не в группе ${group}: ${
-        {
-          left: 'его клиент отправил LeaveGroup',
-          'session-timeout': 'нет heartbeat за session.timeout.ms',
-          'rebalance-timeout': 'не вступил снова вовремя',
-          'sync-timeout': 'не получил назначение вовремя',
-          fenced: 'его group.instance.id занял другой участник',
-        }[why]
-      }`,
+    ...brokerFacts,
     membershipLost: (process, group, cause) => {
       if (cause === 'ILLEGAL_GENERATION')
         return `${process} узнаёт, что у группы ${group} новое generation: нужно вступать заново`;
@@ -55,15 +45,6 @@ export const ru = {
       partitions === '' ? `${process} не получает ни одной партиции` : `${process} получает ${partitions}`,
     partitionsReleased: (process, cause) =>
       cause === 'lost' ? `${process} потерял свои партиции` : `${process} отдаёт свои партиции`,
-    logStart: (partition, from, offset, cause) =>
-      `${partition}: ${offset - from === 1 ? `запись ${from} удалена` : `записи с ${from} по ${offset - 1} удалены`} (${
-        { 'retention-time': 'retention.ms', 'retention-size': 'retention.bytes', 'delete-records': 'DeleteRecords' }[
-          cause
-        ]
-      }); лог начинается с ${offset}`,
-    truncated: (partition, offset) => `${partition}: у нового лидера нет ничего, начиная с offset ${offset}`,
-    expired: (group, partition, offset) =>
-      `группа ${group}: закоммиченный offset ${offset} в ${partition} истёк и удалён (offsets.retention.minutes)`,
     committed: (process, partition, offset) => `клиент ${process} в фоне коммитит offset ${offset} в ${partition}`,
     commitRefused: (process, code, exception) => `коммит от ${process} отклонён: ${code} (${exception})`,
     sessionEnded: (session, timeout) =>

@@ -1,5 +1,6 @@
 import { describeOperation } from '../../programs/operations.js';
 import type * as en from '../en/story.js';
+import { sides } from './broker.js';
 import { pluralize } from './pluralize.js';
 
 const rows = (count: number) => pluralize(count, 'строка', 'строки', 'строк');
@@ -53,24 +54,10 @@ export const story = {
   notSent: (operation, why) => `${operation} не отправлен: ${why}`,
   waitsFor: (operation, sessions) => `${operation} ждёт ${sessions}`,
   resumes: (operation) => `${operation} больше не ждёт`,
-  endsLate: (operation) => `${operation} наконец доходит`,
-  client: {
-    knowsNothing: 'клиент ничего не знает',
-    dead: (actor) => `${actor} упал`,
-    timesOut: 'клиент после ретраев получил TimeoutException',
-    waits: 'у клиента пока нет ответа',
-    noError: 'клиент ошибки не видит',
-    gets: (exception) => `клиент получил ${exception ?? 'ошибку'}`,
-  },
-  broker: 'брокер',
+  ...sides,
   server: {
-    name: 'сервер',
+    ...sides.server,
     done: (server, operation) => `${server} ${describeOperation(operation).done.ru}`,
-    offset: (server, offset) => `${server} сохранил offset ${offset}`,
-    nothing: (server) => `${server} запроса не получил`,
-    refused: (server) => `${server} запрос не выполнил`,
-    pending: (server) => `${server} запроса ещё не получил`,
-    blocked: (server) => `${server} всё ещё ждёт блокировку`,
   },
 
   emptyEach: (variable) => `не выполнено: в «${variable}» пусто`,

@@ -34,6 +34,10 @@ export const usage = {
   faults: (kinds) => `Укажите "all", "none" или сбои через запятую: ${kinds}.`,
   budget: 'Укажите число расписаний, например 5000, или длительность, например 30s.',
   reporter: (names) => `Укажите один из форматов: ${names}. Можно добавить файл: junit:FILE.`,
+  address: 'Укажите ХОСТ:ПОРТ, например localhost:9092.',
+  topic: (max) =>
+    `Укажите ИМЯ или ИМЯ:ПАРТИЦИИ, например orders:3. В имени допустимы латинские буквы, цифры, ".", "_" и "-", не больше 249 символов. Партиций может быть от 1 до ${max}.`,
+  topicTwice: 'Этот топик указан дважды.',
   reportersShareStdout: (reporters, needsFile) =>
     `${reporters.join(' и ')} не могут вместе писать в stdout; направьте ${needsFile} в файл: ${needsFile}:FILE.`,
   reportersShareFile: 'Два отчёта нельзя записать в один файл.',

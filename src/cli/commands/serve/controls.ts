@@ -1,0 +1,106 @@
+import { UsageError } from '../../../app/errors.js';
+import { KAFKA_OPERATIONS } from '../../../model/names.js';
+import type { PortNarrator } from '../../../report/serve/port-narrator.js';
+import { ruleText } from '../../../report/serve/rule-text.js';
+import type { ServeLine, Tone } from '../../../report/serve/serve-line.js';
+import type { Cluster, GroupMember } from '../../../wire/kafka/cluster.js';
+import type { FaultRule } from '../../../wire/kafka/faults/fault-rule.js';
+import type { KafkaPort } from '../../../wire/kafka/port.js';
+import type { LineFeed } from './line-feed.js';
+import { parseRule, unquoted, wordsOf } from './rule-parser.js';
+
+/** Every request is compared with every armed rule. */
+const maxArmedRules = 1000;
+
+export interface NamedMember extends GroupMember {
+  readonly name: string;
+}
+
+/** What a key or a line of the standard input can do to the port. A line confirms each action. */
+export class Controls {
+  /** `faults.armed()` returns the same object until a rule fires for the first time. */
+  readonly #asArmed = new WeakSet<FaultRule>();
+
+  constructor(
+    readonly faults: KafkaPort['faults'],
+    private readonly cluster: Pick<Cluster, 'members' | 'expire'>,
+    private readonly narrator: PortNarrator,
+    private readonly feed: Pick<LineFeed, 'add'>,
+  ) {}
+
+  /** Carries out one line of the standard input. */
+  execute(line: string): void {
+    const { words } = this.narrator;
+    const [first, ...rest] = wordsOf(line);
+    const [name] = rest;
+    if (first === undefined || first.startsWith('#')) return;
+    try {
+      if (first === 'release' && name === undefined) this.release();
+      else if (first === 'disarm' && name === undefined) this.disarm();
+      else if (first === 'expire' && name !== undefined && rest.length === 1) this.#expireByName(unquoted(name));
+      else if (KAFKA_OPERATIONS.some((each) => each === first)) this.arm(parseRule(line, words.wrongRule));
+      else throw new UsageError(words.unknownCommand);
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      this.#say(words.notUnderstood(line.trim(), error.message), 'bad');
+    }
+  }
+
+  arm(rule: FaultRule): void {
+    const { words } = this.narrator;
+    if (this.faults.armed().length >= maxArmedRules) this.#say(words.tooManyRules(maxArmedRules), 'bad');
+    else {
+      this.faults.arm(rule);
+      this.#asArmed.add(rule);
+      this.#say(words.armed(ruleText(rule)));
+    }
+  }
+
+  disarm(): void {
+    this.#say(this.narrator.words.disarmed(this.faults.armed().length));
+    this.faults.disarm();
+  }
+
+  release(): void {
+    this.#say(this.narrator.words.released(this.faults.holding()));
+    this.faults.release();
+  }
+
+  /** For the end of the run. */
+  unfiredLines(): ServeLine[] {
+    const { neverFired, firedInPart } = this.narrator.words;
+    return this.faults.armed().map((rule) => ({
+      text: this.#asArmed.has(rule) ? neverFired(ruleText(rule)) : firedInPart(ruleText(rule)),
+      tone: 'warning',
+    }));
+  }
+
+  members(): NamedMember[] {
+    return this.cluster.members().map((member) => ({ ...member, name: this.narrator.names.of(member) }));
+  }
+
+  /** Says so if `members` is empty, or if they have left meanwhile. */
+  expire(members: readonly NamedMember[]): void {
+    const { words } = this.narrator;
+    const live = this.members().filter(({ group, memberId }) =>
+      members.some((each) => each.group === group && each.memberId === memberId),
+    );
+    if (live.length === 0) this.#say(words.nothingToExpire, 'bad');
+    for (const { name, ...member } of live) {
+      this.#say(words.expiring(name, member.group));
+      this.cluster.expire(member).catch((error: Error) => this.#say(words.notExpired(name, error.message), 'bad'));
+    }
+  }
+
+  /** A client id stands for all members that have it. */
+  #expireByName(wanted: string): void {
+    const all = this.members();
+    const found = all.filter(({ name, clientId, memberId }) => [name, clientId, memberId].includes(wanted));
+    if (found.length > 0 || all.length === 0) this.expire(found);
+    else this.#say(this.narrator.words.noSuchMember(wanted, all.map(({ name }) => name).join(', ')), 'bad');
+  }
+
+  #say(text: string, tone: Tone = 'code'): void {
+    this.feed.add(() => [this.narrator.line(tone === 'bad' ? '✗' : '»', text, tone)]);
+  }
+}

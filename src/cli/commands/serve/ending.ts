@@ -1,0 +1,50 @@
+import { visible } from '../../../text/visible.js';
+import type { Cleanup } from '../../../wire/kafka/cluster.js';
+import type { KafkaPort } from '../../../wire/kafka/port.js';
+import type { ServeWording } from '../../../wording/en/serve.js';
+import { onInterrupt, unlessAborted } from '../../interrupt.js';
+import { writeStderr } from '../../stderr.js';
+import type { Backend } from './backend.js';
+import type { LineFeed } from './line-feed.js';
+
+interface Ending {
+  readonly port: Pick<KafkaPort, 'close'>;
+  readonly backend: Pick<Backend, 'created'>;
+  readonly feed: Pick<LineFeed, 'finish'>;
+  readonly words: ServeWording;
+  readonly signal: AbortSignal;
+}
+
+const unreadMilliseconds = 300;
+
+/** Frees the port and cleans up a real cluster. Returns false if something may be left there. */
+export async function closePort({ port, backend, feed, words, signal }: Ending): Promise<boolean> {
+  const namesOf = ({ topics, groups }: Cleanup['left']) =>
+    [
+      ...(topics.length > 0 ? [words.topics(topics.join(', '), topics.length)] : []),
+      ...(groups.length > 0 ? [words.groups(groups.join(', '), groups.length)] : []),
+    ].join('; ');
+  const warn = (text: string) => writeStderr(`inbox-sim: ${visible(text)}\n`);
+  const created = namesOf(backend.created() ?? { topics: [], groups: [] });
+  let isDone = created === '';
+  const cutShort = () => {
+    if (!isDone) warn(words.cutShort(created));
+  };
+  feed.finish(created === '' ? [] : [{ text: words.cleaningUp, tone: 'quiet' }]);
+  // A second signal ends the process. After `q`, the first one only aborts `signal`.
+  onInterrupt(cutShort);
+  const closing = port.close().then((cleanup) => ({ cleanup }));
+  const closed = await (signal.aborted ? closing : unlessAborted(closing, signal));
+  if (!closed) cutShort();
+  isDone = true;
+  if (!closed?.cleanup) return closed !== null || created === '';
+  const [removed, left] = [namesOf(closed.cleanup.removed), namesOf(closed.cleanup.left)];
+  feed.finish(removed !== '' || left === '' ? [{ text: words.removed(removed), tone: 'plain' }] : []);
+  if (left !== '') warn(words.left(left));
+  return left === '';
+}
+
+/** The process waits for its output to be read before it exits. A reader that has stopped must not keep it alive. */
+export function leaveUnreadOutput(exitCode: number): void {
+  if (process.stdout.writableLength > 0) setTimeout(() => process.exit(exitCode), unreadMilliseconds).unref();
+}

@@ -1,0 +1,122 @@
+import type { KafkaOperation } from '../../../model/names.js';
+import { ruleText } from '../../../report/serve/rule-text.js';
+import { graphemesOf, widthOf } from '../../../text/layout.js';
+import type { Paint } from '../../../text/paint.js';
+import { visible } from '../../../text/visible.js';
+import type { FaultRule, LinkFault } from '../../../wire/kafka/faults/fault-rule.js';
+import type { ServeWording } from '../../../wording/en/serve.js';
+import type { NamedMember } from './controls.js';
+import { LINK_FAULTS } from './rule-parser.js';
+import type { LegendRow } from './screen.js';
+
+/** A row of the keyboard for each operation, with a key for each of `LINK_FAULTS`. A client may retry each error. */
+const faultRows = [
+  { operation: 'produce', keys: '12345', error: 'NOT_ENOUGH_REPLICAS' },
+  { operation: 'commit-offset', keys: 'asdfg', error: 'COORDINATOR_NOT_AVAILABLE' },
+  { operation: 'fetch', keys: 'zxcvb', error: 'KAFKA_STORAGE_ERROR' },
+] as const satisfies readonly { operation: KafkaOperation; keys: string; error: string }[];
+
+export const actionKeys = { expire: 'e', release: 'r', disarm: 'u', quit: 'q' } as const;
+
+/** The user picks a member with one digit. */
+export const membersPerPage = 9;
+
+export function ruleOfKey(key: string): FaultRule | null {
+  for (const { operation, keys, error } of faultRows) {
+    const kind = LINK_FAULTS[[...keys].indexOf(key)];
+    if (kind) return { operation, fault: faultOf(kind, error) };
+  }
+  return null;
+}
+
+function faultOf(kind: LinkFault['kind'], code: (typeof faultRows)[number]['error']): LinkFault {
+  if (kind === 'error') return { kind, code };
+  return kind === 'delay' || kind === 'late-reply' ? { kind, milliseconds: null } : { kind };
+}
+
+export interface LegendState {
+  readonly armed: readonly FaultRule[];
+  readonly held: number;
+  /** While the user chooses a member to expire: those of this page and of the later ones. */
+  readonly members: readonly NamedMember[] | null;
+}
+
+/** A key and what it does. A label without a key heads a row. */
+type Item = readonly [key: string, label: string];
+
+/** Draws the rows below the lines. */
+export class Legend {
+  constructor(
+    private readonly words: ServeWording['legend'],
+    private readonly paint: Paint,
+  ) {}
+
+  rows({ armed, held, members }: LegendState, columns: number, height: number): LegendRow[] {
+    const { words, paint } = this;
+    const width = columns - 1;
+    const title = `── ${members ? words.whichMember : words.title} `.padEnd(Math.min(width, 79), '─');
+    const keys = (members ? this.#memberItems(members) : this.#keyItems()).flatMap((items) => this.#pack(items, width));
+    const status = [
+      ...(held > 0 ? [words.held(held)] : []),
+      ...(armed.length > 0 ? [words.armed(armed.length, armed.slice(0, 9).map(ruleText).join('; '))] : []),
+    ].join(' · ');
+    const rows = [
+      row(title, width, paint.quiet),
+      ...keys,
+      status === '' ? row(words.idle, width, paint.quiet) : row(status, width, paint.warning),
+    ];
+    // Rows that have scrolled off the screen could not be erased.
+    return rows.slice(-Math.max(1, height - 2));
+  }
+
+  #keyItems(): Item[][] {
+    const actions = Object.entries(actionKeys) as [keyof typeof actionKeys, string][];
+    return [
+      ...faultRows.map(({ operation, keys }): Item[] => [
+        ['', operation.padEnd('commit-offset'.length)],
+        ...LINK_FAULTS.map((kind, index): Item => [keys.charAt(index), kind]),
+      ]),
+      actions.map(([action, key]) => [key, this.words.actions[action]]),
+    ];
+  }
+
+  #memberItems(members: readonly NamedMember[]): Item[][] {
+    const { words } = this;
+    const page = members.slice(0, membersPerPage);
+    const more: Item[] = members.length > page.length ? [['0', words.moreMembers]] : [];
+    return [
+      page.map(({ name, group }, index) => [String(index + 1), words.member(name, group)]),
+      [...more, ['Esc', words.cancel]],
+    ];
+  }
+
+  #pack(items: readonly Item[], width: number): LegendRow[] {
+    const rows: LegendRow[] = [];
+    for (const [key, label] of items) {
+      const prefix = key && `${key} `;
+      const fitted = cutTo(label, width - prefix.length);
+      const [text, painted] = [prefix + fitted, (key && `${this.paint.code(key)} `) + fitted];
+      const last = rows.at(-1);
+      if (!last || widthOf(`${last.text}  ${text}`) > width) rows.push({ text, painted });
+      else rows[rows.length - 1] = { text: `${last.text}  ${text}`, painted: `${last.painted}  ${painted}` };
+    }
+    return rows;
+  }
+}
+
+function row(whole: string, width: number, colour: (text: string) => string): LegendRow {
+  const text = cutTo(whole, width);
+  return { text, painted: colour(text) };
+}
+
+/** Escapes `text` and cuts it to `width` columns. */
+function cutTo(text: string, width: number): string {
+  const shown = visible(text);
+  if (widthOf(shown) <= width) return shown;
+  let kept = '';
+  for (const grapheme of graphemesOf(shown)) {
+    if (widthOf(kept + grapheme) >= width) break;
+    kept += grapheme;
+  }
+  return `${kept}…`;
+}

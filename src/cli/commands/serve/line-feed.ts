@@ -1,0 +1,98 @@
+import type { ServeLine } from '../../../report/serve/serve-line.js';
+import type { PortEvent } from '../../../wire/kafka/port-event.js';
+import type { LeftOut } from '../../../wording/en/serve.js';
+
+/** Where the lines go: a pipe, a file or a terminal. */
+export interface LineSink {
+  /** How many lines a second are worth writing. */
+  readonly linesPerSecond: number;
+  /** The bytes that are written but not yet read. */
+  readonly backlog: number;
+  write(lines: readonly ServeLine[]): void;
+}
+
+/** What a call of {@link LineFeed.add} tells. Records and commits may come in floods. */
+export interface Subject {
+  readonly kind: keyof LeftOut;
+  readonly count: number;
+}
+
+const otherNews: Subject = { kind: 'other', count: 1 };
+
+export function subjectOf(portEvent: PortEvent): Subject {
+  const event = portEvent.kind === 'broker' ? portEvent.event : null;
+  if (event?.kind === 'batch-appended') return { kind: 'records', count: event.batch.records.length };
+  return event?.kind === 'offset-committed' ? { kind: 'commits', count: 1 } : otherNews;
+}
+
+/** Records and commits stop at this backlog, and all other lines at twice as much. */
+export const backlogBytes = 1024 * 1024;
+
+/**
+ * Keeps the lines from slowing the broker or filling the memory. It counts what it leaves out and says so once a second.
+ * Records and commits have their own allowance, so that a flood of them hides no fault.
+ */
+export class LineFeed {
+  readonly #timer = setInterval(() => this.#nextSecond(), 1000).unref();
+  #used = { flood: 0, other: 0 };
+  #leftOut = { records: 0, commits: 0, other: 0 };
+  #queue: ServeLine[] = [];
+  #isStarted = false;
+
+  constructor(
+    private readonly sink: LineSink,
+    private readonly leftOutLine: (leftOut: LeftOut) => ServeLine,
+  ) {}
+
+  /** Calls `lines` only if they will be shown. */
+  add(lines: () => readonly ServeLine[], { kind, count }: Subject = otherNews): void {
+    const allowance = kind === 'other' ? 'other' : 'flood';
+    if (this.#used[allowance] >= this.sink.linesPerSecond || this.#isBlocked(allowance)) {
+      this.#leftOut[kind] += count;
+      return;
+    }
+    const shown = lines();
+    this.#used[allowance] += shown.length;
+    this.#enqueue(shown);
+  }
+
+  /** Writes `opening`, and after it the lines that have been added so far. */
+  start(opening: readonly ServeLine[]): void {
+    this.#isStarted = true;
+    this.#queue.unshift(...opening);
+    this.#flush();
+  }
+
+  /** Writes `closing` after all other lines, whatever the backlog. */
+  finish(closing: readonly ServeLine[]): void {
+    clearInterval(this.#timer);
+    this.#reportLeftOut();
+    this.#queue.push(...closing);
+    this.#flush();
+  }
+
+  #isBlocked(allowance: 'flood' | 'other'): boolean {
+    return this.sink.backlog >= (allowance === 'flood' ? backlogBytes : 2 * backlogBytes);
+  }
+
+  /** One write for each turn of the event loop, after the replies to the clients. */
+  #enqueue(lines: readonly ServeLine[]): void {
+    if (this.#queue.length === 0) setImmediate(() => this.#flush());
+    this.#queue.push(...lines);
+  }
+
+  #flush(): void {
+    if (this.#isStarted && this.#queue.length > 0) this.sink.write(this.#queue.splice(0));
+  }
+
+  #nextSecond(): void {
+    if (!this.#isStarted) return;
+    this.#used = { flood: 0, other: 0 };
+    if (!this.#isBlocked('flood')) this.#reportLeftOut();
+  }
+
+  #reportLeftOut(): void {
+    if (Object.values(this.#leftOut).some((count) => count > 0)) this.#enqueue([this.leftOutLine(this.#leftOut)]);
+    this.#leftOut = { records: 0, commits: 0, other: 0 };
+  }
+}

@@ -1,0 +1,18 @@
+import { paintedLine, type ServeLine } from '../../../report/serve/serve-line.js';
+import type { Paint } from '../../../text/paint.js';
+import { escapeCiCommands } from '../../../text/visible.js';
+import type { LineSink } from './line-feed.js';
+
+/** Writes each line whole, so that a script can read it. */
+export function pipeSink(stream: NodeJS.WriteStream, paint: Paint): LineSink {
+  return {
+    linesPerSecond: 1000,
+    get backlog() {
+      return stream.writableLength;
+    },
+    write(lines: readonly ServeLine[]) {
+      const text = lines.map((line) => `${paintedLine(line, paint, (whole) => [whole]).join('')}\n`).join('');
+      if (stream.writable) stream.write(escapeCiCommands(text));
+    },
+  };
+}

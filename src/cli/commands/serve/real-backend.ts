@@ -1,0 +1,61 @@
+import { UsageError } from '../../../app/errors.js';
+import type { KafkaContents } from '../../../engine/kafka-contents.js';
+import type { Address } from '../../../wire/kafka/cluster.js';
+import { addressText } from '../../../wire/kafka/forward/broker-socket.js';
+import { ClusterUnavailable } from '../../../wire/kafka/forward/cluster-unavailable.js';
+import { forwardedCluster } from '../../../wire/kafka/forward/forwarded-cluster.js';
+import type { ServeWording } from '../../../wording/en/serve.js';
+import { type Backend, settingsText } from './backend.js';
+import { fillCluster } from './fill-cluster.js';
+import { PortClient } from './port-client.js';
+
+/** Kafka 4 refuses smaller segments, which lessons use to show retention. */
+const smallestSegment = 1024 * 1024;
+
+/** @throws UsageError if the cluster cannot be used. */
+export async function realBackend(
+  address: Address,
+  contents: KafkaContents,
+  words: ServeWording,
+  signal: AbortSignal,
+): Promise<Backend> {
+  const cluster = await forwardedCluster(address).catch((error: unknown) => {
+    if (!(error instanceof ClusterUnavailable)) throw error;
+    throw new UsageError(words.clusterUnavailable(error.address, words.unavailable[error.reason], error.detail));
+  });
+  const { applicable, skipped } = withoutInapplicable(contents);
+  const [topics, groups] = [new Set<string>(), new Set<string>()];
+  let conflict: string | null = null;
+  return {
+    cluster,
+    about: words.forwarded(addressText(address)),
+    settingsNote: skipped === '' ? null : words.notApplied(skipped),
+    observe(portEvent) {
+      if (portEvent.kind === 'refused' && portEvent.refusal.reason === 'foreign') {
+        const { what, name } = portEvent.refusal;
+        if (portEvent.clientId === '') conflict = what === 'topic' ? words.topicExists(name) : words.groupExists(name);
+      }
+      if (portEvent.kind !== 'broker') return;
+      const { event } = portEvent;
+      if ('group' in event) groups.add(event.group);
+      if (event.kind === 'topic-created') topics.add(event.topic);
+      if (event.kind === 'topic-deleted') topics.delete(event.topic);
+    },
+    fill: (port) =>
+      fillCluster(applicable, new PortClient(cluster.versions, signal), port, words).catch((error: unknown) => {
+        throw conflict === null ? error : new UsageError(conflict);
+      }),
+    created: () => ({ topics: [...topics], groups: [...groups] }),
+  };
+}
+
+function withoutInapplicable(contents: KafkaContents): { applicable: KafkaContents; skipped: string } {
+  const skipped = { ...contents.settings };
+  const topics = contents.topics.map((topic) => {
+    const { 'segment.bytes': segment = smallestSegment, ...config } = topic.config;
+    if (Number(segment) >= smallestSegment) return topic;
+    skipped[`${topic.name}: segment.bytes`] = segment;
+    return { ...topic, config };
+  });
+  return { applicable: { ...contents, topics }, skipped: settingsText(skipped) };
+}

@@ -1,0 +1,114 @@
+// Reads `OPERATION [CONDITION ...]: FAULT [N times]`. `ruleText` in src/report/serve writes the same form.
+
+import { UsageError } from '../../../app/errors.js';
+import { formatDuration, parseDuration } from '../../../base/time.js';
+import { injectableErrors } from '../../../kafka/errors.js';
+import { KAFKA_OPERATIONS, type KafkaOperation } from '../../../model/names.js';
+import type { FaultRule, LinkFault } from '../../../wire/kafka/faults/fault-rule.js';
+import type { ServeWording } from '../../../wording/en/serve.js';
+
+type Words = ServeWording['wrongRule'];
+type Condition = Exclude<keyof FaultRule, 'operation' | 'fault' | 'times'>;
+
+export const LINK_FAULTS = ['lost-request', 'lost-reply', 'error', 'delay', 'late-reply'] as const;
+
+const longestHold = 3_600_000;
+
+const conditionsByWord = new Map<string, Condition>([
+  ['to', 'topic'],
+  ['from', 'topic'],
+  ['of', 'topic'],
+  ['topic', 'topic'],
+  ['partition', 'partition'],
+  ['past', 'pastOffset'],
+  ['group', 'group'],
+  ['client', 'clientId'],
+]);
+
+/** The conditions that a request of each operation can meet, and how to write them. */
+const conditionForms: Readonly<Record<KafkaOperation, Partial<Record<Condition, string>>>> = {
+  produce: { topic: 'to TOPIC', partition: 'partition N', clientId: 'client ID' },
+  fetch: { topic: 'from TOPIC', partition: 'partition N', pastOffset: 'past OFFSET', clientId: 'client ID' },
+  'commit-offset': {
+    topic: 'of TOPIC',
+    partition: 'partition N',
+    pastOffset: 'past OFFSET',
+    group: 'group ID',
+    clientId: 'client ID',
+  },
+  join: { group: 'group ID', clientId: 'client ID' },
+  leave: { group: 'group ID', clientId: 'client ID' },
+};
+
+/** Splits at spaces and round a colon. A name in double quotes stays one word. */
+export function wordsOf(text: string): string[] {
+  return text.match(/"(?:[^"\\]|\\.)*"|:|[^\s:]+/g) ?? [];
+}
+
+export function unquoted(word: string): string {
+  return /^".*"$/s.test(word) ? word.slice(1, -1).replace(/\\(["\\])/g, '$1') : word;
+}
+
+/** @throws UsageError that says what is wrong and shows the right form. The caller escapes it. */
+export function parseRule(text: string, words: Words): FaultRule {
+  const [first = '', ...rest] = wordsOf(text);
+  const operation = KAFKA_OPERATIONS.find((each) => each === first);
+  if (!operation) throw new UsageError(words.operation(KAFKA_OPERATIONS.join(', ')));
+  const colon = rest.indexOf(':');
+  if (colon < 0) throw new UsageError(words.colon(formOf(operation)));
+  const faultWords = rest.slice(colon + 1);
+  const isRepeated = ['times', 'time'].includes(faultWords.at(-1) ?? '');
+  const times = isRepeated ? wholeNumber(faultWords.at(-2)) : 1;
+  if (!times) throw new UsageError(words.times);
+  return {
+    operation,
+    ...parseConditions(operation, rest.slice(0, colon), words),
+    fault: parseFault(operation, isRepeated ? faultWords.slice(0, -2) : faultWords, words),
+    ...(times > 1 && { times }),
+  };
+}
+
+function formOf(operation: KafkaOperation): string {
+  const conditions = Object.values(conditionForms[operation]).map((form) => `[${form}]`);
+  return `${operation} ${conditions.join(' ')}: FAULT [N times]`;
+}
+
+function parseConditions(operation: KafkaOperation, given: readonly string[], words: Words) {
+  const conditions: { -readonly [Name in Condition]?: FaultRule[Name] } = {};
+  const form = formOf(operation);
+  for (let at = 0; at < given.length; at += 2) {
+    const [word = '', value] = given.slice(at, at + 2);
+    const name = conditionsByWord.get(word);
+    if (!name || !conditionForms[operation][name]) throw new UsageError(words.condition(operation, word, form));
+    if (name in conditions) throw new UsageError(words.twice(word, form));
+    if (name === 'partition' || name === 'pastOffset') {
+      const number = wholeNumber(value);
+      if (number === null) throw new UsageError(words.needsNumber(word, form));
+      conditions[name] = number;
+    } else if (value === undefined) throw new UsageError(words.needsName(word, form));
+    else conditions[name] = unquoted(value);
+  }
+  return conditions;
+}
+
+function parseFault(operation: KafkaOperation, [name, value, ...extra]: readonly string[], words: Words): LinkFault {
+  const kind = LINK_FAULTS.find((each) => each === name);
+  if (!kind || extra.length > 0) throw new UsageError(words.fault);
+  if (kind === 'error') {
+    const code = injectableErrors[operation].find((each) => each === value);
+    if (code) return { kind, code };
+    throw new UsageError(words.error(operation, injectableErrors[operation].join(', ')));
+  }
+  if (kind === 'lost-request' || kind === 'lost-reply') {
+    if (value === undefined) return { kind };
+    throw new UsageError(words.fault);
+  }
+  if (value === undefined) return { kind, milliseconds: null };
+  const milliseconds = parseDuration(value);
+  if (milliseconds && milliseconds <= longestHold) return { kind, milliseconds };
+  throw new UsageError(words.duration(kind, formatDuration(longestHold)));
+}
+
+function wholeNumber(word: string | undefined): number | null {
+  return /^\d{1,15}$/.test(word ?? '') ? Number(word) : null;
+}

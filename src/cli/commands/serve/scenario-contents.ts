@@ -1,0 +1,33 @@
+import { UsageError } from '../../../app/errors.js';
+import { readScenario } from '../../../app/scenario-files.js';
+import { words as cliWords, currentLanguage } from '../../../app/words.js';
+import { type KafkaContents, leadingContents } from '../../../engine/kafka-contents.js';
+import type { BranchSpec, Scenario } from '../../../scenario/scenario.js';
+import { nearest } from '../../../scenario/yaml/nearest.js';
+import type { ServeWording } from '../../../wording/en/serve.js';
+import { loadAndWarn } from '../load.js';
+
+/** What the scenario puts into Kafka, and the sentences that say so. @throws UsageError */
+export async function scenarioContents(
+  target: string,
+  wantedBranch: string | undefined,
+  words: ServeWording,
+): Promise<{ readonly contents: KafkaContents; readonly sentences: readonly string[] }> {
+  const { scenario } = await loadAndWarn(readScenario(target), currentLanguage());
+  const branch = chooseBranch(scenario, wantedBranch);
+  const { contents, playedSteps } = await leadingContents(scenario, branch, Date.now());
+  const { topics, records, offsets } = contents;
+  const sentences = [
+    words.loaded(scenario.id, branch.name, topics.length, records.length, offsets.length),
+    ...(playedSteps < branch.steps.length ? [words.stepsPlayed(playedSteps)] : []),
+  ];
+  return { contents, sentences };
+}
+
+function chooseBranch({ branches }: Scenario, wanted = '1'): BranchSpec {
+  const branch =
+    branches.find((_, index) => String(index + 1) === wanted) ?? branches.find(({ name }) => name === wanted);
+  if (branch) return branch;
+  const names = branches.flatMap(({ name }) => name ?? []);
+  throw new UsageError(cliWords().noBranch(wanted, nearest(wanted, names).join(', '), names.join(', ')));
+}

@@ -1,0 +1,56 @@
+import { limits } from '../../../base/limits.js';
+import { paintedLine, type ServeLine } from '../../../report/serve/serve-line.js';
+import { widthOf, wrap } from '../../../text/layout.js';
+import type { Paint } from '../../../text/paint.js';
+import type { LineSink } from './line-feed.js';
+
+/** One row of the legend. It must be narrower than the terminal. */
+export interface LegendRow {
+  readonly text: string;
+  readonly painted: string;
+}
+
+/** Wraps the lines to the terminal's width, and keeps a legend below them. The lines stay in the scrollback. */
+export class Screen implements LineSink {
+  /** Node waits for a terminal, and a reader takes in no more. */
+  readonly linesPerSecond = 50;
+  #legend: ((columns: number, rows: number) => readonly LegendRow[]) | null = null;
+  #shown: readonly LegendRow[] = [];
+
+  constructor(
+    private readonly stream: NodeJS.WriteStream,
+    private readonly paint: Paint,
+  ) {}
+
+  get backlog(): number {
+    return this.stream.writableLength;
+  }
+
+  get #columns(): number {
+    return this.stream.columns || 80;
+  }
+
+  write(lines: readonly ServeLine[]): void {
+    const columns = Math.max(limits.minimumColumns, this.#columns);
+    const rows = lines.flatMap((line) => paintedLine(line, this.paint, (text, indent) => wrap(text, columns - indent)));
+    const erase = this.#eraseLegend();
+    this.#shown = this.#legend?.(this.#columns, this.stream.rows || 24) ?? [];
+    const all = [...rows, ...this.#shown.map(({ painted }) => painted)];
+    if (this.stream.writable) this.stream.write(erase + all.map((row) => `${row}\n`).join(''));
+  }
+
+  /** Null removes the legend. */
+  setLegend(legend: ((columns: number, rows: number) => readonly LegendRow[]) | null): void {
+    this.#legend = legend;
+    this.write([]);
+  }
+
+  #eraseLegend(): string {
+    // A terminal that has become narrower has wrapped the rows.
+    const height = this.#shown.reduce(
+      (sum, { text }) => sum + Math.max(1, Math.ceil(widthOf(text) / this.#columns)),
+      0,
+    );
+    return height === 0 ? '' : `\r\u001b[${height}A\u001b[J`;
+  }
+}

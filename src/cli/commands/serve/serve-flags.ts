@@ -1,0 +1,67 @@
+import { type Command, InvalidArgumentError } from 'commander';
+import { words } from '../../../app/words.js';
+import { limits } from '../../../base/limits.js';
+import type { Address } from '../../../wire/kafka/cluster.js';
+import { parseInteger } from '../../flag-parsers.js';
+import { exitCodesHelp } from '../../help.js';
+import { launcher } from '../../launcher.js';
+import { languageOption } from '../../shared-options.js';
+
+interface NewTopic {
+  readonly name: string;
+  readonly partitions: number;
+}
+
+export interface ServeFlags {
+  readonly kafkaPort?: number;
+  readonly topic?: readonly NewTopic[];
+  /** The rules as text. The command parses them, so that other commands need not load the parser. */
+  readonly fault?: readonly string[];
+  readonly kafka?: Address;
+  readonly branch?: string;
+  readonly plain?: boolean;
+  readonly lang?: string;
+}
+
+const exampleRules = [
+  'commit-offset past 1: lost-reply',
+  'produce to orders: error NOT_ENOUGH_REPLICAS',
+  'fetch from orders: delay 5s',
+];
+
+/** Adds the command `serve`, still without its action. */
+export function defineServe(program: Command): Command {
+  const help = words().help.serve;
+  const examples = () => exampleRules.map((rule) => `  ${launcher()} serve --fault '${rule}'`);
+  return program
+    .command('serve')
+    .description(help.about)
+    .argument('[scenario]', help.scenario)
+    .option('--kafka-port <n>', help.port, (text) => parseInteger(text, [0, 65_535]))
+    .option('--topic <name[:n]>', help.topic, parseTopic)
+    .option('--fault <rule>', help.fault, (rule, earlier: string[] = []) => [...earlier, rule])
+    .option('--kafka <host:port>', help.kafka, parseAddress)
+    .option('--branch <branch>', help.branch)
+    .option('--plain', help.plain)
+    .addOption(languageOption())
+    .addHelpText('after', () => ['', help.examples, ...examples(), '', help.input].join('\n'))
+    .addHelpText('after', exitCodesHelp('serve'));
+}
+
+function parseTopic(text: string, earlier: readonly NewTopic[] = []): NewTopic[] {
+  const { usage } = words();
+  const [, name, count = '1'] = /^(?!\.{1,2}(?::|$))([\w.-]{1,249})(?::(\d{1,9}))?$/.exec(text) ?? [];
+  const partitions = Number(count);
+  if (name === undefined || partitions < 1 || partitions > limits.partitions)
+    throw new InvalidArgumentError(usage.topic(limits.partitions));
+  if (earlier.some((topic) => topic.name === name)) throw new InvalidArgumentError(usage.topicTwice);
+  return [...earlier, { name, partitions }];
+}
+
+/** An IPv6 address stands in brackets. */
+function parseAddress(text: string): Address {
+  const [, name, ipv6, digits] = /^(?:([\w.-]+)|\[([\da-f:.]+)\]):(\d{1,5})$/i.exec(text) ?? [];
+  const [host, port] = [name ?? ipv6, Number(digits)];
+  if (host === undefined || port < 1 || port > 65_535) throw new InvalidArgumentError(words().usage.address);
+  return { host, port };
+}

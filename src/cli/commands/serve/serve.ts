@@ -1,0 +1,126 @@
+import { UsageError } from '../../../app/errors.js';
+import { words as cliWords, currentLanguage, fileErrorText } from '../../../app/words.js';
+import type { KafkaContents } from '../../../engine/kafka-contents.js';
+import { PortNarrator } from '../../../report/serve/port-narrator.js';
+import type { ServeLine } from '../../../report/serve/serve-line.js';
+import type { FaultRule } from '../../../wire/kafka/faults/fault-rule.js';
+import { type KafkaPort, openKafkaPort } from '../../../wire/kafka/port.js';
+import type { PortEvent } from '../../../wire/kafka/port-event.js';
+import type { ServeWording } from '../../../wording/en/serve.js';
+import { exitCodes } from '../../exit-codes.js';
+import { interruptSignal, unlessAborted } from '../../interrupt.js';
+import { bugText } from '../../version.js';
+import type { Backend } from './backend.js';
+import { openConsole } from './console.js';
+import { Controls } from './controls.js';
+import { closePort, leaveUnreadOutput } from './ending.js';
+import { LineFeed, subjectOf } from './line-feed.js';
+import { parseRule } from './rule-parser.js';
+import type { ServeFlags } from './serve-flags.js';
+
+/** Serves Kafka's protocol until the user quits, a signal comes or the standard output closes. Returns the exit code. */
+export async function serve(target: string | undefined, flags: ServeFlags): Promise<number> {
+  const narrator = new PortNarrator({ lang: currentLanguage(), now: Date.now, bugText });
+  const { words } = narrator;
+  const rules = (flags.fault ?? []).map((text) => parseFlagRule(text, words));
+  const { contents, sentences } = await readContents(target, flags, words);
+  const { sink, hint, listen } = await openConsole(flags.plain ?? false, words);
+  const feed = new LineFeed(sink, (leftOut) => narrator.line('…', words.leftOut(leftOut), 'quiet'));
+  let hasMetBug = false;
+  const report = (event: PortEvent) => {
+    hasMetBug ||= event.kind === 'bug';
+    const lines = narrator.tell(event);
+    if (lines) feed.add(lines, subjectOf(event));
+  };
+  const signal = interruptSignal();
+  const backend = flags.kafka
+    ? await unlessAborted((await import('./real-backend.js')).realBackend(flags.kafka, contents, words, signal), signal)
+    : (await import('./simulated-backend.js')).simulatedBackend(contents, words, report);
+  if (!backend) return signal.reason as number;
+  const port = await openPort(flags.kafkaPort ?? 0, backend, report, words);
+  const ending = { port, backend, feed, words, signal };
+  try {
+    await backend.fill(port.address);
+  } catch (error) {
+    await closePort(ending);
+    if (signal.aborted) return signal.reason as number;
+    throw error;
+  }
+  const controls = new Controls(port.faults, backend.cluster, narrator, feed);
+  for (const rule of rules) controls.arm(rule);
+  const paragraphs = [
+    [backend.about, hint],
+    [...sentences, backend.settingsNote],
+  ].map((parts) => parts.filter((part) => part !== null).join(' '));
+  const code = await untilStopped(signal, (stop) => {
+    // Scripts read this line, so it is never wrapped or coloured.
+    process.stdout.write(`KAFKA_BROKERS=${port.address.host}:${port.address.port}\n`);
+    feed.start(paragraphs.flatMap((text): ServeLine[] => (text === '' ? [] : [{ text, tone: 'quiet' }])));
+    return listen(controls, stop);
+  });
+  feed.finish(controls.unfiredLines());
+  const isClean = await closePort(ending);
+  const result = hasMetBug ? exitCodes.bug : isClean ? code : exitCodes.unexpected;
+  leaveUnreadOutput(result);
+  return result;
+}
+
+function parseFlagRule(text: string, words: ServeWording): FaultRule {
+  try {
+    return parseRule(text, words.wrongRule);
+  } catch (error) {
+    throw error instanceof UsageError ? new UsageError(words.wrongFlag(text, error.message)) : error;
+  }
+}
+
+/** Only a scenario loads the YAML reader and the engine. */
+async function readContents(target: string | undefined, { topic = [], branch }: ServeFlags, words: ServeWording) {
+  if (target === undefined && branch !== undefined) throw new UsageError(words.branchNeedsScenario);
+  const empty: KafkaContents = { settings: {}, topics: [], records: [], offsets: [] };
+  const { contents, sentences } =
+    target === undefined
+      ? { contents: empty, sentences: [] }
+      : await (await import('./scenario-contents.js')).scenarioContents(target, branch, words);
+  const repeated = topic.find(({ name }) => contents.topics.some((each) => each.name === name));
+  if (repeated) throw new UsageError(words.topicOfScenario(repeated.name));
+  const topics = [...contents.topics, ...topic.map((each) => ({ ...each, config: {} }))];
+  return { contents: { ...contents, topics }, sentences };
+}
+
+async function openPort(
+  port: number,
+  backend: Backend,
+  report: (event: PortEvent) => void,
+  words: ServeWording,
+): Promise<KafkaPort> {
+  const onEvent = (event: PortEvent) => {
+    backend.observe(event);
+    report(event);
+  };
+  try {
+    return await openKafkaPort({ port, cluster: backend.cluster, onEvent });
+  } catch (error) {
+    await backend.cluster.close();
+    const { code, syscall } = error as NodeJS.ErrnoException;
+    if (syscall !== 'listen') throw error;
+    throw new UsageError(
+      words.cannotListen(port, code === 'EADDRINUSE' ? cliWords().pages.portInUse : fileErrorText(error)),
+    );
+  }
+}
+
+/** Calls `begin`, waits for a reason to stop, and calls what `begin` has returned. Resolves to the exit code. */
+async function untilStopped(signal: AbortSignal, begin: (stop: (code: number) => void) => () => void): Promise<number> {
+  const { stdout } = process;
+  let stop: (code: number) => void = () => {};
+  const stopped = new Promise<number>((resolve) => {
+    stop = resolve;
+  });
+  const onClosed = () => stop(exitCodes.success);
+  stdout.on('error', onClosed).on('close', onClosed);
+  const end = begin(stop);
+  const code = await unlessAborted(stopped, signal);
+  end();
+  stdout.off('error', onClosed).off('close', onClosed);
+  return code ?? (signal.reason as number);
+}

@@ -1,0 +1,36 @@
+import type { KafkaContents } from '../../../engine/kafka-contents.js';
+import { Broker } from '../../../kafka/broker/broker.js';
+import { Admin } from '../../../kafka/client/admin.js';
+import { Network } from '../../../kafka/network.js';
+import { batchOf } from '../../../kafka/protocol/record-text.js';
+import type { PortEvent } from '../../../wire/kafka/port-event.js';
+import { simulatedCluster } from '../../../wire/kafka/simulated/simulated-cluster.js';
+import type { ServeWording } from '../../../wording/en/serve.js';
+import { type Backend, settingsText } from './backend.js';
+
+/** Fills the broker before the port opens, so that no client can create a topic of the set-up first. */
+export function simulatedBackend(
+  { settings, topics, records, offsets }: KafkaContents,
+  words: ServeWording,
+  report: (event: PortEvent) => void,
+): Backend {
+  const now = Date.now();
+  const broker = new Broker(settings, now);
+  for (const { name: topic, partitions, config } of topics) {
+    broker.createTopic(topic, partitions, config);
+    report({ kind: 'broker', event: { kind: 'topic-created', clientId: '', topic, partitions, at: now } });
+  }
+  for (const record of records)
+    broker.loadBatch(record.topic, record.partition, batchOf(record, record.timestamp), now);
+  const admin = new Admin(new Network(broker, now));
+  for (const { group, topic, partition, offset } of offsets) admin.commitOffset(group, topic, partition, offset, now);
+  const applied = settingsText(settings);
+  return {
+    cluster: simulatedCluster(broker),
+    about: words.simulated,
+    settingsNote: applied === '' ? null : words.settings(applied),
+    observe: () => {},
+    fill: async () => {},
+    created: () => null,
+  };
+}

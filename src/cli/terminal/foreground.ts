@@ -1,0 +1,67 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+
+export interface TerminalJob {
+  /** Does what Ctrl-Z does outside raw mode. */
+  suspend(): void;
+  end(): void;
+}
+
+/**
+ * Uses the terminal's input only while the process is in the foreground: the system stops a background job that reads
+ * it or changes its mode. `attach` returns the function that undoes it.
+ */
+export function whileInForeground(attach: () => () => void): TerminalJob {
+  let detach: (() => void) | null = null;
+  const release = () => {
+    detach?.();
+    detach = null;
+  };
+  const check = () => {
+    if (!detach && isInForeground()) detach = attach();
+  };
+  const onContinue = () => {
+    if (!isInForeground()) release();
+    check();
+  };
+  // A shell sends no signal when `fg` brings a running job forward.
+  const timer = setInterval(check, 1000).unref();
+  process.on('SIGCONT', onContinue).on('exit', release);
+  check();
+  return {
+    suspend() {
+      if (process.platform === 'win32') return;
+      release();
+      // The whole job, as the terminal would: `npx` waits for this process.
+      process.kill(0, 'SIGTSTP');
+    },
+    end() {
+      clearInterval(timer);
+      process.off('SIGCONT', onContinue).off('exit', release);
+      release();
+    },
+  };
+}
+
+/** True also if the input is not the controlling terminal, or if the system has no job control. */
+function isInForeground(): boolean {
+  if (process.platform === 'win32' || process.stdin.fd === undefined) return true;
+  try {
+    const [own, foreground = 0] = processGroups().map(Number);
+    return foreground <= 0 || own === foreground;
+  } catch {
+    return true;
+  }
+}
+
+/** The group of this process, and the foreground group of its terminal. */
+function processGroups(): (string | undefined)[] {
+  if (process.platform !== 'linux') {
+    const args = ['-o', 'pgid=', '-o', 'tpgid=', '-p', String(process.pid)];
+    return execFileSync('ps', args, { encoding: 'utf8', timeout: 1000 }).trim().split(/\s+/);
+  }
+  // The fields after the command's name, as proc(5) lists them: state, ppid, pgrp, session, tty_nr, tpgid.
+  const stat = readFileSync('/proc/self/stat', 'utf8');
+  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  return [fields[2], fields[5]];
+}

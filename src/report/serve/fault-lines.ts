@@ -1,0 +1,60 @@
+// Both sides of a fault: what the client knows, and what the broker has.
+
+import { faultTexts } from '../../model/fault.js';
+import { builtInOperations } from '../../model/operations.js';
+import type { Language } from '../../model/text.js';
+import { durationText } from '../../text/duration.js';
+import type { LinkFault, RequestMeaning } from '../../wire/kafka/faults/fault-rule.js';
+import type { PortEvent } from '../../wire/kafka/port-event.js';
+import type { ServeWording } from '../../wording/en/serve.js';
+import { logOf, type Told } from './broker-lines.js';
+import { nameText } from './shown-text.js';
+
+type FaultEvent = Extract<PortEvent, { kind: 'fault' | 'released' }>;
+
+const shownPartitions = 4;
+
+export function tellFault(event: FaultEvent, words: ServeWording, lang: Language): Told[] {
+  const { fault } = event.rule;
+  const request = requestText(event.request, words);
+  const sides: Told = ['▶', `${clientSide(event, words)}; ${brokerSide(event, words, lang)}`, 'alarm'];
+  if (event.kind === 'released') return [['…', words.holdEnds(request, fault.kind === 'delay'), 'warning'], sides];
+  const text = `${request}: ${faultNote(fault, words, lang)}`;
+  return ['milliseconds' in fault ? ['…', text, 'warning'] : ['✗', text, 'bad'], sides];
+}
+
+function requestText({ operation, clientId, group, partitions }: RequestMeaning, words: ServeWording): string {
+  const places = partitions
+    .slice(0, shownPartitions)
+    .map((each) => (operation === 'commit-offset' ? words.offsetOf(each.offset ?? 0, logOf(each)) : logOf(each)));
+  if (partitions.length > places.length) places.push('…');
+  const about = places.length > 0 || group === null ? places.join(', ') : words.ofGroup(nameText(group));
+  return words.request(operation, nameText(clientId), about);
+}
+
+function faultNote(fault: LinkFault, words: ServeWording, lang: Language): string {
+  if (fault.kind === 'error') return words.injectedError;
+  const note = faultTexts[fault.kind].note?.[lang] ?? fault.kind;
+  if (!('milliseconds' in fault)) return note;
+  return words.heldFor(note, fault.milliseconds === null ? null : durationText(fault.milliseconds, lang));
+}
+
+function clientSide(event: FaultEvent, words: ServeWording): string {
+  const { client } = words.sides;
+  const { fault } = event.rule;
+  if (event.kind === 'released') return event.clientWaits ? words.clientGetsReply : words.clientHasGone;
+  if (fault.kind === 'error') return client.gets(fault.code);
+  return 'milliseconds' in fault ? client.waits : client.knowsNothing;
+}
+
+function brokerSide({ kind, rule, request, broker }: FaultEvent, words: ServeWording, lang: Language): string {
+  const { server, broker: name } = words.sides;
+  if (broker.did === 'refused') return `${server.refused(name)} (${broker.error})`;
+  if (broker.did === 'applied') {
+    const [only, ...others] = request.partitions;
+    const offset = request.operation === 'commit-offset' && others.length === 0 ? (only?.offset ?? null) : null;
+    return offset === null ? `${name} ${builtInOperations[request.operation].done[lang]}` : server.offset(name, offset);
+  }
+  if (rule.fault.kind === 'error') return server.refused(name);
+  return rule.fault.kind === 'delay' && kind === 'fault' ? server.pending(name) : server.nothing(name);
+}

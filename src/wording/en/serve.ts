@@ -1,0 +1,170 @@
+import type { UnavailableReason } from '../../wire/kafka/forward/cluster-unavailable.js';
+import { brokerFacts, sides } from './broker.js';
+import { pluralize } from './pluralize.js';
+
+/** How much `serve` has not shown. */
+export type LeftOut = Readonly<Record<'records' | 'commits' | 'other', number>>;
+
+const by = (client: string | null) => (client === null ? '' : ` by ${client}`);
+const example = '"commit-offset past 1: lost-reply"';
+
+/** The lines of `serve`. The line as a whole is escaped, so callers pass names as they are. */
+export const serve = {
+  facts: brokerFacts,
+  sides,
+
+  simulated: 'A simulated Kafka broker listens there, without TLS or SASL.',
+  forwarded: (address: string) =>
+    `Requests go on to the cluster at ${address}. Only new topics and groups are allowed, and they are removed at the end.`,
+  hints: {
+    stop: 'Ctrl-C stops it.',
+    lines: `Type a rule such as ${example}, or release, disarm or expire CLIENT. Ctrl-C stops it.`,
+  },
+  loaded: (scenario: string, branch: string | null, topics: number, records: number, offsets: number) =>
+    `From ${scenario}${branch === null ? '' : `, branch ${branch}`}: ${pluralize(topics, 'topic')}, ${pluralize(records, 'record')}${offsets > 0 ? `, ${pluralize(offsets, 'committed offset')}` : ''}.`,
+  stepsPlayed: (played: number) =>
+    `Its steps from number ${played + 1} on are not played: ${played === 0 ? 'it does not begin with' : 'they need more than'} a producer.`,
+  settings: (settings: string) => `Broker settings: ${settings}.`,
+  notApplied: (settings: string) => `Not applied to the real cluster: ${settings}.`,
+  loading: (done: number, all: number) => `Sending the records of the scenario: ${done} of ${all}`,
+
+  topicCreated: (topic: string, partitions: number, client: string | null) =>
+    `topic ${topic} is created${by(client)}, with ${pluralize(partitions, 'partition')}`,
+  topicDeleted: (topic: string, client: string | null) => `topic ${topic} is deleted${by(client)}`,
+  partitionsAdded: (topic: string, from: number, to: number) => `topic ${topic} grows from ${from} to ${to} partitions`,
+  record: (place: string, client: string | null, content: string) =>
+    `${place}${client === null ? '' : ` from ${client}`}: ${content}`,
+  content: (key: string | null, value: string | null) =>
+    `${key === null ? 'no key' : `key ${key}`}, ${value === null ? 'no value (a tombstone)' : `value ${value}`}`,
+  batch: (count: number, first: string) => `${count} records; the first has ${first}`,
+  bytes: (count: number) => `${count} bytes`,
+  repeated: (client: string, place: string) =>
+    `${client} sends ${place} again; the producer is idempotent, so the broker drops the copy`,
+  committed: (group: string, log: string, offset: number, client: string | null, backFrom: number | null) =>
+    `group ${group}: offset ${offset} of ${log} is committed${by(client)}${backFrom === null ? '' : `, back from ${backFrom}`}`,
+  joins: (member: string, group: string) => `${member} joins group ${group}`,
+  rebalanced: (group: string, generation: number, shares: string) =>
+    `group ${group} has rebalanced (generation ${generation}): ${shares}`,
+  share: (member: string, partitions: string) => `${member} has ${partitions || 'no partition'}`,
+  leftOut: ({ records, commits, other }: LeftOut) =>
+    `too many lines; not shown: ${[
+      ...(records > 0 ? [pluralize(records, 'stored record')] : []),
+      ...(commits > 0 ? [pluralize(commits, 'offset commit')] : []),
+      ...(other > 0 ? [pluralize(other, 'other line')] : []),
+    ].join(', ')}`,
+
+  /** `about` names the partitions or the group. */
+  request: (operation: string, client: string, about: string) => `${operation} by ${client}${about && ` (${about})`}`,
+  offsetOf: (offset: number, log: string) => `offset ${offset} of ${log}`,
+  ofGroup: (group: string) => `group ${group}`,
+  injectedError: 'the reply is an error',
+  heldFor: (note: string, duration: string | null) =>
+    `${note} ${duration === null ? 'until you release it' : `for ${duration}`}`,
+  holdEnds: (request: string, isRequest: boolean) => `${request}: the ${isRequest ? 'request' : 'reply'} is released`,
+  clientGetsReply: 'the client gets the reply at last',
+  clientHasGone: 'the client has hung up and knows nothing',
+
+  refused: (client: string | null, why: string) => `${client ?? 'a client'} is refused: ${why}`,
+  refusals: {
+    tls: 'it speaks TLS, and this port does not. Set security.protocol=PLAINTEXT, or turn TLS off in the client.',
+    sasl: 'it logs in with SASL, and this port has no login. Set security.protocol=PLAINTEXT, or turn SASL off in the client.',
+    'consumer-protocol': 'it uses the new group protocol (KIP-848). Set group.protocol=classic.',
+    transactions: 'it uses transactions, which this port does not support. Remove transactional.id.',
+    'not-kafka':
+      'it speaks another protocol, such as HTTP. Give this address to a Kafka client as its bootstrap server.',
+    unsupported: (api: string, version: number) =>
+      `this port does not support ${api} v${version}. Turn off the feature that sends it, or let the client choose its versions.`,
+    'broken-request': (detail: string) =>
+      `its request cannot be read (${detail}), so the connection is closed. Check the Kafka version in the client's settings.`,
+    'broken-batch': (detail: string) =>
+      `its batch of records cannot be stored (${detail}). The client must send the format of Kafka 0.11 or newer.`,
+    limits: {
+      connections: (count: number) => `${count} connections are open, which is the limit. Close unused clients.`,
+      requestBytes: (size: number) => `its request is larger than ${size} MiB. Send smaller batches.`,
+      bufferedBytes: (size: number) =>
+        `the unanswered requests of all clients take more than ${size} MiB. Send fewer at once.`,
+      unpackedBytes: (size: number) => `its request unpacks to more than ${size} MiB. Send smaller batches.`,
+      storedBytes: (size: number) => `the broker holds ${size} MiB, which is the limit. Delete records or topics.`,
+      requestMilliseconds: (seconds: number) =>
+        `its request was still incomplete after ${seconds} s. Check whether the client is paused.`,
+    },
+    topicSetting: (topic: string, setting: string) =>
+      `the simulated broker would not follow ${setting} of topic ${topic}. Remove that setting, or use --kafka.`,
+    foreign: {
+      topic: (name: string) => `this run has not created topic ${name} in the real cluster. Use a new name.`,
+      group: (name: string) => `this run has not created group ${name} in the real cluster. Use a new group.id.`,
+    },
+  },
+  unreachable: (address: string, detail: string) => `the real broker at ${address} cannot be reached (${detail})`,
+
+  armed: (rule: string) => `armed: ${rule}`,
+  tooManyRules: (max: number) => `not armed: ${max} faults are armed already, which is the limit`,
+  disarmed: (count: number) => `disarmed: ${count === 0 ? 'nothing was armed' : pluralize(count, 'fault')}`,
+  released: (count: number) => `released: ${count === 0 ? 'nothing was held' : pluralize(count, 'message')}`,
+  expiring: (member: string, group: string) => `expiring: ${member} in group ${group}, as if its session had timed out`,
+  notExpired: (member: string, detail: string) => `not expired: ${member} (${detail})`,
+  nothingToExpire: 'not expired: there is no member to expire',
+  noSuchMember: (wanted: string, known: string) =>
+    `not expired: there is no member ${wanted}; the members are ${known}`,
+  notUnderstood: (line: string, why: string) => `not understood: "${line}". ${why}`,
+  unknownCommand: `Write a rule such as ${example}, or release, disarm or expire CLIENT.`,
+  wrongRule: {
+    operation: (all: string) => `A rule begins with an operation: ${all}. For example: ${example}.`,
+    colon: (form: string) => `A colon must come before the fault. The form is: ${form}`,
+    condition: (operation: string, word: string, form: string) =>
+      `"${word}" is not a condition of ${operation}. The form is: ${form}`,
+    twice: (word: string, form: string) => `"${word}" repeats a condition. The form is: ${form}`,
+    needsNumber: (word: string, form: string) => `"${word}" needs a whole number. The form is: ${form}`,
+    needsName: (word: string, form: string) => `"${word}" needs a name. The form is: ${form}`,
+    fault:
+      'After the colon, write one of: lost-request, lost-reply, error NAME, delay [DURATION], late-reply [DURATION]. "N times" may follow.',
+    error: (operation: string, all: string) => `After "error", write an error that ${operation} can get: ${all}.`,
+    duration: (kind: string, max: string) =>
+      `Write a duration of at most ${max}, such as "${kind} 5s". "${kind}" alone holds until you release it.`,
+    times: 'Before "times", write a whole number from 1 up, such as "3 times".',
+  },
+  legend: {
+    title: 'a key breaks the next request of its row',
+    actions: { expire: 'expire a member', release: 'release what is held', disarm: 'disarm', quit: 'quit' },
+    idle: 'nothing is armed or held',
+    held: (count: number) => `held: ${count}`,
+    armed: (count: number, rules: string) => `armed${count > 1 ? ` (${count})` : ''}: ${rules}`,
+    whichMember: 'which member expires?',
+    member: (name: string, group: string) => `${name} (group ${group})`,
+    moreMembers: 'more members',
+    cancel: 'cancel',
+  },
+
+  neverFired: (rule: string) => `This fault never fired: ${rule}`,
+  firedInPart: (rest: string) => `This fault fired fewer times than you asked for. Still armed: ${rest}`,
+  cleaningUp: 'Removing what this run has created in the cluster. Ctrl-C cuts this short.',
+  /** These two follow a colon. */
+  topics: (names: string, count: number) => `${count === 1 ? 'topic' : 'topics'} ${names}`,
+  groups: (names: string, count: number) => `${count === 1 ? 'group' : 'groups'} ${names}`,
+  removed: (what: string) => `Removed from the cluster: ${what || 'nothing, because this run has created nothing'}.`,
+  left: (what: string) => `left in the cluster, for you to delete: ${what}`,
+  cutShort: (what: string) => `the clean-up was cut short; the cluster may still have: ${what}`,
+
+  wrongFlag: (rule: string, why: string) => `--fault "${rule}" is not understood.\n${why}`,
+  branchNeedsScenario: '--branch needs a scenario: the id of a lesson or a YAML file',
+  topicOfScenario: (topic: string) => `the scenario already has the topic ${topic}; remove --topic ${topic}`,
+  cannotListen: (port: number, reason: string) =>
+    `cannot use port ${port}: ${reason}; choose another with --kafka-port, or leave that out to get a free one`,
+  clusterUnavailable: (address: string, why: string, detail: string) =>
+    `cannot use the Kafka at ${address}: ${why} (${detail})`,
+  unavailable: {
+    unreachable: 'it does not answer; check the address, and advertised.listeners of the cluster',
+    tls: 'it wants TLS; name a PLAINTEXT listener',
+    sasl: 'it wants SASL; name a PLAINTEXT listener',
+    'not-kafka': 'another program listens there',
+    'too-old': 'Kafka 3.1 or newer is needed',
+    'cannot-list': 'it does not list its topics and groups, so serve cannot protect them',
+  } satisfies Record<UnavailableReason, string>,
+  topicExists: (topic: string) =>
+    `the cluster already has the topic ${topic}, and serve touches only what it has created; use another name`,
+  groupExists: (group: string) =>
+    `the cluster already has the group ${group}, and serve touches only what it has created; use another name`,
+  notLoaded: (topic: string, error: string) => `cannot set up the topic ${topic} in the cluster: ${error}`,
+};
+
+export type ServeWording = typeof serve;

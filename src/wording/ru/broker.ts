@@ -1,0 +1,46 @@
+import type * as en from '../en/broker.js';
+
+export const brokerFacts = {
+  group: (group, state, generation, members) => `группа ${group}: ${state}, generation ${generation}, ${members}`,
+  noMembers: 'участников нет',
+  removed: (member, group, why) =>
+    `${member} больше не в группе ${group}: ${
+      {
+        left: 'его клиент отправил LeaveGroup',
+        'session-timeout': 'нет heartbeat за session.timeout.ms',
+        'rebalance-timeout': 'не вступил снова вовремя',
+        'sync-timeout': 'не получил назначение вовремя',
+        fenced: 'его group.instance.id занял другой участник',
+      }[why]
+    }`,
+  logStart: (partition, from, offset, cause) =>
+    `${partition}: ${offset - from === 1 ? `запись ${from} удалена` : `записи с ${from} по ${offset - 1} удалены`} (${
+      { 'retention-time': 'retention.ms', 'retention-size': 'retention.bytes', 'delete-records': 'DeleteRecords' }[
+        cause
+      ]
+    }); лог начинается с ${offset}`,
+  truncated: (partition, offset) => `${partition}: у нового лидера нет ничего, начиная с offset ${offset}`,
+  expired: (group, partition, offset) =>
+    `группа ${group}: закоммиченный offset ${offset} в ${partition} истёк и удалён (offsets.retention.minutes)`,
+} satisfies typeof en.brokerFacts;
+
+export const sides = {
+  endsLate: (operation) => `${operation} наконец доходит`,
+  client: {
+    knowsNothing: 'клиент ничего не знает',
+    dead: (actor) => `${actor} упал`,
+    timesOut: 'клиент после ретраев получил TimeoutException',
+    waits: 'у клиента пока нет ответа',
+    noError: 'клиент ошибки не видит',
+    gets: (exception) => `клиент получил ${exception ?? 'ошибку'}`,
+  },
+  broker: 'брокер',
+  server: {
+    name: 'сервер',
+    offset: (server, offset) => `${server} сохранил offset ${offset}`,
+    nothing: (server) => `${server} запроса не получил`,
+    refused: (server) => `${server} запрос не выполнил`,
+    pending: (server) => `${server} запроса ещё не получил`,
+    blocked: (server) => `${server} всё ещё ждёт блокировку`,
+  },
+} satisfies typeof en.sides;

@@ -1,0 +1,134 @@
+import { tmpdir } from 'node:os';
+import { spawn } from '@lydell/node-pty';
+import { expect, onTestFinished, test } from 'vitest';
+import { Legend } from '../../../../src/cli/commands/serve/legend.js';
+import { LANGUAGES } from '../../../../src/model/text.js';
+import { serveWordings } from '../../../../src/report/serve/port-narrator.js';
+import { widthOf } from '../../../../src/text/layout.js';
+import { paintFor } from '../../../../src/text/paint.js';
+import { bin } from '../../../support/cli.js';
+import { SimulatedTerminal, Terminal, terminalEnvironment } from '../../../support/terminal.js';
+import { addressIn, clientOf, linesOf } from './served.js';
+
+const cwd = tmpdir();
+
+/** What is on the screen and in the scrollback, after the legend has been erased and drawn again. */
+function screenOf(raw: string): string[] {
+  const rows: string[] = [];
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences are what is interpreted.
+  for (const [, up, row] of raw.replaceAll(/\u001b\[[\d;]*m/g, '').matchAll(/\r\u001b\[(\d+)A\u001b\[J|(.*)\n/g)) {
+    if (up) rows.length -= Number(up);
+    else rows.push(row ?? '');
+  }
+  return linesOf(rows.join('\n'));
+}
+
+test('keys arm, release, disarm and expire, in both layouts, and q leaves only the lines', async () => {
+  const terminal = new SimulatedTerminal(['serve', '--topic', 't'], { cwd });
+  const address = addressIn(await terminal.shown(/nothing is armed or held\n/));
+  const press = (keys: string, pattern: RegExp) => {
+    terminal.press(keys);
+    return terminal.shown(pattern);
+  };
+  await press('4', /» armed/);
+  const held = clientOf(address).produce('t', 'a');
+  await terminal.shown(/held: 1\n/);
+  await press('ы', /» armed/);
+  expect(screenOf(terminal.raw).slice(-6)).toEqual([
+    '── a key breaks the next request of its row ───────────────────────────────────',
+    'produce        1 lost-request  2 lost-reply  3 error  4 delay  5 late-reply',
+    'commit-offset  a lost-request  s lost-reply  d error  f delay  g late-reply',
+    'fetch          z lost-request  x lost-reply  c error  v delay  b late-reply',
+    'e expire a member  r release what is held  u disarm  q quit',
+    'held: 1 · armed: commit-offset: lost-reply',
+  ]);
+  await press('R', /has stored the record/);
+  expect(await held).toBe(null);
+  await press('г?e', /no member to expire/);
+  for (const name of ['app', 'app#2']) {
+    await clientOf(address).join('g');
+    await terminal.shown(new RegExp(`${name} joins`));
+  }
+  await press('e', /1 app \(group g\) {2}2 app#2 \(group g\)\nEsc cancel/);
+  await press('3e2', /app#2 is out/);
+  await press('e', /app is out/);
+  terminal.press('cй');
+  expect(await terminal.ended).toBe(0);
+  expect(screenOf(terminal.raw)).toEqual([
+    'KAFKA_BROKERS=127.0.0.1:PORT',
+    'A simulated Kafka broker listens there, without TLS or SASL.',
+    '+ topic t is created, with 1 partition',
+    '» armed: produce: delay',
+    '… produce by app (t-0): the request is delayed in the network until you',
+    '           release it',
+    '▶ the client has no answer yet; the broker has not got the request yet',
+    '» armed: commit-offset: lost-reply',
+    '» released: 1 message',
+    '+ t-0@0 from app: no key, value a',
+    '… produce by app (t-0): the request is released',
+    '▶ the client gets the reply at last; the broker has stored the record',
+    '» disarmed: 1 fault',
+    '✗ not expired: there is no member to expire',
+    '· app joins group g',
+    '· app#2 joins group g',
+    '» expiring: app#2 in group g, as if its session had timed out',
+    '- app#2 is out of group g: no heartbeat within session.timeout.ms',
+    '» expiring: app in group g, as if its session had timed out',
+    '- app is out of group g: no heartbeat within session.timeout.ms',
+    '» armed: fetch: error KAFKA_STORAGE_ERROR',
+    'This fault never fired: fetch: error KAFKA_STORAGE_ERROR',
+  ]);
+});
+
+test.each(LANGUAGES)('the legend fits any terminal, and takes six rows of 80 columns, in %s', (lang) => {
+  const legend = new Legend(serveWordings[lang].legend, paintFor(0));
+  const armed = Array(30).fill({ operation: 'join', group: '\u001b[2J漢字'.repeat(20), fault: { kind: 'lost-reply' } });
+  const members = Array(12).fill({ name: '漢'.repeat(100), group: 'g', memberId: 'm', clientId: 'c' });
+  expect(legend.rows({ armed, held: 3, members: null }, 80, 24)).toHaveLength(6);
+  for (const [columns, height] of [
+    [80, 24],
+    [40, 12],
+    [10, 3],
+  ] as const) {
+    for (const choices of [null, members]) {
+      const rows = legend.rows({ armed, held: 3, members: choices }, columns, height);
+      expect(rows.length).toBeLessThan(height);
+      expect(rows.filter(({ painted }) => widthOf(painted) >= columns || painted.includes('\u001b'))).toEqual([]);
+    }
+  }
+});
+
+/** An interactive bash on a pseudo-terminal, for job control. `$SERVE` starts the command. */
+class Shell extends Terminal {
+  readonly #pty = spawn('bash', ['--norc', '--noediting', '-i'], {
+    cwd,
+    env: { ...terminalEnvironment({ cwd }), PS1: 'ready> ', HISTFILE: '', SERVE: `${process.execPath} ${bin} serve` },
+  });
+
+  constructor() {
+    super();
+    this.#pty.onData((text) => this.see(text));
+    onTestFinished(() => this.#pty.kill());
+  }
+
+  press(keys: string): void {
+    this.#pty.write(keys);
+  }
+}
+
+test('in a shell it runs in the background, takes keys in the foreground, and restores the terminal', async () => {
+  const shell = new Shell();
+  const type = (keys: string, pattern: RegExp) => {
+    shell.press(keys);
+    return shell.shown(pattern);
+  };
+  const app = clientOf(addressIn(await type('$SERVE --topic t &\r', /topic t is created/)));
+  await type('jobs\r', /Running/);
+  expect(await app.produce('t', 'a')).toBe(null);
+  await type('fg\r', /nothing is armed/);
+  await type('\u001a', /Stopped.*ready> /s);
+  await type('fg\r', /nothing is armed/);
+  await type('1', /armed: produce: lost-request/);
+  await type('\u0003', /never fired.*ready> /s);
+  expect(await type('echo code $?; stty -a\r', /-?icanon.* -?echo /s)).toMatch(/code 130.* icanon.* echo /s);
+});

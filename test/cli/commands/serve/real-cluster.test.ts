@@ -1,0 +1,69 @@
+// Another `serve` stands in for the real cluster.
+
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { cli } from '../../../support/cli.js';
+import { clientOf, linesOf, served } from './served.js';
+
+const small = fileURLToPath(new URL('small.yaml', import.meta.url));
+
+async function startCluster(...args: string[]) {
+  const cluster = await served(args);
+  return { cluster, kafka: ['--kafka', `127.0.0.1:${cluster.address.port}`] };
+}
+
+test('a scenario goes into the cluster and is removed again, and what was there stays out of reach', async () => {
+  const { cluster, kafka } = await startCluster('--topic', 'theirs');
+  const { address, stop } = await served([small, '--branch', '2', ...kafka]);
+  expect(await clientOf(address).produce('theirs', 'a')).toBe('TOPIC_AUTHORIZATION_FAILED');
+  const { code, out, err } = await stop();
+  expect({ code, err, lines: linesOf(out) }).toEqual({
+    // The simulated broker has no DeleteGroups.
+    code: 1,
+    err: 'inbox-sim: left in the cluster, for you to delete: group g\n',
+    lines: [
+      'KAFKA_BROKERS=127.0.0.1:PORT',
+      'Requests go on to the cluster at 127.0.0.1:PORT. Only new topics and groups are allowed, and they are removed at the end. Ctrl-C stops it.',
+      'From small, branch two: 1 topic, 2 records, 1 committed offset. Not applied to the real cluster: group.initial.rebalance.delay.ms=0, t: segment.bytes=100.',
+      '+ topic t is created, with 1 partition',
+      '+ t-0@0: key k, value first',
+      '+ t-0@1: no key, value second',
+      '✓ group g: offset 1 of t-0 is committed',
+      '✗ app is refused: this run has not created topic theirs in the real cluster. Use a new name.',
+      'Removing what this run has created in the cluster. Ctrl-C cuts this short.',
+      'Removed from the cluster: topic t.',
+    ],
+  });
+  expect(await cli(['serve', '--topic', 'ours', '--topic', 'theirs', ...kafka])).toMatchObject({
+    code: 2,
+    out: '',
+    err: 'inbox-sim: the cluster already has the topic theirs, and serve touches only what it has created; use another name\n',
+  });
+  const told = linesOf((await cluster.stop()).out).map((line) => line.replace(/ by \S+?(?=,|$)/, ''));
+  expect(told.filter((line) => /topic|@/.test(line))).toEqual([
+    '+ topic theirs is created, with 1 partition',
+    '+ topic t is created, with 1 partition',
+    '+ t-0@0: key k, value first',
+    '+ t-0@1: no key, value second',
+    '- topic t is deleted',
+    '+ topic ours is created, with 1 partition',
+    '- topic ours is deleted',
+  ]);
+  expect(await cli(['serve', ...kafka])).toMatchObject({
+    code: 2,
+    out: '',
+    err: expect.stringMatching(/^inbox-sim: cannot use the Kafka at 127\.0\.0\.1:\d+: /),
+  });
+});
+
+test('a second Ctrl-C cuts the clean-up short and names what may be left', async () => {
+  const { cluster, kafka } = await startCluster();
+  const { child, shown, stop } = await served(['--topic', 'ours', ...kafka]);
+  cluster.child.kill('SIGSTOP');
+  child.kill('SIGINT');
+  await shown(/Removing what this run has created/);
+  expect(await stop()).toMatchObject({
+    code: 130,
+    err: 'inbox-sim: the clean-up was cut short; the cluster may still have: topic ours\n',
+  });
+});

@@ -1,0 +1,82 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { parseRule } from '../../../../src/cli/commands/serve/rule-parser.js';
+import { ruleText } from '../../../../src/report/serve/rule-text.js';
+import type { FaultRule } from '../../../../src/wire/kafka/faults/fault-rule.js';
+import { serve } from '../../../../src/wording/en/serve.js';
+
+const parse = (text: string) => parseRule(text, serve.wrongRule);
+
+test.each<[string, FaultRule]>([
+  ['commit-offset past 1: lost-reply', { operation: 'commit-offset', pastOffset: 1, fault: { kind: 'lost-reply' } }],
+  [
+    'produce to orders: error NOT_ENOUGH_REPLICAS',
+    { operation: 'produce', topic: 'orders', fault: { kind: 'error', code: 'NOT_ENOUGH_REPLICAS' } },
+  ],
+  [
+    'fetch from orders: delay 5s',
+    { operation: 'fetch', topic: 'orders', fault: { kind: 'delay', milliseconds: 5000 } },
+  ],
+  ['leave: late-reply 2 times', { operation: 'leave', fault: { kind: 'late-reply', milliseconds: null }, times: 2 }],
+  [
+    'join group "a: \\"b\\"" client past: lost-request',
+    { operation: 'join', group: 'a: "b"', clientId: 'past', fault: { kind: 'lost-request' } },
+  ],
+  [
+    'commit-offset of t partition 0 past 0 group g client "": late-reply 500ms 3 times',
+    {
+      operation: 'commit-offset',
+      topic: 't',
+      partition: 0,
+      pastOffset: 0,
+      group: 'g',
+      clientId: '',
+      fault: { kind: 'late-reply', milliseconds: 500 },
+      times: 3,
+    },
+  ],
+])('%s is read, and written back the same', (text, rule) => {
+  expect(parse(text)).toEqual(rule);
+  expect(ruleText(rule)).toBe(text);
+});
+
+test('the order of conditions, the word for the topic and the spaces are free', () => {
+  expect(ruleText(parse('  fetch  client c topic t :delay 60s 1 time'))).toBe('fetch from t client c: delay 1min');
+});
+
+test('any name survives writing and reading', () => {
+  const name = fc.string({ unit: fc.constantFrom('a', 'я', ' ', ':', '"', '\\', '#') });
+  fc.assert(
+    fc.property(name, name, (group, clientId) => {
+      const rule: FaultRule = { operation: 'join', group, clientId, fault: { kind: 'lost-reply' } };
+      expect(parse(ruleText(rule))).toEqual(rule);
+    }),
+    { seed: 1 },
+  );
+});
+
+const produceForm = 'The form is: produce [to TOPIC] [partition N] [client ID]: FAULT [N times]';
+
+test.each([
+  ['', /^A rule begins with an operation: fetch, commit-offset, produce, join, leave\. For example: /],
+  ['heartbeat: delay', /^A rule begins with an operation/],
+  ['produce lost-reply', `A colon must come before the fault. ${produceForm}`],
+  ['produce past 1: delay', `"past" is not a condition of produce. ${produceForm}`],
+  ['produce orders: delay', `"orders" is not a condition of produce. ${produceForm}`],
+  ['produce constructor x: delay', `"constructor" is not a condition of produce. ${produceForm}`],
+  ['produce to a topic b: delay', `"topic" repeats a condition. ${produceForm}`],
+  ['produce partition -1: delay', `"partition" needs a whole number. ${produceForm}`],
+  ['produce to: delay', `"to" needs a name. ${produceForm}`],
+  ['produce:', serve.wrongRule.fault],
+  ['produce: crash-after', serve.wrongRule.fault],
+  ['produce: lost-reply 5s', serve.wrongRule.fault],
+  ['produce: delay 5 s', serve.wrongRule.fault],
+  ['produce: delay 5', /^Write a duration of at most 1h, such as "delay 5s"/],
+  ['produce: delay 0s', /^Write a duration/],
+  ['produce: late-reply 2h', /^Write a duration/],
+  ['produce: delay 0 times', serve.wrongRule.times],
+  ['leave: error', /^After "error", write an error that leave can get: COORDINATOR_LOAD_IN_PROGRESS, /],
+  ['fetch: error NOT_ENOUGH_REPLICAS', /^After "error", write an error that fetch can get: /],
+])('"%s" is refused with the right form', (text, message) => {
+  expect(() => parse(text)).toThrow(message);
+});

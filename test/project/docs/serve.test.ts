@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import { ruleOfKey } from '../../../src/cli/commands/serve/legend.js';
+import { parseRule } from '../../../src/cli/commands/serve/rule-parser.js';
+import { ruleText } from '../../../src/report/serve/rule-text.js';
+import { portLimits } from '../../../src/wire/kafka/port-limits.js';
+import { serve } from '../../../src/wording/en/serve.js';
+import { readText } from './pages.js';
+
+const pages = ['docs/serve.md', 'docs/ru/serve.md'];
+const units: Readonly<Record<string, number>> = { '': 1, MiB: 2 ** 20, МиБ: 2 ** 20, s: 1000, с: 1000 };
+
+/** The rows of the table whose first row has `heading`, without the line below that row. */
+function tableOf(path: string, heading: RegExp): string[][] {
+  const tables = readText(path).match(/(?:^\|.*\n)+/gm) ?? [];
+  const rows = tables
+    .find((table) => heading.test(table.split('\n', 1)[0]!))!
+    .trimEnd()
+    .split('\n');
+  return rows.toSpliced(1, 1).map((row) =>
+    row
+      .split('|')
+      .slice(1, -1)
+      .map((cell) => cell.replaceAll('`', '').trim()),
+  );
+}
+
+test.each(pages)('%s states every limit of the port', (path) => {
+  const stated = tableOf(path, /^\| (?:Limit|Лимит) /)
+    .slice(1)
+    .map(([, cell]) => {
+      const [number, unit = ''] = cell!.split(' ');
+      return Number(number) * units[unit]!;
+    });
+  expect(stated).toEqual(Object.values(portLimits));
+});
+
+test.each(pages)('the keys and rules in %s do what it says', (path) => {
+  const [[, ...kinds] = [], ...rows] = tableOf(path, /`lost-request`/);
+  expect(rows.map(([, ...keys]) => keys.map(ruleOfKey))).toMatchObject(
+    rows.map(([operation]) => kinds.map((kind) => ({ operation, fault: { kind } }))),
+  );
+  const rules = readText(path).match(/(?<=--fault ')[^']+/g) ?? [];
+  expect(rules).toHaveLength(3);
+  expect(rules.map((rule) => ruleText(parseRule(rule, serve.wrongRule)))).toEqual(rules);
+});
