@@ -9,7 +9,7 @@ export const smallJvm = ['-Xmx512m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialG
 
 /** Lets Maven fetch Kafka, and returns its class path. */
 export function kafkaClassPath() {
-  const folder = join(root, 'node_modules/.cache/kafka-codec');
+  const folder = join(root, 'node_modules/.cache/real-kafka');
   const file = join(folder, 'classpath.txt');
   mkdirSync(folder, { recursive: true });
   const goal = ['dependency:build-classpath', `-Dmdep.outputFile=${file}`];
