@@ -75,7 +75,7 @@ export function watchInterrupts(): void {
  * Runs blocking work, such as parsing a large file, with the handlers removed, so that a signal kills the process at
  * once. Use it only while there is nothing to clean up or report.
  */
-export async function withoutSignalHandlers<T>(work: () => T): Promise<T> {
+export async function withoutSignalHandlers<T>(work: () => T | Promise<T>): Promise<T> {
   // Tests run commands in the test runner's process, where the handlers are not installed.
   if (!isWatching) return work();
   // Removing the handlers would drop a pending signal. Node delivers it within two turns.
@@ -87,7 +87,7 @@ export async function withoutSignalHandlers<T>(work: () => T): Promise<T> {
   if (isRaw) stdin.setRawMode(false);
   for (const [signal, handler] of handlers) process.off(signal, handler);
   try {
-    return work();
+    return await work();
   } finally {
     for (const [signal, handler] of handlers) process.on(signal, handler);
     if (isRaw) stdin.setRawMode(true);

@@ -31,9 +31,15 @@ export async function leadingContents(
   scenario: Scenario,
   { groups, steps }: BranchSpec,
   now: Instant,
+  onRecord: (count: number) => void = () => {},
 ): Promise<{ readonly contents: KafkaContents; readonly playedSteps: number }> {
   const { broker, topics } = scenario;
-  const recorder = new Recorder();
+  const records: LogRecord[] = [];
+  const recorder = new Recorder({}, (event) => {
+    if (event.kind !== 'record-appended') return;
+    const timestamp = Math.max(0, event.record.timestamp - scenarioStart + now);
+    onRecord(records.push({ ...event.record, timestamp }));
+  });
   const servers = await Servers.start({ recorder, broker, topics, groups, clients: castOf(scenario, undefined) });
   const actors = new Map(scenario.actors.map((spec) => [spec.name, new Actor(servers, spec, new Map(), null)]));
   for (const actor of actors.values()) actor.start();
@@ -43,9 +49,6 @@ export async function leadingContents(
     playedSteps++;
   }
   servers.recordKafkaEvents();
-  const records = recorder.events
-    .filter((event) => event.kind === 'record-appended')
-    .map(({ record }) => ({ ...record, timestamp: Math.max(0, record.timestamp - scenarioStart + now) }));
   const offsets = groups.flatMap(({ name, topic, committed }) =>
     committed.map((each) => ({ group: name, topic, ...each })),
   );

@@ -1,5 +1,6 @@
 import { type LoadedScenario, loadFile } from '../../app/load.js';
 import type { ScenarioFile } from '../../app/scenario-files.js';
+import type { Diagnostic } from '../../model/diagnostic.js';
 import type { Language } from '../../model/text.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import type { ProgramFlags } from '../own-program/program-options.js';
@@ -11,10 +12,10 @@ export function loadAndWarn(
   file: ScenarioFile,
   lang: Language,
   { program }: ProgramFlags = {},
+  // That warning knows only what the built-in programs send.
+  ignored: Diagnostic['code'] | undefined = program ? 'fault-never-fires' : undefined,
 ): Promise<LoadedScenario> {
   return withoutSignalHandlers(() => {
-    // That warning knows only what the built-in programs send.
-    const ignored = program ? 'fault-never-fires' : undefined;
     const loaded = loadFile(file, lang, diagnosticLayoutOf(process.stderr, process.env), ignored);
     writeStderr(loaded.warnings);
     return loaded;

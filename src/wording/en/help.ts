@@ -94,7 +94,7 @@ export const help = {
     kafka: 'forward to this real cluster; only new topics and groups are allowed',
     branch: 'the branch of the scenario, by number or name (default: the first)',
     plain: 'read typed lines instead of keys, for screen readers',
-    examples: 'Faults:',
+    examples: 'Examples of faults:',
     input:
       'On a terminal, one key arms a fault. Otherwise, write rules, "release",\n"disarm" or "expire CLIENT" to standard input, one on each line.',
   },

@@ -22,10 +22,10 @@ export const serve = {
   },
   loaded: (scenario: string, branch: string | null, topics: number, records: number, offsets: number) =>
     `From ${scenario}${branch === null ? '' : `, branch ${branch}`}: ${pluralize(topics, 'topic')}, ${pluralize(records, 'record')}${offsets > 0 ? `, ${pluralize(offsets, 'committed offset')}` : ''}.`,
-  stepsPlayed: (played: number) =>
-    `Its steps from number ${played + 1} on are not played: ${played === 0 ? 'it does not begin with' : 'they need more than'} a producer.`,
+  stoppedAt: (step: number) => `Step ${step} needs more than a producer, so the steps from there on are not played.`,
   settings: (settings: string) => `Broker settings: ${settings}.`,
   notApplied: (settings: string) => `Not applied to the real cluster: ${settings}.`,
+  preparing: (done: number) => `Preparing the records of the scenario: ${done}`,
   loading: (done: number, all: number) => `Sending the records of the scenario: ${done} of ${all}`,
 
   topicCreated: (topic: string, partitions: number, client: string | null) =>

@@ -19,10 +19,10 @@ export const serve = {
   },
   loaded: (scenario, branch, topics, count, offsets) =>
     `Из ${scenario}${branch === null ? '' : `, ветка ${branch}`}: ${pluralize(topics, 'топик', 'топика', 'топиков')}, ${records(count)}${offsets > 0 ? `, закоммиченных offset: ${offsets}` : ''}.`,
-  stepsPlayed: (played) =>
-    `Шаги начиная с номера ${played + 1} не выполняются: ${played === 0 ? 'сценарий начинается не с продюсера' : 'для них мало одного продюсера'}.`,
+  stoppedAt: (step) => `Шагу ${step} мало одного продюсера, поэтому он и следующие шаги не выполняются.`,
   settings: (settings) => `Настройки брокера: ${settings}.`,
   notApplied: (settings) => `К настоящему кластеру не применяются: ${settings}.`,
+  preparing: (done) => `Подготовка записей сценария: ${done}`,
   loading: (done, all) => `Отправка записей сценария: ${done} из ${all}`,
 
   topicCreated: (topic, partitions, client) =>

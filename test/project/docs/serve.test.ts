@@ -2,9 +2,11 @@ import { expect, test } from 'vitest';
 import { ruleOfKey } from '../../../src/cli/commands/serve/legend.js';
 import { parseRule } from '../../../src/cli/commands/serve/rule-parser.js';
 import { ruleText } from '../../../src/report/serve/rule-text.js';
+import { loadScenario } from '../../../src/scenario/load.js';
+import { forwardLimits } from '../../../src/wire/kafka/forward/forward-limits.js';
 import { portLimits } from '../../../src/wire/kafka/port-limits.js';
 import { serve } from '../../../src/wording/en/serve.js';
-import { readText } from './pages.js';
+import { codeBlocks, readText } from './pages.js';
 
 const pages = ['docs/serve.md', 'docs/ru/serve.md'];
 const units: Readonly<Record<string, number>> = { '': 1, MiB: 2 ** 20, МиБ: 2 ** 20, s: 1000, с: 1000 };
@@ -31,7 +33,7 @@ test.each(pages)('%s states every limit of the port', (path) => {
       const [number, unit = ''] = cell!.split(' ');
       return Number(number) * units[unit]!;
     });
-  expect(stated).toEqual(Object.values(portLimits));
+  expect(stated).toEqual([...Object.values(portLimits), forwardLimits.partitions, forwardLimits.groups]);
 });
 
 test.each(pages)('the keys and rules in %s do what it says', (path) => {
@@ -42,4 +44,10 @@ test.each(pages)('the keys and rules in %s do what it says', (path) => {
   const rules = readText(path).match(/(?<=--fault ')[^']+/g) ?? [];
   expect(rules).toHaveLength(3);
   expect(rules.map((rule) => ruleText(parseRule(rule, serve.wrongRule)))).toEqual(rules);
+});
+
+test('the scenario that saves the first wait is valid', () => {
+  expect(codeBlocks(readText('docs/serve.md'), 'yaml').map((text) => loadScenario(text))).toMatchObject([
+    { scenario: { broker: { 'group.initial.rebalance.delay.ms': 0 } } },
+  ]);
 });

@@ -19,6 +19,8 @@ export interface ServeConsole {
 /** Keys and a legend on a terminal; lines otherwise. Only a terminal loads the code that measures text. */
 export async function openConsole(isPlain: boolean, words: ServeWording): Promise<ServeConsole> {
   const { stdin, stdout, env } = process;
+  // `nohup` leaves an input that cannot be read, and a closed terminal one whose mode cannot be restored.
+  stdin.on('error', () => {});
   const paint = paintFor(displayOf(stdout, env, false).color);
   const screen = stdout.isTTY ? new (await import('./screen.js')).Screen(stdout, paint) : null;
   const sink = screen ?? pipeSink(stdout, paint);
@@ -52,8 +54,7 @@ function lineInput(controls: Controls): () => () => void {
         (line) => line,
         (line) => controls.execute(line),
       );
-      // `nohup` leaves an input that cannot be read.
-      stdin.on('end', () => controls.execute(reader?.unfinished ?? '')).on('error', () => {});
+      stdin.on('end', () => controls.execute(reader?.unfinished ?? ''));
     }
     stdin.resume();
     return () => void stdin.pause();

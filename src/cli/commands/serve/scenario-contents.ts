@@ -5,6 +5,8 @@ import { type KafkaContents, leadingContents } from '../../../engine/kafka-conte
 import type { BranchSpec, Scenario } from '../../../scenario/scenario.js';
 import { nearest } from '../../../scenario/yaml/nearest.js';
 import type { ServeWording } from '../../../wording/en/serve.js';
+import { withoutSignalHandlers } from '../../interrupt.js';
+import { StatusLine } from '../../terminal/status-line.js';
 import { loadAndWarn } from '../load.js';
 
 /** What the scenario puts into Kafka, and the sentences that say so. @throws UsageError */
@@ -13,13 +15,17 @@ export async function scenarioContents(
   wantedBranch: string | undefined,
   words: ServeWording,
 ): Promise<{ readonly contents: KafkaContents; readonly sentences: readonly string[] }> {
-  const { scenario } = await loadAndWarn(readScenario(target), currentLanguage());
+  const { scenario } = await loadAndWarn(readScenario(target), currentLanguage(), {}, 'nothing-judged');
   const branch = chooseBranch(scenario, wantedBranch);
-  const { contents, playedSteps } = await leadingContents(scenario, branch, Date.now());
+  const status = new StatusLine();
+  const { contents, playedSteps } = await withoutSignalHandlers(() =>
+    leadingContents(scenario, branch, Date.now(), (done) => status.update(() => words.preparing(done))),
+  );
+  status.clear();
   const { topics, records, offsets } = contents;
   const sentences = [
     words.loaded(scenario.id, branch.name, topics.length, records.length, offsets.length),
-    ...(playedSteps < branch.steps.length ? [words.stepsPlayed(playedSteps)] : []),
+    ...(playedSteps < branch.steps.length ? [words.stoppedAt(playedSteps + 1)] : []),
   ];
   return { contents, sentences };
 }

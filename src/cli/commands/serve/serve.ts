@@ -9,6 +9,7 @@ import type { PortEvent } from '../../../wire/kafka/port-event.js';
 import type { ServeWording } from '../../../wording/en/serve.js';
 import { exitCodes } from '../../exit-codes.js';
 import { interruptSignal, unlessAborted } from '../../interrupt.js';
+import { writeStderr } from '../../stderr.js';
 import { bugText } from '../../version.js';
 import type { Backend } from './backend.js';
 import { openConsole } from './console.js';
@@ -116,11 +117,15 @@ async function untilStopped(signal: AbortSignal, begin: (stop: (code: number) =>
   const stopped = new Promise<number>((resolve) => {
     stop = resolve;
   });
-  const onClosed = () => stop(exitCodes.success);
-  stdout.on('error', onClosed).on('close', onClosed);
+  const onError = (error: NodeJS.ErrnoException) => {
+    const isClosed = ['EPIPE', 'ECONNRESET', 'EIO'].includes(error.code ?? '');
+    if (!isClosed) writeStderr(`inbox-sim: ${cliWords().cannotWriteStdout(fileErrorText(error))}\n`);
+    stop(isClosed ? exitCodes.success : exitCodes.usage);
+  };
+  stdout.once('error', onError);
   const end = begin(stop);
   const code = await unlessAborted(stopped, signal);
   end();
-  stdout.off('error', onClosed).off('close', onClosed);
+  stdout.off('error', onError);
   return code ?? (signal.reason as number);
 }

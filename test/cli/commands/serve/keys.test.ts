@@ -7,6 +7,7 @@ import { serveWordings } from '../../../../src/report/serve/port-narrator.js';
 import { widthOf } from '../../../../src/text/layout.js';
 import { paintFor } from '../../../../src/text/paint.js';
 import { bin } from '../../../support/cli.js';
+import { OnTerminal } from '../../../support/pty.js';
 import { SimulatedTerminal, Terminal, terminalEnvironment } from '../../../support/terminal.js';
 import { addressIn, clientOf, linesOf } from './served.js';
 
@@ -49,9 +50,9 @@ test('keys arm, release, disarm and expire, in both layouts, and q leaves only t
     await clientOf(address).join('g');
     await terminal.shown(new RegExp(`${name} joins`));
   }
-  await press('e', /1 app \(group g\) {2}2 app#2 \(group g\)\nEsc cancel/);
+  await press('e', /1 app#1 \(group g\) {2}2 app#2 \(group g\)\nEsc cancel/);
   await press('3e2', /app#2 is out/);
-  await press('e', /app is out/);
+  await press('e', /app#1 is out/);
   terminal.press('cй');
   expect(await terminal.ended).toBe(0);
   expect(screenOf(terminal.raw)).toEqual([
@@ -73,8 +74,8 @@ test('keys arm, release, disarm and expire, in both layouts, and q leaves only t
     '· app#2 joins group g',
     '» expiring: app#2 in group g, as if its session had timed out',
     '- app#2 is out of group g: no heartbeat within session.timeout.ms',
-    '» expiring: app in group g, as if its session had timed out',
-    '- app is out of group g: no heartbeat within session.timeout.ms',
+    '» expiring: app#1 in group g, as if its session had timed out',
+    '- app#1 is out of group g: no heartbeat within session.timeout.ms',
     '» armed: fetch: error KAFKA_STORAGE_ERROR',
     'This fault never fired: fetch: error KAFKA_STORAGE_ERROR',
   ]);
@@ -96,6 +97,17 @@ test.each(LANGUAGES)('the legend fits any terminal, and takes six rows of 80 col
       expect(rows.filter(({ painted }) => widthOf(painted) >= columns || painted.includes('\u001b'))).toEqual([]);
     }
   }
+});
+
+test('--plain takes typed lines and draws nothing', async () => {
+  const terminal = new OnTerminal(['serve', '--plain', '--lang', 'ru'], { cwd, env: { NO_COLOR: '1' } });
+  onTestFinished(() => terminal.kill());
+  await terminal.shown(/Ctrl-C/);
+  terminal.press('join: delay\r');
+  await terminal.shown(/» сбой включён: join: delay\n/);
+  terminal.press('\u0003');
+  expect(await terminal.ended).toBe(130);
+  expect(terminal.raw).not.toContain('\u001b');
 });
 
 /** An interactive bash on a pseudo-terminal, for job control. `$SERVE` starts the command. */

@@ -1,11 +1,11 @@
 import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { decodeBatches } from '../../../../src/wire/kafka/codec/batches.js';
-import { cli, inFolder, program } from '../../../support/cli.js';
+import { cli, inFolder, program, shell } from '../../../support/cli.js';
 import { rawClient } from '../../../wire/kafka/scripted-cluster.js';
 import { clientOf, linesOf, served } from './served.js';
 
@@ -111,6 +111,13 @@ test('a closed output ends it quietly', async () => {
   await once(child.stdout, 'close');
   await clientOf(address).produce('t', 'a');
   expect(await end).toMatchObject({ code: 0, err: '' });
+});
+
+test.runIf(existsSync('/dev/full'))('an output that cannot be written is an error', async () => {
+  expect(await shell('$INBOX_SIM serve > /dev/full')).toMatchObject({
+    code: 2,
+    err: 'inbox-sim: cannot write to standard output: no space is left on the device\n',
+  });
 });
 
 test('an output that is not read holds up neither a client nor the end', async () => {
