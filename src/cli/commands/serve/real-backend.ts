@@ -4,10 +4,10 @@ import type { Address } from '../../../wire/kafka/cluster.js';
 import { addressText } from '../../../wire/kafka/forward/broker-socket.js';
 import { ClusterUnavailable } from '../../../wire/kafka/forward/cluster-unavailable.js';
 import { forwardedCluster } from '../../../wire/kafka/forward/forwarded-cluster.js';
+import { OwnClient } from '../../../wire/kafka/own-client.js';
 import type { ServeWording } from '../../../wording/en/serve.js';
 import { type Backend, settingsText } from './backend.js';
 import { fillCluster } from './fill-cluster.js';
-import { PortClient } from './port-client.js';
 
 /** Kafka 4 refuses smaller segments, which lessons use to show retention. */
 const smallestSegment = 1024 * 1024;
@@ -42,7 +42,7 @@ export async function realBackend(
       if (event.kind === 'topic-deleted') topics.delete(event.topic);
     },
     fill: (port) =>
-      fillCluster(applicable, new PortClient(cluster.versions, signal), port, words).catch((error: unknown) => {
+      fillCluster(applicable, new OwnClient(port, cluster.versions, signal, ''), words).catch((error: unknown) => {
         throw conflict === null ? error : new UsageError(conflict);
       }),
     created: () => ({ topics: [...topics], groups: [...groups] }),

@@ -1,0 +1,130 @@
+import { on } from 'node:events';
+import { connect } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { RecordBatch } from '../../kafka/protocol/record-batch.js';
+import type { Address, Cluster } from './cluster.js';
+import { encodeBatches } from './codec/batches.js';
+import { type ErrorName, errorName } from './codec/error-codes.js';
+import { decodeReply, encodeRequest } from './codec/frames.js';
+import type { Draft, ReplyBody, RequestBody } from './codec/messages.js';
+
+/** Tells our requests from those of a service. Some clients have an empty id. */
+export const ownClientId = 'inbox-sim-input';
+
+/** The newest versions that name topics and groups as this client does. */
+const newestVersions = { CreateTopics: 7, Metadata: 9, Produce: 9, FindCoordinator: 3, OffsetCommit: 8 } as const;
+
+/** A new topic or a first group takes a moment to get its leader. None of these errors has stored anything. */
+const passingErrors: readonly ErrorName[] = [
+  'COORDINATOR_LOAD_IN_PROGRESS',
+  'COORDINATOR_NOT_AVAILABLE',
+  'LEADER_NOT_AVAILABLE',
+  'NOT_COORDINATOR',
+  'NOT_LEADER_OR_FOLLOWER',
+  'UNKNOWN_TOPIC_OR_PARTITION',
+];
+const timeoutMs = 20_000;
+const replyMilliseconds = 30_000;
+const retryMilliseconds = 100;
+
+interface Result {
+  readonly errorCode: number;
+  readonly errorMessage?: string | null;
+}
+
+/** The message is Kafka's error, or Node's. */
+export class NotStored extends Error {
+  constructor(
+    readonly topic: string,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
+/** Puts topics, records and offsets into the cluster behind our own port. Its methods throw `NotStored`. */
+export class OwnClient {
+  constructor(
+    readonly port: Address,
+    readonly versions: Cluster['versions'],
+    readonly signal: AbortSignal,
+    readonly clientId = ownClientId,
+  ) {}
+
+  createTopic(topic: { readonly name: string; readonly partitions: number; readonly config?: object }): Promise<void> {
+    const configs = Object.entries(topic.config ?? {}).map(([name, value]) => ({ name, value: String(value) }));
+    const topics = [{ name: topic.name, numPartitions: topic.partitions, replicationFactor: -1, configs }];
+    return this.#insist(
+      topic.name,
+      async () => (await this.#ask(this.port, 'CreateTopics', { topics, timeoutMs })).topics[0],
+    );
+  }
+
+  produce(name: string, index: number, batch: RecordBatch): Promise<void> {
+    return this.#insist(name, async () => {
+      const { brokers, topics } = await this.#ask(this.port, 'Metadata', {
+        topics: [{ name }],
+        allowAutoTopicCreation: false,
+      });
+      const leaderId = topics[0]?.partitions.find(({ partitionIndex }) => partitionIndex === index)?.leaderId;
+      const leader = brokers.find(({ nodeId }) => nodeId === leaderId);
+      if (!leader) return undefined;
+      const topicData = [{ name, partitionData: [{ index, records: encodeBatches([batch], -1) }] }];
+      const { responses } = await this.#ask(leader, 'Produce', {
+        transactionalId: null,
+        acks: -1,
+        timeoutMs,
+        topicData,
+      });
+      return responses[0]?.partitionResponses[0];
+    });
+  }
+
+  commitOffset(group: string, topic: string, partitionIndex: number, committedOffset: number): Promise<void> {
+    return this.#insist(topic, async () => {
+      const coordinator = await this.#ask(this.port, 'FindCoordinator', { key: group });
+      if (coordinator.errorCode !== 0) return coordinator;
+      const topics = [{ name: topic, partitions: [{ partitionIndex, committedOffset }] }];
+      return (await this.#ask(coordinator, 'OffsetCommit', { groupId: group, topics })).topics[0]?.partitions[0];
+    });
+  }
+
+  /** `attempt` gives undefined while a partition has no leader. */
+  async #insist(topic: string, attempt: () => Promise<Result | undefined>): Promise<void> {
+    for (const end = performance.now() + timeoutMs; ; await sleep(retryMilliseconds)) {
+      this.signal.throwIfAborted();
+      const result = await attempt().catch((error: Error) => {
+        this.signal.throwIfAborted();
+        throw new NotStored(topic, error.message);
+      });
+      const name = result ? errorName(result.errorCode) : 'LEADER_NOT_AVAILABLE';
+      if (name === null) return;
+      if (!passingErrors.includes(name) || performance.now() > end)
+        throw new NotStored(topic, result?.errorMessage ? `${name} (${result.errorMessage})` : name);
+    }
+  }
+
+  /** Each request has a connection of its own. */
+  async #ask<A extends keyof typeof newestVersions>(
+    address: Address,
+    api: A,
+    body: Draft<RequestBody<A>>,
+  ): Promise<ReplyBody<A>> {
+    const version = Math.min(newestVersions[api], this.versions.get(api)?.max ?? 0);
+    const request = { api, version, correlationId: 1, clientId: this.clientId, body };
+    const socket = connect(address.port, address.host);
+    try {
+      socket.setTimeout(replyMilliseconds, () => socket.destroy(new Error(`${api} got no reply`)));
+      socket.on('end', () => socket.destroy(new Error(`the connection was closed during ${api}`)));
+      socket.write(encodeRequest<A>(request));
+      let received = Buffer.alloc(0);
+      const chunks = on(socket, 'data', { signal: this.signal });
+      while (received.length < 4 || received.length < 4 + received.readInt32BE(0))
+        received = Buffer.concat([received, (await chunks.next()).value[0]]);
+      await chunks.return?.();
+      return decodeReply(request, received.subarray(4));
+    } finally {
+      socket.destroy();
+    }
+  }
+}
