@@ -11,12 +11,14 @@ import { archiveMetadataPath, archivePath, createArchive } from './postgres/pgli
 import { renderDiagnostics } from './report/errors/diagnostics.js';
 import { loadScenario } from './scenario/load.js';
 import { scenarioSchema } from './scenario/schema.js';
+import { serviceSchema } from './service/schema.js';
 
 const root = new URL('../', import.meta.url);
 
 removeUnusedOutput();
 writeJson('scenarios.json', indexLessons());
 writeJson('scenario.schema.json', scenarioSchema());
+writeJson('service.schema.json', serviceSchema());
 writeJson('trace.schema.json', traceSchema);
 await writeBundles();
 await writeArchive();

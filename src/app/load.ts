@@ -1,12 +1,14 @@
 import { type Diagnostic, isWarning } from '../model/diagnostic.js';
 import type { Language } from '../model/text.js';
 import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '../report/errors/diagnostics.js';
+import { kindOfFile } from '../scenario/expand/definitions.js';
 import { loadScenario } from '../scenario/load.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { normalizeSource } from '../scenario/yaml/normalize-source.js';
 import { readAttached } from './attached-files.js';
 import { UsageError } from './errors.js';
 import { filesBeside, type ScenarioFile } from './scenario-files.js';
+import { words } from './words.js';
 
 /** A valid scenario, with the file and the language that messages about it need. */
 export interface LoadedScenario {
@@ -43,6 +45,7 @@ export function loadFile(
     const warnings = shown.length > 0 ? `${render(shown)}\n` : '';
     return { scenario: parsed.scenario, file, lang, warnings };
   }
+  if (!file.attached && kindOfFile(file.text) === 'service') throw new UsageError(words().isServiceFile(file.name));
   const { invalidScenario, errors } = diagnosticWordings[lang];
   const count = parsed.diagnostics.filter(({ code }) => !isWarning(code)).length;
   throw new UsageError(`${invalidScenario(file.name, errors(count))}\n\n${render(parsed.diagnostics).trimEnd()}`);

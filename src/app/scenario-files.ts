@@ -65,11 +65,15 @@ function readText(path: string, name: string): string {
  * `onPath` gets the real path of each file and folder that is asked for, even of a missing one.
  */
 export function filesBeside(scenarioPath: string, onPath?: (path: string) => void): ReadFile {
-  const resolve = (name: string) => {
+  return filesThrough((name) => {
     const path = files.resolveBeside(scenarioPath, name);
     if (path !== null) onPath?.(path);
     return path;
-  };
+  });
+}
+
+/** Reads files at the paths that `resolve` gives; null refuses a name. */
+export function filesThrough(resolve: (name: string) => string | null): ReadFile {
   const read: ReadFile = (name) => {
     try {
       const path = resolve(name);

@@ -1,4 +1,4 @@
-import { Command, Option } from 'commander';
+import { Argument, Command, Option } from 'commander';
 import { defaultFaults } from '../app/explore-defaults.js';
 import { setLanguage, words } from '../app/words.js';
 import { SUITE_REPORTERS } from '../report/reporters/reporter.js';
@@ -193,7 +193,10 @@ function addAuthoringCommands(program: Command, setExitCode: (code: number) => v
   program
     .command('schema')
     .description(help.schema.about)
-    .action(async () => setExitCode(await (await import('./commands/schema.js')).schema()));
+    .addArgument(new Argument('[kind]', help.schema.kind).choices(['scenario', 'service']).default('scenario'))
+    .action(async (kind: 'scenario' | 'service') =>
+      setExitCode(await (await import('./commands/schema.js')).schema(kind)),
+    );
 }
 
 function addTest(program: Command, setExitCode: (code: number) => void): void {

@@ -6,32 +6,36 @@ import { UsageError } from '../app/errors.js';
 import { readScenario, type ScenarioFile } from '../app/scenario-files.js';
 import { fileErrorText, words } from '../app/words.js';
 import { trials } from '../grade/lessons.js';
-import { hasOnlyDefinitions } from '../scenario/expand/definitions.js';
+import { kindOfFile } from '../scenario/expand/definitions.js';
 import { nearest } from '../scenario/yaml/nearest.js';
 import { visible } from '../text/visible.js';
 
 /**
  * Expands folders and glob patterns into files, without duplicates. Any other target, such as a lesson id or a missing
  * file, passes through for `readTarget` to handle. With no targets, returns the ids of all lessons.
- * @throws UsageError if a folder or a pattern has no scenarios.
+ * @throws UsageError if a folder or a pattern has no scenarios, or if service files are skipped and nothing else is left.
  */
-export function expandTargets(targets: readonly string[]): string[] {
+export function expandTargets(targets: readonly string[], services: 'skip' | 'keep' = 'skip'): string[] {
   if (targets.length === 0) return catalogue().map(({ id }) => id);
   const files = new Map<string, string>();
   for (const path of targets.flatMap(expandTarget)) {
     const realPath = existsSync(path) ? realpathSync(path) : path;
     if (!files.has(realPath)) files.set(realPath, path);
   }
-  const scenarios = [...files.values()].filter((path) => !isFileToInclude(path));
-  if (scenarios.length === 0) throw new UsageError(words().onlyDefinitions(visible(targets.join(', '))));
-  return scenarios;
+  const all = [...files.values()].map((path) => ({ path, kind: kindAt(path) }));
+  const kept = all.filter(({ kind }) => kind !== 'definitions' && (kind !== 'service' || services === 'keep'));
+  if (kept.length > 0) return kept.map(({ path }) => path);
+  const service = all.find(({ kind }) => kind === 'service');
+  throw new UsageError(
+    service ? words().isServiceFile(visible(service.path)) : words().onlyDefinitions(visible(targets.join(', '))),
+  );
 }
 
-function isFileToInclude(path: string): boolean {
+function kindAt(path: string): ReturnType<typeof kindOfFile> {
   try {
-    return hasOnlyDefinitions(readScenario(path).text);
+    return kindOfFile(readScenario(path).text);
   } catch (error) {
-    if (error instanceof UsageError) return false;
+    if (error instanceof UsageError) return 'unknown';
     throw error;
   }
 }

@@ -1,6 +1,6 @@
 import type { DiagnosticCode } from '../model/diagnostic.js';
 
-/** A mistake and its fix, each as some top-level keys of a scenario. A test checks every example. */
+/** A mistake and its fix, each as some top-level keys of a scenario or a service file. A test checks every example. */
 export interface Example {
   readonly wrong: string;
   readonly right: string;
@@ -247,6 +247,8 @@ steps:
     right:
       'databases:\n  history: {schema: history}\n  shop: {schema: CREATE TABLE t (born date), rows: {t: [[2026-01-02]]}}',
   },
+  'wrong-template': { wrong: 'env:\n  DB_DSN: ${postgres.uri}', right: 'env:\n  DB_DSN: ${postgres.url}' },
+  'unusable-file': { wrong: 'setup:\n  - ./bin/api migrate', right: 'setup:\n  - run: ./bin/api migrate' },
   'dead-actor': {
     wrong: 'steps:\n  - crash: history\n  - run: history',
     right: 'steps:\n  - crash: history\n  - restart: history\n  - run: history',

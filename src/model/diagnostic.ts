@@ -148,6 +148,9 @@ export interface ErrorArgs {
     readonly other: string;
     readonly why: LocalText;
   };
+  /** These two occur only in a service file. `src/service/texts.ts` has their reasons. */
+  readonly 'wrong-template': { readonly found: string; readonly why: LocalText };
+  readonly 'unusable-file': { readonly file: string; readonly why: FileProblem | LocalText };
 }
 
 /** The message arguments for each warning code. A warning marks something valid that is probably a mistake. */
@@ -167,7 +170,8 @@ export interface WarningArgs {
   readonly 'postgres-spelling': { readonly found: string; readonly right: string };
   readonly 'unused-actor': { readonly name: string; readonly process: boolean };
   readonly 'keyless-outbox': { readonly process: string; readonly database: string };
-  readonly 'skipped-migration': { readonly file: string; readonly why: SkipReason };
+  /** A service file has its own `advice`. */
+  readonly 'skipped-migration': { readonly file: string; readonly why: SkipReason; readonly advice?: LocalText };
   readonly 'unused-label': { readonly label: string };
   /** YAML reads part of a text as a comment or an anchor. */
   readonly 'lost-words': { readonly sign: '#' | '&'; readonly lost: string };
@@ -245,6 +249,8 @@ const errors: Readonly<Record<keyof ErrorArgs, true>> = {
   'not-simulated': true,
   'conflicting-settings': true,
   'knobs-conflict': true,
+  'wrong-template': true,
+  'unusable-file': true,
 };
 
 const warnings: Readonly<Record<keyof WarningArgs, true>> = {
@@ -274,6 +280,8 @@ const warnings: Readonly<Record<keyof WarningArgs, true>> = {
 export const ERROR_CODES = Object.keys(errors) as readonly (keyof ErrorArgs)[];
 export const WARNING_CODES = Object.keys(warnings) as readonly (keyof WarningArgs)[];
 export const DIAGNOSTIC_CODES: readonly DiagnosticCode[] = [...ERROR_CODES, ...WARNING_CODES];
+
+export const SERVICE_CODES: readonly DiagnosticCode[] = ['wrong-template', 'unusable-file'];
 
 export function isWarning(code: DiagnosticCode): boolean {
   return Object.hasOwn(warnings, code);

@@ -1,3 +1,5 @@
+import type { LocalText } from './text.js';
+
 /** The kinds of {@link Expected} whose message takes no arguments. */
 export const PLAIN_EXPECTATIONS = [
   'text',
@@ -80,6 +82,7 @@ export type PlainExpectation = (typeof PLAIN_EXPECTATIONS)[number];
 /** The "expected ..." part of a diagnostic about a wrong value. The messages are in `src/wording`. */
 export type Expected =
   | PlainExpectation
+  | { readonly is: 'described'; readonly text: LocalText }
   | { readonly is: 'whole' | 'whole-or-duration'; readonly least: number; readonly most: number }
   | { readonly is: 'words'; readonly words: readonly string[] }
   | { readonly is: 'mapping-with'; readonly keys: readonly string[] }

@@ -24,6 +24,8 @@ export interface Platform {
   deflate(text: string): string;
   /** Reverses {@link deflate}. Throws if the input is damaged or expands to more than `maxBytes`. */
   inflate(deflated: string, maxBytes: number): string;
+  /** The value of an environment variable. */
+  variable(name: string): string | undefined;
   /** Shows a warning to the developer who calls the library. */
   warn(message: string): void;
   concatBytes(chunks: readonly Uint8Array[]): Uint8Array;
@@ -39,6 +41,8 @@ export interface Files {
    * An empty `file` stands for a text that is in no folder, and always gives null.
    */
   resolveBeside(file: string, name: string): string | null;
+  /** The absolute path of `name`, from `folder`; without symlinks if it exists. */
+  resolve(folder: string, name: string): string;
   /** The names in a folder, in any order. */
   list(path: string): string[];
   exists(path: string): boolean;

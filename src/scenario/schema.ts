@@ -7,8 +7,9 @@ import { step, steps } from './grammar/step.js';
 import { stepWord } from './steps/registry.js';
 import { localText } from './yaml/collections.js';
 import { type JsonSchema, sqlValue, text } from './yaml/rules.js';
+import { schemaDocument } from './yaml/schema-document.js';
 
-/** The named parts of the JSON Schema. Each use of one, matched by object identity, becomes a `$ref`. */
+/** The named parts of the JSON Schema. */
 const definitions: Readonly<Record<string, JsonSchema>> = {
   text: text.schema,
   value: sqlValue.schema,
@@ -38,52 +39,7 @@ const definitions: Readonly<Record<string, JsonSchema>> = {
   ledger: stateExpectation.fields.ledger.rule.schema,
 };
 
-const byIdentity = new Map(Object.entries(definitions).map(([name, schema]) => [schema, name]));
-
 /** The JSON Schema (draft-07) of a scenario, for editors. It checks the shape, but cannot resolve names. */
 export function scenarioSchema(): JsonSchema {
-  return {
-    $schema: 'http://json-schema.org/draft-07/schema#',
-    title: 'A scenario of inbox-sim',
-    ...membersWithRefs(scenario.schema),
-    definitions: Object.fromEntries(
-      Object.entries(definitions).map(([name, schema]) => [name, membersWithRefs(schema)]),
-    ),
-  };
-}
-
-function membersWithRefs(schema: JsonSchema): JsonSchema {
-  return Object.fromEntries(Object.entries(withoutTypeList(schema)).map(([name, value]) => [name, withRefs(value)]));
-}
-
-/** Rewrites a list of types as `anyOf`, because Ajv's strict mode warns about such a list. */
-function withoutTypeList(schema: JsonSchema): JsonSchema {
-  const { type: types, pattern, ...rest } = schema;
-  if (!Array.isArray(types)) return schema;
-  return { ...rest, anyOf: types.map((type) => (type === 'string' && pattern ? { type, pattern } : { type })) };
-}
-
-/** Replaces each named part of `value` with a `$ref`. */
-function withRefs(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withRefs);
-  if (typeof value !== 'object' || value === null) return value;
-  const schema = value as JsonSchema;
-  const name = byIdentity.get(schema);
-  if (name !== undefined) return { $ref: `#/definitions/${name}` };
-  const { description, ...rest } = schema;
-  const described = typeof description === 'string' ? findDefinition(rest) : undefined;
-  // Draft-07 ignores the siblings of `$ref`.
-  if (described !== undefined) return { description, allOf: [{ $ref: `#/definitions/${described}` }] };
-  return membersWithRefs(schema);
-}
-
-/** Finds the definition with the same members as `schema`. `described()` makes a copy, so identity does not match. */
-function findDefinition(schema: JsonSchema): string | undefined {
-  const members = Object.entries(schema);
-  const found = Object.entries(definitions).find(
-    ([, { description: _, ...definition }]) =>
-      Object.keys(definition).length === members.length &&
-      members.every(([member, value]) => definition[member] === value),
-  );
-  return found?.[0];
+  return schemaDocument('A scenario of inbox-sim', scenario.schema, definitions);
 }

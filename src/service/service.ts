@@ -35,6 +35,7 @@ export interface Service {
 export interface Command {
   /** For the shell. */
   readonly run: Template;
+  /** Absolute once it is filled in, or else relative to the service's folder. */
   readonly cwd: Template;
   readonly env: Readonly<Record<string, Template>>;
 }

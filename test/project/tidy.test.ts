@@ -172,7 +172,7 @@ describe('the package rule', () => {
     };
     expect(found(packageRule, files)).toEqual([
       'src/engine/a.ts:1: @electric-sql/pglite belongs to src/postgres; use what that folder offers',
-      'src/report/a.ts:1: yaml belongs to src/scenario; use what that folder offers',
+      'src/report/a.ts:1: yaml belongs to src/scenario and src/service; use what that folder offers',
       'src/scenario/a.ts:1: chalk belongs to src/cli and src/text; use what that folder offers',
       "src/base/a.ts:1: fs has no folder; write 'node:' before a module of Node, " +
         'or say in test/project/tidy/rules.ts which folder may use the package',

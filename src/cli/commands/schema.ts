@@ -1,11 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { standardOutput } from '../output.js';
-import { schemaFile } from '../schema-location.js';
 
-/** Writes the JSON Schema of the scenario language. */
-export async function schema(): Promise<number> {
+/** Writes the JSON Schema of scenarios or of service files. The build generates both from their grammars. */
+export async function schema(kind: 'scenario' | 'service'): Promise<number> {
   const output = standardOutput(process.stdout);
-  output.write(readFileSync(schemaFile, 'utf8'));
+  output.write(readFileSync(new URL(`../../${kind}.schema.json`, import.meta.url), 'utf8'));
   await output.finish();
   return 0;
 }

@@ -1,5 +1,6 @@
 import { UsageError } from '../../app/errors.js';
 import { parseFile } from '../../app/load.js';
+import { parseServiceFile } from '../../app/load-service.js';
 import {
   isValid,
   renderValidation,
@@ -7,6 +8,7 @@ import {
   type ValidatedFile,
   warningCount,
 } from '../../report/errors/validation.js';
+import { kindOfFile } from '../../scenario/expand/definitions.js';
 import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
 import { visible } from '../../text/visible.js';
 import { exitCodes } from '../exit-codes.js';
@@ -22,10 +24,10 @@ export interface ValidateFlags {
   readonly lang?: string;
 }
 
-/** Validates scenarios without running them; by default, all lessons. Returns the exit code. */
+/** Validates scenarios and service files without running them; by default, all lessons. Returns the exit code. */
 export async function validate(paths: readonly string[], flags: ValidateFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
-  const files = await withoutSignalHandlers(() => expandTargets(paths).map(validateFile));
+  const files = await withoutSignalHandlers(() => expandTargets(paths, 'keep').map(validateFile));
   const output = standardOutput(process.stdout);
   output.write(
     flags.format === 'json'
@@ -40,9 +42,10 @@ export async function validate(paths: readonly string[], flags: ValidateFlags): 
 function validateFile(target: string): ValidatedFile {
   try {
     const { path, name, text } = readTarget(target);
-    const loaded = parseFile({ path, text });
-    const diagnostics = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
-    return { file: name, text: normalizeSource(text), diagnostics, problem: null };
+    const isService = kindOfFile(text) === 'service';
+    const loaded = isService ? parseServiceFile({ path, text }, 'check') : parseFile({ path, text });
+    const diagnostics = loaded.kind === 'diagnostics' ? loaded.diagnostics : loaded.warnings;
+    return { file: name, text: normalizeSource(text), diagnostics, problem: null, isService };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return { file: visible(target), text: '', diagnostics: [], problem: error.message };

@@ -17,6 +17,10 @@ export const nodeFiles: Files = {
     const target = existsSync(path) ? realpathSync(path) : path;
     return isOutside(project, target) ? null : target;
   },
+  resolve: (folder, name) => {
+    const path = resolve(folder, name);
+    return existsSync(path) ? realpathSync(path) : path;
+  },
   list: (path) => readdirSync(path),
   exists: (path) => existsSync(path),
   stat: (path) => {

@@ -13,7 +13,7 @@ export function placeOf({ span, included }: Diagnostic, file: string, lines: Lin
   if (!included) return { file, lines, span };
   const folder = file.slice(0, Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);
   return {
-    file: folder + included.file.replace(/^\.\//, ''),
+    file: included.file.startsWith('/') ? included.file : folder + included.file.replace(/^\.\//, ''),
     lines: new LineIndex(included.text),
     span: included.span,
   };

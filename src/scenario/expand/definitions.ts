@@ -6,7 +6,7 @@ import { includedFile } from '../grammar/included-file.js';
 import type { ReadFile } from '../link/databases.js';
 import type { Entry } from '../yaml/collections.js';
 import { normalizeSource } from '../yaml/normalize-source.js';
-import { type IncludedFile, pairsOf, type Reader } from '../yaml/reader.js';
+import { type IncludedFile, pairsOf, type Reader, valueNode } from '../yaml/reader.js';
 import type { Read, Rule } from '../yaml/rules.js';
 import { parseYaml } from '../yaml/syntax.js';
 import { childOf, textOf } from './nodes.js';
@@ -94,11 +94,21 @@ export function locateInFile(diagnostic: Diagnostic, reader: Reader): Diagnostic
   return { ...diagnostic, span: file.name.span, included };
 }
 
-/** Whether the text is a file to include rather than a scenario. */
-export function hasOnlyDefinitions(source: string): boolean {
+/** Tells by the top-level keys what a YAML file is meant to be, even if it has errors. `definitions` is a file to include. */
+export function kindOfFile(source: string): 'scenario' | 'definitions' | 'service' | 'unknown' {
+  const text = normalizeSource(source);
   // Saves parsing each scenario twice.
-  if (/^id:/m.test(source)) return false;
-  const root = parseYaml(normalizeSource(source)).document?.contents;
-  const keys = root ? pairsOf(root).map(({ key }) => textOf(key)) : [];
-  return keys.length > 0 && keys.every((key) => key === 'include' || Object.hasOwn(includedFile.fields, key));
+  if (/^id:/m.test(text) && !/^input:/m.test(text)) return 'scenario';
+  const root = parseYaml(text).document?.contents;
+  const pairs = root ? pairsOf(root) : [];
+  const keys = root ? pairs.map(({ key }) => textOf(key)) : (text.match(/^[a-z-]+(?=:)/gm) ?? []);
+  const has = (...names: string[]) => names.some((name) => keys.some((key) => key === name));
+  if (has('steps', 'branches')) return 'scenario';
+  if (has('id')) return has('input') ? 'unknown' : 'scenario';
+  const processes = pairs.filter(({ key }) => textOf(key) === 'processes').flatMap((pair) => pairsOf(valueNode(pair)));
+  const startsProgram = processes.some((pair) => pairsOf(valueNode(pair)).some(({ key }) => textOf(key) === 'run'));
+  if (startsProgram || has('input')) return 'service';
+  const isIncluded =
+    pairs.length > 0 && keys.every((key) => key === 'include' || Object.hasOwn(includedFile.fields, key));
+  return isIncluded ? 'definitions' : 'unknown';
 }

@@ -93,12 +93,12 @@ function joinFiles(paths: readonly Located<string>[], readFile: ReadFile, reader
   return { kind: 'custom', sql, from, files };
 }
 
-function plainPath(path: string): string {
+export function plainPath(path: string): string {
   return path.replace(/(?<=^|\/)\.\//g, '');
 }
 
 /** The migrations in the folder `path` and its subfolders, or `path` itself if it is not a folder. */
-function filesAt(path: string, readFile: ReadFile): MigrationPlan | { file: string; problem: FileProblem } {
+export function filesAt(path: string, readFile: ReadFile): MigrationPlan | { file: string; problem: FileProblem } {
   if (!readFile.list?.(path)) return { applied: [path], skipped: [] };
   const found: string[] = [];
   const root = path.replace(/(?<=.)\/$/, '');

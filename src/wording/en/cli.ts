@@ -70,6 +70,7 @@ export const en = {
     `${name} is ${mebibytes} MiB; the limit for a scenario is ${max} MiB`,
   notUtf8: (name: string) => `${name} is not UTF-8 text; save it as UTF-8`,
   nothingMatches: (pattern: string) => `no file matches ${pattern}`,
+  isServiceFile: (path: string) => `${path} is a service file, not a scenario; run it with "inbox-sim verify ${path}"`,
   onlyDefinitions: (path: string) => `there are only definitions in ${path}; name a scenario that includes them`,
   noScenarioIn: (folder: string) => `${folder} contains no scenarios (.yaml or .yml files)`,
   noVariant: (name: string, suggestions: string, known: string) =>

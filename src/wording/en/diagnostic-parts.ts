@@ -89,6 +89,8 @@ const plain: Readonly<Record<PlainExpectation, string>> = {
 function describeExpected(expected: Expected): string {
   if (typeof expected === 'string') return plain[expected];
   switch (expected.is) {
+    case 'described':
+      return expected.text.en;
     case 'whole':
       return `a whole number from ${expected.least} to ${expected.most}`;
     case 'whole-or-duration':

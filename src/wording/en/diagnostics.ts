@@ -81,7 +81,12 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
     `"${value === null ? setting : `${setting}: ${value}`}" is not simulated: ${parts.notSimulated[reason]}`,
   'conflicting-settings': ({ conflict }) => parts.conflict[conflict],
   'knobs-conflict': ({ program, knob, other, why }) => `${program} cannot combine "${knob}" with "${other}": ${why.en}`,
+  'wrong-template': ({ found, why }) => `cannot fill in ${found}: ${why.en}`,
+  'unusable-file': ({ file, why }) =>
+    `cannot use ${file}: ${typeof why === 'string' ? parts.fileProblem[why] : why.en}`,
   ...warnings,
+  'skipped-migration': (args) =>
+    args.advice ? `${args.file} is skipped: ${args.advice.en}` : warnings['skipped-migration'](args),
 };
 
 /** Scenario diagnostics. */
@@ -91,8 +96,8 @@ export const en = {
   errors: (count: number) => `${count} ${count === 1 ? 'error' : 'errors'}`,
   invalidScenario: (file: string, errors: string) => `${file} is not a valid scenario (${errors}):`,
   /** The last line of `validate` for several files. */
-  totals: (files: number, wrong: number, warnings: number) =>
-    `${pluralize(files, 'scenario')}, ${wrong} with errors, ${pluralize(warnings, 'warning')}`,
+  totals: (files: number, wrong: number, warnings: number, hasService = false) =>
+    `${pluralize(files, hasService ? 'file' : 'scenario')}, ${wrong} with errors, ${pluralize(warnings, 'warning')}`,
   refusals,
   sentences,
 };

@@ -218,6 +218,14 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     means: 'The statement casts a transaction id column to text or a number.',
     why: 'Transaction ids depend on the history of the server, so inbox-sim renumbers them in the output. It finds them by column type. A cast hides the type, and the output then differs between servers.',
   },
+  'wrong-template': {
+    means: `A text in a service file has a \${...} that inbox-sim cannot fill in.`,
+    why: `The service would get a wrong address. If the text is meant for the shell or for Spring, write $\${ instead of \${. "inbox-sim explain template" lists the templates.`,
+  },
+  'unusable-file': {
+    means: 'A file or a folder that a service file names is missing, too large or in the wrong format.',
+    why: 'Paths start at the folder of the service file. In "setup", a plain path means SQL; write a command as {run: ...}.',
+  },
   'server-only': {
     means: 'The statement uses session state: a session lock, a prepared statement, a cursor WITH HOLD or currval().',
     why: 'In the embedded PostgreSQL all actors share one session. With --postgres local each actor has its own, and the statement works.',

@@ -112,7 +112,8 @@ export const help = {
     noInput: 'never prompt, even on a terminal',
   },
   schema: {
-    about: 'print the JSON Schema of scenario files, for editors',
+    about: 'print the JSON Schema of scenarios or service files',
+    kind: 'the kind of file',
   },
   test: {
     about: 'run scenarios as tests and compare them with their snapshots',

@@ -87,6 +87,8 @@ const plain = {
 function describeExpected(expected: Expected): string {
   if (typeof expected === 'string') return plain[expected];
   switch (expected.is) {
+    case 'described':
+      return expected.text.ru;
     case 'whole':
       return `целое число от ${expected.least} до ${expected.most}`;
     case 'whole-or-duration':

@@ -11,7 +11,8 @@ export const ru = {
   errors: (count) => `ошибок: ${count}`,
   invalidScenario: (file, errors) => `${file} не прошёл проверку (${errors}):`,
   further: (count) => `... и ещё ${count}; сначала исправьте эти`,
-  totals: (files, wrong, warnings) => `сценариев: ${files}, с ошибками: ${wrong}, предупреждений: ${warnings}`,
+  totals: (files, wrong, warnings, hasService = false) =>
+    `${hasService ? 'файлов' : 'сценариев'}: ${files}, с ошибками: ${wrong}, предупреждений: ${warnings}`,
   explain: (code) => `Подробнее, с примерами: inbox-sim explain ${code}`,
   refusals,
   sentences: {
@@ -103,8 +104,12 @@ export const ru = {
         : `«${name}» не делает ни одного шага; уберите его`,
     'keyless-outbox': ({ process, database }) =>
       `${process} отправляет записи без ключа: в ${database}.outbox нет колонки aggregate_id или ticket_id; добавьте одну из них`,
-    'skipped-migration': ({ file, why }) =>
+    'wrong-template': ({ found, why }) => `не удаётся подставить ${found}: ${why.ru}`,
+    'unusable-file': ({ file, why }) =>
+      `нельзя использовать ${file}: ${typeof why === 'string' ? parts.fileProblem[why] : why.ru}`,
+    'skipped-migration': ({ file, why, advice }) =>
       `файл ${file} пропущен: ${
+        advice?.ru ??
         {
           'not-flyway':
             'в папке миграции Flyway, а их имена выглядят как V2__name.sql; переименуйте его или перечислите в "schema"',

@@ -129,7 +129,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   hysnappy: ['wire'],
   lz4js: ['wire'],
   zstddec: ['wire'],
-  yaml: ['scenario'],
+  yaml: ['scenario', 'service'],
   'fastest-levenshtein': ['scenario', 'cli'],
   commander: ['cli'],
   chokidar: ['cli'],

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { parseFile } from '../../../app/load.js';
 import { fileErrorText, words } from '../../../app/words.js';
+import { kindOfFile } from '../../../scenario/expand/definitions.js';
 import { normalizeSource } from '../../../scenario/yaml/normalize-source.js';
 import { variantsOf } from '../../../suite/cases.js';
 import type { SnapshotFile } from '../../../suite/snapshot.js';
@@ -116,6 +117,7 @@ function isSnapshot(path: string): boolean {
 function possibleSnapshotNames(path: string): string[] {
   if (!existsSync(path)) return [];
   const text = readFileSync(path, 'utf8');
+  if (kindOfFile(text) === 'service') return [];
   const loaded = parseFile({ path, text });
   if (loaded.kind === 'scenario') {
     const { scenario } = loaded;

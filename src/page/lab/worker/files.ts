@@ -35,6 +35,7 @@ export const browserFiles: Files = {
   packagePath: (name) => name,
   urlToPath: (url) => notFound(url.href),
   resolveBeside: () => null,
+  resolve: (_folder, name) => notFound(name),
   list: notFound,
   exists: (path) => isArchive(path) || Object.hasOwn(manifest.files, path),
   stat: (path) => ({ kind: 'file', bytes: read(path).length }),

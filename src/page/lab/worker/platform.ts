@@ -16,6 +16,7 @@ export const platform: Platform = {
   parentThread: async () => connectToSimulator(),
   // Each worker has its own origin.
   canShareWasm: false,
+  variable: () => undefined,
   // The laboratory does not call the library.
   warn: () => {},
   pgliteVersion: () => manifest.pgliteVersion,

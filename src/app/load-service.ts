@@ -1,0 +1,118 @@
+import { platform } from '#platform';
+import { type Diagnostic, isWarning } from '../model/diagnostic.js';
+import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '../report/errors/diagnostics.js';
+import { kindOfFile } from '../scenario/expand/definitions.js';
+import { normalizeSource } from '../scenario/yaml/normalize-source.js';
+import { type LoadedService, loadService } from '../service/load.js';
+import { serviceOfCommand } from '../service/of-command.js';
+import type { Service } from '../service/service.js';
+import type { Surroundings } from '../service/service-files.js';
+import { parseWait } from '../service/values.js';
+import { visible } from '../text/visible.js';
+import { en } from '../wording/en/service-file.js';
+import { ru } from '../wording/ru/service-file.js';
+import { catalogue } from './catalogue.js';
+import { UsageError } from './errors.js';
+import { filesThrough, readScenario, type ScenarioFile } from './scenario-files.js';
+import { currentLanguage } from './words.js';
+
+const { files } = platform;
+
+/** What the command line of `verify` says about the service. */
+export interface ServiceArguments {
+  /** A service file if it ends in .yaml or .yml, and otherwise a command. */
+  readonly target: string;
+  /** Each is `topic=path`. */
+  readonly send?: readonly string[] | undefined;
+  readonly setup?: readonly string[] | undefined;
+  /** As it was typed, or in milliseconds. It replaces that of the file. */
+  readonly patience?: string | number | undefined;
+}
+
+export interface ServiceMessages {
+  readonly layout?: DiagnosticLayout;
+  /** Gets the warnings, ready to print, if there are any. */
+  onWarnings?(text: string): void;
+}
+
+const wording = () => ({ en, ru })[currentLanguage()];
+
+function surroundingsOf(folder: string): Surroundings {
+  const absolutePath = (name: string) => files.resolve(folder, name);
+  return {
+    readFile: filesThrough(absolutePath),
+    absolutePath,
+    hasVariable: (name) => platform.variable(name) !== undefined,
+  };
+}
+
+/** Checks a service file and the files that it names. Only a run needs the variables of `${env.NAME}`. */
+export function parseServiceFile(
+  { path, text }: Pick<ScenarioFile, 'path' | 'text'>,
+  purpose: 'run' | 'check',
+): LoadedService {
+  const surroundings = surroundingsOf(files.resolve('.', `${path}/..`));
+  return loadService(path, text, purpose === 'run' ? surroundings : { ...surroundings, hasVariable: () => true });
+}
+
+/** Runs nothing. Messages are in the current language. @throws UsageError with all diagnostics, if there are errors. */
+export function loadServiceOrFail(given: ServiceArguments, { layout, onWarnings }: ServiceMessages = {}): Service {
+  const patience = patienceOf(given.patience);
+  const { name, text, loaded, invalid } = isServicePath(given.target) ? fromFile(given) : fromCommand(given);
+  const lang = currentLanguage();
+  const render = (diagnostics: readonly Diagnostic[]) => renderDiagnostics(name, text, diagnostics, lang, layout);
+  if (loaded.kind === 'diagnostics') {
+    const count = loaded.diagnostics.filter(({ code }) => !isWarning(code)).length;
+    throw new UsageError(
+      `${invalid(diagnosticWordings[lang].errors(count))}\n\n${render(loaded.diagnostics).trimEnd()}`,
+    );
+  }
+  if (loaded.warnings.length > 0) onWarnings?.(`${render(loaded.warnings)}\n`);
+  return { ...loaded.service, patience: patience ?? loaded.service.patience };
+}
+
+/** `./api --config app.yaml` is a command, unless a file has that name. */
+function isServicePath(target: string): boolean {
+  return /\.ya?ml$/i.test(target) && (!/\s/.test(target) || files.exists(target));
+}
+
+function patienceOf(given: ServiceArguments['patience']): number | undefined {
+  if (typeof given !== 'string') return given;
+  const milliseconds = parseWait(given);
+  if (milliseconds === null) throw new UsageError(wording().wrongPatience(visible(given)));
+  return milliseconds;
+}
+
+interface Source {
+  /** What the diagnostics call it. */
+  readonly name: string;
+  readonly text: string;
+  readonly loaded: LoadedService;
+  invalid(errors: string): string;
+}
+
+function fromFile({ target, send = [], setup = [] }: ServiceArguments): Source {
+  if (send.length > 0) throw new UsageError(wording().flagBesideFile('--send', 'input'));
+  if (setup.length > 0) throw new UsageError(wording().flagBesideFile('--setup', 'setup'));
+  if (files.exists(target) && files.stat(target).kind !== 'file')
+    throw new UsageError(wording().notFile(visible(target)));
+  const file = readScenario(target);
+  const { name } = file;
+  if (kindOfFile(file.text) === 'scenario') throw new UsageError(wording().isScenario(name));
+  const invalid = (errors: string) => wording().invalidFile(name, errors);
+  return { name, text: normalizeSource(file.text), loaded: parseServiceFile(file, 'run'), invalid };
+}
+
+function fromCommand({ target, send = [], setup = [] }: ServiceArguments): Source {
+  if (send.length === 0) {
+    const isLesson = catalogue().some(({ id }) => id === target);
+    throw new UsageError(isLesson ? wording().isScenario(target) : wording().noInput);
+  }
+  const pairs = send.map((each) => {
+    const [, topic, path] = /^([^=]+)=(.+)$/s.exec(each) ?? [];
+    if (topic === undefined || path === undefined) throw new UsageError(wording().wrongSend(visible(each)));
+    return { topic, path };
+  });
+  const loaded = serviceOfCommand(target, { send: pairs, setup }, surroundingsOf('.'));
+  return { name: wording().commandLine, text: loaded.text, loaded, invalid: wording().invalidCommand };
+}
