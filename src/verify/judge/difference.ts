@@ -41,6 +41,15 @@ export type Diagnosis =
 export interface SetAside {
   readonly place: Place;
   readonly field: string | null;
-  /** `id`, `sequence` and `time` are renamed; the others are left out. */
-  readonly why: 'id' | 'sequence' | 'time' | 'retry-counter' | 'bookkeeping' | 'migrations' | 'background' | 'ignored';
+  /** `id`, `sequence` and `time` are renamed; the others are left out. `varies` differs between the clean runs. */
+  readonly why:
+    | 'id'
+    | 'sequence'
+    | 'time'
+    | 'varies'
+    | 'retry-counter'
+    | 'bookkeeping'
+    | 'migrations'
+    | 'background'
+    | 'ignored';
 }

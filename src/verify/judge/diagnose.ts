@@ -1,0 +1,204 @@
+import type { State } from '../state.js';
+import { holdsMessages, isAttemptsLeaf } from './bookkeeping.js';
+import type { Diagnosis, Place } from './difference.js';
+import { type Entry, type Leaf, placeKey, rowEntry } from './entries.js';
+import type { Change, Mismatch } from './mismatches.js';
+import { isDeadLetterName, isFailure, isIdName, isOutboxName, isPayloadName, isStatusName } from './names.js';
+import { type Fact, idsOfCell } from './renaming.js';
+import { scan } from './scan.js';
+
+export interface Evidence {
+  readonly mismatches: readonly Mismatch[];
+  readonly expected: readonly Fact[];
+  readonly found: readonly Fact[];
+  /** The entries of the found state that only note a failed attempt. */
+  readonly notes: readonly Entry[];
+  /** The clean run before and after the input that met the fault. */
+  readonly before: State;
+  readonly after: State;
+  /** The places that this input changes in the clean run. */
+  readonly touched: readonly Place[];
+}
+
+/** Fewer attempts do not show that the service has given up. */
+const MANY_ATTEMPTS = 3;
+/** A diagnosis looks up each changed row in two states, so it reads only so many. */
+const MAX_CHANGED = 200;
+
+const isRow = ({ fact }: Mismatch): boolean => fact.entry.table !== null;
+
+/** Names the difference. A double effect comes first, so that no warning hides it. */
+export function diagnose(evidence: Evidence): Diagnosis {
+  const { mismatches, touched } = evidence;
+  const moves = mismatches
+    .filter(({ kind }) => kind === 'changed')
+    .slice(0, MAX_CHANGED)
+    .flatMap((each) => movesOf(each, evidence));
+  const has = (way: Move['way'], isSure: boolean) => moves.some((move) => move.way === way && move.isSure === isSure);
+  const missing = mismatches.filter(({ kind }) => kind === 'missing');
+  const extra = mismatches.filter(
+    ({ kind, fact }) => kind === 'extra' && !isDeadLetterName(fact.entry.place.name) && !isGivenUp(fact.entry),
+  );
+  const phantoms = extra.filter(isPhantomIn(evidence));
+  const isTouched = ({ fact }: Mismatch) => touched.some((place) => placeKey(place) === placeKey(fact.entry.place));
+  const isSurplus = (each: Mismatch) =>
+    !missing.some(({ fact }) => placeKey(fact.entry.place) === placeKey(each.fact.entry.place));
+  const copies = extra.filter((each) => each.kind === 'extra' && each.isCopy && !phantoms.includes(each));
+  if (has('further', true) || copies.length > 0) return { name: 'doubled' };
+
+  const parking = parkingOf(evidence);
+  if (parking !== undefined) return { name: 'parked', place: parking };
+  if (mismatches.some(isRefusal)) return { name: 'different' };
+  if (phantoms.length > 0) return { name: 'half-done', event: 'phantom' };
+
+  const lacksWork =
+    missing.some((each) => isRow(each) && !isOutboxName(each.fact.entry.place.name)) || has('short', true);
+  if (missing.some((each) => !isRow(each))) {
+    const outboxes = touched.filter(({ kind, name }) => kind === 'table' && isOutboxName(name));
+    const isInOutbox = outboxes.some(({ name }) => !missing.some(({ fact }) => fact.entry.place.name === name));
+    const hasRows = touched.some(({ kind }) => kind === 'table') && !lacksWork && !has('short', false);
+    return isInOutbox || hasRows ? { name: 'half-done', event: 'lost' } : { name: 'lost' };
+  }
+  if (lacksWork || missing.length > 0 || (has('short', false) && extra.length === 0)) {
+    const hasEvent =
+      touched.some(({ kind }) => kind === 'topic') &&
+      mismatches.every((each) => isRow(each) || each.kind === 'changed');
+    const lacksNewRow = missing.some(isTouched) || has('short', true);
+    return hasEvent && lacksNewRow && !touched.some(({ name }) => isOutboxName(name))
+      ? { name: 'half-done', event: 'phantom' }
+      : { name: 'lost' };
+  }
+  if (has('further', false) || extra.some((each) => isTouched(each) && isSurplus(each))) return { name: 'doubled' };
+  if (
+    extra.length > 0 &&
+    !mismatches.some(isRow) &&
+    extra.every(({ fact }) => fact.entry.call === null) &&
+    touched.length === 0
+  ) {
+    return { name: 'half-done', event: 'phantom' };
+  }
+  return { name: 'different' };
+}
+
+/** An extra event that names a row which is not there, while the events of the clean run name rows that are. */
+function isPhantomIn({ expected, found }: Evidence): (mismatch: Mismatch) => boolean {
+  const stored = (facts: readonly Fact[]) =>
+    new Set(
+      facts.flatMap(({ entry, cells }) =>
+        entry.table === null || holdsMessages(entry.table) ? [] : cells.flatMap(idsOfCell),
+      ),
+    );
+  const [ours, theirs] = [stored(expected), stored(found)];
+  const pointers = new Set(
+    expected.flatMap(({ entry, cells }) =>
+      cells
+        .filter((cell) => idsOfCell(cell).some((id) => ours.has(id)))
+        .map(({ leaf }) => `${placeKey(entry.place)} ${leaf.field}`),
+    ),
+  );
+  return ({ fact: { entry, cells } }) =>
+    entry.place.kind === 'topic' &&
+    cells.some(
+      (cell) =>
+        pointers.has(`${placeKey(entry.place)} ${cell.leaf.field}`) && !idsOfCell(cell).some((id) => theirs.has(id)),
+    );
+}
+
+const isFailed = ({ name, text }: Leaf): boolean =>
+  text !== null &&
+  (isStatusName(name)
+    ? isFailure(text)
+    : /^(is_?)?(failed|dead|parked)|^dead_?letter/i.test(name) && !/^(f|false|0)$/.test(text));
+
+const hasPayload = ({ leaves }: Entry): boolean =>
+  leaves.some(({ column, text }) => column !== null && isPayloadName(column.name) && text !== null && text !== '');
+
+const isColumn = ({ field, column }: Leaf): boolean => field === column?.name;
+
+/** A row that still has its payload, and says that the service has stopped trying. */
+function isGivenUp(entry: Entry): boolean {
+  const columns = entry.leaves.filter(isColumn);
+  const isMessage = entry.table !== null && (holdsMessages(entry.table) || columns.some(isAttemptsLeaf));
+  return isMessage && hasPayload(entry) && columns.some(isFailed);
+}
+
+function parkingOf({ mismatches, notes }: Evidence): Place | undefined {
+  const parked = mismatches.find((mismatch) => {
+    const { entry } = mismatch.fact;
+    if (mismatch.kind === 'missing') return false;
+    if (isDeadLetterName(entry.place.name)) return mismatch.kind === 'extra';
+    if (isGivenUp(entry)) return mismatch.kind === 'extra' || !isGivenUp(mismatch.expected.entry);
+    // A relay that reads `WHERE attempts < 5` leaves the row as it is.
+    const isExhausted = entry.leaves.some(
+      (leaf) => isColumn(leaf) && isAttemptsLeaf(leaf) && Number(leaf.text) >= MANY_ATTEMPTS,
+    );
+    return isExhausted && hasPayload(entry) && entry.table !== null && holdsMessages(entry.table);
+  });
+  const kept = notes.find((entry) => hasPayload(entry) && /fail/i.test(entry.place.name));
+  return parked?.fact.entry.place ?? kept?.place;
+}
+
+/** The service has answered a passing error with a final "failed": the work is neither forgotten nor kept. */
+function isRefusal(mismatch: Mismatch): boolean {
+  if (mismatch.kind !== 'changed' || mismatch.fact.entry.table === null || holdsMessages(mismatch.fact.entry.table))
+    return false;
+  const refuses = (leaf: Leaf | undefined) =>
+    leaf !== undefined &&
+    (isFailed(leaf) || (isStatusName(leaf.name) && /reject|declin|cancel|refus/i.test(leaf.text ?? '')));
+  return mismatch.changes.some(({ expected, found }) => refuses(found?.leaf) && !refuses(expected?.leaf));
+}
+
+/** How a value has moved, compared with the clean run. It is sure if the row was there before the input. */
+interface Move {
+  readonly way: 'further' | 'short';
+  readonly isSure: boolean;
+}
+
+function movesOf(mismatch: Mismatch, { before, after }: Evidence): Move[] {
+  if (mismatch.kind !== 'changed' || mismatch.fact.entry.table === null) return [];
+  if (isOutboxName(mismatch.fact.entry.place.name)) return [];
+  const [old, next] = [rowIn(before, mismatch.expected.entry), rowIn(after, mismatch.expected.entry)];
+  return mismatch.changes.flatMap((change) => {
+    const textIn = (entry: Entry | undefined) => entry?.leaves.find(({ path }) => path === change.path)?.text;
+    const way = wayOf(change, textIn(old), textIn(next));
+    return way === null ? [] : [{ way, isSure: old !== undefined }];
+  });
+}
+
+function wayOf(
+  { expected, found, path }: Change,
+  old: string | null | undefined,
+  next: string | null | undefined,
+): Move['way'] | null {
+  if (expected === undefined) return path.includes('[') ? 'further' : null;
+  const [ours, theirs] = [expected.leaf.text, found?.leaf.text ?? null];
+  if (theirs === null || theirs === old) return 'short';
+  if (ours === null || isIdName(expected.leaf.name) || isStatusName(expected.leaf.name)) return null;
+  const start = old === undefined || old === null ? 0 : sizeOf(old);
+  // Later inputs may move the value the other way, so the faulted input's own step gives the direction.
+  const step = (typeof next === 'string' && sizeOf(next) - start) || sizeOf(ours) - start;
+  const error = (sizeOf(theirs) - sizeOf(ours)) * step;
+  if (error > 0 || error < 0) return error > 0 ? 'further' : 'short';
+  // A text or an array that grows.
+  const [grown, full] = [theirs.replace(/\}$/, ''), ours.replace(/\}$/, '')];
+  if (typeof old !== 'string' || grown === full) return null;
+  return grown.startsWith(full) ? 'further' : full.startsWith(grown) ? 'short' : null;
+}
+
+/** A number, or a time as one; NaN for anything else. */
+function sizeOf(text: string): number {
+  const [token, ...rest] = scan(text);
+  if (token?.kind === 'time' && rest.length === 0) return token.instant;
+  return text === '' ? Number.NaN : Number(text.replace(/^(-?)\$/, '$1').replaceAll(',', ''));
+}
+
+/** The same row at another checkpoint of the same run. Without a primary key, the first column serves as one. */
+function rowIn(state: State, entry: Entry): Entry | undefined {
+  const table = state.tables.find(({ name }) => name === entry.place.name);
+  if (table === undefined) return undefined;
+  const keys = table.columns.flatMap(({ isKey }, index) => (isKey ? [index] : []));
+  const isSame = (row: readonly (string | null)[]) =>
+    (keys.length > 0 ? keys : [0]).every((index) => row[index] === entry.item[index]?.[1]);
+  const row = table.rows.length === 1 && keys.length === 0 ? table.rows[0] : table.rows.find(isSame);
+  return row && rowEntry(table, row);
+}

@@ -1,0 +1,204 @@
+import { compareStrings } from '../../base/compare.js';
+import type { LogRecord } from '../../model/record.js';
+import type { Call, Column, Table } from '../state.js';
+import type { Item, Place } from './difference.js';
+import { withWord } from './names.js';
+
+/** One plain value of an entry: a column, or a value somewhere inside its JSON. */
+export interface Leaf {
+  /** `payload.items[0].id` */
+  readonly path: string;
+  /** The path without the indexes of arrays. */
+  readonly field: string;
+  /** The last name of the path. */
+  readonly name: string;
+  readonly text: string | null;
+  /** `word` is a boolean, an enum or an empty container. `time` is an array or an object, written as ISO text. */
+  readonly type: 'text' | 'number' | 'word' | 'time';
+  /** The column that holds the leaf; null outside tables. */
+  readonly column: Column | null;
+}
+
+/** A row, a record or a call. */
+export interface Entry {
+  readonly place: Place;
+  readonly item: Item;
+  readonly leaves: readonly Leaf[];
+  readonly table: Table | null;
+  readonly call: Call | null;
+}
+
+export type Row = Table['rows'][number];
+type Position = Pick<Leaf, 'path' | 'field' | 'name' | 'column'>;
+
+export const placeKey = ({ kind, name }: Place): string => `${kind} ${name}`;
+export const isIdempotencyKey = withWord(
+  'idempoten(cy|ce|t)(key)?|dedup(e|lication)?|pay_?pal_request_id|repeatability_request_id|client_(request_)?token',
+);
+
+const NUMBER_TYPES = /^(int[248]|numeric|float[48]|money|oid)$/;
+const MAX_DEPTH = 40;
+/** Marks a number that is parsed as a string, because a double would round a 64-bit id. */
+const NUMBER = '\u0000#';
+
+const root = (name: string, column: Column | null = null): Position => ({ path: name, field: name, name, column });
+const child = (at: Position, name: string): Position => ({
+  path: `${at.path}.${name}`,
+  field: `${at.field}.${name}`,
+  name,
+  column: at.column,
+});
+const leafAt = ({ path, field, name, column }: Position, text: string | null, type: Leaf['type']): Leaf => ({
+  path,
+  field,
+  name,
+  column,
+  text,
+  type,
+});
+
+export function rowEntry(table: Table, row: Row): Entry {
+  const leaves: Leaf[] = [];
+  const item = table.columns.map((column, index) => {
+    const value = row[index] ?? null;
+    const at = root(column.name, column);
+    if (NUMBER_TYPES.test(column.type)) leaves.push(leafAt(at, value, 'number'));
+    else if (column.type === 'bool' || column.type === 'enum') leaves.push(leafAt(at, value, 'word'));
+    else addText(leaves, at, column.type === 'bytea' && value !== null ? textOfBytes(value) : value, 0);
+    return [column.name, value] as const;
+  });
+  return { place: { kind: 'table', name: table.name }, item, leaves, table, call: null };
+}
+
+export function recordEntry(record: LogRecord): Entry {
+  const leaves: Leaf[] = [];
+  addText(leaves, root('key'), record.key, 0);
+  addText(leaves, root('value'), record.value, 0);
+  const headers = record.headers.toSorted(([one], [other]) => compareStrings(one, other));
+  for (const [name, value] of headers) addText(leaves, child(root('headers'), name), value, 0);
+  const item: Item = [
+    ['key', record.key],
+    ['value', record.value],
+    ...record.headers.map(([name, value]) => [`headers.${name}`, value] as const),
+  ];
+  return { place: { kind: 'topic', name: record.topic }, item, leaves, table: null, call: null };
+}
+
+/** Of the headers, only an idempotency key is kept. */
+export function callEntry(call: Call): Entry {
+  const [path = '', ...query] = call.path.split('?');
+  const leaves = [leafAt(root('request'), `${call.method.toUpperCase()} ${path}`, 'text')];
+  addForm(leaves, root('query'), query.join('?'));
+  const contentType = call.headers['content-type'] ?? '';
+  const boundary = /boundary="?([^";]+)/.exec(contentType)?.[1];
+  if (contentType.includes('x-www-form-urlencoded') && !/^\s*[[{]/.test(call.body)) {
+    addForm(leaves, root('body'), call.body);
+  } else addText(leaves, root('body'), boundary ? call.body.replaceAll(boundary, '') : call.body, 0);
+  const keys = Object.entries(call.headers).filter(([name]) => isIdempotencyKey(name));
+  for (const [name, value] of keys) addText(leaves, child(root('headers'), name), value, 0);
+  const item: Item = [
+    ['request', `${call.method} ${call.path}`],
+    ['body', call.body],
+    ...keys.map(([name, value]) => [`headers.${name}`, value] as const),
+  ];
+  return { place: { kind: 'stub', name: call.stub }, item, leaves, table: null, call };
+}
+
+export function leavesOfText(text: string): Leaf[] {
+  const leaves: Leaf[] = [];
+  addText(leaves, root(''), text, 0);
+  return leaves;
+}
+
+function addForm(leaves: Leaf[], at: Position, text: string): void {
+  const form = new URLSearchParams(text);
+  form.sort();
+  for (const [name, value] of form) addText(leaves, child(at, name), value, 0);
+}
+
+function textOfBytes(hex: string): string {
+  const bytes = Buffer.from(hex.slice(2), 'hex');
+  const text = bytes.toString('utf8');
+  if (!isBinary(text)) return text;
+  // A UUID or a digest stays hexadecimal, and so looks like the id that it is.
+  return [16, 20, 32].includes(bytes.length) ? hex.slice(2) : bytes.toString('latin1');
+}
+
+export const isBinary = (text: string): boolean => /[^\P{Cc}\t\n\r]|\ufffd/u.test(text);
+
+function addText(leaves: Leaf[], at: Position, text: string | null, depth: number): void {
+  const json = text === null || depth > MAX_DEPTH ? undefined : parseJson(text);
+  if (json === undefined) leaves.push(leafAt(at, text, 'text'));
+  else addJson(leaves, at, json, depth + 1);
+}
+
+/** Also reads JSON in Base64, which is how Go writes a payload inside an envelope. */
+function parseJson(text: string): unknown {
+  const json = /^eyJ[\w+/-]+=*$/.test(text) ? Buffer.from(text, 'base64').toString('utf8') : text;
+  if (!/^\s*[[{"]/.test(json)) return undefined;
+  try {
+    JSON.parse(json);
+    return JSON.parse(
+      json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token) =>
+        token.startsWith('"') ? token : `"\\u0000#${token}"`,
+      ),
+    );
+  } catch {
+    return undefined;
+  }
+}
+
+function addJson(leaves: Leaf[], at: Position, value: unknown, depth: number): void {
+  if (typeof value === 'string') {
+    if (value.startsWith(NUMBER)) leaves.push(leafAt(at, value.slice(NUMBER.length), 'number'));
+    else addText(leaves, at, value, depth);
+    return;
+  }
+  if (typeof value !== 'object' || value === null) {
+    leaves.push(leafAt(at, value === null ? null : String(value), 'word'));
+    return;
+  }
+  const time = Array.isArray(value) ? timeOfArray(value) : timeOfObject(value);
+  const members = Object.entries(value);
+  if (time !== null) leaves.push(leafAt(at, time, 'time'));
+  else if (members.length === 0 || depth > MAX_DEPTH) leaves.push(leafAt(at, JSON.stringify(value), 'word'));
+  else if (Array.isArray(value)) {
+    for (const [index, member] of members) addJson(leaves, { ...at, path: `${at.path}[${index}]` }, member, depth + 1);
+  } else {
+    members.sort(([one], [other]) => compareStrings(one, other));
+    for (const [name, member] of members) addJson(leaves, child(at, name), member, depth + 1);
+  }
+}
+
+const numberOf = (value: unknown): number =>
+  typeof value === 'string' ? Number(value.replace(NUMBER, '')) : Number.NaN;
+
+/** Jackson writes `[2026, 10, 3, 9, 0, 5, 120000000]`, and leaves out the zeros at the end. */
+function timeOfArray(array: readonly unknown[]): string | null {
+  const ranges = [
+    [1970, 2200],
+    [1, 12],
+    [1, 31],
+    [0, 23],
+    [0, 59],
+    [0, 59],
+    [0, 999_999_999],
+  ] as const;
+  if (array.length < 3 || array.length === 4 || array.length > ranges.length) return null;
+  const numbers = array.map(numberOf);
+  const fits = ranges.every(([least, most], index) => {
+    const number = numbers[index] ?? least;
+    return Number.isInteger(number) && number >= least && number <= most;
+  });
+  if (!fits) return null;
+  const [year = 0, month = 1, day = 1, hour = 0, minute = 0, second = 0, nanos = 0] = numbers;
+  return new Date(Date.UTC(year, month - 1, day, hour, minute, second, nanos / 1e6)).toISOString();
+}
+
+/** Protobuf's `Timestamp`, and Java's `Instant` as a bean. */
+function timeOfObject(object: object): string | null {
+  const { seconds, epochSecond, nanos, nano, ...others } = object as Record<string, unknown>;
+  const whole = numberOf(seconds ?? epochSecond);
+  if (!(whole >= 1e9 && whole < 1e10) || Object.keys(others).length > 0) return null;
+  return new Date(whole * 1000 + ((numberOf(nanos ?? nano) / 1e6) % 1000 || 0)).toISOString();
+}

@@ -1,0 +1,18 @@
+export function addTo<K, V>(groups: Map<K, V[]>, key: K, value: V): void {
+  const group = groups.get(key);
+  if (group === undefined) groups.set(key, [value]);
+  else group.push(value);
+}
+
+export function groupBy<K, V>(values: Iterable<V>, keyOf: (value: V) => K): Map<K, V[]> {
+  const groups = new Map<K, V[]>();
+  for (const value of values) addTo(groups, keyOf(value), value);
+  return groups;
+}
+
+/** Whether both lists have the same values equally often. */
+export function isSameBag(one: readonly (string | number)[], other: readonly (string | number)[]): boolean {
+  if (one.length !== other.length) return false;
+  const sorted = other.toSorted();
+  return one.toSorted().every((value, index) => value === sorted[index]);
+}

@@ -1,0 +1,199 @@
+import { addTo, groupBy, isSameBag } from './groups.js';
+import { type Fact, idsOfCell, shapeOf } from './renaming.js';
+
+interface Node {
+  readonly fact: Fact;
+  readonly ids: readonly string[];
+  /** Equal at index n if the facts look alike up to n steps along shared ids. */
+  readonly colours: number[];
+  partner: Node | null;
+}
+
+interface Graph {
+  readonly nodes: readonly Node[];
+  readonly byId: ReadonlyMap<string, readonly Node[]>;
+}
+
+export interface Matching {
+  readonly pairs: readonly (readonly [expected: Fact, found: Fact])[];
+  readonly missing: readonly Fact[];
+  readonly extra: readonly Fact[];
+  /** The id in the found state of each id in the expected one. */
+  readonly renames: ReadonlyMap<string, string>;
+}
+
+const MAX_ROUNDS = 6;
+/** How many alike facts are tried for one; it keeps the time linear where the states differ widely. */
+const MAX_TRIES = 64;
+
+/**
+ * Pairs as many facts as it can under one renaming of ids. It colours the facts by their surroundings, pairs the
+ * surest first, and follows their ids. So a missing row leaves only itself unpaired.
+ */
+export function match(expected: readonly Fact[], found: readonly Fact[]): Matching {
+  const graphs = [graphOf(expected), graphOf(found)] as const;
+  const depth = colour(graphs);
+  const matcher = new Matcher(graphs, depth);
+  for (let level = depth; level >= 0; level--) matcher.pairAt(level);
+  const [left, right] = graphs;
+  const unpaired = ({ nodes }: Graph) => nodes.filter(({ partner }) => partner === null).map(({ fact }) => fact);
+  // Among facts that no colour tells apart, an unlucky first pair must not count as a difference.
+  const isAlike = isSameBag(
+    ...(graphs.map(({ nodes }) => nodes.map(({ colours }) => colours[depth] ?? 0)) as [number[], number[]]),
+  );
+  return {
+    pairs: left.nodes.flatMap(({ fact, partner }) => (partner === null ? [] : [[fact, partner.fact] as const])),
+    missing: isAlike ? [] : unpaired(left),
+    extra: isAlike ? [] : unpaired(right),
+    renames: matcher.forward,
+  };
+}
+
+function graphOf(facts: readonly Fact[]): Graph {
+  const nodes = facts
+    .toSorted((one, other) => other.copies - one.copies)
+    .map((fact): Node => ({ fact, ids: fact.cells.flatMap(idsOfCell), colours: [], partner: null }));
+  const byId = new Map<string, Node[]>();
+  for (const node of nodes) for (const id of new Set(node.ids)) addTo(byId, id, node);
+  return { nodes, byId };
+}
+
+/** Returns the index of the last colour. */
+function colour(graphs: readonly Graph[]): number {
+  const palette = new Map<string, number>();
+  const numberOf = (text: string): number => {
+    if (!palette.has(text)) palette.set(text, palette.size);
+    return palette.get(text) ?? 0;
+  };
+  const paint = (textsOf: (graph: Graph) => (node: Node) => string): number => {
+    palette.clear();
+    for (const graph of graphs) {
+      const textOf = textsOf(graph);
+      for (const node of graph.nodes) node.colours.push(numberOf(textOf(node)));
+    }
+    return new Set(graphs.flatMap(({ nodes }) => nodes.map(({ colours }) => colours.at(-1)))).size;
+  };
+  let count = paint(() => (node) => shapeOf(node.fact));
+  let rounds = 0;
+  for (let previous = 0; count > previous && rounds < MAX_ROUNDS; rounds++) {
+    previous = count;
+    count = paint(({ nodes }) => {
+      const uses = new Map<string, string[]>();
+      for (const { ids, colours } of nodes)
+        for (const [index, id] of ids.entries()) addTo(uses, id, `${colours.at(-1)}.${index}`);
+      const ofId = new Map([...uses].map(([id, each]) => [id, numberOf(`id ${each.sort()}`)]));
+      return ({ ids, colours }) => `${colours.at(-1)} ${ids.map((id) => ofId.get(id))}`;
+    });
+  }
+  // Two events that have swapped their ids look right from nearby, but they join two groups of facts into one.
+  paint((graph) => {
+    const sizes = componentSizes(graph);
+    return (node) => `${node.colours.at(-1)} ${sizes.get(node)}`;
+  });
+  return rounds + 1;
+}
+
+function componentSizes({ nodes, byId }: Graph): Map<Node, number> {
+  const sizes = new Map<Node, number>();
+  const followed = new Set<string>();
+  for (const start of nodes) {
+    if (sizes.has(start)) continue;
+    const component = new Set([start]);
+    for (const { ids } of component) {
+      for (const id of ids) {
+        if (!followed.has(id)) for (const node of byId.get(id) ?? []) component.add(node);
+        followed.add(id);
+      }
+    }
+    for (const node of component) sizes.set(node, component.size);
+  }
+  return sizes;
+}
+
+class Matcher {
+  readonly forward = new Map<string, string>();
+  private readonly backward = new Map<string, string>();
+  /** Renamed ids whose other facts are still to be paired. */
+  private readonly pending: string[] = [];
+
+  constructor(
+    private readonly graphs: readonly [Graph, Graph],
+    private readonly depth: number,
+  ) {}
+
+  pairAt(level: number): void {
+    this.pairAmong(this.graphs[0].nodes, this.graphs[1].nodes, level, () => {
+      for (let id = this.pending.pop(); id !== undefined; id = this.pending.pop()) {
+        const left = this.graphs[0].byId.get(id) ?? [];
+        const right = this.graphs[1].byId.get(this.forward.get(id) ?? '') ?? [];
+        // Around an id that many facts share, alike facts are told apart later, by their other ids.
+        for (let each = this.depth; each >= 0; each--) this.pairAmong(left, right, each, null);
+      }
+    });
+  }
+
+  /** Without `follow`, it pairs only the facts that have no rival, or that bring no new id. */
+  private pairAmong(left: readonly Node[], right: readonly Node[], level: number, follow: (() => void) | null): void {
+    const classesOf = (nodes: readonly Node[]) =>
+      groupBy(
+        nodes.filter(({ partner }) => partner === null),
+        ({ colours }) => colours[level],
+      );
+    const theirs = classesOf(right);
+    if (theirs.size === 0) return;
+    const rivals = (nodes: readonly Node[]) => nodes.length + (theirs.get(nodes[0]?.colours[level])?.length ?? 0);
+    const isRow = (nodes: readonly Node[]) => Number(nodes[0]?.fact.entry.table !== null);
+    const classes = [...classesOf(left).values()].sort(
+      (one, other) => rivals(one) - rivals(other) || isRow(other) - isRow(one),
+    );
+    for (const nodes of classes) {
+      const candidates = theirs.get(nodes[0]?.colours[level]) ?? [];
+      const isSure = follow !== null || rivals(nodes) === 2;
+      let first = 0;
+      for (const node of nodes) {
+        if (node.partner !== null || !(isSure || node.ids.every((id) => this.forward.has(id)))) continue;
+        while (candidates[first]?.partner) first++;
+        const other =
+          this.nearby(node, level) ?? candidates.slice(first, first + MAX_TRIES).find((each) => this.fits(node, each));
+        if (other === undefined) continue;
+        this.pair(node, other);
+        follow?.();
+      }
+    }
+  }
+
+  private nearby(node: Node, level: number): Node | undefined {
+    for (const id of node.ids) {
+      const others = this.graphs[1].byId.get(this.forward.get(id) ?? '') ?? [];
+      if (others.length > MAX_TRIES) continue;
+      const other = others.find((each) => each.colours[level] === node.colours[level] && this.fits(node, each));
+      if (other !== undefined) return other;
+    }
+    return undefined;
+  }
+
+  private fits(node: Node, other: Node): boolean {
+    if (other.partner !== null) return false;
+    const [there, back] = [new Map<string, string>(), new Map<string, string>()];
+    return node.ids.every((id, index) => {
+      const theirs = other.ids[index] ?? '';
+      const isFree =
+        (this.forward.get(id) ?? there.get(id) ?? theirs) === theirs &&
+        (this.backward.get(theirs) ?? back.get(theirs) ?? id) === id;
+      there.set(id, theirs);
+      back.set(theirs, id);
+      return isFree;
+    });
+  }
+
+  private pair(node: Node, other: Node): void {
+    node.partner = other;
+    other.partner = node;
+    for (const [index, id] of node.ids.entries()) {
+      if (this.forward.has(id)) continue;
+      this.forward.set(id, other.ids[index] ?? '');
+      this.backward.set(other.ids[index] ?? '', id);
+      this.pending.push(id);
+    }
+  }
+}

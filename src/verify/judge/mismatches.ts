@@ -1,0 +1,115 @@
+import { isRead } from './copies.js';
+import type { Difference, Item } from './difference.js';
+import { placeKey } from './entries.js';
+import { groupBy } from './groups.js';
+import type { Matching } from './matching.js';
+import { isIdName } from './names.js';
+import { type Cell, type Fact, idsOfCell, shapeOf, shapeOfCell } from './renaming.js';
+
+export interface Change {
+  readonly path: string;
+  readonly expected: Cell | undefined;
+  readonly found: Cell | undefined;
+}
+
+/** A difference, with the facts that it is about. */
+export type Mismatch =
+  | { readonly kind: 'missing'; readonly fact: Fact }
+  | { readonly kind: 'extra'; readonly fact: Fact; readonly isCopy: boolean }
+  | { readonly kind: 'changed'; readonly fact: Fact; readonly expected: Fact; readonly changes: readonly Change[] };
+
+/** How many unpaired facts are weighed as the counterpart of one. */
+const MAX_TRIES = 50;
+
+/** Pairs what the matching has left over, by key or by likeness. */
+export function mismatchesOf({ pairs, missing, extra, renames }: Matching, expected: readonly Fact[]): Mismatch[] {
+  const mismatches: Mismatch[] = pairs.flatMap(([ours, theirs]) =>
+    Array.from({ length: ours.copies - theirs.copies }, () => ({ kind: 'missing', fact: ours }) as const),
+  );
+  if (missing.length === 0 && extra.length === 0) return mismatches;
+  const taken = new Set(renames.values());
+  const isSameCell = (ours: Cell, theirs: Cell): boolean => {
+    const ids = idsOfCell(theirs);
+    const isRenamed = (id: string, index: number) =>
+      renames.has(id) ? renames.get(id) === ids[index] : !taken.has(ids[index] ?? '');
+    return shapeOfCell(ours) === shapeOfCell(theirs) && idsOfCell(ours).every(isRenamed);
+  };
+  const unpaired = new Set(extra.filter((fact) => !isRead(fact)));
+  const byKey = groupBy(unpaired, (fact) => keyOf(fact, (id) => (taken.has(id) ? id : undefined)));
+  const byPlace = groupBy(unpaired, ({ entry }) => placeKey(entry.place));
+  const pairUp = (ours: Fact, theirs: Fact | undefined): boolean => {
+    if (theirs === undefined || !unpaired.delete(theirs)) return false;
+    const changes = changesOf(ours, theirs, isSameCell);
+    // Equal cells that could not be paired share their ids in another way.
+    const all = changes.length > 0 ? changes : changesOf(ours, theirs, (cell) => idsOfCell(cell).length === 0);
+    mismatches.push({ kind: 'changed', fact: theirs, expected: ours, changes: all });
+    return true;
+  };
+  const keyless = missing.filter((ours) => {
+    const key = keyOf(ours, (id) => renames.get(id));
+    return key === null || !pairUp(ours, byKey.get(key)?.pop());
+  });
+  for (const ours of keyless) {
+    const candidates = byPlace.get(placeKey(ours.entry.place)) ?? [];
+    while (candidates.length > 0 && !unpaired.has(candidates.at(-1) as Fact)) candidates.pop();
+    const [best] = candidates
+      .slice(-MAX_TRIES)
+      .filter((theirs) => unpaired.has(theirs))
+      .map((theirs) => ({ theirs, changes: changesOf(ours, theirs, isSameCell) }))
+      .filter(({ changes }) => changes.length <= Math.max(1, ours.cells.length / 2) && !changes.some(isOtherKey))
+      .sort((one, other) => one.changes.length - other.changes.length);
+    if (!pairUp(ours, best?.theirs))
+      for (let copy = 0; copy < ours.copies; copy++) mismatches.push({ kind: 'missing', fact: ours });
+  }
+  const shapes = new Set(expected.map(shapeOf));
+  for (const fact of unpaired) mismatches.push({ kind: 'extra', fact, isCopy: shapes.has(shapeOf(fact)) });
+  return mismatches;
+}
+
+const isOtherKey = ({ expected, found }: Change): boolean =>
+  Boolean(expected?.leaf.column?.isKey) &&
+  expected !== undefined &&
+  found !== undefined &&
+  shapeOfCell(expected) !== shapeOfCell(found);
+
+/** Null without a primary key, or if it has an id whose counterpart is unknown. */
+function keyOf({ entry, cells }: Fact, rename: (id: string) => string | undefined): string | null {
+  const keys = cells.filter(({ leaf }) => leaf.column?.isKey);
+  const ids = keys.flatMap(idsOfCell).map(rename);
+  if (keys.length === 0 || ids.includes(undefined)) return null;
+  return JSON.stringify([entry.place.name, keys.map(shapeOfCell), ids]);
+}
+
+function changesOf(ours: Fact, theirs: Fact, isSame: (ours: Cell, theirs: Cell) => boolean): Change[] {
+  const [left, right] = [groupBy(ours.cells, ({ leaf }) => leaf.path), groupBy(theirs.cells, ({ leaf }) => leaf.path)];
+  return [...new Set([...left.keys(), ...right.keys()])].flatMap((path) => {
+    const [olds, news] = [left.get(path) ?? [], right.get(path) ?? []];
+    return Array.from({ length: Math.max(olds.length, news.length) }, (_, index) => ({
+      path,
+      expected: olds[index],
+      found: news[index],
+    })).filter(({ expected, found }) => expected === undefined || found === undefined || !isSame(expected, found));
+  });
+}
+
+export function differenceOf(mismatch: Mismatch, count: Difference['count']): Difference {
+  const { place, item } = mismatch.fact.entry;
+  if (mismatch.kind === 'missing') return { place, kind: 'missing', item, count };
+  if (mismatch.kind === 'extra') return { place, kind: 'extra', item, isCopy: mismatch.isCopy, count };
+  const fields = mismatch.changes.map(({ path, found, expected }) => ({
+    field: path,
+    found: found?.leaf.text ?? null,
+    expected: expected?.leaf.text ?? null,
+  }));
+  return { place, kind: 'changed', item: identityOf(mismatch.fact, mismatch.changes), fields, count };
+}
+
+function identityOf({ cells }: Fact, changes: readonly Change[]): Item {
+  const same = cells.filter((cell) => cell.leaf.text !== null && !changes.some(({ found }) => found === cell));
+  const choices = [
+    cells.filter(({ leaf }) => leaf.column?.isKey),
+    same.filter(({ leaf }) => leaf.field === 'request' || isIdName(leaf.name)).slice(0, 2),
+    same.slice(0, 1),
+  ];
+  return (choices.find(({ length }) => length > 0) ?? []).map(({ leaf }) => [leaf.path, leaf.text]);
+}

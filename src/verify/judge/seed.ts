@@ -1,0 +1,109 @@
+import type { State, Table } from '../state.js';
+import { callEntry, type Entry, type Row, recordEntry, rowEntry } from './entries.js';
+
+/** How a table differs from the seed. `gone` counts rows by their text. */
+interface Delta {
+  readonly added: readonly Row[];
+  readonly gone: ReadonlyMap<string, number>;
+}
+
+const textOf = (row: Row): string => JSON.stringify(row);
+const isSameRow = (one: Row, other: Row | undefined): boolean =>
+  one.length === other?.length && one.every((value, index) => value === other[index]);
+
+/** The rows that every run starts with. Those that stay as they are cost one comparison each, and are never parsed. */
+export class Seed {
+  readonly tables = new Map<string, Table>();
+  private readonly deltas = new WeakMap<Table, Delta>();
+  private readonly columns = new Map<string, ReadonlySet<string | null>>();
+
+  constructor(starts: readonly State[]) {
+    const [first, ...others] = starts;
+    for (const table of first?.tables ?? []) {
+      let rows = table.rows;
+      for (const other of others) {
+        const theirs = other.tables.find(({ name }) => name === table.name)?.rows ?? [];
+        const varying = new Set(subtract(theirs, rows).added);
+        rows = rows.filter((row) => !varying.has(row));
+      }
+      this.tables.set(table.name, { ...table, rows });
+    }
+  }
+
+  values(table: string, column: string): ReadonlySet<string | null> {
+    const key = `${table} ${column}`;
+    let values = this.columns.get(key);
+    if (values === undefined) {
+      const seed = this.tables.get(table);
+      const index = seed?.columns.findIndex(({ name }) => name === column) ?? -1;
+      values = new Set(seed?.rows.map((row) => row[index] ?? null));
+      this.columns.set(key, values);
+    }
+    return values;
+  }
+
+  /** The entries of `state`, without the seed rows that it and all of `others` still have. */
+  entries(state: State, others: readonly State[], isWanted: (table: Table) => boolean): Entry[] {
+    const rows = state.tables.filter(isWanted).flatMap((table) => {
+      const own = this.delta(table);
+      const goneElsewhere = new Map<string, number>();
+      for (const other of others) {
+        const theirs = other.tables.find(({ name }) => name === table.name) ?? { ...table, rows: [] };
+        for (const [text, count] of this.delta(theirs).gone) {
+          goneElsewhere.set(text, Math.max(count, goneElsewhere.get(text) ?? 0));
+        }
+      }
+      const kept = [...goneElsewhere].flatMap(([text, count]) =>
+        Array.from({ length: count - (own.gone.get(text) ?? 0) }, (): Row => JSON.parse(text)),
+      );
+      return [...kept, ...own.added].map((row) => rowEntry(table, row));
+    });
+    return [...rows, ...state.records.map(recordEntry), ...state.calls.map(callEntry)];
+  }
+
+  /** The seed rows that `state` has changed or deleted. */
+  gone(state: State, isWanted: (table: Table) => boolean): Entry[] {
+    return state.tables
+      .filter(isWanted)
+      .flatMap((table) =>
+        [...this.delta(table).gone].flatMap(([text, count]) =>
+          Array.from({ length: count }, () => rowEntry(table, JSON.parse(text))),
+        ),
+      );
+  }
+
+  private delta(table: Table): Delta {
+    let delta = this.deltas.get(table);
+    if (delta === undefined) {
+      delta = subtract(this.tables.get(table.name)?.rows ?? [], table.rows);
+      this.deltas.set(table, delta);
+    }
+    return delta;
+  }
+}
+
+/** Both lists are usually in the same order, so most rows cancel while we walk along them. */
+export function subtract(old: readonly Row[], rows: readonly Row[]): Delta {
+  const gone = new Map<string, number>();
+  const lose = (row: Row) => gone.set(textOf(row), (gone.get(textOf(row)) ?? 0) + 1);
+  const unmatched: Row[] = [];
+  let next = 0;
+  for (const row of rows) {
+    let skipped = 0;
+    while (skipped < 8 && !isSameRow(row, old[next + skipped])) skipped++;
+    if (skipped === 8) unmatched.push(row);
+    else {
+      if (skipped > 0) old.slice(next, next + skipped).forEach(lose);
+      next += skipped + 1;
+    }
+  }
+  old.slice(next).forEach(lose);
+  const added = unmatched.filter((row) => {
+    const text = textOf(row);
+    const count = gone.get(text) ?? 0;
+    if (count > 1) gone.set(text, count - 1);
+    else gone.delete(text);
+    return count === 0;
+  });
+  return { added, gone };
+}
