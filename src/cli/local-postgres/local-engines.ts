@@ -1,14 +1,12 @@
 import { type EngineOptions, openEngine, type PostgresEngine } from '../../app/engine.js';
 import { UsageError } from '../../app/errors.js';
-import { serverErrorText, words } from '../../app/words.js';
+import { serverErrorText } from '../../app/words.js';
 import { readAddress } from '../../postgres/server/address.js';
 import { ServerConnection } from '../../postgres/server/connection.js';
 import { commonSettings } from '../../postgres/server/settings.js';
 import { ServerUnavailable } from '../../postgres/server/unavailable.js';
-import { StatusLine } from '../terminal/status-line.js';
-import { findInstallation } from './installation.js';
-import { type LocalServer, startLocalServer } from './local-server.js';
-import { serverUser } from './server-user.js';
+import type { LocalServer } from './local-server.js';
+import { startOnThisMachine } from './this-machine.js';
 
 /** PostgreSQL's default for a whole server. */
 const connectionsPerWorker = 100;
@@ -18,11 +16,7 @@ const connectionsPerWorker = 100;
  * @throws UsageError if there is no PostgreSQL, or it does not start.
  */
 export async function openLocalEngines(options: EngineOptions, workers: number): Promise<PostgresEngine[]> {
-  const local = await withProgress(() => {
-    const user = serverUser();
-    const installation = findInstallation({ env: process.env, cwd: process.cwd(), root: '', user });
-    return startLocalServer(installation, user, workers * connectionsPerWorker);
-  });
+  const local = await startOnThisMachine(workers * connectionsPerWorker);
   const open = new Set<PostgresEngine>();
   try {
     for (let worker = 1; worker <= workers; worker++) open.add(await openWorkerEngine(local, worker, options));
@@ -58,16 +52,5 @@ async function createDatabase(url: string, name: string): Promise<void> {
     if (failure) throw new ServerUnavailable('other', '--postgres local', failure.message);
   } catch (error) {
     throw error instanceof ServerUnavailable ? new UsageError(serverErrorText(error)) : error;
-  }
-}
-
-async function withProgress<T>(work: () => Promise<T>): Promise<T> {
-  const status = new StatusLine();
-  const timer = setInterval(() => status.update(() => words().server.local.starting), 250);
-  try {
-    return await work();
-  } finally {
-    clearInterval(timer);
-    status.clear();
   }
 }

@@ -46,6 +46,15 @@ export function readAddress(url: string): ServerAddress {
   }
 }
 
+/** The same server and user. `database` must need no escaping. */
+export function inDatabase(address: ServerAddress, database: string): ServerAddress {
+  return {
+    ...address,
+    connectionString: address.connectionString.replace(/^(\w+:\/\/[^/?]*)[^?]*/, `$1/${database}`),
+    place: address.place.replace(/(:\d+)\/.*$/s, `$1/${database}`),
+  };
+}
+
 export function withoutSecrets(text: string, { secrets }: ServerAddress): string {
   return secrets.reduce((clean, secret) => clean.replaceAll(secret, '***'), text);
 }

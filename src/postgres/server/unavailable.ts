@@ -22,6 +22,9 @@ export type UnavailableReason =
   | 'read-only'
   /** The user may not create schemas in the database. */
   | 'no-right'
+  | 'no-createdb'
+  /** A service has kept a table locked for a minute, so that it cannot be read. */
+  | 'locked'
   /** The connection was lost in the middle of a run. */
   | 'gone'
   /** `detail` is the server's message. */

@@ -21,6 +21,8 @@ export const server = {
     'too-old': `the server is too old; use PostgreSQL ${oldestVersion} or newer`,
     'read-only': 'the server is a read-only standby; connect to the primary',
     'no-right': 'this user may not create schemas in the database; use GRANT CREATE ON DATABASE',
+    'no-createdb': 'this user may not create databases; use ALTER ROLE … CREATEDB, or --postgres local',
+    locked: 'the service has kept a table locked for a minute, so it cannot be read',
     gone: 'the connection to the server was lost',
     other: 'the server cannot be used',
   } satisfies Record<UnavailableReason, string>,

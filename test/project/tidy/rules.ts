@@ -125,7 +125,7 @@ export const kafkaClientRule: Rule = (sources) =>
 /** The folders that may import each package. No folder may import a package that is missing here. */
 const packages: Readonly<Record<string, readonly string[]>> = {
   '@electric-sql/pglite': ['postgres'],
-  pg: ['postgres'],
+  pg: ['postgres', 'wire'],
   hysnappy: ['wire'],
   lz4js: ['wire'],
   zstddec: ['wire'],

@@ -8,7 +8,7 @@ import type { FaultRule, LinkFault } from '../../../wire/kafka/faults/fault-rule
 import type { ServeWording } from '../../../wording/en/serve.js';
 
 type Words = ServeWording['wrongRule'];
-type Condition = Exclude<keyof FaultRule, 'operation' | 'fault' | 'times'>;
+type Condition = Exclude<keyof FaultRule, 'operation' | 'fault' | 'times' | 'picks'>;
 
 export const LINK_FAULTS = ['lost-request', 'lost-reply', 'error', 'delay', 'late-reply'] as const;
 

@@ -1,0 +1,128 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { inDatabase, type ServerAddress } from '../../postgres/server/address.js';
+import type { ServerConnection } from '../../postgres/server/connection.js';
+import { ServerUnavailable } from '../../postgres/server/unavailable.js';
+import type { TypedResult } from '../../postgres/server-ids.js';
+import { literal } from '../../postgres/sql/quote.js';
+import type { Upstream } from '../../wire/postgres-proxy/upstream.js';
+import type { Table } from '../state.js';
+import { OwnSession } from './own-session.js';
+import { runFile, type SqlFile } from './run-file.js';
+import { TableReader } from './table-reader.js';
+import { watchTables } from './watch-tables.js';
+
+interface DatabaseHost {
+  readonly ownsServer: boolean;
+  /** Its template was. */
+  readonly isWatched: boolean;
+  /** Runs SQL outside the database. */
+  ask(sql: string): Promise<TypedResult>;
+  dropped(): void;
+}
+
+/**
+ * Our session gives way before the server would look for a deadlock, so it never makes a victim of the service's.
+ * Without `row_security`, a policy gives an error instead of hiding rows.
+ */
+const settings = { lock_timeout: '100ms', row_security: 'off', jit: 'off' };
+
+/** How long the service may keep a table locked against us. */
+const lockedMilliseconds = 60_000;
+
+/** One database of a run. Every method may throw `ServerUnavailable`. */
+export class Database {
+  readonly upstream: Upstream;
+  readonly #session: OwnSession;
+  readonly #reader = new TableReader();
+  #isWatched: boolean;
+  /** A table was locked when it was to get its triggers. */
+  #isBehind = false;
+  #dropping: Promise<void> | null = null;
+
+  constructor(
+    readonly name: string,
+    server: ServerAddress,
+    private readonly host: DatabaseHost,
+  ) {
+    const address = inDatabase(server, name);
+    this.#session = new OwnSession(address, 'inbox_sim', settings);
+    this.#isWatched = host.isWatched;
+    const tablesChanged = async () => {
+      if (this.#isWatched && !this.#dropping) await this.#watchOnce();
+    };
+    this.upstream = { address, database: name, ownsServer: host.ownsServer, tablesChanged };
+  }
+
+  get isWatched(): boolean {
+    return this.#isWatched;
+  }
+
+  /** Runs each file in a session of its own, as psql would. @throws CannotVerify 'setup-failed' */
+  async runFiles(files: readonly SqlFile[]): Promise<void> {
+    for (const file of files) await runFile(file, this.upstream);
+    await this.upstream.tablesChanged();
+  }
+
+  /**
+   * From now on a proxy sees the commits that write, here and in copies. A table that is created through the proxy is
+   * watched from the end of its transaction, unless a function creates it; that one needs another call.
+   */
+  async watch(): Promise<void> {
+    this.#isWatched = true;
+    await this.#whileLocked(async () => (await this.#watchOnce()) || null);
+  }
+
+  /** One consistent snapshot. @throws CannotVerify 'too-many-rows' */
+  async tables(): Promise<Table[]> {
+    if (this.#isBehind) await this.#watchOnce();
+    return this.#whileLocked(() => this.#use((connection) => this.#reader.read(connection, this.upstream.address)));
+  }
+
+  /** Closes our own session, which opens again when it is needed. */
+  disconnect(): Promise<void> {
+    return this.#session.close();
+  }
+
+  /** Ends all sessions, so that the database can be a template. */
+  async endSessions(): Promise<void> {
+    await this.disconnect();
+    const sessions = `FROM pg_stat_activity WHERE datname = ${literal(this.name)} AND usename = session_user`;
+    await this.#whileLocked(async () => {
+      const { rows } = await this.host.ask(`SELECT pg_terminate_backend(pid) ${sessions}`);
+      return rows.length === 0 || null;
+    });
+  }
+
+  drop(): Promise<void> {
+    this.#dropping ??= this.#drop();
+    return this.#dropping;
+  }
+
+  async #drop(): Promise<void> {
+    // DROP DATABASE would look only every 100 ms whether the sessions have gone.
+    await this.endSessions();
+    await this.host.ask(`DROP DATABASE IF EXISTS ${this.name} WITH (FORCE)`);
+    this.host.dropped();
+  }
+
+  async #watchOnce(): Promise<boolean> {
+    this.#isBehind = !(await this.#use((connection) => watchTables(connection, this.upstream.address)));
+    return !this.#isBehind;
+  }
+
+  async #use<Result>(job: (connection: ServerConnection) => Promise<Result>): Promise<Result> {
+    if (this.#dropping) throw new ServerUnavailable('gone', this.upstream.address.place);
+    return this.#session.use(job);
+  }
+
+  /** Repeats `attempt` while it gives null. */
+  async #whileLocked<Result>(attempt: () => Promise<Result | null>): Promise<Result> {
+    const deadline = performance.now() + lockedMilliseconds;
+    while (performance.now() < deadline) {
+      const result = await attempt();
+      if (result !== null) return result;
+      await sleep(5);
+    }
+    throw new ServerUnavailable('locked', this.upstream.address.place);
+  }
+}

@@ -1,0 +1,132 @@
+import { randomBytes } from 'node:crypto';
+import { present } from '../../base/assert.js';
+import { readAddress } from '../../postgres/server/address.js';
+import type { ServerConnection } from '../../postgres/server/connection.js';
+import { oldestVersion, ServerUnavailable } from '../../postgres/server/unavailable.js';
+import { literal } from '../../postgres/sql/quote.js';
+import { Database } from './database.js';
+import { OwnSession } from './own-session.js';
+
+/** The databases of one run on a real server. Every method may throw `ServerUnavailable`. */
+export interface Databases {
+  /** What the server leaves for the run. Each database takes one connection itself, and so does its proxy. */
+  readonly maxConnections: number;
+  /** An empty database, or a copy of one that has no session. */
+  create(template: Database | null): Promise<Database>;
+  /** Drops all databases that are left. */
+  close(): Promise<void>;
+}
+
+export interface DatabasesOptions {
+  /** The server is thrown away after the run, so a service may create roles in it. */
+  readonly ownsServer?: boolean;
+}
+
+/** The group is the run's name, which is also the `application_name` of its first session. */
+const namePattern = '^(inbox_sim_[0-9a-f]{24})_[0-9]+$';
+
+/** How many databases are created or dropped at a time. */
+const adminSessions = 3;
+
+/**
+ * Connects to `url`, and drops the databases that killed runs have left. The user needs the CREATEDB privilege.
+ * @throws ServerUnavailable
+ */
+export async function openDatabases(url: string, { ownsServer = false }: DatabasesOptions = {}): Promise<Databases> {
+  const address = readAddress(url);
+  const run = `inbox_sim_${randomBytes(12).toString('hex')}`;
+  const admins = Array.from({ length: adminSessions }, () => new OwnSession(address, run));
+  const admin = () => admins.reduce((best, other) => (other.load < best.load ? other : best));
+  const ask = (sql: string) => admin().use((connection) => connection.runInternal(sql));
+  const closeAdmins = () => Promise.all(admins.map((session) => session.close()));
+  const left = new Set<Database>();
+  const creating = new Set<Promise<unknown>>();
+  let count = 0;
+  let closing: Promise<void> | null = null;
+
+  async function create(template: Database | null): Promise<Database> {
+    if (closing) throw new ServerUnavailable('gone', address.place);
+    const name = `${run}_${++count}`;
+    const database: Database = new Database(name, address, {
+      ownsServer,
+      isWatched: template?.isWatched ?? false,
+      ask,
+      dropped: () => left.delete(database),
+    });
+    left.add(database);
+    await template?.disconnect();
+    await ask(`CREATE DATABASE ${name} TEMPLATE ${template?.name ?? 'template0'}`);
+    if (template) await ask(copySettings(template.name, name));
+    return database;
+  }
+
+  async function close(): Promise<void> {
+    await Promise.allSettled(creating);
+    const drops = await Promise.allSettled([...left].map((database) => database.drop()));
+    await closeAdmins();
+    for (const drop of drops) if (drop.status === 'rejected') throw drop.reason;
+  }
+
+  try {
+    const maxConnections = await admin().use(async (connection) => {
+      const free = await checkServer(connection, address.place);
+      await dropAbandoned(connection);
+      return free;
+    });
+    return {
+      maxConnections,
+      create(template) {
+        const created = create(template).finally(() => creating.delete(created));
+        creating.add(created);
+        return created;
+      },
+      close: () => (closing ??= close()),
+    };
+  } catch (error) {
+    await closeAdmins();
+    throw error;
+  }
+}
+
+/** Returns the number of free connections. */
+async function checkServer(admin: ServerConnection, place: string): Promise<number> {
+  const { rows } = await admin.runInternal(
+    `SELECT current_setting('server_version_num'), current_setting('server_version'), pg_is_in_recovery(),
+       rolsuper OR rolcreatedb, least(
+         current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
+           - coalesce(current_setting('reserved_connections', true)::int, 0)
+           - (SELECT count(*) FROM pg_stat_activity WHERE datid IS NOT NULL AND pid <> pg_backend_pid()),
+         CASE WHEN rolconnlimit >= 0 AND NOT rolsuper THEN rolconnlimit
+           - (SELECT count(*) FROM pg_stat_activity WHERE usename = rolname AND pid <> pg_backend_pid()) END)
+     FROM pg_roles WHERE rolname = current_user`,
+  );
+  const [number, version = null, isStandby, mayCreate, free] = present(rows[0], 'facts of the server');
+  if (Number(number) < oldestVersion * 10_000) throw new ServerUnavailable('too-old', place, version);
+  if (isStandby === 't') throw new ServerUnavailable('read-only', place);
+  if (mayCreate !== 't') throw new ServerUnavailable('no-createdb', place);
+  return Math.max(0, Number(free) - adminSessions);
+}
+
+/** A run is alive while a session has its name, which it takes before it creates a database. */
+async function dropAbandoned(admin: ServerConnection): Promise<void> {
+  const { rows } = await admin.runInternal(
+    `SELECT datname FROM pg_database d
+     WHERE datname ~ ${literal(namePattern)} AND pg_has_role(datdba, 'USAGE') AND NOT EXISTS (
+       SELECT FROM pg_stat_activity WHERE application_name = substring(d.datname FROM ${literal(namePattern)}))`,
+  );
+  // Failures are ignored, because another run may be cleaning up too.
+  for (const [name] of rows) await admin.script(`DROP DATABASE IF EXISTS ${name} WITH (FORCE)`);
+}
+
+/** A copy lacks what ALTER DATABASE has set. FROM CURRENT spares the quoting of lists such as `search_path`. */
+function copySettings(from: string, to: string): string {
+  return `DO $$ DECLARE setting text; name text; BEGIN
+    FOR setting IN SELECT unnest(setconfig) FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase
+      WHERE datname = ${literal(from)} AND setrole = 0
+    LOOP
+      name := split_part(setting, '=', 1);
+      PERFORM set_config(name, substr(setting, length(name) + 2), true);
+      EXECUTE format('ALTER DATABASE ${to} SET %I FROM CURRENT', name);
+    END LOOP;
+  END $$`;
+}

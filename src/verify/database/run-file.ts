@@ -1,0 +1,96 @@
+import { ServerUnavailable } from '../../postgres/server/unavailable.js';
+import { MessageBody } from '../../wire/postgres/message-body.js';
+import { confine } from '../../wire/postgres-proxy/confine.js';
+import { fieldsOf, headerBytes, messageOf, send, typeOf } from '../../wire/postgres-proxy/messages.js';
+import { Refused } from '../../wire/postgres-proxy/proxy-event.js';
+import { proxyLimits } from '../../wire/postgres-proxy/proxy-limits.js';
+import { logIn, type ServerSide, type Upstream } from '../../wire/postgres-proxy/upstream.js';
+import { CannotVerify } from '../result.js';
+import { type ScriptStatement, statementsOf } from './psql-script.js';
+
+export interface SqlFile {
+  readonly path: string;
+  readonly text: string;
+}
+
+interface Reply {
+  /** The fields of the ErrorResponse. */
+  readonly error: Readonly<Record<string, string>> | null;
+  /** The values of all rows, if they were asked for. */
+  readonly values: readonly string[];
+  readonly isInTransaction: boolean;
+}
+
+const parameters = new Map([
+  ['client_encoding', 'UTF8'],
+  ['application_name', 'inbox_sim'],
+]);
+
+/** A dump of PostgreSQL 17 sets it, and older servers do not know it. */
+const newerSetting = /^SET\s+transaction_timeout\b/i;
+
+/**
+ * Runs the statements one by one, up to the first error. A transaction that the file leaves open is committed.
+ * @throws CannotVerify 'setup-failed', whose step is `path:line`.
+ */
+export async function runFile(file: SqlFile, upstream: Upstream): Promise<void> {
+  const { place } = upstream.address;
+  const server = await logIn(upstream, parameters, proxyLimits.messageBytes).catch((error: unknown) => {
+    throw error instanceof Refused ? new ServerUnavailable('other', place, error.message) : error;
+  });
+
+  async function run(statement: ScriptStatement): Promise<Reply> {
+    const sql = confine(statement.text, upstream);
+    await send(server.socket, [messageOf('Q', Buffer.from(`${sql}\0`))]);
+    const reply = await replyOf(server, statement, place);
+    if (reply.error) throw failureOf(file, statement, reply.error, sql === statement.text);
+    for (const text of reply.values) await run({ ...statement, text, runsResult: false });
+    return reply;
+  }
+
+  const commit = { text: 'COMMIT', start: file.text.trimEnd().length, data: '', runsResult: false };
+  try {
+    let reply = await replyOf(server, commit, place);
+    for (const statement of statementsOf(file.text)) {
+      if (!newerSetting.test(statement.text)) reply = await run(statement);
+    }
+    if (reply.isInTransaction) await run(commit);
+  } finally {
+    server.socket.end(messageOf('X'));
+    // The backend closes the socket when it has gone, and the database can then be copied.
+    while (await server.reader.messages().catch(() => null));
+    server.socket.destroy();
+  }
+}
+
+async function replyOf({ socket, reader }: ServerSide, statement: ScriptStatement, place: string): Promise<Reply> {
+  const values: string[] = [];
+  let error: Reply['error'] = null;
+  for (let batch = await reader.messages(); batch; batch = await reader.messages()) {
+    for (const message of batch) {
+      const type = typeOf(message);
+      if (type === 'E') error = fieldsOf(message);
+      // Not awaited: the server may send notices while it reads.
+      if (type === 'G') void send(socket, [messageOf('d', Buffer.from(statement.data)), messageOf('c')]);
+      if (type === 'D' && statement.runsResult) {
+        const body = new MessageBody(message.subarray(headerBytes));
+        values.push(...body.list(() => body.value()?.toString() ?? ''));
+      }
+      if (type === 'Z') return { error, values, isInTransaction: message.toString('latin1', headerBytes) !== 'I' };
+    }
+  }
+  throw new ServerUnavailable('gone', place, error?.M ?? null);
+}
+
+function failureOf(
+  { path, text }: SqlFile,
+  statement: ScriptStatement,
+  error: Readonly<Record<string, string>>,
+  isAsWritten: boolean,
+): CannotVerify {
+  // The server counts characters from 1.
+  const before = isAsWritten && error.P ? [...statement.text].slice(0, Number(error.P) - 1).join('') : '';
+  const line = (text.slice(0, statement.start) + before).split('\n').length;
+  const detail = [error.M, error.D, error.H, statement.data && error.W].filter(Boolean).join('\n');
+  return new CannotVerify({ kind: 'setup-failed', step: `${path}:${line}`, detail });
+}

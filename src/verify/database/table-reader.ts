@@ -1,0 +1,88 @@
+import type { Row } from '../../model/sql.js';
+import type { ServerAddress } from '../../postgres/server/address.js';
+import type { ServerConnection } from '../../postgres/server/connection.js';
+import { identifier } from '../../postgres/sql/quote.js';
+import { tableNameSql } from '../../wire/postgres-proxy/gate-sql.js';
+import { CannotVerify } from '../result.js';
+import type { Column, Table } from '../state.js';
+import { expectPassing, isUserTable } from './user-tables.js';
+
+/** Of one table. All tables are read several times a second. */
+export const maxRows = 50_000;
+
+/** A row for each table: its name, its name for FROM, its columns and its key, the last two as JSON. */
+const shapesQuery = `SELECT ${tableNameSql('c')} COLLATE "C", CASE c.relkind WHEN 'r' THEN 'ONLY ' ELSE '' END || c.oid::regclass,
+  (SELECT coalesce(json_agg(json_build_object(
+    'name', a.attname,
+    'type', (WITH RECURSIVE types AS (
+        SELECT typname, typtype, typbasetype FROM pg_type WHERE oid = a.atttypid
+        UNION ALL SELECT t.typname, t.typtype, t.typbasetype FROM pg_type t JOIN types ON t.oid = types.typbasetype)
+      SELECT CASE typtype WHEN 'e' THEN 'enum' ELSE typname END FROM types WHERE typtype <> 'd'),
+    'isKey', coalesce(a.attnum = ANY (k.conkey), false),
+    'sequence', (SELECT ${tableNameSql('s')} FROM pg_class s WHERE s.relkind = 'S' AND s.oid = ANY (ARRAY(
+      SELECT objid FROM pg_depend WHERE classid = 'pg_class'::regclass AND refclassid = 'pg_class'::regclass
+        AND refobjid = c.oid AND refobjsubid = a.attnum AND deptype = 'i'
+      UNION ALL SELECT refobjid FROM pg_attrdef d JOIN pg_depend ON classid = 'pg_attrdef'::regclass AND objid = d.oid
+        WHERE d.adrelid = c.oid AND d.adnum = a.attnum AND refclassid = 'pg_class'::regclass)) ORDER BY s.oid LIMIT 1),
+    'references', (SELECT json_build_object('table', ${tableNameSql('r')}, 'column', ra.attname)
+      FROM pg_constraint f JOIN pg_class r ON r.oid = f.confrelid
+        JOIN pg_attribute ra ON ra.attrelid = r.oid AND ra.attnum = f.confkey[array_position(f.conkey, a.attnum)]
+      WHERE f.conrelid = c.oid AND f.contype = 'f' AND f.conparentid = 0
+      ORDER BY cardinality(f.conkey), f.conname LIMIT 1)) ORDER BY a.attnum), '[]')
+    FROM pg_attribute a WHERE a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped),
+  (SELECT coalesce(json_agg(attname ORDER BY array_position(k.conkey, attnum)), '[]')
+    FROM pg_attribute WHERE attrelid = c.oid AND attnum = ANY (k.conkey))
+  FROM pg_class c LEFT JOIN pg_constraint k ON k.conrelid = c.oid AND k.contype = 'p'
+  WHERE ${isUserTable} AND NOT c.relispartition ORDER BY 1`;
+
+interface Shape {
+  readonly name: string;
+  readonly source: string;
+  readonly columns: readonly Column[];
+  readonly key: readonly string[];
+}
+
+/** Reads all tables in one round trip, on the guess that they are those of the last time. */
+export class TableReader {
+  #shapes: readonly Shape[] = [];
+  #preparedOn: ServerConnection | null = null;
+
+  /** Null if a table was locked, or the guess was wrong. @throws CannotVerify 'too-many-rows' */
+  async read(connection: ServerConnection, address: ServerAddress): Promise<Table[] | null> {
+    if (this.#preparedOn !== connection) await connection.runInternal(`PREPARE shapes AS ${shapesQuery}`);
+    this.#preparedOn = connection;
+    const guess = this.#shapes;
+    // The locks come before the snapshot, to which a table that was truncated later would look empty.
+    const lock = guess.length > 0 ? `LOCK ${guess.map(({ source }) => source).join(', ')} IN ACCESS SHARE MODE` : '';
+    const statements = [
+      'BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY',
+      lock,
+      'EXECUTE shapes',
+      ...guess.map(selectOf),
+    ];
+    const { results, failure } = await connection.script(`${statements.join('; ')}; COMMIT`);
+    if (failure) {
+      await connection.runInternal('ROLLBACK');
+      expectPassing(failure, address);
+      this.#shapes = [];
+      return null;
+    }
+    const [shapes, ...contents] = results.slice(-guess.length - 2, -1);
+    this.#shapes = (shapes?.rows ?? []).map(shapeOf);
+    if (JSON.stringify(this.#shapes) !== JSON.stringify(guess)) return null;
+    return guess.map(({ name, columns }, index) => {
+      const rows = contents[index]?.rows ?? [];
+      if (rows.length > maxRows) throw new CannotVerify({ kind: 'too-many-rows', table: name, limit: maxRows });
+      return { name, columns, rows };
+    });
+  }
+}
+
+function shapeOf([name, source, columns, key]: Row): Shape {
+  return { name: name ?? '', source: source ?? '', columns: JSON.parse(columns ?? ''), key: JSON.parse(key ?? '') };
+}
+
+function selectOf({ source, key }: Shape): string {
+  const order = key.length > 0 ? key.map((name) => `t.${identifier(name)}`).join(', ') : 'ROW(t.*)::text COLLATE "C"';
+  return `SELECT t.* FROM ${source} AS t ORDER BY ${order} LIMIT ${maxRows + 1}`;
+}

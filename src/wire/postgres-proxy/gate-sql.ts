@@ -1,0 +1,117 @@
+// How the proxy sees a commit before it lasts, whatever statement or message causes it.
+//
+// A trigger on each table sends every written row as an INFO message, and queues a deferred trigger: the gate. At the
+// commit, the gate sends a message too, and waits for the proxy's verdict. The deferred trigger is on a table of our
+// own, because a table with pending triggers cannot be altered or truncated.
+
+import { reportLimits } from './proxy-limits.js';
+
+export const gateSchema = 'inbox_sim';
+
+/** The startup parameter with the proxy's key. Sessions without it are left alone. */
+export const keySetting = 'inbox_sim.proxy';
+
+/** The SQLSTATEs of the two INFO messages, and of the error of a commit that the proxy has refused. */
+export const gateCodes = { row: 'IS001', commit: 'IS002', refused: 'IS003' } as const;
+
+/**
+ * The proxy speaks through advisory locks, which a transaction sees at any isolation level. It holds (key, 0) while it
+ * lives. It takes (key, ticket) as shared to let a commit pass, and as exclusive to refuse it.
+ */
+export function ticketOf(transaction: string): number {
+  return Number(BigInt(transaction) % 2_000_000_000n) + 1;
+}
+
+/** The SQL for the name of a row of `pg_class`, as reports print it. */
+export function tableNameSql(alias: string): string {
+  return `(SELECT CASE nspname WHEN 'public' THEN '' ELSE nspname || '.' END || ${alias}.relname
+    FROM pg_namespace WHERE oid = ${alias}.relnamespace)`;
+}
+
+const header = 'RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp';
+
+const queueGate = 'SET CONSTRAINTS inbox_sim.gate DEFERRED; INSERT INTO inbox_sim.commits VALUES (false);';
+
+/**
+ * Rows are numbered in a local setting, which a rollback to a savepoint resets. The message is in hexadecimal, because
+ * the client's encoding may lack its characters. A partition may have another order of columns than its table.
+ */
+const reportRow = `CREATE FUNCTION inbox_sim.report_row() ${header}
+  SET TimeZone = 'UTC' SET DateStyle = 'ISO, MDY' SET IntervalStyle = 'postgres' SET bytea_output = 'hex'
+  SET extra_float_digits = 1 AS $$
+DECLARE
+  number int := coalesce(nullif(current_setting('inbox_sim.rows', true), ''), '0')::int + 1;
+  root regclass := coalesce(pg_partition_root(TG_RELID), TG_RELID);
+  old_row text;
+  new_row text;
+BEGIN
+  IF coalesce(current_setting('${keySetting}', true), '') = '' THEN RETURN NULL; END IF;
+  IF current_setting('inbox_sim.gate', true) IS DISTINCT FROM 'queued' THEN
+    PERFORM set_config('inbox_sim.gate', 'queued', true);
+    ${queueGate}
+  END IF;
+  IF number > ${reportLimits.rows} THEN RETURN NULL; END IF;
+  PERFORM set_config('inbox_sim.rows', number::text, true);
+  IF TG_OP IN ('UPDATE', 'DELETE') THEN old_row := OLD::text; END IF;
+  IF TG_OP IN ('UPDATE', 'INSERT') THEN new_row := NEW::text; END IF;
+  IF root <> TG_RELID THEN
+    EXECUTE (SELECT format('SELECT CASE WHEN $3 THEN ROW(%s)::text END, CASE WHEN $4 THEN ROW(%s)::text END',
+        string_agg(format('($1).%I', attname), ', ' ORDER BY attnum),
+        string_agg(format('($2).%I', attname), ', ' ORDER BY attnum))
+      FROM pg_attribute WHERE attrelid = root AND attnum > 0 AND NOT attisdropped)
+    INTO old_row, new_row USING OLD, NEW, old_row IS NOT NULL, new_row IS NOT NULL;
+  END IF;
+  IF greatest(octet_length(old_row), octet_length(new_row)) > ${reportLimits.rowBytes} THEN
+    old_row := NULL;
+    new_row := NULL;
+  END IF;
+  RAISE INFO USING ERRCODE = '${gateCodes.row}', MESSAGE = encode(convert_to(json_build_array(
+    pg_current_xact_id()::text, number, (SELECT ${tableNameSql('c')} FROM pg_class c WHERE c.oid = root),
+    lower(TG_OP), old_row, new_row)::text, 'UTF8'), 'hex');
+  RETURN NULL;
+END $$`;
+
+/**
+ * The gate first queues itself again, to come after the user's deferred triggers. If that second one fires at once,
+ * this is no commit but SET CONSTRAINTS ALL IMMEDIATE.
+ */
+const awaitVerdict = `CREATE FUNCTION inbox_sim.await_verdict() ${header} AS $$
+DECLARE
+  key oid := current_setting('${keySetting}');
+  ticket oid := pg_current_xact_id()::text::bigint % 2000000000 + 1;
+  pause float8 := 0.001;
+  is_alive boolean;
+  verdict text;
+BEGIN
+  IF NOT NEW.is_second THEN
+    PERFORM set_config('inbox_sim.gate', 'probing', true);
+    INSERT INTO inbox_sim.commits VALUES (true);
+    IF current_setting('inbox_sim.gate') = 'immediate' THEN ${queueGate} END IF;
+    PERFORM set_config('inbox_sim.gate', 'queued', true);
+    RETURN NULL;
+  ELSIF current_setting('inbox_sim.gate') = 'probing' THEN
+    PERFORM set_config('inbox_sim.gate', 'immediate', true);
+    RETURN NULL;
+  END IF;
+  PERFORM set_config('inbox_sim.gate', '', true);
+  RAISE INFO USING ERRCODE = '${gateCodes.commit}',
+    MESSAGE = pg_current_xact_id() || ' ' || current_setting('inbox_sim.rows');
+  LOOP
+    PERFORM pg_sleep(pause);
+    SELECT bool_or(objid = 0), min(mode) FILTER (WHERE objid = ticket) INTO is_alive, verdict
+      FROM pg_locks WHERE locktype = 'advisory' AND classid = key AND objsubid = 2;
+    IF verdict = 'ShareLock' THEN RETURN NULL; END IF;
+    IF verdict IS NOT NULL THEN RAISE USING ERRCODE = '${gateCodes.refused}'; END IF;
+    IF is_alive IS NOT TRUE THEN RAISE connection_failure USING MESSAGE = 'inbox-sim has gone'; END IF;
+    pause := least(pause * 1.2, 0.02);
+  END LOOP;
+END $$`;
+
+/** Nothing reads `commits`, so it causes no serialization failure. */
+export const gateSql = `CREATE SCHEMA inbox_sim;
+  CREATE UNLOGGED TABLE inbox_sim.commits (is_second boolean);
+  ${reportRow};
+  ${awaitVerdict};
+  CREATE CONSTRAINT TRIGGER gate AFTER INSERT ON inbox_sim.commits DEFERRABLE INITIALLY DEFERRED
+    FOR EACH ROW EXECUTE FUNCTION inbox_sim.await_verdict();
+  ALTER TABLE inbox_sim.commits ENABLE ALWAYS TRIGGER gate`;

@@ -1,0 +1,62 @@
+import { randomInt } from 'node:crypto';
+import type { ServerAddress } from '../../postgres/server/address.js';
+import { ServerConnection } from '../../postgres/server/connection.js';
+import { commonSettings } from '../../postgres/server/settings.js';
+import { ticketOf } from './gate-sql.js';
+
+export type Verdict = 'pass' | 'refuse';
+
+const lockSuffix = { pass: '_shared', refuse: '' } as const;
+
+/**
+ * The proxy's own session, which answers the gate of gate-sql.ts and signals backends. It is opened on demand, and
+ * again after it was ended. Every method but `close` may throw `ServerUnavailable`.
+ */
+export class Gatekeeper {
+  /** Far from the small numbers that applications choose for their advisory locks. */
+  readonly key = randomInt(2 ** 30, 2 ** 31);
+  #connection: Promise<ServerConnection> | null = null;
+
+  constructor(private readonly address: ServerAddress) {}
+
+  connect(): Promise<ServerConnection> {
+    const before = this.#connection?.catch(() => null) ?? Promise.resolve(null);
+    this.#connection = before.then((open) => (open && !open.lost ? open : this.#open()));
+    return this.#connection;
+  }
+
+  async decide(transaction: string, verdict: Verdict): Promise<void> {
+    await this.#select(`pg_advisory_lock${lockSuffix[verdict]}(${this.key}, ${ticketOf(transaction)})`);
+  }
+
+  /** After the transaction has ended. */
+  async forget(transaction: string, verdict: Verdict): Promise<void> {
+    await this.#select(`pg_advisory_unlock${lockSuffix[verdict]}(${this.key}, ${ticketOf(transaction)})`);
+  }
+
+  async hasCommitted(transaction: string): Promise<boolean> {
+    return (await this.#select(`pg_xact_status('${BigInt(transaction)}')`)) === 'committed';
+  }
+
+  async signal(pid: number, what: 'cancel' | 'terminate'): Promise<void> {
+    await this.#select(`pg_${what}_backend(pid) FROM pg_stat_get_activity(${pid})
+      WHERE datid = (SELECT oid FROM pg_database WHERE datname = current_database())`);
+  }
+
+  async close(): Promise<void> {
+    const connection = await this.#connection?.catch(() => null);
+    connection?.close();
+    await connection?.ended;
+  }
+
+  async #open(): Promise<ServerConnection> {
+    const connection = await ServerConnection.open(this.address, 'inbox_sim', commonSettings);
+    await connection.runInternal(`SELECT pg_advisory_lock_shared(${this.key}, 0)`);
+    return connection;
+  }
+
+  async #select(expression: string): Promise<string | null> {
+    const { rows } = await (await this.connect()).runInternal(`SELECT ${expression}`);
+    return rows[0]?.[0] ?? null;
+  }
+}

@@ -1,0 +1,55 @@
+import type { Commit, CommitRule } from './commit-rule.js';
+import type { ProxyLimits } from './proxy-limits.js';
+
+/** Why the proxy has ended a connection. `detail` is in English. */
+export type ProxyRefusal =
+  | { readonly reason: 'replication' }
+  /** The first bytes are those of another protocol, such as HTTP or TLS. */
+  | { readonly reason: 'not-postgres' }
+  | { readonly reason: 'broken-message'; readonly detail: string }
+  | { readonly reason: 'limit'; readonly limit: keyof ProxyLimits }
+  /** The server has not let the session in. */
+  | { readonly reason: 'server'; readonly detail: string };
+
+interface FaultOn extends Commit {
+  readonly rule: CommitRule;
+  /** Whether the commit has lasted by now. The server may refuse one whose reply is to be lost or late. */
+  readonly committed: boolean;
+}
+
+export type ProxyEvent =
+  | { readonly kind: 'login' }
+  /** A Query or a Parse, so a prepared statement shows only once. A long text is cut. */
+  | { readonly kind: 'statement'; readonly text: string }
+  /** The server's own error, not that of a fault. */
+  | { readonly kind: 'error'; readonly code: string; readonly message: string }
+  /** A commit that wrote. It comes before the reply goes on, and before a fault of that reply. */
+  | ({ readonly kind: 'committed' } & Commit)
+  | ({ readonly kind: 'fault' } & FaultOn)
+  /** A held commit has ended, or a held reply goes on. The client may have hung up meanwhile. */
+  | ({ readonly kind: 'released'; readonly clientWaits: boolean } & FaultOn)
+  /** A transaction that may have changed the set of tables has ended. New tables are watched already. */
+  | { readonly kind: 'tables-changed' }
+  | { readonly kind: 'refused'; readonly refusal: ProxyRefusal }
+  /** A bug in inbox-sim has ended one connection. */
+  | { readonly kind: 'bug'; readonly error: unknown };
+
+/** Ends one connection with a FATAL error. */
+export class Refused extends Error {
+  constructor(
+    readonly refusal: ProxyRefusal,
+    readonly code: string,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
+export function brokenMessage(detail: string): Refused {
+  return new Refused({ reason: 'broken-message', detail }, '08P01', detail);
+}
+
+export function pastLimit(limit: keyof ProxyLimits, value: number): Refused {
+  const code = limit === 'connections' ? '53300' : '54000';
+  return new Refused({ reason: 'limit', limit }, code, `inbox-sim: past the limit ${limit} = ${value}`);
+}

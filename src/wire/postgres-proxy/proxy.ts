@@ -1,0 +1,119 @@
+import { once } from 'node:events';
+import { type AddressInfo, createServer, type Socket } from 'node:net';
+import { ServerUnavailable } from '../../postgres/server/unavailable.js';
+import { ArmedFaults } from '../armed-faults.js';
+import { type CommitFaults, meetsRule } from './commit-rule.js';
+import { keySetting } from './gate-sql.js';
+import { Gatekeeper } from './gatekeeper.js';
+import { errorMessage, MessageReader } from './messages.js';
+import { type ProxyEvent, pastLimit, Refused } from './proxy-event.js';
+import { type ProxyLimits, proxyLimits } from './proxy-limits.js';
+import { Session, type SessionHost } from './session.js';
+import { readStartup } from './startup.js';
+import { logIn, type Upstream } from './upstream.js';
+
+/** The proxy takes any password, so it never listens on another address. */
+const loopback = '127.0.0.1';
+
+export interface ProxyOptions {
+  /** 0 for a free one. */
+  readonly port: number;
+  readonly upstream: Upstream;
+  onEvent(event: ProxyEvent): void;
+  readonly limits?: Partial<ProxyLimits>;
+}
+
+export interface PostgresProxy {
+  readonly address: { readonly host: string; readonly port: number };
+  /** `drop` ends the held connections, and a held commit then never happens. */
+  readonly faults: CommitFaults;
+  /** The sessions that the server still has. One may outlive its client for a moment, or while a fault holds it. */
+  sessions(): number;
+  /** Frees the port at once, and resolves when all sessions have ended. */
+  close(): Promise<void>;
+}
+
+/**
+ * Leads every client to one database of a real server. Besides its clients' connections, it needs one of its own.
+ * @throws Node's error if it cannot listen.
+ */
+export async function openPostgresProxy(options: ProxyOptions): Promise<PostgresProxy> {
+  const { upstream, onEvent: report } = options;
+  const limits = { ...proxyLimits, ...options.limits };
+  const faults: CommitFaults = new ArmedFaults(meetsRule);
+  const gatekeeper = new Gatekeeper(upstream.address);
+  const host: SessionHost = { upstream, faults, gatekeeper, report, fail };
+  const clients = new Set<Socket>();
+  const sessions = new Set<Session>();
+  const serving = new Set<Promise<void>>();
+  let closing: Promise<void> | null = null;
+
+  function fail(client: Socket, error: unknown): void {
+    const refused =
+      error instanceof ServerUnavailable
+        ? new Refused(
+            { reason: 'server', detail: error.message },
+            error.reason === 'connections' ? '53300' : '08006',
+            error.message,
+          )
+        : error;
+    if (refused instanceof Refused) {
+      if (!closing) report({ kind: 'refused', refusal: refused.refusal });
+      if (client.writable) client.write(errorMessage('FATAL', refused.code, refused.message));
+    } else report({ kind: 'bug', error });
+    client.destroySoon();
+  }
+
+  async function serve(client: Socket): Promise<void> {
+    const reader = new MessageReader(client, limits.messageBytes);
+    const tooSlow = () => fail(client, pastLimit('startupMilliseconds', limits.startupMilliseconds));
+    const timer = setTimeout(tooSlow, limits.startupMilliseconds);
+    const isTooMany = clients.size > limits.connections;
+    const startup = await readStartup(client, reader).finally(() => clearTimeout(timer));
+    if (startup?.kind !== 'session') {
+      if (startup) await Promise.all([...sessions].map((session) => session.cancel(startup.key)));
+      return client.destroySoon();
+    }
+    if (isTooMany) throw pastLimit('connections', limits.connections);
+    await gatekeeper.connect();
+    const parameters = startup.parameters.set(keySetting, String(gatekeeper.key));
+    const server = await logIn(upstream, parameters, limits.messageBytes);
+    if (client.destroyed) return void server.socket.destroy();
+    const session = new Session(client, reader, server, host);
+    sessions.add(session);
+    const ended = session.run().finally(() => sessions.delete(session));
+    report({ kind: 'login' });
+    await ended;
+  }
+
+  const listener = createServer({ noDelay: true }, (client) => {
+    clients.add(client);
+    client.on('error', () => {}).on('close', () => clients.delete(client));
+    const served = serve(client)
+      .catch((error) => fail(client, error))
+      .finally(() => serving.delete(served));
+    serving.add(served);
+  });
+  await once(listener.listen(options.port, loopback), 'listening');
+  // The system has no socket left for a new connection.
+  listener.on('error', () => report({ kind: 'refused', refusal: { reason: 'limit', limit: 'connections' } }));
+
+  async function close(): Promise<void> {
+    listener.close();
+    for (const session of sessions) session.cut();
+    for (const client of clients) client.destroy();
+    faults.disarm();
+    faults.drop();
+    // A commit under way may still come to have its reply held.
+    const dropping = setInterval(() => faults.drop(), 20);
+    await Promise.all(serving).finally(() => clearInterval(dropping));
+    await gatekeeper.close();
+  }
+
+  return {
+    address: { host: loopback, port: (listener.address() as AddressInfo).port },
+    faults,
+    sessions: () => sessions.size,
+    close: () => (closing ??= close()),
+  };
+}

@@ -1,0 +1,31 @@
+import { confine } from './confine.js';
+import { headerBytes, messageOf, typeOf } from './messages.js';
+import { brokenMessage } from './proxy-event.js';
+import type { Upstream } from './upstream.js';
+
+const clientTypes = 'BCDEFHPQSXcdf';
+const maxReportedBytes = 10_000;
+
+export interface Request {
+  /** What the server gets. */
+  readonly message: Buffer;
+  /** The beginning of the SQL of a Query or a Parse. */
+  readonly text: string | null;
+}
+
+/** @throws Refused */
+export function readRequest(message: Buffer, upstream: Upstream): Request {
+  const type = typeOf(message);
+  if (!clientTypes.includes(type)) throw brokenMessage(`invalid frontend message type ${message.readUInt8()}`);
+  if (type !== 'Q' && type !== 'P') return { message, text: null };
+  const start = type === 'Q' ? headerBytes : message.indexOf(0, headerBytes) + 1;
+  const end = start === 0 ? -1 : message.indexOf(0, start);
+  if (end < 0) throw brokenMessage('invalid string in message');
+  const text = message.toString('utf8', start, Math.min(end, start + maxReportedBytes));
+  // Latin-1 keeps the bytes of any client encoding.
+  const sent = message.toString('latin1', start, end);
+  const confined = confine(sent, upstream);
+  if (confined === sent) return { message, text };
+  const parts = [message.subarray(headerBytes, start), Buffer.from(confined, 'latin1'), message.subarray(end)];
+  return { message: messageOf(type, ...parts), text };
+}

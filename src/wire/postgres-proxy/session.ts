@@ -1,0 +1,163 @@
+import type { Socket } from 'node:net';
+import { ClientSide } from './client-side.js';
+import { type CommitHost, Commits } from './commits.js';
+import { gateCodes } from './gate-sql.js';
+import { errorMessage, fieldsOf, headerBytes, type MessageReader, send, typeOf } from './messages.js';
+import { readRequest } from './requests.js';
+import type { ServerSide, Upstream } from './upstream.js';
+import { WrittenRows } from './written-rows.js';
+
+export interface SessionHost extends CommitHost {
+  readonly upstream: Upstream;
+  /** Tells the client and the listener why a connection ends, and closes it. */
+  fail(client: Socket, error: unknown): void;
+}
+
+/** The time for a commit under way, or for the last requests of a client that has said goodbye. */
+const graceMilliseconds = 1000;
+
+/** CREATE TABLE AS has the tag of a SELECT, so the text counts too. */
+const tableTags = /^(?:(?:CREATE|ALTER|DROP) (?:TABLE|SCHEMA)|DO\0)/;
+const tableTexts = /\bcreate\s+(?:unlogged\s+)?table\b/i;
+
+/** The server flushes its buffer after these: ReadyForQuery, errors, notices, notifications and CopyInResponse. */
+const flushingTypes = 'ZENAG';
+
+/** One client and its backend, after the login. */
+export class Session {
+  readonly #client: ClientSide;
+  readonly #commits: Commits;
+  readonly #written = new WrittenRows();
+  #key: Buffer | null = null;
+  #saidGoodbye = false;
+  /** The backend is being ended, so no further commit passes the gate. */
+  #isCut = false;
+  #mayHaveNewTables = false;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(
+    client: Socket,
+    private readonly requests: MessageReader,
+    private readonly server: ServerSide,
+    private readonly host: SessionHost,
+  ) {
+    this.#client = new ClientSide(client);
+    this.#commits = new Commits(host, { clientWaits: () => this.#client.waits, cut: () => this.cut() });
+  }
+
+  /** Resolves when the backend has gone. */
+  async run(): Promise<void> {
+    const { socket } = this.#client;
+    socket.on('close', () => this.#clientLeft());
+    void this.#passRequests()
+      .catch((error) => this.host.fail(socket, error))
+      .then(() => this.#clientLeft());
+    try {
+      await this.#passReplies();
+      await this.#commits.end(false);
+      await this.#client.flush();
+      socket.destroySoon();
+    } catch (error) {
+      this.host.fail(socket, error);
+      this.#terminate();
+    } finally {
+      this.server.socket.destroy();
+      clearTimeout(this.#timer);
+    }
+  }
+
+  /** A held commit stands for a request on its way, which a cancel request cannot reach. */
+  async cancel(key: Buffer): Promise<void> {
+    if (this.#key?.equals(key) && !this.#commits.isHeld) await this.host.gatekeeper.signal(key.readInt32BE(), 'cancel');
+  }
+
+  cut(): void {
+    this.#client.socket.destroy();
+    this.#terminate();
+  }
+
+  #clientLeft(): void {
+    if (this.#isCut || this.server.socket.destroyed) return;
+    if (!this.#saidGoodbye && this.#commits.transaction === null) this.#terminate();
+    else this.#timer ??= setTimeout(() => this.#endGrace(), graceMilliseconds);
+  }
+
+  #endGrace(): void {
+    if (this.#commits.isHeld) this.#timer?.refresh();
+    else this.#terminate();
+  }
+
+  /** A backend that runs a statement or waits for a lock would not notice a closed socket. */
+  #terminate(): void {
+    const { socket } = this.server;
+    if (this.#isCut || socket.destroyed) return;
+    this.#isCut = true;
+    clearTimeout(this.#timer);
+    if (!this.#key) return void socket.destroy();
+    this.host.gatekeeper.signal(this.#key.readInt32BE(), 'terminate').catch(() => socket.destroy());
+    this.#timer = setTimeout(() => socket.destroy(), 5 * graceMilliseconds);
+  }
+
+  async #passRequests(): Promise<void> {
+    for (let batch = await this.requests.messages(); batch; batch = await this.requests.messages()) {
+      const messages = batch.map((message) => this.#onRequest(message));
+      await send(this.server.socket, messages);
+    }
+  }
+
+  #onRequest(sent: Buffer): Buffer {
+    const { message, text } = readRequest(sent, this.host.upstream);
+    const type = typeOf(message);
+    if (text !== null) this.host.report({ kind: 'statement', text });
+    if (text !== null && tableTexts.test(text)) this.#mayHaveNewTables = true;
+    if (type === 'X') this.#saidGoodbye = true;
+    if ('HSQ'.includes(type)) this.#client.wantsFlush = type === 'H';
+    if (type === 'H' && this.#commits.transaction === null) void this.#client.pass();
+    return message;
+  }
+
+  async #passReplies(): Promise<void> {
+    const { reader } = this.server;
+    for (let batch = await reader.messages(); batch; batch = await reader.messages()) {
+      for (const message of batch) {
+        // Rows need no attention, and there may be millions.
+        if (typeOf(message) === 'D' && this.#commits.transaction === null) this.#client.add(message);
+        else await this.#onReply(message);
+      }
+      await this.#client.pass();
+    }
+  }
+
+  async #onReply(message: Buffer): Promise<void> {
+    const type = typeOf(message);
+    const { C: code = '', M: text = '' } = type === 'N' || type === 'E' ? fieldsOf(message) : {};
+    if (type === 'N' && (code === gateCodes.row || code === gateCodes.commit)) return this.#onTrigger(code, text);
+    // The client has logged in to the proxy, so it gets only the end of the authentication.
+    if (type === 'R' && message.readInt32BE(headerBytes) !== 0) return;
+    if (type === 'K') this.#key = message.subarray(headerBytes);
+    const injected = code === gateCodes.refused ? this.#commits.injectedCode : null;
+    // After an error the commit may still have lasted, if it was that of a procedure.
+    if (type !== 'N') await this.#commits.end(type !== 'E');
+    if (type === 'E' && !injected && !this.#isCut) this.host.report({ kind: 'error', code, message: text });
+    if (type === 'C' && tableTags.test(message.toString('latin1', headerBytes))) this.#mayHaveNewTables = true;
+    if (type === 'Z' && message.toString('latin1', headerBytes) === 'I') await this.#onIdle();
+    this.#client.add(injected ? errorMessage('ERROR', injected, 'injected by inbox-sim') : message);
+    if (flushingTypes.includes(type) && this.#commits.transaction === null) await this.#client.flush();
+  }
+
+  async #onTrigger(code: string, text: string): Promise<void> {
+    this.#client.withhold();
+    const gate = code === gateCodes.commit ? this.#written.atGate(text) : null;
+    const transaction = gate?.transaction ?? this.#written.add(text);
+    if (transaction !== this.#commits.transaction) await this.#commits.end(true);
+    if (gate && !this.#isCut) await this.#commits.atGate(transaction, gate.rows);
+  }
+
+  async #onIdle(): Promise<void> {
+    this.#written.clear();
+    if (!this.#mayHaveNewTables) return;
+    this.#mayHaveNewTables = false;
+    await this.host.upstream.tablesChanged();
+    this.host.report({ kind: 'tables-changed' });
+  }
+}

@@ -1,0 +1,45 @@
+import type { RowChange } from '../../model/sql.js';
+import { parseRowText } from '../../postgres/changes/row-text.js';
+import { reportLimits } from './proxy-limits.js';
+
+type RowMessage = [
+  transaction: string,
+  number: number,
+  table: string,
+  kind: RowChange['kind'],
+  before: string | null,
+  after: string | null,
+];
+
+/** The rows that a session's transaction has written, from the messages of gate-sql.ts. */
+export class WrittenRows {
+  #transaction = '';
+  #rows: RowChange[] = [];
+  #bytes = 0;
+
+  /** Returns the id of the row's transaction. */
+  add(message: string): string {
+    const [transaction, number, table, kind, before, after]: RowMessage = JSON.parse(
+      Buffer.from(message, 'hex').toString(),
+    );
+    if (transaction !== this.#transaction) this.clear();
+    this.#transaction = transaction;
+    this.#bytes += message.length / 2;
+    const rowOf = (text: string | null) =>
+      text === null || this.#bytes > reportLimits.bytes ? null : parseRowText(text);
+    // A number comes again if a rollback to a savepoint has undone its row.
+    this.#rows.splice(number - 1, Infinity, { table, kind, before: rowOf(before), after: rowOf(after) });
+    return transaction;
+  }
+
+  /** Reads the gate's message. It has no count of rows after RESET ALL. */
+  atGate(message: string): { readonly transaction: string; readonly rows: readonly RowChange[] } {
+    const [transaction = '', count] = message.split(' ');
+    return { transaction, rows: this.#rows.slice(0, count ? Number(count) : undefined) };
+  }
+
+  clear(): void {
+    this.#rows = [];
+    this.#bytes = 0;
+  }
+}
