@@ -30,8 +30,7 @@ export interface Site {
 /** `id` is the argument of `--replay`: the number of a change and a letter, such as `3c`, or a word and a number. */
 export type Schedule = {
   readonly id: string;
-} & /** `kill` comes after the change, before its reply. `outage` is an error at each of a dozen attempts. */
-(
+} /** `kill` comes after the change, before its reply. `outage` is an error at each of a dozen attempts. */ & (
   | { readonly kind: 'kill' | 'lost-request' | 'lost-reply' | 'error' | 'outage'; readonly site: Site }
   /** The commit is held until the service has committed the record's offset, and then the service is killed. */
   | { readonly kind: 'hold'; readonly site: Site }
@@ -70,6 +69,8 @@ export type Happening = { readonly at: number } & (
 /** Why a service makes no progress. */
 export type Stuck =
   | { readonly name: 'stuck'; readonly how: 'crash-loop'; readonly process: string }
+  /** It runs, but has not come up again. */
+  | { readonly name: 'stuck'; readonly how: 'no-start' }
   | {
       readonly name: 'stuck';
       readonly how: 'lag';
@@ -140,7 +141,11 @@ export type Obstacle =
   | { readonly kind: 'request-failed'; readonly input: number; readonly status: number | null; readonly body: string }
   /** No input has changed a table, a topic or a stub. `statuses` are those of the requests. */
   | { readonly kind: 'nothing-changed'; readonly statuses: readonly number[] }
-  | { readonly kind: 'never-quiet'; readonly input: number; readonly differences: readonly Difference[] }
+  | {
+      readonly kind: 'never-quiet' /** -1 before the first. */;
+      readonly input: number;
+      readonly differences: readonly Difference[];
+    }
   | { readonly kind: 'clean-runs-differ'; readonly differences: readonly Difference[] }
   /** The service has asked for something that the Kafka port lacks. */
   | { readonly kind: 'refused'; readonly refusal: Refusal }
@@ -182,7 +187,7 @@ export interface VerifyOptions {
   /** Ends everything that the run has started; `verify` then rejects with the signal's reason. */
   readonly signal: AbortSignal;
   onProgress(progress: Progress): void;
-  /** Again, if a late change has made it necessary to repeat the clean run and the schedules. */
+  /** With the schedules that will be played. */
   onCleanRun(clean: CleanRun, schedules: readonly Schedule[]): void;
   /** Once for each schedule, when its outcome is final. */
   onPlayed(played: Played): void;

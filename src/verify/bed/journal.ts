@@ -1,0 +1,94 @@
+import type { Change, Happening } from '../result.js';
+import type { Call } from '../state.js';
+import { KafkaView } from './kafka-view.js';
+import type { Exit } from './supervisor.js';
+
+type Untimed<Each> = Each extends unknown ? Omit<Each, 'at'> : never;
+
+/** Beyond these, a service that never rests would fill the memory. */
+const most = { happenings: 10_000, statements: 1000 };
+
+/** The last time at which a statement has run, and its longest pause before that. */
+interface StatementTimes {
+  readonly last: number;
+  readonly longestPause: number;
+}
+
+/** All that the servers have seen of the service in one schedule. Times are those of `performance.now()`. */
+export class Journal {
+  readonly kafka = new KafkaView();
+  readonly calls: Call[] = [];
+  /** From the first input on. */
+  readonly happenings: Happening[] = [];
+  /** The lasting changes since they were last taken, each with whether a record had been fetched by then. */
+  #changes: { readonly change: Change; readonly followsFetch: boolean }[] = [];
+  #hasFetched = false;
+  readonly exits: Exit[] = [];
+  statements = new Map<string, StatementTimes>();
+  /** Counts everything that may have changed the state. */
+  version = 0;
+  /** Since the service last started. */
+  logins = 0;
+  sqlErrors = 0;
+  kafkaRequests = 0;
+  /** The last time at which the service has sent a statement for the first time. */
+  newStatementAt = 0;
+  /** The last progress, input, fault or start. */
+  activeAt = performance.now();
+  #firstInputAt: number | null = null;
+
+  add(happening: Untimed<Happening>): void {
+    if (happening.kind === 'input') this.#firstInputAt ??= performance.now();
+    if (happening.kind === 'fetched') this.#hasFetched = true;
+    if (this.#firstInputAt === null || this.happenings.length >= most.happenings) return;
+    this.happenings.push({ ...happening, at: Math.round(performance.now() - this.#firstInputAt) });
+  }
+
+  changed(change: Change): void {
+    this.version++;
+    if (this.#changes.length < most.happenings) this.#changes.push({ change, followsFetch: this.#hasFetched });
+  }
+
+  takeChanges() {
+    this.#hasFetched = false;
+    return this.#changes.splice(0);
+  }
+
+  active(): void {
+    this.activeAt = performance.now();
+  }
+
+  get idleFor(): number {
+    return performance.now() - this.activeAt;
+  }
+
+  /** Values in the text do not make it another statement. */
+  statement(text: string): void {
+    const shape = text.slice(0, 2000).replace(/'[^']*'|\b\d+\b/g, '?');
+    const [now, known] = [performance.now(), this.statements.get(shape)];
+    if (!known) this.newStatementAt = now;
+    if (known || this.statements.size < most.statements)
+      this.statements.set(shape, {
+        last: now,
+        longestPause: known ? Math.max(known.longestPause, now - known.last) : 0,
+      });
+  }
+
+  /** The times of the statements that name one of the tables, unlike a pool's health check. */
+  statementsAbout(tables: readonly { readonly name: string }[]): StatementTimes[] {
+    const names = tables.map(({ name }) => name.slice(name.indexOf('.') + 1).toLowerCase());
+    const callsFunction = /^\s*(?:call\b|select\b.*\w\s*\()/s;
+    return [...this.statements]
+      .filter(
+        ([text]) => callsFunction.test(text.toLowerCase()) || names.some((name) => text.toLowerCase().includes(name)),
+      )
+      .map(([, times]) => times);
+  }
+
+  serviceStarts(): void {
+    this.kafka.serviceStarts();
+    this.logins = 0;
+    this.sqlErrors = 0;
+    this.active();
+  }
+}

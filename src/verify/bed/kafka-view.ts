@@ -1,0 +1,146 @@
+import type { BrokerEvent } from '../../kafka/broker/broker-event.js';
+import { consumerProtocolType, decodeAssignment } from '../../kafka/protocol/consumer-protocol.js';
+import { lastOffsetOf } from '../../kafka/protocol/record-batch.js';
+import { logRecordOf } from '../../kafka/protocol/record-text.js';
+import type { LogRecord } from '../../model/record.js';
+import { ownClientId } from '../../wire/kafka/own-client.js';
+
+/** A group that reads a topic. */
+export interface Reader {
+  readonly group: string;
+  readonly topic: string;
+}
+
+export interface Lag extends Reader {
+  readonly partition: number;
+  readonly records: number;
+  /** Whether the consumer has at least fetched them. */
+  readonly isFetched: boolean;
+}
+
+interface Log {
+  end: number;
+  readonly committed: Map<string, number>;
+  /** The offsets that fetches have asked for since the service last started; null before the first. */
+  asked: { lowest: number; highest: number } | null;
+  /** The groups that had a committed offset when the service last started. */
+  resumed: ReadonlySet<string>;
+}
+
+/** What the events of the port tell about topics and groups. It is the same for the simulated and a real cluster. */
+export class KafkaView {
+  /** The service's own records. */
+  readonly records: LogRecord[] = [];
+  readonly #topics = new Map<string, Log[]>();
+  readonly #readers = new Map<string, Reader>();
+  readonly #stableGroups = new Set<string>();
+  #hasSkipped = false;
+
+  /** Returns whether the event is progress: a committed offset has moved forward. */
+  apply(event: BrokerEvent): boolean {
+    switch (event.kind) {
+      case 'topic-created':
+        this.#log(event.topic, event.partitions - 1);
+        break;
+      case 'partitions-added':
+        this.#log(event.topic, event.to - 1);
+        break;
+      case 'topic-deleted':
+        this.#topics.delete(event.topic);
+        break;
+      case 'batch-appended': {
+        const { topic, partition, batch } = event;
+        this.#log(topic, partition).end = lastOffsetOf(batch) + 1;
+        if (event.clientId === ownClientId) break;
+        for (const record of batch.records) this.records.push(logRecordOf(topic, partition, batch, record));
+        break;
+      }
+      case 'offset-committed': {
+        const advances = this.advances(event.group, event);
+        this.#log(event.topic, event.partition).committed.set(event.group, event.offset);
+        return advances;
+      }
+      case 'group-changed':
+        this.#stableGroups[event.state === 'Stable' ? 'add' : 'delete'](event.group);
+        if (event.state !== 'Stable' || event.protocolType !== consumerProtocolType) break;
+        for (const topic of event.members.flatMap(({ assignment }) => [...decodeAssignment(assignment).keys()]))
+          this.#readers.set(JSON.stringify([event.group, topic]), { group: event.group, topic });
+        break;
+    }
+    return false;
+  }
+
+  advances(group: string, to: { readonly topic: string; readonly partition: number; readonly offset: number | null }) {
+    return (to.offset ?? 0) > (this.#topics.get(to.topic)?.[to.partition]?.committed.get(group) ?? 0);
+  }
+
+  asked(topic: string, partition: number, offset: number): void {
+    const log = this.#topics.get(topic)?.[partition];
+    if (!log) return;
+    const { lowest = offset, highest = offset } = log.asked ?? {};
+    log.asked = { lowest: Math.min(lowest, offset), highest: Math.max(highest, offset) };
+  }
+
+  /** Forgets the positions of the consumers. */
+  serviceStarts(): void {
+    this.#hasSkipped = this.startsAtLatest;
+    for (const log of [...this.#topics.values()].flat()) {
+      log.asked = null;
+      log.resumed = new Set(log.committed.keys());
+    }
+  }
+
+  /** Whether a group without a committed offset has begun behind records that it had never handled. */
+  get startsAtLatest(): boolean {
+    const skips = (group: string, { asked, resumed }: Log) => !resumed.has(group) && (asked?.lowest ?? 0) > 0;
+    return (
+      this.#hasSkipped || this.readers().some(({ group, topic }) => this.#logs(topic).some((log) => skips(group, log)))
+    );
+  }
+
+  /** All that have had partitions at some time. */
+  readers(): Reader[] {
+    return [...this.#readers.values()];
+  }
+
+  isStable(group: string): boolean {
+    return this.#stableGroups.has(group);
+  }
+
+  partitionsOf(topic: string): number {
+    return this.#logs(topic).length;
+  }
+
+  recordsIn(topic: string): number[] {
+    return this.#logs(topic).map(({ end }) => end);
+  }
+
+  /** The topics in which a consumer has a position in every partition. */
+  fetchedTopics(): string[] {
+    return [...this.#topics].filter(([, logs]) => logs.every(({ asked }) => asked !== null)).map(([topic]) => topic);
+  }
+
+  /** A group that has never committed counts from where its consumer has begun. */
+  lags(): Lag[] {
+    return this.readers().flatMap((reader) =>
+      this.#logs(reader.topic).flatMap(({ end, committed, asked }, partition) => {
+        const records = end - (committed.get(reader.group) ?? asked?.lowest ?? 0);
+        return records > 0 ? [{ ...reader, partition, records, isFetched: (asked?.highest ?? 0) >= end }] : [];
+      }),
+    );
+  }
+
+  #logs(topic: string): readonly Log[] {
+    return this.#topics.get(topic) ?? [];
+  }
+
+  #log(topic: string, partition: number): Log {
+    const logs = this.#topics.get(topic) ?? [];
+    this.#topics.set(topic, logs);
+    for (;;) {
+      const log = logs[partition];
+      if (log) return log;
+      logs.push({ end: 0, committed: new Map(), asked: null, resumed: new Set() });
+    }
+  }
+}

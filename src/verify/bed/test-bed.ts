@@ -1,0 +1,215 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { present } from '../../base/assert.js';
+import { partitionOfKey } from '../../kafka/producer/partitioner.js';
+import { batchOf } from '../../kafka/protocol/record-text.js';
+import type { SendInput, Service } from '../../service/service.js';
+import type { Judge } from '../judge/judge.js';
+import { CannotVerify } from '../result.js';
+import type { State } from '../state.js';
+import { crashLoopExits, timing } from '../timing.js';
+import { type HttpResponse, listeningHost, sendRequest } from './http-input.js';
+import { Journal } from './journal.js';
+import type { Reader } from './kafka-view.js';
+import { type Ground, Servers } from './servers.js';
+import { type Exit, Supervisor } from './supervisor.js';
+
+const logLines = 12;
+
+/** What a service does once it is up, beyond what its input demands. The clean run learns it. */
+export interface Habits {
+  readonly readers: readonly Reader[];
+  /** Also the topics that it reads without a group. */
+  readonly topics: readonly string[];
+}
+
+/** The service with servers of its own, for one run. */
+export class TestBed {
+  readonly journal = new Journal();
+  readonly servers: Servers;
+  /** The first takes the requests. */
+  readonly #copies: Supervisor[] = [];
+  readonly #failed = new AbortController();
+  readonly #listening = new Set<string>();
+  #seen = { state: { tables: [], records: [], calls: [] } as State, fingerprint: '', version: -1, at: 0 };
+  #isWatching = false;
+  #isClosed = false;
+
+  private constructor(
+    readonly ground: Ground,
+    readonly judge: Judge,
+    readonly habits: Habits,
+  ) {
+    this.servers = new Servers(ground, this.journal, (error) => this.fail(error));
+  }
+
+  /** Opens the servers, runs the setup, and ends everything after `use`. */
+  static async with<Result>(ground: Ground, judge: Judge, habits: Habits, use: (bed: TestBed) => Promise<Result>) {
+    const bed = new TestBed(ground, judge, habits);
+    try {
+      ground.signal.throwIfAborted();
+      await bed.servers.open();
+      await bed.#setUp(await bed.#addCopy());
+      return await use(bed);
+    } catch (error) {
+      throw error instanceof CannotVerify && error.log.length === 0
+        ? new CannotVerify(error.obstacle, bed.log())
+        : error;
+    } finally {
+      bed.#isClosed = true;
+      await Promise.all(bed.#copies.map((each) => each.close())).finally(() => bed.servers.close());
+    }
+  }
+
+  get service(): Service {
+    return this.ground.service;
+  }
+
+  get first(): Supervisor {
+    return present(this.#copies[0], 'copy of the service');
+  }
+
+  log(): string[] {
+    return this.#copies[0]?.copy.log(logLines) ?? [];
+  }
+
+  /** Makes the next `pause` throw. */
+  fail(error: unknown): void {
+    this.#failed.abort(error);
+  }
+
+  /** Every wait goes through this, so that Ctrl-C, the budget and a failure end it. */
+  async pause(milliseconds: number = timing.tick): Promise<void> {
+    await sleep(milliseconds);
+    this.ground.signal.throwIfAborted();
+    this.#failed.signal.throwIfAborted();
+    if (this.#isClosed) throw new Error('the schedule has ended');
+  }
+
+  /** The current state. It is the same object until something may have changed. A real change counts as progress. */
+  async state(): Promise<State> {
+    const { journal, servers } = this;
+    const { version } = journal;
+    if (version === this.#seen.version && performance.now() - this.#seen.at < timing.reread) return this.#seen.state;
+    if (this.#isWatching && servers.hasNewTables) await this.watchTables();
+    const tables = (await servers.database?.tables()) ?? [];
+    const state = { tables, records: [...journal.kafka.records], calls: [...journal.calls] };
+    const fingerprint = this.judge.fingerprint(state);
+    if (fingerprint !== this.#seen.fingerprint) journal.active();
+    this.#seen = { state, fingerprint, version, at: performance.now() };
+    return state;
+  }
+
+  async watchTables(): Promise<void> {
+    this.#isWatching = true;
+    this.servers.hasNewTables = false;
+    await this.servers.database?.watch();
+  }
+
+  /** Whether the process accepts connections. */
+  async isListening(process: string): Promise<boolean> {
+    if (!this.#listening.has(process) && (await listeningHost(this.first.copy.portOf(process))))
+      this.#listening.add(process);
+    return this.#listening.has(process);
+  }
+
+  /** What the service has yet to do before it can take input; null if nothing. */
+  async lack(): Promise<{ what: 'process' | 'login' | 'listener' | 'topic' | 'group'; name: string } | null> {
+    const { service, journal, habits } = this;
+    if (!this.#copies.every(({ isRunning }) => isRunning)) return { what: 'process', name: '' };
+    if (service.postgres.connects === 'at-start' && journal.logins === 0) return { what: 'login', name: '' };
+    const fetched = journal.kafka.fetchedTopics();
+    const sent = service.input.flatMap((input) => (input.kind === 'send' ? [input.topic] : []));
+    const topic = [...sent, ...habits.topics].find((each) => !fetched.includes(each));
+    if (topic !== undefined) return { what: 'topic', name: topic };
+    const reader = habits.readers.find(({ group }) => !journal.kafka.isStable(group));
+    if (reader) return { what: 'group', name: reader.group };
+    for (const input of service.input)
+      if (input.kind === 'http' && !(await this.isListening(input.to))) return { what: 'listener', name: input.to };
+    return null;
+  }
+
+  /** The last exit of a process that has exited again and again since the last progress. */
+  crashLoop(): Exit | null {
+    const recent = this.journal.exits.filter(({ at }) => at > this.journal.activeAt);
+    return (
+      recent.findLast((exit) => recent.filter(({ process }) => process === exit.process).length >= crashLoopExits) ??
+      null
+    );
+  }
+
+  /** Null for a record. */
+  async feed(index: number, isRepeat = false): Promise<HttpResponse | null> {
+    const input = present(this.service.input[index], 'input');
+    this.journal.add({ kind: 'input', index, isRepeat });
+    let response: HttpResponse | null = null;
+    if (input.kind === 'send')
+      await this.servers.client.produce(input.topic, this.partitionOf(input), batchOf(input, Date.now()));
+    else response = await sendRequest(input, this.first.copy.portOf(input.to), this.ground.signal);
+    if (response) this.journal.add({ kind: 'response', index, status: response.status });
+    this.journal.active();
+    await this.pause(0);
+    return response;
+  }
+
+  partitionOf({ topic, partition, key }: SendInput): number {
+    return (
+      partition ?? (key === null ? 0 : (partitionOfKey('murmur2', key, this.journal.kafka.partitionsOf(topic)) ?? 0))
+    );
+  }
+
+  /** With `killed`, SIGKILL is sent before this returns its promise. A second copy does not come back. */
+  async restart(how: 'killed' | 'stopped'): Promise<void> {
+    const ended = Promise.all(this.#copies.map((each) => (how === 'killed' ? each.kill() : each.stop())));
+    this.journal.add({ kind: 'service', what: how });
+    await ended;
+    for (const faults of [this.servers.port.faults, this.servers.proxy?.faults]) faults?.drop();
+    for (const second of this.#copies.splice(1)) await second.close();
+    // The ports may still be reading what the processes had sent.
+    await this.pause();
+    await this.#beforeStart();
+    this.#listening.clear();
+    this.first.startAll();
+    this.journal.add({ kind: 'service', what: 'restarted' });
+  }
+
+  async startSecondCopy(): Promise<void> {
+    await this.pause();
+    await this.#beforeStart();
+    (await this.#addCopy()).startAll();
+    this.journal.add({ kind: 'service', what: 'second-copy' });
+  }
+
+  async #beforeStart(): Promise<void> {
+    await this.servers.expireMembers();
+    await this.pause(0);
+    this.journal.serviceStarts();
+  }
+
+  async #addCopy(): Promise<Supervisor> {
+    const { launcher, service } = this.ground;
+    const added = await Supervisor.prepare(launcher, service, this.servers.addresses, (exit) => {
+      this.journal.exits.push(exit);
+      this.journal.add({ kind: 'exited', process: exit.process, status: exit.status });
+      this.#listening.delete(exit.process);
+      // Nothing tells which members were this process's. The others join again.
+      this.servers.expireMembers().catch((error: unknown) => this.fail(error));
+    });
+    if (this.#isClosed) await added.close();
+    else this.#copies.push(added);
+    await this.pause(0);
+    return added;
+  }
+
+  /** A command may prepare more than the database, so every run repeats the setup from the first command on. */
+  async #setUp({ copy }: Supervisor): Promise<void> {
+    const { setup, postgres } = this.service;
+    const firstCommand = setup.findIndex(({ kind }) => kind === 'run');
+    for (const step of firstCommand < 0 ? [] : setup.slice(firstCommand)) {
+      if (step.kind === 'run') await copy.runSetup(step, this.ground.signal);
+      else await this.servers.database?.runFiles(step.files);
+    }
+    this.journal.serviceStarts();
+    this.journal.kafkaRequests = 0;
+    if (postgres.connects === 'at-start') this.servers.awaitLogin();
+  }
+}

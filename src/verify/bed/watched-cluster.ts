@@ -1,0 +1,81 @@
+import { consumerProtocolType, decodeSubscribedTopics } from '../../kafka/protocol/consumer-protocol.js';
+import type { AnyReply, Cluster, ClusterConnection } from '../../wire/kafka/cluster.js';
+import type { WireRequest } from '../../wire/kafka/codec/frames.js';
+import type { Draft, ReplyBody } from '../../wire/kafka/codec/messages.js';
+import { firstErrorOf } from '../../wire/kafka/faults/broker-side.js';
+import type { RequestMeaning } from '../../wire/kafka/faults/fault-rule.js';
+import { meaningOf, meaningOfFetch } from '../../wire/kafka/faults/meaning.js';
+import { ownClientId } from '../../wire/kafka/own-client.js';
+import type { Change } from '../result.js';
+import { timing } from '../timing.js';
+import type { KafkaView } from './kafka-view.js';
+
+export interface ClusterWatcher {
+  readonly view: KafkaView;
+  /** Resolves when the service may produce and fetch. */
+  permission(): Promise<void>;
+  requested(): void;
+  /** Before a consumer joins. Some clients never look again for a topic that was missing then. */
+  subscribes(topics: readonly string[]): Promise<void>;
+  fetched(partitions: RequestMeaning['partitions']): void;
+  changed(change: Change): void;
+}
+
+/** The lasting changes that a request makes if it succeeds. */
+export function changesOf({ operation, clientId, group, partitions }: RequestMeaning, view: KafkaView): Change[] {
+  if (clientId === ownClientId) return [];
+  const topicsOf = (some: typeof partitions) => [...new Set(some.map(({ topic }) => topic))];
+  if (operation === 'produce') return topicsOf(partitions).map((topic) => ({ kind: 'produce', topic }));
+  if (operation !== 'commit-offset' || group === null) return [];
+  return topicsOf(partitions.filter((each) => view.advances(group, each))).map((topic) => ({
+    kind: 'offset-commit',
+    group,
+    topic,
+  }));
+}
+
+/** Tells the watcher what the service asks of a cluster. */
+export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Cluster {
+  const topicName = (id: string) => cluster.topicName(id);
+
+  async function fetch(connection: ClusterConnection, request: WireRequest<'Fetch'>): Promise<AnyReply> {
+    for (const { topic, topicId, partitions } of request.body.topics)
+      for (const { partition, fetchOffset } of partitions)
+        watcher.view.asked(topic || (topicName(topicId) ?? ''), partition, fetchOffset);
+    await watcher.permission();
+    const maxWaitMs = Math.min(request.body.maxWaitMs, timing.fetchWait);
+    const reply = await connection.send({ ...request, body: { ...request.body, maxWaitMs } });
+    const meaning = meaningOfFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName);
+    if (meaning) watcher.fetched(meaning.partitions);
+    return reply;
+  }
+
+  async function send(connection: ClusterConnection, request: WireRequest): Promise<AnyReply> {
+    if (request.clientId === ownClientId) return connection.send(request);
+    watcher.requested();
+    if (request.api === 'Fetch') return fetch(connection, request);
+    if (request.api === 'Produce') await watcher.permission();
+    if (request.api === 'JoinGroup' && request.body.protocolType === consumerProtocolType)
+      await watcher.subscribes(
+        request.body.protocols.flatMap(({ metadata }) => decodeSubscribedTopics(metadata) ?? []),
+      );
+    const meaning = meaningOf(request, topicName);
+    const changes = meaning ? changesOf(meaning, watcher.view) : [];
+    const reply = await connection.send(request);
+    if (changes.length > 0 && firstErrorOf(reply) === null) for (const change of changes) watcher.changed(change);
+    return reply;
+  }
+
+  return {
+    versions: cluster.versions,
+    topicName,
+    attach: (host) => cluster.attach(host),
+    members: () => cluster.members(),
+    expire: (member) => cluster.expire(member),
+    close: () => cluster.close(),
+    connect(nodeId, hangUp) {
+      const connection = cluster.connect(nodeId, hangUp);
+      return { send: (request) => send(connection, request), close: () => connection.close() };
+    },
+  };
+}

@@ -1,0 +1,138 @@
+import type { Reader } from './bed/kafka-view.js';
+import type { Ground } from './bed/servers.js';
+import { startService } from './bed/start-service.js';
+import { type Habits, TestBed } from './bed/test-bed.js';
+import type { Judge } from './judge/judge.js';
+import { CannotVerify, type Change } from './result.js';
+import type { State } from './state.js';
+import { timing } from './timing.js';
+
+/** The service at rest: before the first input, or after one. */
+export interface Checkpoint {
+  readonly state: State;
+  readonly changes: readonly { readonly change: Change; readonly followsFetch: boolean }[];
+  /** Of the response, if the input is a request. */
+  readonly status: number | null;
+  /** From the input to its last progress. */
+  readonly milliseconds: number;
+  /** The readers that have left records uncommitted even without a fault. */
+  readonly lagging: readonly Reader[];
+}
+
+export interface CleanPlay {
+  readonly checkpoints: readonly Checkpoint[];
+  readonly habits: Habits;
+  /** Whether a consumer has come only after the first input, which it may have missed. */
+  readonly hasLateReader: boolean;
+  /** The longest silence that a change or a poll has followed, as far as the tail has shown. */
+  readonly longestPause: number;
+  /** The tables that the idle service keeps writing. */
+  readonly idleWrites: readonly string[];
+  /** By topic and partition. */
+  readonly recordCounts: ReadonlyMap<string, readonly number[]>;
+  readonly sessions: number;
+}
+
+/** The service keeps changing these tables without any input. */
+export class Restless extends Error {
+  constructor(readonly tables: readonly string[]) {
+    super('restless tables');
+  }
+}
+
+export interface CleanOptions {
+  readonly judge: Judge;
+  readonly habits: Habits;
+  /** The silence after which an input counts as handled. */
+  readonly pace: number;
+  /** How long to go on watching after the last input. */
+  readonly tail: number;
+  onInput(index: number): void;
+}
+
+/** Plays the input without faults, and notes the state whenever the service has come to rest. */
+export function playClean(ground: Ground, { judge, habits, pace, tail, onInput }: CleanOptions): Promise<CleanPlay> {
+  return TestBed.with(ground, judge, habits, async (bed) => {
+    const { journal } = bed;
+    await startService(bed);
+    await bed.watchTables();
+    journal.active();
+    const checkpoints = [await comeToRest(bed, -1, pace, [])];
+    const early = habitsOf(bed);
+    for (const index of ground.service.input.keys()) {
+      onInput(index);
+      const response = await bed.feed(index);
+      if (response && (response.status === null || response.status >= 500))
+        throw new CannotVerify({ kind: 'request-failed', input: index, ...response });
+      const checkpoint = await comeToRest(bed, index, pace, checkpoints.at(-1)?.lagging ?? []);
+      checkpoints.push({ ...checkpoint, status: response?.status ?? null });
+    }
+    onInput(ground.service.input.length);
+    const longestPause = await watchTail(bed, tail);
+    const late = habitsOf(bed);
+    return {
+      checkpoints,
+      habits: late,
+      hasLateReader: late.topics.length > early.topics.length || late.readers.length > early.readers.length,
+      longestPause,
+      idleWrites: tablesWritten(journal.takeChanges(), 2),
+      recordCounts: new Map(late.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
+      sessions: bed.servers.proxy?.sessions() ?? 0,
+    };
+  });
+}
+
+function habitsOf({ journal: { kafka } }: TestBed): Habits {
+  return { readers: kafka.readers().filter(({ group }) => kafka.isStable(group)), topics: kafka.fetchedTopics() };
+}
+
+/** Waits for silence. A consumer that has not committed gets longer, unless it did not commit before either. */
+async function comeToRest(bed: TestBed, input: number, pace: number, lagging: readonly Reader[]): Promise<Checkpoint> {
+  const { journal, service } = bed;
+  const begun = performance.now();
+  const limit = 3 * pace + (input < 0 ? timing.tail : timing.tail + service.patience);
+  let previous = await bed.state();
+  for (let state = previous; ; state = await bed.state()) {
+    const lags = journal.kafka.lags();
+    const awaitsCommit = lags.some((lag) => !lag.isFetched || !lagging.some((other) => isSameReader(lag, other)));
+    const exit = bed.crashLoop();
+    if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
+    if (journal.idleFor >= (awaitsCommit ? Math.max(pace, timing.tail) : pace) && !(await bed.lack())) {
+      const milliseconds = Math.max(0, journal.activeAt - begun);
+      return { state, changes: journal.takeChanges(), status: null, milliseconds, lagging: lags };
+    }
+    if (performance.now() - begun > limit + (awaitsCommit ? service.startTimeout : 0)) {
+      const tables = input < 0 ? tablesWritten(journal.takeChanges(), 3) : [];
+      if (tables.length > 0) throw new Restless(tables);
+      throw new CannotVerify({ kind: 'never-quiet', input, differences: bed.judge.compare(previous, state) });
+    }
+    if (performance.now() - begun < limit / 2) previous = state;
+    await bed.pause();
+  }
+}
+
+export function isSameReader(one: Reader, other: Reader): boolean {
+  return one.group === other.group && one.topic === other.topic;
+}
+
+async function watchTail(bed: TestBed, tail: number): Promise<number> {
+  const { journal } = bed;
+  const end = performance.now() + tail;
+  let [longest, activeAt, state] = [0, journal.activeAt, await bed.state()];
+  journal.statements.clear();
+  while (performance.now() < end) {
+    await bed.pause();
+    const next = await bed.state();
+    if (next !== state && bed.judge.fingerprint(next) !== bed.judge.fingerprint(state))
+      [longest, activeAt] = [Math.max(longest, performance.now() - activeAt), performance.now()];
+    state = next;
+  }
+  return Math.max(longest, ...journal.statementsAbout(state.tables).map(({ longestPause }) => longestPause));
+}
+
+function tablesWritten(changes: Checkpoint['changes'], times: number): string[] {
+  const tables = changes.flatMap(({ change }) =>
+    change.kind === 'commit' ? [...new Set(change.writes.map(({ table }) => table))] : [],
+  );
+  return [...new Set(tables)].filter((table) => tables.filter((other) => other === table).length >= times);
+}

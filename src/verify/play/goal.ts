@@ -1,0 +1,76 @@
+import { present } from '../../base/assert.js';
+import type { Lag } from '../bed/kafka-view.js';
+import type { TestBed } from '../bed/test-bed.js';
+import { type Checkpoint, isSameReader } from '../clean-run.js';
+import type { Reference } from '../reference.js';
+import type { State } from '../state.js';
+import { timing } from '../timing.js';
+
+/** `handled` and `undone` are right ends. `stalled` is none yet. */
+export type Arrival = 'handled' | 'undone' | 'stalled';
+
+/** Where the service must be after an input. */
+export class Goal {
+  readonly after: Checkpoint;
+  readonly before: Checkpoint;
+  /** How long the service may be idle, away from this goal, before we do something about it. */
+  readonly stall: number;
+  /** Set for a request without a success, which may also have done nothing at all. */
+  mayBeUndone = false;
+  #judged: { readonly state: State; readonly match: Arrival } | null = null;
+
+  /** `input` is -1 for the state before the first. */
+  constructor(
+    readonly bed: TestBed,
+    readonly reference: Reference,
+    readonly input: number,
+  ) {
+    const { checkpoints } = reference.plays[0];
+    this.after = present(checkpoints[input + 1], 'checkpoint');
+    this.before = checkpoints[input] ?? this.after;
+    const least = Math.min(timing.stall, bed.service.patience);
+    this.stall = Math.max(least, 1.5 * this.after.milliseconds + reference.pace);
+  }
+
+  /** By the state alone. */
+  async match(): Promise<Arrival> {
+    const state = await this.bed.state();
+    if (this.#judged?.state !== state) {
+      const equals = ({ state: expected }: Checkpoint) =>
+        expected.tables.every(({ name }) => state.tables.some((table) => table.name === name)) &&
+        this.reference.judge.compare(expected, state).length === 0;
+      this.#judged = { state, match: equals(this.after) ? 'handled' : equals(this.before) ? 'undone' : 'stalled' };
+    }
+    return this.#judged.match === 'undone' && !this.mayBeUndone ? 'stalled' : this.#judged.match;
+  }
+
+  /** The records that may still be handled, or handled again. */
+  lags(): Lag[] {
+    const lagsAnyway = (lag: Lag) => lag.isFetched && this.after.lagging.some((other) => isSameReader(lag, other));
+    return this.bed.journal.kafka.lags().filter((lag) => !lagsAnyway(lag));
+  }
+
+  /**
+   * Waits for evidence: the right state, a service that is up, every record committed, and then `quiet` without any
+   * progress. Gives up after `stall` without progress, which counts only while the service is up.
+   */
+  async reach(quiet: number, isBusy: () => boolean = () => false): Promise<Arrival> {
+    const { bed } = this;
+    const { journal, service } = bed;
+    let [begun, upSince] = [performance.now(), performance.now()];
+    for (; ; await bed.pause()) {
+      const [match, lack, now] = [await this.match(), await bed.lack(), performance.now()];
+      if (isBusy()) begun = now;
+      if (lack || isBusy()) upSince = now;
+      const idle = Math.min(journal.idleFor, now - upSince);
+      const isCommitted = this.lags().length === 0;
+      // Without a commit, only time shows that a record has been handled.
+      const needed = journal.kafka.lags().length > 0 ? Math.max(quiet, this.reference.pace) : quiet;
+      if (isBusy()) continue;
+      if (match !== 'stalled' && isCommitted && !lack && idle >= needed) return match;
+      const isRestless = now - begun > service.startTimeout + service.patience;
+      if (idle > this.stall || journal.idleFor > service.startTimeout || bed.crashLoop() || isRestless)
+        return 'stalled';
+    }
+  }
+}

@@ -1,0 +1,93 @@
+import type { Difference } from '../judge/difference.js';
+import type { Finding, Stuck } from '../result.js';
+import type { State } from '../state.js';
+import type { Arrival, Goal } from './goal.js';
+
+/** A difference that has lasted. It counts once it has shown again. */
+export interface Suspicion {
+  readonly finding: Finding;
+  readonly state: State;
+  /** Whether the whole patience has passed. Otherwise the service has shown that nothing is pending. */
+  readonly hasWaited: boolean;
+}
+
+export interface Waiting {
+  /** The signatures of the differences beside which the service has once sent no SQL for a whole patience. */
+  readonly silent: Set<string>;
+  /** The long wait begins, and will last until `end()`. */
+  rests(end: () => number): void;
+}
+
+/** So many errors since the restart mean that the service tries the same thing again and again. */
+const repeatedErrors = 3;
+/** A service that keeps changing things gets this many times the patience. */
+const mostPatiences = 3;
+
+/** Equal for findings that look alike. */
+export function signatureOf({ diagnosis, differences }: Finding): string {
+  const shapeOf = (each: Difference) =>
+    JSON.stringify([each.place, each.kind, each.kind === 'changed' && each.fields.map(({ field }) => field)]);
+  const name = diagnosis.name === 'stuck' ? diagnosis.how : diagnosis;
+  return JSON.stringify([name, diagnosis.name === 'stuck' ? [] : [...new Set(differences.map(shapeOf))].sort()]);
+}
+
+/** Silence is not the end: a stalled service is restarted, and then gets the patience for its leases and back-offs. */
+export async function lastChance(
+  goal: Goal,
+  before: State,
+  waiting: Waiting,
+): Promise<Exclude<Arrival, 'stalled'> | Suspicion> {
+  const { bed, reference } = goal;
+  const { journal, service } = bed;
+  await bed.restart('stopped');
+  const restartedAt = performance.now();
+  const end = () =>
+    Math.min(journal.activeAt, restartedAt + service.startTimeout + mostPatiences * service.patience) +
+    service.patience;
+  let restingSince: number | null = null;
+  for (; ; await bed.pause(restingSince === null ? 0 : 250)) {
+    const arrival =
+      restingSince !== null && (await goal.match()) === 'stalled' ? 'stalled' : await goal.reach(reference.pace);
+    if (arrival !== 'stalled') return arrival;
+    const [state, match, lack] = [await bed.state(), await goal.match(), await bed.lack()];
+    const isCalm = !lack && !bed.crashLoop() && journal.idleFor >= goal.stall;
+    const isOver =
+      performance.now() >= end() && (!lack || bed.crashLoop() !== null || journal.idleFor > service.startTimeout);
+    // A consumer may skip a duplicate without a commit. The next record's commit covers it.
+    if (match !== 'stalled' && isCalm && journal.sqlErrors < (isOver ? repeatedErrors : 1)) return match;
+    const finding = findingOf(goal, before, state, lack !== null);
+    const isKnown = () => waiting.silent.has(signatureOf(finding)) || holdsNoWork(goal, before, state);
+    if (isCalm && goal.lags().length === 0 && isKnown()) return { finding, state, hasWaited: false };
+    if (isOver) {
+      const isSilent = journal.statementsAbout(state.tables).every(({ last }) => last < (restingSince ?? 0));
+      if (isSilent) waiting.silent.add(signatureOf(finding));
+      return { finding, state, hasWaited: true };
+    }
+    if (restingSince === null) waiting.rests(end);
+    restingSince ??= performance.now();
+  }
+}
+
+/**
+ * After a restart, with every record committed, only the tables can hold work. If they are as in a clean run at rest,
+ * they hold none. A service that must run alone may keep work elsewhere, as in Redis.
+ */
+function holdsNoWork({ bed, reference, after }: Goal, before: State, state: State): boolean {
+  const tablesOf = ({ tables }: State): State => ({ tables, records: [], calls: [] });
+  const equals = (clean: State) => reference.judge.compare(tablesOf(clean), tablesOf(state)).length === 0;
+  return bed.service.parallel && (equals(after.state) || equals(before));
+}
+
+function findingOf(goal: Goal, before: State, found: State, isDown: boolean): Finding {
+  const { bed, reference, input, after } = goal;
+  const differences = reference.judge.compare(after.state, found);
+  const named = differences.length > 0 ? reference.judge.diagnose({ before, expected: after.state, found }) : null;
+  const [exit, [lag]] = [bed.crashLoop(), goal.lags()];
+  let stuck: Stuck | null = null;
+  if (exit) stuck = { name: 'stuck', how: 'crash-loop', process: exit.process };
+  else if (isDown) stuck = { name: 'stuck', how: 'no-start' };
+  else if (lag) stuck = { name: 'stuck', how: 'lag', group: lag.group, topic: lag.topic, records: lag.records };
+  // What is missing may be missing because the service is stuck. What is doubled stays doubled.
+  const diagnosis = (named?.name === 'doubled' ? named : (stuck ?? named)) ?? { name: 'different' };
+  return { diagnosis, input, differences, startsAtLatest: bed.journal.kafka.startsAtLatest, log: bed.log() };
+}

@@ -1,0 +1,150 @@
+import type { HttpResponse } from '../bed/http-input.js';
+import type { Ground } from '../bed/servers.js';
+import { startService } from '../bed/start-service.js';
+import { TestBed } from '../bed/test-bed.js';
+import { kindOf, mayRepeat } from '../plan.js';
+import type { Reference } from '../reference.js';
+import { CannotVerify, type Happening, type Schedule } from '../result.js';
+import type { State } from '../state.js';
+import { outageAttempts } from '../timing.js';
+import type { Turn } from '../turns.js';
+import { type Arrival, Goal } from './goal.js';
+import { Injection } from './inject.js';
+import { lastChance, type Suspicion, type Waiting } from './last-chance.js';
+
+export interface Play {
+  readonly end: 'same' | 'not-fired' | Suspicion;
+  readonly start: State;
+  readonly happenings: readonly Happening[];
+}
+
+export interface PlayContext {
+  readonly ground: Ground;
+  readonly reference: Reference;
+  readonly turn: Turn;
+  /** Gets the index of the input whose goal the service has missed. */
+  waitingAt(input: number): Waiting;
+}
+
+/** An input that came early has got another answer, so the order of the inputs matters to this service. */
+class FedTooEarly extends Error {}
+
+/** Starts the service, and waits until it is where the clean run began. */
+export async function startLikeCleanRun(bed: TestBed, reference: Reference, turn: Turn): Promise<State> {
+  await turn.starting(() => startService(bed));
+  await reachWithoutFault(new Goal(bed, reference, -1));
+  await bed.watchTables();
+  return bed.state();
+}
+
+/** @throws CannotVerify if the service, without any fault so far, does not do what it did in the clean run. */
+export async function reachWithoutFault(goal: Goal): Promise<void> {
+  const { bed, reference, after } = goal;
+  // A second group on a topic may get its position a moment after the first.
+  const topics = reference.habits.readers.map(({ topic }) => topic);
+  const quiet = goal.input < 0 && new Set(topics).size < topics.length ? reference.pace : 0;
+  while ((await goal.reach(quiet)) === 'stalled') {
+    if (bed.journal.idleFor < bed.service.patience + goal.stall && !bed.crashLoop()) continue;
+    if ((await goal.match()) !== 'stalled') return;
+    throw new CannotVerify({
+      kind: 'clean-runs-differ',
+      differences: reference.judge.compare(after.state, await bed.state()),
+    });
+  }
+}
+
+/** Plays the whole input with the schedule's fault. The service must reach each checkpoint of the clean run. */
+export async function playSchedule(schedule: Schedule, context: PlayContext, feedsAhead = true): Promise<Play> {
+  const { ground, reference, turn } = context;
+  try {
+    return await TestBed.with(ground, reference.judge, reference.habits, async (bed) => {
+      const start = await startLikeCleanRun(bed, reference, turn);
+      const end = await new SchedulePlayer(bed, schedule, context, feedsAhead).play();
+      return { end, start, happenings: [...bed.journal.happenings] };
+    });
+  } catch (error) {
+    if (error instanceof FedTooEarly) return playSchedule(schedule, context, false);
+    throw error;
+  }
+}
+
+class SchedulePlayer {
+  #injection: Injection | null = null;
+
+  constructor(
+    readonly bed: TestBed,
+    readonly schedule: Schedule,
+    readonly context: PlayContext,
+    readonly feedsAhead: boolean,
+  ) {}
+
+  async play(): Promise<Play['end']> {
+    const { bed, schedule } = this;
+    const { reference } = this.context;
+    for (let index = 0; index < bed.service.input.length; index++) {
+      let goal = new Goal(bed, reference, index);
+      const input = bed.service.input[index];
+      const isFaulted =
+        schedule.kind === 'twice' ? input !== undefined && mayRepeat(input) : schedule.site.input === index;
+      if (isFaulted && schedule.kind !== 'twice') this.#injection = new Injection(bed, schedule, reference, goal.stall);
+      await this.#feed(goal);
+      const isLast = index === bed.service.input.length - 1;
+      let arrival = await this.#reach(goal, (isFaulted && schedule.kind !== 'twice') || isLast);
+      if (isFaulted && schedule.kind === 'twice' && arrival === 'handled') {
+        await bed.feed(index, true);
+        arrival = await this.#reach(goal, true);
+      }
+      const { before } = goal;
+      if (arrival === 'stalled' && this.#mayFeedAhead(goal)) {
+        goal = new Goal(bed, reference, ++index);
+        if (!succeeded(await bed.feed(index), goal)) throw new FedTooEarly();
+        arrival = await this.#reach(goal, true);
+      }
+      const end = arrival === 'stalled' ? await lastChance(goal, before.state, this.context.waitingAt(index)) : arrival;
+      if (typeof end === 'object') return end;
+      if (this.#injection && !this.#injection.hasFired) return 'not-fired';
+      // The later inputs may build on a request that has not happened.
+      if (end === 'undone') break;
+    }
+    return schedule.kind === 'twice' || this.#injection ? 'same' : 'not-fired';
+  }
+
+  #reach(goal: Goal, isCareful: boolean): Promise<Arrival> {
+    return goal.reach(isCareful ? goal.reference.pace : 0, () => this.#injection?.isBusy ?? false);
+  }
+
+  /** A client sends an idempotent request until it succeeds, and any other only once. */
+  async #feed(goal: Goal): Promise<void> {
+    const { bed } = this;
+    const input = bed.service.input[goal.input];
+    goal.mayBeUndone = !succeeded(await bed.feed(goal.input), goal);
+    for (let left = outageAttempts; left > 0 && goal.mayBeUndone && input && mayRepeat(input); left--) {
+      const isRestarting = async () =>
+        (this.schedule.kind !== 'outage' && this.#injection?.isBusy) || (await bed.lack());
+      do await bed.pause(100);
+      while ((await isRestarting()) && bed.journal.idleFor < bed.service.startTimeout && !bed.crashLoop());
+      goal.mayBeUndone = !succeeded(await bed.feed(goal.input, true), goal);
+    }
+  }
+
+  /**
+   * A consumer that has skipped a record loses it only when it commits the next one, so that one must come before a
+   * restart brings the first again. It may come early only where Kafka keeps the two in order.
+   */
+  #mayFeedAhead(goal: Goal): boolean {
+    const { bed } = this;
+    const [input, next] = bed.service.input.slice(goal.input);
+    const lags = goal.lags();
+    if (!this.feedsAhead || goal.mayBeUndone || lags.length === 0 || !input || !next || kindOf(input) !== kindOf(next))
+      return false;
+    if (input.kind === 'send' && next.kind === 'send' && bed.partitionOf(input) !== bed.partitionOf(next)) return false;
+    const isInputTopic = (topic: string) => input.kind === 'send' && input.topic === topic;
+    return lags.every(({ topic }) => isInputTopic(topic) || bed.journal.kafka.partitionsOf(topic) === 1);
+  }
+}
+
+/** Any 2xx is as good as another: a repeated request often gets 200 in place of 201. */
+function succeeded(response: HttpResponse | null, { after }: Goal): boolean {
+  const classOf = (status: number | null) => (status !== null && status >= 200 && status < 300 ? 200 : status);
+  return response === null || classOf(response.status) === classOf(after.status);
+}

@@ -1,0 +1,28 @@
+/** The times of a verification in milliseconds, apart from the patience. docs/verify.md states the long ones. */
+export const timing = {
+  /** Between two looks at the service. */
+  tick: 25,
+  /** A table without our trigger changes unnoticed, so the tables are read at least this often. */
+  reread: 1000,
+  /** The silence after an input in the two clean runs, until they show that the service needs more. */
+  firstPaces: [400, 1000],
+  /** How long the clean run goes on watching after its last input. Relays poll more often than this. */
+  tail: 8000,
+  /** The least time without progress before a service that differs is restarted. */
+  stall: 3000,
+  /** How long a commit is held for an offset commit. Most clients commit every 5 seconds. */
+  hold: 7000,
+  /** From SIGTERM to SIGKILL. */
+  grace: 5000,
+  request: 30_000,
+  /** A consumer's requests queue behind its fetch, so no fetch waits longer than this. */
+  fetchWait: 100,
+  /** The longest pause before a process that has exited starts again. */
+  restartPause: 2000,
+} as const;
+
+/** How many attempts an outage lasts. Spring's default error handler gives up after ten. */
+export const outageAttempts = 12;
+
+/** A process that exits this often without progress is in a crash loop. */
+export const crashLoopExits = 4;

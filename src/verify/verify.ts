@@ -1,0 +1,115 @@
+import { availableParallelism, freemem } from 'node:os';
+import type { Service } from '../service/service.js';
+import type { Ground } from './bed/servers.js';
+import type { Databases } from './database/databases.js';
+import { openLauncher } from './launch/launcher.js';
+import { planOf } from './plan.js';
+import { learnReference, type Reference } from './reference.js';
+import {
+  type CleanRun,
+  type Played,
+  type Schedule,
+  UnknownSchedule,
+  type Verification,
+  type VerifyOptions,
+} from './result.js';
+import { ScheduleRunner } from './schedule-runner.js';
+import { type TurnLimits, Turns } from './turns.js';
+
+const outOfTime = new Error('the budget has ended');
+const finished = new Error('the verification has ended');
+/** What a process is taken to need. */
+const processBytes = 400 * 1024 * 1024;
+const mostLive = 32;
+
+/**
+ * Plays the service without faults, and then once for each fault at each lasting change.
+ * @throws CannotVerify, UnknownSchedule
+ */
+export async function verify(
+  service: Service,
+  databases: Databases | null,
+  options: VerifyOptions,
+): Promise<Verification> {
+  const ended = new AbortController();
+  const signal = AbortSignal.any([options.signal, ended.signal]);
+  const budget = setTimeout(() => ended.abort(outOfTime), Math.min(options.budget, 2 ** 31 - 1));
+  const launcher = await openLauncher();
+  const played = new Map<string, Played>();
+  let [reference, clean, schedules]: [Reference | null, CleanRun | null, readonly Schedule[]] = [null, null, []];
+  try {
+    options.onProgress({ phase: 'setup' });
+    const postgres = databases && { databases, template: await templateFor(service, databases) };
+    const ground: Ground = { service, launcher, postgres, realKafka: options.kafka, signal };
+    const isParallel = runsSideBySide(service, options);
+    reference = await learnReference(ground, isParallel, options.onProgress);
+    const plan = planOf(service, reference);
+    [clean, schedules] = [plan.clean, chosen(plan.schedules, options)];
+    options.onCleanRun(clean, schedules);
+    const turns = new Turns(isParallel ? limitsFor(ground, reference, options) : { live: 1, working: 1, starting: 1 });
+    const onPlayed = (each: Played) => {
+      played.set(each.schedule.id, each);
+      options.onPlayed(each);
+    };
+    const runner = new ScheduleRunner(ground, reference, turns, onPlayed, (error) => ended.abort(error));
+    const showProgress = () => options.onProgress(progressOf(runner, played.size, schedules.length));
+    const progress = setInterval(showProgress, 250);
+    await runner.run(schedules).finally(() => clearInterval(progress));
+    ended.abort(finished);
+    await runner.end();
+    signal.throwIfAborted();
+  } catch (error) {
+    options.signal.throwIfAborted();
+    const reason = ended.signal.aborted ? ended.signal.reason : error;
+    if (reason !== outOfTime && reason !== finished) throw reason;
+  } finally {
+    clearTimeout(budget);
+    await launcher.close();
+  }
+  const unplayed = (schedule: Schedule): Played => {
+    const each: Played = { schedule, outcome: { kind: 'out-of-time' }, start: null, happenings: [], milliseconds: 0 };
+    options.onPlayed(each);
+    return each;
+  };
+  const all = schedules.map((schedule) => played.get(schedule.id) ?? unplayed(schedule));
+  return { clean, played: all, setAside: reference?.judge.setAside() ?? [] };
+}
+
+/** The SQL files with which the setup begins run only once. */
+async function templateFor({ setup }: Service, databases: Databases) {
+  const template = await databases.create(null);
+  for (const step of setup) {
+    if (step.kind !== 'sql') break;
+    await template.runFiles(step.files);
+  }
+  await template.endSessions();
+  return template;
+}
+
+/** Two schedules cannot share a fixed port, or the topics of a real cluster. */
+function runsSideBySide({ parallel, postgres, kafka, processes, stubs }: Service, options: VerifyOptions): boolean {
+  const hasFixedPort = [postgres, kafka, ...processes, ...stubs].some(({ port }) => port !== null);
+  return parallel && !hasFixedPort && options.kafka === null && options.workers !== 1;
+}
+
+function limitsFor({ service, postgres }: Ground, { plays }: Reference, { workers }: VerifyOptions): TurnLimits {
+  const cores = availableParallelism();
+  // A pool may grow under faults, and a schedule may have two copies of the service.
+  const sessions = 2 * Math.max(...plays.map((play) => play.sessions)) + 4;
+  const byConnections = (postgres?.databases.maxConnections ?? Number.POSITIVE_INFINITY) / sessions;
+  const byMemory = freemem() / (processBytes * service.processes.length);
+  const live = Math.max(1, Math.floor(Math.min(workers ?? Math.min(mostLive, byMemory), byConnections)));
+  return { live, working: workers ?? 6 * cores, starting: cores };
+}
+
+function chosen(schedules: readonly Schedule[], { replay, shard }: VerifyOptions): readonly Schedule[] {
+  if (replay === null) return schedules.filter((_, at) => !shard || at % shard.count === shard.index - 1);
+  const schedule = schedules.find(({ id }) => id === replay);
+  if (!schedule) throw new UnknownSchedule(schedules);
+  return [schedule];
+}
+
+function progressOf({ waits }: ScheduleRunner, done: number, total: number) {
+  const left = Math.max(0, ...[...waits].map((end) => end() - performance.now()));
+  return { phase: 'schedules', done, total, waiting: waits.size, secondsLeft: Math.ceil(left / 1000) } as const;
+}

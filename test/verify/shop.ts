@@ -1,0 +1,71 @@
+import { fileURLToPath } from 'node:url';
+import type { Input, Service } from '../../src/service/service.js';
+import type { Databases } from '../../src/verify/database/databases.js';
+import type { Verification, VerifyOptions } from '../../src/verify/result.js';
+import { verify } from '../../src/verify/verify.js';
+
+const folder = fileURLToPath(new URL('../support/services', import.meta.url));
+
+export const record = (id: string, amount: number, topic = 'orders'): Input => {
+  const value = JSON.stringify({ id, product: 'tea', amount });
+  return { kind: 'send', topic, partition: null, key: 'tea', value, headers: [] };
+};
+
+export const request = (customer: string, path = '/orders'): Input => {
+  const headers = { 'content-type': 'application/json' };
+  return {
+    kind: 'http',
+    to: 'shop',
+    method: 'POST',
+    path,
+    headers,
+    body: JSON.stringify({ customer }),
+    idempotent: false,
+  };
+};
+
+const apiModes = ['outbox', 'db-first', 'marks-first', 'kafka-first', 'new-id'];
+
+/** test/support/services/shop.mjs in one of its modes. */
+export function shop(mode: string, changed: Partial<Service> = {}): Service {
+  const calls = mode.startsWith('call-');
+  return {
+    file: null,
+    setup: [],
+    topics: [],
+    env: calls ? { PAYMENTS_URL: '${stubs.payments.url}' } : {},
+    files: [],
+    processes: [{ name: 'shop', run: `exec "${process.execPath}" shop.mjs ${mode}`, cwd: folder, env: {}, port: null }],
+    stubs: calls ? [{ name: 'payments', port: null, status: 200, contentType: 'application/json', body: '{}' }] : [],
+    input: apiModes.includes(mode) ? [request('anna'), request('boris')] : [record('e1', 2), record('e2', 3)],
+    ignore: [],
+    postgres: { port: null, connects: 'at-start' },
+    kafka: { port: null },
+    patience: 1000,
+    startTimeout: 30_000,
+    parallel: true,
+    ...changed,
+  } as Service;
+}
+
+export function verified(service: Service, databases: Databases, changed: Partial<VerifyOptions> = {}) {
+  const quiet = { onProgress() {}, onCleanRun() {}, onPlayed() {} };
+  const all = { replay: null, shard: null, budget: 170_000, workers: null, kafka: null };
+  return verify(service, databases, { ...all, signal: new AbortController().signal, ...quiet, ...changed });
+}
+
+/** The ids of the schedules by their outcome, or by the name of their finding. */
+export function verdictsOf({ played }: Verification): Record<string, string> {
+  const verdicts: Record<string, string> = {};
+  for (const { schedule, outcome } of played) {
+    const isFinding = outcome.kind === 'finding' || outcome.kind === 'like';
+    const name = isFinding
+      ? Object.values(outcome.finding.diagnosis)
+          .filter((each) => typeof each === 'string')
+          .slice(0, 2)
+          .join(' ')
+      : outcome.kind;
+    verdicts[name] = `${verdicts[name] ?? ''} ${schedule.id}`.trim();
+  }
+  return verdicts;
+}

@@ -1,0 +1,50 @@
+import { setImmediate as tick } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import { type Priority, type Turn, type TurnLimits, Turns } from '../../src/verify/turns.js';
+
+function turnsWith(limits: Partial<TurnLimits>) {
+  const turns = new Turns({ live: 9, working: 9, starting: 9, ...limits });
+  const running = new Map<string, { turn: Turn; end(): void }>();
+  const take = (name: string, priority: Priority = 'usual') =>
+    void turns
+      .take(priority, (turn) => new Promise<void>((end) => running.set(name, { turn, end })))
+      .then(() => running.delete(name));
+  return {
+    take,
+    of: (name: string) => running.get(name)!,
+    now: () => tick().then(() => [...running.keys()].join(' ')),
+  };
+}
+
+test('a schedule that rests makes room for another, as long as few enough are alive', async () => {
+  const { take, of, now } = turnsWith({ live: 2, working: 1 });
+  for (const name of 'abc') take(name);
+  expect(await now()).toBe('a');
+  of('a').turn.rest();
+  expect(await now()).toBe('a b');
+  of('b').turn.rest();
+  expect(await now()).toBe('a b');
+  of('a').end();
+  expect(await now()).toBe('b c');
+});
+
+test('services start a few at a time', async () => {
+  const { take, of, now } = turnsWith({ starting: 1 });
+  for (const name of 'ab') take(name);
+  expect(await now()).toBe('a');
+  await of('a').turn.starting(async () => {});
+  expect(await now()).toBe('a b');
+});
+
+test('a schedule that is played alone goes first, when no other works', async () => {
+  const { take, of, now } = turnsWith({ working: 2 });
+  for (const name of 'abc') take(name);
+  take('alone', 'alone');
+  await now();
+  of('a').end();
+  expect(await now()).toBe('b');
+  of('b').turn.rest();
+  expect(await now()).toBe('b alone');
+  of('alone').turn.rest();
+  expect(await now()).toBe('b alone c');
+});
