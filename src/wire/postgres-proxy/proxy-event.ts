@@ -19,7 +19,7 @@ interface FaultOn extends Commit {
 
 export type ProxyEvent =
   | { readonly kind: 'login' }
-  /** A Query or a Parse, so a prepared statement shows only once. A long text is cut. */
+  /** A prepared statement shows each time that it runs. A long text is cut. */
   | { readonly kind: 'statement'; readonly text: string }
   /** The server's own error, not that of a fault. */
   | { readonly kind: 'error'; readonly code: string; readonly message: string }

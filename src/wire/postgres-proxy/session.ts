@@ -3,6 +3,7 @@ import { ClientSide } from './client-side.js';
 import { type CommitHost, Commits } from './commits.js';
 import { gateCodes } from './gate-sql.js';
 import { errorMessage, fieldsOf, headerBytes, type MessageReader, send, typeOf } from './messages.js';
+import { PreparedTexts } from './prepared-texts.js';
 import { readRequest } from './requests.js';
 import type { ServerSide, Upstream } from './upstream.js';
 import { WrittenRows } from './written-rows.js';
@@ -29,6 +30,7 @@ export class Session {
   readonly #commits: Commits;
   readonly #written = new WrittenRows();
   #key: Buffer | null = null;
+  readonly #prepared = new PreparedTexts();
   #saidGoodbye = false;
   /** The backend is being ended, so no further commit passes the gate. */
   #isCut = false;
@@ -106,7 +108,8 @@ export class Session {
   }
 
   #onRequest(sent: Buffer): Buffer {
-    const { message, text } = readRequest(sent, this.host.upstream);
+    const { message, text: parsed } = readRequest(sent, this.host.upstream);
+    const text = this.#prepared.textOf(message, parsed);
     const type = typeOf(message);
     if (text !== null) this.host.report({ kind: 'statement', text });
     if (text !== null && tableTexts.test(text)) this.#mayHaveNewTables = true;

@@ -1,0 +1,19 @@
+import { headerBytes, typeOf } from './messages.js';
+
+const mostStatements = 1000;
+
+/** Remembers a session's named statements, because a driver parses a statement once and then only binds it. */
+export class PreparedTexts {
+  readonly #texts = new Map<string, string>();
+
+  /** Takes each message with the SQL that it has. For the Bind of a named statement, returns that statement's SQL. */
+  textOf(message: Buffer, text: string | null): string | null {
+    const type = typeOf(message);
+    const nameAt = (start: number) => message.toString('latin1', start, message.indexOf(0, start));
+    if (type === 'B') return this.#texts.get(nameAt(message.indexOf(0, headerBytes) + 1)) ?? null;
+    if (type !== 'P' || text === null || nameAt(headerBytes) === '') return text;
+    if (this.#texts.size >= mostStatements) this.#texts.delete(this.#texts.keys().next().value ?? '');
+    this.#texts.set(nameAt(headerBytes), text);
+    return null;
+  }
+}
