@@ -1,7 +1,7 @@
 // Scripts and services create their database and its roles. Here all names lead to one database and one user, and the
 // server may be the user's own. So such statements are rewritten. This guards against accidents; it is no sandbox.
 
-import type { Token } from '../../postgres/sql/lexer.js';
+import { type Token, tokensOf } from '../../postgres/sql/lexer.js';
 import { identifier, literal } from '../../postgres/sql/quote.js';
 import { isOperator, isWord, type StatementTokens, splitStatements } from '../../postgres/sql/split.js';
 import type { Upstream } from './upstream.js';
@@ -13,8 +13,9 @@ const nothing = "DO 'BEGIN END'";
 /** Spares most statements the lexer. */
 const firstWords = /\b(?:create|alter|drop|grant|revoke|reassign|comment\s+on)\b/i;
 
-const changesRoles = /\b(?:create|alter|drop)\s+(?:role|user|group)\s(?!\s*mapping\b)/i;
-const changesDatabase = /\balter\s+database\s/i;
+/** A statement of PL/pgSQL, also as the text of an EXECUTE. */
+const changesServer =
+  /(?:;|\b(?:begin|then|else|loop|execute(?:\s+format\s*\()?))\s*'*(?:create|alter|drop)\s+(?:role|user|group|database)\s(?!\s*mapping\b)/i;
 
 /** Rewrites the statements of `text` that reach beyond the database, and leaves all other bytes as they are. */
 export function confine(text: string, place: Place): string {
@@ -59,15 +60,19 @@ function replacementOf(text: string, { tokens, start, end }: StatementTokens, pl
     const name = isWord(before, 'schema', 'exists') ? role.text : '';
     return text.slice(start, word.start) + name + text.slice(role.end, end);
   }
-  if (isWord(verb, 'do') && !place.ownsServer && (changesRoles.test(own) || changesDatabase.test(own))) return nothing;
-  return null;
+  return isWord(verb, 'do') && !place.ownsServer && tokens.some(isBodyForServer) ? nothing : null;
+}
+
+function isBodyForServer({ kind, value }: Token): boolean {
+  if (kind !== 'string' && kind !== 'dollar-string') return false;
+  const code = tokensOf(value).filter((token) => token.kind !== 'comment');
+  return changesServer.test(code.map(({ text }) => text).join(' '));
 }
 
 /** `ALTER ... OWNER TO role`, without another action. */
 function changesOwner(tokens: readonly Token[]): boolean {
-  if (!isWord(tokens.at(-3), 'owner') || !isWord(tokens.at(-2), 'to') || isWord(tokens.at(-4), 'rename', 'column')) {
-    return false;
-  }
+  if (!isWord(tokens.at(-3), 'owner') || !isWord(tokens.at(-2), 'to')) return false;
+  if (tokens.some((token) => isWord(token, 'rename'))) return false;
   return !isWord(tokens[1], 'table') || !tokens.some((token) => isOperator(token, ','));
 }
 
