@@ -17,6 +17,7 @@ import {
   withoutSchema,
   withWord,
 } from './names.js';
+import { epochOf } from './scan.js';
 import { subtract } from './seed.js';
 
 const FILLERS =
@@ -33,13 +34,17 @@ const isLeaseName = madeOf(
     'heartbeat|last_seen|(in)?visible_(at|after|until)|available_at',
   FILLERS,
 );
+/** Only in a table of messages: elsewhere a worker or a batch may be business. */
+const isHandlerName = named(
+  /^((worker|instance|node|host|pod|thread|owner|batch|relay|processor)(_?(id|name))?|pid|(processed|handled|published|sent)_by|audit_log)$/,
+);
 const isVersionName = named(/^((lock|row|opt_lock|optimistic_lock)_)?version$|^opt_?lock$/);
 const isCoordinateName = madeOf(
   'offset|partition',
   'kafka|source|src|record|message|msg|topic|last|next|id|no|number|original',
 );
 const isTraceName = withWord(
-  'trace(parent|state|id)?|tracing(spancontext)?|span(id)?|b3|baggage|datadog|otel|sw8|newrelic|dlt_(original|exception)',
+  'trace(parent|state|id)?|tracing(spancontext)?|span_?id|b3|baggage|datadog|otel|sw8|newrelic|dlt_(original|exception)',
 );
 const isElapsedName = named(
   /(^|_)(elapsed|latency|took)(_|$)|^((processing|execution|handling)_(time|duration)|duration)_(ms|millis|us|ns)$/,
@@ -51,9 +56,10 @@ const isMigrationsName = named(
 const isFrameworkName = named(
   /^(shedlock|int_lock|qrtz_.*|watermill_offsets_.*|hibernate_sequences?|wolverine_node.*)$/,
 );
-const isLocksName = madeOf(
+
+const isLocksOfService = madeOf(
   'locks?|leases?|leaders?|heartbeats?',
-  'distributed|outbox|inbox|relay|scheduler|job|worker|election',
+  'distributed|outbox|inbox|kafka|relay|publisher|consumer|scheduler|job|worker|instance|service|app|election',
 );
 const isLogName = named(/(^|_)(errors?|attempts?|retries|failures?|duplicates?|exceptions?)(_(logs?|history))?$/);
 const isDeliveryLogName = madeOf(
@@ -102,10 +108,10 @@ export class Bookkeeping {
     if (isFrameworkName(name)) return 'bookkeeping';
     if (isMigrationsName(name) && !this.written.has(place)) return 'migrations';
     if (this.holdsInput.has(place)) return null;
-    const hasAmount = table.columns.some((column) => isAmountName(column.name) && !/count/i.test(column.name));
-    if (hasAmount || isBoxName(name) ? !isLocksName(name) : false) return null;
-    if (this.background.includes(table.name)) return 'background';
-    return isLocksName(name) ? 'bookkeeping' : null;
+    if (table.columns.some((column) => isAmountName(column.name) && !/count/i.test(column.name))) return null;
+    if (this.written.has(place) && this.written.size === 1) return null;
+    if (isLocksOfService(name)) return 'bookkeeping';
+    return this.background.includes(table.name) && !isBoxName(name) ? 'background' : null;
   }
 
   /** Why a field is left out; null if it is compared. */
@@ -130,18 +136,28 @@ export class Bookkeeping {
       const hasContent = table.columns.some((other) => other !== column && !other.isKey && !isTimeType(other.type));
       return hasContent && !column.isKey && !this.updatedAlone.has(key) ? 'bookkeeping' : null;
     }
+    if (
+      table !== null &&
+      leaf.field === column?.name &&
+      !column.isKey &&
+      isBoxName(table.name) &&
+      isHandlerName(name)
+    ) {
+      return 'bookkeeping';
+    }
     if (!isRetryName(name) && !isLeaseName(name) && !/^headers\.retry_topic/.test(leaf.field)) return null;
     if (column?.isKey) return null;
     if (table === null ? leaf.field.startsWith('headers.') : isBoxName(table.name)) return 'retry-counter';
     const isWork =
       table === null ? entry.leaves.some((each) => each.field !== 'key' && isIdName(each.name)) : holdsWork(table);
-    const isEffect = values.some(({ text, type }) => {
-      if (text === null || text === '') return false;
-      return type === 'number'
-        ? Number(text) > 1 && Number(text) < 1e9 && !/max|left|remaining|delay|backoff/i.test(name)
-        : this.given.isInput(text) && text.length > 1;
-    });
-    return isWork && !isEffect && !this.updated.has(key) ? 'retry-counter' : null;
+    return isWork && !values.some((value) => this.isEffect(value)) && !this.updated.has(key) ? 'retry-counter' : null;
+  }
+
+  /** A clean run makes one attempt, and its errors and leases hold nothing of the input. */
+  private isEffect({ name, text, type }: Leaf): boolean {
+    if (text === null) return false;
+    if (type !== 'number') return text.length > 1 && type === 'text' && this.given.isInput(text);
+    return Number(text) > 1 && epochOf(text) === null && !/max|left|remaining|delay|backoff/i.test(name);
   }
 
   /** Whether the entry only notes a failed attempt or a duplicate. The work itself is compared elsewhere. */
@@ -222,7 +238,7 @@ function tellsOfFailure(entry: Entry): boolean {
   );
 }
 
-function tellsOfDuplicate({ leaves }: Entry): boolean {
+export function tellsOfDuplicate({ leaves }: Entry): boolean {
   return leaves.some(({ name, text, field, column }) => {
     if (text === null || field !== column?.name) return false;
     return isStatusName(name) || name === 'action' ? isDuplicate(text) : isDuplicate(name) && isTrue(text);

@@ -1,11 +1,10 @@
-import type { SetAside } from './difference.js';
 import { isIdempotencyKey, placeKey } from './entries.js';
 import { groupBy } from './groups.js';
-import { isIdName, isMessagesName, named, withWord } from './names.js';
+import { isIdName, isMessagesName, isOutboxName, named, withWord } from './names.js';
 import { type Cell, type Fact, idsOfCell, shapeOf, shapeOfCell, varying } from './renaming.js';
 
 const isEventIdName = named(
-  /^(x_)?((event|evt|outbox|outbox_event|ce)_?(id|uuid|guid)|idempotency_key|dedup(lication)?_(key|id))$/,
+  /^(x_)?((event|evt|outbox|outbox_event|ce)_?(id|uuid|guid)|idempoten(cy|t|ce)_key|dedup(lication)?_(key|id))$/,
 );
 const isMessageIdName = named(
   /(^|_)(message|msg|send|delivery|transport|envelope|publish|request|correlation)_?(id|uuid)$/,
@@ -40,10 +39,7 @@ const contentOf = (fact: Fact, keepsTime: (cell: Cell) => boolean = () => false)
   ]);
 
 /** Merges the legal copies of events and calls. */
-export function mergeCopies(
-  facts: readonly Fact[],
-  note: (fact: Fact, field: string, why: SetAside['why']) => void,
-): Fact[] {
+export function mergeCopies(facts: readonly Fact[]): Fact[] {
   const rows = facts.filter(({ entry }) => entry.table !== null);
   const businessIds = new Set(
     rows
@@ -59,10 +55,11 @@ export function mergeCopies(
       const { field, name } = cell.leaf;
       const isOutside = field === 'key' || field.startsWith('headers.') || isMessageIdName(name);
       const own = idsOfCell(cell);
-      if (ids.length === 0 || ids.includes(cell) || !isOutside || own.length === 0) return cell;
+      const isTransport = ids.length > 0 || /request|correlation/i.test(name);
+      if (!isTransport || ids.includes(cell) || !isOutside || own.length === 0) return cell;
       if (!isMessageIdName(name) && cell.parts.some(({ kind }) => kind === 'sequence')) return cell;
       if (!isMessageIdName(name) && own.some((id) => storedIds.has(id))) return cell;
-      note(event, field, 'id');
+
       return masked(cell);
     });
     return { event: { ...event, cells }, isSure: ids.some(({ leaf }) => leaf.field !== 'value.id') };
@@ -71,7 +68,19 @@ export function mergeCopies(
     ([first, ...copies]) =>
       first === undefined ? [] : [{ ...first.event, copies: first.isSure ? 1 : copies.length + 1 }],
   );
-  return [...rows, ...merged, ...mergeCalls(calls)];
+  return [...mergeOutboxRows(rows), ...merged, ...mergeCalls(calls)];
+}
+
+/** A service may answer a duplicate by putting the same event, with the same id, into its outbox again. */
+function mergeOutboxRows(rows: readonly Fact[]): Fact[] {
+  const groups = groupBy(rows, (row) => {
+    const cells = isOutboxName(row.entry.place.name)
+      ? row.cells.filter(({ leaf }) => !leaf.column?.isKey && !leaf.column?.sequence)
+      : [];
+    const isKeyTheId = row.cells.some(({ leaf }) => leaf.column?.isKey && isEventIdName(leaf.name));
+    return !isKeyTheId && cells.some(({ leaf }) => isEventIdName(leaf.name)) ? contentOf({ ...row, cells }) : row;
+  });
+  return [...groups.values()].flatMap((group) => group.slice(0, 1));
 }
 
 /** The fields that a consumer would know a copy by: the best named ones that the event has. */

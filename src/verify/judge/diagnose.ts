@@ -2,6 +2,7 @@ import type { State } from '../state.js';
 import { holdsMessages, isAttemptsLeaf } from './bookkeeping.js';
 import type { Diagnosis, Place } from './difference.js';
 import { type Entry, type Leaf, placeKey, rowEntry } from './entries.js';
+import { groupBy } from './groups.js';
 import type { Change, Mismatch } from './mismatches.js';
 import { isDeadLetterName, isFailure, isIdName, isOutboxName, isPayloadName, isStatusName } from './names.js';
 import { type Fact, idsOfCell } from './renaming.js';
@@ -25,6 +26,9 @@ const MANY_ATTEMPTS = 3;
 /** A diagnosis looks up each changed row in two states, so it reads only so many. */
 const MAX_CHANGED = 200;
 
+type ByPlace = ReadonlyMap<string, readonly Mismatch[]>;
+
+const placeOf = ({ fact }: Mismatch): string => placeKey(fact.entry.place);
 const isRow = ({ fact }: Mismatch): boolean => fact.entry.table !== null;
 
 /** Names the difference. A double effect comes first, so that no warning hides it. */
@@ -39,23 +43,27 @@ export function diagnose(evidence: Evidence): Diagnosis {
   const extra = mismatches.filter(
     ({ kind, fact }) => kind === 'extra' && !isDeadLetterName(fact.entry.place.name) && !isGivenUp(fact.entry),
   );
-  const phantoms = extra.filter(isPhantomIn(evidence));
+  const events = [...extra, ...mismatches.filter(({ kind }) => kind === 'changed')];
+  const phantoms = new Set(events.filter(isPhantomIn(evidence)));
+  const [lacking, surplus] = [missing, extra].map((each) => groupBy(each, placeOf)) as [ByPlace, ByPlace];
   const isTouched = ({ fact }: Mismatch) => touched.some((place) => placeKey(place) === placeKey(fact.entry.place));
   const isSurplus = (each: Mismatch) =>
-    !missing.some(({ fact }) => placeKey(fact.entry.place) === placeKey(each.fact.entry.place));
-  const copies = extra.filter((each) => each.kind === 'extra' && each.isCopy && !phantoms.includes(each));
+    (surplus.get(placeOf(each))?.length ?? 0) > (lacking.get(placeOf(each))?.length ?? 0);
+  const copies = extra.filter((each) => each.kind === 'extra' && each.isCopy && !phantoms.has(each) && isSurplus(each));
   if (has('further', true) || copies.length > 0) return { name: 'doubled' };
+
+  if (phantoms.size > 0) return { name: 'half-done', event: 'phantom' };
+  if (has('further', false) && missing.length === 0 && !has('short', true)) return { name: 'doubled' };
 
   const parking = parkingOf(evidence);
   if (parking !== undefined) return { name: 'parked', place: parking };
   if (mismatches.some(isRefusal)) return { name: 'different' };
-  if (phantoms.length > 0) return { name: 'half-done', event: 'phantom' };
 
   const lacksWork =
     missing.some((each) => isRow(each) && !isOutboxName(each.fact.entry.place.name)) || has('short', true);
   if (missing.some((each) => !isRow(each))) {
     const outboxes = touched.filter(({ kind, name }) => kind === 'table' && isOutboxName(name));
-    const isInOutbox = outboxes.some(({ name }) => !missing.some(({ fact }) => fact.entry.place.name === name));
+    const isInOutbox = outboxes.some(({ name }) => !lacking.has(`table ${name}`));
     const hasRows = touched.some(({ kind }) => kind === 'table') && !lacksWork && !has('short', false);
     return isInOutbox || hasRows ? { name: 'half-done', event: 'lost' } : { name: 'lost' };
   }
@@ -68,7 +76,7 @@ export function diagnose(evidence: Evidence): Diagnosis {
       ? { name: 'half-done', event: 'phantom' }
       : { name: 'lost' };
   }
-  if (has('further', false) || extra.some((each) => isTouched(each) && isSurplus(each))) return { name: 'doubled' };
+  if (extra.some((each) => isTouched(each) && isSurplus(each))) return { name: 'doubled' };
   if (
     extra.length > 0 &&
     !mismatches.some(isRow) &&
@@ -80,7 +88,7 @@ export function diagnose(evidence: Evidence): Diagnosis {
   return { name: 'different' };
 }
 
-/** An extra event that names a row which is not there, while the events of the clean run name rows that are. */
+/** An event that names a row which is not there, while the events of the clean run name rows that are. */
 function isPhantomIn({ expected, found }: Evidence): (mismatch: Mismatch) => boolean {
   const stored = (facts: readonly Fact[]) =>
     new Set(
@@ -100,7 +108,9 @@ function isPhantomIn({ expected, found }: Evidence): (mismatch: Mismatch) => boo
     entry.place.kind === 'topic' &&
     cells.some(
       (cell) =>
-        pointers.has(`${placeKey(entry.place)} ${cell.leaf.field}`) && !idsOfCell(cell).some((id) => theirs.has(id)),
+        pointers.has(`${placeKey(entry.place)} ${cell.leaf.field}`) &&
+        idsOfCell(cell).length > 0 &&
+        !idsOfCell(cell).some((id) => theirs.has(id)),
     );
 }
 

@@ -7,7 +7,7 @@ export interface Place {
 /** A row, a record or a call, as its fields: columns, or `key`, `value` and headers, or `request` and `body`. */
 export type Item = readonly (readonly [field: string, value: string | null])[];
 
-/** One way in which a state differs from the one without faults. Values are the real ones, not renamed. */
+/** One way in which a state differs from the one without faults. Values are the real ones; an expected id is the found state's. */
 export type Difference = { readonly place: Place } & (
   | { readonly kind: 'missing'; readonly item: Item }
   /** `isCopy`: the run without faults has such an item too, but fewer of them. */

@@ -11,13 +11,17 @@ export class Given {
   private readonly inputByName = new Set<string>();
   private readonly seeded = new Set<string>();
   private readonly instants = new Set<number>();
+  private readonly seconds = new Set([0]);
 
   constructor(texts: readonly string[], seed: Seed, now: number) {
     for (const { name, text } of texts.flatMap(leavesOfText)) {
       if (text === null) continue;
       this.inputByName.add(`${wordsOf(name).join('')} ${text}`);
       this.input.add(text);
-      for (const word of text.split(/[\s/?&=]+/)) this.input.add(word);
+      for (const word of text.split(/[\s/?&=]+/)) {
+        this.input.add(word);
+        if (word !== text) this.inputByName.add(` ${word}`);
+      }
       for (const token of scan(text)) {
         if (token.kind === 'id') this.input.add(token.id);
         const instant = token.kind === 'time' ? token.instant : token.kind === 'digits' ? epochOf(token.text) : null;
@@ -35,6 +39,7 @@ export class Given {
         }
       }
     }
+    for (const instant of this.instants) this.seconds.add(instant % 60_000);
   }
 
   has(text: string): boolean {
@@ -45,9 +50,14 @@ export class Given {
     return this.input.has(text);
   }
 
-  /** Whether the input has the value in a field of this name, in any style of writing. */
+  /** Whether the input has the value in a field of this name, in any style of writing. Outside JSON the name is empty. */
   isInputAs(name: string, text: string): boolean {
     return this.inputByName.has(`${wordsOf(name).join('')} ${text}`);
+  }
+
+  /** Whether the time is a whole number of minutes away from a given one, or from midnight. */
+  hasSecondOf(instant: number): boolean {
+    return this.seconds.has(instant % 60_000);
   }
 
   hasInstant(instant: number): boolean {

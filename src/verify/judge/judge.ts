@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { compareStrings } from '../../base/compare.js';
 import type { State, Table } from '../state.js';
-import { Bookkeeping } from './bookkeeping.js';
+import { Bookkeeping, tellsOfDuplicate } from './bookkeeping.js';
 import { isRead, mergeCopies } from './copies.js';
 import { diagnose } from './diagnose.js';
 import type { Diagnosis, Difference, Place, SetAside } from './difference.js';
@@ -9,11 +9,11 @@ import { type Entry, type Leaf, placeKey } from './entries.js';
 import { Given } from './given.js';
 import { groupBy } from './groups.js';
 import { IgnoreList } from './ignore.js';
-import { match } from './matching.js';
-import { differenceOf, type Mismatch, mismatchesOf } from './mismatches.js';
+import { type Matching, match } from './matching.js';
+import { counterpartsOf, differenceOf, type Mismatch, mismatchesOf } from './mismatches.js';
 import { type Fact, Renaming, shapeOf, whyOf } from './renaming.js';
 import { Seed } from './seed.js';
-import { renameSequences } from './sequences.js';
+import { compareWithSequences } from './sequences.js';
 
 export interface JudgeOptions {
   /** The checkpoints of each clean run; index 0 is before the first input. Empty before anything is learnt. */
@@ -30,12 +30,19 @@ export interface JudgeOptions {
 interface Comparison {
   readonly expected: readonly Fact[];
   readonly found: readonly Fact[];
+  readonly matching: Matching;
   readonly mismatches: readonly Mismatch[];
 }
 
 const KINDS: readonly Place['kind'][] = ['table', 'topic', 'stub'];
 const comparePlaces = (one: Place, other: Place): number =>
   KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind) || compareStrings(one.name, other.name);
+
+/** A row by its primary key; any other entry only equals itself. */
+function rowKey(entry: Entry): string | Entry {
+  const key = entry.leaves.filter(({ column }) => column?.isKey && column.sequence === null).map(({ text }) => text);
+  return key.length > 0 ? JSON.stringify([entry.place.name, key]) : entry;
+}
 
 /** Says whether a service has ended where it ends without a fault, and names the difference. */
 export class Judge {
@@ -66,6 +73,8 @@ export class Judge {
   compare(expected: State, found: State): Difference[] {
     const comparison = this.comparison(expected, found);
     const { mismatches } = comparison;
+    if (mismatches.length === 0) return [];
+    const counterparts = counterpartsOf(comparison.matching);
     const ofPlace = ({ entry }: Fact) => placeKey(entry.place);
     const facts = groupBy(comparison.expected, ofPlace);
     return [...groupBy(mismatches, ({ fact }) => ofPlace(fact))]
@@ -73,7 +82,9 @@ export class Judge {
         const table = expected.tables.find(({ name }) => key === `table ${name}`);
         const count = table?.rows.length ?? (facts.get(key) ?? []).reduce((sum, { copies }) => sum + copies, 0);
         const surplus = group.reduce((sum, { kind }) => sum + Number(kind === 'extra') - Number(kind === 'missing'), 0);
-        return group.map((mismatch) => differenceOf(mismatch, { found: count + surplus, expected: count }));
+        return group.map((mismatch) =>
+          differenceOf(mismatch, { found: count + surplus, expected: count }, counterparts),
+        );
       })
       .sort((one, other) => comparePlaces(one.place, other.place));
   }
@@ -83,7 +94,7 @@ export class Judge {
     this.origin ??= new Seed([state]);
     const counts = new Map<string, number>();
     const add = (entries: readonly Entry[], step: number) => {
-      const facts = mergeCopies(this.factsOf(entries), () => {}).filter((fact) => !isRead(fact));
+      const facts = mergeCopies(this.factsOf(entries)).filter((fact) => !isRead(fact));
       for (const shape of facts.map(shapeOf)) counts.set(shape, (counts.get(shape) ?? 0) + step);
     };
     add(this.origin.entries(state, [], this.isCompared), 1);
@@ -95,12 +106,14 @@ export class Judge {
   /** `before` is the checkpoint before the input that met the fault, from the same clean run as `expected`. */
   diagnose({ before, expected, found }: { before: State; expected: State; found: State }): Diagnosis {
     const run = this.runs.find((each) => each.includes(before));
-    const next = before === expected ? undefined : run?.[run.indexOf(before) + 1];
+    const next = run?.[run.indexOf(before) + 1];
     const changesUpTo = (after: State) => this.comparison(before, after).mismatches.map(({ fact }) => fact.entry.place);
     const after = next !== undefined && changesUpTo(next).length > 0 ? next : expected;
     const touched = [...new Map(changesUpTo(after).map((place) => [placeKey(place), place])).values()];
     const notes = this.seed.entries(found, [], this.isCompared).filter((entry) => this.bookkeeping.isNote(entry));
-    return diagnose({ ...this.comparison(expected, found), notes, before, after, touched });
+    // Half of a request that should have left nothing is named by what it lacks.
+    const whole = before === expected ? after : expected;
+    return diagnose({ ...this.comparison(whole, found), notes, before, after, touched });
   }
 
   /** All that any comparison so far has renamed or left out. */
@@ -122,14 +135,29 @@ export class Judge {
 
   private comparison(expectedState: State, foundState: State): Comparison {
     const states = [expectedState, foundState];
-    const sides = states.map((state) => this.factsOf(this.seed.entries(state, states, this.isCompared)));
-    const [expected = [], found = []] = renameSequences(sides, states, this.seed, this.given).map((facts) =>
-      mergeCopies(facts, ({ entry }, field, why) => this.note(entry.place, field, why)),
+    const entries = states.map((state) => this.seed.entries(state, states, this.isCompared));
+    const sides = entries.map((each) => this.factsOf(each));
+    // An inbox may note the duplicate in the row of the first delivery.
+    const noted = new Set(
+      entries[1]?.filter((entry) => this.bookkeeping.isNote(entry) && tellsOfDuplicate(entry)).map(rowKey),
     );
-    for (const { entry, cells } of expected) {
+    const known = { tables: expectedState.tables, seed: this.seed, given: this.given };
+    const comparison = compareWithSequences(sides, known, (renamed) => {
+      const [expected = [], found = []] = renamed.map(mergeCopies);
+      const matching = match(expected, found);
+      const mismatches = mismatchesOf(matching, expected).filter(
+        ({ kind, fact }) => kind !== 'missing' || !noted.has(rowKey(fact.entry)),
+      );
+      const cost = mismatches.reduce(
+        (sum, each) => sum + (each.kind === 'changed' ? each.changes : each.fact.entry.leaves).length,
+        0,
+      );
+      return { expected, found, matching, mismatches, cost };
+    });
+    for (const { entry, cells } of [...comparison.expected, ...comparison.found]) {
       for (const { leaf, parts } of cells) for (const part of parts) this.note(entry.place, leaf.field, whyOf(part));
     }
-    return { expected, found, mismatches: mismatchesOf(match(expected, found), expected) };
+    return comparison;
   }
 
   private readonly isCompared = (table: Table): boolean => {
@@ -144,7 +172,10 @@ export class Judge {
       const why = this.ignore.hasPlace(entry.place) ? 'ignored' : this.bookkeeping.isNote(entry) ? 'bookkeeping' : null;
       this.note(entry.place, null, why);
       if (why !== null) return [];
-      const leaves = entry.leaves.filter((leaf) => !this.isLeftOut(entry, leaf));
+      // A null is the same as no field, so that a field that is left out takes its object with it.
+      const leaves = entry.leaves.filter(
+        (leaf) => !this.isLeftOut(entry, leaf) && leaf.text !== null && leaf.text !== '{}',
+      );
       return [{ entry, cells: leaves.map((leaf) => ({ leaf, parts: this.renaming.partsOf(entry, leaf) })), copies: 1 }];
     });
   }

@@ -6,6 +6,8 @@ interface Node {
   readonly ids: readonly string[];
   /** Equal at index n if the facts look alike up to n steps along shared ids. */
   readonly colours: number[];
+  /** How many of its ids are not its own primary key. */
+  readonly dependence: number;
   partner: Node | null;
 }
 
@@ -52,7 +54,17 @@ export function match(expected: readonly Fact[], found: readonly Fact[]): Matchi
 function graphOf(facts: readonly Fact[]): Graph {
   const nodes = facts
     .toSorted((one, other) => other.copies - one.copies)
-    .map((fact): Node => ({ fact, ids: fact.cells.flatMap(idsOfCell), colours: [], partner: null }));
+    .map(
+      (fact): Node => ({
+        fact,
+        ids: fact.cells.flatMap(idsOfCell),
+        colours: [],
+        dependence:
+          fact.cells.filter(({ leaf }) => !leaf.column?.isKey).flatMap(idsOfCell).length +
+          Number(fact.entry.table === null),
+        partner: null,
+      }),
+    );
   const byId = new Map<string, Node[]>();
   for (const node of nodes) for (const id of new Set(node.ids)) addTo(byId, id, node);
   return { nodes, byId };
@@ -142,14 +154,17 @@ class Matcher {
     const theirs = classesOf(right);
     if (theirs.size === 0) return;
     const rivals = (nodes: readonly Node[]) => nodes.length + (theirs.get(nodes[0]?.colours[level])?.length ?? 0);
-    const isRow = (nodes: readonly Node[]) => Number(nodes[0]?.fact.entry.table !== null);
+    // A parent row comes before its children, which say too little to be told apart by themselves.
+    const weight = (nodes: readonly Node[]) => (level === 0 ? (nodes[0]?.dependence ?? 0) : 0);
     const classes = [...classesOf(left).values()].sort(
-      (one, other) => rivals(one) - rivals(other) || isRow(other) - isRow(one),
+      (one, other) => weight(one) - weight(other) || rivals(one) - rivals(other),
     );
     for (const nodes of classes) {
       const candidates = theirs.get(nodes[0]?.colours[level]) ?? [];
       const isSure = follow !== null || rivals(nodes) === 2;
       let first = 0;
+      if (level === 0 && follow !== null && nodes.length * candidates.length <= MAX_TRIES)
+        this.pairClosest(nodes, candidates, follow);
       for (const node of nodes) {
         if (node.partner !== null || !(isSure || node.ids.every((id) => this.forward.has(id)))) continue;
         while (candidates[first]?.partner) first++;
@@ -159,6 +174,25 @@ class Matcher {
         this.pair(node, other);
         follow?.();
       }
+    }
+  }
+
+  /** Pairs the facts whose neighbours differ least. */
+  private pairClosest(nodes: readonly Node[], candidates: readonly Node[], follow: () => void): void {
+    const around = ({ ids }: Node, { byId }: Graph) =>
+      ids.flatMap((id) => (byId.get(id) ?? []).slice(0, MAX_TRIES).map(({ colours }) => colours[0] ?? 0));
+    const pairs = nodes.flatMap((node) =>
+      candidates.map((other) => {
+        const counts = new Map<number, number>();
+        for (const shape of around(node, this.graphs[0])) counts.set(shape, (counts.get(shape) ?? 0) + 1);
+        for (const shape of around(other, this.graphs[1])) counts.set(shape, (counts.get(shape) ?? 0) - 1);
+        return { node, other, distance: [...counts.values()].reduce((sum, count) => sum + Math.abs(count), 0) };
+      }),
+    );
+    for (const { node, other } of pairs.sort((one, another) => one.distance - another.distance)) {
+      if (node.partner !== null || !this.fits(node, other)) continue;
+      this.pair(node, other);
+      follow();
     }
   }
 

@@ -56,7 +56,7 @@ export function mismatchesOf({ pairs, missing, extra, renames }: Matching, expec
       .slice(-MAX_TRIES)
       .filter((theirs) => unpaired.has(theirs))
       .map((theirs) => ({ theirs, changes: changesOf(ours, theirs, isSameCell) }))
-      .filter(({ changes }) => changes.length <= Math.max(1, ours.cells.length / 2) && !changes.some(isOtherKey))
+      .filter(({ changes }) => changes.length <= Math.max(1, ours.entry.leaves.length / 2) && !changes.some(isOtherKey))
       .sort((one, other) => one.changes.length - other.changes.length);
     if (!pairUp(ours, best?.theirs))
       for (let copy = 0; copy < ours.copies; copy++) mismatches.push({ kind: 'missing', fact: ours });
@@ -92,14 +92,35 @@ function changesOf(ours: Fact, theirs: Fact, isSame: (ours: Cell, theirs: Cell) 
   });
 }
 
-export function differenceOf(mismatch: Mismatch, count: Difference['count']): Difference {
+/** How the found state writes each id of the expected one. Two runs may both have an order 1, and mean different ones. */
+export function counterpartsOf({ pairs }: Matching): Map<string, string> {
+  const idsOf = ({ cells }: Fact) => cells.flatMap(({ parts }) => parts.filter(({ id }) => id !== null));
+  return new Map(
+    pairs.toReversed().flatMap(([ours, theirs]) => {
+      const texts = idsOf(theirs);
+      return idsOf(ours).map(
+        ({ id, text }, index) =>
+          [
+            id ?? '',
+            (texts[index]?.kind === 'sequence' ? texts[index].text.replace(/^0+/, '') : texts[index]?.text) ?? text,
+          ] as const,
+      );
+    }),
+  );
+}
+
+export function differenceOf(
+  mismatch: Mismatch,
+  count: Difference['count'],
+  counterparts: ReadonlyMap<string, string>,
+): Difference {
   const { place, item } = mismatch.fact.entry;
   if (mismatch.kind === 'missing') return { place, kind: 'missing', item, count };
   if (mismatch.kind === 'extra') return { place, kind: 'extra', item, isCopy: mismatch.isCopy, count };
   const fields = mismatch.changes.map(({ path, found, expected }) => ({
     field: path,
     found: found?.leaf.text ?? null,
-    expected: expected?.leaf.text ?? null,
+    expected: expected?.parts.map(({ id, text }) => counterparts.get(id ?? '') ?? text).join('') ?? null,
   }));
   return { place, kind: 'changed', item: identityOf(mismatch.fact, mismatch.changes), fields, count };
 }

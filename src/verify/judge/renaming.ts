@@ -3,7 +3,7 @@ import { type Entry, isBinary, type Leaf, placeKey } from './entries.js';
 import { DAY, type Given } from './given.js';
 import { addTo, isSameBag } from './groups.js';
 import { isAmountName, isIdName, isStatusName, isTimeName, isTokenName, named } from './names.js';
-import { epochOf, scan, type Token } from './scan.js';
+import { epochOf, scan, spellingOf, type Token } from './scan.js';
 
 /** A piece of a value. Two pieces are alike if their `shape` is; an `id` must also be renamed consistently. */
 export interface Part {
@@ -37,8 +37,7 @@ export const renamed = (kind: 'id' | 'sequence', text: string, id: string): Part
 });
 export const varying = (text: string): Part => ({ kind: 'varies', text, shape: `${MARK}any`, id: null });
 
-export const shapeOfCell = ({ leaf, parts }: Cell): string =>
-  leaf.text === null ? `${MARK}null` : parts.map(({ shape }) => shape).join('');
+export const shapeOfCell = ({ parts }: Cell): string => parts.map(({ shape }) => shape).join('');
 export const shapeOf = ({ entry, cells }: Fact): string =>
   `${placeKey(entry.place)}\n${cells.map((cell) => `${cell.leaf.path}${MARK}=${shapeOfCell(cell)}`).join('\n')}`;
 export const idsOfCell = ({ parts }: Cell): string[] => parts.flatMap(({ id }) => id ?? []);
@@ -47,7 +46,7 @@ export const whyOf = ({ kind }: Part): SetAside['why'] | null => (kind === 'text
 /** Longer than any verification and shorter than a day, and no usual lifetime of anything. */
 const SAME_MOMENT = 10.5 * 3_600_000;
 const isProcessName = named(
-  /(^|_)(worker|host(name)?|instance|node|pod|pid|thread|consumer|producer|publisher|relay|processor|member)(_(id|name))?$|_by$/,
+  /(^|_)(worker|host(name)?|instance|node|pod|pid|thread|consumer|producer|publisher|relay|processor|member|run|boot|app)(_(id|name))?$|_by$/,
 );
 const isRequestName = named(/^(x_)?(request|correlation)_?id$/);
 const isEnumWord = (word: string): boolean =>
@@ -88,6 +87,7 @@ export class Renaming {
       const hasId = first.some(({ parts }) => parts.some(({ id }) => id !== null));
       // One value for a whole run that is no row's key names the process, and changes with a restart.
       const isOfProcess =
+        !isIdName(leaf.name) &&
         all.every((each) => new Set(each.map(textOf)).size === 1) &&
         new Set(first.map(({ entry }) => JSON.stringify(entry.item))).size > 1 &&
         !texts.some((text) => keys.has(text));
@@ -112,18 +112,14 @@ export class Renaming {
       if (kind !== undefined && isBinary(text)) return [...word.parts.filter(({ id }) => id !== null), varying(text)];
       const isId = kind === 'id' || (word.parts[0]?.kind !== 'id' && this.idLengths.has(`${word.slot} ${text.length}`));
       if (kind === 'varies') return [varying(text)];
-      const parts = isId && !this.isGiven(word) ? [renamed('id', text, text)] : word.parts;
+      const parts =
+        isId && !this.given.has(text) && !this.given.has(spellingOf(text))
+          ? [renamed('id', text, spellingOf(text))]
+          : word.parts;
       return isIncidental && !leaf.column?.references
         ? parts.map((part) => (part.id === null ? part : varying(part.text)))
         : parts;
     });
-  }
-
-  private isGiven(word: Word): boolean {
-    return (
-      this.given.has(textOf(word)) ||
-      word.tokens.some((token) => token.kind === 'id' && this.given.has(token.id) && word.tokens.length === 1)
-    );
   }
 
   private wordsOf(entry: Entry, leaf: Leaf): Word[] {
@@ -135,35 +131,32 @@ export class Renaming {
       leaf,
       slot: `${field} ${index}/${words.length}`,
       tokens,
-      parts: tokens.map((token) => this.partOf(token, field, leaf)),
+      parts: tokens.map((token, at) => this.partOf(token, field, leaf, tokens[at - 1]?.text ?? '')),
     }));
   }
 
-  private partOf(token: Token, field: string, leaf: Leaf): Part {
+  private partOf(token: Token, field: string, leaf: Leaf, before: string): Part {
     const { text } = token;
     if (token.kind === 'time') return this.timePart(text, token.instant, token.isDate, field);
     if (token.kind === 'id') return this.given.has(token.id) ? literal(text) : renamed('id', text, token.id);
     if (token.kind === 'text' || isAmountName(leaf.name)) return literal(text);
-    if (text.length >= 8 && !this.given.has(text)) {
-      const instant = epochOf(text) ?? compactInstant(text);
-      const isRecent = instant !== null && Math.abs(instant - this.startedAt) < DAY * 1.6;
-      if (instant !== null && text.length === 8) {
-        if (isRecent) return this.timePart(text, instant, true, field);
-      } else if (instant !== null && (isTimeName(leaf.name) || isRecent)) {
-        // Two ids made of the clock may be equal by chance, so only a fine one is renamed as an id.
-        const isId =
-          !isTimeName(leaf.name) &&
-          /^\d{13,}$/.test(text) &&
-          (isIdName(leaf.name) || /\w[_-]\d{13}/.test(leaf.text ?? ''));
-        return isId
-          ? {
-              ...renamed('id', text, leaf.text?.match(new RegExp(`[A-Za-z_-]{0,20}${text}`))?.[0] ?? text),
-              ...(text.length < 16 && { id: null }),
-            }
-          : this.timePart(text, instant, false, field);
-      } else if (/^\d{15,}$/.test(text) && isIdName(leaf.name)) return renamed('id', text, text);
-    }
+    const long = text.length >= 8 && !this.given.has(text) ? this.longNumberPart(text, field, leaf, before) : null;
+    if (long !== null) return long;
     return /^\d+$/.test(text) ? { kind: 'integer', text, shape: text, id: null } : literal(text);
+  }
+
+  /** A time, a snowflake or the clock inside an id such as `order_1790000000000`; null for any other number. */
+  private longNumberPart(text: string, field: string, { name }: Leaf, before: string): Part | null {
+    const instant = epochOf(text) ?? compactInstant(text);
+    const isRecent = instant !== null && Math.abs(instant - this.startedAt) < 2 * DAY;
+    if (text.length === 8) return isRecent ? this.timePart(text, instant, true, field) : null;
+    const prefix = /[A-Za-z]{1,20}[_-]?$/.exec(before)?.[0] ?? '';
+    const isId = isIdName(name) || (prefix !== '' && !isTimeName(name));
+    if (isId && /^\d{15,}$/.test(text)) return renamed('id', text, text);
+    if (instant === null || !(isRecent || isTimeName(name))) return null;
+    if (!isId) return this.timePart(text, instant, false, field);
+    // Two ids of one second, or of one millisecond without a prefix, may be equal by chance.
+    return { ...renamed('id', text, prefix + text), ...((prefix === '' || text.length < 13) && { id: null }) };
   }
 
   /** Times are not told apart by equality, which is chance, but by their distance: in 30 days is not in 60 days. */
@@ -200,7 +193,9 @@ export class Renaming {
       return instants;
     });
     for (const [field, instants] of first ?? []) {
-      const isRound = instants.every((instant) => instant % 60_000 === 0 && Math.abs(instant - this.startedAt) > DAY);
+      const isRound = instants.every(
+        (instant) => this.given.hasSecondOf(instant) && Math.abs(instant - this.startedAt) > DAY,
+      );
       if (isRound && others.every((other) => isSameBag(other.get(field) ?? [], instants))) this.fixedTimes.add(field);
     }
   }
@@ -251,9 +246,8 @@ function kindOfVarying({ name, type, column, field }: Leaf, texts: readonly stri
   if (column?.sequence && field === column.name) return null;
   const isId = isIdName(name) || isTokenName(name);
   if (texts.every((text) => /^-?[\d.]+(e[+-]?\d+)?$/i.test(text))) {
-    if (!isIdName(name)) return 'varies';
-    if (texts.every((text) => text.length >= 6)) return 'id';
-    return column?.isKey || column?.references ? null : 'varies';
+    if (!isIdName(name) && !column?.references) return 'varies';
+    return texts.every((text) => text.length >= 6) ? 'id' : null;
   }
   if (texts.every(isEnumWord) && !(isId && texts.every((text) => text.length >= 6)) && !isProcessName(name))
     return null;

@@ -30,6 +30,8 @@ const FORMS = {
 const NAMES = Object.keys(FORMS) as (keyof typeof FORMS)[];
 const PATTERN = new RegExp(NAMES.map((name) => `(${FORMS[name]})`).join('|'), 'g');
 
+export const spellingOf = (id: string): string => id.replaceAll('-', '').toLowerCase();
+
 /** Splits a text into ids, times, numbers and the rest, by their form alone. */
 export function scan(text: string): Token[] {
   const tokens: Token[] = [];
@@ -47,7 +49,7 @@ export function scan(text: string): Token[] {
 function tokenOf(form: keyof typeof FORMS | undefined, text: string): Token {
   if (form === 'digits') return { kind: 'digits', text };
   if (form === 'uuid' || form === 'hex' || form === 'token') {
-    return { kind: 'id', text, id: text.replaceAll('-', '').toLowerCase() };
+    return { kind: 'id', text, id: spellingOf(text) };
   }
   if (form === 'clock') return { kind: 'time', text, instant: Number.NaN, isDate: false };
   const [date, clock] = form === 'compact' ? splitCompact(text) : [dateOf(form, text), clockOf(text)];

@@ -1,8 +1,9 @@
-import type { State, Table } from '../state.js';
+import type { Table } from '../state.js';
+import { holdsMessages } from './bookkeeping.js';
 import { placeKey } from './entries.js';
 import type { Given } from './given.js';
 import { addTo, isSameBag } from './groups.js';
-import { isIdName, isKindName, withoutSchema, wordsOf } from './names.js';
+import { isAmountName, isIdName, isKindName, withoutSchema, wordsOf } from './names.js';
 import { type Cell, type Fact, type Part, renamed, shapeOfCell } from './renaming.js';
 import type { Seed } from './seed.js';
 
@@ -11,6 +12,7 @@ interface Source {
   readonly table: string;
   readonly column: string;
   readonly isSure: boolean;
+  readonly holdsMessages: boolean;
   readonly seeded: ReadonlySet<string | null>;
   readonly ranks: readonly ReadonlyMap<string, number>[];
 }
@@ -19,7 +21,8 @@ interface Source {
 interface Slot {
   readonly fact: Fact;
   readonly cell: Cell;
-  readonly values: string[][];
+  readonly part: Part;
+  readonly values: readonly Set<string>[];
 }
 
 const plain = (digits: string): string => digits.replace(/^0+(?=\d)/, '');
@@ -30,40 +33,83 @@ const stemOf = (name: string): string =>
     .map(singular)
     .join('_');
 
+/** What the integers of a slot may be; null for what they say. */
+type Reading = Source | null;
+
+/** Above so many facts times open slots, only the likeliest reading of each slot is tried. */
+const MAX_SEARCHED = 8000;
+
+/** Values of an unknown sequence, which are renamed within their slot only. */
+const ownSource = (slot: string): Source => ({
+  table: slot,
+  column: '',
+  isSure: false,
+  holdsMessages: false,
+  seeded: new Set(),
+  ranks: [],
+});
+
 /**
- * Renames the integers that come from sequences. Small numbers are equal by chance all the time, and the clean runs
- * cannot tell `key: 1` from the input's 1 or from another table's 1. So a field keeps every source that fits the
- * expected state, and takes the first that also fits the found one.
+ * Renames the integers that come from sequences, and returns the result of `compare` with the least `cost`. Small
+ * numbers are equal by chance all the time, and a clean run cannot tell `key: 1` from the input's 1 or from another
+ * table's 1. So a field keeps every reading that fits the expected state, and the found state picks among them.
  */
-export function renameSequences(
+export function compareWithSequences<T extends { readonly cost: number }>(
   sides: readonly (readonly Fact[])[],
-  states: readonly State[],
-  seed: Seed,
-  given: Given,
-): Fact[][] {
+  { tables, seed, given }: { tables: readonly Table[]; seed: Seed; given: Given },
+  compare: (sides: readonly (readonly Fact[])[]) => T,
+): T {
   const slots = new Map<string, Slot>();
   for (const [side, facts] of sides.entries()) {
     for (const fact of facts) {
       mapIntegers(fact, (part, key, cell) => {
-        const slot = slots.get(key) ?? { fact, cell, values: sides.map(() => []) };
+        const slot = slots.get(key) ?? { fact, cell, part, values: sides.map(() => new Set<string>()) };
         slots.set(key, slot);
-        slot.values[side]?.push(plain(part.text));
+        slot.values[side]?.add(plain(part.text));
         return part;
       });
     }
   }
-  const sources = sourcesOf(sides, states[0]?.tables ?? [], seed, given);
-  const chosen = new Map([...slots].map(([key, slot]) => [key, choose(key, slot, sources, given)]));
-  return sides.map((facts) =>
-    facts.map((fact) =>
-      mapIntegers(fact, (part, key) => {
-        const source = chosen.get(key);
-        const value = plain(part.text);
-        if (!source || source.seeded.has(value) || value === '0') return part;
-        return renamed('sequence', part.text, `${source.table} ${source.column} ${value}`);
-      }),
-    ),
+  const sources = sourcesOf(sides, tables, seed, given);
+  const readings = [...slots].map(([key, slot]) => ({ key, slot, all: readingsOf(key, slot, sources, given) }));
+  const chosen = new Map(
+    readings.map(({ key, slot, all }) => [
+      key,
+      all[
+        Math.max(
+          0,
+          all.findIndex((each) => keepsRanks(slot, each)),
+        )
+      ],
+    ]),
   );
+  const rename = (part: Part, key: string): Part => {
+    const source = chosen.get(key);
+    const value = plain(part.text);
+    if (!source || source.seeded.has(value) || value === '0') return part;
+    return renamed('sequence', part.text, `${source.table} ${source.column} ${value}`);
+  };
+  const attempt = () => compare(sides.map((facts) => facts.map((fact) => mapIntegers(fact, rename))));
+  const first = attempt();
+  const open = readings.filter(({ all }) => all.length > 1);
+  if (first.cost === 0 || open.length === 0 || sides.flat().length * open.length > MAX_SEARCHED) return first;
+
+  // With all other slots read in the loosest way, a wrong reading of one slot shows by itself.
+  for (const { key } of open) chosen.set(key, ownSource(key));
+  let best = attempt();
+  for (const { key, all } of open) {
+    const tried: { reading: Reading; result: T }[] = [];
+    for (const reading of all) {
+      chosen.set(key, reading);
+      const result = attempt();
+      tried.push({ reading, result });
+      if (result.cost <= best.cost) break;
+    }
+    const { reading, result } = tried.reduce((one, other) => (other.result.cost < one.result.cost ? other : one));
+    chosen.set(key, reading);
+    best = result;
+  }
+  return best.cost <= first.cost ? best : first;
 }
 
 function mapIntegers(fact: Fact, map: (part: Part, slot: string, cell: Cell) => Part): Fact {
@@ -117,55 +163,87 @@ function sourcesOf(sides: readonly (readonly Fact[])[], tables: readonly Table[]
         (Number(expected[0]) !== seeded.size + 1 ||
           (column.name !== 'id' && given.isInputAs(column.name, expected[0] ?? '')));
       if (column.sequence === null && isFromInput) return [];
-      return [{ table: table.name, column: column.name, isSure: column.sequence !== null || !isGiven, seeded, ranks }];
+      return [
+        {
+          table: table.name,
+          column: column.name,
+          isSure: column.sequence !== null || !isGiven,
+          holdsMessages: holdsMessages(table),
+          seeded,
+          ranks,
+        },
+      ];
     }),
   );
 }
 
-function choose(key: string, { fact, cell, values }: Slot, sources: readonly Source[], given: Given): Source | null {
-  const { leaf } = cell;
-  const { place } = fact.entry;
-  const [expected = [], found = expected] = values;
-  const isColumn = leaf.field === leaf.column?.name;
-  const target = isColumn ? (leaf.column?.references ?? { table: place.name, column: leaf.name }) : null;
-  const declared = sources.find(({ table, column }) => table === target?.table && column === target.column);
-  const isWhole = cell.parts.length === 1;
-  const stem = stemOf(leaf.name);
-  const byName = sources.filter(({ table }) => stem !== '' && `_${stem}`.endsWith(`_${stemOf(withoutSchema(table))}`));
-  const isNamed =
-    isIdName(leaf.name) || leaf.field === 'value' || byName.some(({ table }) => stemOf(withoutSchema(table)) === stem);
-  const isReference = isColumn && Boolean(leaf.column?.references);
-  // A key that refers to another table without a constraint follows that table.
-  if (declared?.isSure && (leaf.column?.sequence || isReference || byName.every((each) => each === declared)))
-    return declared;
-  if (!declared && !isNamed && !isReference && (isWhole || leaf.type === 'number')) return null;
-  const isGivenHere = expected.length > 0 && expected.every((value) => given.isInputAs(leaf.name, value));
-  if (isWhole && isGivenHere && stem !== '' && byName.length === 0 && !declared) return null;
+const ranksIn = ({ values }: Slot, source: Source, side: number) =>
+  [...(values[side] ?? [])].map(
+    (value) => source.ranks[side]?.get(value) ?? (source.seeded.has(value) || value === '0' ? `=${value}` : -1),
+  );
 
-  const ranksIn = (source: Source, side: number) =>
-    [...new Set(values[side])].map(
-      (value) => source.ranks[side]?.get(value) ?? (source.seeded.has(value) ? `=${value}` : -1),
-    );
-  const holds = (source: Source, side: number) => !ranksIn(source, side).includes(-1);
-  const named = byName.filter((source) => holds(source, 0));
-  const fitting = isWhole && named.length > 0 ? named : sources.filter((source) => holds(source, 0));
-  const isUnchanged = isSameBag([...new Set(expected)], [...new Set(found)]);
-  const mayBeLiteral = !isWhole || expected.every((value) => given.isInput(value));
-  const agreeing = fitting.filter((source) => isSameBag(ranksIn(source, 0), ranksIn(source, 1)));
-  if (isUnchanged && mayBeLiteral && !(named[0]?.isSure && agreeing.includes(named[0]))) return null;
-  if (agreeing[0] !== undefined && expected.length > 0) return agreeing[0];
-  if (isWhole && named[0]?.isSure && !isGivenHere) return named[0];
-  if (isUnchanged || found.every((value) => given.isInput(value) || (!isWhole && expected.includes(value)))) {
-    if (isUnchanged || mayBeLiteral) return null;
-  }
+/** Whether the slot has, say, the first and the third value of the source in both states. */
+function keepsRanks(slot: Slot, reading: Reading): boolean {
+  if (reading === null) return isSameBag([...(slot.values[0] ?? [])], [...(slot.values[1] ?? [])]);
+  return isSameBag(ranksIn(slot, reading, 0), ranksIn(slot, reading, 1));
+}
+
+/** The likeliest comes first. A number that is not named like an id or a table is never renamed. */
+function readingsOf(key: string, slot: Slot, sources: readonly Source[], given: Given): Reading[] {
+  const { leaf, parts } = slot.cell;
+  const { place } = slot.fact.entry;
+  const expected = [...(slot.values[0] ?? [])];
+  const column = leaf.field === leaf.column?.name ? leaf.column : null;
+  const target = column && (column.references ?? { table: place.name, column: column.name });
+  const declared = sources.find((source) => source.table === target?.table && source.column === target.column);
+  if (declared && (column?.sequence || column?.references)) return [declared];
+
+  const stem = stemOf(leaf.name);
+  const stemOfTable = ({ table }: Source) => stemOf(withoutSchema(table));
+  const fitting = sources.filter((source) => !ranksIn(slot, source, 0).includes(-1));
+  const named = fitting.filter((source) => stem !== '' && `_${stem}`.endsWith(`_${stemOfTable(source)}`));
+  if (declared) return [...named.filter((each) => each !== declared), ...(declared.isSure ? [] : [null]), declared];
+
+  const isId =
+    isIdName(leaf.name) ||
+    leaf.field === 'value' ||
+    Boolean(column?.references) ||
+    named.some((each) => stemOfTable(each) === stem);
+  const isOwnId =
+    place.kind !== 'table' && isId && /^(|x|ce|event|message|msg|outbox)$/.test(stem) && leaf.field !== 'key';
   // The row that gave the value may be gone, as in an outbox that deletes what it has sent.
   const isDrained = sources.some(
-    ({ ranks, seeded }) => seeded.size === 0 && (ranks[0]?.size ?? 0) < new Set(expected).size,
+    (source) => source.holdsMessages && !/inbox|processed/i.test(source.table) && (source.ranks[0]?.size ?? 0) === 0,
   );
-  const mayBeFree =
-    isNamed && (isDrained || (place.kind !== 'table' && fitting.length === 0)) && (isWhole || isIdName(leaf.name));
-  const holding = fitting.find((source) => holds(source, 1));
-  const free = { table: key, column: '', isSure: false, seeded: new Set<string>(), ranks: [] };
-  if (mayBeFree && new Set(expected).size === new Set(found).size) return free;
-  return holding ?? (isNamed ? fitting[0] : undefined) ?? (mayBeFree ? free : null);
+  const own =
+    isId && (isDrained || isOwnId || (place.kind !== 'table' && fitting.length === 0)) ? [ownSource(key)] : [];
+  if (parts.length > 1) {
+    const wordBefore =
+      wordsOf(
+        parts
+          .slice(0, parts.indexOf(slot.part))
+          .map(({ text }) => text)
+          .join('')
+          .slice(-40),
+      ).at(-1) ?? '';
+    return leaf.type === 'number' || isAmountName(wordBefore) ? [null] : [null, ...fitting, ...own];
+  }
+  if (!isId) return [null];
+
+  const isGivenAs = (...names: string[]) =>
+    expected.length > 0 && expected.every((value) => names.some((name) => given.isInputAs(name, value)));
+  // The input's `id` may come out as `orderId`, but its `quantity` does not.
+  if (named.length > 0 && !isOwnId) return isGivenAs('', 'id', stem, leaf.name) ? [...named, null] : named;
+  const isGiven = expected.length > 0 && expected.every((value) => given.isInput(value));
+  if (isGiven && fitting.length === 0 && !expected.includes('1')) return [null];
+  if (isGivenAs(leaf.name) && stem !== '' && !isOwnId) return [null];
+  const isEventId = isOwnId && (stem !== '' || leaf.field.startsWith('headers.'));
+  const likely = fitting.filter((source) => source.holdsMessages || !(isEventId || isDrained));
+  likely.sort((one, other) => Number(other.holdsMessages) - Number(one.holdsMessages));
+  return [
+    ...likely,
+    ...(isGiven || (fitting.length === 0 && own.length === 0) ? [null] : []),
+    ...own,
+    ...(likely.length === 0 && !isGiven ? fitting : []),
+  ];
 }

@@ -1,0 +1,110 @@
+import { describe, expect, it } from 'vitest';
+import { call, event, hex, iso, judgeOf, state, table, uuid } from './states.js';
+
+describe('an event that is sent again', () => {
+  type Send = (order: string, send: number) => ReturnType<typeof event>;
+  const again = (send: Send) => {
+    const end = (run: number, ...sends: number[]) =>
+      state(table('orders: id uuid key', [uuid(run)]), ...sends.map((each) => send(uuid(run), each)));
+    return judgeOf((run) => end(run, run)).lines(end(3, 4, 5));
+  };
+  const fresh = (send: number) => uuid(100 + send);
+
+  it.each<[string, Send]>([
+    ['unchanged', (order) => event('out', order, { order })],
+    ['unchanged, without any id', () => event('out', 'anna', { amount: 30 })],
+    ['with a new time', (order, send) => event('out', null, { order, at: iso(send) })],
+    ['with a new time of sending, without any id', (_, send) => event('out', null, { amount: 30, sentAt: iso(send) })],
+    [
+      'with a new attempt',
+      (order, send) =>
+        event('out', null, { eventId: order, attempt: send > 4 ? 2 : 1 }, send > 4 ? { 'x-retry-count': 1 } : {}),
+    ],
+    [
+      'with a new trace',
+      (order, send) =>
+        event(
+          'out',
+          null,
+          { order },
+          { traceparent: `00-${hex(send, 32)}-${hex(send, 16)}-01`, 'X-Request-Id': fresh(send) },
+        ),
+    ],
+    [
+      'with a transport id in a header',
+      (order, send) => event('out', null, { event_id: order }, { 'message-id': fresh(send) }),
+    ],
+    ['with a random key', (order, send) => event('out', fresh(send), { order }, { ce_id: `${order}:1` })],
+    [
+      'with a transport id beside its own',
+      (order, send) => event('out', null, { id: 'e1', order }, { _watermill_message_uuid: fresh(send) }),
+    ],
+  ])('counts once %s', (_how, send) => {
+    expect(again(send)).toEqual([]);
+  });
+
+  it.each<[string, Send]>([
+    ['a new id in the value', (order, send) => event('out', order, { eventId: fresh(send), order })],
+    ['a new id in a header', (order, send) => event('out', order, { order }, { id: fresh(send) })],
+    ['a new id in the key', (order, send) => event('out', fresh(send), { order })],
+    ["a new id beside the order's", (order, send) => event('out', null, { id: order }, { message_id: fresh(send) })],
+    ['a new time and no id', (_, send) => event('out', 'anna', { amount: 30, at: iso(send) })],
+  ])('is doubled with %s', (_how, send) => {
+    expect(again(send)).toEqual(['out copy']);
+  });
+
+  it('differs if the same id has other content', () => {
+    const paid = (balance: number) => event('out', null, { eventId: 'e1', balance });
+    expect(judgeOf(() => state(paid(70))).lines(state(paid(70), paid(40)))).toEqual(['out extra']);
+  });
+
+  it('does not make up for the second of two equal events', () => {
+    const ticks = (count: number) => state(...Array.from({ length: count }, () => event('out', null, 'tick')));
+    const { lines } = judgeOf(() => ticks(2));
+    expect([0, 1, 2, 3].map((count) => lines(ticks(count)))).toEqual([
+      ['out missing', 'out missing'],
+      ['out missing'],
+      [],
+      [],
+    ]);
+  });
+
+  it('may come from a second outbox row', () => {
+    const outbox = (...ids: string[]) =>
+      state(table('outbox: id serial key, payload jsonb', ...ids.map((eventId, n) => [n + 1, { eventId }])));
+    const { lines } = judgeOf((run) => outbox(uuid(run)));
+    expect([lines(outbox(uuid(3), uuid(3))), lines(outbox(uuid(3), uuid(4)))]).toEqual([[], ['outbox copy']]);
+  });
+});
+
+describe('an outside call that is made again', () => {
+  const form = { 'content-type': 'application/x-www-form-urlencoded' };
+
+  it.each<[string, (send: number) => ReturnType<typeof call>, string[]]>([
+    ['a POST', () => call('POST /charges', { amount: 30 }), ['bank copy']],
+    ['a PATCH', () => call('PATCH /accounts/a1', { add: 30 }), ['bank copy']],
+    ['a POST with the same request id', () => call('POST /charges', '', { 'x-request-id': 'r1' }), ['bank copy']],
+    ['a new key', (send) => call('POST /charges', '', { 'idempotency-key': uuid(send) }), ['bank copy']],
+    [
+      'the same key',
+      (send) => call('POST /charges', { at: iso(send) }, { 'idempotency-key': 'e1', date: iso(send) }),
+      [],
+    ],
+    ['the same key in the body', (send) => call('POST /charges', { idempotenceKey: 'e1', ref: uuid(send) }), []],
+    ['the same key in a form', () => call('POST /charges', 'amount=30&idempotency_key=e1', form), []],
+    ['the same key in the query', () => call('POST /charges?idempotencyKey=e1'), []],
+    ['a GET', (send) => call(`GET /rates?nonce=${uuid(send)}`), []],
+    ['a login', () => call('POST /oauth/token', 'grant_type=client_credentials', form), []],
+    ['a PUT', (send) => call('PUT /orders/o1', { paid: true, at: iso(send) }), []],
+    ['a PUT to a new address', (send) => call(`PUT /orders/${uuid(send)}`), ['bank copy']],
+    ['a DELETE', () => call('DELETE /holds/h1'), []],
+  ])('%s', (_how, send, differences) => {
+    expect(judgeOf((run) => state(send(run))).lines(state(send(3), send(4)))).toEqual(differences);
+  });
+
+  it('must not undo a later PUT', () => {
+    const puts = (...statuses: string[]) => state(...statuses.map((status) => call('PUT /orders/o1', { status })));
+    const { lines } = judgeOf(() => puts('new', 'paid'));
+    expect([lines(puts('new', 'paid', 'new', 'paid')), lines(puts('new', 'paid', 'new'))]).toEqual([[], ['bank copy']]);
+  });
+});

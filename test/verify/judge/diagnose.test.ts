@@ -1,0 +1,162 @@
+import { describe, expect, it } from 'vitest';
+import { Judge } from '../../../src/verify/judge/judge.js';
+import { call, event, judgeOf, NOW, stamp, state, table, uuid } from './states.js';
+
+describe('a consumer that reserves stock', () => {
+  const stock = (marks: string[], reserved: number | null, run = 3) =>
+    state(
+      table('processed_events: event_id key, created_at timestamptz', ...marks.map((id) => [id, stamp(run)])),
+      table('stocks: product key, reserved int8', ...(reserved === null ? [] : [['tea', reserved]])),
+    );
+  const runs = [1, 2].map((run) => [stock([], null), stock(['e1'], 2, run), stock(['e1', 'e2'], 5, run)]);
+  const given = ['{"ID":"e1","Product":"tea","Amount":2}', '{"ID":"e2","Product":"tea","Amount":3}'];
+  const judge = new Judge({ runs, given, ignore: [], background: [], clock: () => NOW });
+  const [start, first, second] = runs[0]!;
+
+  it.each([
+    ['the first input twice', start, first, stock(['e1'], 4), 'doubled'],
+    ['the first input twice, and a later one', start, second, stock(['e1', 'e2'], 7), 'doubled'],
+    ['the second input twice', first, second, stock(['e1', 'e2'], 8), 'doubled'],
+    ['a marker without its row', start, first, stock(['e1'], null), 'lost'],
+    ['a marker without its work, and a later input', start, second, stock(['e1', 'e2'], 3), 'lost'],
+    ['a number that stayed', first, second, stock(['e1', 'e2'], 2), 'lost'],
+    ['nothing of the input', start, first, stock([], null), 'lost'],
+    ['only the later input', start, second, stock(['e2'], 3), 'lost'],
+  ])('%s', (_title, before, expected, found, name) => {
+    expect(judge.diagnose({ before: before!, expected: expected!, found })).toEqual({ name });
+  });
+
+  it('shows the number that differs, by the key of its row', () => {
+    expect(judge.compare(second!, stock(['e2'], 3))).toEqual([
+      {
+        place: { kind: 'table', name: 'processed_events' },
+        kind: 'missing',
+        item: [
+          ['event_id', 'e1'],
+          ['created_at', stamp(1)],
+        ],
+        count: { found: 1, expected: 2 },
+      },
+      {
+        place: { kind: 'table', name: 'stocks' },
+        kind: 'changed',
+        item: [['product', 'tea']],
+        fields: [{ field: 'reserved', found: '3', expected: '5' }],
+        count: { found: 1, expected: 1 },
+      },
+    ]);
+  });
+});
+
+describe('a service that writes an order and sends an event', () => {
+  const orders = (...ids: number[]) =>
+    table('orders: id uuid key, customer, created_at timestamptz', ...ids.map((id) => [uuid(id), 'anna', stamp(id)]));
+  const placed = (order: number, id: number) =>
+    event('out', null, { order: uuid(order), customer: 'anna' }, { _watermill_message_uuid: uuid(100 + id) });
+  const { lines, name, judge, before } = judgeOf((run) => state(orders(run), placed(run, run)), {
+    given: ['customer=anna'],
+  });
+
+  it.each([
+    ['a row without its event', state(orders(3)), ['out missing'], 'half-done lost'],
+    ['an event without its row', state(orders(), placed(3, 3)), ['orders missing'], 'half-done phantom'],
+    ['a phantom, and then the retry', state(orders(4), placed(3, 3), placed(4, 4)), ['out copy'], 'half-done phantom'],
+    ['a new id for each send', state(orders(3), placed(3, 3), placed(3, 4)), ['out copy'], 'doubled'],
+    ['two orders', state(orders(3, 4), placed(3, 3), placed(4, 4)), ['orders copy', 'out copy'], 'doubled'],
+    ['nothing', state(orders()), ['orders missing', 'out missing'], 'lost'],
+    [
+      'an event of another order',
+      state(orders(3), placed(4, 3)),
+      [`out value.order ${uuid(4)}, not ${uuid(3)}`],
+      'half-done phantom',
+    ],
+  ])('%s', (_title, found, differences, diagnosis) => {
+    expect([lines(found), name(found)]).toEqual([differences, diagnosis]);
+  });
+
+  it('takes a copy with the same id', () => {
+    expect(lines(state(orders(3), placed(3, 3), placed(3, 3)))).toEqual([]);
+  });
+
+  it('names half of a request also where nothing was expected', () => {
+    const nameOf = (found: typeof before) => judge.diagnose({ before, expected: before, found });
+    expect([nameOf(state(orders(), placed(3, 3))), nameOf(state(orders(3)))]).toEqual([
+      { name: 'half-done', event: 'phantom' },
+      { name: 'half-done', event: 'lost' },
+    ]);
+  });
+});
+
+describe('a payment service with an inbox and an outbox', () => {
+  const accounts = (balance: number) => table('accounts: id key, balance numeric', ['a1', balance], ['a2', 100]);
+  const inbox = (status: string, attempts = 1) =>
+    table('inbox: id key, payload jsonb, status, attempts int4', ['e1', { amount: 30 }, status, attempts]);
+  const payments = (ids: number[], status = 'PAID') =>
+    table('payments: id uuid key, amount numeric, status', ...ids.map((id) => [uuid(id), 30, status]));
+  const outbox = (ids: number[], status = 'SENT', attempts = 0) =>
+    table(
+      'outbox: id serial key, payload jsonb, status, attempts int4',
+      ...ids.map((id) => [id, { payment: uuid(id) }, status, attempts]),
+    );
+  const paid = (id: number) => event('paid', 'a1', { payment: uuid(id) });
+  const empty = { ...inbox(''), rows: [] };
+  const start = state(accounts(100), empty, payments([]), outbox([]));
+  const done = (id: number) => [accounts(70), inbox('DONE'), payments([id])];
+  const { name } = judgeOf((run) => state(...done(run), outbox([run]), paid(run)), {
+    start,
+    given: ['{"id":"e1","account":"a1","amount":30}'],
+  });
+  const dead = event('orders.DLT', 'a1', { id: 'e1', amount: 30 });
+
+  it.each([
+    ['a double debit', [accounts(40), inbox('DONE'), payments([3, 4]), outbox([3, 4]), paid(3), paid(4)], 'doubled'],
+    ['only the balance twice', [accounts(40), inbox('DONE'), payments([3]), outbox([3]), paid(3)], 'doubled'],
+    [
+      'a double debit and a dead letter',
+      [accounts(40), inbox('DONE'), payments([3]), outbox([3]), paid(3), dead],
+      'doubled',
+    ],
+    ['a marker alone', [accounts(100), inbox('DONE'), payments([]), outbox([])], 'lost'],
+    ['an inbox row that stays claimed', [accounts(100), inbox('PROCESSING'), payments([]), outbox([])], 'lost'],
+    ['a relay that marks first', [...done(3), outbox([3])], 'half-done lost'],
+    ['an outbox row that stays claimed', [...done(3), outbox([3], 'SENDING')], 'half-done lost'],
+    ['an outbox in another transaction', [...done(3), outbox([])], 'half-done lost'],
+    ['a failed outbox row', [...done(3), outbox([3], 'FAILED', 5)], 'parked outbox'],
+    ['an outbox row past its attempts', [...done(3), outbox([3], 'NEW', 5)], 'parked outbox'],
+    ['a sent row after many attempts, without its event', [...done(3), outbox([3], 'SENT', 5)], 'half-done lost'],
+    ['a dead inbox row', [accounts(100), inbox('dead', 5), payments([]), outbox([])], 'parked inbox'],
+    ['a dead letter', [...start.tables, dead], 'parked orders.DLT'],
+
+    [
+      'a payment refused because of the error',
+      [accounts(100), inbox('DONE'), payments([3], 'FAILED'), outbox([3]), paid(3)],
+      'different',
+    ],
+  ])('%s', (_title, parts, diagnosis) => {
+    expect(name(state(...parts))).toBe(diagnosis);
+  });
+});
+
+describe('later inputs', () => {
+  it('do not turn a lost debit into a double deposit', () => {
+    const account = (balance: number) => state(table('accounts: id key, balance int8', ['a1', balance]));
+    const run = [account(100), account(70), account(570)];
+    const judge = new Judge({ runs: [run, run], given: [], ignore: [], background: [] });
+    const nameOf = (balance: number) => judge.diagnose({ before: run[0]!, expected: run[2]!, found: account(balance) });
+    expect([nameOf(600), nameOf(540)]).toEqual([{ name: 'lost' }, { name: 'doubled' }]);
+  });
+});
+
+describe('a service that calls a bank', () => {
+  const marker = table('processed: id key', ['e1']);
+  const charge = call('POST /charges', { amount: 30 });
+  const { name } = judgeOf(() => state(marker, charge));
+
+  it.each([
+    [state(marker), 'half-done lost'],
+    [state({ ...marker, rows: [] }), 'lost'],
+    [state(marker, charge, charge), 'doubled'],
+  ])('%#', (found, diagnosis) => {
+    expect(name(found)).toBe(diagnosis);
+  });
+});

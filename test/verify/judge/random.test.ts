@@ -1,0 +1,85 @@
+import { describe, expect, it } from 'vitest';
+import { Judge } from '../../../src/verify/judge/judge.js';
+import { FAULTS, type Fault, shop } from './model.js';
+import { event, lineOf, NOW, stamp, state, table, uuid } from './states.js';
+
+const SEEDS = 25;
+const seeds = Array.from({ length: SEEDS }, (_, seed) => seed);
+const options = { ignore: [], background: [], clock: () => NOW };
+
+const NAMES: Record<Fault, string[]> = {
+  twice: ['doubled'],
+  'debit twice': ['doubled'],
+  'marker alone': ['lost'],
+  skipped: ['lost'],
+  'event lost': ['half-done lost'],
+  'new event id': ['doubled'],
+  phantom: ['half-done phantom'],
+  'call twice': ['doubled'],
+  'other order': ['half-done phantom'],
+  'item lost': ['lost', 'half-done phantom'],
+};
+
+describe('random services', () => {
+  const shops = seeds.map((seed) => {
+    const made = shop(seed);
+    return { seed, ...made, judge: new Judge({ runs: made.runs, given: made.given, ...options }) };
+  });
+
+  it('raise no alarm after new ids, shifted sequences and times, copies, retries and another order', () => {
+    const alarms = shops.flatMap(({ seed, design, judge, runs, play }) =>
+      runs[0]!.flatMap((expected, count) =>
+        [runs[1]![count]!, play(3, count, true), play(4, count, true)].flatMap((found) => {
+          const lines = judge.compare(expected, found).map(lineOf);
+          return lines.length === 0 ? [] : [JSON.stringify({ seed, count, lines, design })];
+        }),
+      ),
+    );
+    expect(alarms.slice(0, 5)).toEqual([]);
+  });
+
+  it.each(FAULTS)('show one real fault among all that, in few lines and by its name: %s', (kind) => {
+    const mistakes = shops.flatMap(({ seed, design, judge, runs, play, inputs, random }) => {
+      const at = random(inputs.length);
+      const count = at + 1 + random(inputs.length - at);
+      const [before, expected] = [runs[0]![at]!, runs[0]![count]!];
+      const found = play(5, count, true, { kind, at });
+      const lines = judge.compare(expected, found).map(lineOf);
+      const name = Object.values(judge.diagnose({ before, expected, found })).join(' ');
+      // One input writes at most eight rows, events and calls.
+      const isRight = lines.length >= 1 && lines.length <= 8 && NAMES[kind].includes(name);
+      return isRight ? [] : [JSON.stringify({ seed, at, count, name, lines, design })];
+    });
+    expect(mistakes.slice(0, 5)).toEqual([]);
+  });
+});
+
+describe('a large state', () => {
+  it('has its one changed row found among 100,000 seed rows', () => {
+    const seed = table('accounts: id uuid key, balance int8, created_at timestamptz');
+    const rows = Array.from({ length: 100_000 }, (_, n) => [uuid(n), '100', stamp(0)]);
+    const end = (balance: number) => state({ ...seed, rows: rows.with(777, [uuid(777), String(balance), stamp(0)]) });
+    const runs = [1, 2].map(() => [end(100), end(70)]);
+    const judge = new Judge({ runs, given: [], ...options });
+    expect(judge.compare(runs[0]![1]!, end(40)).map(lineOf)).toEqual(['accounts balance 40, not 70']);
+    expect(judge.fingerprint(end(70))).toBe(judge.fingerprint(runs[0]![1]!));
+  });
+
+  it('has its one lost event found among 1,000 equal orders of one new customer', () => {
+    const end = (run: number, lost = -1) => {
+      const ids = Array.from({ length: 1000 }, (_, n) => uuid(run * 10_000 + n + 1));
+      return state(
+        table('orders: id uuid key, customer uuid', ...ids.map((id) => [id, uuid(run * 10_000)])),
+        ...ids
+          .filter((_, n) => n !== lost)
+          .map((id) => event('out', uuid(run * 10_000), { id }))
+          .reverse(),
+      );
+    };
+    const judge = new Judge({ runs: [], given: [], ...options });
+    expect([end(2), end(2, 500)].map((found) => judge.compare(end(1), found).map(lineOf))).toEqual([
+      [],
+      ['out missing'],
+    ]);
+  });
+});

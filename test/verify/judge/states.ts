@@ -1,0 +1,103 @@
+import type { LogRecord } from '../../../src/model/record.js';
+import type { Difference } from '../../../src/verify/judge/difference.js';
+import { Judge, type JudgeOptions } from '../../../src/verify/judge/judge.js';
+import type { Call, Column, State, Table } from '../../../src/verify/state.js';
+
+export const NOW = Date.UTC(2026, 9, 15, 15, 0, 0);
+
+type Value = string | number | object | null;
+const textOf = (value: Value): string | null =>
+  value === null ? null : typeof value === 'object' ? JSON.stringify(value) : String(value);
+
+/** `orders: id serial key, account int8 ->accounts.id, note`. A column without a type is text. */
+export function table(declaration: string, ...rows: Value[][]): Table {
+  const [name, columns] = declaration.split(': ') as [string, string];
+  return {
+    name,
+    columns: columns.split(', ').map((text): Column => {
+      const [column, ...words] = text.split(' ') as [string, ...string[]];
+      const type = words.find((word) => word !== 'key' && !word.startsWith('->')) ?? 'text';
+      const target = words
+        .find((word) => word.startsWith('->'))
+        ?.slice(2)
+        .split('.');
+      return {
+        name: column,
+        type: type === 'serial' ? 'int8' : type,
+        isKey: words.includes('key'),
+        sequence: type === 'serial' ? `${name}_${column}_seq` : null,
+        references: target ? { table: target[0]!, column: target[1]! } : null,
+      };
+    }),
+    rows: rows.map((row) => row.map(textOf)),
+  };
+}
+
+export function event(topic: string, key: Value, value: Value, headers: Record<string, Value> = {}): LogRecord {
+  return {
+    topic,
+    partition: 0,
+    offset: 0,
+    key: textOf(key),
+    value: textOf(value),
+    headers: Object.entries(headers).map(([name, each]) => [name, textOf(each)]),
+    timestamp: NOW,
+  };
+}
+
+export function call(request: string, body: Value = '', headers: Record<string, string> = {}): Call {
+  const [method, path] = request.split(' ') as [string, string];
+  return { stub: 'bank', method, path, headers, body: textOf(body) ?? '' };
+}
+
+export function state(...parts: (Table | LogRecord | Call)[]): State {
+  return {
+    tables: parts.filter((part) => 'columns' in part),
+    records: parts.filter((part) => 'topic' in part),
+    calls: parts.filter((part) => 'stub' in part),
+  };
+}
+
+/** Scrambles a number into hexadecimal digits. */
+export function hex(seed: number, length: number): string {
+  let text = '';
+  for (let value = seed + 1; text.length < length; ) {
+    value = Math.imul(value ^ (value >>> 15), 0x2c1b3c6d) + 0x297a2d39;
+    text += (value >>> 0).toString(16).padStart(8, '0');
+  }
+  return text.slice(0, length);
+}
+
+export const uuid = (seed: number): string => hex(seed, 32).replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+export const iso = (seconds: number): string => new Date(NOW + seconds * 1000 + 123).toISOString();
+/** As PostgreSQL writes it. */
+export const stamp = (seconds: number): string => iso(seconds).replace('T', ' ').replace('Z', '456+00');
+
+export const emptied = ({ tables }: State): State => state(...tables.map((each) => ({ ...each, rows: [] })));
+
+/** A judge that has learnt from two clean runs. `end(run)` is the state after the only input. */
+export function judgeOf(end: (run: number) => State, options: Partial<JudgeOptions> & { start?: State } = {}) {
+  const runs = [1, 2].map((run) => [options.start ?? emptied(end(run)), end(run)]);
+  const judge = new Judge({ runs, given: [], ignore: [], background: [], clock: () => NOW, ...options });
+  const [before, expected] = runs[0] as [State, State];
+  return {
+    judge,
+    before,
+    expected,
+    /** The differences, one line each. */
+    lines: (found: State) => judge.compare(expected, found).map(lineOf),
+    name: (found: State) =>
+      Object.values(judge.diagnose({ before, expected, found }))
+        .map((each) => each.name ?? each)
+        .join(' '),
+    setAside: () =>
+      judge.setAside().map(({ place, field, why }) => `${place.name}${field === null ? '' : `.${field}`} ${why}`),
+  };
+}
+
+export function lineOf(difference: Difference): string {
+  const { name } = difference.place;
+  if (difference.kind === 'missing') return `${name} missing`;
+  if (difference.kind === 'extra') return `${name} ${difference.isCopy ? 'copy' : 'extra'}`;
+  return `${name} ${difference.fields.map(({ field, found, expected }) => `${field} ${found}, not ${expected}`).join('; ')}`;
+}
