@@ -26,8 +26,6 @@ const MANY_ATTEMPTS = 3;
 /** A diagnosis looks up each changed row in two states, so it reads only so many. */
 const MAX_CHANGED = 200;
 
-type ByPlace = ReadonlyMap<string, readonly Mismatch[]>;
-
 const placeOf = ({ fact }: Mismatch): string => placeKey(fact.entry.place);
 const isRow = ({ fact }: Mismatch): boolean => fact.entry.table !== null;
 
@@ -45,7 +43,7 @@ export function diagnose(evidence: Evidence): Diagnosis {
   );
   const events = [...extra, ...mismatches.filter(({ kind }) => kind === 'changed')];
   const phantoms = new Set(events.filter(isPhantomIn(evidence)));
-  const [lacking, surplus] = [missing, extra].map((each) => groupBy(each, placeOf)) as [ByPlace, ByPlace];
+  const [lacking, surplus] = [groupBy(missing, placeOf), groupBy(extra, placeOf)];
   const isTouched = ({ fact }: Mismatch) => touched.some((place) => placeKey(place) === placeKey(fact.entry.place));
   const isSurplus = (each: Mismatch) =>
     (surplus.get(placeOf(each))?.length ?? 0) > (lacking.get(placeOf(each))?.length ?? 0);
