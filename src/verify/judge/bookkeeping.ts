@@ -54,7 +54,7 @@ const isMigrationsName = named(
   /(^|_)(migrations?|flyway|databasechangelog(lock)?|goose|alembic|pgmigrations|yoyo)(_|$)|^(schema_(version|history)|schemaversions|sequelize_?meta|typeorm_metadata|ar_internal_metadata|atlas_schema_revisions|efmigrations_history|aerich)$/,
 );
 const isFrameworkName = named(
-  /^(shedlock|int_lock|qrtz_.*|watermill_offsets_.*|hibernate_sequences?|wolverine_node.*)$/,
+  /^(shedlock|int_lock|qrtz_.*|(watermill|messages|kafka|consumer)_offsets?(_.*)?|offsets|hibernate_sequences?|wolverine_node.*)$/,
 );
 
 const isLocksOfService = madeOf(
@@ -80,6 +80,7 @@ export class Bookkeeping {
   private readonly updated = new Set<string>();
   private readonly updatedAlone = new Set<string>();
   private readonly failsCleanly = new Set<string>();
+  private readonly hasLearnt: boolean;
 
   constructor(
     runs: readonly (readonly State[])[],
@@ -87,6 +88,7 @@ export class Bookkeeping {
     private readonly given: Given,
     private readonly background: readonly string[],
   ) {
+    this.hasLearnt = runs.length > 0;
     for (const entry of clean) {
       const place = placeKey(entry.place);
       if (entry.table === null) this.written.add(place);
@@ -124,6 +126,9 @@ export class Bookkeeping {
     if (leaf.field.split('.').some(isTraceName) && !isAmountName(name) && !isRetryName(name)) return 'bookkeeping';
     if (values.some(({ text }) => text !== null && !/^[01]?$/.test(text) && this.given.isInputAs(name, text)))
       return null;
+    if (table !== null && holdsMessages(table) && values.length > 0) {
+      if (values.every((value) => isCoordinatesText(value) && !this.given.has(value.text ?? ''))) return 'bookkeeping';
+    }
     if (isElapsedName(name) && !this.updated.has(key)) return 'bookkeeping';
     if (
       isCoordinateName(name) &&
@@ -164,7 +169,7 @@ export class Bookkeeping {
   isNote(entry: Entry): boolean {
     const { kind, name } = entry.place;
     const place = placeKey(entry.place);
-    if (kind === 'stub' || isDeadLetterName(name)) return false;
+    if (!this.hasLearnt || kind === 'stub' || isDeadLetterName(name)) return false;
     if (kind === 'topic') return isRetryTopic(name) && !this.written.has(place);
     const table = withoutSchema(name);
     if (isDeliveryLogName(table) && (isBoxName(table) || !this.written.has(place))) return true;
@@ -207,6 +212,14 @@ export class Bookkeeping {
 }
 
 const isTimeType = (type: string): boolean => /^(time|date)/.test(type);
+
+/** `orders-0-17` as the id of a message. */
+const isCoordinatesText = ({ name, text }: Leaf): boolean =>
+  isIdName(name) && /^[A-Za-z][\w.-]{0,248}[A-Za-z\d][-:/@_+]\d{1,3}[-:/@_+]\d{1,9}$/.test(text ?? '');
+
+export const isOffsetLeaf = (leaf: Leaf): boolean =>
+  leaf.column?.sequence === null &&
+  ((isCoordinateName(leaf.name) && /offset/i.test(leaf.name)) || isCoordinatesText(leaf));
 
 const hasCoordinates = ({ columns }: Table): boolean =>
   columns.filter(({ name }) => isCoordinateName(name) || /topic|kafka/i.test(name)).length > 1 ||

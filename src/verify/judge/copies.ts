@@ -1,3 +1,4 @@
+import { isOffsetLeaf } from './bookkeeping.js';
 import { isIdempotencyKey, placeKey } from './entries.js';
 import { groupBy } from './groups.js';
 import { isIdName, isMessagesName, isOutboxName, named, withWord } from './names.js';
@@ -11,6 +12,7 @@ const isMessageIdName = named(
 );
 const isOwnIdField = (field: string): boolean =>
   /^(value|headers)\.((meta(data)?|header|event)\.)?(id|uuid)$/i.test(field);
+const isInboxName = withWord('inbox|processed|consumed|received|incoming');
 const isSendTimeName = withWord('sent|send|published|produced|dispatched|relayed|emitted');
 
 /** A call that changes nothing: a read, or a login that each new process repeats. */
@@ -68,7 +70,27 @@ export function mergeCopies(facts: readonly Fact[]): Fact[] {
     ([first, ...copies]) =>
       first === undefined ? [] : [{ ...first.event, copies: first.isSure ? 1 : copies.length + 1 }],
   );
-  return [...mergeOutboxRows(rows), ...merged, ...mergeCalls(calls)];
+  return [...mergeDeliveries(mergeOutboxRows(rows), facts), ...merged, ...mergeCalls(calls)];
+}
+
+/** An inbox that has a row for each offset gets a second one from a legal copy. The work shows whether it was done twice. */
+function mergeDeliveries(rows: readonly Fact[], all: readonly Fact[]): Fact[] {
+  if (new Set(all.map(({ entry }) => placeKey(entry.place))).size < 2) return [...rows];
+  const groups = groupBy(rows, (row) => {
+    const { place, leaves } = row.entry;
+    const isDelivery =
+      isInboxName(place.name) &&
+      leaves.some((leaf) => isOffsetLeaf(leaf) && !row.cells.some((cell) => cell.leaf === leaf));
+    return isDelivery
+      ? contentOf({
+          ...row,
+          cells: row.cells.filter((cell) => !cell.leaf.column?.isKey || idsOfCell(cell).length === 0),
+        })
+      : row;
+  });
+  return [...groups.values()].flatMap(([first, ...copies]) =>
+    first === undefined ? [] : [{ ...first, copies: copies.length + 1 }],
+  );
 }
 
 /** A service may answer a duplicate by putting the same event, with the same id, into its outbox again. */

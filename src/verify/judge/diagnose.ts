@@ -140,7 +140,12 @@ function parkingOf({ mismatches, notes }: Evidence): Place | undefined {
     const isExhausted = entry.leaves.some(
       (leaf) => isColumn(leaf) && isAttemptsLeaf(leaf) && Number(leaf.text) >= MANY_ATTEMPTS,
     );
-    return isExhausted && hasPayload(entry) && entry.table !== null && holdsMessages(entry.table);
+    const isUnfinished =
+      mismatch.kind === 'changed' &&
+      mismatch.changes.some(
+        ({ found }) => found === undefined || found.leaf.type === 'word' || isStatusName(found.leaf.name),
+      );
+    return isExhausted && isUnfinished && hasPayload(entry) && entry.table !== null && holdsMessages(entry.table);
   });
   const kept = notes.find((entry) => hasPayload(entry) && /fail/i.test(entry.place.name));
   return parked?.fact.entry.place ?? kept?.place;

@@ -37,6 +37,7 @@ export const isIdempotencyKey = withWord(
 );
 
 const NUMBER_TYPES = /^(int[248]|numeric|float[48]|money|oid)$/;
+/** Deeper JSON is compared as text. */
 const MAX_DEPTH = 40;
 /** Marks a number that is parsed as a string, because a double would round a 64-bit id. */
 const NUMBER = '\u0000#';
@@ -72,16 +73,23 @@ export function rowEntry(table: Table, row: Row): Entry {
 
 export function recordEntry(record: LogRecord): Entry {
   const leaves: Leaf[] = [];
-  addText(leaves, root('key'), record.key, 0);
+  addText(leaves, root('key'), withNumbers(record.key), 0);
   addText(leaves, root('value'), record.value, 0);
   const headers = record.headers.toSorted(([one], [other]) => compareStrings(one, other));
-  for (const [name, value] of headers) addText(leaves, child(root('headers'), name), value, 0);
+  for (const [name, value] of headers) addText(leaves, child(root('headers'), name), withNumbers(value), 0);
   const item: Item = [
     ['key', record.key],
     ['value', record.value],
     ...record.headers.map(([name, value]) => [`headers.${name}`, value] as const),
   ];
   return { place: { kind: 'topic', name: record.topic }, item, leaves, table: null, call: null };
+}
+
+/** Reads a small number as Java's `LongSerializer` and `IntegerSerializer` write it. */
+function withNumbers(text: string | null): string | null {
+  if (text === null || (text.length !== 4 && text.length !== 8) || !text.startsWith('\0\0')) return text;
+  const bytes = Buffer.from(text);
+  return bytes.length === text.length ? String(Number.parseInt(bytes.toString('hex'), 16)) : text;
 }
 
 /** Of the headers, only an idempotency key is kept. */
@@ -138,11 +146,13 @@ function parseJson(text: string): unknown {
   if (!/^\s*[[{"]/.test(json)) return undefined;
   try {
     JSON.parse(json);
-    return JSON.parse(
-      json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token) =>
-        token.startsWith('"') ? token : `"\\u0000#${token}"`,
-      ),
-    );
+    let [depth, deepest] = [0, 0];
+    const marked = json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*|[[\]{}]/g, (token) => {
+      if (token === '[' || token === '{') deepest = Math.max(deepest, ++depth);
+      else if (token === ']' || token === '}') depth--;
+      return /^[-\d]/.test(token) ? `"\\u0000#${token}"` : token;
+    });
+    return deepest > MAX_DEPTH ? undefined : JSON.parse(marked);
   } catch {
     return undefined;
   }
@@ -161,7 +171,7 @@ function addJson(leaves: Leaf[], at: Position, value: unknown, depth: number): v
   const time = Array.isArray(value) ? timeOfArray(value) : timeOfObject(value);
   const members = Object.entries(value);
   if (time !== null) leaves.push(leafAt(at, time, 'time'));
-  else if (members.length === 0 || depth > MAX_DEPTH) leaves.push(leafAt(at, JSON.stringify(value), 'word'));
+  else if (members.length === 0) leaves.push(leafAt(at, JSON.stringify(value), 'word'));
   else if (Array.isArray(value)) {
     for (const [index, member] of members) addJson(leaves, { ...at, path: `${at.path}[${index}]` }, member, depth + 1);
   } else {

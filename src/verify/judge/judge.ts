@@ -34,6 +34,8 @@ interface Comparison {
   readonly mismatches: readonly Mismatch[];
 }
 
+/** A service that loads so many rows at its start would make each fingerprint slow, so they become the origin. */
+const LARGE_TABLE = 1000;
 const KINDS: readonly Place['kind'][] = ['table', 'topic', 'stub'];
 const comparePlaces = (one: Place, other: Place): number =>
   KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind) || compareStrings(one.name, other.name);
@@ -56,11 +58,12 @@ export class Judge {
   private readonly noted = new Map<string, SetAside>();
   /** What a fingerprint is relative to: the seed, or without clean runs the first state that got one. */
   private origin: Seed | null;
+  private origins = 0;
 
   constructor({ runs, given, ignore, background, clock = Date.now }: JudgeOptions) {
     this.runs = runs;
     this.seed = new Seed(runs.flatMap((run) => run.slice(0, 1)));
-    this.origin = this.seed.tables.size > 0 ? this.seed : null;
+    this.origin = runs.length > 0 ? this.seed : null;
     this.given = new Given(given, this.seed, clock());
     this.ignore = new IgnoreList(ignore);
     const clean = runs.map((run) => distinctEntries(run, this.seed));
@@ -91,7 +94,12 @@ export class Judge {
 
   /** Equal as long as only things that are set aside change. */
   fingerprint(state: State): string {
-    this.origin ??= new Seed([state]);
+    const isNewAndLarge = ({ name, rows }: Table) =>
+      rows.length > LARGE_TABLE + 2 * (this.origin?.tables.get(name)?.rows.length ?? 0);
+    if (this.origin === null || (this.runs.length === 0 && state.tables.some(isNewAndLarge))) {
+      this.origin = new Seed([state]);
+      this.origins++;
+    }
     const counts = new Map<string, number>();
     const add = (entries: readonly Entry[], step: number) => {
       const facts = mergeCopies(this.factsOf(entries)).filter((fact) => !isRead(fact));
@@ -100,7 +108,9 @@ export class Judge {
     add(this.origin.entries(state, [], this.isCompared), 1);
     add(this.origin.gone(state, this.isCompared), -1);
     const lines = [...counts].filter(([, count]) => count !== 0).map(([shape, count]) => `${count} ${shape}`);
-    return createHash('sha256').update(JSON.stringify(lines.sort())).digest('hex');
+    return createHash('sha256')
+      .update(JSON.stringify([this.origins, lines.sort()]))
+      .digest('hex');
   }
 
   /** `before` is the checkpoint before the input that met the fault, from the same clean run as `expected`. */

@@ -43,7 +43,7 @@ export const isTimeName = endingIn(
     '(at|time|timestamp|ts|epoch)_(ms|millis|micros|nanos|ns|unix|utc|seconds)',
 );
 const hasAmountWord = withWord(
-  'amounts?|balances?|totals?|sum|price|cost|fee|quantity|qty|count|counter|reserved|available|stock|credits?|debits?|points|cents|funds',
+  'amounts?|balances?|totals?|sum|price|cost|fee|quantity|qty|count|counter|reserved|available|stock|credits?|debits?|points|cents|funds|money|bonus(es)?|saldo',
 );
 export const isAmountName = (name: string): boolean => hasAmountWord(name) && !isIdName(name) && !isTimeName(name);
 export const isStatusName = endingIn('status|state|result|outcome|stage|phase|(status|state)_(id|code)');
@@ -52,7 +52,7 @@ export const isPayloadName = named(
   /^((event|message|msg|raw|original|serialized|request)_)?(payload|body|data|content|message|event|value|envelope|args)(_(json|bytes|text))?$/,
 );
 
-export const isOutboxName = withWord('outbox(es)?|out_box|outgoing|outbound|event_publication');
+export const isOutboxName = withWord('outbox(es)?|out_box|outgoing|outbound|event_publication|watermill');
 export const isBoxName = withWord('(out|in)_?box(es)?|event_publication');
 export const isMessagesName = withWord(
   '(out|in)_?box(es)?|messages?|events?|jobs?|tasks?|queue|processed|consumed|received|published|dedup|idempotency|watermill',

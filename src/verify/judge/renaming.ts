@@ -22,7 +22,7 @@ export interface Cell {
 export interface Fact {
   readonly entry: Entry;
   readonly cells: readonly Cell[];
-  /** How many equal events or calls it stands for. */
+  /** How many equal events, or deliveries of one, it stands for. */
   readonly copies: number;
 }
 

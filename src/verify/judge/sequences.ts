@@ -38,6 +38,8 @@ type Reading = Source | null;
 
 /** Above so many facts times open slots, only the likeliest reading of each slot is tried. */
 const MAX_SEARCHED = 8000;
+/** A text with more integers keeps them as they are, because each slot is named by the whole text. */
+const MAX_INTEGERS = 64;
 
 /** Values of an unknown sequence, which are renamed within their slot only. */
 const ownSource = (slot: string): Source => ({
@@ -119,7 +121,8 @@ function mapIntegers(fact: Fact, map: (part: Part, slot: string, cell: Cell) => 
     .map(shapeOfCell)
     .join(' ');
   const cells = fact.cells.map((cell) => {
-    if (!cell.parts.some((part) => part.kind === 'integer')) return cell;
+    const integers = cell.parts.filter((part) => part.kind === 'integer').length;
+    if (integers === 0 || integers > MAX_INTEGERS) return cell;
     const { leaf } = cell;
     const form = cell.parts.map((part) => (part.kind === 'integer' ? '#' : part.shape)).join('');
     const slot = `${placeKey(fact.entry.place)} ${leaf.field} ${leaf.column?.isKey ? '' : kind} ${form}`;
@@ -226,7 +229,9 @@ function readingsOf(key: string, slot: Slot, sources: readonly Source[], given: 
           .join('')
           .slice(-40),
       ).at(-1) ?? '';
-    return leaf.type === 'number' || isAmountName(wordBefore) ? [null] : [null, ...fitting, ...own];
+    return leaf.type === 'number' || isAmountName(wordBefore) || (wordBefore === '' && !isId)
+      ? [null]
+      : [null, ...fitting, ...own];
   }
   if (!isId) return [null];
 

@@ -95,9 +95,12 @@ describe('a table', () => {
     expect(grown(`${name}: id, n int4`)).toEqual([`${name} migrations`]);
   });
 
-  it.each(['shedlock', 'watermill_offsets_outbox', 'outbox_kafka_lock'])('%s is bookkeeping', (name) => {
-    expect(grown(`${name}: id, n int4`)).toEqual([`${name} bookkeeping`]);
-  });
+  it.each(['shedlock', 'watermill_offsets_outbox', 'kafka_offset', 'outbox_kafka_lock'])(
+    '%s is bookkeeping',
+    (name) => {
+      expect(grown(`${name}: id, n int4`)).toEqual([`${name} bookkeeping`]);
+    },
+  );
 
   it('that the idle service writes is set aside, unless it has an amount or data of the input', () => {
     const background = ['ticks'];
@@ -147,6 +150,20 @@ describe('what only a fault leaves', () => {
         ],
       ),
     ).toEqual(['inbox copy']);
+  });
+
+  it.each([
+    ['inbox: topic key, partition int4 key, offset int8 key', (offset: number) => ['orders', '0', String(offset)]],
+    ['processed_messages: message_id key', (offset: number) => [`orders-0-${offset}`]],
+  ])('may be one more offset in %s', (declaration, row) => {
+    const differences = (...offsets: number[]) => left(declaration, [0, 1].map(row), offsets.map(row));
+    expect([differences(0, 2), differences(0, 1, 2), differences(0)].map(({ length }) => length)).toEqual([0, 0, 1]);
+  });
+
+  it('is not a second row in an inbox that is all the work', () => {
+    const stored = (...offsets: number[]) =>
+      state(table('inbox: id, kafka_offset int8', ...offsets.map((offset) => ['e1', offset])));
+    expect(judgeOf(() => stored(0)).lines(stored(0, 1))).toEqual(['inbox copy']);
   });
 
   it('may be an event on a retry topic, if the work was done after all', () => {

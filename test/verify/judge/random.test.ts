@@ -65,6 +65,25 @@ describe('a large state', () => {
     expect(judge.fingerprint(end(70))).toBe(judge.fingerprint(runs[0]![1]!));
   });
 
+  it('keeps its fingerprint apart from that of the empty database before it', () => {
+    const judge = new Judge({ runs: [], given: [], ...options });
+    const end = (count: number, balance = 100) =>
+      state(
+        table(
+          'accounts: id key, balance int8',
+          ...Array.from({ length: count }, (_, n) => [n, n === 7 ? balance : 100]),
+        ),
+      );
+    const prints = [end(0), end(5000), end(5000), end(5000, 70)].map((each) => judge.fingerprint(each));
+    expect(prints.map((print) => prints.indexOf(print))).toEqual([0, 1, 1, 3]);
+  });
+
+  it('may have JSON that is nested too deeply to walk', () => {
+    const nested = (amount: number) => state(event('out', null, `${'['.repeat(20_000)}${amount}${']'.repeat(20_000)}`));
+    const judge = new Judge({ runs: [], given: [], ...options });
+    expect([30, 60].map((amount) => judge.compare(nested(30), nested(amount)).length)).toEqual([0, 1]);
+  });
+
   it('has its one lost event found among 1,000 equal orders of one new customer', () => {
     const end = (run: number, lost = -1) => {
       const ids = Array.from({ length: 1000 }, (_, n) => uuid(run * 10_000 + n + 1));

@@ -145,6 +145,13 @@ describe('a sequence value', () => {
     ]);
   });
 
+  it('is renamed in a key of eight bytes', () => {
+    const sent = (id: number, key = id) =>
+      state(table('orders: id serial key', [id]), event('out', String.fromCharCode(key).padStart(8, '\0'), 'placed'));
+    const { lines } = judgeOf(() => sent(1));
+    expect([lines(sent(2)), lines(sent(2, 1))]).toEqual([[], ['out key 1, not 2']]);
+  });
+
   it('is not a key that the input gave', () => {
     const marks = (id: number) => state(table('processed: id int8 key', [id]));
     expect(judgeOf(() => marks(17), { given: ['{"id":17}'] }).lines(marks(18))).toEqual([
