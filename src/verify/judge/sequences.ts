@@ -218,8 +218,11 @@ function readingsOf(key: string, slot: Slot, sources: readonly Source[], given: 
   const isDrained = sources.some(
     (source) => source.holdsMessages && !/inbox|processed/i.test(source.table) && (source.ranks[0]?.size ?? 0) === 0,
   );
+  // A record's whole value may be an amount, so only a table can show that it is an id.
   const own =
-    isId && (isDrained || isOwnId || (place.kind !== 'table' && fitting.length === 0)) ? [ownSource(key)] : [];
+    isId && leaf.field !== 'value' && (isDrained || isOwnId || (place.kind !== 'table' && fitting.length === 0))
+      ? [ownSource(key)]
+      : [];
   if (parts.length > 1) {
     const wordBefore =
       wordsOf(
@@ -229,7 +232,7 @@ function readingsOf(key: string, slot: Slot, sources: readonly Source[], given: 
           .join('')
           .slice(-40),
       ).at(-1) ?? '';
-    return leaf.type === 'number' || isAmountName(wordBefore) || (wordBefore === '' && !isId)
+    return leaf.type === 'number' || isAmountName(wordBefore) || (wordBefore === '' && !isIdName(leaf.name))
       ? [null]
       : [null, ...fitting, ...own];
   }

@@ -152,6 +152,12 @@ describe('a sequence value', () => {
     expect([lines(sent(2)), lines(sent(2, 1))]).toEqual([[], ['out key 1, not 2']]);
   });
 
+  it.each(['#', 'Debited #', '# RUB'])('is not the amount in a record that says "%s"', (form) => {
+    const sent = (amount: number) =>
+      state(table('outbox: id serial key, payload'), event('out', 'anna', form.replace('#', String(amount))));
+    expect(judgeOf(() => sent(30)).lines(sent(60))).toHaveLength(1);
+  });
+
   it('is not a key that the input gave', () => {
     const marks = (id: number) => state(table('processed: id int8 key', [id]));
     expect(judgeOf(() => marks(17), { given: ['{"id":17}'] }).lines(marks(18))).toEqual([
