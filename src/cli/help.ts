@@ -37,6 +37,7 @@ export function setUpHelp(program: Command): void {
     .configureHelp({
       styleTitle: (heading) => translate(heading, headings),
       optionDescription: (option) => translate(standard.optionDescription(option), optionNotes),
+      argumentDescription: (argument) => translate(standard.argumentDescription(argument), optionNotes),
       // With their arguments, the commands leave no room for descriptions at 80 columns.
       subcommandTerm: (command) => command.name(),
     });

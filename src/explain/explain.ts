@@ -6,7 +6,7 @@ import type { Term } from './term.js';
 import { explainWordings } from './terms.js';
 
 /** These kinds have too many names for the list. */
-const unlistedKinds: readonly TermKind[] = ['variant', 'key', 'value', 'setting'];
+const unlistedKinds: readonly TermKind[] = ['variant', 'key', 'service-key', 'value', 'setting'];
 
 /** The output of `explain <term>`: explanations with examples. */
 export function renderTerms(terms: readonly Term[], language: Language, columns: number): string {
@@ -24,7 +24,7 @@ export function renderTerms(terms: readonly Term[], language: Language, columns:
       ...placeLines(term, language, columns),
       ...example(wording.wrong, wrong),
       ...example(wrong === null ? wording.example : wording.right, right),
-      ...(isYaml ? ['', wording.restLeftOut] : []),
+      ...(isYaml ? ['', term.isOfService ? wording.service.restLeftOut : wording.restLeftOut] : []),
       ...(shownBy === null ? [] : ['', wording.shownBy(shownBy)]),
     ].join('\n');
   });

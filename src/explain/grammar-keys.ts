@@ -19,11 +19,11 @@ export interface GrammarKey {
   readonly innerKeys: readonly string[];
 }
 
-/** Every key of the language. A mapping that the grammar uses in several places is entered only at the shortest path. */
-export function grammarKeys(): GrammarKey[] {
+/** Every key of a language. A mapping that the grammar uses in several places is entered only at the shortest path. */
+export function grammarKeys(root: JsonSchema = scenario.schema): GrammarKey[] {
   const keys: GrammarKey[] = [];
   const pathsByMapping = new Map<unknown, Path[]>();
-  const queue: [JsonSchema, Path][] = [[scenario.schema, []]];
+  const queue: [JsonSchema, Path][] = [[root, []]];
   for (const [schema, path] of queue) {
     for (const form of formsOf(schema)) {
       const known = pathsByMapping.get(form.properties);

@@ -16,6 +16,8 @@ export interface Term {
   readonly wrong: string | null;
   /** A correct example in YAML. */
   readonly right: string | null;
+  /** The examples are parts of a service file. */
+  readonly isOfService?: boolean;
   /** The id of the lesson that demonstrates the term. */
   readonly shownBy: string | null;
 }

@@ -1,7 +1,7 @@
 import { dataInvariantTexts } from '../invariants/data/registry.js';
 import { matchExplanation, matchesBuiltIn } from '../invariants/matches-built-in.js';
 import { invariantTexts } from '../invariants/registry.js';
-import { DIAGNOSTIC_CODES, isWarning } from '../model/diagnostic.js';
+import { DIAGNOSTIC_CODES, isWarning, SERVICE_CODES } from '../model/diagnostic.js';
 import { FAULT_KINDS, faultTexts } from '../model/fault.js';
 import { INVARIANTS, OUTCOMES } from '../model/names.js';
 import { REFUSAL_CODES } from '../model/refusal.js';
@@ -63,8 +63,9 @@ export function termsIn(language: Language): readonly Term[] {
     ),
     ...DIAGNOSTIC_CODES.map((name): Term => {
       const { means, why } = wording.diagnostics[name];
-      const kind = isWarning(name) ? 'warning' : 'diagnostic';
-      return { ...basicTerm(kind, name, ''), paragraphs: [means, why], ...diagnosticExamples[name] };
+      const isOfService = SERVICE_CODES.includes(name);
+      const kind = isWarning(name) ? 'warning' : isOfService ? 'service-diagnostic' : 'diagnostic';
+      return { ...basicTerm(kind, name, ''), paragraphs: [means, why], ...diagnosticExamples[name], isOfService };
     }),
     ...REFUSAL_CODES.map((name): Term => {
       const { why, instead } = diagnosticWordings[language].refusals[name];

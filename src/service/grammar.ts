@@ -43,7 +43,7 @@ const fixedPort = key(
 
 const command = {
   run: requiredKey(
-    'A command for "/bin/sh". It must stay in the foreground: when it ends, its children are killed.',
+    'A command for /bin/sh. It must stay in the foreground: when it ends, its children are killed.',
     text,
   ),
   cwd: key('The working folder. The default is the folder of the service file.', text),

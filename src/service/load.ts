@@ -1,12 +1,13 @@
 import { type Diagnostic, isWarning } from '../model/diagnostic.js';
 import { locateInFile } from '../scenario/expand/definitions.js';
 import { openDocument, reportOddCharacters, sortAndDeduplicate } from '../scenario/load.js';
+import { normalizeSource } from '../scenario/yaml/normalize-source.js';
 import type { Reader } from '../scenario/yaml/reader.js';
 import { serviceFile } from './grammar.js';
 import { ServiceLinker } from './link.js';
 import type { Service } from './service.js';
 import type { Surroundings } from './service-files.js';
-import { expected } from './texts.js';
+import { expected, templateProblems } from './texts.js';
 
 export type LoadedService =
   | { readonly kind: 'service'; readonly service: Service; readonly warnings: readonly Diagnostic[] }
@@ -14,10 +15,11 @@ export type LoadedService =
 
 /** Checks a service file, and runs nothing. Does not throw on a bad one, but returns its diagnostics in source order. */
 export function loadService(file: string, source: string, surroundings: Surroundings): LoadedService {
+  const text = normalizeSource(source);
   const opened = openDocument(source);
-  if (opened.kind === 'diagnostics') return { ...opened, diagnostics: opened.diagnostics.map(withoutScenario) };
+  if (opened.kind === 'diagnostics')
+    return { ...opened, diagnostics: opened.diagnostics.map((each) => explained(each, text)) };
   const { root, reader, lost } = opened;
-  const { text } = reader;
   const read = serviceFile.read(root, reader);
   const service = read && new ServiceLinker(read, reader, surroundings).link(file);
   reader.diagnostics.push(...lost);
@@ -32,8 +34,16 @@ export function resultOf(service: Service | undefined, reader: Reader): LoadedSe
     : { kind: 'diagnostics', diagnostics };
 }
 
-/** The message of `empty` asks for a scenario's id. */
-function withoutScenario(diagnostic: Diagnostic): Diagnostic {
-  if (diagnostic.code !== 'empty') return diagnostic;
-  return { code: 'wrong-type', span: diagnostic.span, args: { expected: expected.service, found: null } };
+/** Rewords the parser's errors that a service file can explain better. */
+function explained(diagnostic: Diagnostic, text: string): Diagnostic {
+  const { code, span } = diagnostic;
+  if (code === 'empty') return { code: 'wrong-type', span, args: { expected: expected.service, found: null } };
+  const start = span.start - 1;
+  const [found] = (code === 'yaml-syntax' && /^\$\{[^}\n]{1,200}\}/.exec(text.slice(start, start + 300))) || [];
+  if (found === undefined) return diagnostic;
+  return {
+    code: 'wrong-template',
+    span: { start, end: start + found.length },
+    args: { found, why: templateProblems.unquoted },
+  };
 }

@@ -53,8 +53,8 @@ export const expected = {
   ),
   partitionOf: (topic: string, count: number) =>
     expect(
-      `a partition from 0 to ${count - 1}, or more partitions for ${topic} in "topics"`,
-      `partition от 0 до ${count - 1} или больше partitions у ${topic} в "topics"`,
+      `a partition below ${count}, or more partitions for ${topic} in "topics"`,
+      `номер partition меньше ${count}; число partitions у ${topic} задаётся в "topics"`,
     ),
   otherPort: expect('another port: this one is used twice in the file', 'другой порт: этот встречается в файле дважды'),
   database: expect(
@@ -71,6 +71,10 @@ export const templateProblems = {
   syntax: text(
     `a template is a name in braces, such as \${postgres.url}; ${literal.en}`,
     `шаблон — это имя в фигурных скобках, например \${postgres.url}; ${literal.ru}`,
+  ),
+  unquoted: text(
+    'inside braces or brackets, YAML needs quotes around the whole value',
+    'внутри скобок YAML требует взять всё значение в кавычки',
   ),
   misspelt: (names: string) => text(`did you mean ${names}?`, `возможно, имелось в виду ${names}?`),
   unknown: (names: string) => text(`available: ${names}; ${literal.en}`, `доступны: ${names}; ${literal.ru}`),

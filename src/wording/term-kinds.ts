@@ -9,12 +9,14 @@ export const TERM_KINDS = [
   'step',
   'operation',
   'key',
+  'service-key',
   'value',
   'setting',
   'fault',
   'invariant',
   'diagnostic',
   'warning',
+  'service-diagnostic',
   'refusal',
 ] as const;
 export type TermKind = (typeof TERM_KINDS)[number];

@@ -16,20 +16,19 @@ import { nearest } from '../../src/scenario/yaml/nearest.js';
 import { widthOf } from '../../src/text/layout.js';
 import { WORDS } from '../../src/wording/en/explain-words.js';
 import { bundledIds, bundledText } from '../support/bundled.js';
-import { exampleFiles, scenarioAround } from '../support/example.js';
+import { diagnoseExample, scenarioAround } from '../support/example.js';
 
-function saidOf(example: string): readonly Diagnostic['code'][] {
-  const loaded = loadScenario(scenarioAround(example), exampleFiles);
-  return (loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics).map(({ code }) => code);
+function saidOf(example: string, of?: Diagnostic['code']): readonly Diagnostic['code'][] {
+  return diagnoseExample(example, of).diagnostics.map(({ code }) => code);
 }
 
 describe('examples', () => {
   test.each(DIAGNOSTIC_CODES)('the wrong one of %s has it', (code) => {
-    expect(saidOf(diagnosticExamples[code].wrong)).toContain(code);
+    expect(saidOf(diagnosticExamples[code].wrong, code)).toContain(code);
   });
 
   test.each(DIAGNOSTIC_CODES)('the right one of %s has nothing wrong', (code) => {
-    expect(saidOf(diagnosticExamples[code].right)).toEqual([]);
+    expect(saidOf(diagnosticExamples[code].right, code)).toEqual([]);
   });
 
   test.each(FAULT_KINDS)('the one of the fault %s is right and has that fault', (kind) => {

@@ -10,12 +10,13 @@ import { LANGUAGES } from '../../src/model/text.js';
 import { allOperations } from '../../src/programs/operations.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { scenarioSchema } from '../../src/scenario/schema.js';
+import { serviceSchema } from '../../src/service/schema.js';
 import { cli } from '../support/cli.js';
 import { scenarioAround } from '../support/example.js';
 
 function wordsOfSchema(): string[] {
   const words: string[] = [];
-  JSON.stringify(scenarioSchema(), (key, value) => {
+  JSON.stringify([scenarioSchema(), serviceSchema()], (key, value) => {
     if (key === 'properties') words.push(...Object.keys(value));
     if (key === 'enum' || key === 'const') words.push(...[value].flat().map(String));
     return value;
@@ -46,8 +47,10 @@ describe.each(LANGUAGES)('in %s', (language) => {
 
   test('no text is left over from a key that is gone', () => {
     const used = new Set(all.flatMap(({ paragraphs }) => paragraphs));
-    const { keys, operations, settings } = explainWordings[language];
-    expect([keys, operations, settings].flatMap(Object.values).filter((text) => !used.has(text))).toEqual([]);
+    const { keys, operations, settings, service } = explainWordings[language];
+    expect([keys, operations, settings, service.keys].flatMap(Object.values).filter((text) => !used.has(text))).toEqual(
+      [],
+    );
   });
 
   test('the answers fit 80 columns', () => {

@@ -167,6 +167,9 @@ slow.describe('in a project', () => {
     expect(first).toBe('# yaml-language-server: $schema=./node_modules/inbox-sim/dist/scenario.schema.json');
     const exported = fileURLToPath(import.meta.resolve('inbox-sim/scenario.schema.json'));
     expect(exported).toBe(join(root, 'dist/scenario.schema.json'));
+    expect(fileURLToPath(import.meta.resolve('inbox-sim/service.schema.json'))).toBe(
+      join(root, 'dist/service.schema.json'),
+    );
   });
 
   test.each([

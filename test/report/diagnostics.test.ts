@@ -10,16 +10,14 @@ import { loadScenario } from '../../src/scenario/load.js';
 import { normalizeSource } from '../../src/scenario/yaml/normalize-source.js';
 import { parts as english } from '../../src/wording/en/diagnostic-parts.js';
 import { parts as russian } from '../../src/wording/ru/diagnostic-parts.js';
-import { exampleFiles, scenarioAround } from '../support/example.js';
+import { diagnoseExample, exampleFiles, scenarioAround } from '../support/example.js';
 
 /** What is said of the wrong example of a code, without the frame. */
 function saidOf(code: Diagnostic['code'], language: 'en' | 'ru'): string {
-  const text = normalizeSource(scenarioAround(diagnosticExamples[code].wrong));
-  const loaded = loadScenario(text, exampleFiles);
-  const all = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
+  const { text, diagnostics: all } = diagnoseExample(diagnosticExamples[code].wrong, code);
   return renderDiagnostics(
     'x.yaml',
-    text,
+    normalizeSource(text),
     all.filter((diagnostic) => diagnostic.code === code),
     language,
   );

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type DiagnosticCode, ERROR_CODES } from '../../src/model/diagnostic.js';
+import { type DiagnosticCode, ERROR_CODES, SERVICE_CODES } from '../../src/model/diagnostic.js';
 import { renderDiagnostics } from '../../src/report/errors/diagnostics.js';
 import { loadScenario } from '../../src/scenario/load.js';
 import { slips } from './slips.js';
@@ -584,7 +584,7 @@ describe('each mistake is reported at its position', () => {
 
   test('every error has a case, here or among the slips in steps', () => {
     const inSteps = slips.map(([, said]) => said.split(/ error |:/)[2]);
-    const said = new Set([...cases.map(([code]) => code), ...inSteps, 'empty']);
+    const said = new Set([...cases.map(([code]) => code), ...inSteps, 'empty', ...SERVICE_CODES]);
     expect(ERROR_CODES.filter((code) => !said.has(code))).toEqual([]);
   });
 });

@@ -1,4 +1,7 @@
 import { readAttached } from '../../src/app/attached-files.js';
+import { type Diagnostic, SERVICE_CODES } from '../../src/model/diagnostic.js';
+import { loadScenario } from '../../src/scenario/load.js';
+import { loadService } from '../../src/service/load.js';
 
 /** The files that the examples refer to. */
 export const exampleFiles = readAttached({
@@ -25,4 +28,17 @@ export function scenarioAround(example: string): string {
   const own = Object.fromEntries(parts.map((part) => [part.slice(0, part.indexOf(':')), part]));
   if (parts.every((part) => part.startsWith('#'))) return `${example}\n`;
   return `${Object.values({ ...around, ...own }).join('\n')}\n`;
+}
+
+/** Completes the example of a diagnostic to a scenario or a service file, and loads it. */
+export function diagnoseExample(
+  example: string,
+  code?: Diagnostic['code'],
+): { text: string; diagnostics: readonly Diagnostic[] } {
+  const isService = code !== undefined && SERVICE_CODES.includes(code);
+  const text = isService ? `${example}\nprocesses: {api: ./api}\ninput: [{http: {get: /}}]\n` : scenarioAround(example);
+  const loaded = isService
+    ? loadService('x.yaml', text, { readFile: exampleFiles, absolutePath: (name) => name, hasVariable: () => true })
+    : loadScenario(text, exampleFiles);
+  return { text, diagnostics: loaded.kind === 'diagnostics' ? loaded.diagnostics : loaded.warnings };
 }

@@ -1,4 +1,5 @@
-import { spawn } from 'node:child_process';
+import { type ChildProcessByStdio, spawn } from 'node:child_process';
+import type { Writable } from 'node:stream';
 import type { Custody } from './custody.js';
 import { markVariable, ProcessTree, rootOf } from './process-tree.js';
 
@@ -29,12 +30,20 @@ export class RunningCommand {
       this.#onEnded = resolve;
     });
     const mark = custody.newMark();
-    const child = spawn('/bin/sh', ['-c', gate, 'sh', command, cwd, output], {
-      env: { ...env, [markVariable]: mark },
-      stdio: ['pipe', 'ignore', 'ignore'],
-      detached: true,
-    });
-    child.on('error', (error: NodeJS.ErrnoException) => this.#onExit(error.code ?? error.message));
+    const onError = (error: NodeJS.ErrnoException) => this.#onExit(error.code ?? error.message);
+    let child: ChildProcessByStdio<Writable, null, null>;
+    try {
+      child = spawn('/bin/sh', ['-c', gate, 'sh', command, cwd, output], {
+        env: { ...env, [markVariable]: mark },
+        stdio: ['pipe', 'ignore', 'ignore'],
+        detached: true,
+      });
+    } catch (error) {
+      // Node throws some errors, such as E2BIG for a huge variable, and emits the others.
+      onError(error as Error);
+      return;
+    }
+    child.on('error', onError);
     child.on('exit', (code, signal) => this.#onExit(signal ?? `exit ${code}`));
     if (child.pid === undefined) return;
     child.stdin.on('error', () => {});

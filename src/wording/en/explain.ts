@@ -18,12 +18,14 @@ const kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: st
   step: { one: 'step', many: 'steps' },
   operation: { one: 'operation', many: 'operations' },
   key: { one: 'key of a scenario', many: 'keys of a scenario' },
+  'service-key': { one: 'key of a service file', many: 'keys of a service file' },
   value: { one: 'value of a key', many: 'values of keys' },
   setting: { one: 'Kafka setting', many: 'Kafka settings' },
   fault: { one: 'fault', many: 'faults' },
   invariant: { one: 'invariant', many: 'invariants' },
   diagnostic: { one: 'error in a scenario', many: 'errors in a scenario' },
   warning: { one: 'warning about a scenario', many: 'warnings about a scenario' },
+  'service-diagnostic': { one: 'error in a service file', many: 'errors in a service file' },
   refusal: { one: 'reason for refusing a statement', many: 'reasons for refusing a statement' },
 };
 
@@ -43,7 +45,7 @@ export const en = {
   heading: 'inbox-sim explain <term or code> explains:',
   /** Ends the list, which omits the kinds that have too many names. */
   alsoExplained:
-    'It also explains every key of a scenario (until), value (earliest), variant (no-inbox) and Kafka setting (session.timeout.ms).',
+    'It also explains every key of a scenario (until) or a service file (patience), value (earliest), variant (no-inbox) and Kafka setting (session.timeout.ms).',
   where: 'Where to write it:',
   topLevel: 'at the top level of the file',
   /** Stand for the parts of a path that the author chooses. */
@@ -57,6 +59,15 @@ export const en = {
     first: `In an expression, the first row or record of a variable: \${batch.first.seq}.`,
     last: `In an expression, the last row or record of a variable: \${batch.last.offset}.`,
     next: `In an expression, the offset after a record, which is the one to commit: \${batch.last.next}.`,
+  },
+  service: {
+    file: 'A YAML file that tells "inbox-sim verify" how to start your service and what to send it.',
+    template:
+      'In a service file, a name that stands for an address or a path of the schedule. It works in "run", "cwd", "env" and "files".',
+    otherTemplates: `\${port} is the port on which this process should listen, \${files} the folder with the config files, \${folder} that of the service file, and \${env.NAME} a variable of your environment. Write $\${ for a literal \${.`,
+    restLeftOut: '(The rest of the service file is left out.)',
+    /** The grammar has the English texts. */
+    keys: {} as Readonly<Record<string, string>>,
   },
   oneWordSql: "An SQL statement of one word. In an actor's step it is read as SQL, not as a misspelt operation.",
   builtInSchema: (tables: string) => `A built-in schema. Its tables: ${tables}. The example creates the same tables.`,

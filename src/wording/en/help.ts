@@ -99,7 +99,7 @@ export const help = {
       'On a terminal, one key arms a fault. Otherwise, write rules, "release",\n"disarm" or "expire CLIENT" to standard input, one on each line.',
   },
   validate: {
-    about: 'check scenario files without running them',
+    about: 'check scenarios and service files without running them',
     paths: 'files, or folders with *.yaml and *.yml files (default: all bundled scenarios)',
     strict: 'treat warnings as errors',
   },

@@ -2,6 +2,7 @@ import type { en } from '../en/explain.js';
 import { diagnostics } from './explain-diagnostics.js';
 import { identifiers } from './explain-identifiers.js';
 import { operations } from './explain-operations.js';
+import { serviceKeys } from './explain-service-keys.js';
 import { settings } from './explain-settings.js';
 import { setupKeys } from './explain-setup-keys.js';
 import { stepKeys } from './explain-step-keys.js';
@@ -18,12 +19,14 @@ export const ru = {
     step: { one: 'шаг', many: 'шаги' },
     operation: { one: 'операция', many: 'операции' },
     key: { one: 'ключ сценария', many: 'ключи сценария' },
+    'service-key': { one: 'ключ файла сервиса', many: 'ключи файла сервиса' },
     value: { one: 'значение ключа', many: 'значения ключей' },
     setting: { one: 'настройка Kafka', many: 'настройки Kafka' },
     fault: { one: 'сбой', many: 'сбои' },
     invariant: { one: 'инвариант', many: 'инварианты' },
     diagnostic: { one: 'ошибка в сценарии', many: 'ошибки в сценарии' },
     warning: { one: 'предупреждение о сценарии', many: 'предупреждения о сценарии' },
+    'service-diagnostic': { one: 'ошибка в файле сервиса', many: 'ошибки в файле сервиса' },
     refusal: { one: 'причина запрета SQL-команды', many: 'причины запрета SQL-команд' },
   },
   wrong: 'Неправильно:',
@@ -34,7 +37,7 @@ export const ru = {
   refused: (why, instead) => `Эта команда запрещена: ${why}. Что делать: ${instead}.`,
   heading: 'inbox-sim explain <термин или код> расскажет подробнее:',
   alsoExplained:
-    'Ещё можно спросить про любой ключ сценария (until), значение (earliest), вариант (no-inbox) и настройку Kafka (session.timeout.ms).',
+    'Ещё можно спросить про любой ключ сценария (until) или файла сервиса (patience), значение (earliest), вариант (no-inbox) и настройку Kafka (session.timeout.ms).',
   where: 'Где пишется:',
   topLevel: 'на верхнем уровне файла',
   placeholders: { name: '<имя>', actor: '<актор>', operation: '<операция>' },
@@ -46,6 +49,14 @@ export const ru = {
     first: `В выражении — первая строка или запись переменной: \${batch.first.seq}.`,
     last: `В выражении — последняя строка или запись переменной: \${batch.last.offset}.`,
     next: `В выражении — offset после записи, его и нужно коммитить: \${batch.last.next}.`,
+  },
+  service: {
+    file: 'Файл YAML, из которого "inbox-sim verify" узнаёт, как запустить ваш сервис и что ему отправить.',
+    template:
+      'Имя в файле сервиса, вместо которого подставляется адрес или путь текущего прогона. Работает в "run", "cwd", "env" и "files".',
+    otherTemplates: `\${port} — порт, который должен слушать этот процесс, \${files} — папка с конфигами, \${folder} — папка с файлом сервиса, \${env.NAME} — переменная из вашего окружения. Чтобы оставить \${ как есть, напишите $\${.`,
+    restLeftOut: '(Остальная часть файла сервиса не показана.)',
+    keys: serviceKeys,
   },
   oneWordSql: 'SQL-команда из одного слова. В шаге актора считается SQL, а не опечаткой в имени операции.',
   builtInSchema: (tables) => `Встроенная схема. Её таблицы: ${tables}. Пример ниже создаёт такие же.`,

@@ -23,6 +23,10 @@ export const usage = {
         /^error: too many arguments for ('[^']+')\. Expected (\d+) arguments? but got (\d+)/,
         'ошибка: лишние аргументы у команды $1: нужно $2, передано $3',
       ],
+      [
+        /command-argument value '(.*)' is invalid for argument '(.*)'\./,
+        'недопустимое значение «$1» для аргумента $2.',
+      ],
       [/Allowed choices are/, 'Допустимые значения:'],
       [/^\(Did you mean(?: one of)?/m, '(Может быть,'],
     ],

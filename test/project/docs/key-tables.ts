@@ -2,6 +2,7 @@
 //
 //   <!-- keys of groups.<name> -->        all keys of that mapping
 //   <!-- keys of steps: crash restart --> some of them
+//   <!-- keys of service.input -->        the same in a service file
 //   <!-- knobs of relay -->               the knobs of these programs
 //   <!-- settings of consumer -->         the simulated Kafka settings of a topic, broker, consumer or producer
 
@@ -17,6 +18,7 @@ import type { Settings } from '../../../src/kafka/config/settings.js';
 import { LANGUAGES, type Language } from '../../../src/model/text.js';
 import { knobText } from '../../../src/programs/knob.js';
 import { programs } from '../../../src/programs/registry.js';
+import { serviceFile } from '../../../src/service/grammar.js';
 import { anchorOf, headingsOf, manual, readText } from './pages.js';
 
 interface Table {
@@ -37,7 +39,10 @@ const words = {
   en: { head: ['Key', 'Meaning'], required: 'Required.', see: 'See' },
   ru: { head: ['Ключ', 'Что задаёт'], required: 'Обязательный.', see: 'См.' },
 };
-const keys = grammarKeys();
+const serviceKeys = grammarKeys(serviceFile.schema).map(
+  (key): GrammarKey => ({ ...key, parents: key.parents.map((path) => ['service', ...path]) }),
+);
+const keys = [...grammarKeys(), ...serviceKeys];
 const keysByParent = new Map<string, GrammarKey[]>();
 for (const key of keys) {
   for (const parent of new Set(key.parents.map((path) => path.join('.') || topLevel)))
@@ -95,8 +100,11 @@ function keysUnder(path: string): GrammarKey[] {
 }
 
 function textOf(key: GrammarKey, language: Language): string {
-  const path = pathOf(key);
-  const term = meanings[language].find(({ name, places }) => name === key.name && places?.includes(path));
+  const isOfService = serviceKeys.includes(key);
+  const path = isOfService ? pathOf(key).replace('service.', '') : pathOf(key);
+  const term = meanings[language].find(
+    ({ kind, name, places }) => name === key.name && places?.includes(path) && (kind === 'service-key') === isOfService,
+  );
   return present(term?.paragraphs[0], `the text of ${path}`);
 }
 

@@ -1,0 +1,63 @@
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
+import { join, relative } from 'node:path';
+import { expect, test } from 'vitest';
+import { findDangers } from '../../../src/verify/launch/dangers.js';
+import { inFolder } from '../../support/cli.js';
+import { writeFiles } from '../../support/write-files.js';
+import { processOf, serviceWith } from './support.js';
+
+const unused = { postgres: 25_990, kafka: 25_991 };
+
+function envFilesOf(paths: readonly string[], cwds: readonly string[]): Promise<string[]> {
+  return inFolder(async (root) => {
+    writeFiles(root, Object.fromEntries(paths.map((path) => [path, 'A=1\n'])));
+    const processes = cwds.map((cwd) => ({ ...processOf('one', 'true'), cwd }));
+    const dangers = await findDangers(serviceWith({ folder: join(root, 'project/shop'), processes }), unused);
+    return dangers.map((danger) => (danger.kind === 'env-file' ? relative(root, danger.path) : danger.kind));
+  });
+}
+
+test('env files count in the working folders and above them, up to the root of the repository', async () => {
+  const found = [
+    'project/shop/.env.local',
+    'project/shop/app.env',
+    'project/.env',
+    'project/shop/api/.env',
+    'project/relay/.env.production',
+  ];
+  const harmless = [
+    '.env',
+    'project/.git/HEAD',
+    'project/.env.example',
+    'project/sample.env',
+    'project/shop/.env/bin/python',
+    'project/shop/other/.env',
+    'project/.envrc',
+  ];
+  expect(await envFilesOf([...found, ...harmless], ['api', '${folder}/../relay', '${files}', 'missing'])).toEqual(
+    found,
+  );
+});
+
+test('without a repository, the root is the farthest folder with the file of a project', async () => {
+  const files = ['project/.env', 'project/shop/.env', 'project/shop/go.mod'];
+  expect(await envFilesOf(files, ['.'])).toEqual(['project/shop/.env']);
+  expect(await envFilesOf([...files, 'project/compose.yaml'], ['.'])).toEqual(['project/shop/.env', 'project/.env']);
+});
+
+test.for(['127.0.0.1', '::1', '0.0.0.0', '::'])(
+  'a listener on %s is found without a connection',
+  async (host, { skip }) => {
+    let connections = 0;
+    const server = createServer(() => connections++).listen(0, host);
+    await once(server, 'listening').catch(() => skip('this machine has no IPv6'));
+    const { port } = server.address() as AddressInfo;
+    const dangers = await inFolder((folder) => findDangers(serviceWith({ folder }), { ...unused, kafka: port }));
+    await once(server.close(), 'close');
+    expect({ dangers, connections }).toEqual({
+      dangers: [{ kind: 'listener', server: 'kafka', port }],
+      connections: 0,
+    });
+  },
+);

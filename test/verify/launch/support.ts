@@ -1,0 +1,61 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { vi } from 'vitest';
+import type { Service, ServiceProcess } from '../../../src/service/service.js';
+
+export const ports = { first: 25_500, last: 25_899 };
+
+/** No test connects to these. */
+export const addresses = {
+  postgres: { host: '127.0.0.1', port: 1 },
+  kafka: { host: '127.0.0.1', port: 2 },
+  stubs: { pay: { host: '127.0.0.1', port: 3 } },
+};
+
+export function processOf(name: string, run: string): ServiceProcess {
+  return { name, run, cwd: '.', env: {}, port: null };
+}
+
+export function serviceWith(parts: Partial<Service>): Service {
+  return {
+    file: null,
+    folder: '/',
+    setup: [],
+    topics: [],
+    env: {},
+    files: [],
+    processes: [processOf('one', 'true')],
+    stubs: [],
+    input: [],
+    ignore: [],
+    postgres: { port: null, connects: 'at-start' },
+    kafka: { port: null },
+    patience: 1000,
+    startTimeout: 1000,
+    parallel: true,
+    ...parts,
+  };
+}
+
+export function eventually(check: () => void): Promise<void> {
+  return vi.waitFor(check, { timeout: 30_000, interval: 5 });
+}
+
+export function stateOf(pid: string): 'running' | 'frozen' | 'gone' {
+  if (!/^\d+$/.test(pid)) throw new Error(`not a process id: ${pid}`);
+  const letter = letterOf(pid);
+  return letter === 'T' ? 'frozen' : 'ZX'.includes(letter) ? 'gone' : 'running';
+}
+
+/** Empty if there is no such process. A small Linux container has no `ps`. */
+function letterOf(pid: string): string {
+  if (process.platform !== 'linux')
+    return String(spawnSync('ps', ['-o', 'stat=', '-p', pid]).stdout)
+      .trim()
+      .charAt(0);
+  try {
+    return /.*\) (.)/s.exec(readFileSync(`/proc/${pid}/stat`, 'utf8'))?.[1] ?? '';
+  } catch {
+    return '';
+  }
+}
