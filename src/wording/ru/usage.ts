@@ -24,8 +24,8 @@ export const usage = {
         'ошибка: лишние аргументы у команды $1: нужно $2, передано $3',
       ],
       [
-        /command-argument value '(.*)' is invalid for argument '(.*)'\./,
-        'недопустимое значение «$1» для аргумента $2.',
+        /^error: command-argument value '(.*)' is invalid for argument '(.*)'\./,
+        'ошибка: значение «$1» не подходит для аргумента $2.',
       ],
       [/Allowed choices are/, 'Допустимые значения:'],
       [/^\(Did you mean(?: one of)?/m, '(Может быть,'],
