@@ -4,7 +4,8 @@ import { faultTexts } from '../../model/fault.js';
 import { builtInOperations } from '../../model/operations.js';
 import type { Language } from '../../model/text.js';
 import { durationText } from '../../text/duration.js';
-import type { LinkFault, RequestMeaning } from '../../wire/kafka/faults/fault-rule.js';
+import type { WireFault } from '../../wire/armed-faults.js';
+import type { RequestMeaning } from '../../wire/kafka/faults/fault-rule.js';
 import type { PortEvent } from '../../wire/kafka/port-event.js';
 import type { ServeWording } from '../../wording/en/serve.js';
 import { logOf, type Told } from './broker-lines.js';
@@ -12,12 +13,27 @@ import { nameText } from './shown-text.js';
 
 type FaultEvent = Extract<PortEvent, { kind: 'fault' | 'released' }>;
 
+/** A fault on either port. */
+type AnyFaultEvent = { readonly rule: { readonly fault: WireFault<string> } } & (
+  | { readonly kind: 'fault' }
+  | { readonly kind: 'released'; readonly clientWaits: boolean }
+);
+
 const shownPartitions = 4;
 
 export function tellFault(event: FaultEvent, words: ServeWording, lang: Language): Told[] {
+  return tellSides(event, requestText(event.request, words), brokerSide(event, words, lang), words, lang);
+}
+
+export function tellSides(
+  event: AnyFaultEvent,
+  request: string,
+  server: string,
+  words: ServeWording,
+  lang: Language,
+): Told[] {
   const { fault } = event.rule;
-  const request = requestText(event.request, words);
-  const sides: Told = ['▶', `${clientSide(event, words)}; ${brokerSide(event, words, lang)}`, 'alarm'];
+  const sides: Told = ['▶', `${clientSide(event, words)}; ${server}`, 'alarm'];
   if (event.kind === 'released') return [['…', words.holdEnds(request, fault.kind === 'delay'), 'warning'], sides];
   const text = `${request}: ${faultNote(fault, words, lang)}`;
   return ['milliseconds' in fault ? ['…', text, 'warning'] : ['✗', text, 'bad'], sides];
@@ -32,14 +48,14 @@ function requestText({ operation, clientId, group, partitions }: RequestMeaning,
   return words.request(operation, nameText(clientId), about);
 }
 
-function faultNote(fault: LinkFault, words: ServeWording, lang: Language): string {
+function faultNote(fault: WireFault<string>, words: ServeWording, lang: Language): string {
   if (fault.kind === 'error') return words.injectedError;
   const note = faultTexts[fault.kind].note?.[lang] ?? fault.kind;
   if (!('milliseconds' in fault)) return note;
   return words.heldFor(note, fault.milliseconds === null ? null : durationText(fault.milliseconds, lang));
 }
 
-function clientSide(event: FaultEvent, words: ServeWording): string {
+function clientSide(event: AnyFaultEvent, words: ServeWording): string {
   const { client } = words.sides;
   const { fault } = event.rule;
   if (event.kind === 'released') return event.clientWaits ? words.clientGetsReply : words.clientHasGone;

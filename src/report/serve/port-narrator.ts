@@ -36,7 +36,11 @@ export class PortNarrator {
   /** Call it for every event. Returns null if the event is no news; words cost nothing until the result is called. */
   tell(event: PortEvent): (() => ServeLine[]) | null {
     const told = this.#tell(event);
-    return told && (() => told().map(([sign, text, tone]) => this.line(sign, text, tone)));
+    return told && (() => this.lines(told()));
+  }
+
+  lines(told: readonly Told[]): ServeLine[] {
+    return told.map(([sign, text, tone]) => this.line(sign, text, tone));
   }
 
   line(sign: string, text: string, tone: Tone): ServeLine {
@@ -55,16 +59,17 @@ export class PortNarrator {
         const client = event.clientId === null ? null : nameText(event.clientId);
         const text = words.refused(client, refusalText(event.refusal, words));
         // The details of a broken request may change from retry to retry.
-        return this.#complain(text, 'detail' in event.refusal ? `${client} ${event.refusal.reason}` : text);
+        return this.complain(text, 'detail' in event.refusal ? `${client} ${event.refusal.reason}` : text);
       }
       case 'cluster-unreachable':
-        return this.#complain(words.unreachable(event.address, event.detail), event.address);
+        return this.complain(words.unreachable(event.address, event.detail), event.address);
       case 'bug':
-        return this.#complain(this.options.bugText(event.error).replaceAll('\n', ' '));
+        return this.complain(this.options.bugText(event.error).replaceAll('\n', ' '));
     }
   }
 
-  #complain(text: string, key = text): (() => Told[]) | null {
+  /** Null if the same complaint has been shown lately. */
+  complain(text: string, key = text): (() => Told[]) | null {
     const now = this.options.now();
     if (now - (this.#complaints.get(key) ?? -Infinity) < silenceMilliseconds) return null;
     this.#complaints.delete(key);

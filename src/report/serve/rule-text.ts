@@ -1,18 +1,30 @@
 import { formatDuration } from '../../base/time.js';
 import type { KafkaOperation } from '../../model/names.js';
-import type { FaultRule, LinkFault } from '../../wire/kafka/faults/fault-rule.js';
+import type { WireFault } from '../../wire/armed-faults.js';
+import type { FaultRule } from '../../wire/kafka/faults/fault-rule.js';
+import type { CommitRule } from '../../wire/postgres-proxy/commit-rule.js';
+
+export type ServeRule = FaultRule | CommitRule;
 
 /** A rule as `--fault` takes it. */
-export function ruleText(rule: FaultRule): string {
-  const { operation, topic, partition, pastOffset, group, clientId, fault, times = 1 } = rule;
-  const conditions = [
+export function ruleText(rule: ServeRule): string {
+  const { operation, fault, times = 1 } = rule;
+  const conditions = conditionsOf(rule).flatMap(([word, value]) =>
+    value === undefined ? [] : ` ${word} ${quoted(String(value))}`,
+  );
+  return `${operation}${conditions.join('')}: ${faultText(fault)}${times > 1 ? ` ${times} times` : ''}`;
+}
+
+function conditionsOf(rule: ServeRule): [word: string, value: string | number | undefined][] {
+  if (rule.operation === 'commit') return [['to', rule.table]];
+  const { operation, topic, partition, pastOffset, group, clientId } = rule;
+  return [
     [topicWord(operation), topic],
     ['partition', partition],
     ['past', pastOffset],
     ['group', group],
     ['client', clientId],
-  ].flatMap(([word, value]) => (value === undefined ? [] : ` ${word} ${quoted(String(value))}`));
-  return `${operation}${conditions.join('')}: ${faultText(fault)}${times > 1 ? ` ${times} times` : ''}`;
+  ];
 }
 
 function topicWord(operation: KafkaOperation): string {
@@ -20,7 +32,7 @@ function topicWord(operation: KafkaOperation): string {
   return operation === 'fetch' ? 'from' : 'of';
 }
 
-function faultText(fault: LinkFault): string {
+function faultText(fault: WireFault<string>): string {
   if (fault.kind === 'error') return `error ${fault.code}`;
   const milliseconds = 'milliseconds' in fault ? fault.milliseconds : null;
   return milliseconds === null ? fault.kind : `${fault.kind} ${formatDuration(milliseconds)}`;

@@ -13,7 +13,7 @@ export interface Databases {
   readonly maxConnections: number;
   /** An empty database, or a copy of one that has no session. */
   create(template: Database | null): Promise<Database>;
-  /** Drops all databases that are left. */
+  /** Drops all databases that are left, unless the server is thrown away. */
   close(): Promise<void>;
 }
 
@@ -55,14 +55,18 @@ export async function openDatabases(url: string, { ownsServer = false }: Databas
     });
     left.add(database);
     await template?.disconnect();
-    await ask(`CREATE DATABASE ${name} TEMPLATE ${template?.name ?? 'template0'}`);
+    // Copying files is faster, but its checkpoints would burden a server that others use.
+    const strategy = ownsServer ? 'FILE_COPY' : 'WAL_LOG';
+    await ask(`CREATE DATABASE ${name} TEMPLATE ${template?.name ?? 'template0'} STRATEGY ${strategy}`);
     if (template) await ask(copySettings(template.name, name));
     return database;
   }
 
   async function close(): Promise<void> {
     await Promise.allSettled(creating);
-    const drops = await Promise.allSettled([...left].map((database) => database.drop()));
+    const drops = await Promise.allSettled(
+      [...left].map((database) => (ownsServer ? database.disconnect() : database.drop())),
+    );
     await closeAdmins();
     for (const drop of drops) if (drop.status === 'rejected') throw drop.reason;
   }

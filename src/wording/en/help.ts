@@ -92,6 +92,7 @@ export const help = {
     topic: 'create a topic, such as orders:3 for three partitions; can be repeated',
     fault: 'arm a fault; can be repeated',
     kafka: 'forward to this real cluster; only new topics and groups are allowed',
+    postgres: 'also serve a new PostgreSQL database: on a throw-away server, or on the one at this URL',
     branch: 'the branch of the scenario, by number or name (default: the first)',
     plain: 'read typed lines instead of keys, for screen readers',
     examples: 'Examples of faults:',
@@ -159,8 +160,8 @@ export const help = {
     serve: {
       ...commonExitCodes,
       0: 'you quit, or the standard output was closed',
-      1: 'a topic or group of this run is left in the real cluster',
-      2: 'wrong usage, or the port or the real cluster is not available',
+      1: 'a topic, group or database of this run is left on a real server',
+      2: 'wrong usage, or a port or a real server is not available',
     },
     validate: { 0: 'all files are valid', 2: 'a file is invalid or cannot be read' },
   },

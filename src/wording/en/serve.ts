@@ -3,7 +3,7 @@ import { brokerFacts, sides } from './broker.js';
 import { pluralize } from './pluralize.js';
 
 /** How much `serve` has not shown. */
-export type LeftOut = Readonly<Record<'records' | 'commits' | 'other', number>>;
+export type LeftOut = Readonly<Record<'records' | 'commits' | 'transactions' | 'other', number>>;
 
 const by = (client: string | null) => (client === null ? '' : ` by ${client}`);
 const example = '"commit-offset past 1: lost-reply"';
@@ -46,10 +46,11 @@ export const serve = {
   rebalanced: (group: string, generation: number, shares: string) =>
     `group ${group} has rebalanced (generation ${generation}): ${shares}`,
   share: (member: string, partitions: string) => `${member} has ${partitions || 'no partition'}`,
-  leftOut: ({ records, commits, other }: LeftOut) =>
+  leftOut: ({ records, commits, transactions, other }: LeftOut) =>
     `too many lines; not shown: ${[
       ...(records > 0 ? [pluralize(records, 'stored record')] : []),
       ...(commits > 0 ? [pluralize(commits, 'offset commit')] : []),
+      ...(transactions > 0 ? [pluralize(transactions, 'transaction')] : []),
       ...(other > 0 ? [pluralize(other, 'other line')] : []),
     ].join(', ')}`,
 
@@ -97,6 +98,27 @@ export const serve = {
   },
   unreachable: (address: string, detail: string) => `the real broker at ${address} cannot be reached (${detail})`,
 
+  postgres: {
+    local: 'DATABASE_URL leads to a new local PostgreSQL, which is removed at the end.',
+    onServer: (place: string) => `DATABASE_URL leads to the new database ${place}, which is dropped at the end.`,
+    tables: (schemas: string) => `The tables of the scenario: ${schemas}.`,
+    inSchema: (database: string, schema: string) => `those of ${database} are in the schema ${schema}`,
+    noTables: (database: string, detail: string) => `cannot create the tables of ${database}: ${detail}`,
+    rows: (count: number) => pluralize(count, 'row'),
+    keepsLocks: 'PostgreSQL has not committed yet, and keeps the locks',
+    refused: (why: string) => `a client of PostgreSQL is refused: ${why}`,
+    refusals: {
+      replication: 'it asks for replication, which this port does not support. Use a relay that polls.',
+      'not-postgres': 'it speaks another protocol, such as HTTP or TLS. Give DATABASE_URL to a PostgreSQL driver.',
+      'broken-message': (detail: string) => `its message cannot be read (${detail}), so the connection is closed.`,
+      server: (detail: string) => `the server does not let it in (${detail}).`,
+      messageBytes: (size: number) => `a statement or a row is larger than ${size} MiB. Use smaller values.`,
+    },
+    needed: '--postgres-port and the faults of commit need PostgreSQL; add --postgres local',
+    notArmed: 'not armed: a fault of commit needs PostgreSQL; start serve with --postgres local',
+    left: (place: string) => `the database ${place} could not be dropped; the next run on this server drops it`,
+  },
+
   armed: (rule: string) => `armed: ${rule}`,
   tooManyRules: (max: number) => `not armed: ${max} faults are armed already, which is the limit`,
   disarmed: (count: number) => `disarmed: ${count === 0 ? 'nothing was armed' : pluralize(count, 'fault')}`,
@@ -119,6 +141,8 @@ export const serve = {
     fault:
       'After the colon, write one of: lost-request, lost-reply, error NAME, delay [DURATION], late-reply [DURATION]. "N times" may follow.',
     error: (operation: string, all: string) => `After "error", write an error that ${operation} can get: ${all}.`,
+    sqlState:
+      'After "error", write the SQLSTATE of an error, such as 40001 (serialization_failure) or 53100 (disk_full).',
     duration: (kind: string, max: string) =>
       `Write a duration of at most ${max}, such as "${kind} 5s". "${kind}" alone holds until you release it.`,
     times: 'Before "times", write a whole number from 1 up, such as "3 times".',
@@ -148,8 +172,8 @@ export const serve = {
   wrongFlag: (rule: string, why: string) => `--fault "${rule}" is not understood.\n${why}`,
   branchNeedsScenario: '--branch needs a scenario: the id of a lesson or a YAML file',
   topicOfScenario: (topic: string) => `the scenario already has the topic ${topic}; remove --topic ${topic}`,
-  cannotListen: (port: number, reason: string) =>
-    `cannot use port ${port}: ${reason}; choose another with --kafka-port, or leave that out to get a free one`,
+  cannotListen: (port: number, reason: string, flag: string) =>
+    `cannot use port ${port}: ${reason}; choose another with ${flag}, or leave that out to get a free one`,
   clusterUnavailable: (address: string, why: string, detail: string) =>
     `cannot use the Kafka at ${address}: ${why} (${detail})`,
   unavailable: {

@@ -40,10 +40,11 @@ export const serve = {
   joins: (member, group) => `${member} вступает в группу ${group}`,
   rebalanced: (group, generation, shares) => `ребаланс группы ${group} завершён (generation ${generation}): ${shares}`,
   share: (member, partitions) => `у ${member} ${partitions || 'партиций нет'}`,
-  leftOut: ({ records: count, commits, other }) =>
+  leftOut: ({ records: count, commits, transactions, other }) =>
     `слишком много строк; не показано: ${[
       ...(count > 0 ? [records(count)] : []),
       ...(commits > 0 ? [`${pluralize(commits, 'коммит', 'коммита', 'коммитов')} offset`] : []),
+      ...(transactions > 0 ? [pluralize(transactions, 'транзакция', 'транзакции', 'транзакций')] : []),
       ...(other > 0 ? [pluralize(other, 'другая строка', 'другие строки', 'других строк')] : []),
     ].join(', ')}`,
 
@@ -86,6 +87,27 @@ export const serve = {
   },
   unreachable: (address, detail) => `настоящий брокер ${address} недоступен (${detail})`,
 
+  postgres: {
+    local: 'DATABASE_URL ведёт в новый локальный PostgreSQL; в конце он будет удалён.',
+    onServer: (place) => `DATABASE_URL ведёт в новую базу ${place}; в конце она будет удалена.`,
+    tables: (schemas) => `Таблицы сценария: ${schemas}.`,
+    inSchema: (database, schema) => `из базы ${database} — в схеме ${schema}`,
+    noTables: (database, detail) => `не удалось создать таблицы базы ${database}: ${detail}`,
+    rows: (count) => pluralize(count, 'строка', 'строки', 'строк'),
+    keepsLocks: 'PostgreSQL ещё не закоммитил и держит блокировки',
+    refused: (why) => `отказ клиенту PostgreSQL: ${why}`,
+    refusals: {
+      replication: 'ему нужна репликация, а этот порт её не поддерживает. Возьмите relay, который опрашивает таблицу.',
+      'not-postgres': 'у него другой протокол, например HTTP или TLS. Передайте DATABASE_URL драйверу PostgreSQL.',
+      'broken-message': (detail) => `его сообщение не читается (${detail}), поэтому соединение закрыто.`,
+      server: (detail) => `сервер его не пускает (${detail}).`,
+      messageBytes: (size) => `запрос или строка больше ${size} МиБ. Уменьшите значения.`,
+    },
+    needed: 'для --postgres-port и сбоев commit нужен PostgreSQL; добавьте --postgres local',
+    notArmed: 'не включён: для сбоя commit нужен PostgreSQL; запустите serve с --postgres local',
+    left: (place) => `не удалось удалить базу ${place}; её удалит следующий запуск на этом сервере`,
+  },
+
   armed: (rule) => `сбой включён: ${rule}`,
   tooManyRules: (max) => `сбой не включён: их уже ${max}, это лимит`,
   disarmed: (count) => (count === 0 ? 'выключать нечего: сбоев нет' : `выключено сбоев: ${count}`),
@@ -106,6 +128,7 @@ export const serve = {
     fault:
       'После двоеточия укажите один из сбоев: lost-request, lost-reply, error ИМЯ, delay [ВРЕМЯ], late-reply [ВРЕМЯ]. В конце можно добавить "N times".',
     error: (operation, all) => `После "error" укажите ошибку, которая бывает у ${operation}: ${all}.`,
+    sqlState: 'После "error" укажите SQLSTATE ошибки, например 40001 (serialization_failure) или 53100 (disk_full).',
     duration: (kind, max) =>
       `Укажите длительность не больше ${max}, например "${kind} 5s". Просто "${kind}" держит сообщение, пока вы его не отпустите.`,
     times: 'Перед "times" нужно целое число от 1, например "3 times".',
@@ -139,8 +162,8 @@ export const serve = {
   wrongFlag: (rule, why) => `не понимаю --fault "${rule}".\n${why}`,
   branchNeedsScenario: 'для --branch нужен сценарий: id урока или файл YAML',
   topicOfScenario: (topic) => `топик ${topic} уже есть в сценарии; уберите --topic ${topic}`,
-  cannotListen: (port, reason) =>
-    `не удалось открыть порт ${port}: ${reason}; укажите другой в --kafka-port или уберите эту опцию, чтобы получить свободный`,
+  cannotListen: (port, reason, flag) =>
+    `не удалось открыть порт ${port}: ${reason}; укажите другой в ${flag} или уберите эту опцию, чтобы получить свободный`,
   clusterUnavailable: (address, why, detail) => `не удалось подключиться к Kafka ${address}: ${why} (${detail})`,
   unavailable: {
     unreachable: 'брокер не отвечает; проверьте адрес и advertised.listeners кластера',

@@ -24,7 +24,7 @@ const embedded = (version: string): Files => ({
 });
 
 /** The installation found on a machine with these files, or the error message. `-> path` makes a symlink. */
-function foundIn(files: Files): Promise<string> {
+function foundIn(files: Files, prefersContrib = false): Promise<string> {
   return inFolder(async (folder) => {
     const root = realpathSync(folder);
     for (const [name, text] of Object.entries(files)) {
@@ -34,7 +34,10 @@ function foundIn(files: Files): Promise<string> {
     }
     const env = { PATH: `${root}/first:${root}/second`, HOME: '/home/me' };
     try {
-      const { bin, majorVersion, needsCopy } = findInstallation({ env, cwd: `${root}/project/test`, root, user: null });
+      const { bin, majorVersion, needsCopy } = findInstallation(
+        { env, cwd: `${root}/project/test`, root, user: null },
+        prefersContrib,
+      );
       return `${bin.slice(root.length + 1)} ${majorVersion}${needsCopy ? ' copied' : ''}`;
     } catch (error) {
       return (error as Error).message.replaceAll(root, '');
@@ -43,6 +46,16 @@ function foundIn(files: Files): Promise<string> {
 }
 
 const debian = server('usr/lib/postgresql/16/bin', '16.4 (Debian 16.4-1)');
+
+test('prefers a server with the contrib extensions only when asked to', async () => {
+  const bare = { ...server('first', '17.2'), ...debian };
+  const full = { ...bare, 'usr/share/postgresql/16/extension/pgcrypto.control': '' };
+  expect([await foundIn(full, true), await foundIn(full), await foundIn(bare, true)]).toEqual([
+    'usr/lib/postgresql/16/bin 16',
+    'first 17',
+    'first 17',
+  ]);
+});
 
 test.each([
   'usr/lib/postgresql/17/bin',

@@ -36,7 +36,12 @@ export async function openConsole(isPlain: boolean, words: ServeWording): Promis
     hint: null,
     listen(controls, stop) {
       const commands = { stop, suspend: () => job.suspend() };
-      const keyboard = new Keyboard(controls, screen, new Legend(words.legend, paint), commands);
+      const keyboard = new Keyboard(
+        controls,
+        screen,
+        new Legend(words.legend, paint, controls.faults.hasPostgres),
+        commands,
+      );
       const job = whileInForeground(() => keyboard.attach());
       return job.end;
     },

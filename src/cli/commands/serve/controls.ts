@@ -1,13 +1,11 @@
 import { UsageError } from '../../../app/errors.js';
-import { KAFKA_OPERATIONS } from '../../../model/names.js';
 import type { PortNarrator } from '../../../report/serve/port-narrator.js';
-import { ruleText } from '../../../report/serve/rule-text.js';
+import { ruleText, type ServeRule } from '../../../report/serve/rule-text.js';
 import type { ServeLine, Tone } from '../../../report/serve/serve-line.js';
 import type { Cluster, GroupMember } from '../../../wire/kafka/cluster.js';
-import type { FaultRule } from '../../../wire/kafka/faults/fault-rule.js';
-import type { KafkaPort } from '../../../wire/kafka/port.js';
 import type { LineFeed } from './line-feed.js';
-import { parseRule, unquoted, wordsOf } from './rule-parser.js';
+import type { PortFaults } from './port-faults.js';
+import { OPERATIONS, parseRule, unquoted, wordsOf } from './rule-parser.js';
 
 /** Every request is compared with every armed rule. */
 const maxArmedRules = 1000;
@@ -19,10 +17,10 @@ export interface NamedMember extends GroupMember {
 /** What a key or a line of the standard input can do to the port. A line confirms each action. */
 export class Controls {
   /** `faults.armed()` returns the same object until a rule fires for the first time. */
-  readonly #asArmed = new WeakSet<FaultRule>();
+  readonly #asArmed = new WeakSet<ServeRule>();
 
   constructor(
-    readonly faults: KafkaPort['faults'],
+    readonly faults: PortFaults,
     private readonly cluster: Pick<Cluster, 'members' | 'expire'>,
     private readonly narrator: PortNarrator,
     private readonly feed: Pick<LineFeed, 'add'>,
@@ -38,7 +36,7 @@ export class Controls {
       if (first === 'release' && name === undefined) this.release();
       else if (first === 'disarm' && name === undefined) this.disarm();
       else if (first === 'expire' && name !== undefined && rest.length === 1) this.#expireByName(unquoted(name));
-      else if (KAFKA_OPERATIONS.some((each) => each === first)) this.arm(parseRule(line, words.wrongRule));
+      else if (OPERATIONS.some((each) => each === first)) this.arm(parseRule(line, words.wrongRule));
       else throw new UsageError(words.unknownCommand);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
@@ -46,9 +44,10 @@ export class Controls {
     }
   }
 
-  arm(rule: FaultRule): void {
+  arm(rule: ServeRule): void {
     const { words } = this.narrator;
-    if (this.faults.armed().length >= maxArmedRules) this.#say(words.tooManyRules(maxArmedRules), 'bad');
+    if (rule.operation === 'commit' && !this.faults.hasPostgres) this.#say(words.postgres.notArmed, 'bad');
+    else if (this.faults.armed().length >= maxArmedRules) this.#say(words.tooManyRules(maxArmedRules), 'bad');
     else {
       this.faults.arm(rule);
       this.#asArmed.add(rule);

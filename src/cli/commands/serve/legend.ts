@@ -1,9 +1,9 @@
 import type { KafkaOperation } from '../../../model/names.js';
-import { ruleText } from '../../../report/serve/rule-text.js';
+import { ruleText, type ServeRule } from '../../../report/serve/rule-text.js';
 import { graphemesOf, widthOf } from '../../../text/layout.js';
 import type { Paint } from '../../../text/paint.js';
 import { visible } from '../../../text/visible.js';
-import type { FaultRule, LinkFault } from '../../../wire/kafka/faults/fault-rule.js';
+import type { WireFault } from '../../../wire/armed-faults.js';
 import type { ServeWording } from '../../../wording/en/serve.js';
 import type { NamedMember } from './controls.js';
 import { LINK_FAULTS } from './rule-parser.js';
@@ -16,12 +16,16 @@ const faultRows = [
   { operation: 'fetch', keys: 'zxcvb', error: 'KAFKA_STORAGE_ERROR' },
 ] as const satisfies readonly { operation: KafkaOperation; keys: string; error: string }[];
 
+const commitRow = { operation: 'commit', keys: '67890', error: '40001' } as const;
+
 export const actionKeys = { expire: 'e', release: 'r', disarm: 'u', quit: 'q' } as const;
 
 /** The user picks a member with one digit. */
 export const membersPerPage = 9;
 
-export function ruleOfKey(key: string): FaultRule | null {
+export function ruleOfKey(key: string): ServeRule | null {
+  const commitKind = LINK_FAULTS[[...commitRow.keys].indexOf(key)];
+  if (commitKind) return { operation: 'commit', fault: faultOf(commitKind, commitRow.error) };
   for (const { operation, keys, error } of faultRows) {
     const kind = LINK_FAULTS[[...keys].indexOf(key)];
     if (kind) return { operation, fault: faultOf(kind, error) };
@@ -29,13 +33,13 @@ export function ruleOfKey(key: string): FaultRule | null {
   return null;
 }
 
-function faultOf(kind: LinkFault['kind'], code: (typeof faultRows)[number]['error']): LinkFault {
+function faultOf<Code>(kind: (typeof LINK_FAULTS)[number], code: Code): WireFault<Code> {
   if (kind === 'error') return { kind, code };
   return kind === 'delay' || kind === 'late-reply' ? { kind, milliseconds: null } : { kind };
 }
 
 export interface LegendState {
-  readonly armed: readonly FaultRule[];
+  readonly armed: readonly ServeRule[];
   readonly held: number;
   /** While the user chooses a member to expire: those of this page and of the later ones. */
   readonly members: readonly NamedMember[] | null;
@@ -49,6 +53,7 @@ export class Legend {
   constructor(
     private readonly words: ServeWording['legend'],
     private readonly paint: Paint,
+    private readonly hasPostgres = false,
   ) {}
 
   rows({ armed, held, members }: LegendState, columns: number, height: number): LegendRow[] {
@@ -72,7 +77,7 @@ export class Legend {
   #keyItems(): Item[][] {
     const actions = Object.entries(actionKeys) as [keyof typeof actionKeys, string][];
     return [
-      ...faultRows.map(({ operation, keys }): Item[] => [
+      ...[...faultRows, ...(this.hasPostgres ? [commitRow] : [])].map(({ operation, keys }): Item[] => [
         ['', operation.padEnd('commit-offset'.length)],
         ...LINK_FAULTS.map((kind, index): Item => [keys.charAt(index), kind]),
       ]),

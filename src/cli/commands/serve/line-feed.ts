@@ -35,7 +35,7 @@ export const backlogBytes = 1024 * 1024;
 export class LineFeed {
   readonly #timer = setInterval(() => this.#nextSecond(), 1000).unref();
   #used = { flood: 0, other: 0 };
-  #leftOut = { records: 0, commits: 0, other: 0 };
+  #leftOut = { records: 0, commits: 0, transactions: 0, other: 0 };
   #queue: ServeLine[] = [];
   #isStarted = false;
 
@@ -93,6 +93,6 @@ export class LineFeed {
 
   #reportLeftOut(): void {
     if (Object.values(this.#leftOut).some((count) => count > 0)) this.#enqueue([this.leftOutLine(this.#leftOut)]);
-    this.#leftOut = { records: 0, commits: 0, other: 0 };
+    this.#leftOut = { records: 0, commits: 0, transactions: 0, other: 0 };
   }
 }

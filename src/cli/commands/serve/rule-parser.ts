@@ -4,13 +4,17 @@ import { UsageError } from '../../../app/errors.js';
 import { formatDuration, parseDuration } from '../../../base/time.js';
 import { injectableErrors } from '../../../kafka/errors.js';
 import { KAFKA_OPERATIONS, type KafkaOperation } from '../../../model/names.js';
-import type { FaultRule, LinkFault } from '../../../wire/kafka/faults/fault-rule.js';
+import type { ServeRule } from '../../../report/serve/rule-text.js';
+import type { WireFault } from '../../../wire/armed-faults.js';
+import type { FaultRule } from '../../../wire/kafka/faults/fault-rule.js';
 import type { ServeWording } from '../../../wording/en/serve.js';
 
 type Words = ServeWording['wrongRule'];
 type Condition = Exclude<keyof FaultRule, 'operation' | 'fault' | 'times' | 'picks'>;
 
 export const LINK_FAULTS = ['lost-request', 'lost-reply', 'error', 'delay', 'late-reply'] as const;
+
+export const OPERATIONS = [...KAFKA_OPERATIONS, 'commit'] as const;
 
 const longestHold = 3_600_000;
 
@@ -50,25 +54,29 @@ export function unquoted(word: string): string {
 }
 
 /** @throws UsageError that says what is wrong and shows the right form. The caller escapes it. */
-export function parseRule(text: string, words: Words): FaultRule {
+export function parseRule(text: string, words: Words): ServeRule {
   const [first = '', ...rest] = wordsOf(text);
-  const operation = KAFKA_OPERATIONS.find((each) => each === first);
-  if (!operation) throw new UsageError(words.operation(KAFKA_OPERATIONS.join(', ')));
+  const operation = OPERATIONS.find((each) => each === first);
+  if (!operation) throw new UsageError(words.operation(OPERATIONS.join(', ')));
   const colon = rest.indexOf(':');
   if (colon < 0) throw new UsageError(words.colon(formOf(operation)));
   const faultWords = rest.slice(colon + 1);
   const isRepeated = ['times', 'time'].includes(faultWords.at(-1) ?? '');
   const times = isRepeated ? wholeNumber(faultWords.at(-2)) : 1;
   if (!times) throw new UsageError(words.times);
-  return {
-    operation,
-    ...parseConditions(operation, rest.slice(0, colon), words),
-    fault: parseFault(operation, isRepeated ? faultWords.slice(0, -2) : faultWords, words),
-    ...(times > 1 && { times }),
-  };
+  const [given, fault] = [rest.slice(0, colon), isRepeated ? faultWords.slice(0, -2) : faultWords];
+  const repeats = times > 1 && { times };
+  if (operation === 'commit') {
+    const table = parseTable(given, words);
+    return { operation, ...table, fault: parseFault(fault, (code) => sqlState(code, words), words), ...repeats };
+  }
+  const conditions = parseConditions(operation, given, words);
+  const codeOf = (name: string | undefined) => kafkaError(operation, name, words);
+  return { operation, ...conditions, fault: parseFault(fault, codeOf, words), ...repeats };
 }
 
-function formOf(operation: KafkaOperation): string {
+function formOf(operation: ServeRule['operation']): string {
+  if (operation === 'commit') return 'commit [to TABLE]: FAULT [N times]';
   const conditions = Object.values(conditionForms[operation]).map((form) => `[${form}]`);
   return `${operation} ${conditions.join(' ')}: FAULT [N times]`;
 }
@@ -91,14 +99,35 @@ function parseConditions(operation: KafkaOperation, given: readonly string[], wo
   return conditions;
 }
 
-function parseFault(operation: KafkaOperation, [name, value, ...extra]: readonly string[], words: Words): LinkFault {
+function parseTable([word, name, extra]: readonly string[], words: Words): { table?: string } {
+  const form = formOf('commit');
+  if (word === undefined) return {};
+  if (word !== 'to') throw new UsageError(words.condition('commit', word, form));
+  if (name === undefined) throw new UsageError(words.needsName(word, form));
+  if (extra === undefined) return { table: unquoted(name).replace(/^public\./, '') };
+  throw new UsageError(extra === word ? words.twice(word, form) : words.condition('commit', extra, form));
+}
+
+/** The classes 00 to 02 are no errors. */
+function sqlState(code: string | undefined, words: Words): string {
+  if (code !== undefined && /^(?!0[0-2])[0-9A-Z]{5}$/.test(code)) return code;
+  throw new UsageError(words.sqlState);
+}
+
+function kafkaError(operation: KafkaOperation, name: string | undefined, words: Words) {
+  const code = injectableErrors[operation].find((each) => each === name);
+  if (code) return code;
+  throw new UsageError(words.error(operation, injectableErrors[operation].join(', ')));
+}
+
+function parseFault<Code>(
+  [name, value, ...extra]: readonly string[],
+  codeOf: (word: string | undefined) => Code,
+  words: Words,
+): WireFault<Code> {
   const kind = LINK_FAULTS.find((each) => each === name);
   if (!kind || extra.length > 0) throw new UsageError(words.fault);
-  if (kind === 'error') {
-    const code = injectableErrors[operation].find((each) => each === value);
-    if (code) return { kind, code };
-    throw new UsageError(words.error(operation, injectableErrors[operation].join(', ')));
-  }
+  if (kind === 'error') return { kind, code: codeOf(value) };
   if (kind === 'lost-request' || kind === 'lost-reply') {
     if (value === undefined) return { kind };
     throw new UsageError(words.fault);

@@ -14,7 +14,7 @@ export async function scenarioContents(
   target: string,
   wantedBranch: string | undefined,
   words: ServeWording,
-): Promise<{ readonly contents: KafkaContents; readonly sentences: readonly string[] }> {
+): Promise<{ readonly scenario: Scenario; readonly contents: KafkaContents; readonly sentences: readonly string[] }> {
   const { scenario } = await loadAndWarn(readScenario(target), currentLanguage(), {}, 'nothing-judged');
   const branch = chooseBranch(scenario, wantedBranch);
   const status = new StatusLine();
@@ -27,7 +27,7 @@ export async function scenarioContents(
     words.loaded(scenario.id, branch.name, topics.length, records.length, offsets.length),
     ...(playedSteps < branch.steps.length ? [words.stoppedAt(playedSteps + 1)] : []),
   ];
-  return { contents, sentences };
+  return { scenario, contents, sentences };
 }
 
 function chooseBranch({ branches }: Scenario, wanted = '1'): BranchSpec {

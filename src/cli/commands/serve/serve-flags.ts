@@ -18,6 +18,8 @@ export interface ServeFlags {
   /** The rules as text. The command parses them, so that other commands need not load the parser. */
   readonly fault?: readonly string[];
   readonly kafka?: Address;
+  readonly postgres?: string;
+  readonly postgresPort?: number;
   readonly branch?: string;
   readonly plain?: boolean;
   readonly lang?: string;
@@ -32,7 +34,10 @@ const exampleRules = [
 /** Adds the command `serve`, still without its action. */
 export function defineServe(program: Command): Command {
   const help = words().help.serve;
-  const examples = () => exampleRules.map((rule) => `  ${launcher()} serve --fault '${rule}'`);
+  const examples = () => [
+    ...exampleRules.map((rule) => `  ${launcher()} serve --fault '${rule}'`),
+    `  ${launcher()} serve --postgres local --fault 'commit: lost-reply'`,
+  ];
   return program
     .command('serve')
     .description(help.about)
@@ -41,6 +46,8 @@ export function defineServe(program: Command): Command {
     .option('--topic <name[:n]>', help.topic, parseTopic)
     .option('--fault <rule>', help.fault, (rule, earlier: string[] = []) => [...earlier, rule])
     .option('--kafka <host:port>', help.kafka, parseAddress)
+    .option('--postgres <local|url>', help.postgres)
+    .option('--postgres-port <n>', help.port, (text) => parseInteger(text, [0, 65_535]))
     .option('--branch <branch>', help.branch)
     .option('--plain', help.plain)
     .addOption(languageOption())

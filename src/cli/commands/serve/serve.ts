@@ -2,8 +2,8 @@ import { UsageError } from '../../../app/errors.js';
 import { words as cliWords, currentLanguage, fileErrorText } from '../../../app/words.js';
 import type { KafkaContents } from '../../../engine/kafka-contents.js';
 import { PortNarrator } from '../../../report/serve/port-narrator.js';
+import type { ServeRule } from '../../../report/serve/rule-text.js';
 import type { ServeLine } from '../../../report/serve/serve-line.js';
-import type { FaultRule } from '../../../wire/kafka/faults/fault-rule.js';
 import { type KafkaPort, openKafkaPort } from '../../../wire/kafka/port.js';
 import type { PortEvent } from '../../../wire/kafka/port-event.js';
 import type { ServeWording } from '../../../wording/en/serve.js';
@@ -16,6 +16,8 @@ import { openConsole } from './console.js';
 import { Controls } from './controls.js';
 import { closePort, leaveUnreadOutput } from './ending.js';
 import { LineFeed, subjectOf } from './line-feed.js';
+import { PortFaults } from './port-faults.js';
+import type { PostgresPort } from './postgres-port.js';
 import { parseRule } from './rule-parser.js';
 import type { ServeFlags } from './serve-flags.js';
 
@@ -24,7 +26,12 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
   const narrator = new PortNarrator({ lang: currentLanguage(), now: Date.now, bugText });
   const { words } = narrator;
   const rules = (flags.fault ?? []).map((text) => parseFlagRule(text, words));
-  const { contents, sentences } = await readContents(target, flags, words);
+  if (
+    flags.postgres === undefined &&
+    (flags.postgresPort !== undefined || rules.some(({ operation }) => operation === 'commit'))
+  )
+    throw new UsageError(words.postgres.needed);
+  const { scenario, contents, sentences } = await readContents(target, flags, words);
   const { sink, hint, listen } = await openConsole(flags.plain ?? false, words);
   const feed = new LineFeed(sink, (leftOut) => narrator.line('…', words.leftOut(leftOut), 'quiet'));
   let hasMetBug = false;
@@ -40,33 +47,46 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
   if (!backend) return signal.reason as number;
   const port = await openPort(flags.kafkaPort ?? 0, backend, report, words);
   const ending = { port, backend, feed, words, signal };
+  let postgres: PostgresPort | null = null;
   try {
     await backend.fill(port.address);
+    if (flags.postgres !== undefined) {
+      const { openPostgresPort } = await import('./postgres-port.js');
+      const reportBug = (error: unknown) => report({ kind: 'bug', error });
+      postgres = await openPostgresPort({
+        postgres: flags.postgres,
+        port: flags.postgresPort ?? 0,
+        scenario,
+        narrator,
+        feed,
+        reportBug,
+      });
+    }
   } catch (error) {
     await closePort(ending);
     if (signal.aborted) return signal.reason as number;
     throw error;
   }
-  const controls = new Controls(port.faults, backend.cluster, narrator, feed);
+  const controls = new Controls(new PortFaults(port.faults, postgres?.faults ?? null), backend.cluster, narrator, feed);
   for (const rule of rules) controls.arm(rule);
-  const paragraphs = [
-    [backend.about, hint],
-    [...sentences, backend.settingsNote],
-  ].map((parts) => parts.filter((part) => part !== null).join(' '));
+  const paragraphs = [[backend.about, hint], [...sentences, backend.settingsNote], [postgres?.about ?? null]].map(
+    (parts) => parts.filter((part) => part !== null).join(' '),
+  );
   const code = await untilStopped(signal, (stop) => {
-    // Scripts read this line, so it is never wrapped or coloured.
-    process.stdout.write(`KAFKA_BROKERS=${port.address.host}:${port.address.port}\n`);
+    // Scripts read these lines, so they are never wrapped or coloured.
+    const databaseLine = postgres ? `DATABASE_URL=${postgres.url}\n` : '';
+    process.stdout.write(`KAFKA_BROKERS=${port.address.host}:${port.address.port}\n${databaseLine}`);
     feed.start(paragraphs.flatMap((text): ServeLine[] => (text === '' ? [] : [{ text, tone: 'quiet' }])));
     return listen(controls, stop);
   });
   feed.finish(controls.unfiredLines());
-  const isClean = await closePort(ending);
+  const isClean = !(await Promise.all([closePort(ending), postgres?.close()])).includes(false);
   const result = hasMetBug ? exitCodes.bug : isClean ? code : exitCodes.unexpected;
   leaveUnreadOutput(result);
   return result;
 }
 
-function parseFlagRule(text: string, words: ServeWording): FaultRule {
+function parseFlagRule(text: string, words: ServeWording): ServeRule {
   try {
     return parseRule(text, words.wrongRule);
   } catch (error) {
@@ -78,14 +98,14 @@ function parseFlagRule(text: string, words: ServeWording): FaultRule {
 async function readContents(target: string | undefined, { topic = [], branch }: ServeFlags, words: ServeWording) {
   if (target === undefined && branch !== undefined) throw new UsageError(words.branchNeedsScenario);
   const empty: KafkaContents = { settings: {}, topics: [], records: [], offsets: [] };
-  const { contents, sentences } =
+  const { scenario, contents, sentences } =
     target === undefined
-      ? { contents: empty, sentences: [] }
+      ? { scenario: null, contents: empty, sentences: [] }
       : await (await import('./scenario-contents.js')).scenarioContents(target, branch, words);
   const repeated = topic.find(({ name }) => contents.topics.some((each) => each.name === name));
   if (repeated) throw new UsageError(words.topicOfScenario(repeated.name));
   const topics = [...contents.topics, ...topic.map((each) => ({ ...each, config: {} }))];
-  return { contents: { ...contents, topics }, sentences };
+  return { scenario, contents: { ...contents, topics }, sentences };
 }
 
 async function openPort(
@@ -105,7 +125,11 @@ async function openPort(
     const { code, syscall } = error as NodeJS.ErrnoException;
     if (syscall !== 'listen') throw error;
     throw new UsageError(
-      words.cannotListen(port, code === 'EADDRINUSE' ? cliWords().pages.portInUse : fileErrorText(error)),
+      words.cannotListen(
+        port,
+        code === 'EADDRINUSE' ? cliWords().pages.portInUse : fileErrorText(error),
+        '--kafka-port',
+      ),
     );
   }
 }

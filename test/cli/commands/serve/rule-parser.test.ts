@@ -1,13 +1,18 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseRule } from '../../../../src/cli/commands/serve/rule-parser.js';
-import { ruleText } from '../../../../src/report/serve/rule-text.js';
+import { ruleText, type ServeRule } from '../../../../src/report/serve/rule-text.js';
 import type { FaultRule } from '../../../../src/wire/kafka/faults/fault-rule.js';
 import { serve } from '../../../../src/wording/en/serve.js';
 
 const parse = (text: string) => parseRule(text, serve.wrongRule);
 
-test.each<[string, FaultRule]>([
+test.each<[string, ServeRule]>([
+  ['commit: delay', { operation: 'commit', fault: { kind: 'delay', milliseconds: null } }],
+  [
+    'commit to shop.payments: error 40P01 2 times',
+    { operation: 'commit', table: 'shop.payments', fault: { kind: 'error', code: '40P01' }, times: 2 },
+  ],
   ['commit-offset past 1: lost-reply', { operation: 'commit-offset', pastOffset: 1, fault: { kind: 'lost-reply' } }],
   [
     'produce to orders: error NOT_ENOUGH_REPLICAS',
@@ -58,7 +63,10 @@ test('any name survives writing and reading', () => {
 const produceForm = 'The form is: produce [to TOPIC] [partition N] [client ID]: FAULT [N times]';
 
 test.each([
-  ['', /^A rule begins with an operation: fetch, commit-offset, produce, join, leave\. For example: /],
+  ['', /^A rule begins with an operation: fetch, commit-offset, produce, join, leave, commit\. For example: /],
+  ['commit past 1: delay', /^"past" is not a condition of commit\. The form is: commit \[to TABLE\]/],
+  ['commit to: delay', /^"to" needs a name/],
+  ['commit: error 00000', /write the SQLSTATE of an error/],
   ['heartbeat: delay', /^A rule begins with an operation/],
   ['produce lost-reply', `A colon must come before the fault. ${produceForm}`],
   ['produce past 1: delay', `"past" is not a condition of produce. ${produceForm}`],

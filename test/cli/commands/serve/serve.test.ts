@@ -152,6 +152,9 @@ test.each([
   [['--branch', '1'], /--branch needs a scenario/],
   [['duplicate-90'], /did you mean duplicate-900/],
   [['--kafka', 'localhost'], /Expected HOST:PORT/],
+  [['--postgres-port', '1'], /need PostgreSQL; add --postgres local/],
+  [['--fault', 'commit: delay'], /need PostgreSQL; add --postgres local/],
+  [['--postgres', 'mysql://a'], /postgres:\/\//],
   [['--kafka-port', '65536'], /from 0 to 65535/],
 ])('serve %j is wrong usage', async (args, message) => {
   expect(await cli(['serve', ...args])).toMatchObject({ code: 2, out: '', err: expect.stringMatching(message) });
@@ -183,7 +186,9 @@ test('serve loads no PostgreSQL for a lesson, and without one not even the engin
   const load = (args: readonly string[]) => loadedBy(async (nodeArg) => (await served(args, [nodeArg])).stop());
   const [lesson, empty] = await Promise.all([load(['duplicate-900']), load([])]);
   expect(matching(lesson, /dist\/(?:wire\/kafka\/port|engine\/recorder)\.js/)).toHaveLength(2);
-  expect(matching(lesson, /pglite|node_modules\/pg|postgres\/(?:server\/server|sessions)|app\/engine/)).toEqual([]);
+  expect(
+    matching(lesson, /pglite|postgres-proxy|node_modules\/pg|postgres\/(?:server\/server|sessions)|app\/engine/),
+  ).toEqual([]);
   expect(
     matching(empty, /dist\/(?:engine|scenario|postgres\/sql|invariants|wire\/kafka\/forward)\/|yaml|string-width/),
   ).toEqual([]);

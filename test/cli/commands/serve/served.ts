@@ -41,7 +41,8 @@ export async function served(args: readonly string[], nodeArgs: readonly string[
     unread = '';
     return text;
   }
-  const address = addressIn(await shown(/^KAFKA_BROKERS=.*\n/));
+  const opening = await shown(/^KAFKA_BROKERS=.*\n/);
+  const address = addressIn(opening);
   const command = (line: string) => {
     child.stdin.write(`${line}\n`);
     return shown(/ [»✗] .*\n/);
@@ -50,7 +51,7 @@ export async function served(args: readonly string[], nodeArgs: readonly string[
     child.kill(signal);
     return end;
   };
-  return { child, address, end, shown, command, stop };
+  return { child, opening, address, end, shown, command, stop };
 }
 
 /** Each call takes a new connection, and returns the error's name, null for none, or `lost`. */

@@ -1,0 +1,38 @@
+import type { ServeRule } from '../../../report/serve/rule-text.js';
+import type { KafkaFaults } from '../../../wire/kafka/faults/fault-rule.js';
+import type { CommitFaults } from '../../../wire/postgres-proxy/commit-rule.js';
+
+/** The faults of both ports as one. */
+export class PortFaults {
+  constructor(
+    private readonly kafka: KafkaFaults,
+    private readonly postgres: CommitFaults | null,
+  ) {}
+
+  get hasPostgres(): boolean {
+    return this.postgres !== null;
+  }
+
+  arm(rule: ServeRule): void {
+    if (rule.operation === 'commit') this.postgres?.arm(rule);
+    else this.kafka.arm(rule);
+  }
+
+  armed(): ServeRule[] {
+    return [...this.kafka.armed(), ...(this.postgres?.armed() ?? [])];
+  }
+
+  disarm(): void {
+    this.kafka.disarm();
+    this.postgres?.disarm();
+  }
+
+  holding(): number {
+    return this.kafka.holding() + (this.postgres?.holding() ?? 0);
+  }
+
+  release(): void {
+    this.kafka.release();
+    this.postgres?.release();
+  }
+}

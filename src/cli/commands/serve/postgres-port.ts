@@ -1,0 +1,106 @@
+import { UsageError } from '../../../app/errors.js';
+import { words as cliWords, currentLanguage, fileErrorText, serverErrorText } from '../../../app/words.js';
+import { ServerUnavailable } from '../../../postgres/server/unavailable.js';
+import { identifier } from '../../../postgres/sql/quote.js';
+import { proxyRefusalText, tellCommit, tellCommitFault } from '../../../report/serve/commit-lines.js';
+import type { PortNarrator } from '../../../report/serve/port-narrator.js';
+import type { Scenario } from '../../../scenario/scenario.js';
+import { visible } from '../../../text/visible.js';
+import type { Database } from '../../../verify/database/database.js';
+import { CannotVerify } from '../../../verify/result.js';
+import type { CommitFaults } from '../../../wire/postgres-proxy/commit-rule.js';
+import { openPostgresProxy } from '../../../wire/postgres-proxy/proxy.js';
+import type { ProxyEvent } from '../../../wire/postgres-proxy/proxy-event.js';
+import type { ServeWording } from '../../../wording/en/serve.js';
+import { openServiceDatabases } from '../../local-postgres/service-databases.js';
+import { writeStderr } from '../../stderr.js';
+import type { LineFeed } from './line-feed.js';
+
+export interface PostgresPort {
+  readonly url: string;
+  /** For the opening lines. */
+  readonly about: string;
+  readonly faults: CommitFaults;
+  /** Returns false, and says so, if the database is left on the user's server. */
+  close(): Promise<boolean>;
+}
+
+interface PortOptions {
+  /** `local` or a URL. */
+  readonly postgres: string;
+  readonly port: number;
+  readonly scenario: Scenario | null;
+  readonly narrator: PortNarrator;
+  readonly feed: Pick<LineFeed, 'add'>;
+  reportBug(error: unknown): void;
+}
+
+/** A new database behind a proxy. @throws UsageError */
+export async function openPostgresPort(options: PortOptions): Promise<PostgresPort> {
+  const { words } = options.narrator;
+  const databases = await openServiceDatabases(options.postgres).catch((error: unknown) => {
+    throw asUsageError(error, options);
+  });
+  try {
+    const database = await databases.create(null);
+    const sentences = options.scenario ? await createTables(options.scenario, database, words) : [];
+    await database.watch();
+    const { upstream } = database;
+    const proxy = await openPostgresProxy({ port: options.port, upstream, onEvent: (event) => tell(event, options) });
+    const where = upstream.ownsServer ? words.postgres.local : words.postgres.onServer(upstream.address.place);
+    return {
+      url: `postgres://app:app@${proxy.address.host}:${proxy.address.port}/app?sslmode=disable`,
+      about: [where, ...sentences].join(' '),
+      faults: proxy.faults,
+      async close() {
+        await proxy.close();
+        const isDropped = await databases.close().then(
+          () => true,
+          () => false,
+        );
+        if (!isDropped) writeStderr(`inbox-sim: ${visible(words.postgres.left(upstream.address.place))}\n`);
+        return isDropped;
+      },
+    };
+  } catch (error) {
+    await databases.close().catch(() => {});
+    throw asUsageError(error, options);
+  }
+}
+
+/** The first database of the scenario gets the schema `public`, and each other one a schema of its name. */
+async function createTables(scenario: Scenario, database: Database, words: ServeWording): Promise<string[]> {
+  const { definitionsOf } = await import('../../../engine/world/databases.js');
+  const primaries = { ...scenario, databases: scenario.databases.filter(({ replica }) => replica === null) };
+  const files = (definitionsOf(primaries, undefined) ?? []).map(([name, sql], index) => {
+    const own = `CREATE SCHEMA ${identifier(name)}; SET search_path = ${identifier(name)}, public; `;
+    return { path: name, text: index === 0 ? sql : own + sql };
+  });
+  await database.runFiles(files);
+  const schemas = files.map(({ path }, index) => words.postgres.inSchema(path, index === 0 ? 'public' : path));
+  return schemas.length === 0 ? [] : [words.postgres.tables(schemas.join(', '))];
+}
+
+function tell(event: ProxyEvent, { narrator, feed, reportBug }: PortOptions): void {
+  const { words } = narrator;
+  if (event.kind === 'committed') {
+    feed.add(() => narrator.lines(tellCommit(event.rows, words)), { kind: 'transactions', count: 1 });
+  } else if (event.kind === 'fault' || event.kind === 'released') {
+    feed.add(() => narrator.lines(tellCommitFault(event, words, currentLanguage())));
+  } else if (event.kind === 'refused') {
+    const told = narrator.complain(words.postgres.refused(proxyRefusalText(event.refusal, words)));
+    if (told) feed.add(() => narrator.lines(told()));
+  } else if (event.kind === 'bug') reportBug(event.error);
+}
+
+function asUsageError(error: unknown, { port, narrator: { words } }: PortOptions): unknown {
+  if (error instanceof ServerUnavailable) return new UsageError(serverErrorText(error));
+  if (error instanceof CannotVerify && error.obstacle.kind === 'setup-failed') {
+    const { step, detail } = error.obstacle;
+    return new UsageError(visible(words.postgres.noTables(step.replace(/:\d+$/, ''), detail.replaceAll('\n', ' '))));
+  }
+  const { code, syscall } = error as NodeJS.ErrnoException;
+  if (syscall !== 'listen') return error;
+  const reason = code === 'EADDRINUSE' ? cliWords().pages.portInUse : fileErrorText(error);
+  return new UsageError(words.cannotListen(port, reason, '--postgres-port'));
+}

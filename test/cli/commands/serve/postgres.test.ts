@@ -1,0 +1,72 @@
+import pg from 'pg';
+import { expect, test } from 'vitest';
+import { ruleOfKey } from '../../../../src/cli/commands/serve/legend.js';
+import { ruleText } from '../../../../src/report/serve/rule-text.js';
+import { sharedServer } from '../../../support/embedded-server.js';
+import { linesOf, served } from './served.js';
+
+test('serve --postgres has the tables of a scenario, tells commits and their faults, and drops its database', async () => {
+  const server = await sharedServer();
+  const { opening, command, shown, stop } = await served(['duplicate-900', '--postgres', server.url]);
+  async function ask(sql: string): Promise<string> {
+    const client = new pg.Client({ connectionString: /^DATABASE_URL=(.*)/m.exec(opening)?.[1] }).on('error', () => {});
+    await client.connect();
+    return client
+      .query(sql)
+      .then(
+        () => 'ok',
+        ({ code }) => code ?? 'lost',
+      )
+      .finally(() => client.end());
+  }
+  const answers = [await ask('CREATE TABLE payments (id int, note text); CREATE TABLE notes (id int)')];
+  await command('commit to payments: lost-reply');
+  answers.push(await ask('INSERT INTO notes VALUES (1), (2)'));
+  answers.push(await ask("INSERT INTO payments VALUES (1, e'\\x1b[2J'); DELETE FROM notes WHERE id = 1"));
+  await shown(/has committed\n/);
+  await command('commit: error 40001');
+  answers.push(await ask('DELETE FROM notes'));
+  await shown(/has rolled back\n/);
+  await command('commit: delay');
+  const late = ask('DELETE FROM notes');
+  await shown(/keeps the locks\n/);
+  await command('release');
+  answers.push(await late);
+  await command('commit to other: lost-request');
+  const { code, out } = await stop();
+  const [name = ''] = /inbox_sim_\w+/.exec(out) ?? [];
+  expect([code, answers]).toEqual([130, ['ok', 'ok', 'lost', '40001', 'ok']]);
+  expect(linesOf(out.replace(name, 'NAME')).filter((line) => !/^(?:\+|· topic)/.test(line))).toMatchInlineSnapshot(`
+    [
+      "KAFKA_BROKERS=127.0.0.1:PORT",
+      "DATABASE_URL=postgres://app:app@127.0.0.1:PORT/app?sslmode=disable",
+      "A simulated Kafka broker listens there, without TLS or SASL. Ctrl-C stops it.",
+      "From duplicate-900: 1 topic, 2 records. Step 5 needs more than a producer, so the steps from there on are not played.",
+      "DATABASE_URL leads to the new database 127.0.0.1:PORT/NAME, which is dropped at the end. The tables of the scenario: those of history are in the schema public.",
+      "» armed: commit to payments: lost-reply",
+      "✓ COMMIT: insert notes (2 rows)",
+      "✓ COMMIT: insert payments (1, \\u{1b}[2J); delete notes (1)",
+      "✗ commit (payments, notes): the reply is lost in the network",
+      "▶ the client knows nothing; PostgreSQL has committed",
+      "» armed: commit: error 40001",
+      "✗ commit (notes): the reply is an error",
+      "▶ the client gets 40001; PostgreSQL has rolled back",
+      "» armed: commit: delay",
+      "… commit (notes): the request is delayed in the network until you release it",
+      "▶ the client has no answer yet; PostgreSQL has not committed yet, and keeps the locks",
+      "» released: 1 message",
+      "✓ COMMIT: delete notes (2)",
+      "… commit (notes): the request is released",
+      "▶ the client gets the reply at last; PostgreSQL has committed",
+      "» armed: commit to other: lost-request",
+      "This fault never fired: commit to other: lost-request",
+    ]
+  `);
+  expect(await server.ask(`SELECT FROM pg_database WHERE datname = '${name}'`)).toEqual([]);
+});
+
+test('the keys from 6 to 0 break a commit', () => {
+  expect([...'67890'].map((key) => ruleText(ruleOfKey(key)!))).toEqual(
+    ['lost-request', 'lost-reply', 'error 40001', 'delay', 'late-reply'].map((fault) => `commit: ${fault}`),
+  );
+});
