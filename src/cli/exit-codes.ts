@@ -1,3 +1,5 @@
+import type { CaseStatus } from '../suite/case-status.js';
+
 export const exitCodes = {
   success: 0,
   unexpected: 1,
@@ -6,3 +8,11 @@ export const exitCodes = {
   bug: 70,
   interrupted: 130,
 } as const;
+
+export const exitCodeByStatus: Readonly<Record<CaseStatus, number>> = {
+  passed: exitCodes.success,
+  failed: exitCodes.unexpected,
+  invalid: exitCodes.usage,
+  inconclusive: exitCodes.inconclusive,
+  bug: exitCodes.bug,
+};

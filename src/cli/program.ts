@@ -24,6 +24,7 @@ import { defineServe, type ServeFlags } from './commands/serve/serve-flags.js';
 import type { ShowFlags } from './commands/show.js';
 import { parseFilter, parseRepeat, parseReporter, parseWorkers, type TestFlags } from './commands/test/test-flags.js';
 import type { ValidateFlags } from './commands/validate.js';
+import { defineVerify, type VerifyFlags } from './commands/verify/verify-flags.js';
 import type { ForceFlag } from './files/named-output.js';
 import { parseInteger, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 import { exitCodesHelp, setUpHelp } from './help.js';
@@ -89,6 +90,9 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
   );
   defineCheck(program).action(async (command: string, lessons: string[], flags: CheckFlags) =>
     setExitCode(await (await import('./commands/check/check.js')).check(command, lessons, flags)),
+  );
+  defineVerify(program).action(async (_: string, flags: VerifyFlags, { args }: Command) =>
+    setExitCode(await (await import('./commands/verify/verify.js')).verify(args, flags)),
   );
   defineServe(program).action(async (scenario: string | undefined, flags: ServeFlags) =>
     setExitCode(await (await import('./commands/serve/serve.js')).serve(scenario, flags)),

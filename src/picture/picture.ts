@@ -24,7 +24,7 @@ export interface Picture {
 export type CastMember = { readonly id: string; readonly name: string } & (
   | {
       readonly kind: 'participant';
-      readonly role: 'producer' | 'relay' | 'consumer' | 'client';
+      readonly role: 'producer' | 'relay' | 'consumer' | 'client' | 'service';
       readonly group: string | null;
       readonly variant: string | null;
     }

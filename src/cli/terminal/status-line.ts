@@ -1,12 +1,15 @@
 import { clearLine } from './pager.js';
 
-const silenceMilliseconds = 2000;
 const refreshMilliseconds = 200;
 
 /** Shows progress on a terminal once a command has printed nothing for a while. */
 export class StatusLine {
-  #nextUpdateAt = performance.now() + silenceMilliseconds;
+  #nextUpdateAt: number;
   #isShown = false;
+
+  constructor(readonly silenceMilliseconds = 2000) {
+    this.#nextUpdateAt = performance.now() + silenceMilliseconds;
+  }
 
   update(text: () => string): void {
     if (!process.stderr.isTTY || process.env.TERM === 'dumb' || performance.now() < this.#nextUpdateAt) return;
@@ -19,6 +22,6 @@ export class StatusLine {
   clear(): void {
     if (this.#isShown) process.stderr.write(clearLine);
     this.#isShown = false;
-    this.#nextUpdateAt = performance.now() + silenceMilliseconds;
+    this.#nextUpdateAt = performance.now() + this.silenceMilliseconds;
   }
 }

@@ -1,5 +1,5 @@
 const en = {
-  roles: { producer: 'producer', relay: 'relay', consumer: 'consumer', client: 'client' },
+  roles: { producer: 'producer', relay: 'relay', consumer: 'consumer', client: 'client', service: 'service' },
   states: { crashed: '✕ crashed', stopped: '■ stopped', frozen: '‖ frozen', down: '✕ unavailable' },
   outcomes: {
     applied: 'Event applied',
@@ -61,7 +61,7 @@ const en = {
 export type Labels = typeof en;
 
 const ru: Labels = {
-  roles: { producer: 'продюсер', relay: 'relay', consumer: 'консьюмер', client: 'клиент' },
+  roles: { producer: 'продюсер', relay: 'relay', consumer: 'консьюмер', client: 'клиент', service: 'сервис' },
   states: { crashed: '✕ упал', stopped: '■ остановлен', frozen: '‖ завис', down: '✕ недоступна' },
   outcomes: {
     applied: 'Событие обработано',

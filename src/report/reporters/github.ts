@@ -15,7 +15,7 @@ export function githubReporter(wording: Wording, toRepositoryPath = (file: strin
   return {
     begin: () => '',
     caseEnded: () => '',
-    end: ({ results, obsolete, pruned, pruneCommand, endedBy, notRun }) => {
+    end: ({ results, obsolete, pruned, pruneCommand, endedBy, notRun, skipped = [] }) => {
       const errors = mergeIncluded(causesOf(results)).map((cause) => {
         const { included, result } = cause.finding;
         const { file, line } = included ?? { file: result.file, line: cause.finding.line };
@@ -27,6 +27,9 @@ export function githubReporter(wording: Wording, toRepositoryPath = (file: strin
       const unused = suite.isObsolete + (pruneCommand ? `\n$ ${pruneCommand}` : '');
       return [
         ...errors,
+        ...skipped.map(({ name, file, text }) =>
+          formatCommand('warning', { file: toRepositoryPath(file), title: name }, text),
+        ),
         ...(pruned ? [] : obsolete.map((file) => formatCommand('warning', { file: toRepositoryPath(file) }, unused))),
         ...(endedBy ? [formatCommand('warning', {}, suite.notRun[endedBy](notRun.length))] : []),
       ].join('');

@@ -10,11 +10,11 @@ export function jsonReporter(): SuiteReporter {
   };
 }
 
-function suiteDocument({ results, notRun, endedBy, obsolete, pruned }: SuiteSummary) {
+function suiteDocument({ results, notRun, endedBy, obsolete, pruned, skipped }: SuiteSummary) {
   return {
     format: 'inbox-sim/test',
     version: 1,
-    totals: { ...statusCounts(results), notRun: notRun.length },
+    totals: { ...statusCounts(results), notRun: notRun.length, ...(skipped && { skipped: skipped.length }) },
     endedBy,
     durationMs: totalDurationMs(results),
     cases: results.map(({ name, file, status, snapshot, durationMs = 0, findings }) => ({
@@ -26,6 +26,7 @@ function suiteDocument({ results, notRun, endedBy, obsolete, pruned }: SuiteSumm
       findings: findings.map(({ code, line, text, included }) => ({ code, line, text, ...(included && { included }) })),
     })),
     notRun: notRun.map(({ name, file }) => ({ name, file })),
+    ...(skipped && { skipped }),
     obsolete,
     pruned,
   };

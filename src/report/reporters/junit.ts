@@ -12,7 +12,9 @@ export function junitReporter({ suite }: Wording): SuiteReporter {
     begin: () => '',
     caseEnded: () => '',
     end: (summary) => {
-      const files = new Set([...summary.results, ...summary.notRun].map(({ file }) => file));
+      const files = new Set(
+        [...summary.results, ...(summary.skipped ?? []), ...summary.notRun].map(({ file }) => file),
+      );
       return [
         '<?xml version="1.0" encoding="UTF-8"?>',
         element(
@@ -31,21 +33,31 @@ type StatusWords = Wording['suite']['status'];
 function suiteOf(file: string, summary: SuiteSummary, words: StatusWords): string {
   const results = summary.results.filter((result) => result.file === file);
   const notRun = summary.notRun.filter((each) => each.file === file);
-  return element('testsuite', { name: file, ...countsOf({ results, notRun }) }, [
+  const skipped = summary.skipped?.filter((each) => each.file === file) ?? [];
+  return element('testsuite', { name: file, ...countsOf({ results, notRun, skipped }) }, [
     ...results.map((result) => caseOf(result, words)),
+    ...skipped.map(({ name, text }) =>
+      element('testcase', { name, classname: file, file, time: seconds(0) }, [
+        `<skipped${attributesText({ message: text.split('\n')[0] ?? '' })}>${escapeXml(text)}</skipped>`,
+      ]),
+    ),
     ...notRun.map(({ name }) =>
       element('testcase', { name, classname: file, file, time: seconds(0) }, [element('skipped', {}, [])]),
     ),
   ]);
 }
 
-function countsOf({ results, notRun }: Pick<SuiteSummary, 'results' | 'notRun'>): Record<string, string> {
+function countsOf({
+  results,
+  notRun,
+  skipped = [],
+}: Pick<SuiteSummary, 'results' | 'notRun' | 'skipped'>): Record<string, string> {
   const { failed, inconclusive, invalid, bug } = statusCounts(results);
   return {
-    tests: String(results.length + notRun.length),
+    tests: String(results.length + skipped.length + notRun.length),
     failures: String(failed),
     errors: String(inconclusive + invalid + bug),
-    skipped: String(notRun.length),
+    skipped: String(skipped.length + notRun.length),
     time: seconds(totalDurationMs(results)),
   };
 }

@@ -10,11 +10,20 @@ export interface SuiteReporter {
   end(summary: SuiteSummary): string;
 }
 
+/** A case that has neither passed nor failed, and needs a warning. */
+export interface SkippedCase extends Pick<CaseResult, 'name' | 'file'> {
+  readonly code: string;
+  /** One line, optionally followed by details. */
+  readonly text: string;
+}
+
 export interface SuiteSummary {
   readonly results: readonly CaseResult[];
   /** Cases skipped because the suite ended early; `endedBy` says why. */
   readonly notRun: readonly Pick<CaseResult, 'name' | 'file'>[];
-  readonly endedBy: 'interrupted' | 'bail' | 'no-start' | null;
+  readonly endedBy: 'interrupted' | 'bail' | 'no-start' | 'obstacle' | null;
+  /** Only `verify` has them. They are among the planned cases, and not among the results. */
+  readonly skipped?: readonly SkippedCase[];
   /** Snapshot files that belong to no scenario. */
   readonly obsolete: readonly string[];
   /** Whether the obsolete files were removed. */

@@ -8,6 +8,7 @@ import type { SuiteCase } from '../../suite/cases.js';
 import type { PlayedCase } from '../../suite/play-case.js';
 import type { SnapshotResult } from '../../suite/snapshot.js';
 import { visible } from '../../text/visible.js';
+import type { VerifyWording } from '../../wording/en/verify.js';
 import type { Wording } from '../../wording/wordings.js';
 import { type LinkedFinding, linkedFindings } from '../findings/causes.js';
 import { comparisonNotes } from '../findings/own-program.js';
@@ -44,6 +45,8 @@ export type FindingCode =
   | 'no-start'
   | 'mistake'
   | 'note'
+  | keyof VerifyWording['names']
+  | 'cannot-verify'
   | 'bug';
 
 /** The files of a case, used to locate its findings. */

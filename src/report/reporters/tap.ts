@@ -23,9 +23,12 @@ export function tapReporter({ suite }: Wording): SuiteReporter {
         '',
       ].join('\n');
     },
-    end: ({ endedBy, notRun, obsolete }) => {
-      const comments = obsolete.map((name) => `# ${escapeName(name)}: ${suite.isObsolete}\n`).join('');
-      return endedBy ? `${comments}Bail out! ${suite.notRun[endedBy](notRun.length)}\n` : comments;
+    end: ({ endedBy, notRun, obsolete, skipped = [] }) => {
+      const lines = [
+        ...skipped.map(({ name, code }) => `ok ${++number} - ${escapeName(name)} # SKIP ${code}\n`),
+        ...obsolete.map((name) => `# ${escapeName(name)}: ${suite.isObsolete}\n`),
+      ].join('');
+      return endedBy ? `${lines}Bail out! ${suite.notRun[endedBy](notRun.length)}\n` : lines;
     },
   };
 }

@@ -80,7 +80,7 @@ export class PortNarrator {
   }
 }
 
-function refusalText(refusal: Refusal, { refusals }: ServeWording): string {
+export function refusalText(refusal: Refusal, { refusals }: ServeWording): string {
   switch (refusal.reason) {
     case 'unsupported-request':
       return refusals.unsupported(refusal.api, refusal.version);

@@ -33,6 +33,7 @@ const roleWords = {
   relay: { en: 'relay', ru: 'relay' },
   consumer: { en: 'consumer', ru: 'консьюмер' },
   client: { en: 'client', ru: 'клиент' },
+  service: { en: 'service', ru: 'сервис' },
   broker: { en: 'broker', ru: 'брокер' },
   replica: { en: 'Replica', ru: 'Реплика' },
   outside: { en: 'Outside', ru: 'Внешний мир' },

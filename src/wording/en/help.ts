@@ -85,6 +85,25 @@ export const help = {
     variant: 'use another variant of the program',
     plain: 'read plain lines without completion, for screen readers',
   },
+  verify: {
+    about: 'break your whole service at every point, and see what it loses or doubles',
+    details:
+      'verify starts your service, unchanged, with a PostgreSQL and a Kafka of its own, and gives it the input. Then it does so again for each fault at each lasting change. The service must end where it ends without faults.',
+    service: 'a service file (.yaml), or a command in quotes, which gets DATABASE_URL, PG* and KAFKA_BROKERS',
+    send: 'the input of a command: a topic, and a file with one JSON record on each line; can be repeated',
+    setup: 'SQL files or folders of migrations that prepare the database of a command',
+    postgres:
+      'local starts a throw-away server; on postgres://user@host/database, verify makes databases of its own (default: local)',
+    patience:
+      'how long a difference must last before it counts; it must outlast your leases and back-offs (default: 70s)',
+    budget: 'time limit for the whole verification',
+    workers: 'maximum number of schedules at a time (default: by cores and memory)',
+    shard: 'play only this part of the schedules, such as 1/4',
+    replay: 'play one schedule, and tell all that happens in it',
+    yes: 'do not ask about .env files and local servers that could lead the service to real data',
+    format: 'html shows the schedule of --replay as a page',
+    examples: 'Examples:',
+  },
   serve: {
     about: 'start a Kafka broker for real clients, and break their requests',
     scenario: 'take the broker settings, topics and first records of this scenario',
@@ -156,6 +175,13 @@ export const help = {
       1: 'the program failed a lesson or did not start',
       2: 'wrong usage, or the program needs --postgres',
       3: 'a lesson could not be played to its end',
+    },
+    verify: {
+      ...commonExitCodes,
+      0: 'no schedule has lost or doubled anything; there may be warnings',
+      1: 'a schedule does not end like the run without faults',
+      2: 'wrong usage, or the service cannot be verified',
+      3: 'the budget has run out before any finding',
     },
     serve: {
       ...commonExitCodes,

@@ -182,7 +182,7 @@ export const serve = {
     sasl: 'it wants SASL; name a PLAINTEXT listener',
     'not-kafka': 'another program listens there',
     'too-old': 'Kafka 3.1 or newer is needed',
-    'cannot-list': 'it does not list its topics and groups, so serve cannot protect them',
+    'cannot-list': 'it does not list its topics and groups, so inbox-sim cannot protect them',
   } satisfies Record<UnavailableReason, string>,
   topicExists: (topic: string) =>
     `the cluster already has the topic ${topic}, and serve touches only what it has created; use another name`,

@@ -10,9 +10,10 @@ const status: Readonly<Record<CaseStatus, string>> = {
   bug: 'stopped by a bug',
 };
 
-const notRun: Readonly<Record<'interrupted' | 'bail' | 'no-start', (count: number) => string>> = {
+const notRun: Readonly<Record<'interrupted' | 'bail' | 'no-start' | 'obstacle', (count: number) => string>> = {
   interrupted: (count) => `Interrupted: ${count} did not run.`,
   'no-start': (count) => `The program did not answer its first record, so ${count} did not run.`,
+  obstacle: (count) => `The service cannot be verified, so ${count} did not run.`,
   bail: (count) => `Stopped at the first case that did not pass (--bail): ${count} did not run.`,
 };
 

@@ -46,6 +46,7 @@ export const suite = {
   notRun: {
     interrupted: (count) => `Прервано: не запускалось ${count}.`,
     'no-start': (count) => `Программа не ответила на первую же запись. Не запускалось: ${count}.`,
+    obstacle: (count) => `Сервис не удаётся проверить, поэтому не запущено: ${count}.`,
     bail: (count) => `Остановлено на первом непрошедшем тесте (--bail): не запускалось ${count}.`,
   },
 } satisfies typeof en.suite;

@@ -41,6 +41,7 @@ export const usage = {
   address: 'Укажите ХОСТ:ПОРТ, например localhost:9092.',
   topic: (max) =>
     `Укажите ИМЯ или ИМЯ:ПАРТИЦИИ, например orders:3. В имени допустимы латинские буквы, цифры, ".", "_" и "-", не больше 249 символов. Партиций может быть от 1 до ${max}.`,
+  shard: (max) => `Нужны номер части и число частей, например 1/4; частей не больше ${max}.`,
   topicTwice: 'Этот топик указан дважды.',
   reportersShareStdout: (reporters, needsFile) =>
     `${reporters.join(' и ')} не могут вместе писать в stdout; направьте ${needsFile} в файл: ${needsFile}:FILE.`,

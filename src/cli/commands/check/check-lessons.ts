@@ -23,13 +23,14 @@ import { replacedProgram } from '../../../scenario/own-programs.js';
 import { runInOrder } from '../../../suite/in-order.js';
 import { endAllSessions, seesWholeServer } from '../../../suite/server-wide.js';
 import { advisedCommand, flagWords, pathWord } from '../../advised-command.js';
+import { exitCodeByStatus } from '../../exit-codes.js';
 import { interruptSignal, unlessAborted } from '../../interrupt.js';
 import { childProgram } from '../../own-program/child-program.js';
 import { inputPathsOf } from '../../scenario-inputs.js';
 import { StatusLine } from '../../terminal/status-line.js';
 import { loadAndWarn } from '../load.js';
 import { openSuiteOutputs } from '../test/suite-outputs.js';
-import { classifyError, exitCodeByStatus } from '../test/test-suite.js';
+import { classifyError } from '../test/test-suite.js';
 import type { CheckFlags } from './check-flags.js';
 
 interface CheckRequest {

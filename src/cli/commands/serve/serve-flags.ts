@@ -66,7 +66,7 @@ function parseTopic(text: string, earlier: readonly NewTopic[] = []): NewTopic[]
 }
 
 /** An IPv6 address stands in brackets. */
-function parseAddress(text: string): Address {
+export function parseAddress(text: string): Address {
   const [, name, ipv6, digits] = /^(?:([\w.-]+)|\[([\da-f:.]+)\]):(\d{1,5})$/i.exec(text) ?? [];
   const [host, port] = [name ?? ipv6, Number(digits)];
   if (host === undefined || port < 1 || port > 65_535) throw new InvalidArgumentError(words().usage.address);

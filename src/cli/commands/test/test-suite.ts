@@ -9,7 +9,6 @@ import { type SuiteSummary, worstStatus } from '../../../report/reporters/report
 import { type CaseResult, type Finding, toCaseResult } from '../../../report/reporters/result.js';
 import { ownProgramsOf } from '../../../scenario/own-programs.js';
 import { renderSnapshotAsync } from '../../../stored/snapshot/snapshot.js';
-import type { CaseStatus } from '../../../suite/case-status.js';
 import { runInOrder } from '../../../suite/in-order.js';
 import { BranchesRefused } from '../../../suite/play.js';
 import { playCase } from '../../../suite/play-case.js';
@@ -17,7 +16,7 @@ import { endAllSessions, seesWholeServer } from '../../../suite/server-wide.js';
 import type { SnapshotPolicy } from '../../../suite/snapshot.js';
 import { wordings } from '../../../wording/wordings.js';
 import { advisedCommand, flagWords, pathWord } from '../../advised-command.js';
-import { exitCodes } from '../../exit-codes.js';
+import { exitCodeByStatus } from '../../exit-codes.js';
 import { interruptSignal, unlessAborted, withoutSignalHandlers } from '../../interrupt.js';
 import { isInCi } from '../../terminal/terminal.js';
 import { bugText } from '../../version.js';
@@ -51,14 +50,6 @@ export async function runSuite(
 export function openOutputs(inputs: readonly string[], { reporter, force }: TestFlags, lang: Language): SuiteOutputs {
   return openSuiteOutputs(reporter ?? [{ reporter: 'default', file: null }], { inputs, force }, lang);
 }
-
-export const exitCodeByStatus: Readonly<Record<CaseStatus, number>> = {
-  passed: exitCodes.success,
-  failed: exitCodes.unexpected,
-  invalid: exitCodes.usage,
-  inconclusive: exitCodes.inconclusive,
-  bug: exitCodes.bug,
-};
 
 /** Runs the entries and reports each result, then the summary. With `--prune`, removes obsolete snapshots. */
 export async function runEntries(

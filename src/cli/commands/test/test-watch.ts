@@ -8,12 +8,13 @@ import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
 import type { Language } from '../../../model/text.js';
 import { worstStatus } from '../../../report/reporters/reporter.js';
+import { exitCodeByStatus } from '../../exit-codes.js';
 import { interruptSignal, withoutSignalHandlers } from '../../interrupt.js';
 import { expandTargets, globBaseOf, isYaml } from '../../scenario-paths.js';
 import { writeStderr } from '../../stderr.js';
 import { loadSuite, type Suite } from './suite-files.js';
 import type { TestFlags } from './test-flags.js';
-import { exitCodeByStatus, openOutputs, runEntries } from './test-suite.js';
+import { openOutputs, runEntries } from './test-suite.js';
 
 /** Several files are often saved at once. */
 const debounceMilliseconds = 80;

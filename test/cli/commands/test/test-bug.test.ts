@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { Bug } from '../../../../src/base/assert.js';
 import { loadSuite } from '../../../../src/cli/commands/test/suite-files.js';
 import type { TestFlags } from '../../../../src/cli/commands/test/test-flags.js';
-import { exitCodeByStatus, runEntries } from '../../../../src/cli/commands/test/test-suite.js';
+import { runEntries } from '../../../../src/cli/commands/test/test-suite.js';
+import { exitCodeByStatus } from '../../../../src/cli/exit-codes.js';
 import type { PgliteServer } from '../../../../src/postgres/pglite/pglite-server.js';
 import { worstStatus } from '../../../../src/report/reporters/reporter.js';
 

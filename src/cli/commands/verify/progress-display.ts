@@ -1,0 +1,68 @@
+import { cut, type View } from '../../../report/verify/view.js';
+import { durationText } from '../../../text/duration.js';
+import type { Progress } from '../../../verify/result.js';
+import { writeStderr } from '../../stderr.js';
+import { StatusLine } from '../../terminal/status-line.js';
+
+/** A log gets a line this often, in place of the status line. */
+const logMilliseconds = 30_000;
+/** A shorter wait needs no explanation. */
+const longWaitSeconds = 15;
+
+/** Shows on stderr what a verification is doing. */
+export class ProgressDisplay {
+  readonly #status = new StatusLine(0);
+  readonly #begun = performance.now();
+  readonly #timer = setInterval(() => this.#show(), 250);
+  #loggedAt = this.#begun;
+  #text: string | null = null;
+  #hasExplainedWait = false;
+
+  /** `view` has the width of stderr. */
+  constructor(readonly view: View) {}
+
+  update(progress: Progress): void {
+    const { view } = this;
+    this.#text = progressText(progress, view);
+    if (progress.phase !== 'schedules' || progress.secondsLeft < longWaitSeconds || this.#hasExplainedWait) return;
+    this.#hasExplainedWait = true;
+    this.clear();
+    const note = view.words.progress.longWait(durationText(view.service.patience, view.lang));
+    writeStderr(`\n${view.prose(note, 0).join('\n')}\n`);
+  }
+
+  cleansUp(): void {
+    this.#text = this.view.words.progress.cleaningUp;
+  }
+
+  /** Call it before printing anything else. */
+  clear(): void {
+    this.#status.clear();
+  }
+
+  end(): void {
+    clearInterval(this.#timer);
+    this.clear();
+  }
+
+  #show(): void {
+    if (this.#text === null) return;
+    const now = performance.now();
+    const line = `[${this.view.words.progress.elapsed(Math.floor((now - this.#begun) / 1000))}] ${this.#text}`;
+    if (process.stderr.isTTY && process.env.TERM !== 'dumb') {
+      this.#status.update(() => cut(line, (process.stderr.columns || 80) - 1));
+    } else if (now - this.#loggedAt >= logMilliseconds) {
+      this.#loggedAt = now;
+      writeStderr(`${line}\n`);
+    }
+  }
+}
+
+function progressText(progress: Progress, view: View): string {
+  const words = view.words.progress;
+  if (progress.phase === 'clean-run')
+    return progress.input < progress.inputs ? words.cleanRun(progress.input + 1, progress.inputs) : words.tail;
+  if (progress.phase !== 'schedules') return words[progress.phase];
+  const { done, total, waiting, secondsLeft } = progress;
+  return words.schedules(done, total) + (waiting > 0 ? `; ${words.waiting(waiting, secondsLeft)}` : '');
+}

@@ -1,0 +1,34 @@
+import type { Invocation, Subject } from '../../../report/verify/view.js';
+import type { Service } from '../../../service/service.js';
+import { addressText } from '../../../wire/kafka/forward/broker-socket.js';
+import { advisedCommand, flagWords, pathWord } from '../../advised-command.js';
+import type { VerifyFlags } from './verify-flags.js';
+
+export function invocationOf(target: string, { send = [], setup = [] }: VerifyFlags): Invocation {
+  return { target, send, setup };
+}
+
+/** It leaves out `--yes`, because a command from a CI log may be pasted on a machine with real data. */
+export function verifyCommand({ target, send, setup }: Invocation, flags: VerifyFlags, replay?: string): string {
+  const args = [
+    'verify',
+    pathWord(target),
+    ...setup.flatMap((path) => flagWords({ setup: path })),
+    ...send.flatMap((each) => flagWords({ send: each })),
+    ...flagWords({ kafka: flags.kafka && addressText(flags.kafka), patience: flags.patience, replay }),
+  ];
+  return advisedCommand(args.join(' '), { postgres: flags.postgres, lang: flags.lang });
+}
+
+export function subjectOf(service: Service, given: Invocation, flags: VerifyFlags): Subject {
+  return {
+    service,
+    given,
+    replay: flags.replay ?? null,
+    shard: flags.shard ?? null,
+    budget: flags.budget,
+    hasRealKafka: flags.kafka !== undefined,
+    verifyCommand: (changed, replay) => verifyCommand(changed, flags, replay),
+    lessonCommand: (lesson) => advisedCommand(`run ${lesson}`, { lang: flags.lang }),
+  };
+}

@@ -1,0 +1,76 @@
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import { words } from '../../../app/words.js';
+import { formatDuration, parseDuration } from '../../../base/time.js';
+import { SUITE_REPORTERS } from '../../../report/reporters/reporter.js';
+import type { Address } from '../../../wire/kafka/cluster.js';
+import { parseInteger } from '../../flag-parsers.js';
+import { exitCodesHelp } from '../../help.js';
+import { launcher } from '../../launcher.js';
+import { forceOption, languageOption } from '../../shared-options.js';
+import { parseAddress } from '../serve/serve-flags.js';
+import { parseReporter, type TestFlags } from '../test/test-flags.js';
+
+export interface VerifyFlags extends Pick<TestFlags, 'reporter' | 'force' | 'lang' | 'postgres'> {
+  readonly send?: readonly string[];
+  readonly setup?: readonly string[];
+  readonly kafka?: Address;
+  /** As it was typed. The loader checks it, like that of a service file. */
+  readonly patience?: string;
+  /** In milliseconds. */
+  readonly budget: number;
+  readonly workers?: number;
+  readonly shard?: { readonly index: number; readonly count: number };
+  readonly replay?: string;
+  readonly yes?: boolean;
+  readonly format: 'text' | 'html';
+  readonly out?: string;
+}
+
+const defaultBudget = 30 * 60_000;
+const most = { budget: 24 * 3_600_000, workers: 64, shards: 1000 };
+
+/** Adds the command `verify`, still without its action. */
+export function defineVerify(program: Command): Command {
+  const { help } = words();
+  const own = help.verify;
+  const examples = ["'./stock' --send orders=events.jsonl", 'service.yaml', 'service.yaml --replay 3c'];
+  return program
+    .command('verify')
+    .summary(own.about)
+    .description(`${own.about}\n\n${own.details}`)
+    .argument('<service>', own.service)
+    .allowExcessArguments()
+    .option('--send <topic=file...>', own.send)
+    .option('--setup <path...>', own.setup)
+    .option('--postgres <local|url>', own.postgres)
+    .option('--kafka <host:port>', help.serve.kafka, parseAddress)
+    .option('--patience <duration>', own.patience)
+    .addOption(new Option('--budget <duration>', own.budget).argParser(parseBudget).default(defaultBudget, '30m'))
+    .option('--workers <n>', own.workers, (text) => parseInteger(text, [1, most.workers]))
+    .option('--shard <i/n>', own.shard, parseShard)
+    .addOption(new Option('--replay <id>', own.replay).conflicts('shard'))
+    .option('--yes', own.yes)
+    .addOption(
+      new Option('--format <format>', own.format).choices(['text', 'html']).default('text').conflicts('reporter'),
+    )
+    .addOption(new Option('--out <file>', help.shared.out).conflicts('reporter'))
+    .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), parseReporter)
+    .addOption(forceOption())
+    .addOption(languageOption())
+    .addHelpText('after', () =>
+      ['', own.examples, ...examples.map((args) => `  ${launcher()} verify ${args}`)].join('\n'),
+    )
+    .addHelpText('after', exitCodesHelp('verify'));
+}
+
+function parseBudget(text: string): number {
+  const milliseconds = parseDuration(text);
+  if (milliseconds && milliseconds <= most.budget) return milliseconds;
+  throw new InvalidArgumentError(words().usage.duration(formatDuration(most.budget)));
+}
+
+function parseShard(text: string): NonNullable<VerifyFlags['shard']> {
+  const [index = 0, count = 0] = /^(\d{1,9})\/(\d{1,9})$/.exec(text)?.slice(1).map(Number) ?? [];
+  if (index >= 1 && index <= count && count <= most.shards) return { index, count };
+  throw new InvalidArgumentError(words().usage.shard(most.shards));
+}

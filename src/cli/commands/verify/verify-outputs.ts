@@ -1,0 +1,72 @@
+import type { Language } from '../../../model/text.js';
+import { splitSend } from '../../../report/verify/addition.js';
+import { summaryOf } from '../../../report/verify/cases.js';
+import { TextReport } from '../../../report/verify/text-report.js';
+import type { Ending } from '../../../report/verify/verdict.js';
+import { type Subject, View } from '../../../report/verify/view.js';
+import { escapeCiCommands } from '../../../text/visible.js';
+import { namedOutput } from '../../files/named-output.js';
+import { type Output, standardOutput } from '../../output.js';
+import { displayOf } from '../../terminal/terminal.js';
+import { openSuiteOutputs } from '../test/suite-outputs.js';
+import type { VerifyFlags } from './verify-flags.js';
+
+export interface VerifyOutputs {
+  /** Writes the next piece of each report for people. */
+  print(piece: (report: TextReport) => string): void;
+  /** Writes the end of all reports, and flushes them. @throws UsageError if writing fails. */
+  finish(ending: Ending): Promise<void>;
+  abandon(): void;
+}
+
+/** @throws UsageError if a file cannot be written, or must not be replaced. */
+export function openVerifyOutputs(subject: Subject, flags: VerifyFlags, lang: Language): VerifyOutputs {
+  const { given } = subject;
+  const inputs = [given.target, ...given.setup, ...given.send.map((send) => splitSend(send).path)];
+  const rules = { inputs, force: flags.force };
+  const isPage = flags.format === 'html';
+  const targets = flags.reporter ?? [{ reporter: 'default', file: isPage ? null : (flags.out ?? null) }];
+  const stream = isPage && flags.out === undefined ? process.stderr : process.stdout;
+  const texts = targets
+    .filter(({ reporter }) => reporter === 'default')
+    .map(({ file }) => ({
+      report: new TextReport(new View(subject, lang, displayOf(stream, process.env, file !== null))),
+      output:
+        file === null ? standardOutput(stream) : namedOutput(flags.reporter ? '--reporter' : '--out', file, rules),
+    }));
+  const suite = openSuiteOutputs(
+    targets.filter(({ reporter }) => reporter !== 'default'),
+    rules,
+    lang,
+  );
+  const openPage = () =>
+    flags.out === undefined ? standardOutput(process.stdout) : namedOutput('--out', flags.out, rules);
+  const page: Output | null = isPage ? openPage() : null;
+  const finishPage = async ({ clean, played: [played] }: Ending) => {
+    if (!page || !clean || !played?.start) return;
+    const { renderSchedulePage } = await import('../../../report/verify/page.js');
+    page.write(renderSchedulePage(played, clean, subject, lang));
+    await page.finish();
+    const { out } = flags;
+    if (out !== undefined) print(({ view }) => `\n${view.prose(view.words.pageWritten(out), 0).join('\n')}\n`);
+  };
+  const print: VerifyOutputs['print'] = (piece) => {
+    for (const { report, output } of texts) output.write(escapeCiCommands(piece(report)));
+  };
+  return {
+    print,
+    async finish(ending) {
+      print((report) => report.end(ending));
+      await finishPage(ending);
+      for (const { output } of texts) await output.finish();
+      const summary = summaryOf(ending, new View(subject, lang));
+      suite.begin(summary.results.length + summary.notRun.length + (summary.skipped?.length ?? 0));
+      for (const result of summary.results) suite.caseEnded(result);
+      suite.end(summary);
+      await suite.finish();
+    },
+    abandon() {
+      for (const output of [...texts.map((each) => each.output), suite, page]) output?.abandon();
+    },
+  };
+}

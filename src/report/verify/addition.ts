@@ -1,0 +1,50 @@
+// What the user can add: lines of the service file, or the same in a command line.
+
+import type { Invocation, View } from './view.js';
+
+export interface Addition {
+  /** Lines of the service file, from the top level. */
+  readonly lines: readonly string[];
+  /** The same for a service that is a command. Without it, the service needs a file. */
+  readonly inCommand?: (given: Invocation) => Invocation;
+}
+
+export function additionLines({ lines, inCommand }: Addition, view: View): string[] {
+  const { given, service } = view.subject;
+  const { advice } = view.words;
+  if (service.file !== null) return [...view.prose(advice.inFile(service.file)), ...view.code(lines)];
+  if (inCommand) return [...view.prose(advice.inCommand), ...view.code([view.subject.verifyCommand(inCommand(given))])];
+  return [...view.prose(advice.needsFile), ...view.code([...fileOf(given), ...lines])];
+}
+
+/** `name` is an example of the service's own name for our variable `ours`, whose template is `template`. */
+export function variableAddition(name: string, ours: string, template: string): Addition {
+  return {
+    lines: [`env: { ${name}: "${template}" }`],
+    inCommand: (given) => ({ ...given, target: `export ${name}=$${ours}; ${given.target}` }),
+  };
+}
+
+export function ignoreAddition(entries: readonly string[], { service }: View): Addition {
+  return { lines: [`ignore: [${[...new Set([...service.ignore, ...entries])].map(yamlText).join(', ')}]`] };
+}
+
+export function yamlText(text: string): string {
+  const isPlain = /^(?:\.{0,2}\/)?[a-z_][\w./-]*$/i.test(text) && !/^(?:null|true|false)$/i.test(text);
+  return isPlain ? text : JSON.stringify(text);
+}
+
+export function splitSend(send: string): { topic: string; path: string } {
+  const at = send.indexOf('=');
+  return { topic: send.slice(0, at), path: send.slice(at + 1) };
+}
+
+function fileOf({ target, send, setup }: Invocation): string[] {
+  return [
+    ...(setup.length > 0 ? [`setup: [${setup.map(yamlText).join(', ')}]`] : []),
+    'processes:',
+    `  service: { run: ${yamlText(target)} }`,
+    'input:',
+    ...send.map(splitSend).map(({ topic, path }) => `  - send: { topic: ${yamlText(topic)}, file: ${yamlText(path)} }`),
+  ];
+}

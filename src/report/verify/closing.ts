@@ -1,0 +1,74 @@
+// The end of the report: what was set aside, what was tried, and the count.
+
+import type { SetAside } from '../../verify/judge/difference.js';
+import { groupBy } from '../../verify/judge/groups.js';
+import type { Played, Schedule } from '../../verify/result.js';
+import { nameOf, type OutcomeName, styleOf, weights } from './outcome.js';
+import { type Ending, hasFired, shortfallOf, statusOf } from './verdict.js';
+import type { View } from './view.js';
+
+const renamings: readonly SetAside['why'][] = ['id', 'sequence', 'time'];
+const shownIds = 24;
+
+export function closingLines(ending: Ending, view: View): string[] {
+  const { schedules, played, setAside } = ending;
+  const { words, subject } = view;
+  const status = statusOf(ending);
+  const { sign, colour } = styleOf(status === 'passed' || status === 'inconclusive' ? status : 'failed', view);
+  const shortfall = shortfallOf(ending, view);
+  const same = played.filter(({ outcome }) => outcome.kind === 'same').length;
+  const hasTotal = subject.replay === null && schedules.length > 0;
+  const paragraphs = [
+    setAsideLines(setAside, view).map(view.paint.quiet),
+    hasTotal && played.some(hasFired) ? triedLines(played, view).map(view.paint.quiet) : [],
+    hasTotal
+      ? [...view.item(`${sign} ${words.total(same, schedules.length)}`, 0).map(colour), ...namedLines(played, view)]
+      : [],
+    shortfall === null ? [] : view.prose(shortfall, 0).map(view.paint.warning),
+  ];
+  return paragraphs.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : []));
+}
+
+/** Lists all, because any of them could hide a mistake. The fields of one place stand together. */
+function setAsideLines(setAside: readonly SetAside[], view: View): string[] {
+  const { words } = view;
+  const section = (heading: string, isRenamed: boolean) => {
+    const lines = Object.entries(words.whys).flatMap(([why, label]) => {
+      const entries = setAside.filter((each) => each.why === why && renamings.includes(each.why) === isRenamed);
+      const places = [...groupBy(entries, ({ place }) => place.name)].map(([name, group]) => {
+        const fields = [...new Set(group.map(({ field }) => field))];
+        if (fields.includes(null)) return name;
+        return fields.length === 1 ? `${name}.${fields[0]}` : `${name} (${fields.join(', ')})`;
+      });
+      return places.length > 0 ? view.item(`${label}: ${places.join(', ')}`) : [];
+    });
+    return lines.length > 0 ? [...view.prose(heading, 0), ...lines] : [];
+  };
+  return [...section(words.renamed, true), ...section(words.leftOut, false)];
+}
+
+function triedLines(played: readonly Played[], view: View): string[] {
+  const { words, service, subject } = view;
+  const fired = groupBy(played.filter(hasFired), ({ schedule }) => schedule.kind);
+  const kinds = (Object.keys(words.kinds) as Schedule['kind'][]).flatMap((kind) => {
+    const count = fired.get(kind)?.length ?? 0;
+    return count === 0 ? [] : words.kinds[kind] + (count > 1 ? ` ×${count}` : '');
+  });
+  const hasPlainRequest = service.input.some((input) => input.kind === 'http' && !input.idempotent);
+  return [
+    words.tried(kinds.join(', ')),
+    words.notTried + (hasPlainRequest ? ` ${words.notRepeated}` : ''),
+    subject.hasRealKafka ? words.realBroker : words.simulatedBroker,
+  ].flatMap((text) => view.item(text, 0));
+}
+
+function namedLines(played: readonly Played[], view: View): string[] {
+  const byName = groupBy(played, nameOf);
+  return (Object.keys(weights) as OutcomeName[]).flatMap((name) => {
+    const ids = byName.get(name)?.map(({ schedule }) => schedule.id) ?? [];
+    if (name === 'same' || ids.length === 0) return [];
+    const { sign, colour } = styleOf(weights[name], view);
+    const listed = name === 'out-of-time' ? view.few(ids, shownIds) : ids;
+    return view.item(`${sign} ${view.words.names[name]}: ${listed.join(', ')}`).map(colour);
+  });
+}

@@ -1,0 +1,245 @@
+// The happenings of a schedule as the moments of a picture.
+
+import { logRecordOf } from '../../kafka/protocol/record-text.js';
+import { eventIdOf, guessEventIdPlace } from '../../model/event-id.js';
+import type { Row } from '../../model/sql.js';
+import type { Language, LocalText } from '../../model/text.js';
+import { brokerId, databaseId, outsideId } from '../../picture/cast.js';
+import type { Message, Moment, Change as SceneChange } from '../../picture/picture.js';
+import type { Change, Happening, Played } from '../../verify/result.js';
+import { HappeningNarrator } from './happenings.js';
+import { changeOf, changeText, inputContent, isInput, isSameChange } from './phrases.js';
+import { cut, type View } from './view.js';
+
+export type Localize = <Text>(write: (view: View) => Text) => Record<Language, Text>;
+
+export const actors = { client: 'client', first: 'service', second: 'service-2' } as const;
+export const database = { id: databaseId('PostgreSQL'), name: 'PostgreSQL' };
+
+const most = { moments: 300, rows: 50, value: 200 };
+const operations = { commit: 'commit', produce: 'produce', 'offset-commit': 'commit-offset', call: 'call' };
+const servers = { commit: database.id, produce: brokerId, 'offset-commit': brokerId, call: outsideId };
+
+type Client = Exclude<Message['client'], 'not-sent'>;
+type Server = Exclude<Message['server'], 'blocked'>;
+type Drawn = Pick<Moment, 'actor' | 'label'> & Partial<Pick<Moment, 'message' | 'changes' | 'notes'>>;
+type Of<Kind> = Extract<Happening, { kind: Kind }>;
+
+export const shownRow = (row: Row): Row => row.map((value) => value && cut(value, most.value));
+const same = (text: string): LocalText => ({ en: text, ru: text });
+
+export function momentsOf(played: Played, views: Readonly<Record<Language, View>>): Moment[] {
+  const drawer = new Drawer(played, (write) => ({ en: write(views.en), ru: write(views.ru) }));
+  const narrators = {
+    en: new HappeningNarrator(played.start, views.en),
+    ru: new HappeningNarrator(played.start, views.ru),
+  };
+  for (const [index, happening] of played.happenings.entries()) {
+    const [[en], [ru]] = [narrators.en.tell(happening), narrators.ru.tell(happening)];
+    if (en && ru) drawer.add(happening, { en: sentence(en[1]), ru: sentence(ru[1]) });
+    const left = played.happenings.length - index - 1;
+    if (drawer.moments.length < most.moments || left === 0) continue;
+    drawer.addNote(
+      drawer.moments.length - 1,
+      drawer.local(({ words }) => sentence(words.story.leftOut(left))),
+    );
+    break;
+  }
+  return drawer.moments;
+}
+
+/** A name keeps its case. */
+function sentence(text: string): string {
+  return `${text.replace(/^(?:[а-я]|(?:the|a|input|group|topic) )/, (start) => start.charAt(0).toUpperCase() + start.slice(1))}.`;
+}
+
+class Drawer {
+  readonly moments: Moment[] = [];
+  /** The change that each moment shows. */
+  readonly #changes: (Change | null)[] = [];
+  #step = 1;
+  #service: string = actors.first;
+  #messages = 0;
+  #held: { readonly change: Change; readonly message: Message; isReleased: boolean } | null = null;
+  #request: Message | null = null;
+
+  constructor(
+    readonly played: Played,
+    readonly local: Localize,
+  ) {}
+
+  add(happening: Happening, text: LocalText): void {
+    const { schedule } = this.played;
+    if (happening.kind === 'input') this.#step = happening.index + 1;
+    if (happening.kind === 'fault' && happening.fault === 'lost-reply') {
+      const at = this.#spoilReply(happening.change, 'no-reply', 'lost-reply');
+      if (at >= 0) {
+        this.addNote(at, text);
+        return;
+      }
+    }
+    if (happening.kind === 'service' && happening.what === 'killed' && schedule.kind === 'kill')
+      this.#spoilReply(schedule.site.change, 'crashed', 'crash-after');
+    const drawn = this.#draw(happening);
+    if (!drawn) return;
+    this.moments.push({ step: this.#step, text, changes: [], ...drawn });
+    this.#changes.push(changeOf(happening));
+  }
+
+  addNote(at: number, note: LocalText): void {
+    const moment = this.moments[at];
+    if (moment) this.moments[at] = { ...moment, notes: [...(moment.notes ?? []), note] };
+  }
+
+  /** The change has its moment already, so its reply is redrawn there. Returns that moment's index. */
+  #spoilReply(change: Change, client: Client, fault: string): number {
+    const at = this.#changes.findLastIndex((each) => isSameChange(each, change));
+    const moment = this.moments[at];
+    if (moment?.message)
+      this.moments[at] = { ...moment, message: { ...moment.message, ...this.#sides(client, 'done'), fault } };
+    return at;
+  }
+
+  #draw(happening: Happening): Drawn | null {
+    const labelOf = (name: keyof View['words']['story']['page']['labels']) =>
+      this.local(({ words }) => words.story.page.labels[name]);
+    switch (happening.kind) {
+      case 'input': {
+        const { en: request } = this.local((view) => view.service.input[happening.index]);
+        if (request?.kind !== 'http') return null;
+        const { en: text } = this.local((view) => inputContent(happening.index, view));
+        this.#request = this.#message(
+          request.method,
+          actors.first,
+          cut(`${text} ${request.body ?? ''}`, most.value),
+          'waiting',
+          'done',
+        );
+        return { actor: actors.client, label: same(request.method), message: this.#request };
+      }
+      case 'response': {
+        const { status } = happening;
+        const client = status === null ? 'no-reply' : status < 400 ? 'ok' : 'error';
+        const message = this.#request && { ...this.#request, ...this.#sides(client, 'done'), late: true };
+        return { actor: actors.client, label: labelOf('response'), ...(message && { message }) };
+      }
+      case 'fetched': {
+        const { topic, partition, offset } = happening;
+        const changes = [{ kind: 'position', consumer: this.#service, topic, partition, offset: offset + 1 } as const];
+        return {
+          actor: this.#service,
+          label: same('fetch'),
+          message: this.#message('fetch', brokerId, `fetch ${topic}`),
+          changes,
+        };
+      }
+      case 'fault':
+        return this.#fault(happening);
+      case 'service':
+        return { ...this.#lifecycle(happening), label: labelOf(happening.what) };
+      case 'exited':
+        return { actor: this.#service, label: labelOf('exited') };
+      default:
+        return this.#lasting(happening);
+    }
+  }
+
+  #lasting(happening: Of<'broker' | 'commit' | 'call'>): Drawn | null {
+    const change = changeOf(happening);
+    if (!change) {
+      if (happening.kind !== 'broker' || happening.event.kind !== 'batch-appended' || !isInput(happening.event))
+        return null;
+      const message = this.#message('produce', brokerId, `produce ${happening.event.topic}`);
+      return { actor: actors.client, label: same('produce'), message, changes: sceneChanges(happening, actors.client) };
+    }
+    const held = this.#held?.isReleased && isSameChange(this.#held.change, change) ? this.#held.message : null;
+    if (held) this.#held = null;
+    const message = held
+      ? { ...held, ...this.#sides('ok', 'done'), late: true }
+      : this.#messageOf(change, 'ok', 'done');
+    return {
+      actor: this.#service,
+      label: same(message.operation),
+      message,
+      changes: sceneChanges(happening, this.#service),
+    };
+  }
+
+  #fault({ change, fault }: Of<'fault'>): Drawn | null {
+    if (fault === 'released') {
+      if (this.#held) this.#held.isReleased = true;
+      return null;
+    }
+    const sides = {
+      error: ['error', 'refused'],
+      held: ['waiting', 'pending'],
+      'lost-request': ['no-reply', 'nothing'],
+      'lost-reply': ['no-reply', 'done'],
+    } as const;
+    const [client, server] = sides[fault];
+    const message = { ...this.#messageOf(change, client, server), fault: fault === 'held' ? 'delay' : fault };
+    if (fault === 'held') this.#held = { change, message, isReleased: false };
+    return { actor: this.#service, label: same(message.operation), message };
+  }
+
+  #lifecycle({ what }: Of<'service'>): Omit<Drawn, 'label'> {
+    const states = { killed: 'crashed', stopped: 'stopped', frozen: 'frozen' } as const;
+    const state = what === 'killed' || what === 'stopped' || what === 'frozen' ? states[what] : 'running';
+    const actor = what === 'second-copy' ? actors.second : actors.first;
+    this.#service = actor;
+    const hasSecond = what === 'stopped' && this.moments.some((each) => each.actor === actors.second);
+    const changes = [actor, ...(hasSecond ? [actors.second] : [])].map(
+      (name) => ({ kind: 'participant', name, state }) as const,
+    );
+    if (what === 'thawed') return { actor, changes, notes: [this.local(({ words }) => words.story.page.bothCopies)] };
+    const held = what === 'killed' ? this.#held?.message : undefined;
+    if (!held) return { actor, changes };
+    this.#held = null;
+    return { actor, changes, message: { ...held, ...this.#sides('crashed', 'nothing'), late: true } };
+  }
+
+  #messageOf(change: Change, client: Client, server: Server): Message {
+    const { en: request } = this.local((view) => changeText(change, view));
+    return this.#message(operations[change.kind], servers[change.kind], request, client, server);
+  }
+
+  #message(operation: string, to: string, request: string, client: Client = 'ok', server: Server = 'done'): Message {
+    return { id: ++this.#messages, late: false, operation, to, request, fault: null, ...this.#sides(client, server) };
+  }
+
+  #sides(client: Client, server: Server) {
+    return {
+      client,
+      server,
+      clientKnows: this.local(({ words }) => words.story.page.knows[client]),
+      serverHas: this.local(({ words }) => words.story.page.has[server]),
+      differs: client === 'no-reply' || (client === 'crashed' && server === 'done'),
+    };
+  }
+}
+
+function sceneChanges(happening: Of<'broker' | 'commit' | 'call'>, actor: string): SceneChange[] {
+  if (happening.kind === 'call') {
+    const { stub, method, path } = happening.call;
+    return [{ kind: 'effect', effect: cut(`${stub}: ${method} ${path}`, most.value), event: null, actor }];
+  }
+  if (happening.kind === 'commit') {
+    return happening.rows.slice(0, most.rows).map(({ table, kind, before, after }) => ({
+      ...{ kind: 'row', database: database.name, table, change: kind },
+      ...{ before: before && shownRow(before), after: after && shownRow(after) },
+    }));
+  }
+  const { event } = happening;
+  if (event.kind === 'offset-committed')
+    return [
+      { kind: 'committed', group: event.group, topic: event.topic, partition: event.partition, offset: event.offset },
+    ];
+  if (event.kind !== 'batch-appended') return [];
+  const { topic, partition, batch } = event;
+  return batch.records.slice(0, most.rows).map((each) => {
+    const record = logRecordOf(topic, partition, batch, each);
+    const place = guessEventIdPlace(record);
+    const [key = null, id = null] = shownRow([record.key, place && eventIdOf(record, [place])]);
+    return { kind: 'record', topic, partition, offset: record.offset, key, event: id };
+  });
+}

@@ -1,0 +1,43 @@
+import type { CaseStatus } from '../../suite/case-status.js';
+import { durationText } from '../../text/duration.js';
+import type { SetAside } from '../../verify/judge/difference.js';
+import type { CannotVerify, CleanRun, Played, Schedule } from '../../verify/result.js';
+import { nameOf, weights } from './outcome.js';
+import type { View } from './view.js';
+
+/** All that is known when a verification ends, in whatever way. */
+export interface Ending {
+  /** Null if the run without faults has not ended. */
+  readonly clean: CleanRun | null;
+  readonly schedules: readonly Schedule[];
+  /** In the order of `schedules`. */
+  readonly played: readonly Played[];
+  readonly setAside: readonly SetAside[];
+  readonly stoppedBy: CannotVerify | 'interrupt' | null;
+}
+
+export function hasFired({ outcome }: Played): boolean {
+  return outcome.kind === 'same' || 'finding' in outcome;
+}
+
+/** A finding beats the end of the budget, and a run in which no fault has fired is no pass. */
+export function statusOf({ clean, played, stoppedBy }: Ending): CaseStatus {
+  if (stoppedBy !== null && stoppedBy !== 'interrupt') return 'invalid';
+  const found = played.map((each) => weights[nameOf(each)]);
+  if (found.includes('failed')) return 'failed';
+  if (clean === null || stoppedBy !== null || found.includes('inconclusive')) return 'inconclusive';
+  return played.some(hasFired) ? 'passed' : 'invalid';
+}
+
+/** Why a run that no obstacle has stopped is incomplete; null if it is complete. */
+export function shortfallOf(
+  { clean, schedules, played, stoppedBy }: Ending,
+  { words, subject, lang }: View,
+): string | null {
+  const budget = durationText(subject.budget, lang);
+  if (stoppedBy === 'interrupt') return words.interrupted(schedules.length - played.length);
+  if (clean === null) return words.outOfTimeEarly(budget);
+  if (played.some(({ outcome }) => outcome.kind === 'out-of-time')) return words.outOfTime(budget);
+  if (schedules.length === 0) return words.emptyShard;
+  return played.some(hasFired) ? null : words.noFaultFired;
+}

@@ -1,0 +1,51 @@
+/** verify sees only the servers, so each text names the usual cause and not a certain one. */
+export const cures = {
+  'no-inbox':
+    'Usually the handler has no inbox. Insert the id of the event into a table with a unique key, in the transaction that does the work, and skip the work if the id is there.',
+  'marker-last':
+    'Usually the work and its marker are in two transactions. Write both between one BEGIN and one COMMIT.',
+  'select-then-insert':
+    'Usually the handler checks with SELECT and then inserts, so both copies find nothing. Let a unique key decide: INSERT ... ON CONFLICT DO NOTHING, and do the work only if a row was inserted.',
+  'repeated-request':
+    'Usually a request or its transaction is repeated after an unknown outcome. Store an id that the client chooses under a unique key, in the same transaction, and answer a repeat from what is stored.',
+  'new-id':
+    'Usually each send makes a new event id, or none, so a consumer cannot recognize the copy. Make the id once and store it with the outbox row, or derive it from the id of the input.',
+  'idempotency-key':
+    'No transaction takes an outside call back. The usual cure is an Idempotency-Key header that is the same in every attempt, such as the id of the event.',
+  'starts-at-latest':
+    'The group had no committed offset, and after the restart it began at the end of the log. The usual cure is auto.offset.reset=earliest.',
+  'auto-commit':
+    'Usually auto-commit is on: a timer commits the offset of a record that is still being handled. Turn it off, and commit the offset after the transaction.',
+  'offset-first':
+    'The offset was committed before the work, usually by the code or by auto-commit. Commit the transaction first and the offset second.',
+  'marker-first':
+    'Usually a marker or a part of the work is committed alone, and the next attempt takes it for the whole. Write all of it between one BEGIN and one COMMIT.',
+  'gives-up':
+    "Usually the error handler gives up after a few attempts and skips the record, as Spring's default one does. Retry a passing error without a limit, or move the record to a dead-letter topic.",
+  skipped:
+    'Usually the error is swallowed, or the consumer goes on to the next record, whose offset commit covers this one. After an error, handle the same record again.',
+  'false-success':
+    'Usually the error is swallowed, or the work goes on in memory after the response. Respond with success only after COMMIT has succeeded.',
+  'in-memory':
+    'Usually the work waits in memory after its input is acknowledged. Acknowledge the input only after COMMIT.',
+  'marks-first':
+    'Usually the relay marks or deletes the outbox row before it sends. Send first, and mark the row after the ack.',
+  'no-ack':
+    "Usually the relay marks the outbox row without waiting for the broker's ack, or ignores its error. Mark the row only after the ack.",
+  'claim-stays':
+    'Usually the relay has claimed the outbox row and never returns to it. Let a claim expire. If yours expires later than verify waits, raise --patience.',
+  'dual-write':
+    'Usually the service writes to the database and sends separately, and no transaction covers both. Store the message in an outbox table in the same transaction, and let a relay send it.',
+  'fails-on-repeat':
+    'Usually the record comes again, fails on what its first delivery has stored, such as a unique key, and is retried for ever. Treat a duplicate as handled, and commit its offset.',
+  'never-recovers':
+    'Usually the handler does not recover from the error, or never commits this offset. Roll back, handle the record again, and then commit the offset.',
+  leftover:
+    'Usually the killed process has left a lock or a marker that the next start waits for. Let it expire, or tie it to a transaction or a session.',
+  parked:
+    'That is fine if an alert fires and the work can be replayed. Usually only an invalid record is parked, and a passing error is retried.',
+  'took-for-refusal':
+    'Usually the service has taken a passing error for a final answer, or has repeated only a part of the work. After an error, roll back and repeat all of it.',
+  'not-repeatable':
+    'Usually a second attempt does not do what the first did: it overwrites a newer value, or decides anew. Let a repeat find the stored result and change nothing.',
+};

@@ -1,0 +1,139 @@
+import type { Place, SetAside } from '../../verify/judge/difference.js';
+import { pluralize } from './pluralize.js';
+import { advice } from './verify-advice.js';
+import { cures } from './verify-cures.js';
+import { story } from './verify-story.js';
+
+const schedules = (count: number) => pluralize(count, 'schedule');
+const items: Readonly<Record<Place['kind'], string>> = { table: 'row', topic: 'event', stub: 'call' };
+
+/** The texts of `verify`. Each line as a whole is escaped, so callers pass names as they are. */
+export const verify = {
+  advice,
+  cures,
+  story,
+
+  begins: (target: string) => `Verifying ${target}. It runs without faults first.`,
+  cleanRun: 'Without faults, the input causes these lasting changes:',
+  noChange: 'none',
+  more: (count: number) => `and ${count} more`,
+  planned: (count: number) =>
+    `${schedules(count)} will play the input again, each with one fault. The service must end where it ends without faults.`,
+  shard: (index: number, count: number) => `This is shard ${index} of ${count}.`,
+  replays: (id: string, story: string) => `Schedule ${id}: ${story}`,
+
+  names: {
+    lost: 'Lost',
+    doubled: 'Doubled',
+    'half-done': 'Half done',
+    stuck: 'Stuck',
+    parked: 'Parked',
+    different: 'Different',
+    'not-confirmed': 'Not confirmed',
+    'not-fired': 'Not fired',
+    impossible: 'Impossible',
+    'out-of-time': 'Out of time',
+  },
+  at: (input: string) => `At ${input}.`,
+  afterwards: 'After the fault:',
+  like: (other: string) => `like ${other}`,
+  meanings: {
+    lostEvent: 'One part of the work is done, but an event or a call is missing.',
+    phantom: 'An event or a call is out, but the tables do not have its work.',
+    parked: (place: string) => `The service has given up, and has kept the work in ${place}. This is a warning.`,
+    crashLoop: (process: string) => `The process ${process} exits again and again.`,
+    noStart: 'The service does not come up again.',
+    lag: (group: string, topic: string, records: number) =>
+      `Even after a restart, group ${group} leaves ${pluralize(records, 'record')} of ${topic} uncommitted.`,
+  },
+  warnings: {
+    'not-confirmed': 'It differed once, but not when it was played again alone. This may be a race in the service.',
+    'not-fired': 'The change did not come this time, so the schedule has shown nothing.',
+    impossible: 'Two copies cannot share a fixed port. Let the service take its port from PORT.',
+  },
+
+  differs: (input: number) => `After input ${input}, compared with the run without faults:`,
+  place: ({ kind, name }: Place) => `${kind} ${name}`,
+  count: (kind: Place['kind'], found: number, expected: number) =>
+    `${pluralize(found, items[kind])} instead of ${expected}`,
+  extra: 'extra',
+  missing: 'missing',
+  changed: (field: string, found: string, expected: string) => `${field} is ${found} instead of ${expected}`,
+  log: 'The last lines of its output:',
+  noLog: 'The service has printed nothing.',
+  lesson: 'Lesson:',
+  again: 'Replay:',
+  mayIgnore: 'If this difference does no harm, leave it out of the comparison.',
+
+  renamed: 'Compared after consistent renaming:',
+  leftOut: 'Not compared:',
+  whys: {
+    id: 'generated ids',
+    sequence: 'sequence values',
+    time: 'times',
+    varies: 'differ even without faults',
+    'retry-counter': 'retries and leases',
+    bookkeeping: 'bookkeeping',
+    migrations: 'migrations',
+    background: 'written without any input',
+    ignored: 'listed in "ignore"',
+  } satisfies Record<SetAside['why'], string>,
+  tried: (what: string) => `Tried: ${what}.`,
+  kinds: {
+    kill: 'a kill',
+    'lost-request': 'a lost request',
+    'lost-reply': 'a lost reply',
+    error: 'an error',
+    twice: 'the input twice',
+    hold: 'a held COMMIT and a kill',
+    outage: 'an outage',
+    'two-copies': 'two copies',
+  },
+  notTried:
+    'Not tried: two faults at once; several inputs at once; a kill of one process alone; faults in more than two inputs of a kind, or in more than three equal changes of an input.',
+  notRepeated: 'A request without "idempotent: true" was sent only once.',
+  simulatedBroker:
+    'Kafka was simulated: a group starts without the initial delay, a dead member leaves at once, and a fetch waits at most 100 ms.',
+  realBroker: 'Kafka was real, but a dead member left its group at once, and a fetch waited at most 100 ms.',
+  total: (same: number, all: number) =>
+    `${same} of ${schedules(all)} ${same === 1 || all === 1 ? 'ends' : 'end'} like the run without faults.`,
+  noFaultFired: 'No fault has fired, so nothing is verified.',
+  emptyShard: 'This shard has no schedule, so nothing is verified. Use fewer shards.',
+  outOfTime: (budget: string) => `The budget of ${budget} has run out. Raise --budget, or split the work with --shard.`,
+  outOfTimeEarly: (budget: string) =>
+    `The budget of ${budget} has run out during the run without faults, so nothing is verified. Raise --budget.`,
+  interrupted: (left: number) => (left > 0 ? `Interrupted: ${schedules(left)} did not end.` : 'Interrupted.'),
+  /** The name of the case that stands for the whole run in a reporter. */
+  wholeRun: 'the verification as a whole',
+
+  progress: {
+    setup: 'Preparing the database',
+    starting: 'Starting the service',
+    cleanRun: (input: number, inputs: number) => `Without faults: input ${input} of ${inputs}`,
+    tail: 'Without faults: watching for late changes',
+    schedules: (done: number, total: number) => `Schedules: ${done} of ${total} done`,
+    waiting: (count: number, seconds: number) => `${count} waiting, up to ${seconds} s more`,
+    cleaningUp: 'Cleaning up',
+    elapsed: (seconds: number) => `${seconds} s`,
+    longWait: (patience: string) =>
+      `A schedule differs so far. The service now gets ${patience} to catch up, because a lease or a back-off may still end. If yours are shorter, save time with --patience 10s.`,
+  },
+
+  dangers: {
+    heading: 'The service could reach your real data:',
+    envFile: (path: string) => `${path} may hold the addresses of real servers`,
+    listener: (port: number, server: string) => `a program listens on port ${port}, the default of ${server}`,
+    why: 'verify gives the service its own addresses in DATABASE_URL, PG* and KAFKA_BROKERS. A service that prefers others would write there, and be killed halfway.',
+    question: 'Does it take its addresses only from verify? Start it? (yes/no)',
+    needsYes: 'nothing was started; if the service takes its addresses only from verify, add --yes',
+    declined: 'nothing was started',
+  },
+  unquoted: (command: string) => `put the whole command in quotes: ${command}`,
+  htmlNeedsReplay: '--format html shows one schedule; add --replay with its id, such as --replay 1a',
+  unknownSchedule: (id: string) => `this service has no schedule "${id}"; it has these:`,
+  notStored: (topic: string, error: string) => `cannot put the input into the topic ${topic}: ${error}`,
+  onlyNewTopics: 'verify touches only what it has created, so the cluster must not have this topic yet.',
+  pageWritten: (path: string) => `Open ${path} in a browser to see this schedule.`,
+};
+
+export type VerifyWording = typeof verify;

@@ -1,0 +1,140 @@
+import type { VerifyWording } from '../en/verify.js';
+import { pluralize } from './pluralize.js';
+import { advice } from './verify-advice.js';
+import { cures } from './verify-cures.js';
+import { story } from './verify-story.js';
+
+const places = { table: 'таблица', topic: 'топик', stub: 'заглушка' };
+const items = {
+  table: ['строка', 'строки', 'строк'],
+  topic: ['событие', 'события', 'событий'],
+  stub: ['вызов', 'вызова', 'вызовов'],
+} as const;
+
+export const verify = {
+  advice,
+  cures,
+  story,
+
+  begins: (target) => `Проверяем ${target}. Сначала прогон без сбоев.`,
+  cleanRun: 'Без сбоев сервис делает такие изменения:',
+  noChange: 'никаких',
+  more: (count) => `и ещё ${count}`,
+  planned: (count) =>
+    `Дальше ${pluralize(count, 'расписание', 'расписания', 'расписаний')}: те же входные данные и по одному сбою в каждом. Итог должен быть таким же, как без сбоев.`,
+  shard: (index, count) => `Это шард ${index} из ${count}.`,
+  replays: (id, story) => `Расписание ${id}: ${story}`,
+
+  names: {
+    lost: 'Потеря',
+    doubled: 'Дубль',
+    'half-done': 'Сделано наполовину',
+    stuck: 'Застрял',
+    parked: 'Отложено',
+    different: 'Расхождение',
+    'not-confirmed': 'Не подтвердилось',
+    'not-fired': 'Сбой не сработал',
+    impossible: 'Невозможно',
+    'out-of-time': 'Не хватило времени',
+  },
+  at: (input) => `Где: ${input}.`,
+  afterwards: 'После сбоя:',
+  like: (other) => `как в ${other}`,
+  meanings: {
+    lostEvent: 'Часть работы сделана, но события или вызова нет.',
+    phantom: 'Событие или вызов ушли, а в таблицах этой работы нет.',
+    parked: (place) => `Сервис прекратил попытки, но сохранил работу (${place}). Это предупреждение.`,
+    crashLoop: (process) => `Процесс ${process} падает снова и снова.`,
+    noStart: 'Сервис больше не поднимается.',
+    lag: (group, topic, records) =>
+      `Даже после перезапуска группа ${group} не коммитит offset в ${topic}: лаг ${pluralize(records, 'запись', 'записи', 'записей')}.`,
+  },
+  warnings: {
+    'not-confirmed': 'Итог разошёлся один раз, а при отдельном повторе совпал. Возможно, в сервисе есть гонка.',
+    'not-fired': 'В этот раз такого изменения не было, поэтому расписание ничего не показало.',
+    impossible: 'Две копии не могут слушать один порт. Пусть сервис берёт порт из PORT.',
+  },
+
+  differs: (input) => `Отличия от прогона без сбоев после входа ${input}:`,
+  place: ({ kind, name }) => `${places[kind]} ${name}`,
+  count: (kind, found, expected) => {
+    const [one, few, many] = items[kind];
+    return `${pluralize(found, one, few, many)} вместо ${expected}`;
+  },
+  extra: 'лишнее',
+  missing: 'пропало',
+  changed: (field, found, expected) => `${field} = ${found} вместо ${expected}`,
+  log: 'Последние строки его вывода:',
+  noLog: 'Сервис ничего не вывел.',
+  lesson: 'Урок:',
+  again: 'Повтор:',
+  mayIgnore: 'Если это отличие безвредно, исключите его из сравнения.',
+
+  renamed: 'Сравнивались с точностью до переименования:',
+  leftOut: 'Не сравнивались:',
+  whys: {
+    id: 'сгенерированные id',
+    sequence: 'значения sequence',
+    time: 'время',
+    varies: 'меняются и без сбоев',
+    'retry-counter': 'ретраи и lease',
+    bookkeeping: 'служебные данные',
+    migrations: 'миграции',
+    background: 'пишутся в фоне',
+    ignored: 'указаны в "ignore"',
+  },
+  tried: (what) => `Проверено: ${what}.`,
+  kinds: {
+    kill: 'kill',
+    'lost-request': 'потеря запроса',
+    'lost-reply': 'потеря ответа',
+    error: 'ошибка',
+    twice: 'каждый вход дважды',
+    hold: 'задержка COMMIT и kill',
+    outage: 'долгий отказ',
+    'two-copies': 'две копии',
+  },
+  notTried:
+    'Не проверено: два сбоя сразу; несколько входов одновременно; kill отдельного процесса; сбои дальше двух первых однотипных входов и трёх первых одинаковых изменений одного входа.',
+  notRepeated: 'Запрос без "idempotent: true" отправлялся только один раз.',
+  simulatedBroker:
+    'Вместо Kafka работал симулятор: группа стартует без начальной задержки, упавший участник исключается сразу, fetch ждёт не дольше 100 мс.',
+  realBroker: 'Kafka была настоящей, но упавший участник исключался из группы сразу, а fetch ждал не дольше 100 мс.',
+  total: (same, all) => `Расписаний с тем же итогом, что и без сбоев: ${same} из ${all}.`,
+  noFaultFired: 'Ни один сбой не сработал, поэтому ничего не проверено.',
+  emptyShard: 'В этом шарде нет расписаний, поэтому ничего не проверено. Уменьшите число шардов.',
+  outOfTime: (budget) => `Лимит времени (${budget}) исчерпан. Увеличьте --budget или разделите работу через --shard.`,
+  outOfTimeEarly: (budget) =>
+    `Лимит времени (${budget}) исчерпан ещё в прогоне без сбоев, поэтому ничего не проверено. Увеличьте --budget.`,
+  interrupted: (left) => (left > 0 ? `Прервано. Не завершено расписаний: ${left}.` : 'Прервано.'),
+  wholeRun: 'проверка в целом',
+
+  progress: {
+    setup: 'Готовим базу',
+    starting: 'Запускаем сервис',
+    cleanRun: (input, inputs) => `Без сбоев: вход ${input} из ${inputs}`,
+    tail: 'Без сбоев: ждём поздних изменений',
+    schedules: (done, total) => `Расписания: готово ${done} из ${total}`,
+    waiting: (count, seconds) => `в ожидании ${count}, ещё до ${seconds} с`,
+    cleaningUp: 'Убираем за собой',
+    elapsed: (seconds) => `${seconds} с`,
+    longWait: (patience) =>
+      `В одном из расписаний итог пока отличается. Ждём ${patience}: у сервиса ещё может истечь lease или пауза между ретраями. Если они у вас короче, сократите ожидание: --patience 10s.`,
+  },
+
+  dangers: {
+    heading: 'Сервис может добраться до ваших настоящих данных:',
+    envFile: (path) => `в ${path} могут быть адреса настоящих серверов`,
+    listener: (port, server) => `кто-то слушает порт ${port}, стандартный для ${server}`,
+    why: 'verify передаёт сервису свои адреса в DATABASE_URL, PG* и KAFKA_BROKERS. Если сервис предпочтёт другие, он будет писать туда, и его убьют посреди работы.',
+    question: 'Он берёт адреса только от verify? Запускать? (да/нет)',
+    needsYes: 'ничего не запущено; если сервис берёт адреса только от verify, добавьте --yes',
+    declined: 'ничего не запущено',
+  },
+  unquoted: (command) => `возьмите всю команду в кавычки: ${command}`,
+  htmlNeedsReplay: '--format html показывает одно расписание; добавьте --replay с его id, например --replay 1a',
+  unknownSchedule: (id) => `у этого сервиса нет расписания "${id}"; есть такие:`,
+  notStored: (topic, error) => `не удалось записать входные данные в топик ${topic}: ${error}`,
+  onlyNewTopics: 'verify трогает только то, что создал сам, поэтому такого топика в кластере быть не должно.',
+  pageWritten: (path) => `Откройте ${path} в браузере, чтобы увидеть это расписание.`,
+} satisfies VerifyWording;
