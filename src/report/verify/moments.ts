@@ -8,7 +8,7 @@ import { brokerId, databaseId, outsideId } from '../../picture/cast.js';
 import type { Message, Moment, Change as SceneChange } from '../../picture/picture.js';
 import type { Change, Happening, Played } from '../../verify/result.js';
 import { HappeningNarrator } from './happenings.js';
-import { changeOf, changeText, inputContent, isInput, isSameChange } from './phrases.js';
+import { changeOf, changeText, isInput, isSameChange } from './phrases.js';
 import { cut, type View } from './view.js';
 
 export type Localize = <Text>(write: (view: View) => Text) => Record<Language, Text>;
@@ -57,11 +57,12 @@ class Drawer {
   readonly moments: Moment[] = [];
   /** The change that each moment shows. */
   readonly #changes: (Change | null)[] = [];
+  /** Since the service last started. */
+  readonly #positions: Extract<SceneChange, { kind: 'position' }>[] = [];
   #step = 1;
   #service: string = actors.first;
   #messages = 0;
   #held: { readonly change: Change; readonly message: Message; isReleased: boolean } | null = null;
-  #request: Message | null = null;
 
   constructor(
     readonly played: Played,
@@ -105,27 +106,18 @@ class Drawer {
       this.local(({ words }) => words.story.page.labels[name]);
     switch (happening.kind) {
       case 'input': {
-        const { en: request } = this.local((view) => view.service.input[happening.index]);
-        if (request?.kind !== 'http') return null;
-        const { en: text } = this.local((view) => inputContent(happening.index, view));
-        this.#request = this.#message(
-          request.method,
-          actors.first,
-          cut(`${text} ${request.body ?? ''}`, most.value),
-          'waiting',
-          'done',
-        );
-        return { actor: actors.client, label: same(request.method), message: this.#request };
+        // The diagram draws arrows only to servers, so a request and its response are marks on the service's lane.
+        const { en: input } = this.local((view) => view.service.input[happening.index]);
+        if (input?.kind !== 'http') return null;
+        const notes = input.body ? [same(cut(input.body, most.value))] : [];
+        return { actor: actors.first, label: same(input.method), notes };
       }
-      case 'response': {
-        const { status } = happening;
-        const client = status === null ? 'no-reply' : status < 400 ? 'ok' : 'error';
-        const message = this.#request && { ...this.#request, ...this.#sides(client, 'done'), late: true };
-        return { actor: actors.client, label: labelOf('response'), ...(message && { message }) };
-      }
+      case 'response':
+        return { actor: actors.first, label: labelOf('response') };
       case 'fetched': {
         const { topic, partition, offset } = happening;
         const changes = [{ kind: 'position', consumer: this.#service, topic, partition, offset: offset + 1 } as const];
+        this.#positions.push(...changes);
         return {
           actor: this.#service,
           label: same('fetch'),
@@ -188,9 +180,10 @@ class Drawer {
     const actor = what === 'second-copy' ? actors.second : actors.first;
     this.#service = actor;
     const hasSecond = what === 'stopped' && this.moments.some((each) => each.actor === actors.second);
-    const changes = [actor, ...(hasSecond ? [actors.second] : [])].map(
-      (name) => ({ kind: 'participant', name, state }) as const,
-    );
+    const names: string[] = [actor, ...(hasSecond ? [actors.second] : [])];
+    const changes: SceneChange[] = names.map((name) => ({ kind: 'participant', name, state }));
+    if (what === 'killed' || what === 'stopped')
+      changes.push(...this.#positions.splice(0).map((each) => ({ ...each, offset: null })));
     if (what === 'thawed') return { actor, changes, notes: [this.local(({ words }) => words.story.page.bothCopies)] };
     const held = what === 'killed' ? this.#held?.message : undefined;
     if (!held) return { actor, changes };

@@ -23,6 +23,7 @@ interface Explanation {
 }
 
 const missingTable = /(?:relation|table) \S+ does not exist|42P01|UndefinedTable|Schema-validation: missing/i;
+const missingCode = /MODULE_NOT_FOUND|No module named|Unable to access jarfile|find or load main class|can't open file/;
 const shown = { text: 300, ignores: 6 };
 
 const postgresVariable = variableAddition('DB_DSN', 'DATABASE_URL', `\${postgres.url}`);
@@ -92,6 +93,7 @@ function explainStart(obstacle: OfStart, log: readonly string[], tables: Advice[
     case 'exits': {
       const what = words.exits(obstacle.process, obstacle.status);
       if (isNotFound(obstacle.status)) return { what, advice: [[words.notFound]] };
+      if (log.some((line) => missingCode.test(line))) return { what, advice: [[words.lacksCode]] };
       if (tables.length > 0) return { what, advice: tables };
       const variable = log.some((line) => /kafka|broker|:9092/i.test(line)) ? kafkaVariable : postgresVariable;
       return { what, advice: [obstacle.status === 'exit 0' ? [words.endsAtOnce] : [words.ownVariables, variable]] };

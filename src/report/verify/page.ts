@@ -43,9 +43,8 @@ export function schedulePicture(played: Played, clean: CleanRun, subject: Subjec
   const moments = momentsOf(played, views);
   const tables = tablesOf(played, clean);
   const counts = new Map(subject.service.topics.map(({ name, partitions }) => [name, partitions]));
-  const topics = new Set(
-    moments.flatMap(({ changes }) => changes.flatMap((each) => ('topic' in each ? each.topic : []))),
-  );
+  const changes = [...moments.flatMap((each) => each.changes), ...clean.sites.map(({ change }) => change)];
+  const topics = new Set(changes.flatMap((each) => ('topic' in each ? each.topic : [])));
   return {
     title: local((view) => view.words.replays(schedule.id, scheduleText(schedule, view, happenings))),
     branchTitle: null,
@@ -110,7 +109,7 @@ function castOf(moments: readonly Moment[], tables: readonly Table[], { groups }
   const pictured = tables.map(({ name, columns }) => ({ name, columns: columns.map((each) => each.name), role: null }));
   return [
     ...participant(actors.client, 'client'),
-    ...(used.has(brokerId) ? [{ id: brokerId, name: 'Kafka', kind: 'broker', groups: readers } as const] : []),
+    { id: brokerId, name: 'Kafka', kind: 'broker', groups: readers },
     ...participant(actors.first, 'service'),
     ...participant(actors.second, 'service'),
     ...(tables.length > 0 ? [{ ...database, kind: 'database', replicaOf: null, tables: pictured } as const] : []),

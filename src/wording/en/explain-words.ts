@@ -69,7 +69,11 @@ export const words = {
   },
   schedule: {
     name: 'schedule',
-    text: 'The order of a run: which process goes next and which faults happen. The steps of a scenario describe one schedule.',
+    text: 'The order of a run: which process goes next and which faults happen. The steps of a scenario describe one schedule. In verify, a schedule is the whole input with one fault.',
+  },
+  verify: {
+    name: 'verify',
+    text: 'The command that starts your whole service, unchanged, and breaks it at every lasting change: a COMMIT, a produce, an offset commit or an outside call. With a fault, the service must end where it ends without one. If it does not, its work is lost, doubled or half done, or it is stuck. Start with "inbox-sim verify --help".',
   },
   trace: {
     name: 'trace',

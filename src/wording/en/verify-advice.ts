@@ -13,18 +13,19 @@ export const advice = {
     'Stop the program that listens there. Better, remove this "port" from the service file, and let the service take the address from a variable.',
   exits: (process: string, status: string) => `the process ${process} keeps exiting (${status})`,
   notFound: 'The shell cannot find or execute the command. Build the service first, and check the path.',
+  lacksCode: 'A file or a library of the service is missing. Build it, install its dependencies, and check the path.',
   endsAtOnce: 'The command must run in the foreground until it is stopped. A migration belongs in the setup.',
   needsTables: 'The database starts empty. If the service does not create its tables, name its migrations.',
   ownVariables:
     'The service gets DATABASE_URL, PG*, KAFKA_BROKERS and PORT, and hardly any of your own variables. If it reads others, set them under its names.',
   noPostgres: 'the service has not connected to the PostgreSQL of verify',
   connectsLater:
-    'Kafka hands it nothing until it has. If it connects only on first use, say so; without a database, write "postgres: none".',
+    'Until it connects, it gets no record. If it connects only on first use, say so; without a database, write "postgres: none".',
   noKafka: 'no consumer of the service has connected to the Kafka of verify',
   slowStart: (timeout: string) => `If it needs more than ${timeout} to start, allow more.`,
   notListening: (process: string, port: number) => `the process ${process} does not listen on port ${port}`,
   ownPort: 'It gets that port in PORT. If it reads another variable, set that one.',
-  topicNotRead: (topic: string) => `the service does not read ${topic}, where the input goes`,
+  topicNotRead: (topic: string) => `the service does not read the topic ${topic}, where the input goes`,
   readsOthers: (topics: string) => `It reads ${topics}. Send the input there.`,
   readsNothing: 'It has connected to Kafka, but reads no topic. Check that the command starts the consumer.',
   requestFailed: (input: string, status: number | null) =>

@@ -61,7 +61,6 @@ export const story = {
     again: 'Play this schedule again.',
     lesson: 'The lesson about this mistake.',
     labels: {
-      input: 'input',
       response: 'response',
       killed: 'kill',
       stopped: 'stop',

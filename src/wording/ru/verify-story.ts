@@ -58,7 +58,6 @@ export const story = {
     again: 'Повторить это расписание.',
     lesson: 'Урок об этой ошибке.',
     labels: {
-      input: 'вход',
       response: 'ответ',
       killed: 'kill',
       stopped: 'остановка',

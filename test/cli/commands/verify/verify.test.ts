@@ -1,0 +1,168 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { PassThrough } from 'node:stream';
+import { fileURLToPath } from 'node:url';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { UsageError } from '../../../../src/app/errors.js';
+import { confirmDangers } from '../../../../src/cli/commands/verify/confirm-dangers.js';
+import { ProgressDisplay } from '../../../../src/cli/commands/verify/progress-display.js';
+import { verifyCommand } from '../../../../src/cli/commands/verify/subject.js';
+import { explainVerifyError } from '../../../../src/cli/commands/verify/verify-errors.js';
+import { View } from '../../../../src/report/verify/view.js';
+import { UnknownSchedule } from '../../../../src/verify/result.js';
+import { ClusterUnavailable } from '../../../../src/wire/kafka/forward/cluster-unavailable.js';
+import { NotStored } from '../../../../src/wire/kafka/own-client.js';
+import { made, ofFile } from '../../../report/verify/made.js';
+import { sketches } from '../../../report/verify/sketches.js';
+import { cli, inFolder, program } from '../../../support/cli.js';
+import { sharedServer } from '../../../support/embedded-server.js';
+
+const view = new View(ofFile, 'en');
+const records = '{"id":"e1","product":"tea","amount":2}\n';
+
+const own = Object.getOwnPropertyDescriptors(process);
+afterEach(() => {
+  Object.defineProperties(process, { stdin: own.stdin, stdout: own.stdout, stderr: own.stderr });
+  vi.useRealTimers();
+  vi.unstubAllEnvs();
+});
+
+function replaceStream(name: 'stdin' | 'stdout' | 'stderr', isTTY: boolean) {
+  const stream = Object.assign(new PassThrough({ encoding: 'utf8' }), { isTTY, columns: 80 });
+  Object.defineProperty(process, name, { value: stream, configurable: true });
+  return stream;
+}
+
+test.each([
+  ['./a --send orders=e.jsonl --shard 5/4', 'Expected a part and the number of parts, such as 1/4'],
+  ['./a --send orders=e.jsonl --shard 0/4', 'Expected a part and the number of parts, such as 1/4'],
+  ['./a --send orders=e.jsonl --budget 30', 'Expected a duration'],
+  ['./a --send orders=e.jsonl --workers 0', 'Expected a whole number from 1 to 64'],
+  ['./a --send orders=e.jsonl --kafka nowhere', 'Expected HOST:PORT'],
+  ['./a --send orders=e.jsonl --patience soon', '--patience needs a duration'],
+  ['./a --send orders=e.jsonl --replay 1a --shard 1/2', 'cannot be used with'],
+  ['./a --send orders=e.jsonl --out a.txt --reporter tap', 'cannot be used with'],
+  ['./a --send orders=e.jsonl --format html', '--format html shows one schedule; add --replay'],
+  ['./a --send orders=e.jsonl --out e.jsonl --force', 'e.jsonl'],
+  ['./a', 'the service needs input; add --send TOPIC=FILE'],
+  ['node a.js --send orders=e.jsonl', "in quotes: inbox-sim verify 'node a.js' --send orders=e.jsonl"],
+])('verify %s is refused before anything starts', (args, message) =>
+  inFolder(async (cwd) => {
+    writeFileSync(join(cwd, 'e.jsonl'), records);
+    const { code, out, err } = await cli(['verify', '--yes', ...args.split(' ')], { cwd });
+    expect({ code, out, err }).toEqual({ code: 2, out: '', err: expect.stringContaining(message) });
+  }),
+);
+
+test('a command to paste has neither the password nor --yes', () => {
+  const flags = {
+    budget: 1,
+    format: 'text',
+    yes: true,
+    patience: '5s',
+    postgres: 'postgres://me:secret@db/x',
+    kafka: { host: 'k', port: 1 },
+  } as const;
+  expect(verifyCommand({ target: './a b', send: ['t=e.jsonl'], setup: ['sql'] }, flags, '3c')).toContain(
+    "inbox-sim verify './a b' --setup sql --send t=e.jsonl --kafka k:1 --patience 5s --replay 3c --postgres postgres://me@db/x",
+  );
+});
+
+test('errors of the servers and of --replay are usage errors', () => {
+  const errors = [
+    new ClusterUnavailable('tls', 'k:1', 'closed'),
+    new NotStored('orders', 'TOPIC_AUTHORIZATION_FAILED'),
+    new UnknownSchedule([made(sketches['no-inbox']).played.schedule, { id: 'twice', kind: 'twice' }]),
+  ];
+  expect(
+    errors.map((error) => explainVerifyError(error, new View({ ...ofFile, replay: '9z', hasRealKafka: true }, 'en'))),
+  ).toEqual(
+    [
+      'cannot use the Kafka at k:1: it wants TLS; name a PLAINTEXT listener (closed)',
+      'cannot put the input into the topic orders: TOPIC_AUTHORIZATION_FAILED\nverify touches only what it has created, so the cluster must not have this topic yet.',
+      'this service has no schedule "9z"; it has these:\n  1a: the service is killed right after COMMIT (UPDATE stock)\n  twice: each input comes twice',
+    ].map((message) => new UsageError(message)),
+  );
+});
+
+describe('a danger', () => {
+  const dangers = [
+    { kind: 'env-file', path: join(process.cwd(), '.env') },
+    { kind: 'listener', server: 'kafka', port: 9092 },
+  ] as const;
+
+  test('is named and refused without a terminal', async () => {
+    const stderr = replaceStream('stderr', false);
+    replaceStream('stdin', false);
+    await confirmDangers([], view);
+    await expect(confirmDangers(dangers, view)).rejects.toThrow(/nothing was started; .* add --yes/);
+    expect(stderr.read().split('\n').slice(0, 3)).toEqual([
+      'The service could reach your real data:',
+      '  .env may hold the addresses of real servers',
+      '  a program listens on port 9092, the default of Kafka',
+    ]);
+  });
+
+  test.each([
+    ['yes\n', true],
+    ['Да\n', true],
+    ['\n', false],
+    ['no\n', false],
+    ['', false],
+  ])('gets the answer %j', async (typed, starts) => {
+    vi.stubEnv('TERM', 'dumb');
+    for (const name of ['stdout', 'stderr'] as const) replaceStream(name, true);
+    replaceStream('stdin', true).end(typed);
+    const end = await confirmDangers(dangers, view).catch((error: unknown) => error);
+    expect(end).toEqual(starts ? undefined : new UsageError('nothing was started'));
+  });
+});
+
+test.each([
+  [true, 250, '[0 s] Schedules: 3 of 9 done; 2 waiting, up to 64 s more'],
+  [false, 30_000, '[30 s] Schedules: 3 of 9 done; 2 waiting, up to 64 s more\n'],
+])('progress explains the long wait once (on a terminal: %s)', (isTTY, milliseconds, line) => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+  vi.stubEnv('TERM', 'xterm');
+  const stderr = replaceStream('stderr', isTTY);
+  const progress = new ProgressDisplay(view);
+  for (const secondsLeft of [65, 64])
+    progress.update({ phase: 'schedules', done: 3, total: 9, waiting: 2, secondsLeft });
+  vi.advanceTimersByTime(milliseconds);
+  const text: string = stderr.read();
+  progress.end();
+  expect([text.match(/--patience 10s/g)?.length, text.slice(-line.length)]).toEqual([1, line]);
+});
+
+test('a service without an inbox is caught, and every reporter says so', { timeout: 120_000 }, () =>
+  inFolder(async (cwd) => {
+    writeFileSync(join(cwd, 'e.jsonl'), records);
+    const shop = fileURLToPath(new URL('../../../support/services/shop.mjs', import.meta.url));
+    const args = [
+      'verify',
+      `"${process.execPath}" "${shop}" no-inbox`,
+      '--send',
+      'orders=e.jsonl',
+      '--yes',
+      '--patience',
+      '1s',
+    ];
+    const reporters = ['--reporter', 'default', '--reporter', 'json:out/report.json'];
+    const { code, out, err } = await program(
+      [...args, '--shard', '1/100', '--postgres', (await sharedServer()).url, ...reporters],
+      { cwd },
+    );
+    expect({ code, err: err.replaceAll(/^\[\d+ s\].*\n/gm, '') }).toEqual({ code: 1, err: '' });
+    expect(out.split('\n').filter((line) => /^ *[✗~]|Lesson/.test(line))).toEqual([
+      '✗ Doubled (1a): the service is killed right after COMMIT (INSERT stock),',
+      '      ~ product=tea: reserved is 4 instead of 2',
+      '  Lesson: inbox-sim run processed-events',
+      '✗ 0 of 1 schedule ends like the run without faults.',
+      '  ✗ Doubled: 1a',
+    ]);
+    expect(JSON.parse(readFileSync(join(cwd, 'out/report.json'), 'utf8'))).toMatchObject({
+      totals: { failed: 1, passed: 0, skipped: 0 },
+      cases: [{ status: 'failed', findings: [{ code: 'doubled' }] }],
+    });
+  }),
+);

@@ -1,0 +1,289 @@
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { loadServiceOrFail } from '../../../src/app/load-service.js';
+import { LANGUAGES, type Language } from '../../../src/model/text.js';
+import { sceneAt } from '../../../src/picture/scene.js';
+import { githubReporter } from '../../../src/report/reporters/github.js';
+import { jsonReporter } from '../../../src/report/reporters/json.js';
+import { junitReporter } from '../../../src/report/reporters/junit.js';
+import { tapReporter } from '../../../src/report/reporters/tap.js';
+import { additionLines, ignoreAddition } from '../../../src/report/verify/addition.js';
+import { summaryOf } from '../../../src/report/verify/cases.js';
+import { cureOf, lessonByCure } from '../../../src/report/verify/cure.js';
+import { schedulePicture } from '../../../src/report/verify/page.js';
+import { TextReport } from '../../../src/report/verify/text-report.js';
+import { type Ending, statusOf } from '../../../src/report/verify/verdict.js';
+import { type Subject, View } from '../../../src/report/verify/view.js';
+import type { SetAside } from '../../../src/verify/judge/difference.js';
+import { CannotVerify, type CleanRun, type Obstacle, type Outcome, type Played } from '../../../src/verify/result.js';
+import { wordings } from '../../../src/wording/wordings.js';
+import { codeBlocks, readText, root } from '../../project/docs/pages.js';
+import { inFolder } from '../../support/cli.js';
+import { isWider } from '../../support/line-width.js';
+import { changes, differs, made, ofCommand, ofFile, sitesOf } from './made.js';
+import { sketches } from './sketches.js';
+
+const { played: doubled, finding } = made(sketches['no-inbox']);
+const withOutcome = (id: string, outcome: Outcome): Played => ({
+  ...doubled,
+  schedule: { ...doubled.schedule, id },
+  outcome,
+});
+const same = withOutcome('2a', { kind: 'same' });
+const notFired = withOutcome('4a', { kind: 'not-fired' });
+const late = withOutcome('7a', { kind: 'out-of-time' });
+const parked = made(sketches.parked).played;
+
+const clean: CleanRun = {
+  sites: [
+    ...[0, 1].flatMap((input) => sitesOf([changes.work, changes.offset], input)),
+    ...sitesOf([changes.withOutbox, changes.produce], 2),
+  ],
+  groups: [],
+  hints: [],
+};
+const hints: CleanRun['hints'] = [
+  { kind: 'input-changed-nothing', input: 2, status: 404 },
+  { kind: 'topic-without-input', topic: 'refunds' },
+  { kind: 'no-second-record', topic: 'orders' },
+  { kind: 'no-second-record', topic: 'order-events' },
+];
+const aside = (why: SetAside['why'], name: string, field: string | null): SetAside => ({
+  place: { kind: 'table', name },
+  field,
+  why,
+});
+
+function endingOf(played: Played[], more: Partial<Ending> = {}): Ending {
+  return { clean, schedules: played.map(({ schedule }) => schedule), played, setAside: [], stoppedBy: null, ...more };
+}
+
+const everyOutcome = endingOf(
+  [
+    doubled,
+    same,
+    withOutcome('3a', { kind: 'like', like: '1a', finding }),
+    notFired,
+    withOutcome('5a', { kind: 'not-confirmed', finding }),
+    withOutcome('6a', { kind: 'impossible', why: 'fixed-port' }),
+    parked,
+    late,
+  ],
+  {
+    setAside: [
+      ...[aside('id', 'outbox', 'id'), aside('id', 'outbox', 'payload.id'), aside('sequence', 'orders', 'id')],
+      ...[
+        aside('time', 'orders', 'at'),
+        aside('varies', 'orders', 'code'),
+        aside('retry-counter', 'outbox', 'attempts'),
+      ],
+      ...[aside('bookkeeping', 'shedlock', null), aside('migrations', 'goose_db_version', null)],
+      ...[aside('background', 'pulse', null), aside('ignored', 'outbox', 'note')],
+    ],
+  },
+);
+
+const noStock = ['error: relation "stock" does not exist'];
+const obstacles: readonly (readonly [Obstacle, string[]?])[] = [
+  [{ kind: 'setup-failed', step: '/shop/seed.sql:3', detail: 'syntax error at or near "FORM"\nA hint.' }],
+  [{ kind: 'setup-failed', step: './bin/migrate', detail: 'exit 1' }, ['DB_DSN is not set']],
+  [{ kind: 'port-taken', port: 8080 }],
+  [{ kind: 'exits', process: 'api', status: 'exit 127' }, ['sh: 1: ./bin/api: not found']],
+  [{ kind: 'exits', process: 'api', status: 'exit 1' }, ["No module named 'psycopg'"]],
+  [{ kind: 'exits', process: 'api', status: 'exit 1' }, noStock],
+  [{ kind: 'exits', process: 'api', status: 'exit 1' }, ['no brokers available']],
+  [{ kind: 'exits', process: 'api', status: 'exit 0' }],
+  [{ kind: 'no-postgres' }, ['connecting to db:5432']],
+  [{ kind: 'no-kafka' }],
+  [{ kind: 'not-listening', process: 'api', port: 12_000 }, ['listening on :8080']],
+  [{ kind: 'topic-not-read', topic: 'orders', reads: ['orders.v1'] }],
+  [{ kind: 'topic-not-read', topic: 'orders', reads: [] }],
+  [{ kind: 'request-failed', input: 2, status: 500, body: '{"error":"no such host"}' }],
+  [{ kind: 'nothing-changed', statuses: [404, 404] }],
+  [{ kind: 'nothing-changed', statuses: [] }],
+  [{ kind: 'never-quiet', input: -1, differences: [] }],
+  [{ kind: 'never-quiet', input: 0, differences: Array(5).fill(differs.extra('table', 'ticks')) }],
+  [{ kind: 'clean-runs-differ', differences: [differs.field('courier', 'bob', 'eve')] }],
+  [{ kind: 'refused', refusal: { reason: 'transactions' } }],
+  [{ kind: 'too-many-rows', table: 'cities', limit: 50_000 }],
+];
+const stoppedBy = (obstacle: Obstacle, log?: string[]) =>
+  endingOf([], { clean: null, stoppedBy: new CannotVerify(obstacle, log) });
+
+const endings = {
+  'every outcome': [everyOutcome, 'failed'],
+  'a pass with warnings': [endingOf([same, notFired, parked]), 'passed'],
+  'the budget ends': [endingOf([same, late]), 'inconclusive'],
+  'the budget ends in the clean run': [endingOf([], { clean: null }), 'inconclusive'],
+  'no fault fires': [endingOf([notFired]), 'invalid'],
+  'an empty shard': [endingOf([]), 'invalid'],
+  'Ctrl-C': [{ ...endingOf([same, late]), played: [same], stoppedBy: 'interrupt' }, 'inconclusive'],
+  'a late obstacle': [
+    { ...endingOf([same, late]), played: [same], stoppedBy: new CannotVerify({ kind: 'port-taken', port: 80 }) },
+    'invalid',
+  ],
+} satisfies Record<string, [Ending, string]>;
+
+function whole(ending: Ending, subject: Subject, lang: Language): string {
+  const report = new TextReport(new View(subject, lang));
+  const { clean: run, schedules, played } = ending;
+  const middle = run ? [report.cleanRun(run, schedules), ...played.map((each) => report.played(each, run))] : [];
+  return [report.begin(), ...middle, report.end(ending)].join('');
+}
+
+async function expectTranscript(name: string, sections: readonly (readonly [string, string])[]): Promise<void> {
+  const text = sections.map(([title, body]) => `==== ${title}\n${body}`).join('\n');
+  // Commands are never wrapped.
+  expect(text.split('\n').filter((line) => isWider(line, 80) && !line.includes('inbox-sim '))).toEqual([]);
+  expect(text.replaceAll('\n', '')).not.toMatch(/\p{Cc}|undefined/u);
+  await expect(text).toMatchFileSnapshot(`transcripts/${name}.txt`);
+}
+
+test.each(Object.entries(sketches))('the cure %s is chosen, and its lesson exists', (cure, sketch) => {
+  const { played, finding: found, clean: run } = made(sketch);
+  const chosen = cureOf(played, found, run, ofFile);
+  expect([chosen, existsSync(join(root, `scenarios/${lessonByCure[chosen]}.yaml`))]).toEqual([cure, true]);
+});
+
+test.each(Object.entries(endings))('the status if %s', (_, [ending, status]) => {
+  expect(statusOf(ending)).toBe(status);
+});
+
+describe.each(LANGUAGES)('in %s', (lang) => {
+  const report = (subject = ofFile) => new TextReport(new View(subject, lang));
+  const told = (sketch: (typeof sketches)['parked'], subject = ofFile) =>
+    report(subject).played(made(sketch).played, made(sketch).clean);
+
+  test('every cure', () =>
+    expectTranscript(
+      `cures.${lang}`,
+      Object.entries(sketches).map(([cure, sketch]) => [cure, told(sketch)]),
+    ));
+
+  test('every ending and hint', () =>
+    expectTranscript(`endings.${lang}`, [
+      ['a whole report', whole({ ...everyOutcome, clean: { ...clean, hints } }, ofFile, lang)],
+      [
+        'the hints of a command, in a shard',
+        report({ ...ofCommand, shard: { index: 1, count: 4 } }).cleanRun({ ...clean, hints }, []),
+      ],
+      ...Object.entries(endings)
+        .slice(1)
+        .map(([name, [ending]]) => [name, report({ ...ofFile, hasRealKafka: true }).end(ending)] as const),
+    ]));
+
+  test('every obstacle', () =>
+    expectTranscript(
+      `obstacles.${lang}`,
+      obstacles.flatMap(([obstacle, log]) => {
+        const kinds = ['exits', 'no-postgres', 'topic-not-read', 'nothing-changed', 'clean-runs-differ'];
+        const texts = [ofFile, ...(kinds.includes(obstacle.kind) ? [ofCommand] : [])].map((subject) =>
+          report(subject).end(stoppedBy(obstacle, log)),
+        );
+        return [...new Set(texts)].map((text) => [obstacle.kind, text] as const);
+      }),
+    ));
+
+  test('a replay', () => {
+    const cures = [
+      'no-inbox',
+      'select-then-insert',
+      'repeated-request',
+      'idempotency-key',
+      'no-ack',
+      'fails-on-repeat',
+    ] as const;
+    const replay = (played: Played) => whole(endingOf([played]), { ...ofFile, replay: played.schedule.id }, lang);
+    return expectTranscript(`replays.${lang}`, [
+      ...cures.map((cure) => [cure, replay(made(sketches[cure]).played)] as const),
+      ['same', replay(same)],
+    ]);
+  });
+
+  test('the manual shows a real finding', () => {
+    const page = readText(lang === 'en' ? 'docs/verify.md' : 'docs/ru/verify.md');
+    expect(codeBlocks(page, 'console')).toEqual([told(sketches['no-inbox']).trimStart()]);
+  });
+});
+
+test('the reporters of test count a warning as skipped', async () => {
+  const sections = (['every outcome', 'no fault fires', 'Ctrl-C', 'a late obstacle'] as const).flatMap((name) => {
+    const summary = summaryOf(endings[name][0], new View(ofFile, 'en'));
+    const planned = summary.results.length + summary.notRun.length + (summary.skipped?.length ?? 0);
+    return [junitReporter, tapReporter, githubReporter, jsonReporter].map((create) => {
+      const reporter = create(wordings.en);
+      return `==== ${name}\n${reporter.begin(planned)}${summary.results.map(reporter.caseEnded).join('')}${reporter.end(summary)}`;
+    });
+  });
+  await expect(sections.join('\n')).toMatchFileSnapshot('transcripts/reporters.txt');
+});
+
+test('the service file that is offered in place of a command describes the same service', () =>
+  inFolder(async (folder) => {
+    const [records, seed, file] = [
+      join(folder, 'my: events.jsonl'),
+      join(folder, 'seed.sql'),
+      join(folder, 'service.yaml'),
+    ];
+    writeFileSync(records, '{"id":1}\n');
+    writeFileSync(seed, 'SELECT 1;');
+    const given = { target: `./stock --name "a, b" # 'c'`, send: [`orders=${records}`], setup: [seed] };
+    const view = new View({ ...ofCommand, given }, 'en');
+    writeFileSync(
+      file,
+      additionLines(ignoreAddition(['stock.note'], view), view)
+        .slice(1)
+        .join('\n'),
+    );
+    const [{ input, processes, ignore, setup }, command] = [
+      loadServiceOrFail({ target: file }),
+      loadServiceOrFail(given),
+    ];
+    expect({ input, processes, ignore, setup }).toEqual({
+      input: command.input,
+      processes: command.processes,
+      ignore: ['stock.note'],
+      setup: command.setup,
+    });
+  }));
+
+describe('the picture', () => {
+  const pictureOf = (cure: keyof typeof sketches) =>
+    schedulePicture(made(sketches[cure]).played, made(sketches[cure]).clean, ofFile);
+
+  test.each(Object.keys(sketches) as (keyof typeof sketches)[])(
+    'of %s uses only its cast, and leaves nothing in flight',
+    (cure) => {
+      const picture = pictureOf(cure);
+      const used = picture.moments.flatMap(({ actor, message }) => [actor, message?.to ?? actor]);
+      expect(used.filter((id) => !picture.cast.some((member) => member.id === id))).toEqual([]);
+      expect([...sceneAt(picture, picture.moments.length).inFlight.keys()]).toEqual([]);
+      expect(picture.end.next[0]?.lesson).toBe(lessonByCure[cure]);
+    },
+  );
+
+  test('shows both sides of a kill, and ends with the rows of the finding', () => {
+    const picture = pictureOf('no-inbox');
+    expect(
+      picture.moments.map(({ actor, label, message }) =>
+        [actor, label.en, message?.client, message?.server].join(' ').trim(),
+      ),
+    ).toEqual([
+      'client produce ok done',
+      'service fetch ok done',
+      'service commit crashed done',
+      'service kill',
+      'service restart',
+      'service fetch ok done',
+      'service commit ok done',
+      'service commit-offset ok done',
+      'service stop',
+      'service restart',
+    ]);
+    expect(sceneAt(picture, 10).tables.map(({ rows }) => rows.map(({ values }) => values))).toEqual([[['tea', '4']]]);
+    expect(picture.end.invariants.flatMap(({ evidence }) => evidence)).toEqual([
+      { en: 'product=tea: reserved is 4 instead of 2', ru: 'product=tea: reserved = 4 вместо 2' },
+    ]);
+  });
+});
