@@ -35,7 +35,8 @@ export type BrokerErrorName =
   | 'UNKNOWN_MEMBER_ID'
   | 'UNKNOWN_SERVER_ERROR'
   | 'UNKNOWN_TOPIC_ID'
-  | 'UNKNOWN_TOPIC_OR_PARTITION';
+  | 'UNKNOWN_TOPIC_OR_PARTITION'
+  | 'UNSUPPORTED_VERSION';
 
 /** The `errorCode` of a reply; null for success. */
 export type ErrorCode = BrokerErrorName | InjectedErrorName | null;
@@ -123,6 +124,7 @@ const exceptions: Readonly<Record<string, string>> = {
   UNKNOWN_SERVER_ERROR: 'UnknownServerException',
   UNKNOWN_TOPIC_ID: 'UnknownTopicIdException',
   UNKNOWN_TOPIC_OR_PARTITION: 'UnknownTopicOrPartitionException',
+  UNSUPPORTED_VERSION: 'UnsupportedVersionException',
 } satisfies Record<NonNullable<ErrorCode>, string>;
 
 /** The Java exception for a broker error (`Errors.exception`). Any other name is returned unchanged. */

@@ -23,9 +23,9 @@ export class GroupCoordinator {
     return this.#memberCount;
   }
 
-  /** A counter replaces Kafka's UUID, so that runs are repeatable. */
+  /** A counter replaces Kafka's UUID, so that runs are repeatable. The id must fit in a string of the protocol. */
   newMemberId(prefix: string): string {
-    return `${prefix}-${++this.#memberCount}`;
+    return `${prefix.slice(0, 10_000)}-${++this.#memberCount}`;
   }
 
   group(id: string): Group | undefined {

@@ -1,7 +1,7 @@
 import type { Instant } from '../../base/time.js';
 import type { BrokerErrorName } from '../errors.js';
 import type { Respond } from '../protocol/api.js';
-import type { MemberIdentity } from '../protocol/heartbeat.js';
+import type { HeartbeatRequest, MemberIdentity } from '../protocol/heartbeat.js';
 import type { HeartbeatSchedule } from '../protocol/implied-heartbeats.js';
 import type { GroupProtocol } from '../protocol/join-group.js';
 import type { GroupState, GroupView } from './broker-event.js';
@@ -150,7 +150,8 @@ export function sessionDeadline(member: Member): Instant | null {
 }
 
 /** The error that a heartbeat gets, or null (rule G3). */
-export function heartbeatError(group: Group | undefined, sender: MemberIdentity): BrokerErrorName | null {
+export function heartbeatError(group: Group | undefined, sender: HeartbeatRequest): BrokerErrorName | null {
+  if (sender.groupId === '') return 'INVALID_GROUP_ID';
   if (!group) return 'UNKNOWN_MEMBER_ID';
   return group.validateGeneration(sender) ?? (group.state === 'PreparingRebalance' ? 'REBALANCE_IN_PROGRESS' : null);
 }

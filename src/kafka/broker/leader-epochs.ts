@@ -3,7 +3,7 @@ import type { EpochEnd } from '../protocol/offset-for-leader-epoch.js';
 
 export const unknownEpoch: EpochEnd = { leaderEpoch: -1, endOffset: -1 };
 
-/** Where each leader of a partition began to write (`LeaderEpochFileCache`). */
+/** Where each leader of a partition began to write (rule L12, `LeaderEpochFileCache`). */
 export class LeaderEpochs {
   #starts = [{ epoch: 0, offset: 0 }];
   #current = 0;

@@ -15,7 +15,10 @@ export const overhead = {
   producer: 1_000,
   group: 2_000,
   member: 2_000,
+  pendingMember: 200,
   protocol: 500,
+  /** A subscription is also kept as a set of topics, in which a name of two bytes takes a hundred. */
+  byteOfMetadata: 32,
   offset: 400,
 } as const;
 
@@ -71,7 +74,10 @@ export function memoryOfTopic(name: string, { given }: TopicSetup, partitions: n
 }
 
 export function memoryOfMember(names: readonly (string | null)[], protocols: readonly GroupProtocol[]): number {
-  const offered = sum(protocols, ({ name, metadata }) => overhead.protocol + memoryOfText(name) + metadata.length);
+  const offered = sum(
+    protocols,
+    ({ name, metadata }) => overhead.protocol + memoryOfText(name) + metadata.length * overhead.byteOfMetadata,
+  );
   return overhead.member + memoryOfText(...names) + offered;
 }
 
@@ -94,13 +100,12 @@ function memoryOfLog(log: PartitionLog): number {
   return overhead.partition + log.segments().length * overhead.segment + batches * overhead.batch + bytes + producers;
 }
 
-function memoryOfGroup({ id, protocolType, protocolName, members, pendingMembers, subscribedTopics }: Group): number {
+function memoryOfGroup({ id, protocolType, protocolName, members, pendingMembers }: Group): number {
   const ofMembers = sum(members.values(), ({ memberId, clientId, instanceId, protocols, assignment }) => {
     return memoryOfMember([memberId, clientId, instanceId], protocols) + assignment.length;
   });
-  const ofNames = (names: Iterable<string>) => sum(names, (name) => overhead.setting + memoryOfText(name));
-  const names = memoryOfText(id, protocolType, protocolName) + ofNames(pendingMembers.keys());
-  return overhead.group + names + ofMembers + ofNames(subscribedTopics ?? []);
+  const ofPending = sum(pendingMembers.keys(), (memberId) => overhead.pendingMember + memoryOfText(memberId));
+  return overhead.group + memoryOfText(id, protocolType, protocolName) + ofMembers + ofPending;
 }
 
 function sum<Item>(items: Iterable<Item>, bytesOf: (item: Item) => number): number {

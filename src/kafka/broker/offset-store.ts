@@ -6,7 +6,7 @@ export interface CommittedOffset {
   readonly partition: number;
   /** The next offset that the group will read (rule C1). */
   readonly offset: number;
-  /** The leader epoch of the last record read, or -1. */
+  /** The leader epoch of the last record read, or -1 (rule L12). */
   readonly leaderEpoch: number;
   readonly metadata: string;
   readonly committedAt: Instant;

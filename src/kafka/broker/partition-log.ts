@@ -111,7 +111,8 @@ export class PartitionLog {
     }
     const original = this.producers.checkSequence(stored);
     if (original) return { ...original, stored: null };
-    this.#segments.write(entry, now);
+    // Records without a timestamp age from their append (`LogSegment.largestTimestamp`).
+    this.#segments.write(entry.timestamp === -1 ? { ...entry, timestamp: now } : entry, now);
     this.#log.append(entry);
     this.producers.addBatch(entry.batch, clientId);
     this.#changed();
@@ -241,7 +242,7 @@ export class PartitionLog {
       return { ...batch, timestampType: 'LogAppendTime', records };
     }
     const maxAhead = this.config['message.timestamp.after.max.ms'];
-    if (maxTimestampOf(batch) - now <= maxAhead) return batch;
+    if (maxTimestampOf(batch) - now <= maxAhead) return { ...batch, timestampType: 'CreateTime' };
     throw new KafkaRefusal('INVALID_TIMESTAMP', `a CreateTime may lie at most ${maxAhead} ms after the broker's clock`);
   }
 }

@@ -4,7 +4,7 @@ import { PartitionLog } from './partition-log.js';
 
 export interface Topic {
   readonly name: string;
-  /** A uuid as Kafka prints it. A topic that is created again gets another one. */
+  /** A uuid as Kafka prints it. A topic that is created again gets another one (rule T3). */
   readonly id: string;
   readonly setup: TopicSetup;
   readonly logs: PartitionLog[];

@@ -47,7 +47,7 @@ export type TopicConfig = ResolvedConfig<typeof topicTable>;
 export type TopicOverrides = Overrides<typeof topicTable>;
 
 const brokerTable = {
-  /** Whether a real client's Metadata request creates the topics that it names. */
+  /** Whether a real client's Metadata request creates the topics that it names (rule T4). */
   'auto.create.topics.enable': { type: 'bool', default: true },
   /** For a topic that a real client creates without a number of its own. */
   'num.partitions': { type: 'int', default: 1, min: 1, max: limits.partitions },

@@ -1,4 +1,4 @@
-// A topic's settings as real clients give and read them: all that Kafka has, as text.
+// A topic's settings as real clients give and read them: all that Kafka has, as text (rule T2).
 
 import { KafkaRefusal } from '../errors.js';
 import { configSources, configTypes, type DescribedSetting } from '../protocol/describe-configs.js';
@@ -26,6 +26,9 @@ interface KafkaSetting {
 }
 
 const largestLong = '9223372036854775807';
+const largestArray = 2 ** 31 - 9;
+/** The broker's `message.max.bytes`. */
+export const defaultBatchBytes = 1_048_588;
 const { known } = topicSettings;
 
 function whole(type: 'int' | 'long', initial: number | string, min: number, max?: number): KafkaSetting {
@@ -59,6 +62,7 @@ const kafkaSettings = new Map<string, KafkaSetting>(
     'compression.type': oneOf('producer', ['uncompressed', 'zstd', 'lz4', 'snappy', 'gzip', 'producer']),
     'compression.zstd.level': whole('int', 3, -131_072, 22),
     'delete.retention.ms': whole('long', 86_400_000, 0),
+    'errors.deadletterqueue.group.enable': flag,
     'file.delete.delay.ms': whole('long', 60_000, 0),
     'flush.messages': whole('long', largestLong, 1),
     'flush.ms': whole('long', largestLong, 0),
@@ -68,7 +72,8 @@ const kafkaSettings = new Map<string, KafkaSetting>(
     'local.retention.bytes': whole('long', -2, -2),
     'local.retention.ms': whole('long', -2, -2),
     'max.compaction.lag.ms': whole('long', largestLong, 1),
-    'max.message.bytes': whole('int', 1_048_588, 0),
+    'max.decompressed.message.bytes': whole('int', largestArray, 1),
+    'max.message.bytes': whole('int', defaultBatchBytes, 0),
     'message.timestamp.after.max.ms': whole('long', known['message.timestamp.after.max.ms'].default, 0),
     'message.timestamp.before.max.ms': whole('long', largestLong, 0),
     'message.timestamp.type': oneOf(known['message.timestamp.type'].default, known['message.timestamp.type'].values),
@@ -80,6 +85,8 @@ const kafkaSettings = new Map<string, KafkaSetting>(
     'min.compaction.lag.ms': whole('long', 0, 0),
     'min.insync.replicas': whole('int', 1, 1),
     preallocate: flag,
+    'remote.copy.lag.bytes': whole('long', -1, -1),
+    'remote.copy.lag.ms': whole('long', 0, -1),
     'remote.log.copy.disable': flag,
     'remote.log.delete.on.disable': flag,
     'remote.storage.enable': flag,
@@ -131,6 +138,7 @@ const shortestCompactionLag = 3_600_000;
 /** The setting that promises something that the simulation does not do; null if there is none. */
 export function misleadingSetting({ given, isCompacted }: TopicSetup): string | null {
   if (textOf(given, 'remote.storage.enable').toLowerCase() === 'true') return 'remote.storage.enable';
+  if (numberOf(given, 'max.decompressed.message.bytes') < largestArray) return 'max.decompressed.message.bytes';
   const awaitsCompaction = isCompacted && numberOf(given, 'max.compaction.lag.ms') < shortestCompactionLag;
   return awaitsCompaction ? 'max.compaction.lag.ms' : null;
 }
@@ -141,9 +149,14 @@ export function describeSetup({ given }: TopicSetup): DescribedSetting[] {
     name,
     value: textOf(given, name),
     readOnly: false,
-    configSource: given.has(name) ? configSources.topic : configSources.default,
+    configSource: given.has(name) ? configSources.topic : sourceOfDefault(name),
     configType: configTypes[settingOf(name)?.type ?? 'string'],
   }));
+}
+
+/** A new cluster sets `min.insync.replicas` for all its brokers (KIP-966). */
+function sourceOfDefault(name: string): number {
+  return name === 'min.insync.replicas' ? configSources.allBrokers : configSources.default;
 }
 
 function setupOf(given: ReadonlyMap<string, string>): TopicSetup {

@@ -4,7 +4,7 @@ export interface DescribeGroupsRequest {
   readonly groups: readonly string[];
 }
 
-/** `protocolData` and the members' bytes are empty unless the group is `Stable`. */
+/** `protocolData` and `memberMetadata` are empty unless the group is `Stable`. */
 export interface DescribedGroup {
   readonly errorCode: ErrorCode;
   readonly errorMessage: string | null;

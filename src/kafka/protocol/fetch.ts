@@ -3,7 +3,7 @@ import type { RecordBatch } from './record-batch.js';
 
 export interface FetchPartition {
   readonly partition: number;
-  /** Checked unless absent or -1. */
+  /** Checked unless absent or -1 (rule L12). */
   readonly currentLeaderEpoch?: number;
   readonly fetchOffset: number;
   readonly partitionMaxBytes: number;

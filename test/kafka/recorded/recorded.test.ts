@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { Producer } from '../../../src/kafka/producer/producer.js';
 import { labWith, newRecord } from '../rules/lab.js';
@@ -38,7 +38,7 @@ it('records without a key stay in a partition as long as with the Java client', 
 /** The rules of Kafka as `test/kafka/rules` numbers them, also those that the simulated log does not follow. */
 const allRules = [
   '1.3',
-  ...Object.entries({ L: 11, C: 15, G: 11, R: 10, P: 9 }).flatMap(([letter, count]) =>
+  ...Object.entries({ L: 12, C: 15, G: 12, R: 10, P: 10, T: 4 }).flatMap(([letter, count]) =>
     Array.from({ length: count }, (_, index) => `${letter}${index + 1}`),
   ),
 ];
@@ -54,6 +54,7 @@ describe('the recordings', () => {
     expect(Object.keys(recordingsOf).sort()).toEqual([...allRules].sort());
     const shown = Object.entries(recordingsOf).filter(([, recordings]) => typeof recordings !== 'string');
     expect((await rulesWithRows()).filter((rule) => !shown.some(([name]) => name === rule))).toEqual([]);
-    expect(shown.flatMap(([, recordings]) => recordings).filter((name) => !schedules.includes(name))).toEqual([]);
+    const exists = (name: string) => schedules.includes(name) || existsSync(new URL(`../${name}.txt`, folder));
+    expect(shown.flatMap(([, recordings]) => recordings).filter((name) => !exists(name))).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@ const transactions = 'The simulated log has no transactions.';
 const compaction = 'The simulated log has no compaction.';
 const newProtocol = 'Simulated groups use the classic protocol.';
 
-/** The schedules that show each rule of Kafka as its clients see it, or why there is none. */
+/** The schedules, calls of Admin and single requests that show each rule of Kafka, or why there are none. */
 export const recordingsOf: Readonly<Record<string, readonly string[] | string>> = {
   '1.3': [
     'standalone-commit',
@@ -37,6 +37,7 @@ export const recordingsOf: Readonly<Record<string, readonly string[] | string>> 
   G9: newProtocol,
   G10: ['idle-member'],
   G11: ['blocked-partition'],
+  G12: ['admin', 'requests/groups'],
   L1: ['order-of-partitions', 'delete-all-records', 'retention-by-time'],
   L2: ['order-of-partitions'],
   L3: ['reset-out-of-range', 'retention-by-time'],
@@ -44,19 +45,21 @@ export const recordingsOf: Readonly<Record<string, readonly string[] | string>> 
   L5: transactions,
   L6: ['reset-none', 'seek', 'high-watermark'],
   L7: transactions,
-  L8: ['by-duration'],
+  L8: ['by-duration', 'requests/logs'],
   L9: ['record-fields'],
   L10: ['timestamp-in-future'],
   L11: ['keys', 'partitions-added'],
+  L12: ['requests/logs'],
   P1: ['keys', 'produce-to-missing-partition'],
   P2: ['keys'],
   P3: ['acks-0', 'acks-and-replicas', 'high-watermark'],
   P4: ['produce-without-answer', 'produce-errors', 'produce-errors-without-retries'],
   P5: ['produce-without-answer', 'idempotence-conflict', 'idempotence-contradicted', 'idempotence-off'],
-  P6: ['produce-without-answer'],
-  P7: ['restarted-producer'],
+  P6: ['produce-without-answer', 'requests/logs'],
+  P7: ['restarted-producer', 'requests/logs'],
   P8: transactions,
   P9: 'linger.ms changes when a record is sent, and nothing that comes of it.',
+  P10: ['admin', 'requests/logs'],
   R1: ['retention-by-size'],
   R2: ['retention-by-time'],
   R3: ['retention-by-size'],
@@ -65,6 +68,10 @@ export const recordingsOf: Readonly<Record<string, readonly string[] | string>> 
   R6: ['reset-out-of-range', 'delete-all-records'],
   R7: compaction,
   R8: compaction,
-  R9: compaction,
+  R9: ['admin', 'requests/logs'],
   R10: compaction,
+  T1: ['admin', 'requests/topics'],
+  T2: ['admin', 'requests/topics', 'requests/logs'],
+  T3: ['admin', 'requests/topics', 'requests/groups'],
+  T4: ['admin', 'requests/topics'],
 };

@@ -11,7 +11,7 @@ import { distinct } from './distinct.js';
 export const partitionsPerRequest = 10_000;
 export const tooManyPartitions = `one request can create at most ${partitionsPerRequest} partitions`;
 
-/** Creates topics (`ReplicationControlManager.createTopics`). */
+/** Creates topics (rules T1, T2, `ReplicationControlManager.createTopics`). */
 export function createTopics(state: BrokerState, request: Request<'CreateTopics'>): Reply<'CreateTopics'> {
   const { topics } = request.body;
   const total = topics.reduce((sum, topic) => sum + Math.max(0, partitionCountOf(state, topic)), 0);

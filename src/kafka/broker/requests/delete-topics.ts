@@ -3,7 +3,7 @@ import type { Reply, Request } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
 import { distinct } from './distinct.js';
 
-/** Deletes topics with their records and committed offsets (`ControllerApis.deleteTopics`). */
+/** Deletes topics with their records and committed offsets (rule T3, `ControllerApis.deleteTopics`). */
 export function deleteTopics(
   { topics, offsets, emit }: BrokerState,
   { body, clientId, now }: Request<'DeleteTopics'>,

@@ -1,13 +1,19 @@
 import { brokerSettings } from '../../config/broker-config.js';
-import { describeSetup } from '../../config/topic-setup.js';
+import { defaultBatchBytes, describeSetup } from '../../config/topic-setup.js';
 import type { ErrorCode } from '../../errors.js';
 import type { Reply, Request } from '../../protocol/api.js';
-import { configSources, configTypes, type DescribedSetting, resourceTypes } from '../../protocol/describe-configs.js';
+import {
+  configSources,
+  configTypes,
+  type DescribedSetting,
+  nodeId,
+  resourceTypes,
+} from '../../protocol/describe-configs.js';
 import { topicNamePattern } from '../../protocol/topic-name.js';
 import type { BrokerState } from '../broker-state.js';
 import { distinct } from './distinct.js';
 
-/** Describes all settings of a topic, or the simulated settings of the broker (`ConfigHelper`). */
+/** Describes all settings of a topic, or the simulated settings of the broker (rule T2, `ConfigHelper`). */
 export function describeConfigs(state: BrokerState, { body }: Request<'DescribeConfigs'>): Reply<'DescribeConfigs'> {
   const resources = distinct(body.resources, ({ resourceType, resourceName }) => `${resourceType} ${resourceName}`);
   const results = resources.map(({ entry: { resourceType, resourceName, configurationKeys } }) => {
@@ -25,8 +31,10 @@ export function describeConfigs(state: BrokerState, { body }: Request<'DescribeC
     };
     // Without a name, the request asks what has been changed for all brokers while they ran.
     if (resourceType === resourceTypes.broker) {
-      if (!/^\d{0,3}$/.test(resourceName)) return failure('INVALID_REQUEST', 'there is no such broker');
-      return success(resourceName === '' ? [] : describeBroker(state));
+      if (resourceName === '') return success([]);
+      return resourceName === String(nodeId)
+        ? success(describeBroker(state))
+        : failure('INVALID_REQUEST', 'there is no such broker');
     }
     if (resourceType !== resourceTypes.topic)
       return failure('INVALID_REQUEST', 'only topics and the broker have settings');
@@ -40,10 +48,12 @@ export function describeConfigs(state: BrokerState, { body }: Request<'DescribeC
 }
 
 function describeBroker({ config }: BrokerState): DescribedSetting[] {
-  return Object.entries(brokerSettings.known).map(([name, setting]) => {
+  const settings = Object.entries(brokerSettings.known).map(([name, setting]) => {
     const value = config[name as keyof typeof config];
     const configSource = value === setting.default ? configSources.default : configSources.brokerFile;
     const type = setting.type === 'bool' ? 'boolean' : setting.max < 2 ** 31 ? 'int' : 'long';
     return { name, value: String(value), readOnly: true, configSource, configType: configTypes[type] };
   });
+  const fixed = { readOnly: false, configSource: configSources.default, configType: configTypes.int };
+  return [...settings, { name: 'message.max.bytes', value: String(defaultBatchBytes), ...fixed }];
 }

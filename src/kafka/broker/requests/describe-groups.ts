@@ -7,7 +7,7 @@ import { metadataOf } from '../group-protocols.js';
 /** From this version on, an unknown group is an error and not only `Dead` (KIP-1043). */
 const failsForUnknownGroup = 6;
 
-/** Describes groups and their members (`GroupMetadataManager.describeGroups`). */
+/** Describes groups and their members (rule G12, `GroupMetadataManager.describeGroups`). */
 export function describeGroups(
   { coordinator }: BrokerState,
   { body, apiVersion = Number.POSITIVE_INFINITY }: Request<'DescribeGroups'>,
@@ -36,7 +36,7 @@ function describe(group: Group): DescribedGroup {
       groupInstanceId: member.instanceId,
       clientId: member.clientId,
       memberMetadata: isStable ? metadataOf(group, member) : noBytes,
-      memberAssignment: isStable ? member.assignment : noBytes,
+      memberAssignment: member.assignment,
     })),
   };
 }

@@ -6,8 +6,9 @@ import type { BrokerState } from '../broker-state.js';
 export function leaveGroup({ coordinator }: BrokerState, { body, now }: Request<'LeaveGroup'>): Reply<'LeaveGroup'> {
   const { rebalancer } = coordinator;
   const group = coordinator.group(body.groupId);
-  if (!group) return { errorCode: 'UNKNOWN_MEMBER_ID', members: [] };
+  if (body.groupId === '') return { errorCode: 'INVALID_GROUP_ID', members: [] };
   const leave = (memberId: string, groupInstanceId: string | null): ErrorCode => {
+    if (!group) return 'UNKNOWN_MEMBER_ID';
     if (group.pendingMembers.has(memberId)) {
       rebalancer.removePending(group, memberId, now);
       return null;
@@ -20,7 +21,7 @@ export function leaveGroup({ coordinator }: BrokerState, { body, now }: Request<
   const members = body.members.map(({ memberId, groupInstanceId }) => ({
     memberId,
     groupInstanceId,
-    errorCode: leave(memberId || (group.staticMember(groupInstanceId)?.memberId ?? ''), groupInstanceId),
+    errorCode: leave(memberId || (group?.staticMember(groupInstanceId)?.memberId ?? ''), groupInstanceId),
   }));
   return { errorCode: null, members };
 }

@@ -1,7 +1,7 @@
 import type { Reply, Request } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
 
-/** Lists the groups that have members or offsets, or had them until recently. */
+/** Lists the groups that have members or offsets, or had them until recently (rule G12). */
 export function listGroups({ coordinator }: BrokerState, { body }: Request<'ListGroups'>): Reply<'ListGroups'> {
   const [hasState, hasType] = [filterOf(body.statesFilter), filterOf(body.typesFilter)];
   const groups = coordinator.groups().map(({ id, protocolType, state }) => ({

@@ -44,19 +44,23 @@ function append(
   index: number,
   [batch, ...otherBatches]: readonly RecordBatch[],
 ): CurrentReply {
-  const failure = (errorCode: ErrorCode, errorMessage: string | null = null): CurrentReply => {
-    return () => ({ index, errorCode, baseOffset: -1, logAppendTimeMs: -1, logStartOffset: -1, errorMessage });
+  const failure = (errorCode: ErrorCode, errorMessage: string | null = null, logStartOffset = -1): CurrentReply => {
+    return () => ({ index, errorCode, baseOffset: -1, logAppendTimeMs: -1, logStartOffset, errorMessage });
   };
   const { logs, setup } = topics.named(topic) ?? {};
   const log = logs?.[index];
   if (!log || !setup) return failure('UNKNOWN_TOPIC_OR_PARTITION');
   if (acks !== 0 && acks !== 1 && acks !== -1) return failure('INVALID_REQUIRED_ACKS');
-  if (!batch || otherBatches.length > 0 || !isConsecutive(batch))
-    return failure('INVALID_RECORD', 'a partition takes one batch, with records numbered from 0');
+  if (!batch || otherBatches.length > 0) return failure('INVALID_RECORD', 'a partition takes one batch');
+  // Only the batches of real clients have a size limit (rule P10).
+  const size = batch.encoded?.bytes.length ?? 0;
+  if (size > setup.maxBatchBytes)
+    return failure('MESSAGE_TOO_LARGE', `a batch of ${size} bytes exceeds max.message.bytes=${setup.maxBatchBytes}`);
+  if (!isWellNumbered(batch)) return failure('INVALID_RECORD', 'the records of a batch are numbered from 0', log.start);
   const refusal = outages.refusalOf(topic, index, batch);
   if (refusal) return failure(refusal, injectedMessage);
   try {
-    checkSetup(batch, setup, now);
+    checkRecords(batch, setup, now);
     const bytes = overhead.batch + overhead.segment + overhead.producer + memoryOfText(clientId) + batchBytes(batch);
     // A retry needs no room, and its producer must learn that the batch is stored.
     if (!log.producers.isRetry(batch) && !memory.take(bytes, 'logs')) return failure('POLICY_VIOLATION', memoryMessage);
@@ -73,17 +77,13 @@ function append(
       return { index, errorCode, baseOffset, logAppendTimeMs, logStartOffset, errorMessage: null };
     };
   } catch (error) {
-    if (error instanceof KafkaRefusal) return failure(error.code as ErrorCode, error.message);
+    if (error instanceof KafkaRefusal) return failure(error.code as ErrorCode, error.message, log.start);
     throw error;
   }
 }
 
-/** Only the batches of real clients have a size limit. */
-function checkSetup({ encoded, records }: RecordBatch, setup: TopicSetup, now: Instant): void {
-  const { maxBatchBytes, maxRecordAge, isCompacted, config } = setup;
-  const bytes = encoded?.bytes.length ?? 0;
-  if (bytes > maxBatchBytes)
-    throw new KafkaRefusal('MESSAGE_TOO_LARGE', `a batch of ${bytes} bytes exceeds max.message.bytes=${maxBatchBytes}`);
+/** What the settings of a real client's topic may demand (rules T2, R9). */
+function checkRecords({ records }: RecordBatch, { maxRecordAge, isCompacted, config }: TopicSetup, now: Instant): void {
   if (isCompacted && records.some(({ key }) => key === null))
     throw new KafkaRefusal('INVALID_RECORD', 'a compacted topic takes no record without a key');
   const isTooOld = ({ timestamp }: BatchRecord) => timestamp !== -1 && now - timestamp > maxRecordAge;
@@ -94,8 +94,9 @@ function checkSetup({ encoded, records }: RecordBatch, setup: TopicSetup, now: I
     );
 }
 
-/** A producer cannot leave gaps (`LogValidator`). */
-function isConsecutive({ records, lastOffsetDelta }: RecordBatch): boolean {
+/** A producer cannot choose offsets or leave gaps (`LogValidator`). */
+function isWellNumbered({ baseOffset, records, lastOffsetDelta, producerId, baseSequence }: RecordBatch): boolean {
+  if (baseOffset !== 0 || (producerId >= 0 && baseSequence < 0)) return false;
   const count = records.length;
   return count > 0 && count === lastOffsetDelta + 1 && records.every(({ offsetDelta }, index) => offsetDelta === index);
 }

@@ -51,7 +51,7 @@ function stamp(bytes: Buffer, batch: RecordBatch): void {
   bytes.writeBigInt64BE(BigInt(batch.baseOffset));
   bytes.writeInt32BE(batch.leaderEpoch ?? 0, starts.leaderEpoch);
   const sent = bytes.readInt16BE(starts.attributes);
-  const attributes = batch.timestampType === 'LogAppendTime' ? sent | flags.logAppendTime : sent;
+  const attributes = batch.timestampType === 'LogAppendTime' ? sent | flags.logAppendTime : sent & ~flags.logAppendTime;
   const maxTimestamp = BigInt.asIntN(64, BigInt(maxTimestampOf(batch)));
   if (attributes === sent && maxTimestamp === bytes.readBigInt64BE(maxTimestampStart)) return;
   bytes.writeInt16BE(attributes, starts.attributes);

@@ -27,7 +27,8 @@ export const fetch: Converter<'Fetch'> = async (body, exchange) => {
       partitions: present(responses[position], 'topic of a reply').partitions.map((each) => ({
         ...each,
         errorCode: errorFor(exchange, topicId, each.errorCode),
-        abortedTransactions: body.isolationLevel === readCommitted ? [] : null,
+        abortedTransactions:
+          body.isolationLevel === readCommitted || each.errorCode === 'UNKNOWN_TOPIC_OR_PARTITION' ? [] : null,
         records: encodeKept(each.records),
       })),
     })),

@@ -1,13 +1,13 @@
 // The broker knows nothing of nodes. To its clients it is a cluster of one, which leads and coordinates everything.
 
+import { nodeId } from '../../../kafka/protocol/describe-configs.js';
 import { errorNumber } from '../codec/error-codes.js';
 import { noUuid } from '../codec/messages.js';
 import { type Converter, type Exchange, numbered } from './exchange.js';
 
-export const nodeId = 1;
 const clusterId = 'inbox-sim-kafka-brokeQ';
 const keyTypes = { group: 0 };
-const endpointTypes = { broker: 1 };
+const endpointTypes = { broker: 1, controller: 2 };
 
 /** What a client may do where there are no ACLs: every operation of the resource, as bits (`AclEntry`). */
 const operations = {
@@ -74,8 +74,11 @@ export const findCoordinator: Converter<'FindCoordinator'> = async ({ keyType, c
 };
 
 export const describeCluster: Converter<'DescribeCluster'> = async (body, { host }) => {
-  if (body.endpointType !== endpointTypes.broker)
-    return { errorCode: errorNumber('MISMATCHED_ENDPOINT_TYPE'), errorMessage: 'this port belongs to a broker' };
+  if (body.endpointType !== endpointTypes.broker) {
+    const error =
+      body.endpointType === endpointTypes.controller ? 'MISMATCHED_ENDPOINT_TYPE' : 'UNSUPPORTED_ENDPOINT_TYPE';
+    return { errorCode: errorNumber(error), errorMessage: 'this port belongs to a broker' };
+  }
   return {
     clusterId,
     controllerId: nodeId,

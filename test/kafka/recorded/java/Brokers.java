@@ -16,16 +16,20 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Time;
 
 /**
- * Two brokers that run in this process and keep their data in {@code folder}. The first leads every partition, and the
+ * One or two brokers that run in this process and keep their data in {@code folder}. The first leads every partition, and the
  * second follows in topics with two replicas.
  */
 final class Brokers implements AutoCloseable {
   /** Settings with which a schedule takes seconds. A schedule that depends on one names it. */
   static final Map<String, String> SETTINGS = Map.of(
+      "auto.create.topics.enable", "false",
       "group.min.session.timeout.ms", "1000",
       "log.retention.check.interval.ms", "1000",
       "offsets.retention.minutes", "1",
       "offsets.retention.check.interval.ms", "1000");
+
+  /** For single requests and the calls of Admin, which go to a cluster of one broker. */
+  static final Map<String, String> LONE_SETTINGS = Map.of("group.initial.rebalance.delay.ms", "0");
 
   /** How long the leader keeps a follower's fetch for which it has nothing. */
   static final long REPLICA_WAIT_MILLISECONDS = 500;
@@ -34,16 +38,15 @@ final class Brokers implements AutoCloseable {
   private final int controllerPort = freePort();
   private final List<KafkaRaftServer> servers = new ArrayList<>();
 
-  Brokers(Path folder, Gateway gateway) throws IOException {
-    start(folder.resolve("leader"), 1, gateway);
-    start(folder.resolve("follower"), 2, gateway);
+  Brokers(Path folder, Gateway gateway, int count, Map<String, String> settings) throws IOException {
+    for (int node = 1; node <= count; node++) start(folder.resolve("broker-" + node), node, gateway, settings);
   }
 
-  private void start(Path folder, int node, Gateway gateway) throws IOException {
+  private void start(Path folder, int node, Gateway gateway, Map<String, String> settings) throws IOException {
     int port = freePort();
     String controller = ",CONTROLLER://127.0.0.1:" + controllerPort;
     Properties properties = new Properties();
-    properties.putAll(SETTINGS);
+    properties.putAll(settings);
     properties.putAll(Map.of(
         "process.roles", node == 1 ? "broker,controller" : "broker",
         "node.id", String.valueOf(node),
@@ -51,8 +54,7 @@ final class Brokers implements AutoCloseable {
         "listeners", "PLAINTEXT://127.0.0.1:" + port + (node == 1 ? controller : ""),
         "advertised.listeners", "PLAINTEXT://127.0.0.1:" + gateway.open(port),
         "controller.listener.names", "CONTROLLER",
-        "log.dirs", folder.resolve("data").toString(),
-        "auto.create.topics.enable", "false"));
+        "log.dirs", folder.resolve("data").toString()));
     properties.putAll(Map.of(
         "offsets.topic.replication.factor", "1",
         "offsets.topic.num.partitions", "1",
@@ -72,7 +74,7 @@ final class Brokers implements AutoCloseable {
     server.startup();
   }
 
-  private static int freePort() throws IOException {
+  static int freePort() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
     }

@@ -39,17 +39,20 @@ final class Cluster implements AutoCloseable {
   private final String schedule;
   private final String bootstrap;
   private final Gateway gateway;
+  /** Null with real brokers. */
+  private final SimulatedBroker simulated;
   private final Admin admin;
   /** The number of partitions of each topic, by the names of the schedule. */
   private final Map<String, Integer> topics = new TreeMap<>();
   /** The topic of each group, by the names of the schedule. */
   private final Map<String, String> groups = new TreeMap<>();
 
-  Cluster(String schedule, JsonNode scenario, Gateway gateway) throws Exception {
+  Cluster(String schedule, JsonNode scenario, Gateway gateway, SimulatedBroker simulated) throws Exception {
     this.schedule = schedule;
     this.bootstrap = gateway.bootstrap();
     this.admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap));
     this.gateway = gateway;
+    this.simulated = simulated;
     // Only these schedules need a follower, which takes time from all others.
     boolean hasFollowers = !scenario.path("steps").findValues("broker").isEmpty();
     List<NewTopic> created = new ArrayList<>();
@@ -106,7 +109,12 @@ final class Cluster implements AutoCloseable {
   }
 
   void change(JsonNode what) throws Exception {
-    switch (what.fieldNames().next()) {
+    String change = what.fieldNames().next();
+    if (simulated != null) {
+      simulated.change(change, shared(what.path(change).asText()));
+      return;
+    }
+    switch (change) {
       case "pause-replication" -> {
         gateway.harm(FOLLOWER, new Gateway.Fault(ApiKeys.FETCH, Gateway.Fault.Kind.LOST_REQUEST, null));
         // The leader may still answer the fetch that it has.

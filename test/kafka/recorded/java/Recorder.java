@@ -14,28 +14,60 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 /** Plays every schedule of the folder, or those that are named, and writes what came of each into a file beside it. */
 public final class Recorder {
   /** Schedules spend most of their time waiting, so that many share a processor. */
-  private static final int AT_A_TIME = 8;
+  static final int AT_A_TIME = 8;
+  private static final String REQUESTS = "requests";
 
   private Recorder() {}
 
-  public static void main(String[] names) throws Exception {
+  public static void main(String[] arguments) throws Exception {
+    List<String> names = List.of(arguments);
     Path schedules = Path.of(System.getProperty("schedules"));
     Path folder = Files.createTempDirectory("kafka-record-");
     Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(folder)));
-    boolean complete;
-    try (Gateway gateway = new Gateway(); Brokers brokers = new Brokers(folder, gateway)) {
-      createOffsetsTopic(gateway);
-      ExecutorService players = Executors.newFixedThreadPool(AT_A_TIME);
-      List<Future<Boolean>> played = chosen(schedules, List.of(names)).stream()
-          .map(file -> players.submit(() -> record(file, gateway)))
-          .toList();
-      complete = true;
-      for (Future<Boolean> each : played) complete &= each.get();
-      if (names.length == 0 || List.of(names).contains(KeylessBatches.NAME))
-        Files.write(schedules.resolveSibling(KeylessBatches.NAME + ".txt"), KeylessBatches.measure(gateway));
-    }
+    boolean complete = true;
+    if (isChosen(AdminCalls.NAME, names)) recordAdmin(schedules, folder.resolve(AdminCalls.NAME));
+    if (isChosen(REQUESTS, names)) complete = recordRequests(schedules, folder.resolve(REQUESTS));
+    if (isChosen(KeylessBatches.NAME, names) || !chosen(schedules, names).isEmpty())
+      complete &= recordSchedules(schedules, folder, names);
     // Clients that a schedule has let crash still have threads.
     System.exit(complete ? 0 : 1);
+  }
+
+  static boolean isChosen(String name, List<String> names) {
+    return names.isEmpty() || names.contains(name);
+  }
+
+  private static void recordAdmin(Path schedules, Path folder) throws Exception {
+    try (Gateway gateway = new Gateway(); Brokers brokers = new Brokers(folder, gateway, 1, Brokers.LONE_SETTINGS)) {
+      createOffsetsTopic(gateway);
+      Files.write(schedules.resolveSibling(AdminCalls.NAME + ".txt"), AdminCalls.answers(gateway));
+    }
+  }
+
+  /** The test that compares the simulated broker's replies with the recording also makes it, if it gets an address. */
+  private static boolean recordRequests(Path schedules, Path folder) throws Exception {
+    try (Gateway gateway = new Gateway(); Brokers brokers = new Brokers(folder, gateway, 1, Brokers.LONE_SETTINGS)) {
+      createOffsetsTopic(gateway);
+      ProcessBuilder test = new ProcessBuilder("node", "node_modules/vitest/vitest.mjs", "run", "--config",
+          "test/vitest.config.ts", "test/kafka/recorded/requests.test.ts");
+      test.environment().put("INBOX_SIM_RECORDED_KAFKA", gateway.bootstrap());
+      return test.directory(schedules.resolve("../../../..").toFile()).inheritIO().start().waitFor() == 0;
+    }
+  }
+
+  private static boolean recordSchedules(Path schedules, Path folder, List<String> names) throws Exception {
+    try (Gateway gateway = new Gateway(); Brokers brokers = new Brokers(folder, gateway, 2, Brokers.SETTINGS)) {
+      createOffsetsTopic(gateway);
+      ExecutorService players = Executors.newFixedThreadPool(AT_A_TIME);
+      List<Future<Boolean>> played = chosen(schedules, names).stream()
+          .map(file -> players.submit(() -> record(file, gateway)))
+          .toList();
+      boolean complete = true;
+      for (Future<Boolean> each : played) complete &= each.get();
+      if (isChosen(KeylessBatches.NAME, names))
+        Files.write(schedules.resolveSibling(KeylessBatches.NAME + ".txt"), KeylessBatches.measure(gateway));
+      return complete;
+    }
   }
 
   /** Kafka makes the topic for committed offsets when a group first needs it, and no schedule should wait for that. */
@@ -45,10 +77,10 @@ public final class Recorder {
     }
   }
 
-  private static List<Path> chosen(Path schedules, List<String> names) throws IOException {
+  static List<Path> chosen(Path schedules, List<String> names) throws IOException {
     try (Stream<Path> files = Files.list(schedules)) {
       return files.filter(file -> file.toString().endsWith(".yaml"))
-          .filter(file -> names.isEmpty() || names.contains(nameOf(file)))
+          .filter(file -> isChosen(nameOf(file), names))
           .sorted()
           .toList();
     }
@@ -56,7 +88,7 @@ public final class Recorder {
 
   private static boolean record(Path file, Gateway gateway) {
     String name = nameOf(file);
-    try (Schedule schedule = new Schedule(name, file, gateway)) {
+    try (Schedule schedule = new Schedule(name, file, gateway, null)) {
       Files.write(file.resolveSibling(name + ".txt"), schedule.play());
       System.out.println(name);
       return true;
@@ -67,7 +99,7 @@ public final class Recorder {
     }
   }
 
-  private static String nameOf(Path file) {
+  static String nameOf(Path file) {
     return file.getFileName().toString().replaceFirst("\\.yaml$", "");
   }
 

@@ -20,13 +20,14 @@ final class Schedule implements AutoCloseable {
   private final JsonNode steps;
   private final List<String> lines = new ArrayList<>();
 
-  Schedule(String name, Path file, Gateway gateway) throws Exception {
+  /** {@code simulated} is null with real brokers. */
+  Schedule(String name, Path file, Gateway gateway, SimulatedBroker simulated) throws Exception {
     JsonNode scenario = new YAMLMapper().readTree(file.toFile());
     Settings.of(scenario.path("broker")).forEach((setting, value) -> {
       if (!value.equals(Brokers.SETTINGS.get(setting)))
         throw new IllegalArgumentException("The brokers run with another " + setting);
     });
-    cluster = new Cluster(name, scenario, gateway);
+    cluster = new Cluster(name, scenario, gateway, simulated);
     actors = new Actors(name, scenario, gateway, cluster);
     steps = scenario.path("steps");
   }

@@ -1,0 +1,107 @@
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Lets the Java client do against the simulated broker's port what it did against Kafka, and compares the answers. */
+public final class Judge {
+  private static final String EXCEPTIONS = "port-differs.yaml";
+  /** The longest schedule takes less than two minutes. */
+  private static final int PATIENCE_MINUTES = 5;
+
+  private final Path schedules = Path.of(System.getProperty("schedules"));
+  private final Path script = schedules.resolveSibling("port.mjs");
+  private final Map<String, String> exceptions =
+      new YAMLMapper().readValue(schedules.resolveSibling(EXCEPTIONS).toFile(), new TypeReference<>() {});
+  private final Set<String> judged = new HashSet<>();
+  private int agreed;
+  private int excused;
+  private int failed;
+
+  private Judge() throws IOException {}
+
+  public static void main(String[] arguments) throws Exception {
+    List<String> names = List.of(arguments);
+    Judge judge = new Judge();
+    if (Recorder.isChosen(AdminCalls.NAME, names)) judge.callAdmin();
+    judge.play(names);
+    for (String name : names.isEmpty() ? judge.exceptions.keySet() : names)
+      if (!judge.judged.contains(name)) judge.fail(name + ": there is no such schedule or call");
+    System.out.println(judge.agreed + " agree with Kafka, " + judge.excused + " differ as " + EXCEPTIONS + " says, "
+        + judge.failed + " failed");
+    // Clients that a schedule has let crash still have threads.
+    System.exit(judge.failed == 0 ? 0 : 1);
+  }
+
+  private void callAdmin() throws Exception {
+    List<String> recorded = Files.readAllLines(schedules.resolveSibling(AdminCalls.NAME + ".txt"));
+    try (Gateway gateway = new Gateway(); var broker = new SimulatedBroker(script, gateway, Brokers.LONE_SETTINGS)) {
+      List<String> lines = AdminCalls.answers(gateway);
+      if (lines.size() != recorded.size()) fail("The calls of Admin have changed; record them again.");
+      else
+        for (int index = 0; index < lines.size(); index++)
+          compare(recorded.get(index).split(": ")[0], List.of(recorded.get(index)), List.of(lines.get(index)));
+    }
+    judged.add(AdminCalls.NAME);
+  }
+
+  private void play(List<String> names) throws Exception {
+    try (Gateway gateway = new Gateway(); var broker = new SimulatedBroker(script, gateway, Brokers.SETTINGS)) {
+      ExecutorService players = Executors.newFixedThreadPool(Recorder.AT_A_TIME);
+      List<Path> files = Recorder.chosen(schedules, names);
+      List<Future<List<String>>> played = new ArrayList<>();
+      for (Path file : files) played.add(players.submit(() -> play(file, gateway, broker)));
+      for (int index = 0; index < files.size(); index++) {
+        String name = Recorder.nameOf(files.get(index));
+        System.out.println(name);
+        compare(name, Files.readAllLines(schedules.resolve(name + ".txt")), await(played.get(index)));
+      }
+      if (Recorder.isChosen(KeylessBatches.NAME, names)) {
+        List<String> recorded = Files.readAllLines(schedules.resolveSibling(KeylessBatches.NAME + ".txt"));
+        compare(KeylessBatches.NAME, recorded, KeylessBatches.measure(gateway));
+      }
+    }
+  }
+
+  private static List<String> play(Path file, Gateway gateway, SimulatedBroker broker) {
+    try (Schedule schedule = new Schedule(Recorder.nameOf(file), file, gateway, broker)) {
+      return schedule.play();
+    } catch (Exception error) {
+      return List.of(error.toString());
+    }
+  }
+
+  private static List<String> await(Future<List<String>> played) throws Exception {
+    try {
+      return played.get(PATIENCE_MINUTES, TimeUnit.MINUTES);
+    } catch (TimeoutException late) {
+      return List.of("no end after " + PATIENCE_MINUTES + " minutes");
+    }
+  }
+
+  private void compare(String name, List<String> recorded, List<String> answered) {
+    judged.add(name);
+    boolean agrees = recorded.equals(answered);
+    if (agrees && exceptions.containsKey(name)) fail(name + " agrees now: take it out of " + EXCEPTIONS);
+    else if (agrees) agreed++;
+    else if (exceptions.containsKey(name)) excused++;
+    else fail(name + " differs.\nKafka:\n  " + String.join("\n  ", recorded) + "\nThe port:\n  "
+        + String.join("\n  ", answered));
+  }
+
+  private void fail(String message) {
+    failed++;
+    System.out.println(message);
+  }
+}
