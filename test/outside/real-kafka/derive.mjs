@@ -65,13 +65,20 @@ function defaultOf({ default: given, item }) {
   return Math.min(Number(text), Number.MAX_SAFE_INTEGER) || undefined;
 }
 
-function tableOf(fields) {
-  return fields.map((field) => {
+/** One field a line. */
+function tableOf(fields, indent) {
+  const literal = (value) => (typeof value === 'string' ? `'${value}'` : value);
+  const lines = fields.map((field) => {
     const { name, item, isArray, versions, nullableVersions: nullable, tag } = field;
-    const more = { nullable, tag, default: defaultOf(field), fields: field.fields && tableOf(field.fields) };
     const type = (field.fields ? 'struct' : item) + (isArray ? '[]' : '');
-    return JSON.stringify(more) === '{}' ? [name, type, versions] : [name, type, versions, more];
+    const more = Object.entries({ nullable, tag, default: defaultOf(field) })
+      .filter(([, value]) => value !== undefined)
+      .map(([key, value]) => `${key}: ${literal(value)}`)
+      .concat(field.fields ? `fields: ${tableOf(field.fields, `${indent}  `)}` : []);
+    const parts = [name, type, versions].map(literal).concat(more.length > 0 ? `{ ${more.join(', ')} }` : []);
+    return `${indent}  [${parts.join(', ')}],\n`;
   });
+  return `[\n${lines.join('')}${indent}]`;
 }
 
 function typeOf(fields) {
@@ -83,16 +90,18 @@ function typeOf(fields) {
   return `{\n${members.join('\n')}\n}`;
 }
 
-function apiOf({ request, reply }) {
+function apiOf({ name, request, reply }) {
   const [minVersion, last] = request.validVersions.split('-').map(Number);
-  return {
+  const table = {
     key: request.apiKey,
     minVersion,
     maxVersion: (last ?? minVersion) - (request.latestVersionUnstable ? 1 : 0),
     firstFlexibleVersion: request.flexibleVersions === 'none' ? null : Number.parseInt(request.flexibleVersions, 10),
-    request: tableOf(request.fields),
-    reply: tableOf(reply.fields),
+    request: tableOf(request.fields, '    '),
+    reply: tableOf(reply.fields, '    '),
   };
+  const lines = Object.entries(table).map(([key, value]) => `    ${key}: ${value},\n`);
+  return `  ${name}: {\n${lines.join('')}  },\n`;
 }
 
 function write(file, text, { isLong }) {
@@ -109,7 +118,7 @@ const apis = apiNames.map((name) => ({
   reply: definitionOf(`${name}Response`),
 }));
 const bodies = (side) => `{\n${apis.map((api) => `readonly ${api.name}: ${typeOf(api[side].fields)};`).join('\n')}\n}`;
-const tables = JSON.stringify(Object.fromEntries(apis.map((api) => [api.name, apiOf(api)])));
+const tables = `{\n${apis.map(apiOf).join('')}}`;
 const keys = Object.keys(files)
   .flatMap((file) => /(\w+)Request\.json$/.exec(file)?.[1] ?? [])
   .map((name) => `${jsonOf(`${name}Request`).apiKey}: '${name}'`)
@@ -122,7 +131,8 @@ write('bodies.ts', `export interface Requests ${bodies('request')}\n\nexport int
 write(
   'tables.ts',
   `import type { ApiTable } from '../table.js';\nimport type { Requests } from './bodies.js';\n
-  export const tables: Readonly<Record<keyof Requests, ApiTable>> = ${tables};`,
+// biome-ignore format: one field a line
+export const tables: Readonly<Record<keyof Requests, ApiTable>> = ${tables};`,
   { isLong: true },
 );
 write('errors.ts', `export const errorNumbers = {${errors.join(',')}} as const;`, { isLong: false });

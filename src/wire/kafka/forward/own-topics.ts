@@ -139,6 +139,7 @@ export class OwnTopics {
       const refused = topics.filter((_, index) => !fits[index]).map(({ name }) => ({ name, ...overLimit }));
       const asked = topics.filter((_, index) => fits[index]);
       if (asked.length === 0) return refused;
+      const wereDoubtful = new Set(this.#doubtful);
       if (!validateOnly) for (const { name } of asked) this.#doubtful.add(name);
       const body = { topics: asked, validateOnly, timeoutMs };
       const reply = await this.brokers.ask(this.brokers.controller, 'CreateTopics', body);
@@ -146,7 +147,8 @@ export class OwnTopics {
         const isCreated = errorCode === 0 && topicId !== noUuid;
         if (isCreated)
           this.#add({ name, topicId, partitions: Math.max(1, numPartitions), seenAt: -Infinity }, clientId);
-        if (isCreated || (errorCode !== 0 && !undecided.includes(errorName(errorCode)))) this.#doubtful.delete(name);
+        const isRefused = errorCode !== 0 && !undecided.includes(errorName(errorCode));
+        if (isCreated || (isRefused && !wereDoubtful.has(name))) this.#doubtful.delete(name);
       }
       await this.#waitToSee(reply.topics);
       return [...reply.topics, ...refused];

@@ -4,6 +4,7 @@
 import type { ApiTable } from '../table.js';
 import type { Requests } from './bodies.js';
 
+// biome-ignore format: one field a line
 export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
   Produce: {
     key: 0,
@@ -14,94 +15,43 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ['transactionalId', 'string', '3+', { nullable: '3+', default: null }],
       ['acks', 'int16', '0+'],
       ['timeoutMs', 'int32', '0+'],
-      [
-        'topicData',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['name', 'string', '0-12'],
-            ['topicId', 'uuid', '13+'],
-            [
-              'partitionData',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['index', 'int32', '0+'],
-                  ['records', 'records', '0+', { nullable: '0+' }],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
+      ['topicData', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0-12'],
+        ['topicId', 'uuid', '13+'],
+        ['partitionData', 'struct[]', '0+', { fields: [
+          ['index', 'int32', '0+'],
+          ['records', 'records', '0+', { nullable: '0+' }],
+        ] }],
+      ] }],
     ],
     reply: [
-      [
-        'responses',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['name', 'string', '0-12'],
-            ['topicId', 'uuid', '13+'],
-            [
-              'partitionResponses',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['index', 'int32', '0+'],
-                  ['errorCode', 'int16', '0+'],
-                  ['baseOffset', 'int64', '0+'],
-                  ['logAppendTimeMs', 'int64', '2+', { default: -1 }],
-                  ['logStartOffset', 'int64', '5+', { default: -1 }],
-                  [
-                    'recordErrors',
-                    'struct[]',
-                    '8+',
-                    {
-                      fields: [
-                        ['batchIndex', 'int32', '8+'],
-                        ['batchIndexErrorMessage', 'string', '8+', { nullable: '8+', default: null }],
-                      ],
-                    },
-                  ],
-                  ['errorMessage', 'string', '8+', { nullable: '8+', default: null }],
-                  [
-                    'currentLeader',
-                    'struct',
-                    '10+',
-                    {
-                      tag: 0,
-                      fields: [
-                        ['leaderId', 'int32', '10+', { default: -1 }],
-                        ['leaderEpoch', 'int32', '10+', { default: -1 }],
-                      ],
-                    },
-                  ],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
+      ['responses', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0-12'],
+        ['topicId', 'uuid', '13+'],
+        ['partitionResponses', 'struct[]', '0+', { fields: [
+          ['index', 'int32', '0+'],
+          ['errorCode', 'int16', '0+'],
+          ['baseOffset', 'int64', '0+'],
+          ['logAppendTimeMs', 'int64', '2+', { default: -1 }],
+          ['logStartOffset', 'int64', '5+', { default: -1 }],
+          ['recordErrors', 'struct[]', '8+', { fields: [
+            ['batchIndex', 'int32', '8+'],
+            ['batchIndexErrorMessage', 'string', '8+', { nullable: '8+', default: null }],
+          ] }],
+          ['errorMessage', 'string', '8+', { nullable: '8+', default: null }],
+          ['currentLeader', 'struct', '10+', { tag: 0, fields: [
+            ['leaderId', 'int32', '10+', { default: -1 }],
+            ['leaderEpoch', 'int32', '10+', { default: -1 }],
+          ] }],
+        ] }],
+      ] }],
       ['throttleTimeMs', 'int32', '1+'],
-      [
-        'nodeEndpoints',
-        'struct[]',
-        '10+',
-        {
-          tag: 0,
-          fields: [
-            ['nodeId', 'int32', '10+'],
-            ['host', 'string', '10+'],
-            ['port', 'int32', '10+'],
-            ['rack', 'string', '10+', { nullable: '10+', default: null }],
-          ],
-        },
-      ],
+      ['nodeEndpoints', 'struct[]', '10+', { tag: 0, fields: [
+        ['nodeId', 'int32', '10+'],
+        ['host', 'string', '10+'],
+        ['port', 'int32', '10+'],
+        ['rack', 'string', '10+', { nullable: '10+', default: null }],
+      ] }],
     ],
   },
   Fetch: {
@@ -112,159 +62,76 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     request: [
       ['clusterId', 'string', '12+', { nullable: '12+', tag: 0, default: null }],
       ['replicaId', 'int32', '0-14', { default: -1 }],
-      [
-        'replicaState',
-        'struct',
-        '15+',
-        {
-          tag: 1,
-          fields: [
-            ['replicaId', 'int32', '15+', { default: -1 }],
-            ['replicaEpoch', 'int64', '15+', { default: -1 }],
-          ],
-        },
-      ],
+      ['replicaState', 'struct', '15+', { tag: 1, fields: [
+        ['replicaId', 'int32', '15+', { default: -1 }],
+        ['replicaEpoch', 'int64', '15+', { default: -1 }],
+      ] }],
       ['maxWaitMs', 'int32', '0+'],
       ['minBytes', 'int32', '0+'],
       ['maxBytes', 'int32', '3+', { default: 2147483647 }],
       ['isolationLevel', 'int8', '4+'],
       ['sessionId', 'int32', '7+'],
       ['sessionEpoch', 'int32', '7+', { default: -1 }],
-      [
-        'topics',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['topic', 'string', '0-12'],
-            ['topicId', 'uuid', '13+'],
-            [
-              'partitions',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['partition', 'int32', '0+'],
-                  ['currentLeaderEpoch', 'int32', '9+', { default: -1 }],
-                  ['fetchOffset', 'int64', '0+'],
-                  ['lastFetchedEpoch', 'int32', '12+', { default: -1 }],
-                  ['logStartOffset', 'int64', '5+', { default: -1 }],
-                  ['partitionMaxBytes', 'int32', '0+'],
-                  ['replicaDirectoryId', 'uuid', '17+', { tag: 0 }],
-                  ['highWatermark', 'int64', '18+', { tag: 1, default: 9007199254740991 }],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
-      [
-        'forgottenTopicsData',
-        'struct[]',
-        '7+',
-        {
-          fields: [
-            ['topic', 'string', '7-12'],
-            ['topicId', 'uuid', '13+'],
-            ['partitions', 'int32[]', '7+'],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['topic', 'string', '0-12'],
+        ['topicId', 'uuid', '13+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partition', 'int32', '0+'],
+          ['currentLeaderEpoch', 'int32', '9+', { default: -1 }],
+          ['fetchOffset', 'int64', '0+'],
+          ['lastFetchedEpoch', 'int32', '12+', { default: -1 }],
+          ['logStartOffset', 'int64', '5+', { default: -1 }],
+          ['partitionMaxBytes', 'int32', '0+'],
+          ['replicaDirectoryId', 'uuid', '17+', { tag: 0 }],
+          ['highWatermark', 'int64', '18+', { tag: 1, default: 9007199254740991 }],
+        ] }],
+      ] }],
+      ['forgottenTopicsData', 'struct[]', '7+', { fields: [
+        ['topic', 'string', '7-12'],
+        ['topicId', 'uuid', '13+'],
+        ['partitions', 'int32[]', '7+'],
+      ] }],
       ['rackId', 'string', '11+'],
     ],
     reply: [
       ['throttleTimeMs', 'int32', '1+'],
       ['errorCode', 'int16', '7+'],
       ['sessionId', 'int32', '7+'],
-      [
-        'responses',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['topic', 'string', '0-12'],
-            ['topicId', 'uuid', '13+'],
-            [
-              'partitions',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['partitionIndex', 'int32', '0+'],
-                  ['errorCode', 'int16', '0+'],
-                  ['highWatermark', 'int64', '0+'],
-                  ['lastStableOffset', 'int64', '4+', { default: -1 }],
-                  ['logStartOffset', 'int64', '5+', { default: -1 }],
-                  [
-                    'divergingEpoch',
-                    'struct',
-                    '12+',
-                    {
-                      tag: 0,
-                      fields: [
-                        ['epoch', 'int32', '12+', { default: -1 }],
-                        ['endOffset', 'int64', '12+', { default: -1 }],
-                      ],
-                    },
-                  ],
-                  [
-                    'currentLeader',
-                    'struct',
-                    '12+',
-                    {
-                      tag: 1,
-                      fields: [
-                        ['leaderId', 'int32', '12+', { default: -1 }],
-                        ['leaderEpoch', 'int32', '12+', { default: -1 }],
-                      ],
-                    },
-                  ],
-                  [
-                    'snapshotId',
-                    'struct',
-                    '12+',
-                    {
-                      tag: 2,
-                      fields: [
-                        ['endOffset', 'int64', '0+', { default: -1 }],
-                        ['epoch', 'int32', '0+', { default: -1 }],
-                      ],
-                    },
-                  ],
-                  [
-                    'abortedTransactions',
-                    'struct[]',
-                    '4+',
-                    {
-                      nullable: '4+',
-                      fields: [
-                        ['producerId', 'int64', '4+'],
-                        ['firstOffset', 'int64', '4+'],
-                      ],
-                    },
-                  ],
-                  ['preferredReadReplica', 'int32', '11+', { default: -1 }],
-                  ['records', 'records', '0+', { nullable: '0+' }],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
-      [
-        'nodeEndpoints',
-        'struct[]',
-        '16+',
-        {
-          tag: 0,
-          fields: [
-            ['nodeId', 'int32', '16+'],
-            ['host', 'string', '16+'],
-            ['port', 'int32', '16+'],
-            ['rack', 'string', '16+', { nullable: '16+', default: null }],
-          ],
-        },
-      ],
+      ['responses', 'struct[]', '0+', { fields: [
+        ['topic', 'string', '0-12'],
+        ['topicId', 'uuid', '13+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['errorCode', 'int16', '0+'],
+          ['highWatermark', 'int64', '0+'],
+          ['lastStableOffset', 'int64', '4+', { default: -1 }],
+          ['logStartOffset', 'int64', '5+', { default: -1 }],
+          ['divergingEpoch', 'struct', '12+', { tag: 0, fields: [
+            ['epoch', 'int32', '12+', { default: -1 }],
+            ['endOffset', 'int64', '12+', { default: -1 }],
+          ] }],
+          ['currentLeader', 'struct', '12+', { tag: 1, fields: [
+            ['leaderId', 'int32', '12+', { default: -1 }],
+            ['leaderEpoch', 'int32', '12+', { default: -1 }],
+          ] }],
+          ['snapshotId', 'struct', '12+', { tag: 2, fields: [
+            ['endOffset', 'int64', '0+', { default: -1 }],
+            ['epoch', 'int32', '0+', { default: -1 }],
+          ] }],
+          ['abortedTransactions', 'struct[]', '4+', { nullable: '4+', fields: [
+            ['producerId', 'int64', '4+'],
+            ['firstOffset', 'int64', '4+'],
+          ] }],
+          ['preferredReadReplica', 'int32', '11+', { default: -1 }],
+          ['records', 'records', '0+', { nullable: '0+' }],
+        ] }],
+      ] }],
+      ['nodeEndpoints', 'struct[]', '16+', { tag: 0, fields: [
+        ['nodeId', 'int32', '16+'],
+        ['host', 'string', '16+'],
+        ['port', 'int32', '16+'],
+        ['rack', 'string', '16+', { nullable: '16+', default: null }],
+      ] }],
     ],
   },
   ListOffsets: {
@@ -275,56 +142,28 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     request: [
       ['replicaId', 'int32', '0+'],
       ['isolationLevel', 'int8', '2+'],
-      [
-        'topics',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['name', 'string', '0+'],
-            [
-              'partitions',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['partitionIndex', 'int32', '0+'],
-                  ['currentLeaderEpoch', 'int32', '4+', { default: -1 }],
-                  ['timestamp', 'int64', '0+'],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['currentLeaderEpoch', 'int32', '4+', { default: -1 }],
+          ['timestamp', 'int64', '0+'],
+        ] }],
+      ] }],
       ['timeoutMs', 'int32', '10+'],
     ],
     reply: [
       ['throttleTimeMs', 'int32', '2+'],
-      [
-        'topics',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['name', 'string', '0+'],
-            [
-              'partitions',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['partitionIndex', 'int32', '0+'],
-                  ['errorCode', 'int16', '0+'],
-                  ['timestamp', 'int64', '1+', { default: -1 }],
-                  ['offset', 'int64', '1+', { default: -1 }],
-                  ['leaderEpoch', 'int32', '4+', { default: -1 }],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['errorCode', 'int16', '0+'],
+          ['timestamp', 'int64', '1+', { default: -1 }],
+          ['offset', 'int64', '1+', { default: -1 }],
+          ['leaderEpoch', 'int32', '4+', { default: -1 }],
+        ] }],
+      ] }],
     ],
   },
   Metadata: {
@@ -333,69 +172,40 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     maxVersion: 13,
     firstFlexibleVersion: 9,
     request: [
-      [
-        'topics',
-        'struct[]',
-        '0+',
-        {
-          nullable: '1+',
-          fields: [
-            ['topicId', 'uuid', '10+'],
-            ['name', 'string', '0+', { nullable: '10+' }],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '0+', { nullable: '1+', fields: [
+        ['topicId', 'uuid', '10+'],
+        ['name', 'string', '0+', { nullable: '10+' }],
+      ] }],
       ['allowAutoTopicCreation', 'bool', '4+', { default: true }],
       ['includeClusterAuthorizedOperations', 'bool', '8-10'],
       ['includeTopicAuthorizedOperations', 'bool', '8+'],
     ],
     reply: [
       ['throttleTimeMs', 'int32', '3+'],
-      [
-        'brokers',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['nodeId', 'int32', '0+'],
-            ['host', 'string', '0+'],
-            ['port', 'int32', '0+'],
-            ['rack', 'string', '1+', { nullable: '1+', default: null }],
-          ],
-        },
-      ],
+      ['brokers', 'struct[]', '0+', { fields: [
+        ['nodeId', 'int32', '0+'],
+        ['host', 'string', '0+'],
+        ['port', 'int32', '0+'],
+        ['rack', 'string', '1+', { nullable: '1+', default: null }],
+      ] }],
       ['clusterId', 'string', '2+', { nullable: '2+', default: null }],
       ['controllerId', 'int32', '1+', { default: -1 }],
-      [
-        'topics',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['errorCode', 'int16', '0+'],
-            ['name', 'string', '0+', { nullable: '12+' }],
-            ['topicId', 'uuid', '10+'],
-            ['isInternal', 'bool', '1+'],
-            [
-              'partitions',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['errorCode', 'int16', '0+'],
-                  ['partitionIndex', 'int32', '0+'],
-                  ['leaderId', 'int32', '0+'],
-                  ['leaderEpoch', 'int32', '7+', { default: -1 }],
-                  ['replicaNodes', 'int32[]', '0+'],
-                  ['isrNodes', 'int32[]', '0+'],
-                  ['offlineReplicas', 'int32[]', '5+'],
-                ],
-              },
-            ],
-            ['topicAuthorizedOperations', 'int32', '8+', { default: -2147483648 }],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['errorCode', 'int16', '0+'],
+        ['name', 'string', '0+', { nullable: '12+' }],
+        ['topicId', 'uuid', '10+'],
+        ['isInternal', 'bool', '1+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['errorCode', 'int16', '0+'],
+          ['partitionIndex', 'int32', '0+'],
+          ['leaderId', 'int32', '0+'],
+          ['leaderEpoch', 'int32', '7+', { default: -1 }],
+          ['replicaNodes', 'int32[]', '0+'],
+          ['isrNodes', 'int32[]', '0+'],
+          ['offlineReplicas', 'int32[]', '5+'],
+        ] }],
+        ['topicAuthorizedOperations', 'int32', '8+', { default: -2147483648 }],
+      ] }],
       ['clusterAuthorizedOperations', 'int32', '8-10', { default: -2147483648 }],
       ['errorCode', 'int16', '13+'],
     ],
@@ -411,55 +221,27 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ['memberId', 'string', '1+'],
       ['groupInstanceId', 'string', '7+', { nullable: '7+', default: null }],
       ['retentionTimeMs', 'int64', '2-4', { default: -1 }],
-      [
-        'topics',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['name', 'string', '0-9'],
-            ['topicId', 'uuid', '10+'],
-            [
-              'partitions',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['partitionIndex', 'int32', '0+'],
-                  ['committedOffset', 'int64', '0+'],
-                  ['committedLeaderEpoch', 'int32', '6+', { default: -1 }],
-                  ['committedMetadata', 'string', '0+', { nullable: '0+' }],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0-9'],
+        ['topicId', 'uuid', '10+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['committedOffset', 'int64', '0+'],
+          ['committedLeaderEpoch', 'int32', '6+', { default: -1 }],
+          ['committedMetadata', 'string', '0+', { nullable: '0+' }],
+        ] }],
+      ] }],
     ],
     reply: [
       ['throttleTimeMs', 'int32', '3+'],
-      [
-        'topics',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['name', 'string', '0-9'],
-            ['topicId', 'uuid', '10+'],
-            [
-              'partitions',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['partitionIndex', 'int32', '0+'],
-                  ['errorCode', 'int16', '0+'],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0-9'],
+        ['topicId', 'uuid', '10+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['errorCode', 'int16', '0+'],
+        ] }],
+      ] }],
     ],
   },
   OffsetFetch: {
@@ -469,108 +251,50 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     firstFlexibleVersion: 6,
     request: [
       ['groupId', 'string', '0-7'],
-      [
-        'topics',
-        'struct[]',
-        '0-7',
-        {
-          nullable: '2-7',
-          fields: [
-            ['name', 'string', '0-7'],
-            ['partitionIndexes', 'int32[]', '0-7'],
-          ],
-        },
-      ],
-      [
-        'groups',
-        'struct[]',
-        '8+',
-        {
-          fields: [
-            ['groupId', 'string', '8+'],
-            ['memberId', 'string', '9+', { nullable: '9+', default: null }],
-            ['memberEpoch', 'int32', '9+', { default: -1 }],
-            [
-              'topics',
-              'struct[]',
-              '8+',
-              {
-                nullable: '8+',
-                fields: [
-                  ['name', 'string', '8-9'],
-                  ['topicId', 'uuid', '10+'],
-                  ['partitionIndexes', 'int32[]', '8+'],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '0-7', { nullable: '2-7', fields: [
+        ['name', 'string', '0-7'],
+        ['partitionIndexes', 'int32[]', '0-7'],
+      ] }],
+      ['groups', 'struct[]', '8+', { fields: [
+        ['groupId', 'string', '8+'],
+        ['memberId', 'string', '9+', { nullable: '9+', default: null }],
+        ['memberEpoch', 'int32', '9+', { default: -1 }],
+        ['topics', 'struct[]', '8+', { nullable: '8+', fields: [
+          ['name', 'string', '8-9'],
+          ['topicId', 'uuid', '10+'],
+          ['partitionIndexes', 'int32[]', '8+'],
+        ] }],
+      ] }],
       ['requireStable', 'bool', '7+'],
     ],
     reply: [
       ['throttleTimeMs', 'int32', '3+'],
-      [
-        'topics',
-        'struct[]',
-        '0-7',
-        {
-          fields: [
-            ['name', 'string', '0-7'],
-            [
-              'partitions',
-              'struct[]',
-              '0-7',
-              {
-                fields: [
-                  ['partitionIndex', 'int32', '0-7'],
-                  ['committedOffset', 'int64', '0-7'],
-                  ['committedLeaderEpoch', 'int32', '5-7', { default: -1 }],
-                  ['metadata', 'string', '0-7', { nullable: '0-7' }],
-                  ['errorCode', 'int16', '0-7'],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '0-7', { fields: [
+        ['name', 'string', '0-7'],
+        ['partitions', 'struct[]', '0-7', { fields: [
+          ['partitionIndex', 'int32', '0-7'],
+          ['committedOffset', 'int64', '0-7'],
+          ['committedLeaderEpoch', 'int32', '5-7', { default: -1 }],
+          ['metadata', 'string', '0-7', { nullable: '0-7' }],
+          ['errorCode', 'int16', '0-7'],
+        ] }],
+      ] }],
       ['errorCode', 'int16', '2-7'],
-      [
-        'groups',
-        'struct[]',
-        '8+',
-        {
-          fields: [
-            ['groupId', 'string', '8+'],
-            [
-              'topics',
-              'struct[]',
-              '8+',
-              {
-                fields: [
-                  ['name', 'string', '8-9'],
-                  ['topicId', 'uuid', '10+'],
-                  [
-                    'partitions',
-                    'struct[]',
-                    '8+',
-                    {
-                      fields: [
-                        ['partitionIndex', 'int32', '8+'],
-                        ['committedOffset', 'int64', '8+'],
-                        ['committedLeaderEpoch', 'int32', '8+', { default: -1 }],
-                        ['metadata', 'string', '8+', { nullable: '8+' }],
-                        ['errorCode', 'int16', '8+'],
-                      ],
-                    },
-                  ],
-                ],
-              },
-            ],
+      ['groups', 'struct[]', '8+', { fields: [
+        ['groupId', 'string', '8+'],
+        ['topics', 'struct[]', '8+', { fields: [
+          ['name', 'string', '8-9'],
+          ['topicId', 'uuid', '10+'],
+          ['partitions', 'struct[]', '8+', { fields: [
+            ['partitionIndex', 'int32', '8+'],
+            ['committedOffset', 'int64', '8+'],
+            ['committedLeaderEpoch', 'int32', '8+', { default: -1 }],
+            ['metadata', 'string', '8+', { nullable: '8+' }],
             ['errorCode', 'int16', '8+'],
-          ],
-        },
-      ],
+          ] }],
+        ] }],
+        ['errorCode', 'int16', '8+'],
+      ] }],
     ],
   },
   FindCoordinator: {
@@ -590,21 +314,14 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ['nodeId', 'int32', '0-3'],
       ['host', 'string', '0-3'],
       ['port', 'int32', '0-3'],
-      [
-        'coordinators',
-        'struct[]',
-        '4+',
-        {
-          fields: [
-            ['key', 'string', '4+'],
-            ['nodeId', 'int32', '4+'],
-            ['host', 'string', '4+'],
-            ['port', 'int32', '4+'],
-            ['errorCode', 'int16', '4+'],
-            ['errorMessage', 'string', '4+', { nullable: '4+' }],
-          ],
-        },
-      ],
+      ['coordinators', 'struct[]', '4+', { fields: [
+        ['key', 'string', '4+'],
+        ['nodeId', 'int32', '4+'],
+        ['host', 'string', '4+'],
+        ['port', 'int32', '4+'],
+        ['errorCode', 'int16', '4+'],
+        ['errorMessage', 'string', '4+', { nullable: '4+' }],
+      ] }],
     ],
   },
   JoinGroup: {
@@ -619,17 +336,10 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ['memberId', 'string', '0+'],
       ['groupInstanceId', 'string', '5+', { nullable: '5+', default: null }],
       ['protocolType', 'string', '0+'],
-      [
-        'protocols',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['name', 'string', '0+'],
-            ['metadata', 'bytes', '0+'],
-          ],
-        },
-      ],
+      ['protocols', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['metadata', 'bytes', '0+'],
+      ] }],
       ['reason', 'string', '8+', { nullable: '8+', default: null }],
     ],
     reply: [
@@ -641,18 +351,11 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ['leader', 'string', '0+'],
       ['skipAssignment', 'bool', '9+'],
       ['memberId', 'string', '0+'],
-      [
-        'members',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['memberId', 'string', '0+'],
-            ['groupInstanceId', 'string', '5+', { nullable: '5+', default: null }],
-            ['metadata', 'bytes', '0+'],
-          ],
-        },
-      ],
+      ['members', 'struct[]', '0+', { fields: [
+        ['memberId', 'string', '0+'],
+        ['groupInstanceId', 'string', '5+', { nullable: '5+', default: null }],
+        ['metadata', 'bytes', '0+'],
+      ] }],
     ],
   },
   Heartbeat: {
@@ -679,34 +382,20 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     request: [
       ['groupId', 'string', '0+'],
       ['memberId', 'string', '0-2'],
-      [
-        'members',
-        'struct[]',
-        '3+',
-        {
-          fields: [
-            ['memberId', 'string', '3+'],
-            ['groupInstanceId', 'string', '3+', { nullable: '3+', default: null }],
-            ['reason', 'string', '5+', { nullable: '5+', default: null }],
-          ],
-        },
-      ],
+      ['members', 'struct[]', '3+', { fields: [
+        ['memberId', 'string', '3+'],
+        ['groupInstanceId', 'string', '3+', { nullable: '3+', default: null }],
+        ['reason', 'string', '5+', { nullable: '5+', default: null }],
+      ] }],
     ],
     reply: [
       ['throttleTimeMs', 'int32', '1+'],
       ['errorCode', 'int16', '0+'],
-      [
-        'members',
-        'struct[]',
-        '3+',
-        {
-          fields: [
-            ['memberId', 'string', '3+'],
-            ['groupInstanceId', 'string', '3+', { nullable: '3+' }],
-            ['errorCode', 'int16', '3+'],
-          ],
-        },
-      ],
+      ['members', 'struct[]', '3+', { fields: [
+        ['memberId', 'string', '3+'],
+        ['groupInstanceId', 'string', '3+', { nullable: '3+' }],
+        ['errorCode', 'int16', '3+'],
+      ] }],
     ],
   },
   SyncGroup: {
@@ -721,17 +410,10 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ['groupInstanceId', 'string', '3+', { nullable: '3+', default: null }],
       ['protocolType', 'string', '5+', { nullable: '5+', default: null }],
       ['protocolName', 'string', '5+', { nullable: '5+', default: null }],
-      [
-        'assignments',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['memberId', 'string', '0+'],
-            ['assignment', 'bytes', '0+'],
-          ],
-        },
-      ],
+      ['assignments', 'struct[]', '0+', { fields: [
+        ['memberId', 'string', '0+'],
+        ['assignment', 'bytes', '0+'],
+      ] }],
     ],
     reply: [
       ['throttleTimeMs', 'int32', '1+'],
@@ -752,37 +434,23 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     ],
     reply: [
       ['throttleTimeMs', 'int32', '1+'],
-      [
-        'groups',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['errorCode', 'int16', '0+'],
-            ['errorMessage', 'string', '6+', { nullable: '6+', default: null }],
-            ['groupId', 'string', '0+'],
-            ['groupState', 'string', '0+'],
-            ['protocolType', 'string', '0+'],
-            ['protocolData', 'string', '0+'],
-            [
-              'members',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['memberId', 'string', '0+'],
-                  ['groupInstanceId', 'string', '4+', { nullable: '4+', default: null }],
-                  ['clientId', 'string', '0+'],
-                  ['clientHost', 'string', '0+'],
-                  ['memberMetadata', 'bytes', '0+'],
-                  ['memberAssignment', 'bytes', '0+'],
-                ],
-              },
-            ],
-            ['authorizedOperations', 'int32', '3+', { default: -2147483648 }],
-          ],
-        },
-      ],
+      ['groups', 'struct[]', '0+', { fields: [
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '6+', { nullable: '6+', default: null }],
+        ['groupId', 'string', '0+'],
+        ['groupState', 'string', '0+'],
+        ['protocolType', 'string', '0+'],
+        ['protocolData', 'string', '0+'],
+        ['members', 'struct[]', '0+', { fields: [
+          ['memberId', 'string', '0+'],
+          ['groupInstanceId', 'string', '4+', { nullable: '4+', default: null }],
+          ['clientId', 'string', '0+'],
+          ['clientHost', 'string', '0+'],
+          ['memberMetadata', 'bytes', '0+'],
+          ['memberAssignment', 'bytes', '0+'],
+        ] }],
+        ['authorizedOperations', 'int32', '3+', { default: -2147483648 }],
+      ] }],
     ],
   },
   ListGroups: {
@@ -797,19 +465,12 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     reply: [
       ['throttleTimeMs', 'int32', '1+'],
       ['errorCode', 'int16', '0+'],
-      [
-        'groups',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['groupId', 'string', '0+'],
-            ['protocolType', 'string', '0+'],
-            ['groupState', 'string', '4+'],
-            ['groupType', 'string', '5+'],
-          ],
-        },
-      ],
+      ['groups', 'struct[]', '0+', { fields: [
+        ['groupId', 'string', '0+'],
+        ['protocolType', 'string', '0+'],
+        ['groupState', 'string', '4+'],
+        ['groupType', 'string', '5+'],
+      ] }],
     ],
   },
   SaslHandshake: {
@@ -817,7 +478,9 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     minVersion: 0,
     maxVersion: 1,
     firstFlexibleVersion: null,
-    request: [['mechanism', 'string', '0+']],
+    request: [
+      ['mechanism', 'string', '0+'],
+    ],
     reply: [
       ['errorCode', 'int16', '0+'],
       ['mechanisms', 'string[]', '0+'],
@@ -836,46 +499,23 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     ],
     reply: [
       ['errorCode', 'int16', '0+'],
-      [
-        'apiKeys',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['apiKey', 'int16', '0+'],
-            ['minVersion', 'int16', '0+'],
-            ['maxVersion', 'int16', '0+'],
-          ],
-        },
-      ],
+      ['apiKeys', 'struct[]', '0+', { fields: [
+        ['apiKey', 'int16', '0+'],
+        ['minVersion', 'int16', '0+'],
+        ['maxVersion', 'int16', '0+'],
+      ] }],
       ['throttleTimeMs', 'int32', '1+'],
-      [
-        'supportedFeatures',
-        'struct[]',
-        '3+',
-        {
-          tag: 0,
-          fields: [
-            ['name', 'string', '3+'],
-            ['minVersion', 'int16', '3+'],
-            ['maxVersion', 'int16', '3+'],
-          ],
-        },
-      ],
+      ['supportedFeatures', 'struct[]', '3+', { tag: 0, fields: [
+        ['name', 'string', '3+'],
+        ['minVersion', 'int16', '3+'],
+        ['maxVersion', 'int16', '3+'],
+      ] }],
       ['finalizedFeaturesEpoch', 'int64', '3+', { tag: 1, default: -1 }],
-      [
-        'finalizedFeatures',
-        'struct[]',
-        '3+',
-        {
-          tag: 2,
-          fields: [
-            ['name', 'string', '3+'],
-            ['maxVersionLevel', 'int16', '3+'],
-            ['minVersionLevel', 'int16', '3+'],
-          ],
-        },
-      ],
+      ['finalizedFeatures', 'struct[]', '3+', { tag: 2, fields: [
+        ['name', 'string', '3+'],
+        ['maxVersionLevel', 'int16', '3+'],
+        ['minVersionLevel', 'int16', '3+'],
+      ] }],
       ['zkMigrationReady', 'bool', '3+', { tag: 3 }],
     ],
   },
@@ -885,76 +525,40 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     maxVersion: 7,
     firstFlexibleVersion: 5,
     request: [
-      [
-        'topics',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['name', 'string', '0+'],
-            ['numPartitions', 'int32', '0+'],
-            ['replicationFactor', 'int16', '0+'],
-            [
-              'assignments',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['partitionIndex', 'int32', '0+'],
-                  ['brokerIds', 'int32[]', '0+'],
-                ],
-              },
-            ],
-            [
-              'configs',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['name', 'string', '0+'],
-                  ['value', 'string', '0+', { nullable: '0+' }],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['numPartitions', 'int32', '0+'],
+        ['replicationFactor', 'int16', '0+'],
+        ['assignments', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['brokerIds', 'int32[]', '0+'],
+        ] }],
+        ['configs', 'struct[]', '0+', { fields: [
+          ['name', 'string', '0+'],
+          ['value', 'string', '0+', { nullable: '0+' }],
+        ] }],
+      ] }],
       ['timeoutMs', 'int32', '0+', { default: 60000 }],
       ['validateOnly', 'bool', '1+'],
     ],
     reply: [
       ['throttleTimeMs', 'int32', '2+'],
-      [
-        'topics',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['name', 'string', '0+'],
-            ['topicId', 'uuid', '7+'],
-            ['errorCode', 'int16', '0+'],
-            ['errorMessage', 'string', '1+', { nullable: '0+' }],
-            ['topicConfigErrorCode', 'int16', '5+', { tag: 0 }],
-            ['numPartitions', 'int32', '5+', { default: -1 }],
-            ['replicationFactor', 'int16', '5+', { default: -1 }],
-            [
-              'configs',
-              'struct[]',
-              '5+',
-              {
-                nullable: '5+',
-                fields: [
-                  ['name', 'string', '5+'],
-                  ['value', 'string', '5+', { nullable: '5+' }],
-                  ['readOnly', 'bool', '5+'],
-                  ['configSource', 'int8', '5+', { default: -1 }],
-                  ['isSensitive', 'bool', '5+'],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['topicId', 'uuid', '7+'],
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '1+', { nullable: '0+' }],
+        ['topicConfigErrorCode', 'int16', '5+', { tag: 0 }],
+        ['numPartitions', 'int32', '5+', { default: -1 }],
+        ['replicationFactor', 'int16', '5+', { default: -1 }],
+        ['configs', 'struct[]', '5+', { nullable: '5+', fields: [
+          ['name', 'string', '5+'],
+          ['value', 'string', '5+', { nullable: '5+' }],
+          ['readOnly', 'bool', '5+'],
+          ['configSource', 'int8', '5+', { default: -1 }],
+          ['isSensitive', 'bool', '5+'],
+        ] }],
+      ] }],
     ],
   },
   DeleteTopics: {
@@ -963,35 +567,21 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     maxVersion: 6,
     firstFlexibleVersion: 4,
     request: [
-      [
-        'topics',
-        'struct[]',
-        '6+',
-        {
-          fields: [
-            ['name', 'string', '6+', { nullable: '6+', default: null }],
-            ['topicId', 'uuid', '6+'],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '6+', { fields: [
+        ['name', 'string', '6+', { nullable: '6+', default: null }],
+        ['topicId', 'uuid', '6+'],
+      ] }],
       ['topicNames', 'string[]', '0-5'],
       ['timeoutMs', 'int32', '0+'],
     ],
     reply: [
       ['throttleTimeMs', 'int32', '1+'],
-      [
-        'responses',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['name', 'string', '0+', { nullable: '6+' }],
-            ['topicId', 'uuid', '6+'],
-            ['errorCode', 'int16', '0+'],
-            ['errorMessage', 'string', '5+', { nullable: '5+', default: null }],
-          ],
-        },
-      ],
+      ['responses', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+', { nullable: '6+' }],
+        ['topicId', 'uuid', '6+'],
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '5+', { nullable: '5+', default: null }],
+      ] }],
     ],
   },
   DeleteRecords: {
@@ -1000,53 +590,25 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     maxVersion: 2,
     firstFlexibleVersion: 2,
     request: [
-      [
-        'topics',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['name', 'string', '0+'],
-            [
-              'partitions',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['partitionIndex', 'int32', '0+'],
-                  ['offset', 'int64', '0+'],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['offset', 'int64', '0+'],
+        ] }],
+      ] }],
       ['timeoutMs', 'int32', '0+'],
     ],
     reply: [
       ['throttleTimeMs', 'int32', '0+'],
-      [
-        'topics',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['name', 'string', '0+'],
-            [
-              'partitions',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['partitionIndex', 'int32', '0+'],
-                  ['lowWatermark', 'int64', '0+'],
-                  ['errorCode', 'int16', '0+'],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['lowWatermark', 'int64', '0+'],
+          ['errorCode', 'int16', '0+'],
+        ] }],
+      ] }],
     ],
   },
   InitProducerId: {
@@ -1078,54 +640,26 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     firstFlexibleVersion: 4,
     request: [
       ['replicaId', 'int32', '3+', { default: -2 }],
-      [
-        'topics',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['topic', 'string', '0+'],
-            [
-              'partitions',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['partition', 'int32', '0+'],
-                  ['currentLeaderEpoch', 'int32', '2+', { default: -1 }],
-                  ['leaderEpoch', 'int32', '0+'],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['topic', 'string', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partition', 'int32', '0+'],
+          ['currentLeaderEpoch', 'int32', '2+', { default: -1 }],
+          ['leaderEpoch', 'int32', '0+'],
+        ] }],
+      ] }],
     ],
     reply: [
       ['throttleTimeMs', 'int32', '2+'],
-      [
-        'topics',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['topic', 'string', '0+'],
-            [
-              'partitions',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['errorCode', 'int16', '0+'],
-                  ['partition', 'int32', '0+'],
-                  ['leaderEpoch', 'int32', '1+', { default: -1 }],
-                  ['endOffset', 'int64', '0+', { default: -1 }],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['topic', 'string', '0+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['errorCode', 'int16', '0+'],
+          ['partition', 'int32', '0+'],
+          ['leaderEpoch', 'int32', '1+', { default: -1 }],
+          ['endOffset', 'int64', '0+', { default: -1 }],
+        ] }],
+      ] }],
     ],
   },
   DescribeConfigs: {
@@ -1134,64 +668,36 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     maxVersion: 4,
     firstFlexibleVersion: 4,
     request: [
-      [
-        'resources',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['resourceType', 'int8', '0+'],
-            ['resourceName', 'string', '0+'],
-            ['configurationKeys', 'string[]', '0+', { nullable: '0+' }],
-          ],
-        },
-      ],
+      ['resources', 'struct[]', '0+', { fields: [
+        ['resourceType', 'int8', '0+'],
+        ['resourceName', 'string', '0+'],
+        ['configurationKeys', 'string[]', '0+', { nullable: '0+' }],
+      ] }],
       ['includeSynonyms', 'bool', '1+'],
       ['includeDocumentation', 'bool', '3+'],
     ],
     reply: [
       ['throttleTimeMs', 'int32', '0+'],
-      [
-        'results',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['errorCode', 'int16', '0+'],
-            ['errorMessage', 'string', '0+', { nullable: '0+' }],
-            ['resourceType', 'int8', '0+'],
-            ['resourceName', 'string', '0+'],
-            [
-              'configs',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['name', 'string', '0+'],
-                  ['value', 'string', '0+', { nullable: '0+' }],
-                  ['readOnly', 'bool', '0+'],
-                  ['configSource', 'int8', '1+', { default: -1 }],
-                  ['isSensitive', 'bool', '0+'],
-                  [
-                    'synonyms',
-                    'struct[]',
-                    '1+',
-                    {
-                      fields: [
-                        ['name', 'string', '1+'],
-                        ['value', 'string', '1+', { nullable: '0+' }],
-                        ['source', 'int8', '1+'],
-                      ],
-                    },
-                  ],
-                  ['configType', 'int8', '3+'],
-                  ['documentation', 'string', '3+', { nullable: '0+' }],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
+      ['results', 'struct[]', '0+', { fields: [
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '0+', { nullable: '0+' }],
+        ['resourceType', 'int8', '0+'],
+        ['resourceName', 'string', '0+'],
+        ['configs', 'struct[]', '0+', { fields: [
+          ['name', 'string', '0+'],
+          ['value', 'string', '0+', { nullable: '0+' }],
+          ['readOnly', 'bool', '0+'],
+          ['configSource', 'int8', '1+', { default: -1 }],
+          ['isSensitive', 'bool', '0+'],
+          ['synonyms', 'struct[]', '1+', { fields: [
+            ['name', 'string', '1+'],
+            ['value', 'string', '1+', { nullable: '0+' }],
+            ['source', 'int8', '1+'],
+          ] }],
+          ['configType', 'int8', '3+'],
+          ['documentation', 'string', '3+', { nullable: '0+' }],
+        ] }],
+      ] }],
     ],
   },
   CreatePartitions: {
@@ -1200,35 +706,23 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     maxVersion: 3,
     firstFlexibleVersion: 2,
     request: [
-      [
-        'topics',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['name', 'string', '0+'],
-            ['count', 'int32', '0+'],
-            ['assignments', 'struct[]', '0+', { nullable: '0+', fields: [['brokerIds', 'int32[]', '0+']] }],
-          ],
-        },
-      ],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['count', 'int32', '0+'],
+        ['assignments', 'struct[]', '0+', { nullable: '0+', fields: [
+          ['brokerIds', 'int32[]', '0+'],
+        ] }],
+      ] }],
       ['timeoutMs', 'int32', '0+'],
       ['validateOnly', 'bool', '0+'],
     ],
     reply: [
       ['throttleTimeMs', 'int32', '0+'],
-      [
-        'results',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['name', 'string', '0+'],
-            ['errorCode', 'int16', '0+'],
-            ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
-          ],
-        },
-      ],
+      ['results', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0+'],
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
+      ] }],
     ],
   },
   DeleteGroups: {
@@ -1236,21 +730,16 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
     minVersion: 0,
     maxVersion: 3,
     firstFlexibleVersion: 2,
-    request: [['groupsNames', 'string[]', '0+']],
+    request: [
+      ['groupsNames', 'string[]', '0+'],
+    ],
     reply: [
       ['throttleTimeMs', 'int32', '0+'],
-      [
-        'results',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['groupId', 'string', '0+'],
-            ['errorCode', 'int16', '0+'],
-            ['errorMessage', 'string', '3+', { nullable: '3+', default: null }],
-          ],
-        },
-      ],
+      ['results', 'struct[]', '0+', { fields: [
+        ['groupId', 'string', '0+'],
+        ['errorCode', 'int16', '0+'],
+        ['errorMessage', 'string', '3+', { nullable: '3+', default: null }],
+      ] }],
     ],
   },
   DescribeCluster: {
@@ -1270,20 +759,13 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ['endpointType', 'int8', '1+', { default: 1 }],
       ['clusterId', 'string', '0+'],
       ['controllerId', 'int32', '0+', { default: -1 }],
-      [
-        'brokers',
-        'struct[]',
-        '0+',
-        {
-          fields: [
-            ['brokerId', 'int32', '0+'],
-            ['host', 'string', '0+'],
-            ['port', 'int32', '0+'],
-            ['rack', 'string', '0+', { nullable: '0+', default: null }],
-            ['isFenced', 'bool', '2+'],
-          ],
-        },
-      ],
+      ['brokers', 'struct[]', '0+', { fields: [
+        ['brokerId', 'int32', '0+'],
+        ['host', 'string', '0+'],
+        ['port', 'int32', '0+'],
+        ['rack', 'string', '0+', { nullable: '0+', default: null }],
+        ['isFenced', 'bool', '2+'],
+      ] }],
       ['clusterAuthorizedOperations', 'int32', '0+', { default: -2147483648 }],
     ],
   },
@@ -1302,19 +784,10 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ['subscribedTopicNames', 'string[]', '0+', { nullable: '0+', default: null }],
       ['subscribedTopicRegex', 'string', '1+', { nullable: '1+', default: null }],
       ['serverAssignor', 'string', '0+', { nullable: '0+', default: null }],
-      [
-        'topicPartitions',
-        'struct[]',
-        '0+',
-        {
-          nullable: '0+',
-          default: null,
-          fields: [
-            ['topicId', 'uuid', '0+'],
-            ['partitions', 'int32[]', '0+'],
-          ],
-        },
-      ],
+      ['topicPartitions', 'struct[]', '0+', { nullable: '0+', default: null, fields: [
+        ['topicId', 'uuid', '0+'],
+        ['partitions', 'int32[]', '0+'],
+      ] }],
     ],
     reply: [
       ['throttleTimeMs', 'int32', '0+'],
@@ -1323,28 +796,12 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ['memberId', 'string', '0+', { nullable: '0+', default: null }],
       ['memberEpoch', 'int32', '0+'],
       ['heartbeatIntervalMs', 'int32', '0+'],
-      [
-        'assignment',
-        'struct',
-        '0+',
-        {
-          nullable: '0+',
-          default: null,
-          fields: [
-            [
-              'topicPartitions',
-              'struct[]',
-              '0+',
-              {
-                fields: [
-                  ['topicId', 'uuid', '0+'],
-                  ['partitions', 'int32[]', '0+'],
-                ],
-              },
-            ],
-          ],
-        },
-      ],
+      ['assignment', 'struct', '0+', { nullable: '0+', default: null, fields: [
+        ['topicPartitions', 'struct[]', '0+', { fields: [
+          ['topicId', 'uuid', '0+'],
+          ['partitions', 'int32[]', '0+'],
+        ] }],
+      ] }],
     ],
   },
 };
