@@ -13,7 +13,7 @@ import { decodeRecords, encodeRecords, type ItemBudget } from './records.js';
 export const maxBatchItems = 1_000_000;
 
 /** Where the parts of the header start. The length counts from `leaderEpoch`, and the CRC from `attributes`. */
-export const starts = { leaderEpoch: 12, magic: 16, crc: 17, attributes: 21 };
+export const starts = { leaderEpoch: 12, magic: 16, crc: 17, attributes: 21, maxTimestamp: 35 };
 export const flags = { compression: 0x07, logAppendTime: 0x08, transactional: 0x10, control: 0x20 };
 
 /** A batch whose records have not been read. */
@@ -26,15 +26,6 @@ export interface PackedBatch extends Omit<RecordBatch, 'records'> {
   /** With the header. */
   readonly bytes: Uint8Array;
 }
-
-interface EncodedRecords {
-  readonly bytes: Uint8Array;
-  readonly baseTimestamp: number;
-  readonly maxTimestamp: number;
-}
-
-/** The bytes that records were decoded from. Their keys and values are views of these, so this takes no memory. */
-const sources = new WeakMap<readonly BatchRecord[], EncodedRecords>();
 
 /** The whole batches of format v2 at the start of `bytes`, unchecked. A fetch may end in the middle of a batch. */
 export function packedBatches(bytes: Uint8Array): PackedBatch[] {
@@ -103,47 +94,36 @@ function check({ bytes, crc, attributes }: PackedBatch): void {
 }
 
 function recordsOf(batch: PackedBatch, bytes: Uint8Array, budget: ItemBudget): BatchRecord[] {
-  const { count, baseTimestamp, timestampType } = batch;
+  const { count, baseTimestamp, maxTimestamp, timestampType } = batch;
+  const timestampOf = (delta: number) => (timestampType === 'LogAppendTime' ? maxTimestamp : baseTimestamp + delta);
   try {
-    if (timestampType === 'LogAppendTime') return decodeRecords(bytes, count, () => batch.maxTimestamp, budget);
-    let maxTimestamp = -1;
-    const timestampOf = (delta: number) => {
-      maxTimestamp = Math.max(maxTimestamp, baseTimestamp + delta);
-      return baseTimestamp + delta;
-    };
-    const records = decodeRecords(bytes, count, timestampOf, budget);
-    sources.set(records, { bytes, baseTimestamp, maxTimestamp });
-    return records;
+    return decodeRecords(bytes, count, timestampOf, budget);
   } catch (error) {
     throw error instanceof BrokenMessage ? new BrokenBatch('INVALID_RECORD', error.message) : error;
   }
 }
 
-function encodedRecordsOf(batch: RecordBatch): EncodedRecords {
-  const baseTimestamp = batch.records[0]?.timestamp ?? -1;
-  return { bytes: encodeRecords(batch.records, baseTimestamp), baseTimestamp, maxTimestamp: maxTimestampOf(batch) };
-}
-
-/** Without compression. A batch that still has the `records` array of `decodeBatches` costs only a copy and a CRC. */
+/** Without compression. */
 export function encodeBatches(batches: readonly RecordBatch[], leaderEpoch = 0): Uint8Array {
-  const parts = batches.map((batch) => ({ batch, encoded: sources.get(batch.records) ?? encodedRecordsOf(batch) }));
-  const writer = new ByteWriter(parts.reduce((sum, { encoded }) => sum + batchHeaderBytes + encoded.bytes.length, 0));
-  for (const { batch, encoded } of parts) {
+  const writer = new ByteWriter();
+  for (const batch of batches) {
+    const baseTimestamp = batch.records[0]?.timestamp ?? -1;
+    const records = encodeRecords(batch.records, baseTimestamp);
     const start = writer.length;
     writer.int64(batch.baseOffset);
-    writer.int32(batchHeaderBytes - starts.leaderEpoch + encoded.bytes.length);
+    writer.int32(batchHeaderBytes - starts.leaderEpoch + records.length);
     writer.int32(leaderEpoch);
     writer.int8(2);
     writer.int32(0);
     writer.int16(batch.timestampType === 'LogAppendTime' ? flags.logAppendTime : 0);
     writer.int32(batch.lastOffsetDelta);
-    writer.int64(encoded.baseTimestamp);
-    writer.int64(encoded.maxTimestamp);
+    writer.int64(baseTimestamp);
+    writer.int64(maxTimestampOf(batch));
     writer.int64(batch.producerId);
     writer.int16(batch.producerEpoch);
     writer.int32(batch.baseSequence);
     writer.int32(batch.records.length);
-    writer.bytes(encoded.bytes);
+    writer.bytes(records);
     writer.setInt32(start + starts.crc, crc32c(writer.written(start + starts.attributes)));
   }
   return writer.written();

@@ -12,8 +12,6 @@ import { unpackAgain } from './compression/unpack.js';
 import { crc32c } from './crc32c.js';
 import { decodeRecords } from './records.js';
 
-const maxTimestampStart = 35;
-
 /** The bytes of a batch that `decodeBatches` has accepted. */
 class KeptBatch implements EncodedBatch {
   constructor(readonly bytes: Uint8Array) {}
@@ -53,8 +51,8 @@ function stamp(bytes: Buffer, batch: RecordBatch): void {
   const sent = bytes.readInt16BE(starts.attributes);
   const attributes = batch.timestampType === 'LogAppendTime' ? sent | flags.logAppendTime : sent & ~flags.logAppendTime;
   const maxTimestamp = BigInt.asIntN(64, BigInt(maxTimestampOf(batch)));
-  if (attributes === sent && maxTimestamp === bytes.readBigInt64BE(maxTimestampStart)) return;
+  if (attributes === sent && maxTimestamp === bytes.readBigInt64BE(starts.maxTimestamp)) return;
   bytes.writeInt16BE(attributes, starts.attributes);
-  bytes.writeBigInt64BE(maxTimestamp, maxTimestampStart);
+  bytes.writeBigInt64BE(maxTimestamp, starts.maxTimestamp);
   bytes.writeInt32BE(crc32c(bytes.subarray(starts.attributes)), starts.crc);
 }
