@@ -1,43 +1,95 @@
-// Tests the examples with their real toolchains and drivers.
+// Tests the examples with their real toolchains and drivers, and the Kafka port with real clients.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { EXAMPLES } from '../../../dist/cli/commands/new/templates/template.js';
+import { clients, MissingTool } from './kafka/builds.mjs';
+import { prepareKafka } from './kafka/real-kafka.mjs';
 
-const parts = ['build', 'lesson', 'poison', 'check', 'mistakes', 'manual', 'postgres', 'every-fault'];
-const usage = `Usage: npm run clients -- [language...] [part...] [--dir FOLDER] [--json FILE]
-  languages  ${EXAMPLES.join(', ')} (default: all)
-  parts      ${parts.join(', ')} (default: all)
-  --dir      keep the built examples in this folder, and reuse those in it
-  --json     also write vitest's results to this file`;
+const exampleParts = ['build', 'lesson', 'poison', 'check', 'mistakes', 'manual', 'postgres', 'every-fault'];
+const clientNames = Object.keys(clients);
+const brokerKinds = ['simulated', 'real', 'forwarded'];
+const listed = (names) =>
+  names
+    .join(', ')
+    .replace(/(.{1,64})(?: |$)/g, `$1\n${' '.repeat(14)}`)
+    .trim();
+const usage = `Usage: npm run clients -- [part...] [language...] [client...] [options]
+
+Without names it tests everything.
+
+The examples:
+  parts       ${listed(exampleParts)}
+  languages   ${listed(EXAMPLES)}
+  --dir DIR   keep the built examples in this folder, and reuse those in it
+
+The Kafka port:
+  part        kafka
+  clients     ${listed(clientNames)}
+  broker      simulated (the default), real (a Kafka from Maven),
+              forwarded (that Kafka through serve --kafka)
+
+  --json FILE also write vitest's results to this file`;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { dir: { type: 'string' }, json: { type: 'string' }, help: { type: 'boolean', short: 'h' } },
 });
-if (values.help || positionals.some((word) => ![...EXAMPLES, ...parts].includes(word))) {
+const [exampleWords, kafkaWords] = [
+  [...EXAMPLES, ...exampleParts],
+  ['kafka', ...clientNames, ...brokerKinds],
+];
+if (values.help || positionals.some((word) => ![...exampleWords, ...kafkaWords].includes(word))) {
   console.error(usage);
   process.exit(values.help ? 0 : 2);
 }
 
-function chosenOf(all) {
+function chosenOf(all, otherwise = all) {
   const named = all.filter((name) => positionals.includes(name));
-  return named.length > 0 ? named : all;
+  return named.length > 0 ? named : otherwise;
 }
 
+const isChosen = (words) => positionals.length === 0 || positionals.some((word) => words.includes(word));
+
+function commandOf(name) {
+  try {
+    return clients[name]();
+  } catch (error) {
+    if (!(error instanceof MissingTool)) throw error;
+    console.error(`Cannot test ${name}: ${error.message}. Install it, or name the other clients.`);
+    process.exit(2);
+  }
+}
+
+const commands = Object.fromEntries(
+  (isChosen(kafkaWords) ? chosenOf(clientNames) : []).map((name) => [name, commandOf(name)]),
+);
 const folder = values.dir ? resolve(values.dir) : mkdtempSync(join(tmpdir(), 'inbox-sim-clients-'));
-const selection = { folder, languages: chosenOf(EXAMPLES), parts: chosenOf(parts) };
-const json = values.json ? ['--reporter=json', `--outputFile.json=${resolve(values.json)}`] : [];
-// Ctrl-C reaches vitest too. Stay alive to remove the folder.
+mkdirSync(folder, { recursive: true });
+if (!values.dir) process.on('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
+// Ctrl-C reaches vitest and Kafka too. Stay alive to remove the folder.
 process.on('SIGINT', () => {});
+
+const kinds = chosenOf(brokerKinds, ['simulated']);
+const kafka = kinds.some((kind) => kind !== 'simulated') ? await (await prepareKafka(folder))() : null;
+const selection = {
+  folder,
+  languages: chosenOf(EXAMPLES),
+  parts: chosenOf(exampleParts),
+  commands,
+  brokers: kinds.map((kind) => ({ kind, address: kafka?.brokers })),
+};
+const json = values.json ? ['--reporter=json', `--outputFile.json=${resolve(values.json)}`] : [];
 const { status } = spawnSync(
   process.execPath,
   [
     'node_modules/vitest/vitest.mjs',
     'run',
+    ...(isChosen(exampleWords) ? ['examples.clients'] : []),
+    ...(isChosen(kafkaWords) ? ['kafka.clients'] : []),
     '--config',
     'test/outside/clients/vitest.config.ts',
     '--reporter=verbose',
@@ -49,5 +101,5 @@ const { status } = spawnSync(
     env: { ...process.env, INBOX_SIM_CLIENTS: JSON.stringify(selection) },
   },
 );
-if (!values.dir) rmSync(folder, { recursive: true, force: true });
+await kafka?.stop();
 process.exitCode = status ?? 1;

@@ -4,7 +4,9 @@ import base from '../../vitest.config.js';
 
 export default mergeConfig(base, {
   test: {
-    include: ['test/outside/clients/examples.clients.ts'],
+    include: ['test/outside/clients/**/*.clients.ts'],
+    // The examples take every core, and a Kafka client that starves loses its session.
+    fileParallelism: false,
     maxConcurrency: availableParallelism(),
     // One lesson under every fault starts the JVM over a thousand times.
     testTimeout: 120 * 60_000,

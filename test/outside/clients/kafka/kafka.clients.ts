@@ -1,0 +1,33 @@
+// Runs only through ../main.mjs, which builds the programs and starts the real Kafka.
+import { describe, test } from 'vitest';
+import { administer, beRefused, compress, loseReplies, type Subject, shareAndResume } from './checks.js';
+import type { Feature } from './client.js';
+import { type Library, libraries } from './libraries.js';
+import { type Broker, Stage } from './stage.js';
+import { tools } from './tools.js';
+
+const { brokers, commands } = JSON.parse(process.env.INBOX_SIM_CLIENTS!) as {
+  brokers: Broker[];
+  commands: Record<string, string[]>;
+};
+
+function testLibrary(broker: Broker, subject: Subject): void {
+  const open = () => Stage.open(broker);
+  test('members share a topic, commit, are killed and resume', async () => shareAndResume(await open(), subject, true));
+  test(`reads back ${subject.compressions.join(', ')}`, async () => compress(await open(), subject));
+  test('administers topics and describes a group', async () => administer(await open(), subject));
+  if (broker.kind === 'real') return;
+  test('goes on after lost replies to a produce and a commit', async () => loseReplies(await open(), subject));
+  for (const feature of Object.keys(subject.refusals) as Feature[])
+    test(`is refused ${feature}`, async () => beRefused(await open(), subject, feature));
+}
+
+for (const broker of brokers) {
+  for (const [name, command] of Object.entries(commands)) {
+    describe(`${name}, ${broker.kind}`, { timeout: 180_000 }, () => {
+      const library = (libraries as Record<string, Library>)[name];
+      if (library) testLibrary(broker, { ...library, command });
+      else test(tools[name]!.does, async () => tools[name]!.check(await Stage.open(broker), command));
+    });
+  }
+}

@@ -1,0 +1,3 @@
+id: no-delay
+broker: { group.initial.rebalance.delay.ms: 0 }
+steps: [{ say: ready }]

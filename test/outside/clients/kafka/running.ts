@@ -1,0 +1,50 @@
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createInterface } from 'node:readline';
+import { expect, onTestFailed, onTestFinished } from 'vitest';
+
+/** How often and how long a test looks for a state. A JVM on a busy machine needs most of this time. */
+export const patience = { interval: 20, timeout: 50_000 };
+
+/** A process that is driven by lines. It is killed at the end of the test, and a failed test prints what it said. */
+export class Running {
+  readonly lines: string[] = [];
+  readonly #child: ChildProcessWithoutNullStreams;
+  readonly #closed: Promise<unknown[]>;
+
+  constructor(name: string, [command, ...args]: readonly string[]) {
+    this.#child = spawn(command!, args);
+    this.#closed = once(this.#child, 'close');
+    const transcript: string[] = [];
+    createInterface({ input: this.#child.stdout }).on('line', (line) => this.lines.push(line) && transcript.push(line));
+    createInterface({ input: this.#child.stderr }).on('line', (line) => transcript.push(line));
+    onTestFinished(() => this.kill());
+    onTestFailed(() => {
+      console.error([`${name} printed:`, ...transcript.slice(-60).map((line) => line.slice(0, 400))].join('\n  '));
+    });
+  }
+
+  write(line: string): void {
+    this.#child.stdin.write(`${line}\n`);
+  }
+
+  /** Waits for the first line that matches, from the line `from` on. */
+  async line(pattern: RegExp, from = 0): Promise<string> {
+    const find = () => this.lines.slice(from).find((line) => pattern.test(line));
+    await expect.poll(() => find() ?? this.#child.exitCode, { ...patience, message: `${pattern}` }).not.toBeNull();
+    if (find() === undefined) await this.#closed;
+    expect(find(), `a line with ${pattern} before the exit`).toBeDefined();
+    return find()!;
+  }
+
+  /** Ends the input, and returns the exit code. */
+  async end(): Promise<unknown> {
+    this.#child.stdin.end();
+    return (await this.#closed)[0];
+  }
+
+  async kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
+    this.#child.kill(signal);
+    await this.#closed;
+  }
+}
