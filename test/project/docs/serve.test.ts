@@ -3,6 +3,8 @@ import { ruleOfKey } from '../../../src/cli/commands/serve/legend.js';
 import { parseRule } from '../../../src/cli/commands/serve/rule-parser.js';
 import { ruleText } from '../../../src/report/serve/rule-text.js';
 import { loadScenario } from '../../../src/scenario/load.js';
+import { maxBatchItems } from '../../../src/wire/kafka/codec/batches.js';
+import { maxRequestItems } from '../../../src/wire/kafka/codec/frames.js';
 import { forwardLimits } from '../../../src/wire/kafka/forward/forward-limits.js';
 import { portLimits } from '../../../src/wire/kafka/port-limits.js';
 import { serve } from '../../../src/wording/en/serve.js';
@@ -30,10 +32,16 @@ test.each(pages)('%s states every limit of the port', (path) => {
   const stated = tableOf(path, /^\| (?:Limit|Лимит) /)
     .slice(1)
     .map(([, cell]) => {
-      const [number, unit = ''] = cell!.split(' ');
+      const [number, unit = ''] = cell!.replace(/[ ,](?=\d)/g, '').split(' ');
       return Number(number) * units[unit]!;
     });
-  expect(stated).toEqual([...Object.values(portLimits), forwardLimits.partitions, forwardLimits.groups]);
+  expect(stated).toEqual([
+    ...Object.values(portLimits),
+    maxRequestItems,
+    maxBatchItems,
+    forwardLimits.partitions,
+    forwardLimits.groups,
+  ]);
 });
 
 test.each(pages)('the keys and rules in %s do what it says', (path) => {
