@@ -18,7 +18,12 @@ export function temporaryFolder() {
 export function benchFor(checkout) {
   const copy = temporaryFolder();
   for (const name of ['bin', 'dist', 'node_modules', 'scenarios']) symlinkSync(join(checkout, name), join(copy, name));
-  for (const name of [relative(root, benchFolder), 'test/support/programs', 'examples/go'])
+  for (const name of [
+    relative(root, benchFolder),
+    'test/outside/clients/kafka',
+    'test/support/programs',
+    'examples/go',
+  ])
     cpSync(join(root, name), join(copy, name), { recursive: true });
   return join(copy, relative(root, benchFolder));
 }

@@ -54,9 +54,25 @@ export const measurements = [
   { file: 'own-programs.mjs', run: 'nodeProgram', seconds: 30, figures: [time('own-node', 1.5)] },
   { file: 'own-programs.mjs', run: 'goProgram', seconds: 20, figures: [time('own-go', 2)] },
   { file: 'commands.mjs', run: 'check', seconds: 30, figures: [time('check')] },
+  {
+    file: 'serve.mjs',
+    run: 'serveStart',
+    seconds: 25,
+    figures: [time('serve-start', 0.1), memory('serve-memory', 0.333)],
+  },
+  { file: 'serve.mjs', run: 'serveRecords', seconds: 15, figures: [time('serve-records', 2)] },
 ];
 
-/** The measurements that `--short` leaves out: they need Go, or use only what other measurements and the tests use. */
-export const notInShort = ['runAndInitdb', 'workers', 'manyRecords', 'exploreLarge', 'goProgram', 'check'];
+/** The measurements that `--short` leaves out: they need Go or Java, or use only what other measurements and the tests use. */
+export const notInShort = [
+  'runAndInitdb',
+  'workers',
+  'manyRecords',
+  'exploreLarge',
+  'goProgram',
+  'check',
+  'serveStart',
+  'serveRecords',
+];
 
 export const figures = measurements.flatMap((measurement) => measurement.figures);

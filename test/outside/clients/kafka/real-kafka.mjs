@@ -23,7 +23,8 @@ export async function firstAnswer(child, brokers) {
   const [host, port] = brokers.split(':');
   const signal = AbortSignal.timeout(120_000);
   for (;;) {
-    if (child.exitCode !== null || signal.aborted) throw new Error(`The broker at ${brokers} has not started.`);
+    if (child.exitCode !== null) throw new Error(`The broker at ${brokers} exited with ${child.exitCode}.`);
+    if (signal.aborted) throw new Error(`The broker at ${brokers} has not answered in two minutes.`);
     const socket = connect(Number(port), host);
     socket.write(metadataRequest);
     try {
