@@ -22,8 +22,9 @@ const kcat: Check = async (stage, command) => {
   const { brokers, topic, group } = stage;
   const run = (args: string, input?: string) => linesOf([...command, '-b', brokers, ...args.split(' ')], input);
   const [metadata] = await run(`-L -J -t ${topic}`);
+  const { host, port } = (await stage.admin.describeCluster()).brokers[0]!;
   expect(JSON.parse(metadata!)).toMatchObject({
-    brokers: [{ name: brokers }],
+    brokers: [{ name: `${host}:${port}` }],
     topics: [{ topic, partitions: [{ partition: 0 }, { partition: 1 }, { partition: 2 }] }],
   });
 
