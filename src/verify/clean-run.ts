@@ -40,6 +40,13 @@ export class Restless extends Error {
   }
 }
 
+/** The service needs these topics, and its client does not create a topic at its first use. */
+export class MissingTopics extends Error {
+  constructor(readonly topics: readonly string[]) {
+    super('missing topics');
+  }
+}
+
 export interface CleanOptions {
   readonly judge: Judge;
   readonly habits: Habits;
@@ -51,35 +58,46 @@ export interface CleanOptions {
 }
 
 /** Plays the input without faults, and notes the state whenever the service has come to rest. */
-export function playClean(ground: Ground, { judge, habits, pace, tail, onInput }: CleanOptions): Promise<CleanPlay> {
-  return TestBed.with(ground, judge, habits, async (bed) => {
-    const { journal } = bed;
-    await startService(bed);
-    await bed.watchTables();
-    journal.active();
-    const checkpoints = [await comeToRest(bed, -1, pace, [])];
-    const early = habitsOf(bed);
-    for (const index of ground.service.input.keys()) {
-      onInput(index);
-      const response = await bed.feed(index);
-      if (response && (response.status === null || response.status >= 500))
-        throw new CannotVerify({ kind: 'request-failed', input: index, ...response });
-      const checkpoint = await comeToRest(bed, index, pace, checkpoints.at(-1)?.lagging ?? []);
-      checkpoints.push({ ...checkpoint, status: response?.status ?? null });
-    }
-    onInput(ground.service.input.length);
-    const longestPause = await watchTail(bed, tail);
-    const late = habitsOf(bed);
-    return {
-      checkpoints,
-      habits: late,
-      hasLateReader: late.topics.length > early.topics.length || late.readers.length > early.readers.length,
-      longestPause,
-      idleWrites: tablesWritten(journal.takeChanges(), 2),
-      recordCounts: new Map(late.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
-      sessions: bed.servers.proxy?.sessions() ?? 0,
-    };
-  });
+export function playClean(ground: Ground, options: CleanOptions): Promise<CleanPlay> {
+  return TestBed.with(ground, options.judge, options.habits, (bed) =>
+    playInputs(bed, options).finally(() => {
+      const isNew = (topic: string) => !ground.service.topics.some(({ name }) => name === topic);
+      const missing = bed.journal.kafka.missingTopics().filter(isNew);
+      // This may be the cause of any obstacle, or of a run in which the relay has done nothing.
+      if (missing.length > 0 && !ground.signal.aborted) throw new MissingTopics(missing);
+    }),
+  );
+}
+
+async function playInputs(bed: TestBed, { pace, tail, onInput }: CleanOptions): Promise<CleanPlay> {
+  const { journal, ground } = bed;
+  await startService(bed);
+  await bed.watchTables();
+  journal.active();
+  const checkpoints = [await comeToRest(bed, -1, pace, [])];
+  const [early, exitsAtStart] = [habitsOf(bed), journal.exits.length];
+  for (const index of ground.service.input.keys()) {
+    onInput(index);
+    const response = await bed.feed(index);
+    if (response && (response.status === null || response.status >= 500))
+      throw new CannotVerify({ kind: 'request-failed', input: index, ...response });
+    const checkpoint = await comeToRest(bed, index, pace, checkpoints.at(-1)?.lagging ?? []);
+    checkpoints.push({ ...checkpoint, status: response?.status ?? null });
+  }
+  onInput(ground.service.input.length);
+  const longestPause = await watchTail(bed, tail);
+  const exit = journal.exits[exitsAtStart];
+  if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
+  const late = habitsOf(bed);
+  return {
+    checkpoints,
+    habits: late,
+    hasLateReader: late.topics.length > early.topics.length || late.readers.length > early.readers.length,
+    longestPause,
+    idleWrites: tablesWritten(journal.takeChanges(), 2),
+    recordCounts: new Map(late.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
+    sessions: bed.servers.proxy?.sessions() ?? 0,
+  };
 }
 
 function habitsOf({ journal: { kafka } }: TestBed): Habits {

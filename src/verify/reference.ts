@@ -2,13 +2,15 @@ import { present } from '../base/assert.js';
 import type { Service } from '../service/service.js';
 import type { Ground } from './bed/servers.js';
 import type { Habits } from './bed/test-bed.js';
-import { type CleanPlay, playClean, Restless } from './clean-run.js';
+import { type CleanPlay, MissingTopics, playClean, Restless } from './clean-run.js';
 import { Judge } from './judge/judge.js';
 import { CannotVerify, type Progress } from './result.js';
 import { timing } from './timing.js';
 
 /** What the schedules are held against: two clean runs that agree. */
 export interface Reference {
+  /** Its service also has the topics that the clean runs have missed. */
+  readonly ground: Ground;
   readonly plays: readonly [CleanPlay, CleanPlay];
   readonly judge: Judge;
   readonly habits: Habits;
@@ -17,15 +19,16 @@ export interface Reference {
   readonly idleWrites: readonly string[];
 }
 
-const attempts = 5;
+const attempts = 6;
 
 /**
  * Plays the clean runs, at two different paces. It starts in a hurry, and plays them again more slowly if the service
  * turns out to pause for longer: a relay that polls rarely, a consumer that starts late.
  * @throws CannotVerify
  */
-export async function learnReference(ground: Ground, isParallel: boolean, onProgress: (progress: Progress) => void) {
-  const { service } = ground;
+export async function learnReference(given: Ground, isParallel: boolean, onProgress: (progress: Progress) => void) {
+  const { service } = given;
+  let ground = given;
   const fullTail = Math.min(timing.tail, service.patience);
   let habits: Habits = { readers: [], topics: [] };
   let [paces, tail]: [readonly number[], number] = [timing.firstPaces, fullTail];
@@ -44,9 +47,10 @@ export async function learnReference(ground: Ground, isParallel: boolean, onProg
       isParallel,
       ground.signal,
     ).catch((error: unknown) => {
-      if (!(error instanceof Restless)) throw error;
+      if (!(error instanceof Restless || error instanceof MissingTopics)) throw error;
       if (attempt >= attempts) throw new CannotVerify({ kind: 'never-quiet', input: -1, differences: [] });
-      background = [...background, ...error.tables];
+      if (error instanceof Restless) background = [...background, ...error.tables];
+      else ground = withTopics(ground, error.topics);
     });
     if (!plays) continue;
     const [first, second] = plays;
@@ -60,13 +64,18 @@ export async function learnReference(ground: Ground, isParallel: boolean, onProg
     idleWrites = [...new Set([...idleWrites, ...background, ...first.idleWrites])];
     const isExplained = hasLateReader || needed > pace;
     if (!differences && (!isExplained || attempt >= attempts))
-      return { plays, judge, habits, pace, idleWrites } satisfies Reference;
+      return { ground, plays, judge, habits, pace, idleWrites } satisfies Reference;
     if (differences && (attempt >= attempts || (!isExplained && pace >= fullTail)))
       throw new CannotVerify({ kind: 'clean-runs-differ', differences });
     const next = isExplained ? Math.max(pace, needed + 200) : fullTail;
     // A tail that was long enough has shown the pauses.
     [paces, tail] = [[next, next + 600], hasLateReader || needed > fullTail ? fullTail : 0];
   }
+}
+
+function withTopics(ground: Ground, names: readonly string[]): Ground {
+  const topics = [...ground.service.topics, ...names.map((name) => ({ name, partitions: 1 }))];
+  return { ...ground, service: { ...ground.service, topics } };
 }
 
 /** If one run fails, the other ends before this rejects. */

@@ -51,7 +51,7 @@ export async function verify(
       played.set(each.schedule.id, each);
       options.onPlayed(each);
     };
-    const runner = new ScheduleRunner(ground, reference, turns, onPlayed, (error) => ended.abort(error));
+    const runner = new ScheduleRunner(reference.ground, reference, turns, onPlayed, (error) => ended.abort(error));
     const showProgress = () => options.onProgress(progressOf(runner, played.size, schedules.length));
     const progress = setInterval(showProgress, 250);
     await runner.run(schedules).finally(() => clearInterval(progress));

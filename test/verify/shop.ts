@@ -31,6 +31,7 @@ export function shop(mode: string, changed: Partial<Service> = {}): Service {
   const calls = mode.startsWith('call-');
   return {
     file: null,
+    folder,
     setup: [],
     topics: [],
     env: calls ? { PAYMENTS_URL: '${stubs.payments.url}' } : {},
@@ -45,7 +46,7 @@ export function shop(mode: string, changed: Partial<Service> = {}): Service {
     startTimeout: 30_000,
     parallel: true,
     ...changed,
-  } as Service;
+  };
 }
 
 export function verified(service: Service, databases: Databases, changed: Partial<VerifyOptions> = {}) {

@@ -34,6 +34,7 @@ export class KafkaView {
   readonly #topics = new Map<string, Log[]>();
   readonly #readers = new Map<string, Reader>();
   readonly #stableGroups = new Set<string>();
+  readonly #wanted = new Set<string>();
   #hasSkipped = false;
 
   /** Returns whether the event is progress: a committed offset has moved forward. */
@@ -79,6 +80,15 @@ export class KafkaView {
     if (!log) return;
     const { lowest = offset, highest = offset } = log.asked ?? {};
     log.asked = { lowest: Math.min(lowest, offset), highest: Math.max(highest, offset) };
+  }
+
+  wanted(topic: string): void {
+    if (/^(?!__)[\w.-]{1,249}$/.test(topic) && !/^\.+$/.test(topic)) this.#wanted.add(topic);
+  }
+
+  /** The topics that the service has asked for by name, and that do not exist. */
+  missingTopics(): string[] {
+    return [...this.#wanted].filter((topic) => !this.#topics.has(topic));
   }
 
   /** Forgets the positions of the consumers. */

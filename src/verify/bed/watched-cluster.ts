@@ -54,6 +54,7 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     if (request.clientId === ownClientId) return connection.send(request);
     watcher.requested();
     if (request.api === 'Fetch') return fetch(connection, request);
+    if (request.api === 'Metadata') for (const { name } of request.body.topics ?? []) watcher.view.wanted(name ?? '');
     if (request.api === 'Produce') await watcher.permission();
     if (request.api === 'JoinGroup' && request.body.protocolType === consumerProtocolType)
       await watcher.subscribes(

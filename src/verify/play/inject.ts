@@ -137,7 +137,7 @@ export class Injection {
 
   async #killAfterOffsetCommit(): Promise<void> {
     const { bed } = this;
-    const end = performance.now() + Math.min(timing.hold, bed.service.patience);
+    const end = performance.now() + timing.hold;
     while (bed.journal.kafka.lags().length > 0 && performance.now() < end) await bed.pause();
     await bed.restart('killed');
   }

@@ -9,7 +9,10 @@ export const kafka = new kafkajs.Kafka({
   retry,
 });
 
-const producer = kafka.producer({ createPartitioner: kafkajs.Partitioners.DefaultPartitioner });
+const producer = kafka.producer({
+  createPartitioner: kafkajs.Partitioners.DefaultPartitioner,
+  allowAutoTopicCreation: process.env.CREATES_TOPICS !== 'no',
+});
 
 export function connectProducer() {
   return producer.connect();

@@ -1,0 +1,52 @@
+// Whole verifications of a small service. They mostly wait, so they run side by side.
+
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
+import { sharedServer } from '../support/embedded-server.js';
+import { slow } from '../support/slow.js';
+import { shop, verdictsOf, verified } from './shop.js';
+
+let databases: Databases;
+beforeAll(async () => {
+  databases = await openDatabases((await sharedServer()).url);
+});
+afterAll(() => databases.close());
+
+const timeout = 180_000;
+
+describe.concurrent('a schedule', { timeout }, () => {
+  test.each(
+    slow.rows(
+      [
+        ['right', '1a', 'same'],
+        ['two-transactions', '1a', 'lost'],
+        ['skip', '1d', 'lost'],
+        ['commit-first', 'hold-1', 'lost'],
+        ['drop', 'outage-1', 'lost'],
+        ['dead-letter', 'outage-1', 'parked'],
+        ['select-then-insert', 'two-copies-1', 'doubled'],
+        ['call-without-key', '2c', 'doubled'],
+        ['db-first', '1a', 'half-done lost'],
+        ['kafka-first', '1b', 'half-done phantom'],
+        ['marks-first', '2a', 'half-done lost'],
+        ['new-id', '3a', 'doubled'],
+      ],
+      { except: ['right', 'two-transactions'] },
+    ),
+  )('of the mode %s, %s, ends %s', async (mode, replay, verdict) => {
+    const service = shop(mode, mode === 'right' ? { patience: 3000 } : {});
+    expect(verdictsOf(await verified(service, databases, { replay }))).toEqual({ [verdict]: replay });
+  });
+});
+
+slow.test(
+  'a topic that the client does not create is made for it, so that the relay is tested',
+  async () => {
+    const service = shop('outbox', { env: { CREATES_TOPICS: 'no' }, patience: 3000 });
+    const verification = await verified(service, databases, { replay: '3a' });
+    expect(verification.played.map(({ schedule, outcome }) => [schedule, outcome])).toMatchObject([
+      [{ site: { change: { kind: 'produce', topic: 'order-events' } } }, { kind: 'same' }],
+    ]);
+  },
+  timeout,
+);
