@@ -367,6 +367,7 @@ describe('help and version', () => {
       'explore',
       'play',
       'check',
+      'verify',
       'serve',
       'site',
       'validate',
