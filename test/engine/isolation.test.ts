@@ -176,7 +176,7 @@ const work = [
   "INSERT INTO t (v) VALUES ('left open')",
 ];
 
-describe('a scenario that begins with the same tables', () => {
+slow.describe('a scenario that begins with the same tables', () => {
   const asking = scenario(tables, questions);
   let expected: string;
   beforeAll(async () => {

@@ -101,13 +101,7 @@ const cases: readonly Case[] = [
 describe('each advance is a move', () => {
   test.for(
     slow.rows(cases, {
-      except: [
-        'a cleanup after the marker expires',
-        'a lease that expires',
-        'a session timeout',
-        'an auto-commit between two fetches',
-        'retention',
-      ],
+      except: ['a cleanup after the marker expires', 'retention'],
     }),
   )('%s', async ([, source, bound, violated, unavoidable = []]) => {
     const exploration = await explored(server, source, { bound });

@@ -1,4 +1,4 @@
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, expect, it } from 'vitest';
 import { readScenario } from '../../src/app/scenario-files.js';
 import { present } from '../../src/base/assert.js';
 import { course } from '../../src/course/lesson-order.js';
@@ -90,7 +90,7 @@ it.each([
   expect([failure?.kind, mistakes]).toEqual([kind, [mistake]]);
 });
 
-describe('the trials', () => {
+slow.describe('the trials', () => {
   const trialOf = (id: string) => scenarioOf(readScenario(id).text);
   const faultsOf = (operation: string) => [faultOf('error', operation)];
   const tryOut = (handler: FakeHandler, id: string) =>

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { Consumer } from '../../src/kafka/consumer/consumer.js';
 import { KafkaRefusal } from '../../src/kafka/errors.js';
 import { decodeAssignment } from '../../src/kafka/protocol/consumer-protocol.js';
+import { slow } from '../support/slow.js';
 import { groupLab } from './rules/group-lab.js';
 import { readMany, topic } from './rules/lab.js';
 
@@ -61,5 +62,6 @@ function chaos(seed: number): string[] {
 }
 
 test('whatever the members do, a Stable group owns each partition once, and without them it becomes Empty', () => {
-  expect(Array.from({ length: 300 }, (_, seed) => chaos(seed)).flat()).toEqual([]);
+  const seeds = Array.from({ length: 300 }, (_, seed) => seed);
+  expect(slow.rows(seeds, { except: seeds.slice(0, 30) }).flatMap((seed) => chaos(seed))).toEqual([]);
 });

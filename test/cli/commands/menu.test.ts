@@ -16,7 +16,7 @@ describe('inbox-sim without a command', () => {
     expect(alone.code).toBe(0);
   });
 
-  test('leads to the next lesson, and remembers it and the place in the course', async () => {
+  slow.test('leads to the next lesson, and remembers it and the place in the course', async () => {
     await inFolder(async (cwd) => {
       const terminal = new OnTerminal([], { cwd });
       await terminal.shown(/\(0 of \d+ lessons done\)[\s\S]*next lesson: The same event arrives twice[\s\S]*↑ ↓/);

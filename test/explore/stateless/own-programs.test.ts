@@ -71,7 +71,7 @@ slow.test('the reduction shows a program every sequence of replies that playing 
   expect(reduced.played).toBeLessThan(prefixes.length / 2);
 });
 
-test('the first schedule of two processes finds SELECT, then INSERT', async () => {
+slow.test('the first schedule of two processes finds SELECT, then INSERT', async () => {
   const handler: FakeHandler = async (record, { query }) => {
     if ((await query("SELECT * FROM inbox WHERE event_id = 'e0'")).rows.length > 0) return 'already-applied';
     await query('BEGIN');
@@ -228,13 +228,10 @@ test('one event is too few for that mistake, and the result says so', async () =
 });
 
 test.each(
-  slow.rows(
-    [
-      ['hides', true, ['no-lost-event', 'honest-outcome', 'repository-contract']],
-      ['reports', false, undefined],
-    ],
-    { except: ['hides'] },
-  ),
+  slow.rows([
+    ['hides', true, ['no-lost-event', 'honest-outcome', 'repository-contract']],
+    ['reports', false, undefined],
+  ]),
 )('time ends the transaction of a program that %s the error', async (_, hides, violated) => {
   const handler: FakeHandler = async (record, { query }) => {
     await query('BEGIN');

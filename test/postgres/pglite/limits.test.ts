@@ -120,8 +120,8 @@ describe('the time of a scenario', () => {
   });
 });
 
-describe('the memory', () => {
-  slow.test('is watched while a statement runs', async () => {
+slow.describe('the memory', () => {
+  it('is watched while a statement runs', async () => {
     const residentBytes = nodeHost.residentBytes() + 400 * 1024 * 1024;
     const [session] = await sessionWith({ residentBytes });
     const greedy = session.execute(

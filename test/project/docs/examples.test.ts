@@ -5,6 +5,7 @@ import { parse } from 'yaml';
 import { cli, inFolder } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { smallWorld } from '../../support/play.js';
+import { slow } from '../../support/slow.js';
 import { codeBlocks, commandsOf, readText, root, translations } from './pages.js';
 
 async function expectToRun(command: string, cwd: string): Promise<void> {
@@ -31,12 +32,16 @@ function writeSuite(folder: string): void {
 const pagesWithCommands = translations.map(({ en }) => en).filter((path) => commandsOf(readText(path)).length > 0);
 
 // A page has up to a dozen commands, which take long on a slow machine.
-test.each(pagesWithCommands)('the commands in %s run', { timeout: 300_000 }, async (path) => {
-  await inFolder(async (folder) => {
-    writeSuite(join(folder, 'lessons'));
-    for (const command of commandsOf(readText(path))) await expectToRun(command, folder);
-  });
-});
+test.each(slow.rows(pagesWithCommands, { except: ['README.md'] }))(
+  'the commands in %s run',
+  { timeout: 300_000 },
+  async (path) => {
+    await inFolder(async (folder) => {
+      writeSuite(join(folder, 'lessons'));
+      for (const command of commandsOf(readText(path))) await expectToRun(command, folder);
+    });
+  },
+);
 
 test('the command in the GitHub workflow runs', async () => {
   const [yaml = ''] = codeBlocks(readText('docs/ci.md'), 'yaml');

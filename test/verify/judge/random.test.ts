@@ -1,10 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { Judge } from '../../../src/verify/judge/judge.js';
+import { slow } from '../../support/slow.js';
 import { FAULTS, type Fault, shop } from './model.js';
 import { event, lineOf, NOW, stamp, state, table, uuid } from './states.js';
 
 const SEEDS = 25;
-const seeds = Array.from({ length: SEEDS }, (_, seed) => seed);
+const seeds = slow.rows(
+  Array.from({ length: SEEDS }, (_, seed) => seed),
+  { except: [0, 1, 2, 3] },
+);
 const options = { ignore: [], background: [], clock: () => NOW };
 
 const NAMES: Record<Fault, string[]> = {
@@ -54,7 +58,7 @@ describe('random services', () => {
   });
 });
 
-describe('a large state', () => {
+slow.describe('a large state', () => {
   it('has its one changed row found among 100,000 seed rows', () => {
     const seed = table('accounts: id uuid key, balance int8, created_at timestamptz');
     const rows = Array.from({ length: 100_000 }, (_, n) => [uuid(n), '100', stamp(0)]);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { reportLimits } from '../../../src/wire/postgres-proxy/proxy-limits.js';
+import { slow } from '../../support/slow.js';
 import { query, useProxy } from './proxied.js';
 
 const bench = useProxy(
@@ -147,7 +148,7 @@ describe('the rows of commits', () => {
     expect(bench.commits()).toEqual([['insert items 1|éя']]);
   });
 
-  it('are cut at the limits, and the commit is whole', async () => {
+  slow.test('are cut at the limits, and the commit is whole', async () => {
     const client = await bench.client();
     await client.query(`INSERT INTO items VALUES (0, repeat('a', ${reportLimits.rowBytes}))`);
     await client.query(`INSERT INTO items SELECT generate_series(1, ${reportLimits.rows + 1})`);

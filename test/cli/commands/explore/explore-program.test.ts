@@ -30,12 +30,15 @@ slow.test('breaks an own program, and the token and the saved scenario fail unti
   });
 });
 
-test('warns of SELECT, then INSERT in the first schedule, although the primary key prevents a violation', async () => {
-  const flags = ['--program', `history=${correct} select-then-insert`, '--processes', '2', '--budget', '1'];
-  const { code, out } = await cli(['explore', 'duplicate-900', ...flags]);
-  expect(code).toBe(0);
-  expect(out).toContain('violates no invariant of this scenario: SELECT, then INSERT');
-});
+slow.test(
+  'warns of SELECT, then INSERT in the first schedule, although the primary key prevents a violation',
+  async () => {
+    const flags = ['--program', `history=${correct} select-then-insert`, '--processes', '2', '--budget', '1'];
+    const { code, out } = await cli(['explore', 'duplicate-900', ...flags]);
+    expect(code).toBe(0);
+    expect(out).toContain('violates no invariant of this scenario: SELECT, then INSERT');
+  },
+);
 
 test('passes a correct program although a wrong relay beside it violates an invariant', async () => {
   const { code, out } = await cli([

@@ -66,7 +66,7 @@ test.each([
   expect([text?.code, firstLines(text?.out), markdown?.out.split('\n')[2]]).toEqual([0, expected, expected]);
 });
 
-test('the way to break no-inbox has two rows, and no table of masked cells follows', async () => {
+slow.test('the way to break no-inbox has two rows, and no table of masked cells follows', async () => {
   const { code, out } = await cli(['explore', 'duplicate-900', '--variant', 'no-inbox']);
   expect(code).toBe(0);
   expect(out).toMatch(/no fault, 2 steps\n(?:.*\n){3} +✗ event-ticket-900 has 2 rows in history.history_events/);

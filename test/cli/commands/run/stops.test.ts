@@ -40,7 +40,7 @@ function run(text: string, ...flags: string[]): Promise<Ended> {
 const stopping = scenario(`  - A: INSERT INTO t VALUES (1)\n  - A: ${endless}\n  - A: SELECT 1`);
 
 describe('a run that reaches a limit', () => {
-  test('names the step, the limit and the flag that raises it, and reports the earlier steps', async () => {
+  slow.test('names the step, the limit and the flag that raises it, and reports the earlier steps', async () => {
     const { code, out, err } = await run(stopping, '--statement-timeout', '1s');
     expect({ code, err }).toEqual({ code: 3, err: '' });
     expect(out).toMatch(/1 {2}A inserts into t +1 row\n {3}INSERT INTO t VALUES \(1\)\n/);

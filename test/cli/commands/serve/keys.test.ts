@@ -8,6 +8,7 @@ import { widthOf } from '../../../../src/text/layout.js';
 import { paintFor } from '../../../../src/text/paint.js';
 import { bin } from '../../../support/cli.js';
 import { OnTerminal } from '../../../support/pty.js';
+import { slow } from '../../../support/slow.js';
 import { SimulatedTerminal, Terminal, terminalEnvironment } from '../../../support/terminal.js';
 import { addressIn, clientOf, linesOf } from './served.js';
 
@@ -128,7 +129,7 @@ class Shell extends Terminal {
   }
 }
 
-test('in a shell it runs in the background, takes keys in the foreground, and restores the terminal', async () => {
+slow.test('in a shell it runs in the background, takes keys in the foreground, and restores the terminal', async () => {
   const shell = new Shell();
   const type = (keys: string, pattern: RegExp) => {
     shell.press(keys);

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { decodeBatches } from '../../../../src/wire/kafka/codec/batches.js';
 import { cli, inFolder, program, shell } from '../../../support/cli.js';
+import { slow } from '../../../support/slow.js';
 import { rawClient } from '../../../wire/kafka/scripted-cluster.js';
 import { clientOf, linesOf, served } from './served.js';
 
@@ -182,7 +183,7 @@ function loadedBy(run: (nodeArg: string) => Promise<unknown>): Promise<string[]>
 
 const matching = (urls: readonly string[], pattern: RegExp) => urls.filter((url) => pattern.test(url));
 
-test('serve loads no PostgreSQL for a lesson, and without one not even the engine', async () => {
+slow.test('serve loads no PostgreSQL for a lesson, and without one not even the engine', async () => {
   const load = (args: readonly string[]) => loadedBy(async (nodeArg) => (await served(args, [nodeArg])).stop());
   const [lesson, empty] = await Promise.all([load(['duplicate-900']), load([])]);
   expect(matching(lesson, /dist\/(?:wire\/kafka\/port|engine\/recorder)\.js/)).toHaveLength(2);

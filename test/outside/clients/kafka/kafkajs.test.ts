@@ -14,7 +14,7 @@ const open = () => Stage.open({ kind: 'simulated', scenario });
 describe('kafkajs on serve', () => {
   test('members share a topic, commit, are killed and resume', async () =>
     shareAndResume(await open(), subject, false));
-  test('goes on after lost replies to a produce and a commit', async () => loseReplies(await open(), subject));
+  slow.test('goes on after lost replies to a produce and a commit', async () => loseReplies(await open(), subject));
   slow.test('reads back gzip', async () => compress(await open(), subject));
   slow.test('administers topics and describes a group', async () => administer(await open(), subject));
   slow.test('is refused sasl', async () => beRefused(await open(), subject, 'sasl'));
