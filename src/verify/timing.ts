@@ -12,6 +12,8 @@ export const timing = {
   stall: 3000,
   /** How long a commit is held for an offset commit. Most clients commit every 5 seconds. */
   hold: 7000,
+  /** How long an outage may last even with a short patience, so that a slow service makes its attempts. */
+  outage: 60_000,
   /** From SIGTERM to SIGKILL. */
   grace: 5000,
   request: 30_000,

@@ -148,8 +148,8 @@ export class Injection {
     const begun = performance.now();
     const isTrying = () => {
       const now = performance.now();
-      const mayPause = this.stall + 2 * (this.#firedAt - begun);
-      return now - this.#firedAt < mayPause && now - begun < Math.max(bed.service.patience, timing.tail);
+      const mayPause = Math.max(this.stall, timing.tail) + 2 * (this.#firedAt - begun);
+      return now - this.#firedAt < mayPause && now - begun < Math.max(bed.service.patience, timing.outage);
     };
     while (this.#attempts < outageAttempts && isTrying()) await bed.pause();
     this.disarm();
