@@ -10,6 +10,7 @@ import { diagnosticWordings } from '../report/errors/diagnostics.js';
 import { type ExplainWording, en } from '../wording/en/explain.js';
 import { IDENTIFIERS } from '../wording/en/explain-identifiers.js';
 import { WORDS } from '../wording/en/explain-words.js';
+import type { GlossaryEntry } from '../wording/en/glossary.js';
 import { ru } from '../wording/ru/explain.js';
 import type { TermKind } from '../wording/term-kinds.js';
 import { aliases } from './aliases.js';
@@ -33,13 +34,14 @@ export function termsIn(language: Language): readonly Term[] {
     shownBy: lessonByTerm[name] ?? null,
   });
   return [
-    ...WORDS.map(
-      (word): Term => ({
-        ...basicTerm('word', word.replaceAll(' ', '-'), wording.words[word].text),
-        displayName: wording.words[word].name,
+    ...WORDS.map((word): Term => {
+      const { name, text, more }: Omit<GlossaryEntry, 'forms'> = wording.words[word];
+      return {
+        ...plainTerm('word', word.replaceAll(' ', '-'), more === undefined ? [text] : [text, more]),
+        displayName: name,
         ...aliasesAndLesson(word),
-      }),
-    ),
+      };
+    }),
     ...IDENTIFIERS.map((name) => ({
       ...basicTerm('identifier', name, wording.identifiers[name]),
       ...aliasesAndLesson(name),

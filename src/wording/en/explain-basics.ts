@@ -1,20 +1,8 @@
 /** Kafka and PostgreSQL terms that the lessons use without defining them. */
 export const basics = {
-  broker: {
-    name: 'broker',
-    text: 'A Kafka server. It stores records from producers, serves them to consumers and keeps the committed offsets. It does not know whether a consumer has processed a record.',
-  },
   serve: {
     name: 'serve',
     text: 'The command that puts the simulated broker on a TCP port, so that your service can use it with its own Kafka client. A rule such as "commit-offset past 1: lost-reply" breaks the next request that fits it. The fault hits one request, so the client may retry and hide it. "inbox-sim serve --help" lists the options.',
-  },
-  topic: {
-    name: 'topic',
-    text: 'A named log of records in Kafka, such as tickets.status.v1, split into partitions. Reading does not remove a record, so each consumer group reads the topic independently.',
-  },
-  partition: {
-    name: 'partition',
-    text: 'One part of a topic, with its own offsets. Kafka keeps records in order only within a partition. Many keys share one partition.',
   },
   'record key': {
     name: 'record key',
@@ -23,18 +11,6 @@ export const basics = {
   payload: {
     name: 'payload',
     text: 'The body of an event, usually JSON. The service stores it in the outbox row, and the relay sends it as the value of a record. A correct relay sends the same payload on every retry.',
-  },
-  producer: {
-    name: 'producer',
-    text: 'A Kafka client that sends records; the operation is called produce. The producer first puts a record into a buffer in memory. Only an ack shows that the broker has it.',
-  },
-  consumer: {
-    name: 'consumer',
-    text: 'A Kafka client that reads records (fetch), processes them and commits the offset. It can crash between these steps. Services that consume the events of another service are called downstream services.',
-  },
-  ack: {
-    name: 'ack',
-    text: "The broker's confirmation that it has stored a record. An ack says nothing about consumers. Without an ack the result is unknown: the record may be in Kafka anyway.",
   },
   seek: {
     name: 'seek',
@@ -47,18 +23,6 @@ export const basics = {
   crash: {
     name: 'crash',
     text: 'A process dies without running any error handler. It loses its memory, and PostgreSQL rolls back its open transaction. Committed rows and offsets survive, and the process continues from them after a restart.',
-  },
-  transaction: {
-    name: 'transaction',
-    text: 'The SQL statements between BEGIN and COMMIT (sql.Tx in Go). A transaction is atomic: the database stores all its changes or none. It covers one database, and neither Kafka records nor offsets.',
-  },
-  commit: {
-    name: 'commit',
-    text: 'In PostgreSQL, COMMIT makes the changes of a transaction permanent and visible to other sessions. If the connection breaks before the reply, the client does not know whether it succeeded. A Kafka offset commit is a separate operation: see "committed offset".',
-  },
-  rollback: {
-    name: 'rollback',
-    text: 'ROLLBACK ends a transaction, discards its changes and releases its locks. A handler calls it to clean up after a duplicate or an error. It cannot undo a COMMIT that the server has executed, even if the client saw an error.',
   },
   'unique constraint': {
     name: 'unique constraint',

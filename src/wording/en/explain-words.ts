@@ -1,36 +1,10 @@
 import { FAULT_KINDS } from '../../model/fault.js';
 import { basics } from './explain-basics.js';
+import { glossary } from './glossary.js';
 
 /** Terms of messaging and of the simulator, in the order in which `explain` lists them. */
 export const words = {
-  event: {
-    name: 'event',
-    text: 'A fact such as "ticket-42 was resolved". The service that stores the fact gives it an event_id, which never changes. Several records with the same event_id are still one event.',
-  },
-  record: {
-    name: 'record',
-    text: 'One message in a partition, with an offset, a key, a value and headers. Topic, partition and offset identify it: tickets.status.v1-1@0. Two records can contain the same event.',
-  },
-  'committed offset': {
-    name: 'committed offset',
-    text: 'The next offset that a group will read in a partition: last processed + 1. The broker stores it, so it survives crashes. It claims that all earlier records are processed, but the broker does not check that: a commit just overwrites the number. It expires after offsets.retention.minutes (7 days). If the consumers subscribe, that time starts when the group becomes empty; if they assign partitions themselves, it starts at the last commit.',
-  },
-  position: {
-    name: 'position',
-    text: 'The next offset that this consumer will fetch. The consumer keeps it in memory and advances it with every fetch. A crash loses the position, so a restarted consumer continues from the committed offset.',
-  },
-  checkpoint: {
-    name: 'checkpoint',
-    text: 'The point in a partition up to which every record is processed, with no gaps. It is the highest offset that is safe to commit. One record with an unknown outcome stops the checkpoint, even if later records are processed.',
-  },
-  lag: {
-    name: 'lag',
-    text: 'The end of the log minus the committed offset (not the position). A lag of 0 only means that the offset has reached the end. It does not prove that the events were processed.',
-  },
-  redelivery: {
-    name: 'redelivery',
-    text: 'A consumer receives the same event again. This happens when it restarts from the committed offset, when it seeks back, or when the relay publishes twice. Redelivery is normal, and an inbox makes it harmless.',
-  },
+  ...glossary,
   process: {
     name: 'process',
     text: 'A simulated OS process that runs a program. A crash clears its memory and closes its database sessions. The step "run" lets it work, and faults hit its operations.',
@@ -55,10 +29,6 @@ export const words = {
     name: 'outcome',
     text: 'The result that a handler returns for one record: applied, already-applied, unknown or rejected.',
   },
-  invariant: {
-    name: 'invariant',
-    text: 'A rule that must hold under any failure. inbox-sim checks it against the trace. A scenario lists the invariants to check and says which of them it expects to be violated. It can add its own: SQL queries that must return no rows.',
-  },
   verdict: {
     name: 'verdict',
     text: 'The result of a check. An invariant holds, is violated (with evidence), or is not-exercised if the run gave it nothing to check. A whole run ended as the scenario says (as-announced), ended differently (not-as-announced), or is inconclusive because something planned never happened.',
@@ -79,26 +49,6 @@ export const words = {
     name: 'trace',
     text: 'The ordered list of everything that happened in a run. Checks and reports use only the trace.',
   },
-  inbox: {
-    name: 'inbox',
-    text: 'A table with the ids of processed events. The consumer inserts the id (the marker) with ON CONFLICT DO NOTHING, in the same transaction as its business data. The database stores both or neither, and a second delivery finds the marker.',
-  },
-  outbox: {
-    name: 'outbox',
-    text: 'A table of events to publish. The service writes the event in the same transaction as its business data, and a relay sends it later. So every change has its event, and every event has its change.',
-  },
-  relay: {
-    name: 'relay',
-    text: 'The publisher of an outbox: a process that reads its rows, sends them to Kafka and marks them as published. If it crashes between sending and marking, it sends the row again. That is why consumers need an inbox. The built-in relay reads the table outbox: the key from ticket_id or aggregate_id, the event id from event_id or id, and the value from payload and event_type. By default it orders rows by seq and sets published_at.',
-  },
-  'consumer group': {
-    name: 'consumer group',
-    text: 'Consumers that divide the partitions of a topic among themselves. The group has one committed offset per partition.',
-  },
-  rebalance: {
-    name: 'rebalance',
-    text: 'When a consumer joins, leaves or is too slow, the members rejoin the group and the partitions are reassigned. The new owner of a partition starts from the committed offset. The old owner may still be processing the same records.',
-  },
   replica: {
     name: 'replica',
     text: 'A copy of a database (a hot standby) that replays the commits of the primary in order, with some lag. It rejects writes (25006) and shows slightly old data. To see the lag, compare pg_last_wal_replay_lsn() on the replica with pg_current_wal_lsn() on the primary.',
@@ -111,14 +61,6 @@ export const words = {
     name: 'drain',
     text: 'The last phase of a run that checks the invariant drained. Faults stop, and every process finishes, restarts once and runs until idle.',
   },
-  offset: {
-    name: 'offset',
-    text: "The number of a record in its partition. The broker assigns it, starting from 0. An offset says where a record is, not whether it was processed. Even a committed offset is only the group's claim, not proof.",
-  },
-  retention: {
-    name: 'retention',
-    text: 'The time or size limit for records in a log. Kafka deletes the oldest records even if a group has not read them. A deleted record cannot be delivered again.',
-  },
   'at-least-once': {
     name: 'at-least-once',
     text: 'Every event is delivered one or more times: a sender that gets no confirmation sends it again. Duplicates are part of this guarantee, not a failure. The consumer must make sure that a second delivery changes nothing.',
@@ -127,21 +69,9 @@ export const words = {
     name: 'at-most-once',
     text: 'Every event is delivered once or not at all. The consumer commits the offset, or the relay marks the row, before doing the work. A crash in between loses the event.',
   },
-  'exactly-once': {
-    name: 'exactly-once',
-    text: 'Each event takes effect exactly once. Kafka provides this from topic to topic: one transaction writes the records and commits the offsets. PostgreSQL and Kafka share no transaction, so there you need at-least-once delivery and an idempotent consumer.',
-  },
-  duplicate: {
-    name: 'duplicate',
-    text: 'An event that arrives again, either in a second record or because the same record is redelivered. Only the event_id identifies a duplicate.',
-  },
   'dedup key': {
     name: 'dedup key',
     text: 'The value that a consumer uses to recognize an event it has already processed. Only the event_id works. The record key and ticket_id say what a record is about, and partition and offset say where it is.',
-  },
-  marker: {
-    name: 'marker',
-    text: 'An inbox row that says an event was processed. You can trust it only if it is committed in the same transaction as the business data.',
   },
   'idempotent consumer': {
     name: 'idempotent consumer',
@@ -154,10 +84,6 @@ export const words = {
   'phantom event': {
     name: 'phantom event',
     text: 'An event about a change that never happened. The service published the event, and then its database transaction was rolled back.',
-  },
-  'dual write': {
-    name: 'dual write',
-    text: 'A service writes to a database and to a broker, one after the other. The two writes are not atomic, so there are four results: both succeed, neither does, only the database has the change (a lost event), or only the broker has it (a phantom event). Retries cannot fix all of them.',
   },
   'transactional outbox': {
     name: 'transactional outbox',
