@@ -1,5 +1,6 @@
 /** Errors that the simulated broker returns without an injected fault (`common/protocol/Errors`). */
 export type BrokerErrorName =
+  | 'CONCURRENT_TRANSACTIONS'
   | 'COORDINATOR_NOT_AVAILABLE'
   | 'FENCED_INSTANCE_ID'
   | 'FENCED_LEADER_EPOCH'
@@ -12,30 +13,41 @@ export type BrokerErrorName =
   | 'INVALID_GROUP_ID'
   | 'INVALID_PARTITIONS'
   | 'INVALID_PRODUCER_EPOCH'
+  | 'INVALID_PRODUCER_ID_MAPPING'
   | 'INVALID_RECORD'
-  | 'INVALID_REPLICA_ASSIGNMENT'
   | 'INVALID_REPLICATION_FACTOR'
+  | 'INVALID_REPLICA_ASSIGNMENT'
   | 'INVALID_REQUEST'
   | 'INVALID_REQUIRED_ACKS'
   | 'INVALID_SESSION_TIMEOUT'
   | 'INVALID_TIMESTAMP'
   | 'INVALID_TOPIC_EXCEPTION'
+  | 'INVALID_TRANSACTION_TIMEOUT'
+  | 'INVALID_TXN_STATE'
+  | 'LEADER_NOT_AVAILABLE'
   | 'MEMBER_ID_REQUIRED'
   | 'MESSAGE_TOO_LARGE'
+  | 'NOT_ENOUGH_REPLICAS'
+  | 'NOT_ENOUGH_REPLICAS_AFTER_APPEND'
   | 'NOT_LEADER_OR_FOLLOWER'
   | 'OFFSET_METADATA_TOO_LARGE'
   | 'OFFSET_OUT_OF_RANGE'
+  | 'OPERATION_NOT_ATTEMPTED'
   | 'OUT_OF_ORDER_SEQUENCE_NUMBER'
   | 'POLICY_VIOLATION'
+  | 'PRODUCER_FENCED'
   | 'REBALANCE_IN_PROGRESS'
   | 'RECORD_LIST_TOO_LARGE'
   | 'REQUEST_TIMED_OUT'
   | 'TOPIC_ALREADY_EXISTS'
+  | 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED'
+  | 'TRANSACTION_ABORTABLE'
   | 'UNKNOWN_LEADER_EPOCH'
   | 'UNKNOWN_MEMBER_ID'
   | 'UNKNOWN_SERVER_ERROR'
   | 'UNKNOWN_TOPIC_ID'
   | 'UNKNOWN_TOPIC_OR_PARTITION'
+  | 'UNSTABLE_OFFSET_COMMIT'
   | 'UNSUPPORTED_VERSION';
 
 /** The `errorCode` of a reply; null for success. */
@@ -80,6 +92,7 @@ export class KafkaRefusal extends Error {
 /** The part of `org.apache.kafka.common.protocol.Errors` that the broker returns or a scenario can inject. */
 const exceptions: Readonly<Record<string, string>> = {
   CLUSTER_AUTHORIZATION_FAILED: 'ClusterAuthorizationException',
+  CONCURRENT_TRANSACTIONS: 'ConcurrentTransactionsException',
   COORDINATOR_LOAD_IN_PROGRESS: 'CoordinatorLoadInProgressException',
   COORDINATOR_NOT_AVAILABLE: 'CoordinatorNotAvailableException',
   CORRUPT_MESSAGE: 'CorruptRecordException',
@@ -95,35 +108,44 @@ const exceptions: Readonly<Record<string, string>> = {
   INVALID_GROUP_ID: 'InvalidGroupIdException',
   INVALID_PARTITIONS: 'InvalidPartitionsException',
   INVALID_PRODUCER_EPOCH: 'InvalidProducerEpochException',
+  INVALID_PRODUCER_ID_MAPPING: 'InvalidPidMappingException',
   INVALID_RECORD: 'InvalidRecordException',
-  INVALID_REPLICA_ASSIGNMENT: 'InvalidReplicaAssignmentException',
   INVALID_REPLICATION_FACTOR: 'InvalidReplicationFactorException',
+  INVALID_REPLICA_ASSIGNMENT: 'InvalidReplicaAssignmentException',
   INVALID_REQUEST: 'InvalidRequestException',
   INVALID_REQUIRED_ACKS: 'InvalidRequiredAcksException',
   INVALID_SESSION_TIMEOUT: 'InvalidSessionTimeoutException',
   INVALID_TIMESTAMP: 'InvalidTimestampException',
   INVALID_TOPIC_EXCEPTION: 'InvalidTopicException',
+  INVALID_TRANSACTION_TIMEOUT: 'InvalidTxnTimeoutException',
+  INVALID_TXN_STATE: 'InvalidTxnStateException',
   KAFKA_STORAGE_ERROR: 'KafkaStorageException',
   LEADER_NOT_AVAILABLE: 'LeaderNotAvailableException',
   MEMBER_ID_REQUIRED: 'MemberIdRequiredException',
   MESSAGE_TOO_LARGE: 'RecordTooLargeException',
   NOT_COORDINATOR: 'NotCoordinatorException',
   NOT_ENOUGH_REPLICAS: 'NotEnoughReplicasException',
+  NOT_ENOUGH_REPLICAS_AFTER_APPEND: 'NotEnoughReplicasAfterAppendException',
   NOT_LEADER_OR_FOLLOWER: 'NotLeaderOrFollowerException',
   OFFSET_METADATA_TOO_LARGE: 'OffsetMetadataTooLarge',
   OFFSET_OUT_OF_RANGE: 'OffsetOutOfRangeException',
+  OPERATION_NOT_ATTEMPTED: 'OperationNotAttemptedException',
   OUT_OF_ORDER_SEQUENCE_NUMBER: 'OutOfOrderSequenceException',
   POLICY_VIOLATION: 'PolicyViolationException',
+  PRODUCER_FENCED: 'ProducerFencedException',
   REBALANCE_IN_PROGRESS: 'RebalanceInProgressException',
   RECORD_LIST_TOO_LARGE: 'RecordBatchTooLargeException',
   REQUEST_TIMED_OUT: 'TimeoutException',
   TOPIC_ALREADY_EXISTS: 'TopicExistsException',
   TOPIC_AUTHORIZATION_FAILED: 'TopicAuthorizationException',
+  TRANSACTIONAL_ID_AUTHORIZATION_FAILED: 'TransactionalIdAuthorizationException',
+  TRANSACTION_ABORTABLE: 'TransactionAbortableException',
   UNKNOWN_LEADER_EPOCH: 'UnknownLeaderEpochException',
   UNKNOWN_MEMBER_ID: 'UnknownMemberIdException',
   UNKNOWN_SERVER_ERROR: 'UnknownServerException',
   UNKNOWN_TOPIC_ID: 'UnknownTopicIdException',
   UNKNOWN_TOPIC_OR_PARTITION: 'UnknownTopicOrPartitionException',
+  UNSTABLE_OFFSET_COMMIT: 'UnstableOffsetCommitException',
   UNSUPPORTED_VERSION: 'UnsupportedVersionException',
 } satisfies Record<NonNullable<ErrorCode>, string>;
 
@@ -131,6 +153,16 @@ const exceptions: Readonly<Record<string, string>> = {
 export function exceptionOf(code: string): string {
   return exceptions[code] ?? code;
 }
+
+/** What every request of a transaction can get. */
+const coordinatorErrors = [
+  'CONCURRENT_TRANSACTIONS',
+  'COORDINATOR_LOAD_IN_PROGRESS',
+  'COORDINATOR_NOT_AVAILABLE',
+  'NOT_COORDINATOR',
+  'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
+  'UNKNOWN_SERVER_ERROR',
+] as const;
 
 /**
  * The errors that a scenario can inject, by operation. Each means that the broker did not apply the request. That
@@ -180,6 +212,10 @@ export const injectableErrors = {
     'UNKNOWN_SERVER_ERROR',
     'UNKNOWN_TOPIC_OR_PARTITION',
   ],
+  'init-transactions': [...coordinatorErrors, 'CLUSTER_AUTHORIZATION_FAILED', 'INVALID_TRANSACTION_TIMEOUT'],
+  'send-offsets': [...coordinatorErrors, 'GROUP_AUTHORIZATION_FAILED', 'TRANSACTION_ABORTABLE', 'UNKNOWN_MEMBER_ID'],
+  'commit-transaction': [...coordinatorErrors, 'TRANSACTION_ABORTABLE'],
+  'abort-transaction': coordinatorErrors,
 } as const;
 
 export type InjectedErrorOf<Operation extends keyof typeof injectableErrors> =

@@ -53,6 +53,16 @@ function toTraceEvents(event: BrokerEvent, world: WorldState): TraceEvent | Trac
       return { kind: 'partitions-added', topic: event.topic, partitions: event.to };
     case 'group-changed':
       return groupChangedEvent(event, world);
+    case 'producer-initialized':
+    case 'transaction-began':
+    case 'transaction-ended':
+    case 'marker-appended':
+    case 'stable-offset-moved':
+    case 'offset-sent':
+    case 'transactional-id-expired':
+    case 'log-compacted':
+    case 'node-changed':
+    case 'replicas-changed':
     case 'batch-repeated':
     case 'member-joined':
     case 'topic-created':

@@ -6,7 +6,7 @@ import { configure } from '../config/settings.js';
 import { scenarioSetup } from '../config/topic-setup.js';
 import type { Api, Endpoint, Reply, Request, Respond } from '../protocol/api.js';
 import type { RecordBatch } from '../protocol/record-batch.js';
-import type { BrokerEvent, Emit, GroupView } from './broker-event.js';
+import type { BrokerEvent, Emit, GroupView, ReplicationView, ReplicaView } from './broker-event.js';
 import type { BrokerState } from './broker-state.js';
 import { type FingerprintScope, fingerprintOf } from './fingerprint.js';
 import { GroupCoordinator } from './group-coordinator.js';
@@ -46,6 +46,10 @@ function neverWaits<A extends Api>(replyTo: (state: BrokerState, request: Reques
 }
 
 const handlers: { readonly [A in Api]: Handler<A> } = {
+  AddOffsetsToTxn: neverWaits(() => ({ errorCode: 'INVALID_REQUEST' })),
+  AddPartitionsToTxn: neverWaits(() => ({ topics: [] })),
+  EndTxn: neverWaits(() => ({ errorCode: 'INVALID_REQUEST', producerId: -1, producerEpoch: -1 })),
+  TxnOffsetCommit: neverWaits(() => ({ topics: [] })),
   CreatePartitions: neverWaits(createPartitions),
   CreateTopics: neverWaits(createTopics),
   DeleteRecords: neverWaits(deleteRecords),
@@ -141,7 +145,13 @@ export class Broker implements Endpoint {
   }
 
   /** @throws KafkaRefusal ConfigException */
-  createTopic(topic: string, partitions: number, config: TopicOverrides = {}, now = this.#retention.startedAt): void {
+  createTopic(
+    topic: string,
+    partitions: number,
+    config: TopicOverrides = {},
+    now = this.#retention.startedAt,
+    _replicas: number | null = null,
+  ): void {
     this.#state.topics.create(topic, partitions, scenarioSetup(config), now);
   }
 
@@ -195,6 +205,19 @@ export class Broker implements Endpoint {
       if (log.end < from) this.#state.emit({ kind: 'log-truncated', topic, partition, from, to: log.end }, now);
     }
     this.#state.replies.flush(now);
+  }
+
+  /**
+   * Changes a node for all topics that declare their replicas. A `stalled` node stops fetching as a follower, a
+   * `stopped` one also gives up its leadership, and a `running` one catches up at once.
+   */
+  setNode(node: number, state: ReplicaView['state'], now: Instant): void {
+    this.#state.emit({ kind: 'node-changed', node, state }, now);
+  }
+
+  /** Null unless the topic declares its replicas. */
+  replication(_topic: string, _partition: number): ReplicationView | null {
+    return null;
   }
 
   /** Null if no topic has this id. */

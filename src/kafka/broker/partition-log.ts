@@ -66,6 +66,11 @@ export class PartitionLog {
     return this.#log.highWatermark;
   }
 
+  /** `read_committed` consumers read only below this offset (rule L5). */
+  get lastStableOffset(): number {
+    return this.highWatermark;
+  }
+
   /** The follower's log end while replication is paused; otherwise null. */
   get followerEnd(): number | null {
     return this.#log.followerEnd;

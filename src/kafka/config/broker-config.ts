@@ -9,8 +9,7 @@ const topicTable = {
   'cleanup.policy': {
     type: 'enum',
     default: 'delete',
-    values: ['delete'],
-    notSimulated: { compact: 'compaction', 'compact,delete': 'compaction', 'delete,compact': 'compaction' },
+    values: ['delete', 'compact', 'compact,delete', 'delete,compact'],
   },
   /** -1 keeps records forever (rule R2). */
   'retention.ms': { type: 'duration-ms', default: 7 * day, min: -1, max: unlimited },
@@ -22,6 +21,14 @@ const topicTable = {
   'message.timestamp.type': { type: 'enum', default: 'CreateTime', values: ['CreateTime', 'LogAppendTime'] },
   /** How far in the future a CreateTime may be (rule L10). */
   'message.timestamp.after.max.ms': { type: 'duration-ms', default: 3_600_000, min: 0, max: unlimited },
+  /** How long a tombstone stays after the first compaction that has seen it (rule R8). */
+  'delete.retention.ms': { type: 'duration-ms', default: day, min: 0, max: unlimited },
+  'min.cleanable.dirty.ratio': { type: 'ratio', default: 0.5, min: 0, max: 1 },
+  'min.compaction.lag.ms': { type: 'duration-ms', default: 0, min: 0, max: unlimited },
+  'max.compaction.lag.ms': { type: 'duration-ms', default: unlimited, min: 1, max: unlimited },
+  /** This and the next matter only if the topic declares its replicas. */
+  'min.insync.replicas': { type: 'int', default: 1, min: 1, max: int32 },
+  'unclean.leader.election.enable': { type: 'bool', default: false },
 } as const satisfies SettingTable;
 
 /** Mirrors Kafka's `TopicConfig`. */
@@ -30,17 +37,11 @@ export const topicSettings: Settings<typeof topicTable> = {
   known: topicTable,
   notSimulated: {
     'compression.type': 'uncompressed',
-    'delete.retention.ms': 'compaction',
     'file.delete.delay.ms': 'no-files',
-    'max.compaction.lag.ms': 'compaction',
     'max.message.bytes': 'no-size-limit',
     'message.timestamp.before.max.ms': 'default-only',
-    'min.cleanable.dirty.ratio': 'compaction',
-    'min.compaction.lag.ms': 'compaction',
-    'min.insync.replicas': 'one-follower',
     'remote.storage.enable': 'no-files',
     'segment.jitter.ms': 'repeatable',
-    'unclean.leader.election.enable': 'one-follower',
   },
 };
 export type TopicConfig = ResolvedConfig<typeof topicTable>;
@@ -59,6 +60,24 @@ const brokerTable = {
   'offsets.retention.minutes': { type: 'int', default: 10_080, min: 1, max: int32 },
   'offsets.retention.check.interval.ms': { type: 'duration-ms', default: 600_000, min: 1, max: unlimited },
   'log.retention.check.interval.ms': { type: 'duration-ms', default: 300_000, min: 1, max: unlimited },
+  /** How often the cleaner looks for a log to compact. */
+  'log.cleaner.backoff.ms': { type: 'duration-ms', default: 15_000, min: 1, max: unlimited },
+  /** How long a follower may lack a record before it leaves the in-sync set. */
+  'replica.lag.time.max.ms': { type: 'duration-ms', default: 30_000, min: 2, max: unlimited },
+  'transaction.max.timeout.ms': { type: 'duration-ms', default: 900_000, min: 1, max: int32 },
+  'transaction.abort.timed.out.transaction.cleanup.interval.ms': {
+    type: 'duration-ms',
+    default: 10_000,
+    min: 1,
+    max: int32,
+  },
+  'transactional.id.expiration.ms': { type: 'duration-ms', default: 7 * day, min: 1, max: int32 },
+  'transaction.remove.expired.transaction.cleanup.interval.ms': {
+    type: 'duration-ms',
+    default: 3_600_000,
+    min: 1,
+    max: int32,
+  },
 } as const satisfies SettingTable;
 
 export const brokerSettings: Settings<typeof brokerTable> = {
@@ -72,9 +91,9 @@ export const brokerSettings: Settings<typeof brokerTable> = {
     'log.retention.hours': 'of-topic',
     'log.retention.ms': 'of-topic',
     'log.segment.bytes': 'of-topic',
-    'min.insync.replicas': 'one-follower',
+    'min.insync.replicas': 'of-topic',
     'offset.metadata.max.bytes': 'default-only',
-    'transaction.state.log.replication.factor': 'transactions',
+    'transaction.state.log.replication.factor': 'no-influence',
   },
 };
 export type BrokerConfig = ResolvedConfig<typeof brokerTable>;

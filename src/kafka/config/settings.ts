@@ -3,7 +3,12 @@ import { KafkaRefusal } from '../errors.js';
 
 /** The type, default and allowed values of a setting. Durations are whole milliseconds, as in Kafka. */
 export type Setting =
-  | { readonly type: 'duration-ms' | 'int'; readonly default: number; readonly min: number; readonly max: number }
+  | {
+      readonly type: 'duration-ms' | 'int' | 'ratio';
+      readonly default: number;
+      readonly min: number;
+      readonly max: number;
+    }
   | { readonly type: 'bool'; readonly default: boolean }
   | {
       readonly type: 'enum';
@@ -64,6 +69,8 @@ function isValidValue(setting: Setting, value: unknown): boolean {
       return value === null || typeof value === 'string';
     case 'enum':
       return typeof value === 'string' && setting.values.includes(value);
+    case 'ratio':
+      return typeof value === 'number' && value >= setting.min && value <= setting.max;
     case 'int':
     case 'duration-ms':
       return Number.isSafeInteger(value) && Number(value) >= setting.min && Number(value) <= setting.max;

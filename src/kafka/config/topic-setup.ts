@@ -173,6 +173,12 @@ function setupOf(given: ReadonlyMap<string, string>): TopicSetup {
       'message.timestamp.type':
         given.get('message.timestamp.type') === 'LogAppendTime' ? 'LogAppendTime' : 'CreateTime',
       'message.timestamp.after.max.ms': numberOf(given, 'message.timestamp.after.max.ms'),
+      'delete.retention.ms': numberOf(given, 'delete.retention.ms'),
+      'min.cleanable.dirty.ratio': numberOf(given, 'min.cleanable.dirty.ratio'),
+      'min.compaction.lag.ms': numberOf(given, 'min.compaction.lag.ms'),
+      'max.compaction.lag.ms': Math.min(numberOf(given, 'max.compaction.lag.ms'), Number.MAX_SAFE_INTEGER),
+      'min.insync.replicas': numberOf(given, 'min.insync.replicas'),
+      'unclean.leader.election.enable': textOf(given, 'unclean.leader.election.enable').toLowerCase() === 'true',
     },
     maxBatchBytes: numberOf(given, 'max.message.bytes'),
     maxRecordAge: numberOf(given, 'message.timestamp.before.max.ms'),

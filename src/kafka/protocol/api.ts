@@ -23,14 +23,27 @@ import type { OffsetFetchReply, OffsetFetchRequest } from './offset-fetch.js';
 import type { OffsetForLeaderEpochReply, OffsetForLeaderEpochRequest } from './offset-for-leader-epoch.js';
 import type { ProduceReply, ProduceRequest } from './produce.js';
 import type { SyncGroupReply, SyncGroupRequest } from './sync-group.js';
+import type {
+  AddOffsetsToTxnReply,
+  AddOffsetsToTxnRequest,
+  AddPartitionsToTxnReply,
+  AddPartitionsToTxnRequest,
+  EndTxnReply,
+  EndTxnRequest,
+  TxnOffsetCommitReply,
+  TxnOffsetCommitRequest,
+} from './transactions.js';
 
 interface Messages {
+  AddOffsetsToTxn: [AddOffsetsToTxnRequest, AddOffsetsToTxnReply];
+  AddPartitionsToTxn: [AddPartitionsToTxnRequest, AddPartitionsToTxnReply];
   CreatePartitions: [CreatePartitionsRequest, CreatePartitionsReply];
   CreateTopics: [CreateTopicsRequest, CreateTopicsReply];
   DeleteRecords: [DeleteRecordsRequest, DeleteRecordsReply];
   DeleteTopics: [DeleteTopicsRequest, DeleteTopicsReply];
   DescribeConfigs: [DescribeConfigsRequest, DescribeConfigsReply];
   DescribeGroups: [DescribeGroupsRequest, DescribeGroupsReply];
+  EndTxn: [EndTxnRequest, EndTxnReply];
   Fetch: [FetchRequest, FetchReply];
   Heartbeat: [HeartbeatRequest, HeartbeatReply];
   ImpliedHeartbeats: [ImpliedHeartbeatsRequest, HeartbeatReply];
@@ -45,6 +58,7 @@ interface Messages {
   OffsetForLeaderEpoch: [OffsetForLeaderEpochRequest, OffsetForLeaderEpochReply];
   Produce: [ProduceRequest, ProduceReply];
   SyncGroup: [SyncGroupRequest, SyncGroupReply];
+  TxnOffsetCommit: [TxnOffsetCommitRequest, TxnOffsetCommitReply];
 }
 
 export type Api = keyof Messages;

@@ -1,6 +1,9 @@
 import type { ErrorCode } from '../errors.js';
 import type { RecordBatch } from './record-batch.js';
 
+/** `read_uncommitted` and `read_committed`, as requests number them. */
+export const isolationLevels = { read_uncommitted: 0, read_committed: 1 } as const;
+
 export interface FetchPartition {
   readonly partition: number;
   /** Checked unless absent or -1 (rule L12). */
@@ -15,10 +18,18 @@ export interface FetchRequest {
   readonly minBytes: number;
   /** The first batch of a reply may exceed this limit and `partitionMaxBytes`. */
   readonly maxBytes: number;
+  /** One of `isolationLevels`; absent for `read_uncommitted`. */
+  readonly isolationLevel?: number;
   readonly topics: readonly {
     readonly topic: string;
     readonly partitions: readonly FetchPartition[];
   }[];
+}
+
+/** The producer's batches from `firstOffset` up to its next abort marker are aborted. */
+export interface AbortedTransaction {
+  readonly producerId: number;
+  readonly firstOffset: number;
 }
 
 /** The offsets are -1 after an error. */
@@ -28,6 +39,8 @@ export interface FetchedPartition {
   readonly highWatermark: number;
   readonly lastStableOffset: number;
   readonly logStartOffset: number;
+  /** Only for `read_committed`. The broker sends aborted batches too, and the consumer drops them. */
+  readonly abortedTransactions?: readonly AbortedTransaction[];
   /** Whole batches, so the first may have records below `fetchOffset`. */
   readonly records: readonly RecordBatch[];
 }

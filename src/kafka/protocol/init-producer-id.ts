@@ -1,8 +1,10 @@
 import type { ErrorCode } from '../errors.js';
 
 export interface InitProducerIdRequest {
-  /** Null for a producer that is only idempotent. Transactions are not simulated. */
+  /** Null for a producer that is only idempotent. */
   readonly transactionalId: string | null;
+  /** The producer's `transaction.timeout.ms`; needed with a transactional id. */
+  readonly transactionTimeoutMs?: number;
   /** What the producer had so far; both are absent or -1 for a new one. */
   readonly producerId?: number;
   readonly producerEpoch?: number;

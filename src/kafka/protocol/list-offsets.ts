@@ -15,6 +15,8 @@ export const specialTimestamps = {
 } as const;
 
 export interface ListOffsetsRequest {
+  /** One of `isolationLevels`. For `read_committed` the log ends at the last stable offset. */
+  readonly isolationLevel?: number;
   readonly topics: ByTopic<{ readonly timestamp: number; readonly currentLeaderEpoch?: number }>;
 }
 

@@ -2,6 +2,8 @@ import type { ErrorCode } from '../errors.js';
 import type { RecordBatch } from './record-batch.js';
 
 export interface ProduceRequest {
+  /** Needed if a batch is transactional. */
+  readonly transactionalId?: string | null;
   /** 0, 1, or -1 for all replicas. With 0 the broker still responds, but the reply must not go over the network. */
   readonly acks: number;
   /** How long the broker may wait for the follower. */

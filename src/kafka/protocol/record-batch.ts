@@ -1,4 +1,5 @@
 import type { Instant } from '../../base/time.js';
+import type { TransactionOutcome } from './transactions.js';
 
 export interface BatchRecord {
   /** The record's offset minus the batch's `baseOffset`. */
@@ -24,6 +25,12 @@ export interface EncodedBatch {
   readRecords(): readonly BatchRecord[];
 }
 
+/** The control record that ends a producer's transaction in one partition. */
+export interface TransactionMarker {
+  readonly outcome: TransactionOutcome;
+  readonly timestamp: Instant;
+}
+
 /** A batch of message format v2. Compaction removes records from it but keeps `lastOffsetDelta`. */
 export interface RecordBatch extends BatchIdentity {
   /** The broker sets it. */
@@ -31,6 +38,9 @@ export interface RecordBatch extends BatchIdentity {
   readonly lastOffsetDelta: number;
   readonly timestampType: 'CreateTime' | 'LogAppendTime';
   readonly records: readonly BatchRecord[];
+  readonly isTransactional?: boolean;
+  /** A batch with a marker takes one offset and has no `records`. */
+  readonly marker?: TransactionMarker;
   /** The leader epoch in which the broker appended it; absent for 0. */
   readonly leaderEpoch?: number;
   /** The log keeps these bytes in place of `records`, which take many times the memory. */
@@ -44,6 +54,7 @@ export function lastOffsetOf({ baseOffset, lastOffsetDelta }: RecordBatch): numb
 /** -1 for a batch without records. */
 export function maxTimestampOf(batch: RecordBatch): Instant {
   if (batch instanceof LazyBatch) return batch.maxTimestamp;
+  if (batch.marker) return batch.marker.timestamp;
   const { records } = batch;
   return records.reduce((max, { timestamp }) => Math.max(max, timestamp), records[0]?.timestamp ?? -1);
 }
@@ -56,6 +67,7 @@ export class LazyBatch implements RecordBatch {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly baseSequence: number;
+  readonly isTransactional: boolean;
   readonly leaderEpoch: number;
   readonly maxTimestamp: Instant;
 
@@ -69,6 +81,7 @@ export class LazyBatch implements RecordBatch {
     this.producerId = batch.producerId;
     this.producerEpoch = batch.producerEpoch;
     this.baseSequence = batch.baseSequence;
+    this.isTransactional = batch.isTransactional ?? false;
     this.leaderEpoch = batch.leaderEpoch ?? 0;
     this.maxTimestamp = maxTimestampOf(batch);
   }

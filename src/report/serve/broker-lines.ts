@@ -54,6 +54,17 @@ export function tellBrokerEvent(event: BrokerEvent, names: MemberNames, words: S
       const tone = event.cause === 'left' ? 'plain' : 'warning';
       return one('-', tone, () => facts.removed(name, nameText(event.group), event.cause));
     }
+    case 'producer-initialized':
+    case 'transaction-began':
+    case 'transaction-ended':
+    case 'marker-appended':
+    case 'stable-offset-moved':
+    case 'offset-sent':
+    case 'transactional-id-expired':
+    case 'log-compacted':
+    case 'node-changed':
+    case 'replicas-changed':
+      return null;
     case 'group-changed':
       return event.state === 'Stable' ? one('·', 'plain', () => groupText(event, names, words)) : null;
   }

@@ -64,6 +64,9 @@ function reportInvalidValue({ value, span }: Located<string>, setting: Setting, 
     case 'text':
       reader.wrongValue(span, 'text', value);
       break;
+    case 'ratio':
+      reader.wrongValue(span, { is: 'words', words: ['0', '0.01', '0.5', '1'] }, value);
+      break;
     case 'int':
     case 'duration-ms': {
       const is = setting.type === 'int' ? 'whole' : 'whole-or-duration';
@@ -90,6 +93,8 @@ function parseSetting(name: string, setting: Setting, text: string): string | nu
   switch (setting.type) {
     case 'bool':
       return text === 'true' ? true : text === 'false' ? false : text;
+    case 'ratio':
+      return /^\d(?:\.\d{1,15})?$/.test(text) ? Number(text) : text;
     case 'int':
     case 'duration-ms': {
       if (/^-?\d{1,15}$/.test(text)) return Number(text);

@@ -1,0 +1,61 @@
+// The requests of a transactional producer, apart from InitProducerId and Produce.
+//
+// There are two protocols, and the version of each request chooses one. In the older, the producer announces every
+// partition and group before it writes there. In transaction version 2 (KIP-890), Produce and TxnOffsetCommit do that
+// themselves, and every EndTxn raises the epoch.
+
+import type { ErrorCode } from '../errors.js';
+import type { ByTopic } from './by-topic.js';
+import type { MemberIdentity } from './heartbeat.js';
+import type { OffsetCommitRequest } from './offset-commit.js';
+
+const firstVersionsOfV2 = { Produce: 12, TxnOffsetCommit: 5, EndTxn: 5 } as const;
+
+export function usesTransactionV2(request: { api: keyof typeof firstVersionsOfV2; apiVersion?: number }): boolean {
+  return request.apiVersion === undefined || request.apiVersion >= firstVersionsOfV2[request.api];
+}
+
+export type TransactionOutcome = 'commit' | 'abort';
+
+export interface TransactionalProducer {
+  readonly transactionalId: string;
+  readonly producerId: number;
+  readonly producerEpoch: number;
+}
+
+export interface AddPartitionsToTxnRequest extends TransactionalProducer {
+  readonly topics: readonly { readonly name: string; readonly partitions: readonly number[] }[];
+}
+
+export interface AddPartitionsToTxnReply {
+  readonly topics: ByTopic<{ readonly errorCode: ErrorCode }>;
+}
+
+export interface AddOffsetsToTxnRequest extends TransactionalProducer {
+  readonly groupId: string;
+}
+
+export interface AddOffsetsToTxnReply {
+  readonly errorCode: ErrorCode;
+}
+
+/** With `noMember` as its identity, the group does not check the sender. */
+export interface TxnOffsetCommitRequest extends TransactionalProducer, MemberIdentity {
+  readonly groupId: string;
+  readonly topics: OffsetCommitRequest['topics'];
+}
+
+export interface TxnOffsetCommitReply {
+  readonly topics: ByTopic<{ readonly errorCode: ErrorCode }>;
+}
+
+export interface EndTxnRequest extends TransactionalProducer {
+  readonly committed: boolean;
+}
+
+/** In transaction version 2 the producer goes on with this id and epoch. Both are -1 after an error. */
+export interface EndTxnReply {
+  readonly errorCode: ErrorCode;
+  readonly producerId: number;
+  readonly producerEpoch: number;
+}
