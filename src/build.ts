@@ -1,11 +1,13 @@
-// Runs after `tsc` and completes `dist`: the lesson index, the JSON Schemas, the page and the PostgreSQL archive.
+// Runs after `tsc` and completes `dist`: the lesson index, the course, the JSON Schemas, the page and the PostgreSQL archive.
 
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { Bug } from './base/assert.js';
 import { writeBundles } from './build/bundles.js';
 import { catalogueEntry } from './course/catalogue-entry.js';
-import type { CatalogueEntry } from './course/lesson-list.js';
+import type { CatalogueEntry, Course } from './course/course.js';
+import { loadCourse } from './course/load.js';
+import { courseSchema } from './course/schema.js';
 import { traceSchema } from './document/document-schema.js';
 import { archiveMetadataPath, archivePath, createArchive } from './postgres/pglite/archive.js';
 import { renderDiagnostics } from './report/errors/diagnostics.js';
@@ -16,7 +18,10 @@ import { serviceSchema } from './service/schema.js';
 const root = new URL('../', import.meta.url);
 
 removeUnusedOutput();
-writeJson('scenarios.json', indexLessons());
+const lessons = indexLessons();
+writeJson('scenarios.json', lessons);
+writeJson('course.json', readCourse(lessons));
+writeJson('course.schema.json', courseSchema());
 writeJson('scenario.schema.json', scenarioSchema());
 writeJson('service.schema.json', serviceSchema());
 writeJson('trace.schema.json', traceSchema);
@@ -57,6 +62,13 @@ function indexLessons(): CatalogueEntry[] {
       if (`${loaded.scenario.id}.yaml` !== file) throw new Bug(`scenarios/${file} has the id ${loaded.scenario.id}`);
       return catalogueEntry(loaded.scenario);
     });
+}
+
+function readCourse(bundled: readonly CatalogueEntry[]): Course {
+  const text = readFileSync(new URL('course.yaml', root), 'utf8');
+  const loaded = loadCourse(text, { bundled, load: () => 'not-available', exists: () => false });
+  if (loaded.kind === 'course') return loaded.course;
+  throw new Bug(`\n${renderDiagnostics('course.yaml', text, loaded.diagnostics, 'en')}`);
 }
 
 function writeJson(name: string, value: unknown): void {

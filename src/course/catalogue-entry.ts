@@ -1,6 +1,6 @@
 import { programs } from '../programs/registry.js';
 import type { Scenario } from '../scenario/scenario.js';
-import type { CatalogueEntry } from './lesson-list.js';
+import type { CatalogueEntry } from './course.js';
 
 /** Creates a lesson's entry for the index that the build writes. */
 export function catalogueEntry({ id, title, teaches, processes }: Scenario): CatalogueEntry {

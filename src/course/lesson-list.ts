@@ -1,25 +1,16 @@
-import type { Language, LocalText } from '../model/text.js';
+import type { Language } from '../model/text.js';
 import { paragraph } from '../text/layout.js';
 import { type ColourLevel, paintFor } from '../text/paint.js';
-import { chaptersOf } from './lesson-order.js';
-
-/** A lesson in the index that the build writes, so that `list` need not parse YAML. */
-export interface CatalogueEntry {
-  readonly id: string;
-  readonly title: LocalText;
-  readonly teaches: LocalText;
-  /** Every value of `--variant` for this lesson. The variants that it runs by default come first. */
-  readonly variants: readonly string[];
-}
+import type { Course } from './course.js';
 
 /** The lessons in course order, as JSON. */
-export function renderCatalogueJson(entries: readonly CatalogueEntry[], language: Language): string {
-  const list = chaptersOf(entries).flatMap((chapter) =>
-    chapter.entries.map(({ id, title, teaches, variants }) => ({
+export function renderCatalogueJson({ chapters }: Course, language: Language): string {
+  const list = chapters.flatMap((chapter) =>
+    chapter.lessons.map(({ id, title, teaches, variants }) => ({
       id,
       title: title[language],
       teaches: teaches[language],
-      theme: chapter.theme.id,
+      theme: chapter.id,
       variants,
     })),
   );
@@ -28,15 +19,15 @@ export function renderCatalogueJson(entries: readonly CatalogueEntry[], language
 
 /** The output of `list`: the lessons by theme, and what each one teaches. */
 export function renderCatalogue(
-  entries: readonly CatalogueEntry[],
+  { chapters }: Course,
   language: Language,
   { columns, color }: { readonly columns: number; readonly color: ColourLevel },
 ): string {
   const { heading } = paintFor(color);
-  const lines = chaptersOf(entries).flatMap((chapter, number) => [
+  const lines = chapters.flatMap((chapter, number) => [
     ...(number > 0 ? [''] : []),
-    ...paragraph(`${number + 1}. ${chapter.theme.title[language]}`, 0, columns).map(heading),
-    ...chapter.entries.flatMap(({ id, title, teaches }) => [
+    ...paragraph(`${number + 1}. ${chapter.title[language]}`, 0, columns).map(heading),
+    ...chapter.lessons.flatMap(({ id, title, teaches }) => [
       '',
       ...paragraph(`${id} · ${title[language]}`, 3, columns),
       ...paragraph(teaches[language], 5, columns),

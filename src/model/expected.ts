@@ -138,5 +138,7 @@ export const NAME_KINDS = [
   'server-view',
   'setting',
   'slot',
+  'lesson',
+  'chapter',
 ] as const;
 export type NameKind = (typeof NAME_KINDS)[number];

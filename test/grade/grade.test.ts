@@ -1,13 +1,12 @@
 import { afterAll, expect, it } from 'vitest';
 import { readScenario } from '../../src/app/scenario-files.js';
 import { present } from '../../src/base/assert.js';
-import { course } from '../../src/course/lesson-order.js';
 import { faultOf } from '../../src/explore/free-run/move.js';
 import { type GradeOptions, gradeLesson } from '../../src/grade/grade.js';
 import { gradedLessons, trials } from '../../src/grade/lessons.js';
 import { toLessonResult } from '../../src/report/grade/lesson-result.js';
 import { playScenario } from '../../src/suite/play.js';
-import { bundledScenarios } from '../support/bundled.js';
+import { bundledScenarios, courseIds } from '../support/bundled.js';
 import { type FakeHandler, fakeProgram } from '../support/fake-program.js';
 import { scenarioOf } from '../support/play.js';
 import { openServer } from '../support/server.js';
@@ -27,9 +26,7 @@ const grade = (handler: FakeHandler, id: string, options?: GradeOptions) =>
 
 it('grades every lesson whose only program is history', () => {
   const programsOf = (id: string) => [...new Set(lessonOf(id).processes.map(({ program }) => program))].join();
-  expect(gradedLessons).toEqual(
-    course.flatMap(({ scenarios }) => scenarios).filter((id) => programsOf(id) === 'history'),
-  );
+  expect(gradedLessons).toEqual(courseIds().filter((id) => programsOf(id) === 'history'));
 });
 
 it.each([

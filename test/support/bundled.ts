@@ -1,4 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { lessonsOf } from '../../src/course/course.js';
+import { bundledCourse } from '../../src/course/current-course.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
 import { scenarioOf } from './play.js';
 
@@ -14,6 +16,11 @@ export function bundledIds(): string[] {
     .filter((file) => file.endsWith('.yaml'))
     .map((file) => file.replace('.yaml', ''))
     .sort();
+}
+
+/** The ids in the order of the course. */
+export function courseIds(): string[] {
+  return lessonsOf(bundledCourse()).map(({ id }) => id);
 }
 
 const scenarios = new Map<string, Scenario>();

@@ -1,4 +1,4 @@
-import { catalogue } from '../../app/catalogue.js';
+import { bundledCourse } from '../../course/current-course.js';
 import { renderCatalogue, renderCatalogueJson } from '../../course/lesson-list.js';
 import { standardOutput } from '../output.js';
 import { displayOf, languageOf } from '../terminal/terminal.js';
@@ -12,9 +12,9 @@ export interface ListFlags {
 export async function list(flags: ListFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   const display = displayOf(process.stdout, process.env, false);
-  const entries = catalogue();
+  const course = bundledCourse();
   const output = standardOutput(process.stdout);
-  output.write(flags.format === 'json' ? renderCatalogueJson(entries, lang) : renderCatalogue(entries, lang, display));
+  output.write(flags.format === 'json' ? renderCatalogueJson(course, lang) : renderCatalogue(course, lang, display));
   await output.finish();
   return 0;
 }

@@ -1,8 +1,7 @@
 import { spawn } from 'node:child_process';
-import { catalogue } from '../../app/catalogue.js';
 import { setLanguage, words } from '../../app/words.js';
-import type { CatalogueEntry } from '../../course/lesson-list.js';
-import { course } from '../../course/lesson-order.js';
+import { type CatalogueEntry, lessonsOf } from '../../course/course.js';
+import { bundledCourse } from '../../course/current-course.js';
 import type { Language } from '../../model/text.js';
 import { exitCodes } from '../exit-codes.js';
 import { ignoreCtrlCDuring } from '../interrupt.js';
@@ -46,10 +45,7 @@ class Menu {
     private lang: Language,
     readonly plain: boolean,
   ) {
-    const all = catalogue();
-    this.#lessons = course.flatMap(({ scenarios }) =>
-      scenarios.flatMap((id) => all.find((entry) => entry.id === id) ?? []),
-    );
+    this.#lessons = lessonsOf(bundledCourse());
   }
 
   /** Shows the main menu and runs the chosen action. Returns false if the user quits. */

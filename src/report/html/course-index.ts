@@ -1,14 +1,8 @@
-import type { CatalogueEntry } from '../../course/lesson-list.js';
-import type { Chapter } from '../../course/lesson-order.js';
+import type { Chapter, Course } from '../../course/course.js';
 import { LANGUAGES, type Language, type LocalText, toOneLine } from '../../model/text.js';
 import { escapeHtml, htmlDocument, type PageCode } from './markup.js';
 
 const labels = {
-  title: { en: 'How messaging fails', ru: 'Как ломается обмен сообщениями' },
-  about: {
-    en: 'A reply is lost, a consumer crashes, an event arrives twice. Each lesson shows one failure step by step, recorded on real PostgreSQL and a simulated Kafka.',
-    ru: 'Теряется ответ, падает консьюмер, событие приходит дважды. В каждом уроке по шагам разобран один сбой, записанный на настоящем PostgreSQL и симуляторе Kafka.',
-  },
   start: { en: 'Start the first lesson', ru: 'Начать с первого урока' },
   lab: {
     en: 'Every lesson is a laboratory: PostgreSQL runs in your browser tab, with nothing to install.',
@@ -30,21 +24,17 @@ export function lessonAddress(id: string): string {
 }
 
 /** The course's table of contents. It holds both languages, and `src/page/course` shows one of them. */
-export function renderCourseIndex(
-  chapters: readonly Chapter<CatalogueEntry>[],
-  lang: Language,
-  code: PageCode,
-): string {
+export function renderCourseIndex({ title, about, chapters }: Course, lang: Language, code: PageCode): string {
   const buttons = LANGUAGES.map(
     (each) => `<button type="button" lang="${each}" aria-pressed="${each === lang}">${labels.language[each]}</button>`,
   );
-  const links = chapters.map(({ theme }) => `<li><a href="#${theme.id}">${inBoth(theme.title)}</a></li>`);
-  const first = chapters[0]?.entries[0];
+  const links = chapters.map((chapter) => `<li><a href="#${chapter.id}">${inBoth(chapter.title)}</a></li>`);
+  const first = chapters[0]?.lessons[0];
   const body = `<header><b>inbox-sim</b>${buttons.join('')}</header>
 <main>
 <div class="intro">
-<h1>${inBoth(labels.title)}</h1>
-<p>${inBoth(labels.about)}</p>
+<h1>${inBoth(title)}</h1>
+${about ? `<p>${inBoth(about)}</p>` : ''}
 ${first ? `<a class="start" data-lesson href="${lessonAddress(first.id)}">${inBoth(labels.start)}</a>${invitation(first.id)}` : ''}
 </div>
 <nav aria-labelledby="chapters">
@@ -53,7 +43,7 @@ ${first ? `<a class="start" data-lesson href="${lessonAddress(first.id)}">${inBo
 </nav>
 <div>${chapters.map((chapter, index) => chapterSection(chapter, index + 1)).join('\n')}</div>
 </main>`;
-  return htmlDocument({ lang, title: labels.title[lang], body, ...code });
+  return htmlDocument({ lang, title: title[lang], body, ...code });
 }
 
 function invitation(lesson: string): string {
@@ -63,16 +53,16 @@ function invitation(lesson: string): string {
   return `<div class="invitation"><p>${inBoth(labels.lab)}</p>${links.join('\n')}</div>`;
 }
 
-function chapterSection({ theme, entries }: Chapter<CatalogueEntry>, number: number): string {
-  const cards = entries.map(
+function chapterSection(chapter: Chapter, number: number): string {
+  const cards = chapter.lessons.map(
     ({ id, title, teaches }, index) => `<li>
 <h3><a data-lesson href="${lessonAddress(id)}">${inBoth(title)}</a></h3>
 <p>${inBoth(teaches)}</p>
 <small>${number}.${index + 1} · ${id}</small>
 </li>`,
   );
-  return `<section id="${theme.id}">
-<h2>${number}. ${inBoth(theme.title)}</h2>
+  return `<section id="${chapter.id}">
+<h2>${number}. ${inBoth(chapter.title)}</h2>
 <ol>${cards.join('\n')}</ol>
 </section>`;
 }

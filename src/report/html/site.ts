@@ -1,8 +1,7 @@
 // The files of a site. `inbox-sim site` writes them and `inbox-sim open` serves them.
 
 import { platform } from '#platform';
-import type { CatalogueEntry } from '../../course/lesson-list.js';
-import { chaptersOf } from '../../course/lesson-order.js';
+import { type Course, lessonsOf } from '../../course/course.js';
 import type { PageData } from '../../document/page-data.js';
 import type { Language } from '../../model/text.js';
 import { lessonAddress, renderCourseIndex } from './course-index.js';
@@ -36,19 +35,16 @@ export const indexAddress = 'index.html';
 
 /** The index and a page for each lesson. A lesson is played only when its page is asked for. */
 export function courseSite(
-  entries: readonly CatalogueEntry[],
+  contents: Course,
   { lang, assets, storesAllLessons }: CourseOptions,
   play: (lesson: string) => Promise<LabScenario>,
 ): Site {
   const [lab, index] = [laboratory(assets), sharedCode('course')];
-  const chapters = chaptersOf(entries);
-  const lessons = chapters
-    .flatMap((chapter) => chapter.entries)
-    .map(({ id, title }) => ({ id, title, address: lessonAddress(id) }));
+  const lessons = lessonsOf(contents).map(({ id, title }) => ({ id, title, address: lessonAddress(id) }));
   const course = { index: indexAddress, lessons };
   const site = new Map([...lab.files, ...index.files]);
   for (const { id, address } of lessons) site.set(address, async () => lab.render(await play(id), { lang, course }));
-  site.set(indexAddress, () => renderCourseIndex(chapters, lang, plainCode(index.code)));
+  site.set(indexAddress, () => renderCourseIndex(contents, lang, plainCode(index.code)));
   const pages = [indexAddress, ...lessons.map(({ address }) => address)];
   return site.set(serviceWorkerAddress, () =>
     serviceWorker({

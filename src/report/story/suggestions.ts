@@ -1,4 +1,5 @@
-import { course, twins } from '../../course/lesson-order.js';
+import { lessonsOf } from '../../course/course.js';
+import { bundledCourse } from '../../course/current-course.js';
 import { runningVariants } from '../../engine/participants/running-variants.js';
 import type { Run } from '../../engine/run.js';
 import { programOf } from '../../programs/registry.js';
@@ -85,9 +86,10 @@ function suggestComparison(
 }
 
 function suggestLessons(id: string, { words: { suggestions } }: Formatter): Suggestion[] {
-  const lessons = course.flatMap(({ scenarios }) => scenarios);
+  const course = bundledCourse();
+  const lessons = lessonsOf(course).map((lesson) => lesson.id);
   if (!lessons.includes(id)) return [];
-  const twin = twins.find((pair) => pair.includes(id))?.find((other) => other !== id);
+  const twin = course.twins.find((pair) => pair.includes(id))?.find((other) => other !== id);
   const next = lessons[lessons.indexOf(id) + 1];
   return [
     ...(twin ? [{ command: `run ${twin}`, why: suggestions.twin(twin === next) }] : []),

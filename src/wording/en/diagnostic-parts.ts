@@ -189,6 +189,8 @@ export const parts = {
     'server-view': 'server view',
     slot: 'replication slot for',
     setting: 'setting',
+    lesson: 'lesson',
+    chapter: 'chapter',
   } satisfies Record<NameKind, string>,
   /** These replace the parser's messages, which do not say how to fix the problem. */
   yaml: {

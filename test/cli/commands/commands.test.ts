@@ -3,8 +3,7 @@ import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, statSync, syml
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { course } from '../../../src/course/lesson-order.js';
-import { bundledText } from '../../support/bundled.js';
+import { bundledText, courseIds } from '../../support/bundled.js';
 import { bin, cli, ended, inFolder, program, shell } from '../../support/cli.js';
 import { smallWorld } from '../../support/play.js';
 import { slow } from '../../support/slow.js';
@@ -233,7 +232,7 @@ describe('list and show', () => {
       theme: string;
       variants: string[];
     }[];
-    expect(listed.map(({ id }) => id)).toEqual(course.flatMap(({ scenarios }) => scenarios));
+    expect(listed.map(({ id }) => id)).toEqual(courseIds());
     expect(listed.find(({ id }) => id === 'split-transaction-bug')).toEqual({
       id: 'split-transaction-bug',
       title: 'The marker is committed alone',

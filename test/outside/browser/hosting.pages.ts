@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
-import { course } from '../../../src/course/lesson-order.js';
+import { courseIds } from '../../support/bundled.js';
 import { cli } from '../../support/cli.js';
 import { axeFindings, phone, sidewaysScroll, useBrowser, wide } from './browser.js';
 import { serve, tempFolder, traceOf, writePage } from './files.js';
@@ -59,7 +59,7 @@ it('serves the site under a sub-path', async () => {
     expect.soft(await sidewaysScroll(page)).toBe(0);
   }
   const links = await page.locator('h3 a').evaluateAll((all) => all.map((link) => (link as HTMLAnchorElement).href));
-  expect(links).toHaveLength(course.flatMap(({ scenarios }) => scenarios).length);
+  expect(links).toHaveLength(courseIds().length);
   const player = new Player(page);
   await page.getByRole('link', { name: 'The reply to COMMIT is lost' }).click();
   await player.part('place').waitFor();

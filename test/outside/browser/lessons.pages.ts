@@ -1,12 +1,12 @@
 import { statSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { course } from '../../../src/course/lesson-order.js';
+import { courseIds } from '../../support/bundled.js';
 import { phone, useBrowser, wide } from './browser.js';
 import { traceOf, writePage } from './files.js';
 import { Player } from './player.js';
 
 const open = useBrowser();
-const lessons = process.env.INBOX_SIM_LESSONS?.split(',') ?? course.flatMap(({ scenarios }) => scenarios);
+const lessons = process.env.INBOX_SIM_LESSONS?.split(',') ?? courseIds();
 
 for (const [index, lesson] of lessons.entries()) {
   it(`${index + 1}/${lessons.length} ${lesson}`, async () => {

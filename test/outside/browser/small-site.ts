@@ -1,7 +1,8 @@
 import type { Page } from 'playwright-core';
-import { catalogue } from '../../../src/app/catalogue.js';
 import { labAssets } from '../../../src/cli/commands/pages/lab-assets.js';
 import { writeSite } from '../../../src/cli/commands/pages/site-folder.js';
+import { lessonsOf } from '../../../src/course/course.js';
+import { bundledCourse } from '../../../src/course/current-course.js';
 import type { Language } from '../../../src/model/text.js';
 import { courseSite } from '../../../src/report/html/site.js';
 import { courseFiles, traceOf } from './files.js';
@@ -10,8 +11,10 @@ import { courseFiles, traceOf } from './files.js';
 export async function writeSmallSite(folder: string, release = 1, lang: Language = 'en'): Promise<string> {
   const real = labAssets();
   const files = new Map([...real.files.keys()].map((name) => [name, courseFiles().get(real.folder + name)!]));
+  const course = bundledCourse();
+  const lessons = lessonsOf(course).filter(({ id }) => id === 'duplicate-900' || id === 'two-events-901');
   const site = courseSite(
-    catalogue().filter(({ id }) => id === 'duplicate-900' || id === 'two-events-901'),
+    { ...course, chapters: [{ id: 'twice', title: course.title, lessons }] },
     { lang, assets: { folder: `assets/lab-${release}/`, files }, storesAllLessons: true },
     async (lesson) => ({ traces: [await traceOf([lesson])], source: { lesson }, variants: [], asWritten: true }),
   );

@@ -23,6 +23,7 @@ export function labAssets(): LabAssets {
   const paths = [...bundles, ['data.tar.gz', packagePath(archive)] as const, ...pglitePaths()];
   const texts = [
     'dist/scenarios.json',
+    'dist/course.json',
     archive.replace(/tar$/, 'json'),
     ...catalogue().map(({ id }) => `scenarios/${id}.yaml`),
   ];

@@ -2,15 +2,15 @@ import { appendFileSync, chmodSync, readdirSync, readFileSync, writeFileSync } f
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { catalogue } from '../../../../src/app/catalogue.js';
 import { labAssets } from '../../../../src/cli/commands/pages/lab-assets.js';
 import { writeSite } from '../../../../src/cli/commands/pages/site-folder.js';
+import { bundledCourse } from '../../../../src/course/current-course.js';
 import { courseSite } from '../../../../src/report/html/site.js';
 import { cli, inFolder } from '../../../support/cli.js';
 
 test('the pages link to every file of the site and to nothing else', async () => {
   const assets = { folder: 'assets/lab-1/', files: new Map() };
-  const site = courseSite(catalogue(), { lang: 'ru', assets, storesAllLessons: true }, async (lesson) => ({
+  const site = courseSite(bundledCourse(), { lang: 'ru', assets, storesAllLessons: true }, async (lesson) => ({
     traces: [],
     source: { lesson },
     variants: [],

@@ -1,0 +1,49 @@
+import { list, localText, located, mapping, oneOrMore, optional, required } from '../scenario/yaml/collections.js';
+import { described, matching, type Read, type Rule } from '../scenario/yaml/rules.js';
+import { expected } from './texts.js';
+
+// The grammar checks only the shape of a course file. `link.ts` finds the lessons afterwards.
+
+const key = <T>(description: string, rule: Rule<T>) => optional(described(description, rule));
+const requiredKey = <T>(description: string, rule: Rule<T>) => required(described(description, rule));
+
+const id = matching(/^[a-z0-9][a-z0-9-]{0,63}$/, 'scenario-id');
+
+const chapter = mapping({
+  id: key(
+    'The name of the chapter in addresses and in the JSON of "list". The default is chapter-1, chapter-2 and so on.',
+    id,
+  ),
+  title: requiredKey('The heading of the chapter.', localText),
+  lessons: requiredKey(
+    'The lessons in reading order. Each is the id of a bundled lesson, or the path of a scenario from the folder of the course file.',
+    located(list(matching(/^.{1,500}$/, expected.lesson))),
+  ),
+});
+
+const task = mapping({
+  title: requiredKey('The heading of the task.', localText),
+  text: requiredKey('What the student should do, and when it is done.', localText),
+  commands: key(
+    'Commands for the student to type. They are only shown, and never run.',
+    oneOrMore(matching(/^.{1,500}$/, expected.command)),
+  ),
+});
+
+export const courseFile = mapping({
+  id: key(
+    'Names the course in stored progress and in files of results. The default is made from the title, so without an id a new title starts a new course.',
+    id,
+  ),
+  title: requiredKey('The name of the course.', localText),
+  about: key('A few sentences under the title in the contents.', localText),
+  chapters: requiredKey('The chapters in reading order.', located(list(chapter))),
+  twins: key(
+    'Pairs of ids of lessons that differ in one detail. The end of each suggests the other.',
+    list(located(list(id))),
+  ),
+  homework: key('Tasks that follow the last lesson.', located(list(task))),
+});
+
+export type ReadCourse = Read<typeof courseFile>;
+export type ReadChapter = Read<typeof chapter>;

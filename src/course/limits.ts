@@ -1,0 +1,6 @@
+/** The limits of a course file. The file itself has the size limit of a scenario. */
+export const courseLimits = {
+  /** Each command with `--course` loads all own lessons, and each page of a site lists all. */
+  lessons: 300,
+  homework: 20,
+} as const;
