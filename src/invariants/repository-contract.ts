@@ -31,8 +31,8 @@ const texts = {
       ru: `${process} сделал rollback после успешного commit.`,
     }),
     'contract-no-clean-up': ({ process, record, isOwn }) => ({
-      en: `${process} finished ${record} ${isOwn ? 'and left its transaction open' : 'without exactly one clean-up rollback'}.`,
-      ru: `${process} закончил с ${record}, ${isOwn ? 'не завершив транзакцию' : 'не вызвав ровно один rollback как cleanup'}.`,
+      en: `${process} finished ${record} ${isOwn ? 'and left its transaction open' : 'and did not roll back after a duplicate or an error'}.`,
+      ru: `${process} закончил обработку записи (${record})${isOwn ? ' и оставил транзакцию открытой' : ' и не вызвал rollback после дубля или ошибки'}.`,
     }),
     'contract-wrong-outcome': ({ process, record, outcome }) => ({
       en: `${process} returned ${outcome} for ${record}, which does not match what the database answered.`,

@@ -1,4 +1,5 @@
 import { limits } from '../base/limits.js';
+import { type PartitionPlace, type PlaceForm, partitionText, recordText } from '../model/place-text.js';
 import type { Language } from '../model/text.js';
 import { excerpt } from '../text/excerpt.js';
 import { hanging, packItems, paragraph } from '../text/layout.js';
@@ -78,6 +79,15 @@ export class Formatter {
       ...grid(cut, indent, this.columns),
       ...this.item(this.words.furtherColumns(all - count), indent + 2).map(this.paint.quiet),
     ];
+  }
+
+  partition(place: PartitionPlace, form: PlaceForm = 'inside'): string {
+    return partitionText(place, this.language, form);
+  }
+
+  /** A record by its event, or by its place if it has no event id. */
+  record(record: PartitionPlace & { readonly offset: number; readonly event?: string | null }): string {
+    return record.event ?? recordText(record, this.language);
   }
 
   truncate(text: string): string {

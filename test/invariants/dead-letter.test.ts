@@ -148,7 +148,7 @@ test('data invariants do not wait for a parked event, and still count the others
 
 test('the report, the snapshot and the JSON trace name the parked record', async () => {
   const text = billing('no-lost-event', [park, commit]);
-  expect((await commandOn('run', text)).out).toContain('Group billing has parked bad as record 0 of dlq-0.');
+  expect((await commandOn('run', text)).out).toContain('Group billing has parked bad as record 0 of dlq partition 0.');
   expect((await commandOn('show', text)).out).toContain('auto.offset.reset=earliest, dead-letter dlq');
   const [scenario, runs] = [scenarioOf(text), [await play(server, text)]];
   expect(renderSnapshot(caseOf(scenario, null), runs)).toContain(

@@ -85,7 +85,7 @@ test('an unknown outcome leaves the offset where it is', async () => {
   const lines = await printed(`  - C1: INSERT INTO biz VALUES ('e1')
     concludes: unknown`);
   expect(lines.join('\n')).toContain(
-    '   C1 returns unknown\n   no confirmed COMMIT, so the offset stays and the record can come again',
+    '   C1 returns unknown\n   no confirmed success, so the offset stays and the record can come again',
   );
 });
 

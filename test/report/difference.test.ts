@@ -64,8 +64,8 @@ describe('a difference', () => {
   });
 
   test.each([
-    ['offset of g in t-0', 'offset группы g в t-0'],
-    ['lag of g in t-0', 'lag группы g в t-0'],
+    ['offset of g in t-0', 'offset группы g в партиции 0 топика t'],
+    ['lag of g in t-0', 'lag группы g в партиции 0 топика t'],
     ['members of g', 'участники группы g'],
   ])('names %s in Russian', (subject, russian) => {
     const event = { kind: 'expectation', line: 7, subject, expected: ['1'], found: ['2'], met: false } as const;

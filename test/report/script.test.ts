@@ -48,7 +48,7 @@ test('everything that the scenario says is there', () => {
       'client: no-reply',
       'constraint: orders_pkey',
     ],
-    ...['ledger: [[mail, e1]]', 'lag of g in t-0: 1', 'assignment of g: {p: [0, 1]}', 'violates, no-inbox:'],
+    ...['ledger: [[mail, e1]]', 'lag of g in t partition 0: 1', 'assignment of g: {p: [0, 1]}', 'violates, no-inbox:'],
     ...['headers [trace: abc]', 'timestamp 2026-10-03T08:00:00Z', 'no value (a tombstone)', 'without p'],
   ];
   expect(parts.filter((part) => !shown.includes(part))).toEqual([]);

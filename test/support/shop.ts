@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { evidenceSentences } from '../../src/invariants/registry.js';
 import type { DatabaseServer } from '../../src/postgres/database.js';
-import { wordings } from '../../src/wording/wordings.js';
 import { cli, type Ended, inFolder } from './cli.js';
 import { play } from './play.js';
 
@@ -35,7 +35,9 @@ export async function verdictTexts(server: DatabaseServer, text: string): Promis
   const { invariants } = await play(server, text);
   return invariants.flatMap(({ verdict, evidence, reason }) => [
     verdict,
-    ...(reason ? [reason] : evidence).map(({ code, args, shownArgs }) => wordings.en.evidence[code](args, shownArgs)),
+    ...(reason ? [reason] : evidence).map(({ code, args, shownArgs }) =>
+      evidenceSentences('en')[code](args, shownArgs),
+    ),
   ]);
 }
 

@@ -1,8 +1,27 @@
+import { exitCodes } from '../exit-codes.js';
+
 /** The user left a prompt or the pager. Ctrl-C gives exit code 130; Ctrl-D at a prompt is a normal exit, with 0. */
 export class PromptCancelled extends Error {
   override readonly name = 'PromptCancelled';
 
   constructor(readonly exitCode: number) {
     super('prompt cancelled');
+  }
+}
+
+/** The user pressed Esc or `q`. It ends the command like Ctrl-D, unless {@link unlessLeft} catches it. */
+export class PromptLeft extends PromptCancelled {
+  constructor() {
+    super(exitCodes.success);
+  }
+}
+
+/** Resolves to null if the user leaves the prompt, so that the caller can go back to the menu before it. */
+export async function unlessLeft<T>(answer: Promise<T>): Promise<T | null> {
+  try {
+    return await answer;
+  } catch (error) {
+    if (error instanceof PromptLeft) return null;
+    throw error;
   }
 }

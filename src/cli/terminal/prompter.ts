@@ -1,8 +1,12 @@
+import { createInterface, emitKeypressEvents, type Key } from 'node:readline';
+import { PassThrough } from 'node:stream';
 import { input, select } from '@inquirer/prompts';
 import { words } from '../../app/words.js';
+import { paintFor } from '../../text/paint.js';
 import { exitCodes } from '../exit-codes.js';
 import { LineInput } from './line-input.js';
-import { PromptCancelled } from './prompt-cancelled.js';
+import { PromptCancelled, PromptLeft } from './prompt-cancelled.js';
+import { displayOf } from './terminal.js';
 
 export interface Choice<T> {
   readonly value: T;
@@ -13,7 +17,10 @@ export interface Choice<T> {
   readonly disabled?: string | false;
 }
 
-/** Asks the user for input on a terminal. Both methods may throw {@link PromptCancelled}. */
+/**
+ * Asks the user for input on a terminal. Both methods may throw {@link PromptCancelled}, and throw {@link PromptLeft} on
+ * Esc or `q`. A word may start with `q`, so in a line of text it counts only alone and with Enter.
+ */
 export interface Prompter {
   choose<T>(message: string, choices: readonly Choice<T>[], defaultValue?: T | null): Promise<T>;
   /** Reads a line. Asks again as long as `findProblem` returns an error message. */
@@ -26,6 +33,13 @@ export function createPrompter(plain: boolean): Prompter {
 }
 
 const menuLines = 12;
+/** Arrow keys start with Esc too. Node's default wait for the rest, half a second, feels like a hang. */
+const escapeMilliseconds = 100;
+
+/** `й` is the same key in the Russian layout. A terminal in line mode passes Esc on as a character. */
+function asksToLeave(text: string): boolean {
+  return ['q', 'й', '\u001b'].includes(text.trim().toLowerCase());
+}
 
 const menuPrompter: Prompter = {
   choose: <T>(message: string, all: readonly Choice<T>[], defaultValue?: T | null) => {
@@ -34,29 +48,51 @@ const menuPrompter: Prompter = {
     const theme = { style: { keysHelpTip: () => keys }, i18n: { disabledError: unavailable } };
     const preselected = defaultValue == null ? {} : { default: defaultValue as NoInfer<T> };
     const config = { message, choices, theme, pageSize: menuLines, loop: false, ...preselected };
-    return runPrompt((context) => select<T>(config, context));
+    return runPrompt((context) => select<T>(config, context), asksToLeave);
   },
-  input: (message, defaultText, findProblem = () => null) => {
-    const validate = (text: string) => findProblem(text) ?? true;
-    return runPrompt((context) =>
-      input({ message, validate, ...(defaultText ? { default: defaultText } : {}) }, context),
+  input: async (message, defaultText, findProblem = () => null) => {
+    const validate = (text: string) => asksToLeave(text) || (findProblem(text) ?? true);
+    const { heading, quiet } = paintFor(displayOf(process.stdout, process.env, false).color);
+    const hint = quiet(`(${words().prompts.leaveText})`);
+    const style = { message: (text: string, status: string) => heading(text) + (status === 'done' ? '' : ` ${hint}`) };
+    const config = { message, validate, theme: { style }, ...(defaultText ? { default: defaultText } : {}) };
+    const text = await runPrompt(
+      (context) => input(config, context),
+      () => false,
     );
+    if (asksToLeave(text)) throw new PromptLeft();
+    return text;
   },
 };
 
-async function runPrompt<T>(ask: (context: { readonly signal: AbortSignal }) => Promise<T>): Promise<T> {
+async function runPrompt<T>(
+  ask: (context: { readonly signal: AbortSignal }) => Promise<T>,
+  isLeaveKey: (character: string) => boolean,
+): Promise<T> {
+  const { stdin } = process;
   // After Ctrl-D the prompt never settles, so the event loop would drain and the process would exit silently.
   const closed = new AbortController();
   const close = () => closed.abort();
   process.once('beforeExit', close);
+  const context = { signal: closed.signal, clearPromptOnDone: false };
+  const onKeypress = (character: string | undefined, { name }: Key) => {
+    if (name !== 'escape' && !isLeaveKey(character ?? '')) return;
+    context.clearPromptOnDone = true;
+    closed.abort(new PromptLeft());
+  };
+  emitKeypressEvents(stdin, createInterface({ input: new PassThrough(), escapeCodeTimeout: escapeMilliseconds }));
   try {
-    return await ask({ signal: closed.signal });
+    const answer = ask(context);
+    stdin.on('keypress', onKeypress);
+    return await answer;
   } catch (error) {
+    if (closed.signal.reason instanceof PromptLeft) throw closed.signal.reason;
     if (error instanceof Error && error.name === 'ExitPromptError') throw new PromptCancelled(exitCodes.interrupted);
     if (error instanceof Error && error.name === 'AbortPromptError') throw new PromptCancelled(exitCodes.success);
     throw error;
   } finally {
     process.off('beforeExit', close);
+    stdin.off('keypress', onKeypress);
   }
 }
 
@@ -67,13 +103,13 @@ class LinePrompter implements Prompter {
     const enabled = choices.filter(({ disabled }) => !disabled);
     const listed = enabled.map(({ name }, index) => `${index + 1} ${name}`);
     const isNumber = (text: string) => /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= enabled.length;
-    const { number, unavailable } = words().prompts;
+    const { number, leaveMenu, unavailable } = words().prompts;
     const defaultIndex = Math.max(
       0,
       enabled.findIndex(({ value }) => value === defaultValue),
     );
-    const answer = await this.input(
-      [message, ...listed, number(enabled.length)].join('\n'),
+    const answer = await this.#read(
+      [message, ...listed, `q ${leaveMenu}`, number(enabled.length)].join('\n'),
       String(defaultIndex + 1),
       (text) => (isNumber(text) ? null : unavailable),
     );
@@ -82,16 +118,17 @@ class LinePrompter implements Prompter {
     return chosen.value;
   }
 
-  async input(
-    message: string,
-    defaultText = '',
-    findProblem: (text: string) => string | null = () => null,
-  ): Promise<string> {
+  input(message: string, defaultText = '', findProblem: (text: string) => string | null = () => null): Promise<string> {
+    return this.#read(`${message} (${words().prompts.leaveLine})`, defaultText, findProblem);
+  }
+
+  async #read(message: string, defaultText: string, findProblem: (text: string) => string | null): Promise<string> {
     this.#lines ??= new LineInput(process.stdin);
     for (;;) {
       process.stdout.write(`${message}${defaultText === '' ? '' : ` [${defaultText}]`}: `);
       const line = await this.#lines.next();
       if (line === null) throw new PromptCancelled(exitCodes.success);
+      if (asksToLeave(line)) throw new PromptLeft();
       const text = line.trim() || defaultText;
       const problem = findProblem(text);
       if (problem === null) return text;

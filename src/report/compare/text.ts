@@ -2,6 +2,7 @@ import { limits } from '../../base/limits.js';
 import { variantOf } from '../../engine/participants/variant.js';
 import type { Run } from '../../engine/run.js';
 import { ownVariantName } from '../../model/own-program.js';
+import { placeText } from '../../model/place-text.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ProcessSpec } from '../../scenario/setup.js';
 import { problemsOf } from '../../stored/problems/problems.js';
@@ -123,7 +124,9 @@ function endLines(
   const differing = end.filter(({ left, right }) => left?.text !== right?.text);
   const counts = differingStores(scenario, [runs.left, runs.right], format);
   const [left = [], right = []] = sides.map((side, at) => {
-    const rows = differing.flatMap(({ [side]: fact }) => (fact ? [`${fact.label} (${format.value(fact.text)})`] : []));
+    const rows = differing.flatMap(({ [side]: fact }) =>
+      fact ? [`${labelText(fact.label, format)} (${format.value(fact.text)})`] : [],
+    );
     const facts = counts.flat().length > 0 ? (counts[at] ?? []) : rows;
     return [...labelledList(words.finalState, facts, narrow), ...verdictLines(runs[side], narrow)];
   });
@@ -137,6 +140,11 @@ function endLines(
     ...notes.flatMap((text) => format.prose(text)),
     ...(left.length + right.length > 0 ? twoSides(variants, left, right, format) : []),
   ];
+}
+
+/** The label of a record or of a group's offset ends with a partition's name. */
+function labelText(label: string, { language }: Formatter): string {
+  return label.replace(/\S+$/, (name) => placeText(name, language, 'alone'));
 }
 
 /** A step or a fault that did not happen comes first: without it, invariants that hold prove little. */

@@ -34,7 +34,7 @@ export function stateTexts(
 ): string[] {
   return [
     ...tables.map(({ database, table, rows }) => `${database}.${table}: ${rowsText(rows)}`),
-    ...log.map(({ topic, partition, records }) => `log ${topic}-${partition}: ${recordsText(records)}`),
+    ...log.map(({ topic, partition, records }) => `log ${topic} partition ${partition}: ${recordsText(records)}`),
     ...offsets.map((expected) => partitionValueText(subjects.offset, expected)),
     ...lag.map((expected) => partitionValueText(subjects.lag, expected)),
     ...assignment.map(({ group, members }) => {

@@ -11,8 +11,10 @@ import { type GroupChanged, isRebalancing, memberName } from '../../trace/group-
 import { isOptionalOperation } from '../../trace/own-program.js';
 import type { TransactionChange } from '../../trace/session-history.js';
 import type { Wording } from '../../wording/wordings.js';
+import type { Formatter } from '../formatter.js';
 import type { Line, Moment, StepContext, Write } from './moment.js';
 import { outcomeMoment } from './outcome.js';
+import { partitionNote } from './reply.js';
 
 type OtherEvent = Exclude<TraceEvent, OperationDone | ClockAdvanced>;
 type Teller<Event> = (event: Event, context: StepContext) => Moment | null;
@@ -33,20 +35,27 @@ const tellers: { readonly [Event in OtherEvent as Event['kind']]: Teller<Event> 
     background(event, event.actor, 'sessionEnded', (words) =>
       words.sessionEnded(sessionName(event.actor, event.session), event.timeout),
     ),
-  'record-queued': (event) => background(event, event.actor, 'enqueue', (words) => words.queued(logOf(event))),
+  'record-queued': (event) =>
+    background(event, event.actor, 'enqueue', (words, format) => words.queued(format.partition(event))),
   'log-start-moved': (event) =>
-    background(event, brokerId, 'deleted', (words) =>
-      words.logStart(logOf(event), event.from, event.offset, event.cause),
+    background(event, brokerId, 'deleted', (words, format) =>
+      words.logStart(format.partition(event, 'alone'), event.from, event.offset, event.cause),
     ),
   'log-truncated': (event) =>
-    background(event, brokerId, 'truncated', (words) => words.truncated(logOf(event), event.offset)),
+    background(event, brokerId, 'truncated', (words, format) =>
+      words.truncated(format.partition(event, 'alone'), event.offset),
+    ),
   'offset-committed': (event) => {
     const { process, unasked, offset } = event;
     if (!unasked || process === null) return null;
-    return background(event, process, 'commit', (words) => words.committed(process, logOf(event), offset));
+    return background(event, process, 'commit', (words, format) =>
+      words.committed(process, format.partition(event), offset),
+    );
   },
   'offset-expired': (event) =>
-    background(event, brokerId, 'expired', (words) => words.expired(event.group, logOf(event), event.offset)),
+    background(event, brokerId, 'expired', (words, format) =>
+      words.expired(event.group, format.partition(event), event.offset),
+    ),
   'commit-refused': (event) =>
     background(event, event.process, 'commit', (words) =>
       words.commitRefused(event.process, event.code, event.exception),
@@ -62,19 +71,29 @@ const tellers: { readonly [Event in OtherEvent as Event['kind']]: Teller<Event> 
     ),
   'assignment-changed': (event) => {
     const { process, topic, partitions, cause } = event;
-    return background(event, brokerId, cause === 'discovered' ? 'add-partitions' : 'rebalance', (words) =>
+    return background(event, brokerId, cause === 'discovered' ? 'add-partitions' : 'rebalance', (words, format) =>
       cause === 'revoked' || cause === 'lost'
         ? words.partitionsReleased(process, cause)
-        : words.assigned(process, partitions.map((partition) => logOf({ topic, partition })).join(', ')),
+        : words.assigned(
+            process,
+            partitions.map((partition) => format.partition({ topic, partition }, 'alone')).join(', '),
+          ),
     );
   },
   'position-moved': (event, { world }) => {
     const { process, group, topic, partition, offset, cause } = event;
     // The position in a partition that has never had a record says nothing.
-    const texts: Write<string[]> = ({ wording }) =>
+    const texts: Write<string[]> = (format) =>
       world.partition(topic, partition).end === 0
         ? []
-        : [wording.step.position(logOf(event), offset, cause, world.groups.get(group)?.reset ?? '')];
+        : [
+            format.wording.step.position(
+              partitionNote(event, world, format),
+              offset,
+              cause,
+              world.groups.get(group)?.reset ?? '',
+            ),
+          ];
     return {
       kind: 'background',
       event,
@@ -160,9 +179,9 @@ function background(
   event: TraceEvent,
   actor: string,
   label: Label,
-  write: (words: Wording['background']) => string,
+  write: (words: Wording['background'], format: Formatter) => string,
 ): Moment {
-  const text: Write<string> = ({ wording }) => write(wording.background);
+  const text: Write<string> = (format) => write(format.wording.background, format);
   return { ...alone(event, actor, named(label), text), brief: (format) => [{ text: text(format), tone: 'quiet' }] };
 }
 
@@ -178,8 +197,4 @@ function failure(event: TraceEvent, tone: Line['tone'], texts: Write<string[]>):
 
 function named(label: Label): Write<string> {
   return ({ wording }) => wording.moments.labels[label];
-}
-
-function logOf({ topic, partition }: { readonly topic: string; readonly partition: number }): string {
-  return `${topic}-${partition}`;
 }

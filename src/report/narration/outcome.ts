@@ -1,4 +1,3 @@
-import { recordName } from '../../model/record.js';
 import type { RecordConcluded } from '../../trace/event.js';
 import { runsOwnProgram } from '../../trace/own-program.js';
 import { checkpointStatus } from '../../trace/step-facts.js';
@@ -34,7 +33,7 @@ export function outcomeMoment(event: RecordConcluded, { began, world, own, unit 
       const { moments } = format.wording;
       const returned = (!isActor && error(format)) || (reason && format.words.programError(reason));
       return [
-        moments.outcome[outcome](process, record.event ?? recordName(record)),
+        moments.outcome[outcome](process, format.record(record)),
         returned && moments.world.returnsError(returned),
       ];
     },
@@ -42,8 +41,10 @@ export function outcomeMoment(event: RecordConcluded, { began, world, own, unit 
     notes: ({ words, wording }) => {
       const status = checkpointStatus(event, operations, world);
       // A paused process may yet commit, and the offset of a rejected record depends on the send that follows.
-      if (status === 'stays' && began.subject.until !== 'commit-offset' && outcome !== 'rejected')
-        return [{ text: words.offsetStays(outcome === 'unknown'), tone: 'warning' }];
+      if (status === 'stays' && began.subject.until !== 'commit-offset' && outcome !== 'rejected') {
+        const hasSentCommit = operations.some(({ name, client }) => name === 'commit' && client !== 'not-sent');
+        return [{ text: outcome === 'unknown' ? words.comesAgain(hasSentCommit) : words.offsetStays, tone: 'warning' }];
+      }
       const isSkipped = outcome === 'unknown' && typeof status === 'object';
       return isSkipped ? [{ text: wording.checkpointPasses(status.past), tone: 'bad' }] : [];
     },

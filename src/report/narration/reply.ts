@@ -90,13 +90,14 @@ function sentRecordPosition(record: RecordRef, world: WorldState, format: Format
 export function partitionNote(
   { topic, partition }: Pick<RecordRef, 'topic' | 'partition'>,
   world: WorldState,
-  { words }: Formatter,
+  format: Formatter,
 ): string {
+  const { words } = format;
   const others = [...world.partitions.values()]
     .flat()
     .filter((log) => log.end > 0 && (log.topic !== topic || log.partition !== partition));
   if (others.length === 0) return '';
-  return ` ${others.some((log) => log.topic !== topic) ? words.inLog(`${topic}-${partition}`) : words.inPartition(partition)}`;
+  return ` ${others.some((log) => log.topic !== topic) ? words.inLog(format.partition({ topic, partition })) : words.inPartition(partition)}`;
 }
 
 function sqlReplyText({ name, subject }: OperationDone, { tag, columns, rows }: SqlResult, format: Formatter): string {

@@ -1,9 +1,11 @@
 import type { LocalText } from '../../model/text.js';
+import { Formatter } from '../formatter.js';
 import type { Write } from '../narration/moment.js';
 import { toSentence } from '../predict/answer.js';
-import { PictureFormatter } from './formatter.js';
 
-export const formats = { en: new PictureFormatter('en'), ru: new PictureFormatter('ru') };
+const options = { columns: 80, color: 0, tables: 'changed' } as const;
+
+export const formats = { en: new Formatter('en', options), ru: new Formatter('ru', options) };
 
 export function localText(write: Write<string>): LocalText {
   return { en: write(formats.en), ru: write(formats.ru) };

@@ -15,7 +15,6 @@ import { castOf } from './cast.js';
 import { applyEvent } from './changes.js';
 import { endOf } from './end.js';
 import { Evictions } from './evictions.js';
-import { spellPartitions } from './formatter.js';
 import { localText, sentence, sentences } from './local-text.js';
 import { OpenTransactions } from './open-transactions.js';
 import { StepMoments } from './step-moments.js';
@@ -29,11 +28,7 @@ export function pictureOf(report: Report, run: Run, sessions: SessionHistory): P
   const narrator = new Narrator(report.scenario, report.options.variant, sessions);
   const steps = stepsOf(run.trace).map((events) => {
     const step = narrator.narrate(events, state.world);
-    const heading = localText(({ wording, language }) => {
-      const text = stepHeading(step, wording, language);
-      const { afterPreposition } = wording.moments.partition;
-      return step.began.action === 'delete-records' ? spellPartitions(text, afterPreposition) : text;
-    });
+    const heading = localText(({ wording, language }) => stepHeading(step, wording, language));
     const all = new StepMoments(step, heading, state).build();
     const isIdle = isIdleDrain(step) && step.began.subject.count !== 0;
     return { index: step.began.step, heading, moments: isIdle ? [idleMoment(step, all)] : withAuthor(all, step.began) };

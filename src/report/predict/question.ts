@@ -1,9 +1,9 @@
 import type { Run } from '../../engine/run.js';
 import { OUTCOMES } from '../../model/names.js';
-import { recordName } from '../../model/record.js';
+import type { PartitionPlace } from '../../model/place-text.js';
 import { rowCountOf } from '../../model/sql.js';
 import { statementKindOf } from '../../programs/operations.js';
-import type { OperationDone, StepBegan, TraceEvent } from '../../trace/event.js';
+import type { OperationDone, RecordRef, StepBegan, TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { PartitionState } from '../../trace/partition-state.js';
 import { eventsOf, type StepEvents, stepsOf } from '../../trace/steps.js';
@@ -16,8 +16,10 @@ export interface Question {
   readonly step: number;
   readonly kind: QuestionKind;
   readonly actor: string;
-  /** An operation, an event, a table, or a group's partition. */
+  /** An operation, a table, a topic or a group. Empty for a question about a record. */
   readonly subject: string;
+  /** The record, or the group's partition. */
+  readonly place?: RecordRef | PartitionPlace;
   /** The possible answers: keys of the wording, or numbers. */
   readonly options: readonly string[];
   readonly right: string;
@@ -121,7 +123,7 @@ function inboxQuestion({ events }: StepEvents, operations: readonly OperationDon
   const [record] = events.flatMap(fetchedRecords);
   if (found?.result?.kind !== 'sql' || !record) return [];
   const right = found.result.rows.length > 0 ? 'true' : 'false';
-  return [{ kind: 'try-inbox', subject: record.event ?? recordName(record), options: ['true', 'false'], right }];
+  return [{ kind: 'try-inbox', subject: '', place: record, options: ['true', 'false'], right }];
 }
 
 /** Asks for a statement's row count. With uncommitted writes or an error, also asks whether it waits or fails. */
@@ -164,7 +166,8 @@ function outcomeQuestion({ began, events }: StepEvents, world: WorldState): Ques
   return [
     {
       kind: 'outcome',
-      subject: concluded.record.event ?? recordName(concluded.record),
+      subject: '',
+      place: concluded.record,
       options: OUTCOMES.filter((each) => each !== 'rejected' || world.groupOf(concluded.process)?.deadLetter),
       right: concluded.outcome,
     },
@@ -219,7 +222,13 @@ function offsetQuestion(step: StepEvents, { committed }: StateBefore, world: Wor
     ...numberOptions(committed ?? offset, offset, offset + 1, now ?? offset),
   ];
   return [
-    { kind: 'offset', subject: `${group} ${topic}-${partition}`, options, right: now === null ? 'none' : String(now) },
+    {
+      kind: 'offset',
+      subject: group,
+      place: { topic, partition },
+      options,
+      right: now === null ? 'none' : String(now),
+    },
   ];
 }
 

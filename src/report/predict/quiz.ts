@@ -6,7 +6,7 @@ import { stepText } from '../listing/step-text.js';
 import { statementLines } from '../story/step.js';
 import type { Story } from '../story/story.js';
 import { toSentence } from './answer.js';
-import { questionsOf } from './question.js';
+import { type Question, questionsOf } from './question.js';
 
 /** A possible answer. `code` selects it when answers come from a file or a pipe. */
 export interface Option {
@@ -67,19 +67,25 @@ function writtenQuestions({ trace }: Run, format: Formatter): QuizQuestion[] {
 function generatedQuestions({ scenario, format }: Story, runs: readonly Run[]): QuizQuestion[][] {
   const { next, ask, option, because } = format.wording.prediction;
   return questionsOf(runs).map((questions, index) =>
-    questions.map(({ step, kind, actor, subject, options, right }) => {
+    questions.map(({ step, kind, actor, subject, place, options, right }) => {
       const nextStep = runs[index]?.branch.steps[step - 1];
       return {
         step,
         // `concludes` would give the answer away.
         lead: nextStep ? format.item(next(stepText({ ...nextStep, concludes: null }, scenario.events))) : [],
-        text: ask[kind](actor, subject),
+        text: ask[kind](actor, place ? spelled(subject, place, format) : subject),
         options: options.map((code) => ({ code, words: option[`${kind} ${code}`] ?? code })),
         right,
         because: because[`${kind} ${right}`] ?? because[kind] ?? '',
       };
     }),
   );
+}
+
+function spelled(subject: string, place: NonNullable<Question['place']>, format: Formatter): string {
+  return 'offset' in place
+    ? format.record(place)
+    : `${format.words.ofGroup(subject)}, ${format.partition(place, 'alone')}`;
 }
 
 /** `given` is the code of the user's answer, or null if the user gave none. */

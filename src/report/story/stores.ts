@@ -23,6 +23,7 @@ import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { type Formatter, indent } from '../formatter.js';
 import { groupMoment } from '../narration/events.js';
+import { kafkaCounts, type StoreCount } from './store-counts.js';
 import { type NamedTable, namedTables } from './tables.js';
 
 const shownCounts = limits.report;
@@ -88,16 +89,17 @@ function rebalancingFacts({ memberships }: WorldState, { words }: Formatter): st
   return [...memberships.values()].filter(isRebalancing).map(({ group }) => words.rebalancing(group));
 }
 
-function kafkaFacts(world: WorldState, { words }: Formatter): string[] {
-  return [...world.partitions].flatMap(([topic, logs]) => {
-    const used = logs.filter(({ end }) => end > 0);
-    if (used.length === 0) return [words.logSize(topic, 0)];
-    const groups = [...world.groups.values()].filter((group) => group.topic === topic);
-    return used.flatMap(({ partition, records }) => [
-      words.logSize(used.length > 1 ? `${topic}-${partition}` : topic, records.length),
-      ...groups.map(({ name }) => words.groupAt(name, world.committed(name, topic, partition))),
-    ]);
-  });
+function kafkaFacts(world: WorldState, format: Formatter): string[] {
+  return kafkaCounts(world, format).map(({ text }) => text);
+}
+
+/** The status of `--step`: a line for the tables, and one for Kafka. */
+export function countLines(counts: readonly StoreCount[], format: Formatter): string[] {
+  const texts = (wanted: StoreCount['store']) => counts.flatMap(({ store, text }) => (store === wanted ? text : []));
+  return [
+    ...labelledList(format.words.tables, texts('tables'), format),
+    ...labelledList('Kafka', texts('kafka'), format),
+  ];
 }
 
 export function lagTexts({ replicas, commitCounts }: WorldState, { words }: Formatter): string[] {
@@ -227,7 +229,7 @@ function ledgerLines(world: WorldState, format: Formatter): string[] {
 
 function logLines(log: PartitionState, step: number, format: Formatter): string[] {
   return [
-    ...format.item(`${log.topic}-${log.partition}`),
+    ...format.item(format.partition(log, 'alone')),
     ...omittedNote(log.records.length - shownCounts.records, format.wording.rowsAbove, format),
     ...drawTable(headers.log, logRows(log, step, shownCounts.records), format),
   ];

@@ -62,10 +62,8 @@ function columnLines({ name, columns }: CheckedInvariant, format: Formatter): st
 
 export function evidenceTexts({ evidence, furtherEvidence }: CheckedInvariant, format: Formatter): string[] {
   const { wording } = format;
-  const texts = evidence.slice(0, shownCounts.evidence).map(({ code, step, ...piece }) => {
-    const args = piece.shownArgs ?? piece.args;
-    const record = args.record?.replace(/^(.*)@(\d+)$/, (_, log, offset) => format.words.record(log, offset)) ?? '';
-    const text = format.truncate(wording.evidence[code]({ ...args, record }));
+  const texts = evidence.slice(0, shownCounts.evidence).map(({ code, step, args, shownArgs }) => {
+    const text = format.truncate(wording.evidence[code](args, shownArgs));
     return step === 0 ? text : wording.step.ofStep(step, text);
   });
   const omitted = evidence.length - texts.length + furtherEvidence;

@@ -111,8 +111,11 @@ export const en = {
   sandbox,
   /** Hints shown with prompts. */
   prompts: {
-    keys: '↑ ↓ and Enter',
+    keys: '↑ ↓ and Enter · Esc or q leaves',
+    leaveText: 'Esc, or q and Enter, leaves',
+    leaveLine: 'q leaves',
     number: (max: number) => `A number from 1 to ${max}`,
+    leaveMenu: 'leave this menu',
     unavailable: 'That option is not available now.',
   },
 

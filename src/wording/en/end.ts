@@ -1,9 +1,10 @@
 import { notExercisedSentences } from '../../invariants/registry.js';
+import { placeText } from '../../model/place-text.js';
 
 /** Subjects of expectations that have no keyword in the scenario language. */
 export const subjects = {
-  offset: (group: string, partition: string) => `offset of ${group} in ${partition}`,
-  lag: (group: string, partition: string) => `lag of ${group} in ${partition}`,
+  offset: (group: string, partition: string) => `offset of ${group} in ${placeText(partition, 'en', 'inside')}`,
+  lag: (group: string, partition: string) => `lag of ${group} in ${placeText(partition, 'en', 'inside')}`,
   lsn: (database: string) => `LSN of ${database}`,
   members: (group: string) => `members of ${group}`,
   violatesFor: (variant: string) => `violates, ${variant}`,

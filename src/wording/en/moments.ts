@@ -31,10 +31,6 @@ export const moments = {
     drain: 'last check',
   },
   positionLabel: (offset: number) => `reads from ${offset}`,
-  partition: {
-    alone: (topic: string, partition: string) => `${topic} partition ${partition}`,
-    afterPreposition: (topic: string, partition: string) => `${topic} partition ${partition}`,
-  },
   /** `processes` is empty for a variant of the scenario's own definitions. */
   variant: (processes: readonly string[], name: string, isCorrect: boolean, summary: string) => {
     const version = `the “${name}” variant${isCorrect ? '' : ', which is wrong on purpose'}`;

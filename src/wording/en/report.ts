@@ -1,10 +1,11 @@
 import type { RunVerdict } from '../../engine/run.js';
-import { evidenceSentences } from '../../invariants/registry.js';
 import type { FaultKind } from '../../model/fault.js';
 import type { InvariantVerdict, Operation } from '../../model/names.js';
+import { placeText } from '../../model/place-text.js';
 import type { ProgramFailed } from '../../trace/program-event.js';
 import type { StepSkipped } from '../../trace/skip-event.js';
 import { programFailureText } from '../program-failure.js';
+import { spelledEvidence } from '../spelled-evidence.js';
 import { brokerFacts } from './broker.js';
 import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';
@@ -62,7 +63,7 @@ export const en = {
       `the server has ended the session of ${session}${timeout ? ` (${timeout})` : ''}; the client does not know yet`,
     brokerDown: 'the broker is down',
   },
-  ledger: 'effects outside the databases',
+  ledger: 'actions outside the databases',
 
   /** The reply to an operation, printed after its name. */
   reply: {
@@ -83,7 +84,7 @@ export const en = {
   notExpected: 'not expected',
   expectedViolationMissing: 'expected a violation, found none',
   atStep: (step: number) => (step === 0 ? '' : ` (step ${step})`),
-  evidence: evidenceSentences('en'),
+  evidence: spelledEvidence('en'),
 
   run: {
     'as-announced': 'The run ended as the scenario says.',
@@ -92,12 +93,14 @@ export const en = {
   } satisfies Record<RunVerdict, string>,
   unmetInRebalance: (group: string, expected: string, owners: string) =>
     `group ${group} is still rebalancing (expected ${expected}${owners && `; not yet revoked from ${owners}`}). Use "advance" to let it finish; each member must poll to rejoin.`,
-  unmetRows: (line: number, subject: string) => `line ${line}: ${subject} (- expected, + found):`,
+  unmetRows: (line: number, subject: string) =>
+    `line ${line}: ${placeText(subject, 'en', 'alone')} (- expected, + found):`,
   line: (line: number, what: string) => `line ${line}: ${what}`,
   subjects,
   /** `found` is an error code. */
   unexpectedError: (found: string) => `no error expected, found ${found}`,
-  unmet: (subject: string, expected: string, found: string) => `${subject}: expected ${expected}, found ${found}`,
+  unmet: (subject: string, expected: string, found: string) =>
+    `${placeText(subject, 'en', 'alone')}: expected ${expected}, found ${found}`,
   unfired: (line: number, step: number, operation: Operation, kind: FaultKind, occurrence: number) =>
     `line ${line}: the fault ${kind} of step ${step} never fired: no ${operation} number ${occurrence} was sent`,
   skippedStep: (line: string, step: number, why: StepSkipped['why']) =>

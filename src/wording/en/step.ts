@@ -9,7 +9,8 @@ export const step = {
   skipped,
   /** Labels an event that belongs to an earlier step. */
   ofStep: (step: number, text: string) => `step ${step}: ${text}`,
-  position: (partition: string, offset: number, cause: 'committed' | 'reset' | 'seek', reset: string) =>
-    `continues from offset ${offset} of ${partition} (${{ committed: 'the committed offset', reset: `no usable offset, auto.offset.reset=${reset}`, seek: 'seek' }[cause]})`,
+  /** `place` is empty, or starts with a space. */
+  position: (place: string, offset: number, cause: 'committed' | 'reset' | 'seek', reset: string) =>
+    `continues from offset ${offset}${place} (${{ committed: 'the committed offset', reset: `no usable offset, auto.offset.reset=${reset}`, seek: 'seek' }[cause]})`,
   clock: (iso: string) => `the clock says ${iso}`,
 };

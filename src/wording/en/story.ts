@@ -13,7 +13,7 @@ export const story = {
 
   recordAt: (event: string | null, place: string) => (event === null ? place : `${event} at ${place}`),
   inPartition: (partition: number) => `in partition ${partition}`,
-  record: (log: string, offset: string) => `record ${offset} of ${log}`,
+  ofGroup: (group: string) => `group ${group}`,
   inLog: (log: string) => `in ${log}`,
   repeats: (offset: number, isSame: boolean) =>
     `the same event_id as at offset ${offset}, ${isSame ? 'and the same' : 'but another'} payload`,
@@ -32,10 +32,9 @@ export const story = {
     `${process} returns unknown${error === null ? '' : ` with ${error}`}`,
   errorOf: (operation: string, error: string) => `the ${operation} error, ${error}`,
   programError: (message: string) => `an error of its own: "${message}"`,
-  offsetStays: (isUnknown: boolean): string =>
-    isUnknown
-      ? 'no confirmed COMMIT, so the offset stays and the record can come again'
-      : 'the committed offset stays where it was',
+  offsetStays: 'the committed offset stays where it was',
+  comesAgain: (hasSentCommit: boolean) =>
+    `no confirmed ${hasSentCommit ? 'COMMIT' : 'success'}, so the offset stays and the record can come again`,
 
   timedOut: 'the client times out; the connection stays open',
   deliveryTimedOut: 'the delivery timeout runs out',
@@ -64,15 +63,17 @@ export const story = {
   emptyEach: (variable: string) => `nothing sent: "${variable}" is empty`,
   furtherColumns: (count: number) => `... ${pluralize(count, 'more column')}`,
   updated: (columns: string) => `updated ${columns}`,
+  /** Follows a count or an offset that has just changed. */
+  was: (value: number | null) => `was ${value ?? 'none'}`,
   unchanged: 'unchanged',
   tables: 'tables',
   groups: 'consumer groups',
   size: (table: string, rows: number) => `${table} ${rows === 0 ? 'empty' : pluralize(rows, 'row')}`,
   logSize: (log: string, records: number) => `${log} ${records === 0 ? 'empty' : pluralize(records, 'record')}`,
-  effects: (count: number) => pluralize(count, 'effect'),
+  effects: (count: number) => (count === 0 ? 'no outside action' : pluralize(count, 'outside action')),
   inKafka: (records: number) => `${pluralize(records, 'record')} in Kafka`,
   committed: (offset: number | null) => (offset === null ? 'no offset committed' : `group at offset ${offset}`),
-  ledgerColumns: ['effect', 'event', 'done by'],
+  ledgerColumns: ['action', 'event', 'done by'],
   initialKafka: 'Kafka at the start',
   rebalancing: (group: string) => `group ${group} is still rebalancing`,
   awaitsGap: (relay: string, seq: string) => `${relay} waits for the missing seq ${seq} until gap-timeout expires`,

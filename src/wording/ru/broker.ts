@@ -8,8 +8,8 @@ export const brokerFacts = {
       {
         left: 'его клиент отправил LeaveGroup',
         'session-timeout': 'нет heartbeat за session.timeout.ms',
-        'rebalance-timeout': 'не вступил снова вовремя',
-        'sync-timeout': 'не получил назначение вовремя',
+        'rebalance-timeout': 'он не успел войти в группу заново',
+        'sync-timeout': 'он не успел забрать свои партиции',
         fenced: 'его group.instance.id занял другой участник',
       }[why]
     }`,
@@ -19,7 +19,7 @@ export const brokerFacts = {
         cause
       ]
     }); лог начинается с ${offset}`,
-  truncated: (partition, offset) => `${partition}: у нового лидера нет ничего, начиная с offset ${offset}`,
+  truncated: (partition, offset) => `${partition}: у нового лидера нет записей начиная с offset ${offset}`,
   expired: (group, partition, offset) =>
     `группа ${group}: закоммиченный offset ${offset} в ${partition} истёк и удалён (offsets.retention.minutes)`,
 } satisfies typeof en.brokerFacts;

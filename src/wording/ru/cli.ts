@@ -96,8 +96,11 @@ export const ru = {
   programFlag,
   sandbox,
   prompts: {
-    keys: '↑ ↓ и Enter',
+    keys: '↑ ↓ и Enter · выйти: Esc или q',
+    leaveText: 'выйти: Esc или q и Enter',
+    leaveLine: 'выйти: q',
     number: (max) => `Номер от 1 до ${max}`,
+    leaveMenu: 'выйти из этого меню',
     unavailable: 'Сейчас это выбрать нельзя.',
   },
 

@@ -1,9 +1,10 @@
 import { notExercisedSentences } from '../../invariants/registry.js';
+import { placeText } from '../../model/place-text.js';
 import type * as en from '../en/end.js';
 
 export const subjects = {
-  offset: (group, partition) => `offset группы ${group} в ${partition}`,
-  lag: (group, partition) => `lag группы ${group} в ${partition}`,
+  offset: (group, partition) => `offset группы ${group} в ${placeText(partition, 'ru', 'inside')}`,
+  lag: (group, partition) => `lag группы ${group} в ${placeText(partition, 'ru', 'inside')}`,
   lsn: (database) => `LSN базы ${database}`,
   members: (group) => `участники группы ${group}`,
   violatesFor: (variant) => `violates для варианта ${variant}`,

@@ -30,10 +30,6 @@ export const moments = {
     drain: 'проверка в конце',
   },
   positionLabel: (offset) => `читает с ${offset}`,
-  partition: {
-    alone: (topic, partition) => `${topic} (партиция ${partition})`,
-    afterPreposition: (topic, partition) => `партиции ${partition} топика ${topic}`,
-  },
   variant: (processes, name, isCorrect, summary) => {
     const version = `вариант «${name}»${isCorrect ? '' : ' с намеренной ошибкой'}`;
     if (processes.length === 0) return `В этом прогоне работает ${version}: ${summary}`;

@@ -1,12 +1,14 @@
-import { evidenceSentences } from '../../invariants/registry.js';
+import { placeText } from '../../model/place-text.js';
 import type { en } from '../en/report.js';
 import { programFailureText } from '../program-failure.js';
+import { spelledEvidence } from '../spelled-evidence.js';
 import { brokerFacts } from './broker.js';
 import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';
 import { exploration } from './exploration.js';
 import { failure } from './failure.js';
 import { moments } from './moments.js';
+import { pluralize } from './pluralize.js';
 import { prediction } from './prediction.js';
 import { programReport } from './program-report.js';
 import { step } from './step.js';
@@ -18,7 +20,7 @@ export const ru = {
   branch: (name, number, of) => `Ветка ${number} из ${of}: ${name}`,
   question: (text) => `Вопрос: ${text}`,
   noRows: 'строк нет',
-  nothingCommitted: 'в логе пусто и offset не закоммичен',
+  nothingCommitted: 'в логе пусто, закоммиченных offset нет',
   furtherCharacters: (count) => `… (ещё символов: ${count})`,
   furtherPartitions: (count) => `... ещё партиций: ${count}`,
   rowsAbove: (count) => `... выше ещё ${count}`,
@@ -36,7 +38,7 @@ export const ru = {
     ...brokerFacts,
     membershipLost: (process, group, cause) => {
       if (cause === 'ILLEGAL_GENERATION')
-        return `${process} узнаёт, что у группы ${group} новое generation: нужно вступать заново`;
+        return `${process} узнаёт, что в группе ${group} прошёл ребаланс (новый generation), и должен войти в неё заново`;
       if (cause === 'max.poll.interval.ms')
         return `${process} не вызвал poll за max.poll.interval.ms; клиент сам выводит его из группы ${group}`;
       return `${process} узнаёт, что он больше не в группе ${group}: ${cause}`;
@@ -51,11 +53,11 @@ export const ru = {
       `сервер завершил сессию ${session}${timeout ? ` (${timeout})` : ''}, клиент об этом ещё не знает`,
     brokerDown: 'брокер недоступен',
   },
-  ledger: 'эффекты вне баз данных',
+  ledger: 'действия вне баз данных',
 
   reply: {
     error: (code) => `ошибка ${code}`,
-    changes: (count) => `прочитано транзакций — ${count}`,
+    changes: (count) => pluralize(count, 'транзакция', 'транзакции', 'транзакций'),
     confirmed: (position) => `позиция ${position}`,
     offset: (offset) => `offset ${offset}`,
     nothingNew: 'новых нет',
@@ -68,20 +70,20 @@ export const ru = {
   notExpected: 'этого не ожидалось',
   expectedViolationMissing: 'ожидалось нарушение, но его нет',
   atStep: (step) => (step === 0 ? '' : ` (шаг ${step})`),
-  evidence: evidenceSentences('ru'),
+  evidence: spelledEvidence('ru'),
 
   run: {
     'as-announced': 'Всё прошло, как описано в сценарии.',
-    'not-as-announced': 'Запуск разошёлся со сценарием.',
+    'not-as-announced': 'Запуск закончился не так, как описано в сценарии.',
     inconclusive: 'Вывод сделать нельзя.',
   },
   unmetInRebalance: (group, expected, owners) =>
     `в группе ${group} ещё идёт ребаланс (ожидалось ${expected}${owners && `; ещё не отозваны у ${owners}`}). Дождитесь его конца шагом "advance"; каждый участник должен сделать poll.`,
-  unmetRows: (line, subject) => `строка ${line}: ${subject} (- ожидалось, + получено):`,
+  unmetRows: (line, subject) => `строка ${line}: ${placeText(subject, 'ru', 'alone')} (- ожидалось, + получено):`,
   line: (line, what) => `строка ${line}: ${what}`,
   subjects,
   unexpectedError: (found) => `ошибки не ожидалось, получено ${found}`,
-  unmet: (subject, expected, found) => `${subject}: ожидалось ${expected}, получено ${found}`,
+  unmet: (subject, expected, found) => `${placeText(subject, 'ru', 'alone')}: ожидалось ${expected}, получено ${found}`,
   unfired: (line, step, operation, kind, occurrence) =>
     `строка ${line}: сбой ${kind} шага ${step} не сработал: операции ${operation} номер ${occurrence} не было`,
   skippedStep: (line, step, why) =>
@@ -91,7 +93,7 @@ export const ru = {
         ? `строка ${line}: шаг ${step}: свои инварианты сценария не проверены, потому что была открыта транзакция`
         : why === 'item-in-transaction' || why === 'no-column'
           ? `строка ${line}: то, что пишет или читает шаг ${step}, проверить не удалось`
-          : `строка ${line}: шаг ${step} ${why === 'endless' ? 'остановлен: он не кончился бы никогда' : 'пропущен'}`,
+          : `строка ${line}: шаг ${step} ${why === 'endless' ? 'остановлен: он никогда не закончился бы' : 'пропущен'}`,
   nothingJudged: 'проверять нечего: добавьте "invariants", "end" или "expect"',
   stoppedStep: (line, step, why) =>
     line === '-' ? `остановлено после шагов: ${why}` : `строка ${line}: шаг ${step} остановлен: ${why}`,

@@ -8,7 +8,7 @@ export const step = {
   arrivals: 'доходят застрявшие запросы и ответы',
   skipped,
   ofStep: (step, text) => `шаг ${step}: ${text}`,
-  position: (partition, offset, cause, reset) =>
-    `продолжит с offset ${offset} в ${partition} (${{ committed: 'закоммиченный offset', reset: `подходящего offset нет, auto.offset.reset=${reset}`, seek: 'seek' }[cause]})`,
+  position: (place, offset, cause, reset) =>
+    `продолжит с offset ${offset}${place} (${{ committed: 'закоммиченный offset', reset: `подходящего offset нет, auto.offset.reset=${reset}`, seek: 'seek' }[cause]})`,
   clock: (iso) => `на часах ${iso}`,
 } satisfies typeof en.step;

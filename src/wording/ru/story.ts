@@ -15,12 +15,12 @@ export const story = {
 
   recordAt: (event, place) => (event === null ? place : `${event} (${place})`),
   inPartition: (partition) => `в партиции ${partition}`,
-  record: (log, offset) => `offset ${offset} в ${log}`,
+  ofGroup: (group) => `группа ${group}`,
   inLog: (log) => `в ${log}`,
   repeats: (offset, isSame) =>
     `event_id тот же, что на offset ${offset}, ${isSame ? 'и payload тот же' : 'но payload другой'}`,
   rows: (count) => (count === 0 ? 'строк нет' : rows(count)),
-  nothingChanged: '0 строк изменено',
+  nothingChanged: 'строки не изменились',
   markerNew: 'true: событие новое',
   markerKnown: 'false: уже было',
   outcome: { applied: 'обработано', 'already-applied': 'уже обработано', unknown: 'unknown', rejected: 'отклонено' },
@@ -32,16 +32,15 @@ export const story = {
   parked: (group, record, copy) => `Группа ${group} отложила ${record} в DLQ: ${copy}.`,
   returnsUnknown: (process, error) => `${process} возвращает unknown${error === null ? '' : ` и ${error}`}`,
   errorOf: (operation, error) => `ошибку от ${operation}: ${error}`,
-  programError: (message) => `свою собственную ошибку: "${message}"`,
-  offsetStays: (isUnknown) =>
-    isUnknown
-      ? 'COMMIT не подтверждён, поэтому offset на месте и запись может прийти снова'
-      : 'закоммиченный offset остаётся на месте',
+  programError: (message) => `ошибку "${message}"`,
+  offsetStays: 'закоммиченный offset остаётся на месте',
+  comesAgain: (hasSentCommit) =>
+    `${hasSentCommit ? 'COMMIT' : 'успех'} не подтверждён, поэтому offset на месте и запись может прийти снова`,
 
-  timedOut: 'у клиента сработал таймаут, соединение живо',
+  timedOut: 'у клиента сработал таймаут, но соединение осталось открытым',
   deliveryTimedOut: 'истёк таймаут доставки',
   failed: {
-    ok: 'не вышло',
+    ok: 'не удалось',
     error: 'ошибка',
     'no-reply': 'ответа нет',
     crashed: 'упал',
@@ -49,7 +48,7 @@ export const story = {
     waiting: 'ждёт',
   },
   notReplicated: 'ack не пришёл, потому что запись не дошла до реплики',
-  rolledBackInstead: 'ответ был ROLLBACK: транзакция уже была прервана',
+  rolledBackInstead: 'в ответ пришёл ROLLBACK, потому что транзакция уже прервана',
   connectionGone: 'соединения уже нет',
   notSent: (operation, why) => `${operation} не отправлен: ${why}`,
   waitsFor: (operation, sessions) => `${operation} ждёт ${sessions}`,
@@ -63,19 +62,21 @@ export const story = {
   emptyEach: (variable) => `не выполнено: в «${variable}» пусто`,
   furtherColumns: (count) => `... ещё ${pluralize(count, 'столбец', 'столбца', 'столбцов')}`,
   updated: (columns) => `изменилось: ${columns}`,
+  was: (value) => (value === null ? 'раньше не было' : `было ${value}`),
   unchanged: 'без изменений',
   tables: 'таблицы',
   groups: 'группы консьюмеров',
   size: (table, count) => `${table} ${rows(count)}`,
   logSize: (log, count) => `${log} ${records(count)}`,
-  effects: (count) => pluralize(count, 'эффект', 'эффекта', 'эффектов'),
+  effects: (count) =>
+    count === 0 ? 'внешних действий нет' : pluralize(count, 'внешнее действие', 'внешних действия', 'внешних действий'),
   inKafka: (count) => `${records(count)} в Kafka`,
   committed: (offset) => (offset === null ? 'offset не закоммичен' : `группа на offset ${offset}`),
-  ledgerColumns: ['эффект', 'событие', 'кто'],
+  ledgerColumns: ['действие', 'событие', 'кто'],
   initialKafka: 'Kafka до первого шага',
   rebalancing: (group) => `в группе ${group} ещё идёт ребаланс`,
   awaitsGap: (relay, seq) => `${relay} ждёт недостающий seq ${seq}, пока не истечёт gap-timeout`,
-  awaitsReplication: (record) => `запись с ${record} ещё не дошла до реплики`,
+  awaitsReplication: (record) => `запись на ${record} ещё не дошла до реплики`,
   groupAt: (group, offset) => `группа ${group} ${offset === null ? 'без offset' : `на offset ${offset}`}`,
   lags: (replica, commits) => `${replica} отстаёт на ${pluralize(commits, 'коммит', 'коммита', 'коммитов')}`,
   openTransaction: (session, tables) =>

@@ -166,7 +166,7 @@ test('an auto-commit is reported in the poll that sends it', async () => {
   const options = { target: 'members', variant: null, lang: 'en' } as const;
   const report = { scenario: scenarioOf(text), runs: [run], options };
   const printed = renderText(report, { columns: 80, color: 0, tables: 'none' });
-  expect(printed).toContain('nothing new\n   the client of C1 commits offset 1 of t-0 in the background\n');
+  expect(printed).toContain('nothing new\n   the client of C1 commits offset 1 of t partition 0 in the background\n');
 });
 
 test.each([

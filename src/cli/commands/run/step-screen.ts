@@ -6,7 +6,8 @@ import { sqlText } from '../../../report/narration/sql.js';
 import type { ReportOptions } from '../../../report/report.js';
 import { operationLines } from '../../../report/story/moment-lines.js';
 import { renderStep, renderStores } from '../../../report/story/render.js';
-import { type StoreCounts, storeCountsOf, storeCountsText } from '../../../report/story/store-counts.js';
+import { kafkaCounts, type StoreCount, tableCounts, withChanges } from '../../../report/story/store-counts.js';
+import { countLines } from '../../../report/story/stores.js';
 import { Story } from '../../../report/story/story.js';
 import type { Scenario, Step } from '../../../scenario/scenario.js';
 import type { ManualRun } from '../../../stepping/by-hand.js';
@@ -24,7 +25,7 @@ export class StepScreen {
   #story: Story;
   #world = new WorldState();
   #shownEvents = 0;
-  #previousCounts: StoreCounts = new Map();
+  #previousCounts: readonly StoreCount[] = [];
   /** The run whose verdict has already been printed. */
   #endedRun: Run | null = null;
 
@@ -51,9 +52,9 @@ export class StepScreen {
 
   /** Prints a short summary of the stored data, and marks the changes since the previous summary. */
   showSummary(): void {
-    const now = storeCountsOf(this.#world);
-    const { paint, columns } = this.#format;
-    this.#print(['', ...paragraph(storeCountsText(now, this.#previousCounts), 3, columns).map(paint.quiet)]);
+    const format = this.#format;
+    const now = [...tableCounts(this.#world, format), ...kafkaCounts(this.#world, format)];
+    this.#print(['', ...countLines(withChanges(now, this.#previousCounts, format), format).map(format.paint.quiet)]);
     this.#previousCounts = now;
   }
 

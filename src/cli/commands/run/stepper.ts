@@ -27,6 +27,7 @@ import { type Stop, stopsOf } from '../../../stepping/stops.js';
 import { visible } from '../../../text/visible.js';
 import { ScenarioSaver } from '../../scenario-saver.js';
 import { writeStderr } from '../../stderr.js';
+import { unlessLeft } from '../../terminal/prompt-cancelled.js';
 import type { Choice, Prompter } from '../../terminal/prompter.js';
 import { armedFaults } from './step-notes.js';
 import type { StepScreen } from './step-screen.js';
@@ -109,7 +110,8 @@ export class Stepper {
       if (!stop) await this.screen.showVerdict(this.played.run, this.isChanged);
       this.screen.showSummary();
       const action = await this.prompter.choose(this.#promptText(stop), this.#menuChoices(stop));
-      if ((await action()) === false) return;
+      // Esc or `q` in a submenu leads back here.
+      if ((await unlessLeft(Promise.resolve(action()))) === false) return;
     }
   }
 

@@ -1,3 +1,4 @@
+import { partitionText } from '../../../model/place-text.js';
 import { offsetOrEnd, partition } from '../../grammar/names.js';
 import { mapping, required } from '../../yaml/collections.js';
 import { described, text } from '../../yaml/rules.js';
@@ -16,10 +17,10 @@ export const deleteRecords = defineWorldWord({
   },
   expects: ['resumed'],
   script: ({ topic, partition, before }) =>
-    `delete-records ${topic}-${partition} before ${before < 0 ? 'the end' : before}`,
+    `delete-records ${topic} partition ${partition} before ${before < 0 ? 'the end' : before}`,
   subject: ({ topic, partition, before }) => ({ topic, partition, offset: before }),
-  heading: ({ topic, partition, offset }) => ({
-    en: `the broker deletes the records of ${topic}-${partition} ${offset < 0 ? 'up to the high watermark' : `before offset ${offset}`}`,
-    ru: `брокер удаляет записи ${topic}-${partition} ${offset < 0 ? 'до high watermark' : `до offset ${offset}`}`,
+  heading: ({ topic = '', partition = 0, offset }) => ({
+    en: `the broker deletes the records of ${partitionText({ topic, partition }, 'en', 'inside')} ${offset < 0 ? 'up to the high watermark' : `before offset ${offset}`}`,
+    ru: `брокер удаляет записи ${partitionText({ topic, partition }, 'ru', 'inside')} ${offset < 0 ? 'до high watermark' : `до offset ${offset}`}`,
   }),
 });

@@ -32,7 +32,7 @@ test('long values and long evidence are cut, and the omitted parts are counted',
     expect(text).toMatch(/x ?… \(299700 more characters\)/);
     expect(text).toMatch(/k ?… \(1970\d more characters\)/);
     expect(text).toContain('never applied e-10');
-    expect(out).toContain('of orders-0.\n     ... 2 more\n');
+    expect(out).toContain('of orders partition 0.\n     ... 2 more\n');
     expect(out.length).toBeLessThan(10_000);
 
     const shown = await cli(['show', 'long.yaml'], { cwd });

@@ -56,6 +56,31 @@ describe('run --step', () => {
     });
   });
 
+  test('says in words what has changed, and leaves a submenu and then the run on Esc and q', async () => {
+    await inFolder(async (cwd) => {
+      const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
+      await beforeTheCommit(terminal);
+      terminal.choose(actions.step);
+      expect((await terminal.shown(/Next: run history[\s\S]*Esc or q leaves/)).replace(/\s+/g, ' ')).toContain(
+        'tables: inbox 1 row (was 0), history_events 1 row (was 0) Kafka: tickets.status.v1 2 records, group history at offset 1 (was none)',
+      );
+      terminal.choose(actions.look);
+      await terminal.shown(/What do you want to see\?[\s\S]*↑ ↓/);
+      terminal.press('\u001b');
+      for (const keys of ['\u001b', 'q\r', 'quote\r']) {
+        await terminal.shown(/Next: run history[\s\S]*↑ ↓/);
+        terminal.choose(actions.look);
+        await terminal.shown(/What do you want to see\?[\s\S]*↑ ↓/);
+        terminal.choose(3);
+        await terminal.shown(/SQL .*\(Esc, or q and Enter, leaves\)/);
+        terminal.press(keys);
+      }
+      await terminal.shown(/syntax error at or near "quote"[\s\S]*↑ ↓/);
+      terminal.press('й');
+      expect(await terminal.ended).toBe(3);
+    });
+  });
+
   test('goes back to before a crash, and undoes the later changes', async () => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
