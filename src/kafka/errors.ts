@@ -63,10 +63,14 @@ export type ClientExceptionName =
   | 'ConfigException'
   | 'IllegalArgumentException'
   | 'IllegalStateException'
+  | 'InvalidProducerEpochException'
   | 'KafkaException'
+  | 'LogTruncationException'
   | 'NoOffsetForPartitionException'
   | 'OffsetOutOfRangeException'
-  | 'RebalanceInProgressException';
+  | 'ProducerFencedException'
+  | 'RebalanceInProgressException'
+  | 'TransactionAbortedException';
 
 /** Not a Kafka error: the real client just waits when this setting holds a record back. */
 export type BlockingSetting = 'max.in.flight.requests.per.connection';

@@ -1,7 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import { Consumer } from '../../src/kafka/consumer/consumer.js';
 import { Fetcher } from '../../src/kafka/consumer/fetcher.js';
-import { answer, bounds, Lab, labWith, newRecord, readAll, reader, recordsOf, topic, write } from './rules/lab.js';
+import {
+  answer,
+  bounds,
+  Lab,
+  labWith,
+  newRecord,
+  readAll,
+  reader,
+  ready,
+  recordsOf,
+  topic,
+  write,
+} from './rules/lab.js';
 
 describe('Broker', () => {
   test('gives a topic its partitions, counted from 0', () => {
@@ -22,7 +34,7 @@ describe('Broker', () => {
     const lab = labWith(1, 1);
     const fetcher = new Fetcher(lab.link, 'history', name);
     const requests = [
-      () => fetcher.records(partition, 0, 1),
+      () => fetcher.fetch(partition, { offset: 0, epoch: -1 }, 1),
       () => fetcher.logStart(partition),
       () => lab.admin.deleteRecords(name, partition, 0, 0),
       () => lab.admin.commitOffset('history', name, partition, 0, 0),
@@ -47,18 +59,23 @@ describe('Broker', () => {
 
 describe('Consumer', () => {
   test('before the assignment there is no position', () => {
-    const consumer = new Consumer(labWith(2), { group: 'history', topic, partitions: [0], reset: 'earliest' });
+    const consumer = new Consumer(labWith(2), {
+      group: 'history',
+      topics: [topic],
+      partitions: [0],
+      reset: 'earliest',
+    });
     expect([consumer.position(0), consumer.read(0)]).toEqual([null, null]);
   });
 
   test('names its own partitions with something to read, beginning after the one read last', () => {
     const consumer = reader(labWith(2, 0, 1, 1), { reset: 'earliest', partitions: [0, 1, 2] });
-    expect(consumer.readyPartitions(0)).toEqual([0, 2]);
+    expect(ready(consumer)).toEqual([0, 2]);
     expect(readAll(consumer)).toEqual([`${topic}-0@0 a`, `${topic}-2@0 a`, `${topic}-0@1 b`]);
   });
 
   test('a topic that does not exist is refused at the assignment', () => {
-    expect(answer(() => reader(labWith(1), { topic: 'nowhere', reset: 'earliest' }))).toBe(
+    expect(answer(() => reader(labWith(1), { topics: ['nowhere'], reset: 'earliest' }))).toBe(
       'UNKNOWN_TOPIC_OR_PARTITION',
     );
   });

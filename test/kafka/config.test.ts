@@ -81,12 +81,13 @@ describe('a setting', () => {
     [topicSettings, 'retention.ms', '7d', 'wrong-value'],
     [topicSettings, 'retention.ms', 1.5, 'wrong-value'],
     [topicSettings, 'constructor', 1, 'unknown-name'],
-    [consumerSettings, 'isolation.level', 'read_committed', 'not-simulated'],
+    [consumerSettings, 'isolation.level', 'committed', 'wrong-value'],
     [consumerSettings, 'group.protocol', 'consumer', 'not-simulated'],
-    [consumerSettings, 'partition.assignment.strategy', 'cooperative-sticky', 'not-simulated'],
+    [consumerSettings, 'partition.assignment.strategy', 'cooperative-sticky, range', undefined],
+    [consumerSettings, 'partition.assignment.strategy', 'range,', 'wrong-value'],
     [consumerSettings, 'enable.auto.commit', 'false', 'wrong-value'],
     [consumerSettings, 'client.id', 7, 'wrong-value'],
-    [producerSettings, 'transactional.id', 'relay', 'not-simulated'],
+    [producerSettings, 'linger.ms', 5, 'not-simulated'],
     [producerSettings, 'acks', '2', 'wrong-value'],
     [brokerSettings, 'log.retention.hours', 1, 'not-simulated'],
   ] as const)('of %# %s=%s is %s', (settings, name, value, kind) => {
@@ -94,10 +95,10 @@ describe('a setting', () => {
   });
 
   test('that is not simulated is named with the reason', () => {
-    expect(validateSetting(consumerSettings, 'isolation.level', 'read_committed')).toEqual({
+    expect(validateSetting(consumerSettings, 'group.protocol', 'consumer')).toEqual({
       kind: 'not-simulated',
-      setting: 'isolation.level: read_committed',
-      reason: 'transactions',
+      setting: 'group.protocol: consumer',
+      reason: 'classic-protocol',
     });
   });
 });

@@ -33,7 +33,13 @@ function chaos(seed: number): string[] {
       if (!consumer || act === 0) {
         const instance = pick(3) === 0 ? `s${pick(2)}` : null;
         const config = { 'client.id': `c${step}`, 'group.instance.id': instance, 'enable.auto.commit': pick(2) === 0 };
-        const next = new Consumer(lab, { group: 'history', topic, partitions: null, reset: 'earliest', config });
+        const next = new Consumer(lab, {
+          group: 'history',
+          topics: [topic],
+          partitions: null,
+          reset: 'earliest',
+          config,
+        });
         next.start(now);
         living.push(next);
       } else if (act === 1) living.splice(living.indexOf(consumer), 1)[0]?.crash(now);

@@ -119,7 +119,7 @@ describe('a log with gaps', () => {
 
   test('is read by the simulated consumer from any position', () => {
     const { network } = withGaps();
-    const consumer = new Consumer(network, { group: 'g', topic: 't', partitions: [0], reset: 'none' });
+    const consumer = new Consumer(network, { group: 'g', topics: ['t'], partitions: [0], reset: 'none' });
     consumer.start(0);
     const readFrom = (offset: number) => {
       consumer.seek(0, offset);

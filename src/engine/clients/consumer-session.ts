@@ -137,7 +137,7 @@ export class ConsumerSession {
     const onCommit = (inBackground: boolean) => this.#queueCommit(inBackground);
     return new Consumer(world.network, {
       group: name,
-      topic,
+      topics: [topic],
       partitions,
       discoversPartitions,
       reset,
@@ -174,7 +174,14 @@ export class ConsumerSession {
     for (const event of events) {
       switch (event.kind) {
         case 'position-moved':
-          recorder.emit({ ...event, ...source });
+          if (event.cause === 'skipped' || event.cause === 'truncated') break;
+          recorder.emit({
+            kind: event.kind,
+            partition: event.partition,
+            offset: event.offset,
+            cause: event.cause,
+            ...source,
+          });
           break;
         case 'partitions-assigned':
           recorder.emit({ kind: 'assignment-changed', ...source, partitions: event.partitions, cause: 'assigned' });

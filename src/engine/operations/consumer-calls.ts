@@ -51,6 +51,7 @@ export class FetchCall extends KafkaCall {
     this.consumer.poll();
     const ready = client
       .readyPartitions(now)
+      .map(({ partition }) => partition)
       .filter((partition) => this.partition === null || partition === this.partition);
     world.recordKafkaEvents();
     if (ready.length === 0) {
@@ -96,7 +97,7 @@ export class FetchCall extends KafkaCall {
   #toConsumedRecord(record: LogRecord | undefined): ConsumedRecord | null {
     if (!record) return null;
     const { topic, partition, offset, key, value, headers } = record;
-    const logStart = this.consumer.client.fetcher.logStart(partition);
+    const logStart = this.consumer.client.logStart(partition);
     return { topic, partition, offset, key, value, headers, logStart };
   }
 }

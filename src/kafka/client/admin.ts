@@ -36,8 +36,8 @@ export class Admin {
   commitOffset(group: string, topic: string, partition: number, offset: number, now: Instant): void {
     const error = sendOffsetCommit(
       this.#link,
-      { group, topic },
-      { partition, offset, metadata: '', member: noMember },
+      group,
+      { topic, partition, offset, metadata: '', member: noMember },
       now,
     );
     if (error) throw new KafkaRefusal(error, `cannot set the offset of ${group} for ${topic}-${partition}`);

@@ -62,6 +62,7 @@ const clientReactions: ClientReactions = {
   // Sender.completeBatch, canRetry and failBatch
   produce: {
     CLUSTER_AUTHORIZATION_FAILED: 'ClusterAuthorizationException',
+    CONCURRENT_TRANSACTIONS: 'retried',
     CORRUPT_MESSAGE: 'retried',
     INVALID_RECORD: 'InvalidRecordException',
     INVALID_TIMESTAMP: 'InvalidTimestampException',
@@ -69,6 +70,7 @@ const clientReactions: ClientReactions = {
     LEADER_NOT_AVAILABLE: 'retried',
     MESSAGE_TOO_LARGE: 'RecordTooLargeException',
     NOT_ENOUGH_REPLICAS: 'retried',
+    NOT_ENOUGH_REPLICAS_AFTER_APPEND: 'retried',
     NOT_LEADER_OR_FOLLOWER: 'retried',
     POLICY_VIOLATION: 'PolicyViolationException',
     RECORD_LIST_TOO_LARGE: 'RecordBatchTooLargeException',
@@ -102,6 +104,11 @@ export function produceException(code: string, retries: number): string {
   const reaction = reactionOf('produce', code, exceptionOf(code)) ?? code;
   if (reaction !== 'retried') return reaction;
   return retries < retriesBeforeTimeout ? exceptionOf(code) : 'TimeoutException';
+}
+
+/** Whether the producer keeps the record after this error, to send it again. */
+export function isRetriedSend(code: string): boolean {
+  return code === 'OUT_OF_ORDER_SEQUENCE_NUMBER' || reactionOf('produce', code, code) === 'retried';
 }
 
 function reactionOf(call: keyof ClientReactions, code: string, fallback: string): string | null {

@@ -3,7 +3,7 @@ import { KafkaRefusal } from '../errors.js';
 import { type BrokerLink, only } from './broker-link.js';
 
 /** Asks the broker. 0 means that the topic does not exist. */
-export function partitionCount(link: BrokerLink, name: string): number {
+function partitionCount(link: BrokerLink, name: string): number {
   return only(link.ask('Metadata', { topics: [{ name }] }).topics).partitions.length;
 }
 
@@ -56,5 +56,36 @@ export class TopicMetadata {
     const age = Math.max(1, this.maxAge);
     const at = this.#cached?.at ?? now;
     return at + (Math.floor(Math.max(0, now - at) / age) + 1) * age;
+  }
+}
+
+/** The cached partition counts of a subscription. One request refreshes them all. */
+export class SubscribedTopics {
+  readonly #topics: readonly TopicMetadata[];
+
+  constructor(
+    readonly link: BrokerLink,
+    topics: readonly string[],
+    maxAge: number,
+  ) {
+    this.#topics = topics.map((topic) => new TopicMetadata(link, topic, maxAge));
+  }
+
+  /** The count of a topic outside the subscription comes from the broker. */
+  partitionsOf(name: string): number {
+    return this.#topics.find(({ topic }) => topic === name)?.partitions ?? partitionCount(this.link, name);
+  }
+
+  isOutdated(): boolean {
+    return this.#topics.some((metadata) => metadata.isOutdated());
+  }
+
+  /** Returns whether a count changed. */
+  refreshIfExpired(now: Instant): boolean {
+    return this.#topics.map((metadata) => metadata.refreshIfExpired(now)).includes(true);
+  }
+
+  nextRefresh(now: Instant): Instant {
+    return only(this.#topics).nextRefresh(now);
   }
 }

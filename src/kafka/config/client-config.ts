@@ -1,5 +1,6 @@
 import { limits } from '../../base/limits.js';
 import type { SettingConflict } from '../../model/kafka-setting.js';
+import { ASSIGNOR_WORDS } from '../consumer/assignors/names.js';
 import { KafkaRefusal } from '../errors.js';
 import { PARTITIONERS } from '../producer/partitioner.js';
 import { configure, type Overrides, type ResolvedConfig, type Settings, type SettingTable } from './settings.js';
@@ -20,18 +21,12 @@ const consumerTable = {
   'auto.commit.interval.ms': { type: 'duration-ms', default: 5_000, min: 0, max: int32 },
   /** How long the client caches a topic's partition count (rule L11). */
   'metadata.max.age.ms': { type: 'duration-ms', default: 300_000, min: 0, max: int32 },
+  /** The assignors that the member offers, in order of preference (rule G16). */
   'partition.assignment.strategy': {
     type: 'enum',
-    default: 'range',
-    values: ['range', 'org.apache.kafka.clients.consumer.RangeAssignor'],
-    notSimulated: {
-      'cooperative-sticky': 'range-only',
-      roundrobin: 'range-only',
-      sticky: 'range-only',
-      'org.apache.kafka.clients.consumer.CooperativeStickyAssignor': 'range-only',
-      'org.apache.kafka.clients.consumer.RoundRobinAssignor': 'range-only',
-      'org.apache.kafka.clients.consumer.StickyAssignor': 'range-only',
-    },
+    default: 'range,cooperative-sticky',
+    values: ASSIGNOR_WORDS,
+    isList: true,
   },
   'group.protocol': {
     type: 'enum',
@@ -39,12 +34,7 @@ const consumerTable = {
     values: ['classic'],
     notSimulated: { consumer: 'classic-protocol' },
   },
-  'isolation.level': {
-    type: 'enum',
-    default: 'read_uncommitted',
-    values: ['read_uncommitted'],
-    notSimulated: { read_committed: 'transactions' },
-  },
+  'isolation.level': { type: 'enum', default: 'read_uncommitted', values: ['read_uncommitted', 'read_committed'] },
 } as const satisfies SettingTable;
 
 /** Mirrors Kafka's `ConsumerConfig`. */
@@ -96,6 +86,10 @@ const producerTable = {
   retries: { type: 'int', default: int32, min: 0, max: int32 },
   /** Selects the client library whose partitioner is simulated (rule P2). */
   'partitioner.class': { type: 'enum', default: 'murmur2', values: PARTITIONERS },
+  /** Makes the producer transactional, and fences an earlier producer with the same id (rules X1, X4). */
+  'transactional.id': { type: 'text', default: null },
+  /** The coordinator aborts a transaction that stays open for longer (rule X5). */
+  'transaction.timeout.ms': { type: 'duration-ms', default: 60_000, min: 1, max: int32 },
 } as const satisfies SettingTable;
 
 /** Mirrors Kafka's `ProducerConfig`. */
@@ -113,22 +107,21 @@ export const producerSettings: Settings<typeof producerTable> = {
     'partitioner.ignore.keys': 'round-robin',
     'request.timeout.ms': 'network',
     'retry.backoff.ms': 'network',
-    'transaction.timeout.ms': 'transactions',
-    'transactional.id': 'transactions',
   },
 };
 export type ProducerConfig = ResolvedConfig<typeof producerTable>;
 export type ProducerOverrides = Overrides<typeof producerTable>;
 
 /**
- * Idempotence needs acks=all, retries and at most 5 requests in flight (rule P5). If it is on only by default, breaking
- * one of the first two conditions is no conflict: it silently turns idempotence off
+ * Idempotence needs acks=all, retries and at most 5 requests in flight (rule P5). Transactions need idempotence. If it is on
+ * only by default, breaking one of the first two conditions is no conflict: it silently turns idempotence off
  * (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
  */
 export function findIdempotenceConflict(overrides: ProducerOverrides): SettingConflict | null {
   const config = configure(producerSettings, overrides);
-  if (!config['enable.idempotence']) return null;
-  const isExplicit = overrides['enable.idempotence'] !== undefined;
+  const isTransactional = config['transactional.id'] !== null;
+  if (!config['enable.idempotence']) return isTransactional ? 'idempotence-acks' : null;
+  const isExplicit = isTransactional || overrides['enable.idempotence'] !== undefined;
   if (isExplicit && config.retries === 0) return 'idempotence-retries';
   if (isExplicit && !awaitsAllReplicas(config)) return 'idempotence-acks';
   return config['max.in.flight.requests.per.connection'] > 5 ? 'idempotence-in-flight' : null;

@@ -14,6 +14,8 @@ export type Setting =
       readonly type: 'enum';
       readonly default: string;
       readonly values: readonly string[];
+      /** Takes several of the values, with commas between them. */
+      readonly isList?: true;
       /** Values that are valid in Kafka but not simulated, each with the reason. */
       readonly notSimulated?: Readonly<Record<string, NotSimulated>>;
     }
@@ -31,11 +33,13 @@ export interface Settings<T extends SettingTable = SettingTable> {
 
 type ValueOf<S extends Setting> = S extends { readonly type: 'bool' }
   ? boolean
-  : S extends { readonly type: 'enum'; readonly values: readonly (infer V)[] }
-    ? V
-    : S extends { readonly type: 'text' }
-      ? string | null
-      : number;
+  : S extends { readonly isList: true }
+    ? string
+    : S extends { readonly type: 'enum'; readonly values: readonly (infer V)[] }
+      ? V
+      : S extends { readonly type: 'text' }
+        ? string | null
+        : number;
 
 /** A value for every setting of the table. */
 export type ResolvedConfig<T extends SettingTable> = { readonly [Name in keyof T]: ValueOf<T[Name]> };
@@ -68,7 +72,8 @@ function isValidValue(setting: Setting, value: unknown): boolean {
     case 'text':
       return value === null || typeof value === 'string';
     case 'enum':
-      return typeof value === 'string' && setting.values.includes(value);
+      if (typeof value !== 'string') return false;
+      return (setting.isList ? value.split(/ *, */) : [value]).every((each) => setting.values.includes(each));
     case 'ratio':
       return typeof value === 'number' && value >= setting.min && value <= setting.max;
     case 'int':

@@ -22,24 +22,24 @@ export class AsyncCommits {
   deliver(commit: SentCommit, now: Instant): boolean {
     const arriving = this.#pending.splice(0, this.#pending.indexOf(commit) + 1);
     const last = arriving.pop();
-    for (const earlier of arriving) this.trySend(() => earlier, now);
+    for (const earlier of arriving) this.trySend(earlier.topic, () => earlier, now);
     if (last) this.send(last, now, false);
     return last !== undefined;
   }
 
   /** Delivers all commits in flight. A synchronous commit must not overtake them. */
   flush(now: Instant): void {
-    for (const earlier of this.#pending.splice(0)) this.trySend(() => earlier, now);
+    for (const earlier of this.#pending.splice(0)) this.trySend(earlier.topic, () => earlier, now);
   }
 
   /** Reports a failure as an event, since no caller waits for it. Returns false if the commit fails. */
-  trySend(prepare: () => SentCommit, now: Instant): boolean {
+  trySend(topic: string, prepare: () => SentCommit, now: Instant): boolean {
     try {
       this.send(prepare(), now, true);
       return true;
     } catch (error) {
       if (!(error instanceof KafkaRefusal)) throw error;
-      this.emit({ kind: 'commit-failed', code: error.code, exception: error.exception });
+      this.emit({ kind: 'commit-failed', topic, code: error.code, exception: error.exception });
       return false;
     }
   }

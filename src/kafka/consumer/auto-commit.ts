@@ -1,13 +1,17 @@
 import type { Instant } from '../../base/time.js';
+import type { TopicPartition } from '../client/topic-partition.js';
 import type { ConsumerConfig } from '../config/client-config.js';
+import type { Position } from './fetcher.js';
+
+type PositionToCommit = TopicPartition & Position;
 
 /** The part of the consumer that auto-commit uses. */
 export interface AutoCommitHost {
   /** All positions, whether or not the records below them were processed. */
-  positions(): readonly { readonly partition: number; readonly offset: number }[];
-  committed(partition: number): number | null;
+  positions(): readonly PositionToCommit[];
+  committed(partition: TopicPartition): number | null;
   /** Returns false if the commit fails. */
-  send(partition: number, offset: number, now: Instant): boolean;
+  send(position: PositionToCommit, now: Instant): boolean;
 }
 
 /**
@@ -53,13 +57,13 @@ export class AutoCommit {
   commit(now: Instant): void {
     if (!this.config['enable.auto.commit']) return;
     this.restartInterval(now);
-    this.#lastFailed = this.host.positions().some(({ partition, offset }) => !this.host.send(partition, offset, now));
+    this.#lastFailed = this.host.positions().some((position) => !this.host.send(position, now));
   }
 
   /** When the next commit is due; null if it would change no offset. */
   nextInstant(): Instant | null {
     if (!this.config['enable.auto.commit'] || this.#lastFailed) return null;
-    const hasChanges = this.host.positions().some(({ partition, offset }) => this.host.committed(partition) !== offset);
+    const hasChanges = this.host.positions().some((position) => this.host.committed(position) !== position.offset);
     return hasChanges ? this.#dueAt : null;
   }
 }

@@ -3,8 +3,8 @@ import type { ConsumerOverrides } from '../config/client-config.js';
 
 export interface ConsumerOptions {
   readonly group: string;
-  readonly topic: string;
-  /** Manually assigned partitions (`assign`); null subscribes to the topic as a group member. */
+  readonly topics: readonly string[];
+  /** The manually assigned partitions of each topic (`assign`); null subscribes as a group member. */
   readonly partitions: readonly number[] | null;
   readonly discoversPartitions?: boolean | undefined;
   /** `auto.offset.reset`. */

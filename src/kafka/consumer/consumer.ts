@@ -1,76 +1,64 @@
 import { earliest, type Instant } from '../../base/time.js';
 import type { LogRecord } from '../../model/record.js';
-import { type BackgroundClient, BrokerLink, type ClientNetwork } from '../client/broker-link.js';
+import type { BackgroundClient, ClientNetwork } from '../client/broker-link.js';
 import { commitException } from '../client/exceptions.js';
-import { type SentCommit, sendOffsetCommit } from '../client/offset-commit.js';
+import { type GroupMetadata, type SentCommit, sendOffsetCommit } from '../client/offset-commit.js';
 import { requireTopic } from '../client/topic-metadata.js';
-import { type ConsumerConfig, configureConsumer } from '../config/client-config.js';
 import { KafkaRefusal } from '../errors.js';
 import { noMember } from '../protocol/heartbeat.js';
 import { AsyncCommits } from './async-commits.js';
 import { AutoCommit } from './auto-commit.js';
-import type { ConsumerEvent } from './consumer-event.js';
 import type { ConsumerOptions } from './consumer-options.js';
-import { Fetcher } from './fetcher.js';
 import { Membership } from './membership.js';
-import { parseOffsetReset } from './offset-reset.js';
-import { Positions } from './positions.js';
+import { RebalanceListener } from './rebalance-listener.js';
+import { RecordReader } from './record-reader.js';
 
 /**
  * The simulated `KafkaConsumer`. Java's `poll()` is split up: `poll` does the housekeeping, `readyPartitions` finds
  * partitions with records, and `read` takes one record. If there is none, the caller can `waitInPoll`.
  */
-export class Consumer implements BackgroundClient {
-  readonly config: ConsumerConfig;
-  readonly fetcher: Fetcher;
+export class Consumer extends RecordReader implements BackgroundClient {
   readonly #membership: Membership | null;
   readonly #asyncCommits = new AsyncCommits(
     (commit, now, inBackground) => this.#send(commit, 'async', now, inBackground),
-    (event) => void this.#events.push(event),
+    this.emit,
   );
-  readonly #positions: Positions;
   readonly #autoCommit: AutoCommit;
-  #events: ConsumerEvent[] = [];
   #waitingInPoll = false;
   #state: 'new' | 'alive' | 'frozen' | 'closed' = 'new';
 
   /** @throws KafkaRefusal ConfigException */
-  constructor(
-    readonly network: ClientNetwork,
-    readonly options: ConsumerOptions,
-  ) {
-    this.config = configureConsumer(options.config ?? {});
-    const { group, topic, partitions } = options;
-    const reset = parseOffsetReset(options.reset);
-    const link = new BrokerLink(network, this.config['client.id'] ?? `consumer-${group}-1`);
-    this.fetcher = new Fetcher(link, group, topic);
-    this.#positions = new Positions(this.fetcher, reset, (event) => void this.#events.push(event));
-    if (options.discoversPartitions) this.#positions.discoverEvery(this.config['metadata.max.age.ms']);
-    this.#autoCommit = new AutoCommit(this.config, {
-      positions: () => this.#positions.list(),
-      committed: (partition) => this.fetcher.committed(partition),
-      send: (partition, offset, now) => this.#asyncCommits.trySend(() => this.prepareCommit(partition, offset), now),
+  constructor(network: ClientNetwork, options: ConsumerOptions) {
+    super(network, options);
+    const { config, partitions, link } = this;
+    if (options.discoversPartitions) partitions.discoverEvery(config['metadata.max.age.ms']);
+    this.#autoCommit = new AutoCommit(config, {
+      positions: () =>
+        partitions.all.flatMap(({ topic, partition, position, isProvisional }) =>
+          position && !isProvisional ? { topic, partition, ...position } : [],
+        ),
+      committed: ({ topic, partition }) => this.committed(partition, topic),
+      send: ({ topic, partition, offset, epoch }, now) =>
+        this.#asyncCommits.trySend(topic, () => ({ ...this.prepareCommit(partition, offset, '', topic), epoch }), now),
     });
-    const listener = {
-      revoke: (lost: boolean, now: Instant) => this.#revoke(lost, now),
-      assign: (assigned: readonly number[], now: Instant) => this.#assign(assigned, now),
-      onLost: (memberId: string, cause: string) => void this.#events.push({ kind: 'membership-lost', memberId, cause }),
-    };
-    this.#membership = partitions ? null : new Membership(link, { group, topic, config: this.config }, listener);
+    const { group, topics } = options;
+    this.#membership = options.partitions
+      ? null
+      : new Membership(link, { group, topics, config }, new RebalanceListener(partitions, this.#autoCommit));
   }
 
   /** Looks up provisional positions for manually assigned partitions. A subscriber joins at its first poll. */
   start(now: Instant): void {
+    const { topics, partitions } = this.options;
     this.#state = 'alive';
     this.#autoCommit.restartInterval(now);
-    requireTopic(this.fetcher.link, this.options.topic);
+    for (const topic of topics) requireTopic(this.link, topic);
     this.network.attach(this);
-    if (this.options.partitions) this.#positions.assignProvisionally(this.options.partitions, now);
-  }
-
-  /** The partitions that the consumer believes it owns. A zombie still lists the ones it has lost. */
-  assignment(): readonly number[] {
-    return this.#positions.assigned;
+    if (!partitions) return;
+    this.partitions.assignProvisionally(
+      topics.flatMap((topic) => partitions.map((partition) => ({ topic, partition }))),
+      now,
+    );
   }
 
   /** Null with manual assignment, or while the consumer has no member id. */
@@ -83,9 +71,16 @@ export class Consumer implements BackgroundClient {
     return this.#membership?.state ?? null;
   }
 
-  /** The next offset to fetch; null if the partition is not assigned or the reset policy gave no position. */
-  position(partition: number): number | null {
-    return this.#positions.of(partition);
+  /** The identity from the last completed rebalance. A zombie keeps it, so that the group can refuse it (rule X6). */
+  groupMetadata(): GroupMetadata {
+    const groupInstanceId = this.config['group.instance.id'];
+    return { groupId: this.options.group, ...noMember, groupInstanceId, ...this.#membership?.listener.lastJoined };
+  }
+
+  /** What the trace does not show and a later step can depend on, as plain data; null if there is nothing. */
+  get fingerprint(): unknown {
+    const parts = [...this.readerFingerprint, ...(this.#membership?.fingerprint ?? [])];
+    return parts.length > 0 ? parts : null;
   }
 
   /**
@@ -112,48 +107,28 @@ export class Consumer implements BackgroundClient {
     this.#membership?.waitInPoll();
   }
 
-  /**
-   * Resets out-of-range positions and returns the partitions that have a record to read. The list starts after the
-   * partition read last and wraps around, so that no partition starves.
-   * @throws KafkaRefusal NoOffsetForPartitionException, OffsetOutOfRangeException if the policy is `none` (rule C5).
-   */
-  readyPartitions(now: Instant): readonly number[] {
-    return this.#positions.readyPartitions(now);
-  }
-
-  /** Up to `max` records from the position on. The position stays where it is. */
-  peek(partition: number, max: number): LogRecord[] {
-    return this.#positions.peek(partition, max);
-  }
-
-  /** Returns the next record and moves the position past it; null at the end of the partition. */
-  read(partition: number): LogRecord | null {
-    return this.#positions.read(partition);
-  }
-
-  /**
-   * Sets the position for the next fetch. Commits nothing (rule C12).
-   * @throws KafkaRefusal IllegalArgumentException below 0, IllegalStateException if the partition is not assigned.
-   */
-  seek(partition: number, offset: number): void {
-    this.#positions.seek(partition, offset);
+  /** A cooperative member reads on during a rebalance, which then waits for its next poll (rule G15). */
+  override read(partition: number, topic = this.firstTopic): LogRecord | null {
+    const record = super.read(partition, topic);
+    if (record) this.#membership?.leavePoll();
+    return record;
   }
 
   /**
    * `commitSync`. Asynchronous commits in flight arrive first (rule C10). The position does not move (rule C2).
    * @throws KafkaRefusal an error of `prepareCommit` or of the broker.
    */
-  commit(partition: number, offset: number, now: Instant, metadata = ''): void {
-    this.sendCommit(this.prepareCommit(partition, offset, metadata), now);
+  commit(partition: number, offset: number, now: Instant, metadata = '', topic = this.firstTopic): void {
+    this.sendCommit(this.prepareCommit(partition, offset, metadata, topic), now);
   }
 
   /**
    * Builds the request and runs the client-side checks.
    * @throws KafkaRefusal IllegalArgumentException, CommitFailedException, RebalanceInProgressException
    */
-  prepareCommit(partition: number, offset: number, metadata = ''): SentCommit {
+  prepareCommit(partition: number, offset: number, metadata = '', topic = this.firstTopic): SentCommit {
     if (offset < 0) throw new KafkaRefusal('IllegalArgumentException', `Invalid negative offset ${offset}`);
-    return { partition, offset, metadata, member: this.#membership?.identity() ?? noMember };
+    return { topic, partition, offset, metadata, member: this.#membership?.identity() ?? noMember };
   }
 
   /** Delivers a prepared commit synchronously; see `commit`. */
@@ -163,8 +138,8 @@ export class Consumer implements BackgroundClient {
   }
 
   /** Puts a commit in flight; follow up with `deliver` or `loseCommit`. Throws like `prepareCommit`. */
-  commitAsync(partition: number, offset: number, metadata = ''): SentCommit {
-    return this.#asyncCommits.add(this.prepareCommit(partition, offset, metadata));
+  commitAsync(partition: number, offset: number, metadata = '', topic = this.firstTopic): SentCommit {
+    return this.#asyncCommits.add(this.prepareCommit(partition, offset, metadata, topic));
   }
 
   /**
@@ -223,15 +198,8 @@ export class Consumer implements BackgroundClient {
     this.#membership?.changeMetadata();
   }
 
-  /** Returns the events since the last call, in order. */
-  takeEvents(): ConsumerEvent[] {
-    const events = this.#events;
-    this.#events = [];
-    return events;
-  }
-
   nextInstant(): Instant | null {
-    const inPoll = [this.#autoCommit.nextInstant(), this.#positions.nextInstant(this.network.now)];
+    const inPoll = [this.#autoCommit.nextInstant(), this.partitions.nextInstant(this.network.now)];
     return earliest([...(this.#isActiveInPoll() ? inPoll : []), this.#membership?.nextInstant() ?? null]);
   }
 
@@ -244,13 +212,13 @@ export class Consumer implements BackgroundClient {
     this.#catchUp(now);
     this.#waitingInPoll = false;
     this.#membership?.poll(now);
-    this.#positions.poll(now);
+    this.partitions.poll(now);
     if (this.#inGroup()) this.#autoCommit.poll(now);
   }
 
   #catchUp(now: Instant): void {
     if (!this.#isActiveInPoll()) return;
-    this.#positions.catchUp(now);
+    this.partitions.catchUp(now);
     this.#autoCommit.catchUp(now);
   }
 
@@ -268,23 +236,8 @@ export class Consumer implements BackgroundClient {
     this.network.detach(this);
   }
 
-  /** Auto-commits, then gives up all partitions. Runs before every JoinGroup (rules C11, G6). */
-  #revoke(lost: boolean, now: Instant): void {
-    this.#autoCommit.commit(now);
-    const partitions = this.#positions.assigned;
-    this.#positions.clear();
-    if (partitions.length > 0) this.#events.push({ kind: 'partitions-revoked', partitions, lost });
-  }
-
-  #assign(partitions: readonly number[], now: Instant): void {
-    const { memberId = '', generation = -1 } = this.#membership ?? {};
-    this.#events.push({ kind: 'partitions-assigned', partitions, memberId, generation });
-    this.#autoCommit.restartInterval(now);
-    this.#positions.assign(partitions, now);
-  }
-
   #send(commit: SentCommit, kind: 'sync' | 'async', now: Instant, inBackground: boolean): void {
-    const error = sendOffsetCommit(this.fetcher.link, this.options, commit, now);
+    const error = sendOffsetCommit(this.link, this.options.group, commit, now);
     if (error)
       throw new KafkaRefusal(error, `the broker answers ${error}`, this.handleCommitError(commit, kind, error));
     this.options.onCommit?.(inBackground);

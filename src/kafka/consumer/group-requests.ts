@@ -1,21 +1,22 @@
 import type { Instant } from '../../base/time.js';
 import type { BrokerLink } from '../client/broker-link.js';
+import type { TopicPartition } from '../client/topic-partition.js';
 import type { ConsumerConfig } from '../config/client-config.js';
 import type { ErrorCode } from '../errors.js';
 import type { Respond } from '../protocol/api.js';
-import { consumerProtocolType, encodeSubscription } from '../protocol/consumer-protocol.js';
+import { consumerProtocolType } from '../protocol/consumer-protocol.js';
 import type { MemberIdentity } from '../protocol/heartbeat.js';
 import type { HeartbeatSchedule } from '../protocol/implied-heartbeats.js';
-import { bytesOf } from '../protocol/record-text.js';
-import type { SyncGroupRequest } from '../protocol/sync-group.js';
+import type { JoinGroupReply } from '../protocol/join-group.js';
+import type { Claim } from './assignors/assignor.js';
+import { assignGroup, metadataOf, noClaim } from './assignors/group-assignment.js';
+import { type AssignorName, parseAssignors } from './assignors/names.js';
 
 export interface MembershipOptions {
   readonly group: string;
-  readonly topic: string;
+  readonly topics: readonly string[];
   readonly config: ConsumerConfig;
 }
-
-const assignor = 'range';
 
 /** A member's identity, and the requests that it sends to its coordinator under that identity. */
 export class GroupRequests {
@@ -24,11 +25,16 @@ export class GroupRequests {
   generationId = -1;
   /** Stands for the assignor's user data: a new value changes the member's metadata. */
   userDataVersion = 0;
+  /** The sticky assignor remembers it across a revocation, and even outside the group. */
+  lastAssignment: Claim = noClaim;
+  readonly assignors: readonly AssignorName[];
 
   constructor(
     readonly link: BrokerLink,
     readonly options: MembershipOptions,
-  ) {}
+  ) {
+    this.assignors = parseAssignors(options.config['partition.assignment.strategy']);
+  }
 
   get identity(): MemberIdentity {
     const { generationId, memberId } = this;
@@ -36,9 +42,12 @@ export class GroupRequests {
   }
 
   /** A new dynamic member first gets its id, and joins again with it. */
-  join(now: Instant, respond: Respond<'JoinGroup'>): void {
-    const { group, topic, config } = this.options;
-    const metadata = encodeSubscription([topic], bytesOf(String(this.userDataVersion)), this.generationId);
+  join(owned: readonly TopicPartition[], now: Instant, respond: Respond<'JoinGroup'>): void {
+    const { group, topics, config } = this.options;
+    const { generationId: generation, userDataVersion } = this;
+    const common = metadataOf(topics, generation, { partitions: owned, generation }, userDataVersion);
+    const metadataFor = (name: AssignorName) =>
+      name === 'sticky' ? metadataOf(topics, generation, this.lastAssignment, userDataVersion) : common;
     const request = {
       groupId: group,
       sessionTimeoutMs: config['session.timeout.ms'],
@@ -46,17 +55,19 @@ export class GroupRequests {
       memberId: this.memberId,
       groupInstanceId: config['group.instance.id'],
       protocolType: consumerProtocolType,
-      protocols: [{ name: assignor, metadata }],
+      protocols: this.assignors.map((name) => ({ name, metadata: metadataFor(name) })),
     };
     this.link.send('JoinGroup', request, now, (reply, at) => {
       if (reply.errorCode !== 'MEMBER_ID_REQUIRED') return respond(reply, at);
       this.memberId = reply.memberId;
-      this.join(at, respond);
+      this.join(owned, at, respond);
     });
   }
 
-  sync(assignments: SyncGroupRequest['assignments'], now: Instant, respond: Respond<'SyncGroup'>): void {
-    const protocol = { protocolType: consumerProtocolType, protocolName: assignor };
+  /** The leader sends the assignment of the whole group. */
+  sync(joined: JoinGroupReply, countOf: (topic: string) => number, now: Instant, respond: Respond<'SyncGroup'>): void {
+    const protocol = { protocolType: consumerProtocolType, protocolName: joined.protocolName };
+    const assignments = joined.skipAssignment ? [] : assignGroup(joined, countOf);
     this.link.send('SyncGroup', { ...this.#sender(), ...protocol, assignments }, now, respond);
   }
 

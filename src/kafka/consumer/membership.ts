@@ -1,26 +1,17 @@
 import { earliest, type Instant } from '../../base/time.js';
 import type { BrokerLink } from '../client/broker-link.js';
-import { partitionCount, TopicMetadata } from '../client/topic-metadata.js';
+import { SubscribedTopics } from '../client/topic-metadata.js';
 import { type ErrorCode, KafkaRefusal } from '../errors.js';
 import { decodeAssignment } from '../protocol/consumer-protocol.js';
 import type { MemberIdentity } from '../protocol/heartbeat.js';
 import type { JoinGroupReply } from '../protocol/join-group.js';
 import type { SyncGroupReply } from '../protocol/sync-group.js';
+import { isCooperative } from './assignors/names.js';
 import { GroupRequests, type MembershipOptions } from './group-requests.js';
 import { HeartbeatTimer } from './heartbeat-timer.js';
+import { checkCanCommit, type MembershipState } from './membership-state.js';
 import { PendingReply } from './pending-reply.js';
-import { assignTopics } from './range-assignor.js';
-
-export interface MembershipListener {
-  /** Called before every JoinGroup: the consumer auto-commits and gives up all partitions (rule G6). */
-  revoke(lost: boolean, now: Instant): void;
-  assign(partitions: readonly number[], now: Instant): void;
-  /** The client is out of the group. `cause` is a broker error or `max.poll.interval.ms`. */
-  onLost(memberId: string, cause: string): void;
-}
-
-/** Corresponds to `AbstractCoordinator.MemberState`. */
-type MembershipState = 'unjoined' | 'joining' | 'syncing' | 'stable';
+import type { RebalanceListener } from './rebalance-listener.js';
 
 /**
  * The client side of the classic group protocol (`AbstractCoordinator`). A background thread sends heartbeats, but the
@@ -36,23 +27,27 @@ export class Membership {
   #closed = false;
   /** While the client waits in poll, `max.poll.interval.ms` does not apply. */
   #waitingInPoll = false;
+  /** The application has left poll with records in the middle of a rebalance. */
+  #isBusy = false;
+  /** An assignment that has arrived meanwhile. */
+  #untaken: Uint8Array | null = null;
   #lastPoll: Instant = 0;
   /** The background thread has run up to this time. */
   #ranUntil: Instant = 0;
   readonly #requests: GroupRequests;
   readonly #heartbeats: HeartbeatTimer;
-  readonly #metadata: TopicMetadata;
+  readonly #metadata: SubscribedTopics;
   /** The JoinGroup or SyncGroup in flight. */
-  readonly #reply = new PendingReply();
+  readonly #reply = new PendingReply(() => this.#frozen || this.#isDeaf);
 
   constructor(
     readonly link: BrokerLink,
     readonly options: MembershipOptions,
-    readonly listener: MembershipListener,
+    readonly listener: RebalanceListener,
   ) {
     this.#requests = new GroupRequests(link, options);
     this.#heartbeats = new HeartbeatTimer(options.config['heartbeat.interval.ms']);
-    this.#metadata = new TopicMetadata(link, options.topic, options.config['metadata.max.age.ms']);
+    this.#metadata = new SubscribedTopics(link, options.topics, options.config['metadata.max.age.ms']);
   }
 
   get memberId(): string {
@@ -67,19 +62,16 @@ export class Membership {
     return this.#state;
   }
 
-  /**
-   * The identity to commit with. Fails locally if the client knows that it is out of the group or rebalancing.
-   * @throws KafkaRefusal CommitFailedException, RebalanceInProgressException
-   */
+  /** See `Consumer.fingerprint`. */
+  get fingerprint(): unknown[] {
+    const { assignors, lastAssignment } = this.#requests;
+    if (assignors.includes('sticky')) return [lastAssignment];
+    return isCooperative(assignors) ? [this.#state, this.#isBusy, this.#untaken && [...this.#untaken]] : [];
+  }
+
+  /** The identity to commit with. Throws like `checkCanCommit`. */
   identity(): MemberIdentity {
-    if (this.#state === 'unjoined') {
-      throw new KafkaRefusal(
-        'CommitFailedException',
-        `the consumer is not part of an active group; it is likely that it was kicked out of group ${this.options.group}`,
-      );
-    }
-    if (this.#state !== 'stable')
-      throw new KafkaRefusal('RebalanceInProgressException', 'the consumer is joining; commit after the next poll');
+    checkCanCommit(this.#state, this.options.group);
     return this.#requests.identity;
   }
 
@@ -101,7 +93,13 @@ export class Membership {
   /** Sends a heartbeat if one is due, and rejoins if needed. */
   poll(now: Instant): void {
     this.#waitingInPoll = false;
+    this.#enterPoll(now);
     this.#maintain(now);
+  }
+
+  leavePoll(): void {
+    this.#isBusy ||= this.#reply.isPending;
+    if (this.#isDeaf) this.#requests.implyHeartbeats(null, this.link.network.now);
   }
 
   /** @throws KafkaRefusal FENCED_INSTANCE_ID, INVALID_SESSION_TIMEOUT: once per such reply from the broker. */
@@ -119,6 +117,7 @@ export class Membership {
   /** See `Consumer.waitInPoll`. */
   waitInPoll(): void {
     this.#waitingInPoll = true;
+    this.#enterPoll(this.link.network.now);
   }
 
   /** When the client next needs a tick. Heartbeats that would succeed need no tick. */
@@ -165,7 +164,6 @@ export class Membership {
   /** Freezes the background thread too. */
   freeze(now: Instant): void {
     this.#frozen = true;
-    this.#reply.freeze();
     this.#heartbeats.freeze(now);
     this.#requests.implyHeartbeats(null, now);
   }
@@ -174,9 +172,25 @@ export class Membership {
     this.#frozen = false;
     this.#heartbeats.thaw(now);
     this.#ranUntil = now;
-    const { since, interval } = this.#heartbeats;
-    this.#requests.implyHeartbeats({ since, interval }, now);
-    this.#reply.thaw(now);
+    this.#implyHeartbeats(this.#heartbeats.since, now);
+    this.#reply.release(now);
+  }
+
+  /** The background thread rests during a JoinGroup, so only poll can read the reply. */
+  get #isDeaf(): boolean {
+    return this.#isBusy && this.#state === 'joining';
+  }
+
+  #implyHeartbeats(since: Instant, now: Instant): void {
+    if (!this.#isDeaf) this.#requests.implyHeartbeats({ since, interval: this.#heartbeats.interval }, now);
+  }
+
+  #enterPoll(now: Instant): void {
+    if (!this.#isBusy) return;
+    this.#isBusy = false;
+    if (this.#state === 'joining') this.#implyHeartbeats(now, now);
+    this.#reply.release(now);
+    if (this.#untaken) this.#take(this.#untaken, now);
   }
 
   #maintain(now: Instant): void {
@@ -201,7 +215,12 @@ export class Membership {
   }
 
   #join(now: Instant): void {
-    this.listener.revoke(this.generation < 0, now);
+    // A member that only repeats its JoinGroup has nothing more to commit or give up.
+    if (this.#state === 'stable' || this.#state === 'unjoined')
+      this.listener.beforeJoin(
+        { lost: this.generation < 0, cooperative: isCooperative(this.#requests.assignors) },
+        now,
+      );
     this.#state = 'joining';
     this.#rejoinNeeded = false;
     const onReply = this.#reply.expect<JoinGroupReply>(
@@ -209,11 +228,10 @@ export class Membership {
       ({ errorCode, memberId }, since) => {
         // A static member learns its id only now, even if another instance has fenced it.
         this.#requests.memberId ||= memberId;
-        const { interval } = this.#heartbeats;
-        if (!errorCode && !this.#frozen) this.#requests.implyHeartbeats({ since, interval }, since);
+        if (!errorCode && !this.#frozen) this.#implyHeartbeats(since, since);
       },
     );
-    this.#requests.join(now, onReply);
+    this.#requests.join(this.listener.owned, now, onReply);
   }
 
   #onJoin(reply: JoinGroupReply, now: Instant): void {
@@ -222,18 +240,29 @@ export class Membership {
     this.#isLeader = reply.leader === reply.memberId;
     this.#heartbeats.restart(now);
     this.#ranUntil = now;
-    const partitionsOf = (topic: string) =>
-      topic === this.options.topic ? this.#metadata.partitions : partitionCount(this.link, topic);
     const onReply = this.#reply.expect<SyncGroupReply>((sync, at) =>
       sync.errorCode ? this.#onError(sync.errorCode, at) : this.#onSync(sync, at),
     );
-    this.#requests.sync(reply.skipAssignment ? [] : assignTopics(reply.members, partitionsOf), now, onReply);
+    this.#requests.sync(reply, (topic) => this.#metadata.partitionsOf(topic), now, onReply);
   }
 
   #onSync({ assignment }: SyncGroupReply, now: Instant): void {
     this.#state = 'stable';
+    if (this.#isBusy) this.#untaken = assignment;
+    else this.#take(assignment, now);
+  }
+
+  /** A cooperative member that has to give partitions up joins again at once, so that others get them (rule G15). */
+  #take(assignment: Uint8Array, now: Instant): void {
+    const { memberId, generation } = this;
+    const partitions = [...decodeAssignment(assignment)].flatMap(([topic, numbers]) =>
+      numbers.map((partition) => ({ topic, partition })),
+    );
+    this.#untaken = null;
     this.#lastPoll = now;
-    this.listener.assign(decodeAssignment(assignment).get(this.options.topic) ?? [], now);
+    this.#requests.lastAssignment = { partitions, generation };
+    const cooperative = isCooperative(this.#requests.assignors);
+    if (this.listener.afterSync(partitions, { memberId, generation, cooperative }, now)) this.#join(now);
   }
 
   /** After a JoinGroup or SyncGroup error, either rejoins at once or makes poll throw (`joinGroupIfNeeded`). */
@@ -246,7 +275,8 @@ export class Membership {
       this.#fail(error);
       return;
     }
-    this.#join(now);
+    if (this.#isBusy) this.#rejoinNeeded = true;
+    else this.#join(now);
   }
 
   #fail(error: NonNullable<ErrorCode>): void {
@@ -261,6 +291,7 @@ export class Membership {
     this.#isLeader = false;
     this.#rejoinNeeded = true;
     this.#reply.cancel();
+    this.#untaken = null;
     if (cause !== 'ILLEGAL_GENERATION') this.#requests.memberId = '';
   }
 

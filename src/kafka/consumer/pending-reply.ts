@@ -2,13 +2,14 @@ import type { Instant } from '../../base/time.js';
 
 type ReplyHandler<Reply> = (reply: Reply, now: Instant) => void;
 
-/** Tracks a client's one request in flight. While the client is frozen, the reply is held back. */
+/** Tracks a client's one request in flight. While nobody reads the connection, the reply is held back. */
 export class PendingReply {
   /** The number of the request in flight, if any. */
   #request: number | null = null;
   #lastRequest = 0;
-  #frozen = false;
   #held: ((now: Instant) => void) | null = null;
+
+  constructor(readonly isUnread: () => boolean) {}
 
   get isPending(): boolean {
     return this.#request !== null;
@@ -16,7 +17,7 @@ export class PendingReply {
 
   /**
    * Starts a request and returns its reply callback, which does nothing once the request is cancelled or replaced.
-   * `onArrival` runs first, even while the client is frozen.
+   * `onArrival` runs first, even if the reply is held back.
    */
   expect<Reply>(onReply: ReplyHandler<Reply>, onArrival?: ReplyHandler<Reply>): ReplyHandler<Reply> {
     const request = ++this.#lastRequest;
@@ -28,7 +29,7 @@ export class PendingReply {
         this.#request = null;
         onReply(reply, now);
       };
-      if (this.#frozen) this.#held = deliver;
+      if (this.isUnread()) this.#held = deliver;
       else deliver(at);
     };
   }
@@ -37,12 +38,9 @@ export class PendingReply {
     this.#request = null;
   }
 
-  freeze(): void {
-    this.#frozen = true;
-  }
-
-  thaw(now: Instant): void {
-    this.#frozen = false;
+  /** Delivers the reply that was held back, if somebody reads now. */
+  release(now: Instant): void {
+    if (this.isUnread()) return;
     const held = this.#held;
     this.#held = null;
     held?.(now);

@@ -1,7 +1,9 @@
 import type { Instant } from '../../base/time.js';
 import type { LogRecord, NewRecord } from '../../model/record.js';
 import { BrokerLink, type ClientNetwork, only } from '../client/broker-link.js';
+import { isRetriedSend, produceException } from '../client/exceptions.js';
 import { TopicMetadata } from '../client/topic-metadata.js';
+import { partitionName } from '../client/topic-partition.js';
 import { configureProducer, type ProducerConfig, type ProducerOverrides } from '../config/client-config.js';
 import { KafkaRefusal } from '../errors.js';
 import { batchBytes } from '../protocol/batch-size.js';
@@ -10,6 +12,8 @@ import { type BatchIdentity, noProducer } from '../protocol/record-batch.js';
 import { batchOf } from '../protocol/record-text.js';
 import { KeylessPartitioner } from './keyless-partitioner.js';
 import { partitionOfKey } from './partitioner.js';
+import { Sequences } from './sequences.js';
+import { Transactions } from './transactions.js';
 
 /** A record that the producer has accepted and given a partition. It may never reach the broker. */
 export interface EnqueuedRecord {
@@ -33,14 +37,6 @@ export interface Acknowledgement {
   readonly refusal: KafkaRefusal | null;
 }
 
-/** The sequence numbers of one partition. */
-interface Sequences {
-  epoch: number;
-  next: number;
-  /** By send number. A send is `settled` once it is appended or abandoned, and is then never renumbered. */
-  readonly sends: Map<number, { epoch: number; sequence: number; settled: boolean }>;
-}
-
 /**
  * The simulated `KafkaProducer`: call `enqueue`, then `ack` or `nack`. A second `ack` of one send is a client retry,
  * which the broker deduplicates if the producer is idempotent (rule P5). A second `enqueue` of the same data is always
@@ -48,14 +44,19 @@ interface Sequences {
  */
 export class Producer {
   readonly config: ProducerConfig;
+  readonly transactions: Transactions;
   readonly #link: BrokerLink;
   readonly #producerId: number;
-  readonly #sequences = new Map<string, Sequences>();
+  readonly #sequences = new Sequences();
   /** By topic. */
   readonly #keyless = new Map<string, KeylessPartitioner>();
   readonly #metadata = new Map<string, TopicMetadata>();
   /** By partition, the numbers of the sends that have no reply yet, oldest first. */
   readonly #inFlight = new Map<string, number[]>();
+  /** By send number, the records of the open transaction that have no reply yet. */
+  readonly #unanswered = new Map<number, EnqueuedRecord>();
+  /** By send number, what became of the records that the end of their transaction has delivered or dropped. */
+  readonly #outcomes = new Map<number, Acknowledgement | KafkaRefusal>();
   #lastSend = 0;
   #hasFatalError = false;
 
@@ -65,22 +66,29 @@ export class Producer {
     this.#link = new BrokerLink(network, clientId);
     // Every producer takes an id, because it also seeds the partitioner.
     this.#producerId = this.#link.ask('InitProducerId', { transactionalId: null }).producerId;
+    this.transactions = new Transactions(this.#link, this.config, {
+      flush: (now) => this.#flush(now),
+      drop: () => this.#drop(),
+    });
   }
 
   /**
    * Accepts a record and chooses its partition (rules P1, P2).
-   * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION; KafkaException after a fatal error.
+   * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION; KafkaException after a fatal error; what
+   * `Transactions.addRecord` throws.
    */
   enqueue(record: NewRecord, createTime: Instant | null = null): EnqueuedRecord {
     const partition = this.#partitionFor(record);
     if (this.#hasFatalError) throw new KafkaRefusal('KafkaException', 'the producer is unusable after a fatal error');
+    this.transactions.addRecord();
     const enqueued: EnqueuedRecord = {
       record: { ...record, partition },
       createTime,
       state: 'pending',
       send: ++this.#lastSend,
     };
-    if (this.config['enable.idempotence']) this.#assignSequence(enqueued);
+    this.#identityOf(enqueued);
+    if (this.transactions.id !== null) this.#unanswered.set(enqueued.send, enqueued);
     this.#inFlightOf(enqueued.record).push(enqueued.send);
     return enqueued;
   }
@@ -105,17 +113,21 @@ export class Producer {
    * record, to retry it after the earlier one.
    */
   ack(enqueued: EnqueuedRecord, now: Instant): Acknowledgement {
+    const outcome = this.#outcomes.get(enqueued.send);
+    if (outcome instanceof KafkaRefusal) throw outcome;
+    if (outcome) return outcome;
+    this.transactions.beforeRecord(now);
     const timestamp = enqueued.createTime ?? now;
     const { errorCode, errorMessage, baseOffset, logAppendTimeMs } = this.#produce(enqueued, timestamp, now);
     const acked: EnqueuedRecord = { ...enqueued, state: 'acked' };
     if (errorCode !== null && errorCode !== 'REQUEST_TIMED_OUT') {
-      const refusal = new KafkaRefusal(errorCode, errorMessage ?? '');
+      const refusal = new KafkaRefusal(errorCode, errorMessage ?? '', produceException(errorCode, this.config.retries));
+      if (this.#unanswered.has(enqueued.send) && !isRetriedSend(errorCode)) this.handleSendError(enqueued, errorCode);
       if (this.config.acks !== '0') throw refusal;
       this.#removeFromInFlight(enqueued);
       return { enqueued: acked, appended: null, offset: -1, refusal };
     }
-    const send = this.#sequencesOf(enqueued).sends.get(enqueued.send);
-    if (send) send.settled = true;
+    this.#sequences.settle(enqueued);
     const { topic, partition, key, value, headers } = enqueued.record;
     const storedAt = logAppendTimeMs === -1 ? timestamp : logAppendTimeMs;
     const appended: LogRecord = { topic, partition, offset: baseOffset, key, value, headers, timestamp: storedAt };
@@ -126,22 +138,12 @@ export class Producer {
 
   /**
    * Abandons a send after a permanent error or after `delivery.timeout.ms`. An idempotent producer starts a new epoch
-   * for the partition and renumbers the remaining sends (KIP-360).
+   * for the partition and renumbers the remaining sends (KIP-360). A transactional one can only abort (rule X8).
    */
-  nack(enqueued: EnqueuedRecord): EnqueuedRecord {
+  nack(enqueued: EnqueuedRecord, code = 'REQUEST_TIMED_OUT'): EnqueuedRecord {
+    if (this.transactions.id === null) this.#sequences.abandon(enqueued);
+    else if (this.#unanswered.has(enqueued.send)) this.transactions.failRecord(code);
     this.#removeFromInFlight(enqueued);
-    const sequences = this.#sequencesOf(enqueued);
-    const abandoned = sequences.sends.get(enqueued.send);
-    if (abandoned) {
-      abandoned.settled = true;
-      sequences.epoch++;
-      sequences.next = 0;
-      for (const send of sequences.sends.values()) {
-        if (send.settled) continue;
-        send.epoch = sequences.epoch;
-        send.sequence = sequences.next++;
-      }
-    }
     return { ...enqueued, state: 'nacked' };
   }
 
@@ -150,7 +152,7 @@ export class Producer {
    * (`TransactionManager.maybeTransitionToErrorState`).
    */
   handleSendError(enqueued: EnqueuedRecord, code: string): void {
-    this.nack(enqueued);
+    this.nack(enqueued, code);
     this.#hasFatalError ||= code === 'CLUSTER_AUTHORIZATION_FAILED' && this.config['enable.idempotence'];
   }
 
@@ -163,8 +165,32 @@ export class Producer {
       throw new KafkaRefusal('ClusterAuthorizationException', 'the producer has dropped its queue');
   }
 
-  #inFlightOf({ topic, partition }: EnqueuedRecord['record']): number[] {
-    const name = JSON.stringify([topic, partition]);
+  /** Delivers the transaction's records before its commit. Returns false if one has to wait for a retry. */
+  #flush(now: Instant): boolean {
+    for (const enqueued of [...this.#unanswered.values()]) {
+      try {
+        const outcome = this.ack(enqueued, now);
+        if (outcome.offset === null) return false;
+        this.#outcomes.set(enqueued.send, outcome);
+      } catch (error) {
+        if (!(error instanceof KafkaRefusal)) throw error;
+        if (!this.#unanswered.has(enqueued.send)) this.#outcomes.set(enqueued.send, error);
+        return false;
+      }
+    }
+    return true;
+  }
+
+  #drop(): void {
+    const aborted = new KafkaRefusal('TransactionAbortedException', 'the transaction was aborted before it was sent');
+    for (const enqueued of [...this.#unanswered.values()]) {
+      this.#outcomes.set(enqueued.send, aborted);
+      this.#removeFromInFlight(enqueued);
+    }
+  }
+
+  #inFlightOf(record: EnqueuedRecord['record']): number[] {
+    const name = partitionName(record);
     const sends = this.#inFlight.get(name) ?? [];
     this.#inFlight.set(name, sends);
     return sends;
@@ -172,36 +198,28 @@ export class Producer {
 
   #removeFromInFlight({ record, send }: EnqueuedRecord): void {
     const sends = this.#inFlightOf(record);
+    this.#unanswered.delete(send);
     if (sends.includes(send)) sends.splice(sends.indexOf(send), 1);
   }
 
   /** Replication cannot catch up during a step, so the request does not wait for the follower. */
   #produce(enqueued: EnqueuedRecord, timestamp: Instant, now: Instant): ProducedPartition {
     const { record } = enqueued;
-    const batch = batchOf(
-      record,
-      timestamp,
-      this.config['enable.idempotence'] ? this.#assignSequence(enqueued) : noProducer,
-    );
+    const transactionalId = this.transactions.id;
+    const plain = batchOf(record, timestamp, this.#identityOf(enqueued));
+    const batch = transactionalId === null ? plain : { ...plain, isTransactional: true };
     const topicData = [{ name: record.topic, partitionData: [{ index: record.partition, records: [batch] }] }];
     const acks = this.config.acks === 'all' ? -1 : Number(this.config.acks);
-    return only(only(this.#link.ask('Produce', { acks, timeoutMs: 0, topicData }, now).responses).partitionResponses);
+    const { responses } = this.#link.ask('Produce', { transactionalId, acks, timeoutMs: 0, topicData }, now);
+    return only(only(responses).partitionResponses);
   }
 
-  /** Gives a new send the next sequence number. A retry keeps its number. */
-  #assignSequence(enqueued: EnqueuedRecord): BatchIdentity {
-    const sequences = this.#sequencesOf(enqueued);
-    const known = sequences.sends.get(enqueued.send);
-    const send = known ?? { epoch: sequences.epoch, sequence: sequences.next++, settled: false };
-    sequences.sends.set(enqueued.send, send);
-    return { producerId: this.#producerId, producerEpoch: send.epoch, baseSequence: send.sequence };
-  }
-
-  #sequencesOf({ record }: EnqueuedRecord): Sequences {
-    const name = JSON.stringify([record.topic, record.partition]);
-    const sequences: Sequences = this.#sequences.get(name) ?? { epoch: 0, next: 0, sends: new Map() };
-    this.#sequences.set(name, sequences);
-    return sequences;
+  #identityOf(enqueued: EnqueuedRecord): BatchIdentity {
+    if (!this.config['enable.idempotence']) return noProducer;
+    return this.#sequences.identityOf(
+      enqueued,
+      this.transactions.producer ?? { producerId: this.#producerId, producerEpoch: 0 },
+    );
   }
 
   #partitionFor(record: NewRecord): number {
@@ -212,6 +230,7 @@ export class Producer {
       throw new KafkaRefusal('UNKNOWN_TOPIC_OR_PARTITION', `${record.topic} has no partition ${partition}`);
     } catch (error) {
       if (!(error instanceof KafkaRefusal)) throw error;
+      this.transactions.failRecord(error.code);
       // The real client waits for the partition to appear in the metadata, and times out after `max.block.ms`.
       throw new KafkaRefusal(error.code, error.message, 'TimeoutException');
     }

@@ -8,7 +8,7 @@ export const consumerProtocolType = 'consumer';
 /** Partitions by topic. */
 export type Assignment = ReadonlyMap<string, readonly number[]>;
 
-/** Version 2. An eager member owns no partitions when it joins (rule G6). */
+/** Version 2. The simulated members name the partitions that they own in the user data. */
 export function encodeSubscription(topics: readonly string[], userData: Uint8Array, generationId: number): Uint8Array {
   const [version, ownedPartitions] = [int16(2), int32(0)];
   const data = [...int32(userData.length), ...userData];
@@ -24,6 +24,16 @@ export function encodeAssignment(assignment: Assignment): Uint8Array {
 /** Null if the bytes are not a subscription. */
 export function decodeSubscribedTopics(bytes: Uint8Array): string[] | null {
   return decode(bytes, (reader) => reader.array(() => reader.string()));
+}
+
+/** Reads what `encodeSubscription` has written. */
+export function decodeSubscription(bytes: Uint8Array) {
+  return decode(bytes, (reader) => {
+    const topics = reader.array(() => reader.string());
+    const userData = reader.take(reader.integer(4));
+    reader.take(4);
+    return { topics, userData, generationId: reader.integer(4) | 0 };
+  });
 }
 
 /** Empty if the bytes are not an assignment. */
@@ -69,11 +79,11 @@ class Reader {
 
   /** Unsigned, so that a negative length runs past the end. */
   integer(size: number): number {
-    return this.#take(size).reduce((value, byte) => value * 256 + byte, 0);
+    return this.take(size).reduce((value, byte) => value * 256 + byte, 0);
   }
 
   string(): string {
-    return textOf(this.#take(this.integer(2)));
+    return textOf(this.take(this.integer(2)));
   }
 
   array<Item>(read: () => Item): Item[] {
@@ -82,7 +92,7 @@ class Reader {
     return items;
   }
 
-  #take(size: number): Uint8Array {
+  take(size: number): Uint8Array {
     this.#at += size;
     if (this.#at > this.bytes.length) throw new RangeError('the message ends too early');
     return this.bytes.subarray(this.#at - size, this.#at);

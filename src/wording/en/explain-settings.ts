@@ -26,7 +26,8 @@ export const settings: Readonly<Record<string, string>> = {
     'The client commits its position by itself, whether or not the records are processed. In a scenario, this is off unless you set it.',
   'auto.commit.interval.ms': 'The time between automatic offset commits.',
   'metadata.max.age.ms': 'How long the client caches the partition count of a topic.',
-  'partition.assignment.strategy': 'How the group divides the partitions. "range" gives each member consecutive ones.',
+  'partition.assignment.strategy':
+    'How the group divides the partitions: in blocks (range), in turn (roundrobin), or moving as few as possible (sticky). With cooperative-sticky alone, a member keeps reading during a rebalance. Separate several with commas, the preferred one first.',
   'group.protocol': 'The rebalance protocol. With "classic", the leader of the group assigns the partitions.',
   'isolation.level':
     'Whether the consumer sees records of open and aborted Kafka transactions. With read_uncommitted, it does.',
@@ -36,6 +37,8 @@ export const settings: Readonly<Record<string, string>> = {
   'max.in.flight.requests.per.connection': 'How many requests the producer may send without waiting for their replies.',
   'batch.size': 'The size of a batch in bytes. Here it decides when records without a key switch partitions.',
   retries: 'How many times the client library may repeat a failed send. Idempotence needs more than 0.',
+  'transactional.id': 'Lets the producer use Kafka transactions. A new producer with the same id fences the old one.',
+  'transaction.timeout.ms': 'How long a Kafka transaction may stay open before the broker aborts it.',
   'partitioner.class':
     'How the producer picks a partition: by a hash of the key (murmur2 as in Java, crc32 as in librdkafka, fnv-1a, kafkajs), or in turn (round-robin).',
 };

@@ -10,7 +10,7 @@ const day = 1440 * minute;
 
 /** A consumer with partition 0 for itself, which commits by itself every 5 s. */
 function autoCommitting(lab: Lab): Consumer {
-  const consumer = new Consumer(lab, { group: 'history', topic, partitions: [0], reset: 'earliest' });
+  const consumer = new Consumer(lab, { group: 'history', topics: [topic], partitions: [0], reset: 'earliest' });
   consumer.start(0);
   return consumer;
 }
@@ -26,7 +26,7 @@ export const clientCommitRules: readonly Rule[] = [
       for (const timestamp of [0, 3000, 1000, 4000]) write(lab.partition(topic, 0), newRecord(), timestamp);
       return (['PT7.5S', 'PT7S', 'PT6S', 'PT1S', 'P1D'] as const).map((duration) => {
         const consumer = new Consumer(lab, {
-          ...{ group: 'history', topic, partitions: [0], reset: `by_duration:${duration}` as const },
+          ...{ group: 'history', topics: [topic], partitions: [0], reset: `by_duration:${duration}` as const },
         });
         consumer.start(10 * second);
         return consumer.position(0);
@@ -42,7 +42,7 @@ export const clientCommitRules: readonly Rule[] = [
         const lab = labWith(0);
         append(lab, 0);
         const consumer = new Consumer(lab, {
-          ...{ group: 'history', topic, partitions: [0], reset: `by_duration:${duration}` as const },
+          ...{ group: 'history', topics: [topic], partitions: [0], reset: `by_duration:${duration}` as const },
         });
         consumer.start(0);
         lab.tick(50 * second);

@@ -1,5 +1,5 @@
+import { assignRanges } from '../../../src/kafka/consumer/assignors/range.js';
 import { Consumer } from '../../../src/kafka/consumer/consumer.js';
-import { assignRanges } from '../../../src/kafka/consumer/range-assignor.js';
 import { eventsOf, groupLab, groupSummary, history, member, pair, rejoin } from './group-lab.js';
 import { answer, type Rule, readMany, refusal, topic } from './lab.js';
 
@@ -388,7 +388,7 @@ export const groupRules: readonly Rule[] = [
       const lab = groupLab(2);
       lab.createTopic('other', 3);
       const [one, two] = pair(lab);
-      const third = new Consumer(lab, { group: 'history', topic: 'other', partitions: null, reset: 'latest' });
+      const third = new Consumer(lab, { group: 'history', topics: ['other'], partitions: null, reset: 'latest' });
       third.start(0);
       third.poll(0);
       rejoin(one, 0);

@@ -54,13 +54,13 @@ export class Lab extends Network {
     offset: number,
     { metadata = '', member = noMember, now = this.now } = {},
   ): void {
-    const error = sendOffsetCommit(this.link, { group, topic: name }, { partition, offset, metadata, member }, now);
+    const error = sendOffsetCommit(this.link, group, { topic: name, partition, offset, metadata, member }, now);
     if (error) throw new KafkaRefusal(error, 'refused');
   }
 
   /** The first record that a fetch from `offset` of partition 0 gets. */
   read(offset: number): LogRecord | null {
-    return this.fetcher.records(0, offset, 1)[0] ?? null;
+    return this.fetcher.fetch(0, { offset, epoch: -1 }, 1).records[0] ?? null;
   }
 
   /** Takes all of the broker's events, and returns those of one kind. */
@@ -116,7 +116,13 @@ export function bounds({ start, highWatermark, end }: PartitionLog): unknown {
 
 /** A started consumer. By default it reads partition 0 for the group `history`. */
 export function reader(lab: Lab, options: Partial<ConsumerOptions> = {}): Consumer {
-  const consumer = new Consumer(lab, { group: 'history', topic, partitions: [0], reset: 'latest', ...options });
+  const consumer = new Consumer(lab, {
+    group: 'history',
+    topics: [topic],
+    partitions: [0],
+    reset: 'latest',
+    ...options,
+  });
   consumer.start(0);
   return consumer;
 }
@@ -130,17 +136,22 @@ export function moves(consumer: Consumer): unknown[] {
   });
 }
 
+/** The numbers of the partitions that have a record to hand out. */
+export function ready(consumer: Consumer, now = 0): number[] {
+  return consumer.readyPartitions(now).map(({ partition }) => partition);
+}
+
 /** The partitions that have a record to hand out, and the positions that the fetch had to move for it. */
 export function fetched(consumer: Consumer): { partitions: readonly number[]; changes: unknown[] } {
   consumer.takeEvents();
-  return { partitions: consumer.readyPartitions(0), changes: moves(consumer) };
+  return { partitions: ready(consumer), changes: moves(consumer) };
 }
 
 /** What the client remembers and what the broker stores, for one partition. */
 export function offsets(consumer: Consumer, partition = 0): unknown {
   return {
     position: consumer.position(partition),
-    committed: consumer.fetcher.committed(partition),
+    committed: consumer.committed(partition),
   };
 }
 
@@ -149,7 +160,7 @@ export function readAll(consumer: Consumer): string[] {
   const names: string[] = [];
   // The limit ends the test if a position is reset again and again.
   while (names.length < 100) {
-    const [partition] = consumer.readyPartitions(0);
+    const [partition] = ready(consumer);
     if (partition === undefined) return names;
     const record = consumer.read(partition);
     names.push(record ? `${recordName(record)} ${record.value}` : 'nothing');
@@ -164,7 +175,7 @@ export function readMany(
   max: number = consumer.config['max.poll.records'],
 ): LogRecord[] {
   const records: LogRecord[] = [];
-  for (const partition of consumer.readyPartitions(now)) {
+  for (const partition of ready(consumer, now)) {
     while (records.length < max) {
       const record = consumer.read(partition);
       if (!record) break;

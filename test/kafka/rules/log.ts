@@ -10,6 +10,7 @@ import {
   type Rule,
   readAll,
   reader,
+  ready,
   recordsOf,
   topic,
   write,
@@ -92,7 +93,7 @@ export const logRules: readonly Rule[] = [
       const lab = labWith(1, 0);
       append(lab, 1);
       const consumer = reader(lab, { reset: 'earliest', partitions: [0, 1] });
-      const first = consumer.readyPartitions(0);
+      const first = ready(consumer);
       return [first, consumer.read(1)?.partition, consumer.read(0)?.partition];
     },
     expected: [[0, 1], 1, 0],
@@ -146,10 +147,10 @@ export const logRules: readonly Rule[] = [
     seen: () => {
       const lab = labWith(0);
       const consumer = reader(lab, { reset: 'earliest' });
-      const ready = [consumer.readyPartitions(0)];
+      const found = [ready(consumer)];
       append(lab, 0);
-      ready.push(consumer.readyPartitions(0));
-      return [ready, bounds(lab.partition(topic, 0))];
+      found.push(ready(consumer));
+      return [found, bounds(lab.partition(topic, 0))];
     },
     expected: [[[], [0]], { start: 0, highWatermark: 1, end: 1 }],
   },

@@ -2,7 +2,7 @@ import type { TopicOverrides } from '../../../src/kafka/config/broker-config.js'
 import { batchBytes } from '../../../src/kafka/protocol/batch-size.js';
 import { specialTimestamps } from '../../../src/kafka/protocol/list-offsets.js';
 import { batchOf } from '../../../src/kafka/protocol/record-text.js';
-import { answer, append, bounds, Lab, labWith, newRecord, type Rule, reader, topic, write } from './lab.js';
+import { answer, append, bounds, Lab, labWith, newRecord, type Rule, reader, ready, topic, write } from './lab.js';
 
 const minute = 60_000;
 const day = 1440 * minute;
@@ -174,7 +174,7 @@ export const retentionRules: readonly Rule[] = [
       const consumer = reader(lab, { reset: 'earliest' });
       write(lab.partition(topic, 0), newRecord(hundred), 4.5 * minute);
       lab.tick(5 * minute);
-      return [consumer.position(0), consumer.readyPartitions(5 * minute), consumer.position(0)];
+      return [consumer.position(0), ready(consumer, 5 * minute), consumer.position(0)];
     },
     expected: [1, [0], 3],
   },

@@ -1,0 +1,58 @@
+import { partitionName, type TopicPartition } from '../client/topic-partition.js';
+import type { BatchIdentity } from '../protocol/record-batch.js';
+
+export type ProducerIdentity = Omit<BatchIdentity, 'baseSequence'>;
+
+interface Send {
+  readonly record: TopicPartition;
+  readonly send: number;
+}
+
+/** The sequence numbers of one partition. */
+interface Numbering {
+  readonly producer: ProducerIdentity;
+  epoch: number;
+  next: number;
+  /** By send number. A send is `settled` once it is appended or abandoned, and is then never renumbered. */
+  readonly sends: Map<number, { epoch: number; sequence: number; settled: boolean }>;
+}
+
+/** Numbers the sends of an idempotent producer (rule P6). */
+export class Sequences {
+  readonly #partitions = new Map<string, Numbering>();
+
+  /** Gives a new send the next number, and a retry its old one. A new epoch from the coordinator starts again at 0. */
+  identityOf({ record, send }: Send, producer: ProducerIdentity): BatchIdentity {
+    const { producerId, producerEpoch } = producer;
+    const known = this.#partitions.get(partitionName(record));
+    const isCurrent = known?.producer.producerId === producerId && known.producer.producerEpoch === producerEpoch;
+    const numbering: Numbering = isCurrent ? known : { producer, epoch: producerEpoch, next: 0, sends: new Map() };
+    this.#partitions.set(partitionName(record), numbering);
+    const numbered = numbering.sends.get(send) ?? {
+      epoch: numbering.epoch,
+      sequence: numbering.next++,
+      settled: false,
+    };
+    numbering.sends.set(send, numbered);
+    return { producerId, producerEpoch: numbered.epoch, baseSequence: numbered.sequence };
+  }
+
+  settle({ record, send }: Send): void {
+    const numbered = this.#partitions.get(partitionName(record))?.sends.get(send);
+    if (numbered) numbered.settled = true;
+  }
+
+  /** Starts a new epoch for the partition, and renumbers the sends that remain. */
+  abandon(abandoned: Send): void {
+    const numbering = this.#partitions.get(partitionName(abandoned.record));
+    if (!numbering?.sends.has(abandoned.send)) return;
+    this.settle(abandoned);
+    numbering.epoch++;
+    numbering.next = 0;
+    for (const send of numbering.sends.values()) {
+      if (send.settled) continue;
+      send.epoch = numbering.epoch;
+      send.sequence = numbering.next++;
+    }
+  }
+}

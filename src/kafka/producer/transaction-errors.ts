@@ -1,0 +1,76 @@
+// How the Java client 4.4 reacts to the errors of a transaction, according to `TransactionManager` (rule X8).
+
+import { isRetriedSend } from '../client/exceptions.js';
+import { exceptionOf } from '../errors.js';
+
+export type TransactionCallName = 'init-transactions' | 'send-offsets' | 'commit-transaction' | 'abort-transaction';
+
+/** The state that an error leaves the producer in, and the exception of the call. */
+export interface TransactionFailure {
+  readonly state: 'uninitialized' | 'abortable-error' | 'fatal-error';
+  readonly exception: string;
+}
+
+const retried = [
+  'CONCURRENT_TRANSACTIONS',
+  'COORDINATOR_LOAD_IN_PROGRESS',
+  'COORDINATOR_NOT_AVAILABLE',
+  'NOT_COORDINATOR',
+  'REQUEST_TIMED_OUT',
+  'UNKNOWN_TOPIC_OR_PARTITION',
+];
+
+const fatal = (exception: string): TransactionFailure => ({ state: 'fatal-error', exception });
+const abortable = (exception: string): TransactionFailure => ({ state: 'abortable-error', exception });
+
+type Failures = Readonly<Record<string, TransactionFailure>>;
+
+const ofEveryCall: Failures = {
+  INVALID_PRODUCER_EPOCH: fatal('ProducerFencedException'),
+  PRODUCER_FENCED: fatal('ProducerFencedException'),
+  TRANSACTIONAL_ID_AUTHORIZATION_FAILED: fatal('TransactionalIdAuthorizationException'),
+};
+
+const ofEndTxn: Failures = {
+  INVALID_PRODUCER_ID_MAPPING: fatal('InvalidPidMappingException'),
+  INVALID_TXN_STATE: fatal('InvalidTxnStateException'),
+};
+
+const failures: Readonly<Record<TransactionCallName, Failures>> = {
+  'init-transactions': {
+    CLUSTER_AUTHORIZATION_FAILED: { state: 'uninitialized', exception: 'ClusterAuthorizationException' },
+    TRANSACTIONAL_ID_AUTHORIZATION_FAILED: {
+      state: 'uninitialized',
+      exception: 'TransactionalIdAuthorizationException',
+    },
+  },
+  'send-offsets': {
+    FENCED_INSTANCE_ID: abortable('FencedInstanceIdException'),
+    GROUP_AUTHORIZATION_FAILED: abortable('GroupAuthorizationException'),
+    GROUP_ID_NOT_FOUND: abortable('CommitFailedException'),
+    ILLEGAL_GENERATION: abortable('CommitFailedException'),
+    TRANSACTION_ABORTABLE: abortable('TransactionAbortableException'),
+    UNKNOWN_MEMBER_ID: abortable('CommitFailedException'),
+  },
+  'commit-transaction': { ...ofEndTxn, TRANSACTION_ABORTABLE: abortable('TransactionAbortableException') },
+  'abort-transaction': ofEndTxn,
+};
+
+/** Null if the client retries until the call times out. */
+export function failureOfCall(call: TransactionCallName, code: string): TransactionFailure | null {
+  return retried.includes(code) ? null : (failures[call][code] ?? ofEveryCall[code] ?? fatal('KafkaException'));
+}
+
+const fatalForRecords = [
+  'CLUSTER_AUTHORIZATION_FAILED',
+  'INVALID_PRODUCER_ID_MAPPING',
+  'PRODUCER_FENCED',
+  'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
+];
+
+/** What a record that has failed for good does to its transaction. */
+export function failureOfRecord(code: string): TransactionFailure {
+  if (fatalForRecords.includes(code)) return fatal(exceptionOf(code));
+  const isWrapped = isRetriedSend(code) || code === 'INVALID_TXN_STATE';
+  return abortable(isWrapped ? 'TransactionAbortableException' : exceptionOf(code));
+}
