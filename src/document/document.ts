@@ -103,6 +103,8 @@ export type ResultDocument =
   | { readonly record: RecordRefDocument | null }
   | { readonly records: readonly RecordRefDocument[] }
   | { readonly group: string }
+  | { readonly transactionalId: string }
+  | { readonly group: string; readonly offsets: readonly Omit<RecordRefDocument, 'event'>[] }
   | { readonly transactions: number; readonly position: number | null }
   | { readonly position: number }
   | { readonly topic: string; readonly partition: number; readonly offset: number }

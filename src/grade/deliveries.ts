@@ -60,6 +60,13 @@ type IgnoredKind =
   | 'group-changed'
   | 'member-removed'
   | 'membership-lost'
+  | 'log-compacted'
+  | 'replicas-changed'
+  | 'transaction-began'
+  | 'transaction-changed'
+  | 'marker-appended'
+  | 'offset-pending'
+  | 'pause-changed'
   | 'commit-refused';
 
 /** The deliveries to the processes of the program `history`, in the order of their fetches. */

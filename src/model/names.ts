@@ -8,12 +8,32 @@ export type SqlOperation = (typeof SQL_OPERATIONS)[number] | StatementName;
 export const KAFKA_OPERATIONS = ['fetch', 'commit-offset', 'produce', 'join', 'leave'] as const;
 export type KafkaOperation = (typeof KAFKA_OPERATIONS)[number];
 
+/** The requests of a transactional producer. */
+export const TRANSACTION_OPERATIONS = [
+  'init-transactions',
+  'send-offsets',
+  'commit-transaction',
+  'abort-transaction',
+] as const;
+export type TransactionOperation = (typeof TRANSACTION_OPERATIONS)[number];
+
+/** These calls send nothing, so no fault can hit them. A trace has such an operation only if the client refuses it. */
+export const LOCAL_CALLS = ['begin-transaction', 'pause', 'resume'] as const;
+export type LocalCall = (typeof LOCAL_CALLS)[number];
+
+const KAFKA_CLIENT_CALLS = [...KAFKA_OPERATIONS, ...TRANSACTION_OPERATIONS, ...LOCAL_CALLS] as const;
+export type KafkaClientCall = (typeof KAFKA_CLIENT_CALLS)[number];
+
+export function isKafkaOperation(operation: Operation): operation is KafkaClientCall {
+  return (KAFKA_CLIENT_CALLS as readonly string[]).includes(operation);
+}
+
 /** Requests to a replication slot: read the committed changes, and confirm a position. */
 export const SLOT_OPERATIONS = ['read-changes', 'confirm'] as const;
 export type SlotOperation = (typeof SLOT_OPERATIONS)[number];
 
 /** `effect` is a call to an outside system: a mail, a charge. */
-const NON_SQL_OPERATIONS = [...KAFKA_OPERATIONS, ...SLOT_OPERATIONS, 'effect'] as const;
+const NON_SQL_OPERATIONS = [...KAFKA_CLIENT_CALLS, ...SLOT_OPERATIONS, 'effect'] as const;
 
 export const BUILT_IN_OPERATIONS = [...SQL_OPERATIONS, ...NON_SQL_OPERATIONS] as const;
 export type BuiltInOperation = (typeof BUILT_IN_OPERATIONS)[number];

@@ -9,6 +9,8 @@ export interface OperationDescription {
   readonly isFollowUp?: true;
 }
 
+const local: OperationDescription = { done: { en: 'has got no request', ru: 'не получал запроса' } };
+
 export const builtInOperations: Readonly<Record<BuiltInOperation, OperationDescription>> = {
   begin: {
     done: { en: 'has opened a transaction', ru: 'открыл транзакцию' },
@@ -39,6 +41,24 @@ export const builtInOperations: Readonly<Record<BuiltInOperation, OperationDescr
   },
   leave: {
     done: { en: 'has removed the member', ru: 'убрал участника из группы' },
+  },
+  'init-transactions': {
+    done: { en: 'has given the producer a new epoch', ru: 'выдал продюсеру новую эпоху' },
+  },
+  'begin-transaction': local,
+  pause: local,
+  resume: local,
+  'send-offsets': {
+    done: { en: 'has added the offset to the transaction', ru: 'добавил offset в транзакцию' },
+    isFollowUp: true,
+  },
+  'commit-transaction': {
+    done: { en: 'has committed the transaction', ru: 'закоммитил транзакцию' },
+    isFollowUp: true,
+  },
+  'abort-transaction': {
+    done: { en: 'has aborted the transaction', ru: 'отменил транзакцию' },
+    isFollowUp: true,
   },
   'read-changes': {
     done: { en: 'has answered', ru: 'ответил' },

@@ -25,12 +25,14 @@ export interface LogRecord {
   readonly timestamp: Instant;
 }
 
-/** For example `tickets.status.v1-1@0`. */
-export function recordName(record: {
+export interface PartitionOffset {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
-}): string {
+}
+
+/** For example `tickets.status.v1-1@0`. */
+export function recordName(record: PartitionOffset): string {
   return `${record.topic}-${record.partition}@${record.offset}`;
 }
 

@@ -1,4 +1,4 @@
-import { KAFKA_OPERATIONS, type Operation } from '../model/names.js';
+import { isKafkaOperation, type Operation } from '../model/names.js';
 import type { CastMember, Moment, Picture } from './picture.js';
 
 export const brokerId = ':kafka';
@@ -10,7 +10,7 @@ export function databaseId(name: string): string {
 
 export function serverOf(operation: Operation, database: string): string {
   if (operation === 'effect') return outsideId;
-  return KAFKA_OPERATIONS.some((name) => name === operation) ? brokerId : databaseId(database);
+  return isKafkaOperation(operation) ? brokerId : databaseId(database);
 }
 
 /** The cast without the databases that the run neither queries nor changes. A replica stays with its primary. */

@@ -126,6 +126,10 @@ function resultDocument({ result, error }: OperationDone): ResultDocument | null
       return { position: result.position };
     case 'membership':
       return { group: result.group };
+    case 'transaction':
+      return { transactionalId: result.transactionalId };
+    case 'offsets':
+      return { group: result.group, offsets: result.offsets };
     case 'effect':
     case undefined:
       return null;

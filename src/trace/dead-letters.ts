@@ -1,6 +1,7 @@
 import type { LogRecord } from '../model/record.js';
 import type { GroupInfo } from './event.js';
-import type { StoredRecord } from './partition-state.js';
+import { isCommitted, type StoredRecord } from './partition-state.js';
+import { topicsOf } from './world-event.js';
 
 type Identified = Pick<StoredRecord, 'record' | 'event'>;
 
@@ -21,9 +22,10 @@ export class DeadLetters {
   #unclaimed: Copy | null = null;
   readonly #senders: (string | null)[] = [];
 
-  watch({ topic, deadLetter }: GroupInfo): void {
+  watch(group: GroupInfo): void {
+    const { deadLetter } = group;
     if (deadLetter === undefined) return;
-    this.#originals.set(topic, []);
+    for (const topic of topicsOf(group)) this.#originals.set(topic, []);
     this.#copies.set(deadLetter, new Map());
   }
 
@@ -60,19 +62,20 @@ export class DeadLetters {
     for (const [key, copies] of index ?? []) index?.set(key, copies.filter(survives));
   }
 
-  /** Every record that the group's topic has had; empty if the group has no dead-letter topic. */
-  recordsOf({ topic, deadLetter }: GroupInfo): readonly StoredRecord[] {
-    return (deadLetter !== undefined && this.#originals.get(topic)) || [];
+  /** Every record that the group's topics have had; empty if the group has no dead-letter topic. */
+  recordsOf(group: GroupInfo): readonly StoredRecord[] {
+    return group.deadLetter === undefined ? [] : topicsOf(group).flatMap((topic) => this.#originals.get(topic) ?? []);
   }
 
   /**
-   * The latest copy that the broker has stored, even if retention has deleted it since. A copy has the same event id,
-   * or else the same key and value, unless its id shows that it is the copy of another record.
+   * The latest committed copy that the broker has stored, even if retention has deleted it since. A copy has the same
+   * event id, or else the same key and value, unless its id shows that it is the copy of another record.
    */
-  copyOf({ name, topic, deadLetter }: GroupInfo, original: Identified | undefined): LogRecord | undefined {
+  copyOf({ name, deadLetter }: GroupInfo, original: Identified | undefined): LogRecord | undefined {
     const index = deadLetter === undefined ? undefined : this.#copies.get(deadLetter);
     if (!index || !original) return undefined;
-    const counts = ({ group }: Copy) => group === null || group === name;
+    const { topic } = original.record;
+    const counts = (copy: Copy) => (copy.group === null || copy.group === name) && isCommitted(copy);
     const hasId = original.event !== null;
     const byId = hasId ? index.get(idKey(original))?.findLast(counts) : undefined;
     const fits = (copy: Copy) => counts(copy) && (!hasId || !this.#ids.has(JSON.stringify([topic, copy.event])));

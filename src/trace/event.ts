@@ -2,6 +2,7 @@ import type { Instant } from '../base/time.js';
 import type { Fault } from '../model/fault.js';
 import type { ItemRead, ItemWrite } from '../model/item.js';
 import type { ActorStep, Operation, Outcome, WorldStep } from '../model/names.js';
+import type { PartitionOffset } from '../model/record.js';
 import type { RowChange, SentSql, SqlValue } from '../model/sql.js';
 import type { LocalText, Quiz } from '../model/text.js';
 import type { DrainBegan, FaultUnfired, RunEnded, RunStopped } from './end-event.js';
@@ -12,8 +13,10 @@ import type {
   GroupChanged,
   MemberRemoved,
   MembershipLost,
+  PauseChanged,
   PositionMoved,
 } from './group-event.js';
+import type { LogCompacted, ReplicasChanged } from './log-event.js';
 import type { ProgramEvent, ProgramStatement } from './program-event.js';
 import type { StepSkipped } from './skip-event.js';
 import type {
@@ -29,6 +32,7 @@ import type {
   RecordQueued,
   RowsCommitted,
 } from './store-event.js';
+import type { MarkerAppended, OffsetPending, TransactionBegan, TransactionChanged } from './transaction-event.js';
 import type { WorldBegan } from './world-event.js';
 
 export type * from './world-event.js';
@@ -45,11 +49,18 @@ export type TraceEvent =
   | RecordAppended
   | LogStartMoved
   | LogTruncated
+  | LogCompacted
+  | ReplicasChanged
   | PartitionsAdded
+  | TransactionBegan
+  | TransactionChanged
+  | MarkerAppended
+  | OffsetPending
   | OffsetCommitted
   | OffsetExpired
   | PositionMoved
   | AssignmentChanged
+  | PauseChanged
   | GroupChanged
   | MemberRemoved
   | MembershipLost
@@ -152,6 +163,9 @@ export type OperationResult =
   | { readonly kind: 'record'; readonly record: RecordRef | null; readonly obstacle?: FetchObstacle }
   | { readonly kind: 'records'; readonly records: readonly RecordRef[]; readonly obstacle?: FetchObstacle }
   | { readonly kind: 'offset'; readonly topic: string; readonly partition: number; readonly offset: number }
+  | { readonly kind: 'transaction'; readonly transactionalId: string }
+  /** The offsets that `send-offsets` has added to a transaction. */
+  | { readonly kind: 'offsets'; readonly group: string; readonly offsets: readonly PartitionOffset[] }
   | { readonly kind: 'effect' }
   /** A read from a replication slot. `position` is the last transaction's log position; null if none was read. */
   | { readonly kind: 'changes'; readonly transactions: number; readonly position: number | null }

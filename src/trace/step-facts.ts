@@ -122,6 +122,8 @@ export function changedPartitions(world: WorldState, events: readonly TraceEvent
     ...eventsOf(events, 'record-appended').map(({ record }) => record),
     ...eventsOf(events, 'log-start-moved'),
     ...eventsOf(events, 'log-truncated'),
+    ...eventsOf(events, 'marker-appended'),
+    ...eventsOf(events, 'log-compacted'),
   ];
   const names = new Set(changes.map(({ topic, partition }) => `${topic} ${partition}`));
   return [...world.partitions.values()].flat().filter(({ topic, partition }) => names.has(`${topic} ${partition}`));

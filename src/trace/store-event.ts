@@ -29,6 +29,8 @@ export interface RecordAppended {
   readonly event: string | null;
   /** Present if the record's batch ends with a gap, so that the log ends higher than right after the record. */
   readonly logEnd?: number;
+  /** Present if the record belongs to the open transaction of this `transactional.id`. */
+  readonly transactionalId?: string;
 }
 
 /** The records below `offset` were deleted. */
@@ -68,6 +70,8 @@ export interface OffsetCommitted {
   readonly process: string | null;
   /** Set for a commit in the background: an auto-commit, or an asynchronous commit that no step waits for. */
   readonly unasked?: true;
+  /** Present if the commit of a transaction has made a pending offset the group's offset. */
+  readonly transactionalId?: string;
 }
 
 /** The broker deleted a committed offset after its retention period (rule C14). */

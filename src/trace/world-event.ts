@@ -24,14 +24,28 @@ export interface TopicInfo {
   readonly name: string;
   readonly partitions: number;
   readonly eventId?: EventIdPlaces;
+  /** Set if `cleanup.policy` includes `compact`. */
+  readonly compacted?: true;
+  /** Present only if the topic declares its replicas, as is `minInSync`. */
+  readonly replicas?: number;
+  readonly minInSync?: number;
 }
 
 export interface GroupInfo {
   readonly name: string;
+  /** The group's only topic, or the first of `topics`. */
   readonly topic: string;
+  /** Present only if the group reads several topics. */
+  readonly topics?: readonly string[];
   readonly reset: ResetPolicy;
   readonly deadLetter?: string;
 }
+
+export function topicsOf({ topic, topics }: Pick<GroupInfo, 'topic' | 'topics'>): readonly string[] {
+  return topics ?? [topic];
+}
+
+export type PartitionsByTopic = Readonly<Record<string, readonly number[]>>;
 
 /** A process, which runs a program, or an actor, which the steps script. */
 export interface ParticipantInfo {
@@ -45,6 +59,11 @@ export interface ParticipantInfo {
   readonly database: string | null;
   /** The manually assigned partitions; null for a group member, empty if the participant does not consume. */
   readonly partitions: readonly number[] | null;
+  /** The manually assigned partitions of each topic, if the group reads several. `partitions` is for the first. */
+  readonly byTopic?: PartitionsByTopic;
+  /** Set for a consumer with `isolation.level: read_committed`. */
+  readonly readsCommitted?: true;
+  readonly transactionalId?: string;
   /** The opt-in invariants that the process's variant promises to keep, such as the repository contract. */
   readonly claims: readonly InvariantName[];
   /** Present for a relay that can make several records of one outbox row. */

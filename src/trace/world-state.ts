@@ -1,15 +1,17 @@
 import { present } from '../base/assert.js';
 import type { Instant } from '../base/time.js';
 import { type EventIdPlaces, eventIdOf } from '../model/event-id.js';
-import { type LogRecord, type NewRecord, partitionKey } from '../model/record.js';
+import { type LogRecord, type NewRecord, type PartitionOffset, partitionKey } from '../model/record.js';
 import type { TableRole } from '../model/sql.js';
+import { ConsumerStates } from './consumer-states.js';
 import { DeadLetters } from './dead-letters.js';
 import type { GroupInfo, ParticipantInfo, ReplicaInfo, RunNote, TraceEvent, WorldBegan } from './event.js';
 import { fetchedRecords } from './fetched-records.js';
-import type { GroupChanged } from './group-event.js';
-import { PartitionState } from './partition-state.js';
+import { type GroupChanged, memberPartitions } from './group-event.js';
+import { PartitionState, type StoredRecord } from './partition-state.js';
 import type { EffectDone, RecordAppended } from './store-event.js';
 import { TableRows } from './table-rows.js';
+import type { OffsetPending, TransactionChanged } from './transaction-event.js';
 
 /** The state of tables, logs, groups and participants, rebuilt from trace events for invariants and reports. */
 export class WorldState {
@@ -30,13 +32,12 @@ export class WorldState {
   /** The calls to outside systems, in order. */
   readonly ledger: (EffectDone & { readonly step: number })[] = [];
   readonly deadLetters = new DeadLetters();
-  /** The partitions that each consumer got from its group or discovered, by participant name. */
-  readonly #assigned = new Map<string, readonly number[]>();
+  /** The coordinator's latest state of each `transactional.id`. */
+  readonly transactions = new Map<string, TransactionChanged>();
+  /** The offsets that wait for their transactions to end. */
+  pendingOffsets: readonly OffsetPending[] = [];
+  readonly #consumers = new ConsumerStates();
   readonly #committed = new Map<string, number>();
-  /** By consumer, then by partition. */
-  readonly #fetchPositions = new Map<string, Map<string, number>>();
-  /** Each pair of consumer and partition that ever had a position. */
-  readonly #everPositioned = new Set<string>();
   /** The records of each event in append order, including those below the log start. */
   readonly #recordsByEvent = new Map<string, LogRecord[]>();
 
@@ -54,7 +55,7 @@ export class WorldState {
       case 'process': {
         const process = this.processes.get(event.name);
         if (process) process.alive = event.state === 'started';
-        if (event.state !== 'started') this.#clearConsumerState(event.name);
+        if (event.state !== 'started') this.#consumers.clear(event.name);
         break;
       }
       case 'rows-committed':
@@ -83,7 +84,26 @@ export class WorldState {
         this.#committed.delete(partitionKey(event.group, event.topic, event.partition));
         break;
       case 'assignment-changed':
-        this.#assign(event);
+        // Only discovery changes a manual assignment.
+        if (event.cause === 'discovered' || !this.processes.get(event.process)?.partitions) this.#consumers.assign(event);
+        break;
+      case 'pause-changed':
+        this.#consumers.pause(event);
+        break;
+      case 'transaction-changed':
+        this.#changeTransaction(event);
+        break;
+      case 'offset-pending':
+        this.pendingOffsets = [...this.pendingOffsets, event];
+        break;
+      case 'marker-appended':
+        this.partition(event.topic, event.partition).appendMarker({ ...event, step: this.step });
+        break;
+      case 'log-compacted':
+        this.partition(event.topic, event.partition).compact(event.offsets);
+        break;
+      case 'replicas-changed':
+        this.partition(event.topic, event.partition).replicas = event;
         break;
       case 'group-changed':
         this.memberships.set(event.group, event);
@@ -95,16 +115,14 @@ export class WorldState {
         this.#committed.set(partitionKey(event.group, event.topic, event.partition), event.offset);
         break;
       case 'position-moved':
-        this.#moveTo(event.process, event.topic, event.partition, event.offset);
-        this.#everPositioned.add(partitionKey(event.process, event.topic, event.partition));
+        this.#consumers.place(event);
         break;
       case 'operation':
         if (event.name === 'produce') this.deadLetters.claim(this.groupOf(event.actor));
-        for (const { topic, partition, offset } of fetchedRecords(event)) {
-          this.#moveTo(event.actor, topic, partition, offset + 1);
-        }
+        for (const record of fetchedRecords(event)) this.#consumers.movePast(event.actor, record);
         break;
       case 'concluded':
+      case 'transaction-began':
       case 'session-ended':
       case 'record-queued':
       case 'member-removed':
@@ -136,11 +154,6 @@ export class WorldState {
     for (const process of event.processes) this.processes.set(process.name, { ...process, alive: false });
   }
 
-  /** Only discovery changes a manual assignment. */
-  #assign({ process, partitions, cause }: TraceEvent & { readonly kind: 'assignment-changed' }): void {
-    if (cause === 'discovered' || !this.processes.get(process)?.partitions) this.#assigned.set(process, partitions);
-  }
-
   table(database: string, table: string): TableRows {
     return present(this.databases.get(database)?.get(table), `table ${database}.${table}`);
   }
@@ -168,9 +181,15 @@ export class WorldState {
     return present(this.partitions.get(topic)?.[partition], `partition ${topic}-${partition}`);
   }
 
-  /** False once retention or `delete-records` has removed the record. */
-  holds({ topic, partition, offset }: Pick<LogRecord, 'topic' | 'partition' | 'offset'>): boolean {
-    return offset >= this.partition(topic, partition).start;
+  /** False once retention, `delete-records` or compaction has removed the record. */
+  holds({ topic, partition, offset }: PartitionOffset): boolean {
+    const log = this.partition(topic, partition);
+    return offset >= log.start && log.everAt(offset) === log.at(offset);
+  }
+
+  /** The record with its event and transaction, even if the log no longer holds it. */
+  stored({ topic, partition, offset }: PartitionOffset): StoredRecord | undefined {
+    return this.partition(topic, partition).everAt(offset);
   }
 
   eventIdOf(record: Omit<NewRecord, 'partition'>): string | null {
@@ -187,24 +206,24 @@ export class WorldState {
 
   /** The consumer's fetch position; null if it has none or is not running. */
   position(process: string, topic: string, partition: number): number | null {
-    return this.#fetchPositions.get(process)?.get(partitionName(topic, partition)) ?? null;
+    return this.#consumers.position(process, topic, partition);
   }
 
   /** Stays true after the consumer crashes, stops or loses the partition. */
   everHadPosition(process: string, topic: string, partition: number): boolean {
-    return this.#everPositioned.has(partitionKey(process, topic, partition));
+    return this.#consumers.everHadPosition(process, topic, partition);
   }
 
   /**
    * Each member's partitions: the coordinator's assignment, or during a rebalance those that the member still reads.
    */
-  assignment(group: string): ReadonlyMap<string, readonly number[]> {
+  assignment(group: string, topic = this.groups.get(group)?.topic ?? ''): ReadonlyMap<string, readonly number[]> {
     const assignment = new Map<string, readonly number[]>();
     const { state, members = [] } = this.memberships.get(group) ?? {};
-    for (const { process, memberId, partitions } of members) {
-      const name = process ?? memberId;
+    for (const member of members) {
+      const name = member.process ?? member.memberId;
       const alive = this.processes.get(name)?.alive === true;
-      const owned = state === 'Stable' ? partitions : alive ? this.partitionsOf(name) : [];
+      const owned = state === 'Stable' ? memberPartitions(member, topic) : alive ? this.partitionsOf(name, topic) : [];
       // A restarted participant can have two members, because the crashed one stays until its session expires.
       assignment.set(name, [...new Set([...(assignment.get(name) ?? []), ...owned])]);
     }
@@ -223,9 +242,15 @@ export class WorldState {
     return [...this.processes.values()].filter((process) => process.group === group);
   }
 
-  /** The consumer's partitions, whether assigned manually or by its group. */
-  partitionsOf(process: string): readonly number[] {
-    return this.#assigned.get(process) ?? this.processes.get(process)?.partitions ?? [];
+  /** The consumer's partitions in one of its group's topics, whether assigned manually or by the group. */
+  partitionsOf(process: string, topic = this.groupOf(process)?.topic ?? ''): readonly number[] {
+    const info = this.processes.get(process);
+    const manual = info?.partitions ? memberPartitions({ ...info, partitions: info.partitions }, topic) : [];
+    return this.#consumers.assigned(process, topic) ?? manual;
+  }
+
+  pausedOf(process: string, topic: string): readonly number[] {
+    return this.#consumers.paused(process, topic);
   }
 
   /**
@@ -239,8 +264,7 @@ export class WorldState {
 
   /** Like `fingerprint`, for the state of one participant. */
   fingerprintOf(name: string): unknown {
-    const positions = Object.fromEntries(this.#fetchPositions.get(name) ?? []);
-    return [this.processes.get(name)?.alive, this.#assigned.get(name), positions];
+    return [this.processes.get(name)?.alive, ...this.#consumers.fingerprint(name)];
   }
 
   #addPartitions(topic: string, count: number): void {
@@ -259,9 +283,10 @@ export class WorldState {
     this.deadLetters.truncate(topic, number, end);
   }
 
-  #append({ record, event, initial, logEnd = 0 }: RecordAppended): void {
+  #append({ record, event, initial, logEnd = 0, transactionalId: id }: RecordAppended): void {
     const partition = this.partition(record.topic, record.partition);
-    const stored = { record, event, step: this.step };
+    const transaction = id !== undefined && { transaction: partition.transactionOf(id, record.offset) };
+    const stored = { record, event, step: this.step, ...transaction };
     partition.append(stored);
     partition.extendTo(logEnd);
     this.deadLetters.append(stored, initial === true);
@@ -271,19 +296,9 @@ export class WorldState {
     else this.#recordsByEvent.set(event, [record]);
   }
 
-  #clearConsumerState(process: string): void {
-    const topic = this.groupOf(process)?.topic;
-    if (topic === undefined) return;
-    this.#fetchPositions.delete(process);
-    this.#assigned.delete(process);
+  #changeTransaction(event: TransactionChanged): void {
+    const { transactionalId, state } = event;
+    this.transactions.set(transactionalId, event);
+    if (state !== 'open') this.pendingOffsets = this.pendingOffsets.filter((each) => each.transactionalId !== transactionalId);
   }
-
-  #moveTo(consumer: string, topic: string, partition: number, offset: number): void {
-    const positions = this.#fetchPositions.get(consumer) ?? new Map<string, number>();
-    this.#fetchPositions.set(consumer, positions.set(partitionName(topic, partition), offset));
-  }
-}
-
-function partitionName(topic: string, partition: number): string {
-  return `${topic}-${partition}`;
 }

@@ -121,6 +121,13 @@ function kafkaActivity(event: TraceEvent, name: string): string | null {
     case 'group-changed':
     case 'member-removed':
     case 'commit-refused':
+    case 'log-compacted':
+    case 'replicas-changed':
+    case 'transaction-began':
+    case 'transaction-changed':
+    case 'marker-appended':
+    case 'offset-pending':
+    case 'pause-changed':
       return null;
     default:
       event satisfies RunNote;

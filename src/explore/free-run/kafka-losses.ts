@@ -86,6 +86,13 @@ export class KafkaLosses {
       case 'member-removed':
       case 'membership-lost':
       case 'commit-refused':
+      case 'log-compacted':
+      case 'replicas-changed':
+      case 'transaction-began':
+      case 'transaction-changed':
+      case 'marker-appended':
+      case 'offset-pending':
+      case 'pause-changed':
         break;
       default:
         event satisfies RunNote;

@@ -144,6 +144,13 @@ export function mayBringWork(event: Exclude<TraceEvent, OperationDone>): boolean
     case 'member-removed':
     case 'membership-lost':
     case 'commit-refused':
+    case 'log-compacted':
+    case 'replicas-changed':
+    case 'transaction-began':
+    case 'transaction-changed':
+    case 'marker-appended':
+    case 'offset-pending':
+    case 'pause-changed':
       return false;
     default:
       event satisfies RunNote;

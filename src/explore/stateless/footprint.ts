@@ -144,6 +144,13 @@ function footprintOf(event: TraceEvent, run: FreeRun): Footprint {
     case 'member-removed':
     case 'membership-lost':
     case 'commit-refused':
+    case 'log-compacted':
+    case 'replicas-changed':
+    case 'transaction-began':
+    case 'transaction-changed':
+    case 'marker-appended':
+    case 'offset-pending':
+    case 'pause-changed':
       return 'everything';
     default:
       event satisfies RunNote;

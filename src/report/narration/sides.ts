@@ -1,6 +1,6 @@
 // What the client knows about an operation, and what the server has.
 
-import { KAFKA_OPERATIONS } from '../../model/names.js';
+import { isKafkaOperation } from '../../model/names.js';
 import { rowCountOf } from '../../model/sql.js';
 import { statementKindOf } from '../../programs/operations.js';
 import type { OperationDone, ServerView } from '../../trace/event.js';
@@ -44,7 +44,7 @@ function clientSide({ actor, client, error, name, server }: OperationDone, { wor
 }
 
 function serverSide({ name, server, result }: OperationDone, { words }: Formatter): string {
-  const serverName = KAFKA_OPERATIONS.some((each) => each === name) ? words.broker : words.server.name;
+  const serverName = isKafkaOperation(name) ? words.broker : words.server.name;
   if (name === 'commit' && (server === 'refused' || (result?.kind === 'sql' && result.tag === 'ROLLBACK')))
     return words.server.done(serverName, 'rollback');
   if (server !== 'done') return words.server[server](serverName);

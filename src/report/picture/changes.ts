@@ -75,6 +75,13 @@ function changesOf(event: TraceEvent, before: WorldState): Change[] {
     case 'member-removed':
     case 'membership-lost':
     case 'commit-refused':
+    case 'log-compacted':
+    case 'replicas-changed':
+    case 'transaction-began':
+    case 'transaction-changed':
+    case 'marker-appended':
+    case 'offset-pending':
+    case 'pause-changed':
     case 'session-ended':
     case 'step-began':
     case 'step-skipped':

@@ -10,6 +10,12 @@ const removals = {
   'sync-timeout': 'it did not fetch its assignment in time',
   fenced: 'another member has taken its group.instance.id',
 };
+const positionCauses = {
+  committed: 'the committed offset',
+  seek: 'seek',
+  skipped: 'there is nothing to deliver before it',
+  truncated: 'the new leader has a shorter log',
+};
 const deletions = {
   'retention-time': 'retention.ms',
   'retention-size': 'retention.bytes',
@@ -41,7 +47,7 @@ export function backgroundText(event: TraceEvent, world: WorldState): string | n
     case 'position-moved': {
       if (world.partition(event.topic, event.partition).end === 0) return null;
       const reset = `no usable offset, auto.offset.reset=${world.groups.get(event.group)?.reset ?? ''}`;
-      return `${log}: reads on at offset ${event.offset} (${{ committed: 'the committed offset', reset, seek: 'seek' }[event.cause]})`;
+      return `${log}: reads on at offset ${event.offset} (${{ ...positionCauses, reset }[event.cause]})`;
     }
     case 'log-start-moved':
       return `${log}: records ${event.from} to ${event.offset - 1} are deleted (${deletions[event.cause]}); the log starts at ${event.offset}`;

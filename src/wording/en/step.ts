@@ -1,3 +1,4 @@
+import type { PositionMoved } from '../../trace/group-event.js';
 import { skipped } from './skipped.js';
 
 /** Texts around steps. The heading of each step word is in its module, in `src/scenario/steps`. */
@@ -10,7 +11,7 @@ export const step = {
   /** Labels an event that belongs to an earlier step. */
   ofStep: (step: number, text: string) => `step ${step}: ${text}`,
   /** `place` is empty, or starts with a space. */
-  position: (place: string, offset: number, cause: 'committed' | 'reset' | 'seek', reset: string) =>
-    `continues from offset ${offset}${place} (${{ committed: 'the committed offset', reset: `no usable offset, auto.offset.reset=${reset}`, seek: 'seek' }[cause]})`,
+  position: (place: string, offset: number, cause: PositionMoved['cause'], reset: string) =>
+    `continues from offset ${offset}${place} (${{ committed: 'the committed offset', reset: `no usable offset, auto.offset.reset=${reset}`, seek: 'seek', skipped: 'there is nothing to deliver before it', truncated: 'the new leader has a shorter log' }[cause]})`,
   clock: (iso: string) => `the clock says ${iso}`,
 };

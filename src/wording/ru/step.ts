@@ -9,6 +9,6 @@ export const step = {
   skipped,
   ofStep: (step, text) => `шаг ${step}: ${text}`,
   position: (place, offset, cause, reset) =>
-    `продолжит с offset ${offset}${place} (${{ committed: 'закоммиченный offset', reset: `подходящего offset нет, auto.offset.reset=${reset}`, seek: 'seek' }[cause]})`,
+    `продолжит с offset ${offset}${place} (${{ committed: 'закоммиченный offset', reset: `подходящего offset нет, auto.offset.reset=${reset}`, seek: 'seek', skipped: 'до него читать нечего', truncated: 'у нового лидера лог короче' }[cause]})`,
   clock: (iso) => `на часах ${iso}`,
 } satisfies typeof en.step;
