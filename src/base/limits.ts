@@ -92,6 +92,8 @@ export const limits = {
   clockDays: 36_525,
   /** Per topic. */
   partitions: 1024,
+  /** Per topic. */
+  replicas: 9,
   /** A fault can target the nth occurrence of an operation in a step, up to this n. */
   faultOccurrence: 1_000_000,
   /** Kafka's default for `offset.metadata.max.bytes`. */

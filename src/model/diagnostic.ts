@@ -82,7 +82,7 @@ export type FileProblem =
 export type SkipReason = 'not-flyway' | 'callback' | 'looks-down' | 'not-sql';
 
 /** A prerequisite of a step that the actor does not have. */
-export type ActorPrerequisite = 'database' | 'group' | 'subscribe' | 'record' | 'dead-letter';
+export type ActorPrerequisite = 'database' | 'group' | 'subscribe' | 'record' | 'dead-letter' | 'transactional-id';
 
 /** The message arguments for each error code. An error makes the scenario invalid. */
 export interface ErrorArgs {

@@ -76,6 +76,15 @@ export const PLAIN_EXPECTATIONS = [
   'some-lag',
   'lsn',
   'lsn-of-replica',
+  'ratio',
+  'topic-or-topics',
+  'some-topic',
+  'key-for-compaction',
+  'some-replicas',
+  'topic-with-replicas',
+  'topic-without-replicas',
+  'broker-or-none',
+  'offsets-of-partitions',
 ] as const;
 export type PlainExpectation = (typeof PLAIN_EXPECTATIONS)[number];
 
@@ -91,6 +100,8 @@ export type Expected =
   | { readonly is: 'with-detail'; readonly kind: string }
   | { readonly is: 'one-for-occurrence'; readonly occurrence: number }
   | { readonly is: 'arrival'; readonly labels: readonly string[] }
+  | { readonly is: 'topic-of-group'; readonly topics: readonly string[] }
+  | { readonly is: 'by-topic'; readonly example: string }
   | { readonly is: 'answers'; readonly most: number }
   | { readonly is: 'more-than'; readonly count: number }
   | { readonly is: 'at-most-databases'; readonly count: number }
@@ -140,5 +151,8 @@ export const NAME_KINDS = [
   'slot',
   'lesson',
   'chapter',
+  'topic-of-group',
+  'broker',
+  'transactional-id',
 ] as const;
 export type NameKind = (typeof NAME_KINDS)[number];

@@ -26,6 +26,7 @@ export type NotSimulated =
 
 /** Settings that contradict each other, by Kafka's rules. */
 export type SettingConflict =
+  | 'without-replicas'
   | 'heartbeat'
   | 'session-timeout'
   | 'idempotence-acks'

@@ -95,6 +95,8 @@ export const ACTOR_STEPS = [
   'join',
   'leave',
   'effect',
+  ...TRANSACTION_OPERATIONS,
+  ...LOCAL_CALLS,
 ] as const;
 export type ActorStep = (typeof ACTOR_STEPS)[number];
 

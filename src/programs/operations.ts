@@ -22,7 +22,9 @@ function withStatements(names: readonly Operation[]): Operation[] {
 }
 
 /** Every operation that a scenario can name. */
-export const allOperations: readonly Operation[] = withStatements([...statements.keys()]).filter((name) => !LOCAL_CALLS.some((call) => call === name));
+export const allOperations: readonly Operation[] = withStatements([...statements.keys()]).filter(
+  (name) => !LOCAL_CALLS.some((call) => call === name),
+);
 
 /** The operations that some variant of the program sends. A consumer also joins its group. */
 export function operationsOf(program: Program): readonly Operation[] {

@@ -1,3 +1,4 @@
+import type { PartitionOffset } from '../model/record.js';
 import type { SqlValue } from '../model/sql.js';
 
 /** An expected value and its line in the scenario. */
@@ -18,6 +19,9 @@ export interface ExpectedRecord {
   readonly key?: string | null;
   readonly value?: string | null;
   readonly timestamp?: string;
+  /** `commit` or `abort`; null for a record. */
+  readonly marker?: string | null;
+  readonly transaction?: string;
 }
 
 /** A group's committed offset or lag in one partition. Null means none, written as `-`. */
@@ -29,8 +33,35 @@ export interface ExpectedPartitionValue {
   readonly value: number | null;
 }
 
+export interface ExpectedOffset extends PartitionOffset {
+  readonly line: number;
+}
+
+export type ExpectedPartitions = readonly { readonly topic: string; readonly partition: number }[];
+
+/** The expected state of transactions, pauses and replicas. */
+export interface KafkaExpectation {
+  readonly lastStableOffset: readonly ExpectedOffset[];
+  readonly highWatermark: readonly ExpectedOffset[];
+  readonly paused: readonly {
+    readonly line: number;
+    readonly consumer: string;
+    readonly partitions: ExpectedPartitions;
+  }[];
+  /** Only the fields that are present are compared. */
+  readonly replicas: readonly {
+    readonly line: number;
+    readonly topic: string;
+    readonly partition: number;
+    readonly leader?: string;
+    readonly inSync?: readonly number[];
+    readonly logEnds: readonly { readonly broker: number; readonly end: number }[];
+  }[];
+  readonly transactions: readonly { readonly line: number; readonly id: string; readonly state: string }[];
+}
+
 /** The expected state at one point of a run. Each list of rows, records, effects or violations must match exactly. */
-export interface StateExpectation {
+export interface StateExpectation extends KafkaExpectation {
   readonly tables: readonly {
     readonly line: number;
     readonly database: string;
@@ -49,7 +80,7 @@ export interface StateExpectation {
   readonly assignment: readonly {
     readonly line: number;
     readonly group: string;
-    readonly members: Readonly<Record<string, readonly number[]>>;
+    readonly members: Readonly<Record<string, ExpectedPartitions>>;
   }[];
   /** The WAL positions of replicas and their primaries. */
   readonly lsn: readonly { readonly line: number; readonly database: string; readonly lsn: string }[];
@@ -103,6 +134,11 @@ export const emptyStateExpectation: StateExpectation = {
   lag: [],
   log: [],
   assignment: [],
+  lastStableOffset: [],
+  highWatermark: [],
+  paused: [],
+  replicas: [],
+  transactions: [],
   lsn: [],
   ledger: null,
   violates: null,

@@ -64,11 +64,17 @@ export interface CustomInvariantSpec {
 export interface TopicSpec {
   readonly name: string;
   readonly partitions: number;
+  /** The number of brokers that hold each partition. Only a topic that has it follows the rules of replicas. */
+  readonly replicas?: number;
   readonly config: ConfigValues;
   /** Absent if the event id is the text in `value.event_id`. */
   readonly eventId?: EventIdPlaces;
   /** The records before the first step, oldest first. */
   readonly records?: readonly InitialRecord[];
+}
+
+export function isCompacted({ config }: Pick<TopicSpec, 'config'>): boolean {
+  return String(config['cleanup.policy']).includes('compact');
 }
 
 export interface InitialRecord extends NewRecord {
@@ -92,17 +98,23 @@ export interface EventSpec {
 
 export interface GroupSpec {
   readonly name: string;
+  /** The group's only topic, or the first of `topics`. */
   readonly topic: string;
+  /** Present only if the group reads several topics. */
+  readonly topics?: readonly string[];
   readonly reset: ResetPolicy;
   /** The topic in which the group parks the records that it rejects. */
   readonly deadLetter?: string;
-  /** The committed offsets at the start of the scenario. */
-  readonly committed: readonly { readonly partition: number; readonly offset: number }[];
+  /** The committed offsets at the start of the scenario. They name their topic only if the group has several. */
+  readonly committed: readonly { readonly topic?: string; readonly partition: number; readonly offset: number }[];
 }
 
 export interface ConsumerSpec {
   readonly group: string;
-  /** The manually assigned partitions; null if the consumer subscribes and the group assigns them. */
+  /**
+   * The manually assigned partitions, in each topic that has them; null if the consumer subscribes and the group
+   * assigns them.
+   */
   readonly partitions: readonly number[] | null;
   /** Set if the consumer also assigns itself the partitions that the topic gains. */
   readonly discoversPartitions?: true;

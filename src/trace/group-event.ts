@@ -66,14 +66,20 @@ export interface GroupMember {
 }
 
 /** The partitions of one of the group's topics that the coordinator has assigned to the member. */
-export function memberPartitions(holder: Pick<GroupMember, 'partitions' | 'byTopic'>, topic: string): readonly number[] {
+export function memberPartitions(
+  holder: Pick<GroupMember, 'partitions' | 'byTopic'>,
+  topic: string,
+): readonly number[] {
   if (!holder.byTopic) return holder.partitions;
   return Object.hasOwn(holder.byTopic, topic) ? (holder.byTopic[topic] ?? []) : [];
 }
 
 /** Like `memberPartitions`, for the previous assignment during a rebalance. */
 export function formerPartitionsOf({ formerPartitions, formerByTopic }: GroupMember, topic: string): readonly number[] {
-  return memberPartitions({ partitions: formerPartitions ?? [], ...(formerByTopic && { byTopic: formerByTopic }) }, topic);
+  return memberPartitions(
+    { partitions: formerPartitions ?? [], ...(formerByTopic && { byTopic: formerByTopic }) },
+    topic,
+  );
 }
 
 export interface GroupChanged {

@@ -1,6 +1,7 @@
 import { OffsetLog } from '../model/offset-log.js';
 import type { LogRecord } from '../model/record.js';
-import type { ReplicasChanged } from './log-event.js';
+import type { LogCompacted, ReplicasChanged } from './log-event.js';
+import type { LogStartMoved } from './store-event.js';
 import type { MarkerAppended, TransactionOutcome } from './transaction-event.js';
 
 /** The records that one transaction has in a partition share this object. Its state changes when the marker comes. */
@@ -23,6 +24,8 @@ export interface StoredRecord {
 export interface StoredMarker extends Pick<MarkerAppended, 'offset' | 'transactionalId' | 'outcome'> {
   readonly step: number;
 }
+
+export type LogChange = LogStartMoved | MarkerAppended | LogCompacted | ReplicasChanged;
 
 interface EndedTransaction {
   readonly markerOffset: number;
@@ -112,7 +115,14 @@ export class PartitionState extends OffsetLog<StoredRecord> {
     return transaction;
   }
 
-  appendMarker(marker: StoredMarker): void {
+  apply(event: LogChange, step: number): void {
+    if (event.kind === 'log-start-moved') this.deleteBefore(event.offset);
+    else if (event.kind === 'marker-appended') this.#appendMarker({ ...event, step });
+    else if (event.kind === 'log-compacted') this.#compact(event.offsets);
+    else this.replicas = event;
+  }
+
+  #appendMarker(marker: StoredMarker): void {
     const transaction = this.#open.get(marker.transactionalId);
     this.#open.delete(marker.transactionalId);
     if (transaction) {
@@ -123,7 +133,7 @@ export class PartitionState extends OffsetLog<StoredRecord> {
     this.extendTo(marker.offset + 1);
   }
 
-  compact(offsets: readonly number[]): void {
+  #compact(offsets: readonly number[]): void {
     const gone = new Set(offsets);
     this.#markers = this.#markers.filter(({ offset }) => !gone.has(offset));
     for (const stored of this.removeWhere(({ record }) => gone.has(record.offset))) {

@@ -8,8 +8,9 @@ import { DeadLetters } from './dead-letters.js';
 import type { GroupInfo, ParticipantInfo, ReplicaInfo, RunNote, TraceEvent, WorldBegan } from './event.js';
 import { fetchedRecords } from './fetched-records.js';
 import { type GroupChanged, memberPartitions } from './group-event.js';
-import { PartitionState, type StoredRecord } from './partition-state.js';
-import type { EffectDone, RecordAppended } from './store-event.js';
+import { type LogChange, PartitionState, type StoredRecord } from './partition-state.js';
+import { RecordsByEvent } from './records-by-event.js';
+import type { BrokerChanged, EffectDone, LogTruncated, PartitionsAdded, RecordAppended } from './store-event.js';
 import { TableRows } from './table-rows.js';
 import type { OffsetPending, TransactionChanged } from './transaction-event.js';
 
@@ -38,8 +39,7 @@ export class WorldState {
   pendingOffsets: readonly OffsetPending[] = [];
   readonly #consumers = new ConsumerStates();
   readonly #committed = new Map<string, number>();
-  /** The records of each event in append order, including those below the log start. */
-  readonly #recordsByEvent = new Map<string, LogRecord[]>();
+  readonly #recordsByEvent = new RecordsByEvent();
 
   apply(event: TraceEvent): void {
     switch (event.kind) {
@@ -62,30 +62,13 @@ export class WorldState {
         if (event.position !== undefined) this.commitCounts.set(event.database, event.position);
         for (const change of event.changes) this.table(event.database, change.table).apply(change, this.step);
         break;
-      case 'record-appended':
-        this.#append(event);
-        break;
-      case 'log-start-moved':
-        this.partition(event.topic, event.partition).deleteBefore(event.offset);
-        break;
-      case 'log-truncated':
-        this.#truncate(event.topic, event.partition, event.offset);
-        break;
-      case 'broker-changed':
-        for (const log of this.partitions.get(event.replication?.topic ?? '') ?? []) {
-          if (event.replication?.isPaused) log.pauseReplication();
-          else log.resumeReplication();
-        }
-        break;
-      case 'partitions-added':
-        this.#addPartitions(event.topic, event.partitions);
-        break;
       case 'offset-expired':
         this.#committed.delete(partitionKey(event.group, event.topic, event.partition));
         break;
       case 'assignment-changed':
         // Only discovery changes a manual assignment.
-        if (event.cause === 'discovered' || !this.processes.get(event.process)?.partitions) this.#consumers.assign(event);
+        if (event.cause === 'discovered' || !this.processes.get(event.process)?.partitions)
+          this.#consumers.assign(event);
         break;
       case 'pause-changed':
         this.#consumers.pause(event);
@@ -95,15 +78,6 @@ export class WorldState {
         break;
       case 'offset-pending':
         this.pendingOffsets = [...this.pendingOffsets, event];
-        break;
-      case 'marker-appended':
-        this.partition(event.topic, event.partition).appendMarker({ ...event, step: this.step });
-        break;
-      case 'log-compacted':
-        this.partition(event.topic, event.partition).compact(event.offsets);
-        break;
-      case 'replicas-changed':
-        this.partition(event.topic, event.partition).replicas = event;
         break;
       case 'group-changed':
         this.memberships.set(event.group, event);
@@ -128,6 +102,34 @@ export class WorldState {
       case 'member-removed':
       case 'membership-lost':
       case 'commit-refused':
+        break;
+      default:
+        this.#applyToLogs(event);
+    }
+  }
+
+  #applyToLogs(event: RecordAppended | LogChange | LogTruncated | BrokerChanged | PartitionsAdded | RunNote): void {
+    switch (event.kind) {
+      case 'record-appended':
+        this.#append(event);
+        break;
+      case 'log-start-moved':
+      case 'marker-appended':
+      case 'log-compacted':
+      case 'replicas-changed':
+        this.partition(event.topic, event.partition).apply(event, this.step);
+        break;
+      case 'log-truncated':
+        this.#truncate(event.topic, event.partition, event.offset);
+        break;
+      case 'broker-changed':
+        for (const log of this.partitions.get(event.replication?.topic ?? '') ?? []) {
+          if (event.replication?.isPaused) log.pauseReplication();
+          else log.resumeReplication();
+        }
+        break;
+      case 'partitions-added':
+        this.#addPartitions(event.topic, event.partitions);
         break;
       default:
         event satisfies RunNote;
@@ -231,11 +233,11 @@ export class WorldState {
   }
 
   recordsOf(event: string): readonly LogRecord[] {
-    return this.#recordsByEvent.get(event) ?? [];
+    return this.#recordsByEvent.of(event);
   }
 
   eventsInLog(): IterableIterator<string> {
-    return this.#recordsByEvent.keys();
+    return this.#recordsByEvent.events();
   }
 
   consumersOf(group: string): (ParticipantInfo & { alive: boolean })[] {
@@ -275,11 +277,7 @@ export class WorldState {
   }
 
   #truncate(topic: string, number: number, end: number): void {
-    for (const { record, event } of this.partition(topic, number).truncate(end)) {
-      const eventRecords = event === null ? undefined : this.#recordsByEvent.get(event);
-      const index = eventRecords?.indexOf(record) ?? -1;
-      if (index >= 0) eventRecords?.splice(index, 1);
-    }
+    for (const stored of this.partition(topic, number).truncate(end)) this.#recordsByEvent.remove(stored);
     this.deadLetters.truncate(topic, number, end);
   }
 
@@ -290,15 +288,13 @@ export class WorldState {
     partition.append(stored);
     partition.extendTo(logEnd);
     this.deadLetters.append(stored, initial === true);
-    if (event === null) return;
-    const eventRecords = this.#recordsByEvent.get(event);
-    if (eventRecords) eventRecords.push(record);
-    else this.#recordsByEvent.set(event, [record]);
+    this.#recordsByEvent.add(stored);
   }
 
   #changeTransaction(event: TransactionChanged): void {
     const { transactionalId, state } = event;
     this.transactions.set(transactionalId, event);
-    if (state !== 'open') this.pendingOffsets = this.pendingOffsets.filter((each) => each.transactionalId !== transactionalId);
+    if (state !== 'open')
+      this.pendingOffsets = this.pendingOffsets.filter((each) => each.transactionalId !== transactionalId);
   }
 }

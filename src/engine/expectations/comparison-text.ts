@@ -1,5 +1,8 @@
+import { isoInstant } from '../../base/time.js';
 import type { Row, SqlValue } from '../../model/sql.js';
 import type { ExpectedRecord, ExpectedRow } from '../../scenario/expectation.js';
+import type { RecordRef } from '../../trace/event.js';
+import type { StoredRecord } from '../../trace/partition-state.js';
 
 /** Expected and actual values, printed so that equal values give equal lines. */
 export type ComparisonLines = [expected: string[], found: string[]];
@@ -61,17 +64,39 @@ function namedColumns(row: ExpectedRow): string[] {
   return isList(row) ? [] : Object.keys(row).sort();
 }
 
+/** What a scenario can expect of a record. `stored` is undefined if the log no longer has it. */
+export function recordFields(
+  { topic, partition, offset, event }: RecordRef,
+  stored?: StoredRecord,
+): Required<ExpectedRecord> {
+  const record = stored?.record;
+  return {
+    topic,
+    partition: String(partition),
+    offset: String(offset),
+    event,
+    key: record?.key ?? null,
+    value: record?.value ?? null,
+    timestamp: record ? isoInstant(record.timestamp) : '-',
+    marker: null,
+    transaction: stored?.transaction?.state ?? 'none',
+  };
+}
+
 /** Prints only the fields that each expected record names. Extra records show the fields of all expected ones. */
-export function printRecords(
-  expected: readonly ExpectedRecord[],
-  found: readonly Required<ExpectedRecord>[],
-): ComparisonLines {
+export function printRecords(expected: readonly ExpectedRecord[], found: readonly ExpectedRecord[]): ComparisonLines {
   const parts = [...new Set(expected.flatMap((record) => Object.keys(record)))];
   const extraParts = parts.length > 0 ? parts : ['event'];
   return [
     expected.map((record) => printRecord(record, Object.keys(record))),
-    found.map((record, index) => printRecord(record, expected[index] ? Object.keys(expected[index]) : extraParts)),
+    found.map((record, index) => printFound(record, expected[index] ? Object.keys(expected[index]) : extraParts)),
   ];
+}
+
+/** A transaction marker must not pass for a record without an event id, so each shows what it is. */
+function printFound(found: ExpectedRecord, parts: readonly string[]): string {
+  if (parts.includes('marker') === Boolean(found.marker)) return printRecord(found, parts);
+  return printRecord(found, found.marker ? ['offset', 'marker'] : ['offset', 'event']);
 }
 
 export function printNames(names: readonly string[]): string[] {

@@ -1,4 +1,3 @@
-import { isoInstant } from '../../base/time.js';
 import { lsnText } from '../../model/lsn.js';
 import type { SqlValue } from '../../model/sql.js';
 import {
@@ -12,7 +11,8 @@ import type { Expectation } from '../../trace/event.js';
 import { isRebalancing } from '../../trace/group-event.js';
 import type { PartitionState } from '../../trace/partition-state.js';
 import type { Recorder } from '../recorder.js';
-import { printNames, printRecords, printRows } from './comparison-text.js';
+import { printNames, printRecords, printRows, recordFields } from './comparison-text.js';
+import { checkKafkaState, printAssignment } from './kafka-expectations.js';
 
 type Comparison = Omit<Expectation, 'kind' | 'met'>;
 
@@ -49,7 +49,8 @@ export class ExpectationChecker {
     }
   }
 
-  checkState({ tables, offsets, lag, log, assignment, lsn, ledger, violates }: StateExpectation): void {
+  checkState(state: StateExpectation): void {
+    const { tables, offsets, lag, log, assignment, lsn, ledger, violates } = state;
     const { world } = this.recorder.monitor;
     for (const { line, database, table, rows } of tables) {
       const stored = world.databases.get(database)?.get(table);
@@ -73,12 +74,11 @@ export class ExpectationChecker {
       this.compare(line, `${topic}-${partition}`, ...printRecords(records, found ? logOf(found) : []));
     }
     for (const { line, group, members } of assignment) {
-      const found = [...world.assignment(group)].map(([name, partitions]) => printAssigned(name, partitions));
-      const expected = Object.entries(members).map(([name, partitions]) => printAssigned(name, partitions));
-      const comparison = { line, subject: `members of ${group}`, expected: expected.sort(), found: found.sort() };
+      const comparison = { line, subject: `members of ${group}`, ...printAssignment(group, members, world) };
       const cause = isRebalancing(world.memberships.get(group)) ? { rebalancing: group } : {};
       if (this.#checksAll) this.#emit({ ...comparison, ...cause });
     }
+    checkKafkaState(state, world, (...comparison) => this.compare(...comparison));
     for (const { line, database, lsn: expected } of lsn) {
       const position = world.commitCounts.get(database);
       this.compare(line, `lsn of ${database}`, [expected], [position === undefined ? '-' : lsnText(position)]);
@@ -126,24 +126,20 @@ export class ExpectationChecker {
   }
 }
 
-function logOf(partition: PartitionState): Required<ExpectedRecord>[] {
-  return partition.records.map(({ record, event }) => ({
-    event,
-    topic: record.topic,
-    partition: String(record.partition),
-    offset: String(record.offset),
-    key: record.key,
-    value: record.value,
-    timestamp: isoInstant(record.timestamp),
-  }));
+function logOf({ topic, partition, recordsAndMarkers }: PartitionState): Required<ExpectedRecord>[] {
+  return recordsAndMarkers.map((entry) => {
+    if ('record' in entry) return recordFields({ ...entry.record, event: entry.event }, entry);
+    const marker = entry.outcome === 'committed' ? 'commit' : 'abort';
+    return {
+      ...recordFields({ topic, partition, offset: entry.offset, event: null }),
+      marker,
+      transaction: entry.outcome,
+    };
+  });
 }
 
 function printNumber(value: number | null): string {
   return value === null ? '-' : String(value);
-}
-
-function printAssigned(member: string, partitions: readonly number[]): string {
-  return `${member}: ${[...partitions].sort((first, second) => first - second).join(', ') || '-'}`;
 }
 
 function printValues(values: readonly SqlValue[]): string {

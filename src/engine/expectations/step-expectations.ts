@@ -1,12 +1,10 @@
-import { isoInstant } from '../../base/time.js';
 import { exceptionOf } from '../../kafka/errors.js';
 import { rowCountOf } from '../../model/sql.js';
-import type { ExpectedRecord, ExpectedValue, StepExpectation } from '../../scenario/expectation.js';
+import type { ExpectedValue, StepExpectation } from '../../scenario/expectation.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { OperationDone, OperationError, RecordRef, TraceEvent } from '../../trace/event.js';
-import type { WorldState } from '../../trace/world-state.js';
 import { isActorStep } from '../steps/actor-steps.js';
-import { printRecords, printRows } from './comparison-text.js';
+import { printRecords, printRows, recordFields } from './comparison-text.js';
 import type { ExpectationChecker } from './expectation-checker.js';
 
 /**
@@ -56,7 +54,9 @@ function checkResults(
   }
   if (expect.records) {
     const { world } = checker.recorder.monitor;
-    const records = operations.flatMap(recordsOf).map((record) => describeRecord(record, world));
+    const records = operations
+      .flatMap(recordsOf)
+      .map((record) => recordFields(record, world.partition(record.topic, record.partition).at(record.offset)));
     checker.compare(expect.records.line, 'records', ...printRecords(expect.records.value, records));
   }
 }
@@ -120,20 +120,6 @@ export function operationsOf(step: Step, events: readonly TraceEvent[], sentIds:
 function recordsOf({ result }: OperationDone): readonly RecordRef[] {
   if (result?.kind === 'records') return result.records;
   return result?.kind === 'record' && result.record ? [result.record] : [];
-}
-
-/** Adds key, value and timestamp from the log, unless the record has been deleted since. */
-function describeRecord({ topic, partition, offset, event }: RecordRef, world: WorldState): Required<ExpectedRecord> {
-  const record = world.partition(topic, partition).at(offset)?.record;
-  return {
-    topic,
-    partition: String(partition),
-    offset: String(offset),
-    event,
-    key: record?.key ?? null,
-    value: record?.value ?? null,
-    timestamp: record ? isoInstant(record.timestamp) : '-',
-  };
 }
 
 function lastOutcome(step: Step, events: readonly TraceEvent[]): string | null {

@@ -1,4 +1,4 @@
-import { present } from '../../base/assert.js';
+import { Bug, present } from '../../base/assert.js';
 import type { ActorStep } from '../../model/names.js';
 import type { LogRecord } from '../../model/record.js';
 import type { SqlResult } from '../../model/sql.js';
@@ -118,10 +118,22 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
     yield { call: new LeaveCall(consumerOf(life)) };
   },
 
+  'init-transactions': unfinished,
+  'begin-transaction': unfinished,
+  'send-offsets': unfinished,
+  'commit-transaction': unfinished,
+  'abort-transaction': unfinished,
+  pause: unfinished,
+  resume: unfinished,
+
   *effect({ actor, effect, event }, { world, scope }) {
     yield { call: new EffectCall(world, actor, effect, evaluate(event, scope)) };
   },
 };
+
+function unfinished({ action }: Step): never {
+  throw new Bug(`the client cannot ${action} yet`);
+}
 
 export function isActorStep(step: Step): step is Step & ActorAction {
   return Object.hasOwn(actorSteps, step.action);

@@ -107,6 +107,8 @@ export function runWorldStep<W extends WorldStep>(word: W, step: Step & { action
   return worldSteps[word](step, context);
 }
 
+const nodeStates = { stall: 'stalled', 'catch-up': 'running', stop: 'stopped', start: 'running' } as const;
+
 /** Returns the topic's new replication state, or null if the change does not concern replication. */
 function changeBroker(world: World, change: BrokerChange): BrokerChanged['replication'] | null {
   const { broker } = world;
@@ -129,6 +131,9 @@ function changeBroker(world: World, change: BrokerChange): BrokerChanged['replic
       return null;
     case 'accept':
       broker.outages.accept(change);
+      return null;
+    default:
+      broker.setNode(change.broker, nodeStates[change.kind], world.now());
       return null;
   }
 }

@@ -4,12 +4,17 @@ import { consumerProtocolType, decodeAssignment } from '../../kafka/protocol/con
 import { lastOffsetOf } from '../../kafka/protocol/record-batch.js';
 import { logRecordOf } from '../../kafka/protocol/record-text.js';
 import type { TraceEvent } from '../../trace/event.js';
+import type { GroupMember } from '../../trace/group-event.js';
 import type { OffsetCommitted } from '../../trace/store-event.js';
+import type { TransactionChanged } from '../../trace/transaction-event.js';
 import type { WorldState } from '../../trace/world-state.js';
+import { ReplicaEvents } from './replica-events.js';
+import { outcomeOf, transactionChangedEvent } from './transaction-events.js';
 
 /** Takes the broker's new facts and converts them to trace events. A client id is a participant's name. */
 export function takeBrokerEvents(broker: Broker, world: WorldState): TraceEvent[] {
   const events = broker.takeEvents();
+  if (events.length === 0) return [];
   // A join or leave during a rebalance does not change the group's state, so the broker emits no `group-changed`.
   const outdated = new Set<string>();
   for (const event of events) {
@@ -17,28 +22,45 @@ export function takeBrokerEvents(broker: Broker, world: WorldState): TraceEvent[
     if (event.kind === 'group-changed') outdated.delete(event.group);
   }
   const views = outdated.size === 0 ? [] : broker.groups().filter(({ group }) => outdated.has(group));
+  const transactions = new Map<string, TransactionChanged>();
+  const replicas = new ReplicaEvents(broker, world);
   return [
-    ...events.flatMap((event) => toTraceEvents(event, world)),
+    ...events.flatMap((event) => [toTraceEvents(event, world, transactions), replicas.follow(event)].flat()),
+    ...replicas.rest(),
     ...views.map((view) => groupChangedEvent(view, world)),
   ];
 }
 
 export function offsetCommittedEvent(
-  { group, topic, partition, previous, offset }: Omit<OffsetCommitted, 'process'>,
+  { group, topic, partition, previous, offset, transactionalId }: Omit<OffsetCommitted, 'process'>,
   process: string | null,
 ): OffsetCommitted {
-  return { kind: 'offset-committed', group, topic, partition, previous, offset, process };
+  return {
+    kind: 'offset-committed',
+    group,
+    topic,
+    partition,
+    previous,
+    offset,
+    process,
+    ...(transactionalId !== undefined && { transactionalId }),
+  };
 }
 
-function toTraceEvents(event: BrokerEvent, world: WorldState): TraceEvent | TraceEvent[] {
+function toTraceEvents(
+  event: BrokerEvent,
+  world: WorldState,
+  transactions: Map<string, TransactionChanged>,
+): TraceEvent | TraceEvent[] {
   switch (event.kind) {
     case 'batch-appended': {
-      const { topic, partition, batch } = event;
+      const { topic, partition, batch, transactionalId } = event;
+      const transaction = transactionalId !== undefined && { transactionalId };
       return batch.records.map((stored) => {
         const record = logRecordOf(topic, partition, batch, stored);
         const endsWithGap = stored === batch.records.at(-1) && stored.offsetDelta < batch.lastOffsetDelta;
         const logEnd = endsWithGap && { logEnd: lastOffsetOf(batch) + 1 };
-        return { kind: 'record-appended', record, event: world.eventIdOf(record), ...logEnd };
+        return { kind: 'record-appended', record, event: world.eventIdOf(record), ...logEnd, ...transaction };
       });
     }
     case 'log-start-moved': {
@@ -56,11 +78,30 @@ function toTraceEvents(event: BrokerEvent, world: WorldState): TraceEvent | Trac
     case 'producer-initialized':
     case 'transaction-began':
     case 'transaction-ended':
-    case 'marker-appended':
+      return transactionChangedEvent(event, world, transactions);
+    case 'marker-appended': {
+      const { topic, partition, offset, transactionalId, outcome } = event;
+      return { kind: 'marker-appended', topic, partition, offset, transactionalId, outcome: outcomeOf[outcome] };
+    }
+    case 'offset-sent': {
+      const { group, topic, partition, offset, transactionalId, clientId } = event;
+      return {
+        kind: 'offset-pending',
+        group,
+        topic,
+        partition,
+        offset,
+        transactionalId,
+        process: processOf(clientId, world),
+      };
+    }
+    case 'log-compacted': {
+      const { topic, partition, removed } = event;
+      const [offsets, causes] = [removed.map(({ offset }) => offset), removed.map(({ cause }) => cause)];
+      return removed.length === 0 ? [] : { kind: 'log-compacted', topic, partition, offsets, causes };
+    }
     case 'stable-offset-moved':
-    case 'offset-sent':
     case 'transactional-id-expired':
-    case 'log-compacted':
     case 'node-changed':
     case 'replicas-changed':
     case 'batch-repeated':
@@ -81,20 +122,27 @@ function toTraceEvents(event: BrokerEvent, world: WorldState): TraceEvent | Trac
   }
 }
 
-/** Reads the assignments as Kafka's tools do. The trace follows one topic of a group: the declared one, or the first. */
+/** Reads the assignments as Kafka's tools do. Of a group that is not declared, the trace follows the first topic. */
 function groupChangedEvent(view: GroupView, world: WorldState): TraceEvent {
-  const { group, state, generation, protocolType } = view;
-  const assignments = view.members.map(({ assignment }) =>
-    protocolType === consumerProtocolType ? decodeAssignment(assignment) : undefined,
-  );
-  const topic = world.groups.get(group)?.topic ?? assignments.flatMap((each) => [...(each?.keys() ?? [])])[0] ?? '';
-  const members = view.members.map(({ memberId, clientId, instanceId }, index) => {
-    const partitions = assignments[index]?.get(topic) ?? [];
+  const { group, state, generation, protocolType, protocolName } = view;
+  const isConsumers = protocolType === consumerProtocolType;
+  const assignments = view.members.map(({ assignment }) => (isConsumers ? decodeAssignment(assignment) : undefined));
+  const info = world.groups.get(group);
+  const topic = info?.topic ?? assignments.flatMap((each) => [...(each?.keys() ?? [])])[0] ?? '';
+  const members = view.members.map(({ memberId, clientId, instanceId }, index): GroupMember => {
+    const partitionsOf = (name: string) => assignments[index]?.get(name) ?? [];
+    const partitions = partitionsOf(topic);
+    const byTopic = info?.topics && Object.fromEntries(info.topics.map((name) => [name, partitionsOf(name)]));
     const member = { memberId, process: processOf(clientId, world), instanceId, partitions };
-    if (state === 'Stable' || partitions.length === 0) return member;
-    return { ...member, partitions: [], formerPartitions: partitions };
+    if (state === 'Stable') return { ...member, ...(byTopic && { byTopic }) };
+    const former = {
+      ...(partitions.length > 0 && { formerPartitions: partitions }),
+      ...(byTopic && { byTopic: {}, formerByTopic: byTopic }),
+    };
+    return { ...member, partitions: [], ...former };
   });
-  return { kind: 'group-changed', group, state, generation, members };
+  const assignor = isConsumers && protocolName !== null && protocolName !== 'range' && { assignor: protocolName };
+  return { kind: 'group-changed', group, state, generation, ...assignor, members };
 }
 
 function processOf(clientId: string, { processes }: WorldState): string | null {

@@ -4,8 +4,9 @@ import type { KafkaWorld } from './kafka-world.js';
 
 export function commitInitialOffsets(world: KafkaWorld, groups: readonly GroupSpec[]): void {
   const admin = new Admin(world.network);
-  for (const { name, topic, committed } of groups) {
-    for (const { partition, offset } of committed) admin.commitOffset(name, topic, partition, offset, world.now());
+  for (const { name, topic: first, committed } of groups) {
+    for (const { topic = first, partition, offset } of committed)
+      admin.commitOffset(name, topic, partition, offset, world.now());
   }
   world.recordKafkaEvents();
 }

@@ -11,12 +11,14 @@ import { DriverSessions } from '../own-program/driver-sessions.js';
 import type { ProcessWorld } from '../participants/process-ports.js';
 import type { Recorder } from '../recorder.js';
 import { takeBrokerEvents } from './broker-events.js';
+import { topicInfo } from './cast.js';
 import { compareTables } from './compare-tables.js';
 import { type CreatedDatabase, createDatabase, type Definition, schemaOf } from './databases.js';
 import { InFlight } from './in-flight.js';
 import { commitInitialOffsets } from './initial-offsets.js';
 import { appendInitialRecords } from './initial-records.js';
 import { LockWaits } from './lock-waits.js';
+import { ReplicaEvents } from './replica-events.js';
 import { Replication } from './replication.js';
 import { Slots } from './slots.js';
 import { fireTimeouts, nextTimeout } from './timeouts.js';
@@ -162,7 +164,8 @@ export class Servers implements ProcessWorld {
   protected async createStores(definitionOf: (spec: DatabaseSpec) => Definition): Promise<CreatedDatabase[]> {
     const { postgres, topics = [], databases = [] } = this.#setup;
     await postgres?.reset();
-    for (const { name, partitions, config } of topics) this.broker.createTopic(name, partitions, config);
+    for (const { name, partitions, config, replicas } of topics)
+      this.broker.createTopic(name, partitions, config, this.#clock, replicas);
     const created = [];
     for (const spec of databases) {
       const each = await createDatabase(spec, definitionOf(spec), present(postgres, 'PostgreSQL'), this.replication);
@@ -180,11 +183,14 @@ export class Servers implements ProcessWorld {
       kind: 'world-began',
       clock: this.#clock,
       databases: created.map(({ info }) => info),
-      topics: topics.map(({ name, partitions, eventId }) => ({ name, partitions, ...(eventId && { eventId }) })),
+      topics: topics.map(topicInfo),
       groups: groups.map(({ committed, ...group }) => group),
       processes: clients,
       ...(unobserved.length > 0 && { unobserved }),
     });
+    const replicas = new ReplicaEvents(this.broker, this.recorder.monitor.world);
+    for (const topic of topics) if (topic.replicas) replicas.touchTopic(topic.name);
+    for (const event of replicas.rest()) this.recorder.emit(event);
     appendInitialRecords(this, topics);
     for (const { rows } of created) if (rows.changes.length > 0) this.recorder.emit(rows);
     commitInitialOffsets(this, groups);

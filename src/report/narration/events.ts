@@ -125,6 +125,13 @@ const tellers: { readonly [Event in OtherEvent as Event['kind']]: Teller<Event> 
   'program-failed': null,
   'program-log': null,
   'transaction-left-open': null,
+  'log-compacted': null,
+  'replicas-changed': null,
+  'transaction-began': null,
+  'transaction-changed': null,
+  'marker-appended': null,
+  'offset-pending': null,
+  'pause-changed': null,
 };
 
 export function eventMoment(event: OtherEvent, context: StepContext): Moment | null {

@@ -71,7 +71,7 @@ function emptyFetchText(operation: OperationDone, world: WorldState, format: For
   const { words } = format;
   const { reply } = format.wording;
   const obstacle = fetchObstacleOf(operation);
-  if (!obstacle) return reply.nothingNew;
+  if (obstacle?.kind !== 'rebalance' && obstacle?.kind !== 'replication') return reply.nothingNew;
   const why =
     obstacle.kind === 'rebalance'
       ? words.rebalancing(obstacle.group)

@@ -4,8 +4,9 @@ import type { Span } from '../../model/diagnostic.js';
 import { OUTCOMES } from '../../model/names.js';
 import { entries, list, listOr, located, mapping, oneOrMore, optional, scalarOr } from '../yaml/collections.js';
 import { spanOf } from '../yaml/reader.js';
-import { integer, matching, oneOf, type Read, type Rule, sqlValue, text } from '../yaml/rules.js';
-import { databaseName, name, numberOrNone, partition, partitionKey, topicName } from './names.js';
+import { described, integer, matching, oneOf, type Read, type Rule, sqlValue, text } from '../yaml/rules.js';
+import { byTopic } from './by-topic.js';
+import { brokerId, databaseName, name, numberOrNone, offset, partition, partitionKey, topicName } from './names.js';
 
 const seedValue: Rule<{ readonly sql: string | null; readonly span: Span }> = {
   ...sqlValue,
@@ -51,6 +52,18 @@ export const record = scalarOr(
     key: optional(sqlValue),
     value: optional(sqlValue),
     timestamp: optional(text),
+    marker: optional(
+      described(
+        'A transaction marker in place of a record: commit or abort.',
+        oneOf('knob-value', ['commit', 'abort']),
+      ),
+    ),
+    transaction: optional(
+      described(
+        "The state of the record's Kafka transaction: open, committed, aborted, or none.",
+        oneOf('knob-value', ['open', 'committed', 'aborted', 'none']),
+      ),
+    ),
   }),
 );
 
@@ -60,6 +73,30 @@ const numbersByPartition = entries(
   entries(topicName, entries(partitionKey, numberOrNone, 'numbers-of-partitions'), 'numbers-of-partitions'),
   'numbers-of-partitions',
 );
+
+const offsetsByPartition = entries(
+  topicName,
+  entries(partitionKey, offset, 'offsets-of-partitions'),
+  'offsets-of-partitions',
+);
+
+const partitions = byTopic(list(partition));
+
+const replicas = mapping({
+  leader: optional(
+    described(
+      'The broker that leads the partition, or "-" if it is offline.',
+      matching(/^([1-9]\d?|-)$/, 'broker-or-none'),
+    ),
+  ),
+  'in-sync': optional(described('All brokers in the in-sync set, in any order.', list(brokerId))),
+  'log-end': optional(
+    described(
+      'The log end offset of some brokers: {1: 3, 2: 0}.',
+      entries(matching(/^[1-9]\d?$/, brokerId.expects), offset),
+    ),
+  ),
+});
 
 const violated = list(text);
 const violatedByVariant = entries(name, violated);
@@ -90,7 +127,26 @@ const stateFields = {
   log: optional(
     entries(topicName, entries(partitionKey, list(record), 'records-of-partitions'), 'records-of-partitions'),
   ),
-  assignment: optional(entries(name, entries(name, list(partition), 'partitions-of-members'), 'partitions-of-members')),
+  assignment: optional(entries(name, entries(name, partitions, 'partitions-of-members'), 'partitions-of-members')),
+  paused: optional(described('All partitions that a consumer has paused: {C1: [0]}.', entries(name, partitions))),
+  transactions: optional(
+    described(
+      "The coordinator's state of each transactional.id: none, ready, open, committed or aborted.",
+      entries(text, oneOf('knob-value', ['none', 'ready', 'open', 'committed', 'aborted'])),
+    ),
+  ),
+  'last-stable-offset': optional(
+    described('The offset below which read_committed consumers can read: {orders: {0: 2}}.', offsetsByPartition),
+  ),
+  'high-watermark': optional(
+    described('The offset below which all in-sync replicas have the records: {orders: {0: 2}}.', offsetsByPartition),
+  ),
+  replicas: optional(
+    described(
+      'The replicas of a partition: {orders: {0: {leader: 1, in-sync: [1, 2]}}}.',
+      entries(topicName, entries(partitionKey, replicas)),
+    ),
+  ),
   lsn: optional(entries(databaseName, matching(/^[0-9A-F]{1,8}\/[0-9A-F]{1,8}$/, 'lsn'))),
   ledger: optional(located(list(list(sqlValue)))),
   violates: optional(violates),

@@ -4,7 +4,7 @@ import { parseDuration } from '../../base/time.js';
 import { injectableErrors } from '../../kafka/errors.js';
 import type { ImpossibleFault, Span } from '../../model/diagnostic.js';
 import { type Arrival, FAULT_KINDS, type Fault, type FaultKind } from '../../model/fault.js';
-import { KAFKA_OPERATIONS, type KafkaOperation, type Operation, SLOT_OPERATIONS } from '../../model/names.js';
+import { isKafkaOperation, type Operation, SLOT_OPERATIONS } from '../../model/names.js';
 import { closesSession } from '../../model/sql.js';
 import { allOperations } from '../../programs/operations.js';
 import type { PlannedFault } from '../scenario.js';
@@ -218,7 +218,7 @@ function checkPossible(planned: PlannedFault, span: Span, reader: Reader): Plann
 
 /** Null if the fault can hit the operation. */
 export function whyImpossible(operation: Operation, fault: Fault): { why: ImpossibleFault; detail: string } | null {
-  const kafka = (KAFKA_OPERATIONS as readonly string[]).includes(operation);
+  const kafka = isKafkaOperation(operation);
   if (operation === 'effect') {
     if ('noticed' in fault && fault.noticed) return { why: 'noticed', detail: '' };
     return fault.kind === 'error' && !/^[A-Za-z0-9_]{1,60}$/.test(fault.code)
@@ -227,7 +227,8 @@ export function whyImpossible(operation: Operation, fault: Fault): { why: Imposs
   }
   if (fault.kind === 'error') {
     if (kafka) {
-      const known: readonly string[] = injectableErrors[operation as KafkaOperation];
+      const known: readonly string[] =
+        (injectableErrors as Partial<Record<Operation, readonly string[]>>)[operation] ?? [];
       return known.includes(fault.code) ? null : { why: 'broker-error', detail: known.join(', ') };
     }
     if (!/^[0-9A-Z]{5}$/.test(fault.code) || /^0[012]/.test(fault.code)) return { why: 'sqlstate', detail: fault.code };

@@ -13,6 +13,7 @@ export const databaseName = matching(/^[a-z][a-z0-9_]{0,50}$/, 'database-name');
 export const topicName = matching(topicNamePattern, 'topic-name');
 export const partition = integer(0, limits.partitions - 1);
 export const partitionKey = matching(/^(0|[1-9]\d{0,3})$/, 'partition-number');
+export const brokerId = integer(1, limits.replicas);
 export const offset = integer(0, largestOffset);
 export const offsetOrEnd = matching(/^(end|0|[1-9]\d{0,14})$/, 'offset-or-end');
 export const numberOrNone = matching(/^(-?\d{1,15}|-)$/, 'number-or-none');

@@ -2,7 +2,7 @@ import { isMap } from 'yaml';
 import { limits } from '../../base/limits.js';
 import { parseDuration } from '../../base/time.js';
 import { eventIdPlacePattern } from '../../model/event-id.js';
-import { INVARIANTS, RESET_POLICIES } from '../../model/names.js';
+import { INVARIANTS } from '../../model/names.js';
 import { TABLE_ROLES } from '../../model/sql.js';
 import {
   entries,
@@ -22,7 +22,8 @@ import { config } from './config.js';
 import { invariantName, orDataInvariant } from './data-invariant.js';
 import { definitionFields } from './definitions.js';
 import { row, stateExpectation } from './expectation.js';
-import { actorName, databaseName, name, offset, partitionKey, rememberedName, topicName } from './names.js';
+import { group, groupStart } from './group.js';
+import { actorName, brokerId, databaseName, name, rememberedName, topicName } from './names.js';
 import { consumerFields, process } from './process.js';
 import { initialRecords, recordFields } from './record.js';
 import { schemaSource } from './schema-source.js';
@@ -30,21 +31,9 @@ import { steps } from './step.js';
 
 // The grammar checks only the shape of a scenario. `src/scenario/link` resolves the names afterwards.
 
-const reset = matching(new RegExp(`^(${RESET_POLICIES.join('|')}|by_duration:P[0-9DTHMS.]+)$`), 'reset-policy');
-
-const group = {
-  reset: optional(described('Where the group starts if it has no valid offset (auto.offset.reset).', reset)),
-  committed: optional(entries(partitionKey, offset)),
-};
-
 const eventIdPlace = described(
   'Where a record has its event id: value.eventId, value.meta.id, header.ce_id or key. The default is value.event_id.',
   matching(eventIdPlacePattern, 'event-id-place'),
-);
-
-const deadLetter = described(
-  'The topic in which the group parks the records that it cannot process. A record that the broker has stored there is not lost.',
-  topicName,
 );
 
 const pendingColumns = oneOrMore(text);
@@ -131,7 +120,7 @@ const invariants = list(orDataInvariant(scalarOr({ ...text, schema: { enum: INVA
 
 export const branch = mapping({
   title: optional(localText),
-  groups: optional(entries(name, mapping(group))),
+  groups: optional(entries(name, mapping(groupStart))),
   invariants: optional(described('Invariants of this branch, in addition to those of the scenario.', invariants)),
   steps: optional(steps),
   end: optional(stateExpectation),
@@ -147,6 +136,12 @@ export const scenario = mapping({
       topicName,
       mapping({
         partitions: required(integer(1, limits.partitions)),
+        replicas: optional(
+          described(
+            'How many brokers, numbered from 1, hold each partition. Turns on the in-sync set and elections for this topic.',
+            brokerId,
+          ),
+        ),
         'event-id': optional(eventIdPlace),
         config: optional(config),
         records: optional(initialRecords),
@@ -157,9 +152,7 @@ export const scenario = mapping({
   events: optional(
     entries(name, mapping({ ...recordFields, topic: required(topicName), value: required(recordFields.value.rule) })),
   ),
-  groups: optional(
-    entries(name, mapping({ topic: required(topicName), ...group, 'dead-letter': optional(deadLetter) })),
-  ),
+  groups: optional(entries(name, group)),
   processes: optional(entries(actorName, process)),
   actors: optional(entries(actorName, actor)),
   invariants: optional(invariants),

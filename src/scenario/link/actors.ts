@@ -1,4 +1,5 @@
 import { RESERVED_WORDS } from '../../model/names.js';
+import { topicsOf } from '../../trace/world-event.js';
 import type { ReadProcess } from '../grammar/process.js';
 import type { ReadScenario } from '../grammar/scenario.js';
 import type { ActorSpec, ConfigValues, ConsumerSpec } from '../setup.js';
@@ -58,9 +59,10 @@ export function linkConsumer(
   const { reader } = symbols;
   const group = symbols.group(name);
   if (!group) return undefined;
+  const largest = symbols.largestOf(topicsOf(group));
   const seen = new Set<number>();
   for (const partition of partitions ?? []) {
-    symbols.checkPartition(partition, group.topic);
+    symbols.checkPartition(partition, largest);
     if (seen.has(partition.value)) {
       reader.report('duplicate-name', partition.span, { what: 'partition', name: String(partition.value) });
     }
@@ -71,7 +73,7 @@ export function linkConsumer(
     reader.wrongValue(partitions[0]?.span ?? subscribe.span, 'partitions-without-subscribe');
   }
   if (discovers?.value && (isSubscriber || partitions)) reader.wrongValue(discovers.span, 'discovery-alone');
-  const all = Array.from({ length: symbols.partitionCount(group.topic) }, (_, index) => index);
+  const all = Array.from({ length: symbols.partitionCount(largest) }, (_, index) => index);
   return {
     group: group.name,
     partitions: isSubscriber ? null : (partitions?.map((partition) => partition.value) ?? all),

@@ -65,7 +65,7 @@ function reportInvalidValue({ value, span }: Located<string>, setting: Setting, 
       reader.wrongValue(span, 'text', value);
       break;
     case 'ratio':
-      reader.wrongValue(span, { is: 'words', words: ['0', '0.01', '0.5', '1'] }, value);
+      reader.wrongValue(span, 'ratio', value);
       break;
     case 'int':
     case 'duration-ms': {

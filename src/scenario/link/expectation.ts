@@ -10,6 +10,7 @@ import type {
 import type { stateExpectation, stepExpectation } from '../grammar/expectation.js';
 import type { Located, Reader } from '../yaml/reader.js';
 import type { Read } from '../yaml/rules.js';
+import { linkKafkaState, linkPartitions } from './kafka-expectation.js';
 import type { SymbolTable } from './symbol-table.js';
 
 type ReadState = Read<typeof stateExpectation>;
@@ -45,10 +46,11 @@ export function linkState(read: Omit<ReadState, 'span'>, symbols: SymbolTable): 
       const members = value.map((member) => {
         if (!symbols.isParticipant(member.name.value))
           reader.unknownName('process-or-actor', member.name, symbols.participantNames());
-        return [member.name.value, member.value.map((partition) => partition.value)] as const;
+        return [member.name.value, linkPartitions(member.value, name.value, symbols)] as const;
       });
       return [{ line: reader.lineOf(name), group: name.value, members: Object.fromEntries(members) }];
     }),
+    ...linkKafkaState(read, symbols),
     lsn: (read.lsn ?? []).map(({ name, value }) => {
       const database = symbols.database(name);
       if (database && !database.hasWalPosition) reader.wrongValue(name.span, 'lsn-of-replica', name.value);
@@ -115,7 +117,7 @@ function rowOf(row: ReadRow): ExpectedRow {
 
 function recordOf(record: ReadRecord): ExpectedRecord {
   if ('sql' in record) return { event: record.sql };
-  const { event, topic, partition, offset, key, value, timestamp } = record;
+  const { event, topic, partition, offset, key, value, timestamp, marker, transaction } = record;
   return {
     ...(event ? { event: event.sql } : {}),
     ...(topic ? { topic: topic.value } : {}),
@@ -124,6 +126,8 @@ function recordOf(record: ReadRecord): ExpectedRecord {
     ...(key ? { key: key.sql } : {}),
     ...(value ? { value: value.sql } : {}),
     ...(timestamp ? { timestamp: timestamp.value } : {}),
+    ...(marker ? { marker: marker.value } : {}),
+    ...(transaction ? { transaction: transaction.value } : {}),
   };
 }
 

@@ -1,24 +1,43 @@
 import type { ResetPolicy } from '../../model/names.js';
+import { topicsOf } from '../../trace/world-event.js';
 import type { ReadBranch, ReadScenario } from '../grammar/scenario.js';
 import type { GroupSpec } from '../setup.js';
-import type { Entry } from '../yaml/collections.js';
 import type { Located } from '../yaml/reader.js';
+import { splitByTopic } from './by-topic.js';
 import { findByName, type SymbolTable } from './symbol-table.js';
+
+type ReadGroup = NonNullable<ReadScenario['groups']>[number]['value'];
 
 export function linkGroups(read: ReadScenario, symbols: SymbolTable): GroupSpec[] {
   return (read.groups ?? []).flatMap(({ name, value }) => {
-    const { topic, reset, committed = [], 'dead-letter': deadLetter } = value;
-    if (!symbols.topic(topic)) return symbols.reader.markBroken(name.value) ?? [];
-    if (deadLetter?.value === topic.value) symbols.reader.wrongValue(deadLetter.span, 'other-topic', deadLetter.value);
+    const { reset, committed, 'dead-letter': deadLetter } = value;
+    const topics = linkTopicsOf(value, symbols);
+    const [topic] = topics;
+    if (topic === undefined) return symbols.reader.markBroken(name.value) ?? [];
+    if (deadLetter && topics.includes(deadLetter.value))
+      symbols.reader.wrongValue(deadLetter.span, 'other-topic', deadLetter.value);
     else if (deadLetter) symbols.topic(deadLetter);
     return {
       name: name.value,
-      topic: topic.value,
+      topic,
+      ...(topics.length > 1 && { topics }),
       reset: (reset?.value as ResetPolicy | undefined) ?? 'latest',
       ...(deadLetter && { deadLetter: deadLetter.value }),
-      committed: linkCommitted(committed, topic.value, symbols),
+      committed: committed ? linkCommitted(committed, topics, symbols) : [],
     };
   });
+}
+
+/** Empty after reporting an error. */
+function linkTopicsOf({ topics }: ReadGroup, symbols: SymbolTable): string[] {
+  const seen = new Set<string>();
+  const valid = topics.filter((topic) => {
+    if (seen.has(topic.value))
+      return symbols.reader.report('duplicate-name', topic.span, { what: 'topic', name: topic.value });
+    seen.add(topic.value);
+    return symbols.topic(topic);
+  });
+  return valid.length === topics.length ? [...seen] : [];
 }
 
 /** The scenario's groups with a branch's overrides applied. */
@@ -30,20 +49,22 @@ export function overrideGroups(changes: NonNullable<ReadBranch['groups']>, symbo
     return {
       ...group,
       reset: (change.reset?.value as ResetPolicy | undefined) ?? group.reset,
-      committed: change.committed ? linkCommitted(change.committed, group.topic, symbols) : group.committed,
+      committed: change.committed ? linkCommitted(change.committed, topicsOf(group), symbols) : group.committed,
     };
   });
 }
 
 function linkCommitted(
-  committed: readonly Entry<Located<number>>[],
-  topic: string,
+  committed: NonNullable<ReadGroup['committed']>,
+  topics: readonly string[],
   symbols: SymbolTable,
 ): GroupSpec['committed'] {
-  return committed.map(({ name, value }) => {
-    symbols.checkPartitionName(name, topic);
-    return { partition: Number(name.value), offset: value.value };
-  });
+  return splitByTopic(committed, topics, symbols, '{0: 1}').flatMap(({ topic, value: offsets }) =>
+    offsets.map(({ name, value }) => {
+      symbols.checkPartitionName(name, topic);
+      return { ...(topics.length > 1 && { topic }), partition: Number(name.value), offset: value.value };
+    }),
+  );
 }
 
 /** Reports `word`, which parks records, unless the consumer's group has a dead-letter topic. */

@@ -10,7 +10,7 @@ import { numberedRecord } from '../../model/numbered-record.js';
 import type { initialRecords } from '../grammar/record.js';
 import type { ReadScenario } from '../grammar/scenario.js';
 import { constantPayload, type Payload } from '../grammar/values.js';
-import type { InitialRecord, TopicSpec } from '../setup.js';
+import { type InitialRecord, isCompacted, type TopicSpec } from '../setup.js';
 import { referencesOf, type ValueTemplate } from '../template.js';
 import type { Read } from '../yaml/rules.js';
 import { linkRecord } from './record.js';
@@ -67,6 +67,7 @@ function linkInitialRecord(written: ReadRecord, topic: TopicSpec, symbols: Symbo
   if (reader.errorCount > 0) return record;
   // An event of another topic may name a partition that this topic lacks.
   if (record.partition !== null) symbols.checkPartition({ value: record.partition, span }, topic.name);
+  if (record.key === null && isCompacted(topic)) return reader.wrongValue(span, 'key-for-compaction');
   const refusal = refusalOf(record, topic);
   if (refusal === null) return record;
   return reader.wrongValue(span, refusal === 'INVALID_TIMESTAMP' ? 'earlier-timestamp' : 'smaller-record');

@@ -61,6 +61,9 @@ function linkProcess({ name, value }: Entry<ReadProcess>, symbols: SymbolTable):
   const consumer = value.group && linkConsumer({ ...value, group: value.group }, symbols);
   const topic = value.topic && symbols.topic(value.topic);
   if ((value.group && !consumer) || (value.topic && !topic)) return reader.markBroken(name.value);
+  const transactional = value.producer?.find((setting) => setting.name.value === 'transactional.id');
+  if (transactional)
+    reader.report('process-acts', transactional.name.span, { process: name.value, action: 'transactional.id' });
   const knobs: KnobValues = Object.fromEntries(value.knobs.map((knob) => [knob.name.value, knob.value.value]));
   const resolved = resolveVariant(program, value.variant?.value ?? null, knobs);
   checkKnobs(value, program, resolved, symbols);

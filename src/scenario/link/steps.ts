@@ -10,6 +10,7 @@ import {
   type WorldStep,
 } from '../../model/names.js';
 import { parseSessionName } from '../../model/session-name.js';
+import { topicsOf } from '../../trace/world-event.js';
 import { type FaultContext, readFaults } from '../grammar/fault.js';
 import { operationWords, type ReadAction, type ReadStep } from '../grammar/step.js';
 import type { Conclusion, Step } from '../scenario.js';
@@ -221,7 +222,7 @@ export class StepLinker {
     }
     const participant = findByName(symbols.processes, action.actor) ?? symbols.actor(action.actor);
     const group = findByName(symbols.groups, participant?.consumer?.group ?? '');
-    if (group) symbols.checkPartition(given.read, group.topic);
+    if (group) symbols.checkPartition(given.read, symbols.largestOf(topicsOf(group)));
     return given.read.value;
   }
 

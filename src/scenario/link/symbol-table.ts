@@ -120,6 +120,22 @@ export class SymbolTable {
     return this.#raisedPartitionCounts.get(topic) ?? findByName(this.topics, topic)?.partitions ?? 0;
   }
 
+  /** The topic that has the most partitions. */
+  largestOf(topics: readonly string[]): string {
+    return topics.reduce(
+      (most, topic) => (this.partitionCount(topic) > this.partitionCount(most) ? topic : most),
+      topics[0] ?? '',
+    );
+  }
+
+  /** Reports a number above `count`. Brokers are numbered from 1. */
+  checkBroker({ value, span }: Located<number>, count: number): boolean {
+    if (value <= count) return true;
+    const known = Array.from({ length: count }, (_, index) => String(index + 1));
+    this.reader.report('unknown-name', span, { what: 'broker', name: String(value), nearest: [], known });
+    return false;
+  }
+
   checkPartition({ value, span }: Located<number>, topic: string): boolean {
     const count = this.partitionCount(topic);
     if (value < count) return true;

@@ -4,14 +4,21 @@ import type { TopicSpec } from '../setup.js';
 import type { Reader } from '../yaml/reader.js';
 import { linkConfig } from './config.js';
 
+const replicaSettings = ['min.insync.replicas', 'unclean.leader.election.enable'];
+
 /** The topics without their `records`. */
 export function linkTopics(read: ReadScenario, reader: Reader): TopicSpec[] {
   const places = eventIdPlaces(read);
   return (read.topics ?? []).map(({ name, value }) => {
     const eventId = places.get(name.value);
+    const stray = value.replicas ? undefined : value.config?.find((each) => replicaSettings.includes(each.name.value));
+    // An invalid `replicas` is reported, and marks the topic as broken.
+    if (stray && !reader.isBroken(name.value))
+      reader.report('conflicting-settings', stray.name.span, { conflict: 'without-replicas' });
     return {
       name: name.value,
       partitions: value.partitions.value,
+      ...(value.replicas && { replicas: value.replicas.value }),
       config: linkConfig('topic', value.config, reader),
       ...(eventId && { eventId }),
     };
@@ -29,8 +36,8 @@ function eventIdPlaces({ topics = [], groups = [] }: ReadScenario): Map<string, 
   const parksIn = new Map<string, string[]>();
   for (const { value } of groups) {
     const target = value['dead-letter']?.value;
-    if (target !== undefined && !written.has(target))
-      parksIn.set(value.topic.value, [...(parksIn.get(value.topic.value) ?? []), target]);
+    if (target === undefined || written.has(target)) continue;
+    for (const { value: topic } of value.topics) parksIn.set(topic, [...(parksIn.get(topic) ?? []), target]);
   }
   const places = new Map<string, EventIdPlaces>();
   for (const [topic, place] of written) {

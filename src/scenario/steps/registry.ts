@@ -8,9 +8,17 @@ import { fetch } from './actor/fetch.js';
 import { join } from './actor/join.js';
 import { leave } from './actor/leave.js';
 import { nack } from './actor/nack.js';
+import { pause, resume } from './actor/pausing.js';
 import { produce } from './actor/produce.js';
 import { seek } from './actor/seek.js';
 import { sql } from './actor/sql.js';
+import {
+  abortTransaction,
+  beginTransaction,
+  commitTransaction,
+  initTransactions,
+  sendOffsets,
+} from './actor/transactions.js';
 import type { ActorWord, StepWord, WorldWord } from './word.js';
 import { addPartitions } from './world/add-partitions.js';
 import { advance } from './world/advance.js';
@@ -60,6 +68,13 @@ const actorWords = {
   join,
   leave,
   effect,
+  'init-transactions': initTransactions,
+  'begin-transaction': beginTransaction,
+  'send-offsets': sendOffsets,
+  'commit-transaction': commitTransaction,
+  'abort-transaction': abortTransaction,
+  pause,
+  resume,
 } satisfies Record<ActorStep, unknown>;
 
 /** The union of what the words' `link` functions return, each tagged with its word as `action`. */

@@ -149,6 +149,6 @@ function expectsAnything({ steps, end }: BranchSpec): boolean {
   return steps.some(({ action, expect }) => action === 'check' || expect !== null) || !isEmpty(end);
 }
 
-function isEmpty({ tables, offsets, lag, log, assignment, lsn, ledger }: BranchSpec['end']): boolean {
-  return [tables, offsets, lag, log, assignment, lsn].every((list) => list.length === 0) && ledger === null;
+function isEmpty({ ledger, violates: _, ...lists }: BranchSpec['end']): boolean {
+  return Object.values(lists).every((list) => list.length === 0) && ledger === null;
 }

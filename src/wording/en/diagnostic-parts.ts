@@ -1,9 +1,9 @@
 import { limits } from '../../base/limits.js';
-import type { FileProblem, ImpossibleFault, OddCharacter, YamlProblem } from '../../model/diagnostic.js';
+import type { FileProblem, ImpossibleFault } from '../../model/diagnostic.js';
 import type { Expected, NameKind, PlainExpectation } from '../../model/expected.js';
 import type { NotSimulated, SettingConflict } from '../../model/kafka-setting.js';
 import { describeFound } from '../../stored/words/warnings.js';
-import { codePoint } from '../../text/code-point.js';
+import { yamlParts } from './diagnostic-yaml.js';
 
 /** Each text follows the word "expected". */
 const plain: Readonly<Record<PlainExpectation, string>> = {
@@ -82,6 +82,17 @@ const plain: Readonly<Record<PlainExpectation, string>> = {
     '"discover-partitions" without "partitions" or "subscribe": a list is fixed, and a member gets new partitions from its group',
   'earlier-timestamp':
     'an earlier timestamp: the broker rejects a record that is more than message.timestamp.after.max.ms ahead of the virtual clock',
+  ratio: 'a number from 0 to 1, such as 0.5',
+  'topic-or-topics': 'either "topic" or "topics", not both',
+  'some-topic': 'at least one topic',
+  'key-for-compaction': 'a record with a key: the broker rejects any other in a compacted topic',
+  'some-replicas':
+    'a topic with "replicas" in "topics", because only such topics have numbered brokers; for the others, use down, up, pause-replication or fail-over',
+  'topic-with-replicas': 'a topic that declares "replicas"',
+  'topic-without-replicas':
+    'a topic without "replicas"; for this one, name a broker: {stall: 2}, {catch-up: 2}, {stop: 1} or {start: 1}',
+  'broker-or-none': 'the number of a broker, or "-" if there is no leader',
+  'offsets-of-partitions': '{topic: {partition: offset}}, such as {t: {0: 1}}',
   'smaller-record': 'a record that fits into the segment.bytes of its topic',
   'partitions-without-subscribe': '"partitions" or "subscribe", not both: the group assigns partitions to its members',
 };
@@ -109,6 +120,10 @@ function describeExpected(expected: Expected): string {
       return `one fault per occurrence, but occurrence ${expected.occurrence} has two`;
     case 'arrival':
       return `a duration such as 5s, "later", or the label of a later step${expected.labels.length > 0 ? ` (here ${expected.labels.join(', ')})` : ''}`;
+    case 'topic-of-group':
+      return `"topic" as well, because the group reads ${expected.topics.join(', ')}`;
+    case 'by-topic':
+      return `a value for each topic, such as ${expected.example}, because the group reads several`;
     case 'answers':
       return `2 to ${expected.most} answers`;
     case 'more-than':
@@ -191,32 +206,11 @@ export const parts = {
     setting: 'setting',
     lesson: 'lesson',
     chapter: 'chapter',
+    'topic-of-group': 'subscribed topic',
+    broker: 'broker',
+    'transactional-id': 'transactional.id',
   } satisfies Record<NameKind, string>,
-  /** These replace the parser's messages, which do not say how to fix the problem. */
-  yaml: {
-    'key-does-not-fit': 'unexpected key; check the indentation, and quote any string that contains ": "',
-    'key-over-lines': 'a key must be on one line; check the indentation and the colon after the key',
-    'no-colon': 'missing colon after the key on this line; write "key: value"',
-    'colon-in-text': '": " turns the text before it into a key; quote the whole string, or use a "|" block',
-    'key-without-value':
-      'a key needs a colon and a value; if this line continues the text above, check its indentation',
-    'key-of-parts': 'a key must be a string, not a list or a mapping; remove the brackets or braces, or quote the key',
-    'item-without-dash':
-      'a list item must start with "- "; add the dash, or align this line with the keys of the item above',
-    'same-key-twice': 'duplicate key; remove or rename one of the two',
-    indentation: 'the indentation does not match the lines above; use the same number of spaces for the same level',
-    tab: 'tabs are not allowed in indentation; use spaces',
-    'unclosed-quote': 'unclosed quote; add the closing quote',
-    'unclosed-bracket': 'unclosed bracket or brace before this point; close it, or look for a missing comma',
-    'text-start': 'an unquoted string cannot start with this character; quote it',
-    alias: 'anchors and aliases are not supported; quote a string that starts with "*" or "&"',
-    'merge-key': 'merge keys are not supported; copy the entries here, or quote "<<" if it is a name',
-    nul: 'PostgreSQL does not allow the character U+0000 in a string; remove it',
-    surrogate: 'incomplete surrogate pair; write the whole character',
-    tag: 'tags are not supported; quote a string that starts with "!"',
-    'several-documents': 'the file has several documents, separated by ---; put each scenario in its own file',
-    'out-of-place': 'unexpected text; check the brackets, quotes and indentation before it',
-  } satisfies Record<Exclude<YamlProblem, 'other'>, string>,
+  ...yamlParts,
   impossible,
   notSimulated: {
     'batch-of-one': 'each record is sent as a separate batch',
@@ -243,30 +237,11 @@ export const parts = {
     transactions: 'Kafka transactions are not simulated',
     uncompressed: 'records are stored uncompressed here',
   } satisfies Record<NotSimulated, string>,
-  /** Names a character that typically comes from pasted text, with its article and code point. */
-  oddCharacter: (character: string) =>
-    `${
-      {
-        '\u00a0': 'a no-break space',
-        '\u200b': 'a zero-width space',
-        '\u00ad': 'a soft hyphen',
-        '\ufeff': 'a byte order mark',
-        '\uff1a': 'a full-width colon',
-        '\u2013': 'an en dash',
-        '\u2014': 'an em dash',
-        '\u2022': 'a bullet',
-      }[character] ?? 'a look-alike character'
-    } (${codePoint(character)})`,
-  oddCharacterFix: {
-    blank: 'type an ordinary space',
-    unseen: 'delete this invisible character',
-    colon: 'type an ordinary colon',
-    dash: 'type "-"',
-  } satisfies Record<Exclude<OddCharacter, 'fence'>, string>,
   conflict: {
     heartbeat: 'heartbeat.interval.ms must be lower than session.timeout.ms',
     'session-timeout':
       'session.timeout.ms of a member must be between group.min.session.timeout.ms (6s) and group.max.session.timeout.ms (30min) of the broker',
+    'without-replicas': 'this setting needs several brokers; add "replicas: 3" to the topic, next to "partitions"',
     'idempotence-acks': 'an idempotent producer needs "acks: all"',
     'idempotence-retries': 'an idempotent producer needs retries above 0',
     'idempotence-in-flight':

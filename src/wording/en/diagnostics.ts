@@ -120,6 +120,8 @@ function describeLack({ actor, lack, action }: DiagnosticArgs['actor-lacks']): s
       return `${actor} has no consumer group, so there is no record for "${action}" to refer to; write {${actor}: {group: ...}} in "actors", or remove "${action}"`;
     case 'dead-letter':
       return `"${action}" parks a record, but the group of ${actor} has no dead-letter topic; add "dead-letter: TOPIC" to it in "groups"`;
+    case 'transactional-id':
+      return `${actor} cannot ${action}: its producer has no transactional.id; write {${actor}: {producer: {transactional.id: ...}}} in "actors"`;
     case 'subscribe':
       return `${actor} cannot ${action}: it assigns its partitions manually and is not a group member; add "subscribe: true" next to its "group"`;
   }

@@ -18,7 +18,8 @@ export const operations: Readonly<Record<string, string>> = {
   leave: 'Tells the coordinator that the consumer leaves its group.',
   'init-transactions': 'Asks the transaction coordinator for a new epoch, which fences earlier producers with this id.',
   'send-offsets': 'Adds offsets of the group to the open Kafka transaction.',
-  'commit-transaction': 'Asks the coordinator to commit the Kafka transaction. Without a reply, the outcome is unknown.',
+  'commit-transaction':
+    'Asks the coordinator to commit the Kafka transaction. Without a reply, the outcome is unknown.',
   'abort-transaction': 'Asks the coordinator to abort the Kafka transaction.',
   'read-changes': 'Reads committed changes from a replication slot.',
   confirm: 'Confirms a position to the replication slot, so that earlier changes are not sent again.',

@@ -1,7 +1,7 @@
 import { limits } from '../../base/limits.js';
 import type { Expected } from '../../model/expected.js';
-import { codePoint } from '../../text/code-point.js';
 import type * as en from '../en/diagnostic-parts.js';
+import { yamlParts } from './diagnostic-yaml.js';
 
 const plain = {
   text: 'строка',
@@ -80,6 +80,17 @@ const plain = {
     '"discover-partitions" без "partitions" и "subscribe": список партиций не меняется, а при подписке новые партиции назначает группа',
   'earlier-timestamp':
     'более ранний timestamp: брокер не примет запись, которая опережает виртуальные часы больше чем на message.timestamp.after.max.ms',
+  ratio: 'число от 0 до 1, например 0.5',
+  'topic-or-topics': 'либо "topic", либо "topics", но не оба сразу',
+  'some-topic': 'хотя бы один топик',
+  'key-for-compaction': 'запись с ключом: в топик с compaction брокер других не принимает',
+  'some-replicas':
+    'топик с "replicas" в "topics": брокеры с номерами есть только у таких топиков; для остальных есть down, up, pause-replication и fail-over',
+  'topic-with-replicas': 'топик, у которого указан ключ "replicas"',
+  'topic-without-replicas':
+    'топик без "replicas"; для этого топика укажите брокер: {stall: 2}, {catch-up: 2}, {stop: 1} или {start: 1}',
+  'broker-or-none': 'номер брокера или "-", если лидера нет',
+  'offsets-of-partitions': '{топик: {партиция: offset}}, например {t: {0: 1}}',
   'smaller-record': 'запись не больше segment.bytes этого топика',
   'partitions-without-subscribe': 'либо "partitions", либо "subscribe": при подписке partitions назначает группа',
 } satisfies typeof en.parts.plain;
@@ -107,6 +118,10 @@ function describeExpected(expected: Expected): string {
       return `один сбой на каждый occurrence, а для occurrence ${expected.occurrence} их два`;
     case 'arrival':
       return `длительность, например 5s, "later" или метка более позднего шага${expected.labels.length > 0 ? ` (здесь ${expected.labels.join(', ')})` : ''}`;
+    case 'topic-of-group':
+      return `ещё и "topic": группа читает ${expected.topics.join(', ')}`;
+    case 'by-topic':
+      return `значения по топикам, например ${expected.example}: группа читает несколько топиков`;
     case 'answers':
       return `от 2 до ${expected.most} ответов`;
     case 'more-than':
@@ -184,31 +199,11 @@ export const parts = {
     setting: 'настройки',
     lesson: 'урока',
     chapter: 'главы',
+    'topic-of-group': 'в подписке группы топика',
+    broker: 'брокера',
+    'transactional-id': 'transactional.id',
   },
-  yaml: {
-    'key-does-not-fit': 'здесь не может быть ключа; проверьте отступ и возьмите в кавычки текст, в котором есть ": "',
-    'key-over-lines': 'ключ должен стоять на одной строке; проверьте отступ и двоеточие после ключа',
-    'no-colon': 'после ключа в начале этой строки нет двоеточия; напишите "ключ: значение"',
-    'colon-in-text':
-      'двоеточие с пробелом превращает текст перед ним в ключ; возьмите весь текст в кавычки или используйте блок "|"',
-    'key-without-value': 'ключу нужны двоеточие и значение; если это продолжение текста выше, проверьте отступ',
-    'key-of-parts': 'ключ должен быть строкой, а не списком или словарём; уберите скобки или возьмите ключ в кавычки',
-    'item-without-dash':
-      'каждый элемент списка начинается с "- "; сделайте отступ, как у ключей элемента выше, или поставьте дефис',
-    'same-key-twice': 'этот ключ встречается дважды; удалите или переименуйте один из них',
-    indentation: 'отступ не совпадает со строками выше; на одном уровне число пробелов должно быть одинаковым',
-    tab: 'для отступа нельзя использовать табуляцию; поставьте пробелы',
-    'unclosed-quote': 'кавычка не закрыта; добавьте закрывающую',
-    'unclosed-bracket': 'выше не закрыта скобка; закройте её или поищите пропущенную запятую',
-    'text-start': 'с этого символа может начинаться только строка в кавычках; добавьте кавычки',
-    alias: 'якоря и alias не поддерживаются; возьмите в кавычки текст, который начинается с "*" или "&"',
-    'merge-key': 'merge keys не поддерживаются; скопируйте поля или возьмите "<<" в кавычки, если это имя',
-    nul: 'PostgreSQL не допускает символ U+0000 в строках; удалите его',
-    surrogate: 'неполная суррогатная пара; напишите символ целиком',
-    tag: 'теги не поддерживаются; возьмите в кавычки текст, который начинается с "!"',
-    'several-documents': 'в файле несколько документов, разделённых ---; вынесите каждый сценарий в отдельный файл',
-    'out-of-place': 'неожиданный текст; проверьте скобки, кавычки и отступы перед ним',
-  },
+  ...yamlParts,
   impossible: {
     'broker-error': (detail) =>
       `брокер отклоняет такой запрос только с ошибками ${detail}; если запрос мог выполниться, используйте lost-reply`,
@@ -248,29 +243,12 @@ export const parts = {
     transactions: 'транзакции Kafka не симулируются',
     uncompressed: 'записи здесь хранятся без сжатия',
   },
-  oddCharacter: (character) =>
-    `${
-      {
-        '\u00a0': 'неразрывный пробел',
-        '\u200b': 'пробел нулевой ширины',
-        '\u00ad': 'мягкий перенос',
-        '\ufeff': 'метка порядка байтов (BOM)',
-        '\uff1a': 'полноширинное двоеточие',
-        '\u2013': 'короткое тире',
-        '\u2014': 'длинное тире',
-        '\u2022': 'маркер списка',
-      }[character] ?? 'символ, похожий на другой'
-    } (${codePoint(character)})`,
-  oddCharacterFix: {
-    blank: 'поставьте обычный пробел',
-    unseen: 'удалите этот невидимый символ',
-    colon: 'поставьте обычное двоеточие',
-    dash: 'поставьте "-"',
-  },
   conflict: {
     heartbeat: 'heartbeat.interval.ms должен быть меньше session.timeout.ms',
     'session-timeout':
       'session.timeout.ms участника группы должен быть между group.min.session.timeout.ms (6s) и group.max.session.timeout.ms (30min) брокера',
+    'without-replicas':
+      'для этой настройки нужно несколько брокеров; добавьте топику "replicas: 3" рядом с "partitions"',
     'idempotence-acks': 'идемпотентному продюсеру нужно "acks: all"',
     'idempotence-retries': 'идемпотентному продюсеру нужно retries больше 0',
     'idempotence-in-flight':

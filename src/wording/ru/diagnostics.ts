@@ -176,6 +176,8 @@ function describeLack({ actor, lack, action }: DiagnosticArgs['actor-lacks']): s
       return `у ${actor} нет consumer group, а значит, нет и записи для «${action}»; напишите в "actors" {${actor}: {group: ...}} или уберите "${action}"`;
     case 'dead-letter':
       return `«${action}» откладывает запись в DLQ, но у группы ${actor} его нет; добавьте ей в "groups" ключ "dead-letter: ТОПИК"`;
+    case 'transactional-id':
+      return `у продюсера ${actor} нет transactional.id, поэтому выполнить ${action} нельзя; напишите в "actors" {${actor}: {producer: {transactional.id: ...}}}`;
     case 'subscribe':
       return `${actor} назначает partitions вручную и не входит в группу, поэтому выполнить ${action} нельзя; добавьте "subscribe: true" рядом с "group"`;
   }

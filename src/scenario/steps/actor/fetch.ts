@@ -1,32 +1,29 @@
 import { limits } from '../../../base/limits.js';
-import { partition } from '../../grammar/names.js';
 import { mapping, optional, shorthand } from '../../yaml/collections.js';
 import { described, integer, orNothing } from '../../yaml/rules.js';
-import { checkAssigned, findConsumer } from '../consuming.js';
+import { linkSelection, selectionFields, selectionSubject, selectionText } from '../consuming.js';
 import { defineActorWord, REQUEST_KEYS } from '../word.js';
 
 export const fetch = defineActorWord({
   grammar: described(
     'Reads records from the current position.',
-    orNothing(
-      shorthand('max', mapping({ max: optional(integer(1, limits.recordsPerFetch)), partition: optional(partition) })),
-    ),
+    orNothing(shorthand('max', mapping({ max: optional(integer(1, limits.recordsPerFetch)), ...selectionFields }))),
   ),
   canStandAlone: true,
   link(written, context) {
-    const { max, partition } = written ?? {};
-    const consumer = findConsumer(context);
-    if (!consumer || !checkAssigned(partition, consumer, context.reader)) return undefined;
-    return { actor: context.actor, max: max?.value ?? null, partition: partition?.value ?? null };
+    const selection = linkSelection(written ?? {}, context);
+    return selection && { ...selection, max: written?.max?.value ?? null };
   },
   modifiers: ['fault', 'as', 'each', 'concludes'],
   expects: ['records', ...REQUEST_KEYS],
   operations: () => ['fetch'],
-  script: ({ actor, max, partition }) =>
-    `${actor}: fetch${max === null ? '' : ` at most ${max}`}${partition === null ? '' : ` from partition ${partition}`}`,
-  subject: ({ partition }) => (partition === null ? {} : { partition }),
-  heading: ({ partition }) =>
-    partition === undefined
-      ? { en: 'reads from Kafka', ru: 'читает из Kafka' }
-      : { en: `reads from partition ${partition}`, ru: `читает из партиции ${partition}` },
+  script(action) {
+    const from = selectionText(selectionSubject(action));
+    return `${action.actor}: fetch${action.max === null ? '' : ` at most ${action.max}`}${from ? ` from ${from.en}` : ''}`;
+  },
+  subject: (action) => selectionSubject(action),
+  heading(subject) {
+    const { en, ru } = selectionText(subject) ?? { en: 'Kafka', ru: 'Kafka' };
+    return { en: `reads from ${en}`, ru: `читает из ${ru}` };
+  },
 });

@@ -1,39 +1,44 @@
 import { eventsOf } from '../../../trace/steps.js';
-import { partition } from '../../grammar/names.js';
 import { template } from '../../grammar/values.js';
 import { canBeNumber } from '../../link/record.js';
 import { templateText } from '../../template.js';
-import { mapping, optional, required } from '../../yaml/collections.js';
+import { mapping, required } from '../../yaml/collections.js';
 import { described } from '../../yaml/rules.js';
-import { checkAssigned, findConsumer, onlyPartitionOf } from '../consuming.js';
+import { checkAssigned, findConsumer, linkTopic, onlyPartitionOf, selectionFields } from '../consuming.js';
 import { defineActorWord, REQUEST_KEYS } from '../word.js';
 
 export const seek = defineActorWord({
   grammar: described(
     'Moves the consumer to an offset without committing it.',
-    mapping({ partition: optional(partition), offset: required(template) }),
+    mapping({ ...selectionFields, offset: required(template) }),
   ),
   acceptsProcess: true,
-  link({ partition: given, offset }, context) {
+  link({ topic, partition: given, offset }, context) {
     const { actor, reader } = context;
     const consumer = findConsumer(context);
     if (!consumer) return undefined;
     context.checkReferences(offset.template, offset.span);
-    if (!checkAssigned(given, consumer, reader)) return undefined;
+    if (!checkAssigned(given, consumer, reader) || linkTopic(topic, consumer, context) === undefined) return undefined;
+    if (topic && given && !context.symbols.checkPartition(given, topic.value)) return undefined;
     const partition = given?.value ?? onlyPartitionOf(consumer);
     if (partition === undefined) return reader.wrongValue(offset.span, 'partition-beside-offset');
     if (!canBeNumber(offset.template)) return reader.wrongValue(offset.span, 'offset', templateText(offset.template));
-    return { actor, partition, offset: offset.template };
+    return { actor, topic: topic?.value ?? null, partition, offset: offset.template };
   },
   modifiers: ['each', 'concludes'],
   expects: REQUEST_KEYS,
-  script: ({ actor, partition, offset }) => `${actor}: seek partition ${partition} to ${templateText(offset)}`,
-  subject: ({ partition, offset }) => ({ partition, text: templateText(offset) }),
-  heading({ partition, text }, { events }) {
+  script: ({ actor, topic, partition, offset }) =>
+    `${actor}: seek partition ${partition}${topic === null ? '' : ` of ${topic}`} to ${templateText(offset)}`,
+  subject: ({ topic, partition, offset }) => ({
+    partition,
+    text: templateText(offset),
+    ...(topic !== null && { topic }),
+  }),
+  heading({ topic, partition, text }, { events }) {
     const offset = eventsOf(events, 'position-moved')[0]?.offset ?? text;
     return {
-      en: `seeks to offset ${offset} in partition ${partition}`,
-      ru: `делает seek на offset ${offset} в партиции ${partition}`,
+      en: `seeks to offset ${offset} in partition ${partition}${topic === undefined ? '' : ` of ${topic}`}`,
+      ru: `делает seek на offset ${offset} в партиции ${partition}${topic === undefined ? '' : ` топика ${topic}`}`,
     };
   },
 });

@@ -2,6 +2,7 @@ import { present } from '../../../base/assert.js';
 import { type InjectedErrorOf, injectableErrors } from '../../../kafka/errors.js';
 import { eventIdOf } from '../../../model/event-id.js';
 import type { LocalText } from '../../../model/text.js';
+import { brokerId } from '../../grammar/names.js';
 import { findByName, type SymbolTable } from '../../link/symbol-table.js';
 import { mapping, optional, required, scalarOr } from '../../yaml/collections.js';
 import { described, oneOf, type Read, text } from '../../yaml/rules.js';
@@ -17,7 +18,11 @@ export type BrokerChange =
   | { readonly kind: 'down' | 'up' }
   | ({ readonly kind: 'refuse'; readonly error: InjectedErrorOf<'produce'> } & Target)
   | ({ readonly kind: 'accept' } & Target)
-  | { readonly kind: 'replication-paused' | 'replication-resumed' | 'fail-over'; readonly topic: string };
+  | { readonly kind: 'replication-paused' | 'replication-resumed' | 'fail-over'; readonly topic: string }
+  | { readonly kind: (typeof NODE_CHANGES)[number]; readonly broker: number };
+
+/** The changes to one broker, for the topics that declare their replicas. */
+const NODE_CHANGES = ['stall', 'catch-up', 'stop', 'start'] as const;
 
 const targetRule = mapping({ event: optional(text), topic: optional(text) });
 const changeRule = scalarOr(
@@ -28,6 +33,17 @@ const changeRule = scalarOr(
     'pause-replication': optional(text),
     'resume-replication': optional(text),
     'fail-over': optional(text),
+    stall: optional(
+      described(
+        'This broker stops fetching as a follower. It leaves the in-sync set after replica.lag.time.max.ms.',
+        brokerId,
+      ),
+    ),
+    'catch-up': optional(described('This stalled broker fetches again, and rejoins the in-sync set.', brokerId)),
+    stop: optional(
+      described('Stops this broker. The partitions that it leads elect a new leader, if they can.', brokerId),
+    ),
+    start: optional(described('Starts this broker again. It drops what the leader lacks, and catches up.', brokerId)),
   }),
 );
 
@@ -59,6 +75,13 @@ export const broker = defineWorldWord({
         en: `a follower becomes the leader of ${target}`,
         ru: `лидером ${target} становится другая реплика`,
       },
+      stall: {
+        en: `broker ${target} stops fetching from leaders`,
+        ru: `брокер ${target} перестаёт получать записи от лидеров`,
+      },
+      'catch-up': { en: `broker ${target} catches up`, ru: `брокер ${target} догоняет лидеров` },
+      stop: { en: `broker ${target} stops`, ru: `брокер ${target} останавливается` },
+      start: { en: `broker ${target} starts`, ru: `брокер ${target} запускается` },
     };
     return present(headings[word], `heading of ${word}`);
   },
@@ -80,6 +103,8 @@ export function brokerText(change: BrokerChange): string {
       return `resume-replication ${change.topic}`;
     case 'fail-over':
       return `fail-over ${change.topic}`;
+    default:
+      return `${change.kind} ${change.broker}`;
   }
 }
 
@@ -110,7 +135,17 @@ function linkChange(
     ['fail-over', written['fail-over']],
   ] as const;
   for (const [kind, topic] of topicChanges) {
-    if (topic) return symbols.topic(topic) && { kind, topic: topic.value };
+    if (!topic) continue;
+    const spec = symbols.topic(topic);
+    if (spec?.replicas !== undefined) return reader.wrongValue(topic.span, 'topic-without-replicas', topic.value);
+    return spec && { kind, topic: topic.value };
+  }
+  for (const kind of NODE_CHANGES) {
+    const broker = written[kind];
+    if (!broker) continue;
+    const count = symbols.topics.reduce((most, { replicas = 0 }) => Math.max(most, replicas), 0);
+    if (count === 0) return reader.wrongValue(span, 'some-replicas');
+    return symbols.checkBroker(broker, count) ? { kind, broker: broker.value } : undefined;
   }
   return undefined;
 }

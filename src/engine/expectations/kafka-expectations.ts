@@ -1,0 +1,73 @@
+import type { ExpectedOffset, ExpectedPartitions, KafkaExpectation } from '../../scenario/expectation.js';
+import { inSyncBrokers } from '../../trace/log-event.js';
+import { topicsOf } from '../../trace/world-event.js';
+import type { WorldState } from '../../trace/world-state.js';
+
+type Compare = (line: number, subject: string, expected: readonly string[], found: readonly string[]) => void;
+
+export function checkKafkaState(expected: KafkaExpectation, world: WorldState, compare: Compare): void {
+  const checkOffsets = (what: string, field: 'lastStableOffset' | 'highWatermark', all: readonly ExpectedOffset[]) => {
+    for (const { line, topic, partition, offset } of all) {
+      const found = world.partitions.get(topic)?.[partition]?.[field];
+      compare(line, `${what} of ${topic}-${partition}`, [String(offset)], [String(found ?? '-')]);
+    }
+  };
+  checkOffsets('last-stable-offset', 'lastStableOffset', expected.lastStableOffset);
+  checkOffsets('high-watermark', 'highWatermark', expected.highWatermark);
+  for (const { line, consumer, partitions } of expected.paused) {
+    const topics = topicsOfGroup(world.processes.get(consumer)?.group ?? '', world);
+    const found = topics.flatMap((topic) => world.pausedOf(consumer, topic).map((partition) => ({ topic, partition })));
+    compare(line, `paused of ${consumer}`, [printPartitions(partitions, topics)], [printPartitions(found, topics)]);
+  }
+  for (const { line, id, state } of expected.transactions)
+    compare(line, `transaction of ${id}`, [state], [world.transactions.get(id)?.state ?? 'none']);
+  for (const { line, topic, partition, leader, inSync, logEnds } of expected.replicas) {
+    const found = world.partitions.get(topic)?.[partition]?.replicas ?? { leader: null, replicas: [] };
+    const log = `${topic}-${partition}`;
+    if (leader !== undefined) compare(line, `leader of ${log}`, [leader], [String(found.leader ?? '-')]);
+    if (inSync) compare(line, `in-sync of ${log}`, [printNumbers(inSync)], [printNumbers(inSyncBrokers(found))]);
+    for (const { broker, end } of logEnds) {
+      const logEnd = found.replicas.find((replica) => replica.broker === broker)?.logEnd;
+      compare(line, `log-end of ${log} on broker ${broker}`, [String(end)], [String(logEnd ?? '-')]);
+    }
+  }
+}
+
+/** One sorted line for each member. */
+export function printAssignment(
+  group: string,
+  members: Readonly<Record<string, ExpectedPartitions>>,
+  world: WorldState,
+): { expected: string[]; found: string[] } {
+  const topics = topicsOfGroup(group, world);
+  const found = new Map<string, ExpectedPartitions>();
+  for (const topic of topics) {
+    for (const [name, partitions] of world.assignment(group, topic))
+      found.set(name, [...(found.get(name) ?? []), ...partitions.map((partition) => ({ topic, partition }))]);
+  }
+  const print = ([name, partitions]: [string, ExpectedPartitions]) => `${name}: ${printPartitions(partitions, topics)}`;
+  return { expected: Object.entries(members).map(print).sort(), found: [...found].map(print).sort() };
+}
+
+function topicsOfGroup(name: string, { groups }: WorldState): readonly string[] {
+  const group = groups.get(name);
+  return group ? topicsOf(group) : [];
+}
+
+/** Names the topics only if there are several. */
+function printPartitions(partitions: ExpectedPartitions, topics: readonly string[]): string {
+  const names = topics.flatMap((topic) =>
+    sorted(partitions.filter((each) => each.topic === topic).map(({ partition }) => partition)).map((partition) =>
+      topics.length > 1 ? `${topic}-${partition}` : partition,
+    ),
+  );
+  return names.join(', ') || '-';
+}
+
+function printNumbers(numbers: readonly number[]): string {
+  return sorted(numbers).join(', ') || '-';
+}
+
+function sorted(numbers: readonly number[]): number[] {
+  return numbers.toSorted((one, other) => one - other);
+}
