@@ -12,7 +12,7 @@ import { Servers } from './world/servers.js';
 /** What a broker holds before the first real client comes. */
 export interface KafkaContents {
   readonly settings: ConfigValues;
-  readonly topics: readonly Pick<TopicSpec, 'name' | 'partitions' | 'config'>[];
+  readonly topics: readonly Pick<TopicSpec, 'name' | 'partitions' | 'replicas' | 'config'>[];
   /** In the order in which they were stored. */
   readonly records: readonly LogRecord[];
   readonly offsets: readonly {
@@ -60,7 +60,13 @@ async function playWithoutDatabase(step: Step, actors: ReadonlyMap<string, Actor
   if (step.action === 'say' || step.action === 'check') return true;
   if (step.action !== 'produce' && step.action !== 'crash' && step.action !== 'restart') return false;
   const actor = actors.get(step.actor);
-  if (!actor || step.faults.some(({ fault }) => fault.kind === 'delay')) return false;
+  // The contents have no transactions, and a transactional producer sends only inside one.
+  if (
+    !actor ||
+    actor.spec.producer['transactional.id'] !== undefined ||
+    step.faults.some(({ fault }) => fault.kind === 'delay')
+  )
+    return false;
   try {
     if (step.action === 'crash') await actor.end('crashed');
     else if (step.action === 'restart') await actor.restart();

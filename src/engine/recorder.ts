@@ -1,11 +1,12 @@
 import type { CustomInvariantInfo } from '../invariants/custom-invariant.js';
 import type { DataInvariantSpec } from '../invariants/data/spec.js';
 import { InvariantMonitor } from '../invariants/registry.js';
-import type { EventIdPlaces } from '../model/event-id.js';
+import { defaultEventIdPlace, type EventIdPlaces } from '../model/event-id.js';
 import type { InvariantName } from '../model/names.js';
 import type { NewRecord } from '../model/record.js';
 import type { SqlValue } from '../model/sql.js';
 import type { RecordConcluded, TraceEvent } from '../trace/event.js';
+import { type GroupInfo, topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
 import type { SessionLog } from './session-log.js';
 
@@ -74,6 +75,13 @@ export class Recorder {
 
   eventIdPlaces(topic: string | null | undefined): EventIdPlaces | undefined {
     return this.monitor.world.eventIdPlaces.get(topic ?? '');
+  }
+
+  /** The places of all the group's topics, for a program that decodes every record alike. */
+  eventIdPlacesOf(group: Pick<GroupInfo, 'topic' | 'topics'>): EventIdPlaces | undefined {
+    const all = topicsOf(group).map((topic) => this.eventIdPlaces(topic));
+    if (all.every((places) => !places)) return undefined;
+    return [...new Set(all.flatMap((places) => places ?? defaultEventIdPlace))];
   }
 
   nextOperation(): number {

@@ -135,10 +135,10 @@ export class StepPlayer {
 
   /** Whether the step's process or session still waits for a reply. */
   #isWaiting(step: Step): boolean {
-    if (step.action !== 'run' && step.action !== 'sql') return false;
+    if (step.action === 'run') return this.world.participant(step.actor).waiting;
+    if (!isActorStep(step)) return false;
     const participant = this.world.participant(step.actor);
-    if (participant instanceof Actor) return step.action === 'sql' && participant.waitsIn(step.session);
-    return participant.waiting;
+    return participant instanceof Actor && participant.awaitsReplyTo(step);
   }
 
   /** Records the unfired faults of finished steps and checks their expectations. */

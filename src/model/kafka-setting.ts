@@ -2,7 +2,6 @@
 export type NotSimulated =
   | 'batch-of-one'
   | 'classic-protocol'
-  | 'compaction'
   | 'default-only'
   | 'fetching'
   | 'network'
@@ -13,15 +12,12 @@ export type NotSimulated =
   | 'no-size-limit'
   | 'of-topic'
   | 'one-cluster'
-  | 'one-follower'
   | 'one-topic'
-  | 'range-only'
   | 'repeatable'
   | 'round-robin'
   | 'said-by-group'
   | 'said-by-scenario'
   | 'share-groups'
-  | 'transactions'
   | 'uncompressed';
 
 /** Settings that contradict each other, by Kafka's rules. */
@@ -29,6 +25,7 @@ export type SettingConflict =
   | 'without-replicas'
   | 'heartbeat'
   | 'session-timeout'
+  | 'transactions-idempotence'
   | 'idempotence-acks'
   | 'idempotence-retries'
   | 'idempotence-in-flight';

@@ -32,7 +32,13 @@ import type {
   RecordQueued,
   RowsCommitted,
 } from './store-event.js';
-import type { MarkerAppended, OffsetPending, TransactionBegan, TransactionChanged } from './transaction-event.js';
+import type {
+  MarkerAppended,
+  OffsetPending,
+  ProducerState,
+  TransactionBegan,
+  TransactionChanged,
+} from './transaction-event.js';
 import type { WorldBegan } from './world-event.js';
 
 export type * from './world-event.js';
@@ -145,7 +151,7 @@ export type ClientView = 'ok' | 'error' | 'no-reply' | 'crashed' | 'not-sent' | 
 /**
  * An operation as the server sees it:
  * - `done`: it applied the request;
- * - `nothing`: the request never arrived;
+ * - `nothing`: the request never arrived, or the client ended an empty Kafka transaction without one;
  * - `refused`: it rejected the request;
  * - `pending`: the request is in flight;
  * - `blocked`: the request waits for another session.
@@ -223,6 +229,8 @@ export interface OperationError {
   readonly position: number | null;
   /** The exception that Kafka's Java client throws; null if the application sees no error. */
   readonly exception?: string | null;
+  /** The state that a transactional producer is in after the error. It tells why the client has refused a call. */
+  readonly producerState?: ProducerState;
 }
 
 export interface ProcessChanged {

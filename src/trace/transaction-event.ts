@@ -2,6 +2,17 @@
 
 export type TransactionOutcome = 'committed' | 'aborted';
 
+/** The state of a transactional producer, as the Java client has it. After a timeout it stays in the call's state. */
+export type ProducerState =
+  | 'uninitialized'
+  | 'initializing'
+  | 'ready'
+  | 'in-transaction'
+  | 'committing'
+  | 'aborting'
+  | 'abortable-error'
+  | 'fatal-error';
+
 /** A producer began a transaction. The broker learns of it only with the first record or offset. */
 export interface TransactionBegan {
   readonly kind: 'transaction-began';

@@ -1,11 +1,14 @@
 import type { Instant } from '../../base/time.js';
+import type { TopicPartition } from '../../kafka/client/topic-partition.js';
 import { Consumer } from '../../kafka/consumer/consumer.js';
 import type { ConsumerEvent } from '../../kafka/consumer/consumer-event.js';
 import type { Outcome } from '../../model/names.js';
 import type { LogRecord } from '../../model/record.js';
 import type { ConsumerSpec, GroupSpec } from '../../scenario/setup.js';
-import type { RecordConcluded } from '../../trace/event.js';
+import type { Selection } from '../../scenario/steps/consuming.js';
+import type { RecordConcluded, TraceEvent } from '../../trace/event.js';
 import type { OffsetCommitted } from '../../trace/store-event.js';
+import { topicsOf } from '../../trace/world-event.js';
 import { offsetCommittedEvent } from '../world/broker-events.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
 
@@ -105,8 +108,24 @@ export class ConsumerSession {
   }
 
   /** @throws KafkaRefusal if the partition is not assigned or the offset is negative. */
-  seek(partition: number, offset: number): void {
-    this.client.seek(partition, offset);
+  seek(partition: number, offset: number, topic: string | null = null): void {
+    this.client.seek(partition, offset, topic ?? this.group.topic);
+    this.recordEvents();
+  }
+
+  /** The assigned partitions that a step selects. */
+  selected({ topic, partition }: Omit<Selection, 'actor'>, among = this.client.assigned()): TopicPartition[] {
+    return among.filter(
+      (each) => (topic ?? each.topic) === each.topic && (partition ?? each.partition) === each.partition,
+    );
+  }
+
+  /** @throws KafkaRefusal if the selection names a partition that is not assigned. */
+  setPaused(call: 'pause' | 'resume', selection: Selection): void {
+    const { topic, partition } = selection;
+    this.client[call](
+      partition === null ? this.selected(selection) : [{ topic: topic ?? this.group.topic, partition }],
+    );
     this.recordEvents();
   }
 
@@ -132,12 +151,12 @@ export class ConsumerSession {
     const { world, spec, group, owner } = this;
     // Participants commit offsets explicitly unless the scenario enables auto-commit.
     const config = { 'client.id': owner, 'enable.auto.commit': false, ...spec.config };
-    const { name, topic, reset } = group;
+    const { name, reset } = group;
     const { partitions, discoversPartitions } = spec;
     const onCommit = (inBackground: boolean) => this.#queueCommit(inBackground);
     return new Consumer(world.network, {
       group: name,
-      topics: [topic],
+      topics: topicsOf(group),
       partitions,
       discoversPartitions,
       reset,
@@ -169,45 +188,41 @@ export class ConsumerSession {
   }
 
   #emit(events: readonly (ConsumerEvent | OffsetCommitted)[]): void {
-    const { recorder } = this.world;
-    const source = { process: this.owner, group: this.group.name, topic: this.group.topic };
     for (const event of events) {
-      switch (event.kind) {
-        case 'position-moved':
-          if (event.cause === 'skipped' || event.cause === 'truncated') break;
-          recorder.emit({
-            kind: event.kind,
-            partition: event.partition,
-            offset: event.offset,
-            cause: event.cause,
-            ...source,
-          });
-          break;
-        case 'partitions-assigned':
-          recorder.emit({ kind: 'assignment-changed', ...source, partitions: event.partitions, cause: 'assigned' });
-          break;
-        case 'partitions-discovered':
-          recorder.emit({ kind: 'assignment-changed', ...source, partitions: event.partitions, cause: 'discovered' });
-          break;
-        case 'partitions-revoked':
-          // An eager rebalance always revokes all partitions (rule G6).
-          recorder.emit({
-            kind: 'assignment-changed',
-            ...source,
-            partitions: [],
-            cause: event.lost ? 'lost' : 'revoked',
-          });
-          break;
-        case 'offset-committed':
-          recorder.emit(event);
-          break;
-        case 'commit-failed':
-          recorder.emit({ kind: 'commit-refused', ...source, code: event.code, exception: event.exception });
-          break;
-        case 'membership-lost':
-          recorder.emit({ kind: 'membership-lost', ...source, cause: event.cause });
-          break;
+      const traced = event.kind === 'offset-committed' ? event : this.#toTraceEvent(event);
+      if (traced) this.world.recorder.emit(traced);
+    }
+  }
+
+  #toTraceEvent(event: ConsumerEvent): TraceEvent | null {
+    const topic = 'topic' in event ? event.topic : this.group.topic;
+    const source = { process: this.owner, group: this.group.name, topic };
+    switch (event.kind) {
+      case 'position-moved': {
+        const { partition, offset, cause } = event;
+        // The fetch has already moved the trace past a marker between two of its records.
+        const traced = this.world.recorder.monitor.world.position(this.owner, topic, partition) ?? -1;
+        return cause === 'skipped' && offset <= traced
+          ? null
+          : { kind: event.kind, partition, offset, cause, ...source };
       }
+      case 'partitions-assigned': {
+        const change = event.cooperative && { added: event.added, removed: [] };
+        return { kind: 'assignment-changed', ...source, partitions: event.partitions, cause: 'assigned', ...change };
+      }
+      case 'partitions-discovered':
+        return { kind: 'assignment-changed', ...source, partitions: event.partitions, cause: 'discovered' };
+      case 'partitions-revoked': {
+        const change = event.cooperative && { added: [], removed: event.partitions };
+        const cause = event.lost ? 'lost' : 'revoked';
+        return { kind: 'assignment-changed', ...source, partitions: event.kept, cause, ...change };
+      }
+      case 'pause-changed':
+        return { kind: event.kind, ...source, partitions: event.partitions, cause: event.cause };
+      case 'commit-failed':
+        return { kind: 'commit-refused', ...source, code: event.code, exception: event.exception };
+      case 'membership-lost':
+        return { kind: 'membership-lost', ...source, cause: event.cause };
     }
   }
 }

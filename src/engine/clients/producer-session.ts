@@ -5,6 +5,7 @@ import { numberedRecord } from '../../model/numbered-record.js';
 import type { NewRecord } from '../../model/record.js';
 import type { RecordTemplate } from '../../scenario/link/record.js';
 import type { ConfigValues } from '../../scenario/setup.js';
+import type { ProducerState } from '../../trace/transaction-event.js';
 import { evaluate, evaluateNumber, evaluatePayload, type Scope } from '../participants/memory.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
 
@@ -31,6 +32,19 @@ export class ProducerSession {
   get client(): Producer {
     this.#client ??= new Producer(this.world.network, this.config, this.owner);
     return this.#client;
+  }
+
+  /** Undefined without a `transactional.id`. */
+  get transactionState(): ProducerState | undefined {
+    const transactions = this.#client?.transactions;
+    return transactions?.id ? transactions.state : undefined;
+  }
+
+  /** @throws KafkaRefusal unless the producer is ready for a transaction. */
+  beginTransaction(): void {
+    const { transactions } = this.client;
+    transactions.begin();
+    this.world.recorder.emit({ kind: 'transaction-began', actor: this.owner, transactionalId: transactions.id ?? '' });
   }
 
   /**

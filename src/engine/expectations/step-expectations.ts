@@ -111,7 +111,9 @@ export function operationsOf(step: Step, events: readonly TraceEvent[], sentIds:
     if (event.kind !== 'operation' || !('actor' in step) || event.actor !== step.actor) continue;
     // With `each`, an SQL step may send statements while a later step runs.
     const belongsToStep =
-      step.action === 'sql' ? sentIds.has(event.id) : (withinStep && !event.arrived) || byId.has(event.id);
+      step.action === 'sql' || step.action === 'send-offsets'
+        ? sentIds.has(event.id)
+        : (withinStep && !event.arrived) || byId.has(event.id);
     if (belongsToStep || step.action === 'run') byId.set(event.id, event);
   }
   return [...byId.values()];

@@ -1,8 +1,9 @@
 import { present } from '../../base/assert.js';
 import { pollException } from '../../kafka/client/exceptions.js';
 import type { SentCommit } from '../../kafka/client/offset-commit.js';
-import type { LogRecord } from '../../model/record.js';
+import type { LogRecord, PartitionOffset } from '../../model/record.js';
 import type { ConsumedRecord } from '../../programs/ports.js';
+import type { Selection } from '../../scenario/steps/consuming.js';
 import type { RecordRef } from '../../trace/event.js';
 import type { FetchObstacle } from '../../trace/group-event.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
@@ -12,12 +13,12 @@ import { type ClientLibrary, type ServerCall, type ServerResult, successResult }
 
 /** Programs fetch one record at a time. */
 export function fetchOne(consumer: ConsumerSession): ServerCall {
-  return new FetchCall(consumer, 1, null, 'one');
+  return new FetchCall(consumer, 1, { topic: null, partition: null }, 'one');
 }
 
 /** Programs commit one offset at a time, synchronously. */
-export function commitOne(consumer: ConsumerSession, partition: number, offset: number): ServerCall {
-  return new CommitOffsetCall(consumer, partition, offset, '', false);
+export function commitOne(consumer: ConsumerSession, committed: PartitionOffset): ServerCall {
+  return new CommitOffsetCall(consumer, committed, '', false);
 }
 
 /** Fetches the next records. The consumer's positions advance only when it receives the reply. */
@@ -26,9 +27,12 @@ export class FetchCall extends KafkaCall {
   override readonly client: ClientLibrary = {
     ...kafkaClient,
     receive: (fetched: readonly RecordRef[]) => {
-      const records = fetched.flatMap(({ partition }) => this.consumer.client.read(partition) ?? []);
+      const { client } = this.consumer;
+      const records = fetched.flatMap(({ topic, partition }) => client.read(partition, topic) ?? []);
+      if (records.length > 0 && records.length < this.max) client.skipUnreadable();
       return this.shape === 'many' ? records : this.#toConsumedRecord(records[0]);
     },
+    afterReply: () => this.consumer.recordEvents(),
     // A fetch without a reply is an empty poll. The next poll retries.
     noReply: () => ({ value: this.shape === 'one' ? null : [] }),
   };
@@ -36,8 +40,7 @@ export class FetchCall extends KafkaCall {
   constructor(
     readonly consumer: ConsumerSession,
     readonly max: number,
-    /** Null for any assigned partition. */
-    readonly partition: number | null,
+    readonly selection: Omit<Selection, 'actor'>,
     /** An actor gets a list. A program gets one record, with the log start offset from the fetch response. */
     readonly shape: 'one' | 'many',
   ) {
@@ -45,26 +48,23 @@ export class FetchCall extends KafkaCall {
   }
 
   execute(): ServerResult {
-    const { client, group, firstPartition } = this.consumer;
+    const { client, firstPartition } = this.consumer;
     const { world, max } = this;
     const now = world.now();
     this.consumer.poll();
-    const ready = client
-      .readyPartitions(now)
-      .map(({ partition }) => partition)
-      .filter((partition) => this.partition === null || partition === this.partition);
+    const ready = this.consumer.selected(this.selection, client.readyPartitions(now));
     world.recordKafkaEvents();
     if (ready.length === 0) {
       client.waitInPoll();
       return this.#resultFor([], this.#findObstacle());
     }
     const partitions = ready.toSorted(
-      (one, other) => Number(other === firstPartition) - Number(one === firstPartition),
+      (one, other) => Number(other.partition === firstPartition) - Number(one.partition === firstPartition),
     );
     const records: RecordRef[] = [];
-    for (const partition of partitions) {
-      for (const record of client.peek(partition, max - records.length))
-        records.push({ topic: group.topic, partition, offset: record.offset, event: world.recorder.eventIdOf(record) });
+    for (const { topic, partition } of partitions) {
+      for (const record of client.peek(partition, max - records.length, topic))
+        records.push({ topic, partition, offset: record.offset, event: world.recorder.eventIdOf(record) });
     }
     return this.#resultFor(records);
   }
@@ -76,12 +76,14 @@ export class FetchCall extends KafkaCall {
   /** Null if the consumer has simply read everything. */
   #findObstacle(): FetchObstacle | null {
     const { client, group } = this.consumer;
-    const { name, topic } = group;
     const state = client.membershipState;
-    if (state === 'joining' || state === 'syncing') return { kind: 'rebalance', group: name };
-    for (const partition of this.partition === null ? client.assignment() : [this.partition]) {
-      const offset = client.position(partition);
+    if (state === 'joining' || state === 'syncing') return { kind: 'rebalance', group: group.name };
+    for (const { topic, partition } of this.consumer.selected(this.selection)) {
+      const kind = client.obstacle(partition, topic);
+      if (kind !== null && kind !== 'transaction') return { kind, topic, partition };
+      const offset = client.position(partition, topic);
       if (offset === null) continue;
+      if (kind !== null) return { kind, topic, partition, offset };
       const { highWatermark, end } = this.world.broker.partition(topic, partition);
       if (Math.max(offset, highWatermark) < end) return { kind: 'replication', topic, partition, offset };
     }
@@ -97,7 +99,7 @@ export class FetchCall extends KafkaCall {
   #toConsumedRecord(record: LogRecord | undefined): ConsumedRecord | null {
     if (!record) return null;
     const { topic, partition, offset, key, value, headers } = record;
-    const logStart = this.consumer.client.logStart(partition);
+    const logStart = this.consumer.client.logStart(partition, topic);
     return { topic, partition, offset, key, value, headers, logStart };
   }
 }
@@ -111,15 +113,15 @@ export class CommitOffsetCall extends KafkaCall {
    * consumer that knows it is no longer a member sends nothing, so no fault can hit its commit.
    */
   override readonly client = preparing(() => {
-    const { consumer, partition, offset, metadata } = this;
-    if (this.async) this.#sent = consumer.client.commitAsync(partition, offset, metadata);
-    else this.#sent = consumer.client.prepareCommit(partition, offset, metadata);
+    const { consumer, metadata } = this;
+    const { topic, partition, offset } = this.committed;
+    if (this.async) this.#sent = consumer.client.commitAsync(partition, offset, metadata, topic);
+    else this.#sent = consumer.client.prepareCommit(partition, offset, metadata, topic);
   });
 
   constructor(
     readonly consumer: ConsumerSession,
-    readonly partition: number,
-    readonly offset: number,
+    readonly committed: PartitionOffset,
     readonly metadata: string,
     readonly async: boolean,
   ) {
@@ -147,9 +149,10 @@ export class CommitOffsetCall extends KafkaCall {
 
   execute(): ServerResult {
     const { client, group, owner } = this.consumer;
-    const { partition, offset, world } = this;
+    const { world } = this;
+    const { topic, partition, offset } = this.committed;
     const now = world.now();
-    const { name, topic } = group;
+    const { name } = group;
     let isNew = true;
     if (this.async) isNew = client.deliver(this.#sentCommit(), now);
     else client.sendCommit(this.#sentCommit(), now);
@@ -165,7 +168,7 @@ export class CommitOffsetCall extends KafkaCall {
         offset,
         process: owner,
       });
-    return successResult({ kind: 'offset', topic: group.topic, partition, offset });
+    return successResult({ kind: 'offset', topic, partition, offset });
   }
 }
 

@@ -1,5 +1,5 @@
 import { type ClientExceptionName, injectedMessage, KafkaRefusal } from '../../kafka/errors.js';
-import type { KafkaOperation } from '../../model/names.js';
+import type { KafkaOperation, TransactionOperation } from '../../model/names.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
 import { kafkaClient } from './client-library.js';
 import { type ClientLibrary, type Failure, failureResult, type ServerCall, type ServerResult } from './server-call.js';
@@ -9,7 +9,7 @@ import { type ClientLibrary, type Failure, failureResult, type ServerCall, type 
  * connection rolls nothing back.
  */
 export abstract class KafkaCall implements ServerCall {
-  abstract readonly name: KafkaOperation;
+  abstract readonly name: KafkaOperation | TransactionOperation;
   readonly subject: string | null = null;
   readonly client: ClientLibrary = kafkaClient;
 
@@ -67,8 +67,11 @@ const clientSideExceptions: readonly string[] = [
   'ConfigException',
   'IllegalArgumentException',
   'IllegalStateException',
+  'InvalidProducerEpochException',
   'KafkaException',
+  'ProducerFencedException',
   'RebalanceInProgressException',
+  'TransactionAbortedException',
 ] satisfies ClientExceptionName[];
 
 /**

@@ -51,6 +51,7 @@ export function operationEvent(
             constraint: result?.failure?.constraint ?? null,
             position: result?.failure?.position ?? null,
             ...(exception === undefined ? {} : { exception }),
+            ...(call.producerState && { producerState: call.producerState }),
           },
   };
 }
@@ -63,6 +64,6 @@ function exceptionOf(error: Error | undefined): string | null | undefined {
 function serverViewOf(result: ServerResult | null, client: ClientView): ServerView {
   if (!result) return client === 'waiting' ? 'pending' : 'nothing';
   if (result.blocked) return 'blocked';
-  if (result.failure?.sent === false) return 'nothing';
+  if (result.isLocal || result.failure?.sent === false) return 'nothing';
   return result.failure ? 'refused' : 'done';
 }

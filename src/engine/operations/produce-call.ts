@@ -34,6 +34,10 @@ export class ProduceCall extends KafkaCall {
     return this.subject === null ? [] : [this.subject];
   }
 
+  get producerState() {
+    return this.producer.transactionState;
+  }
+
   execute(): ServerResult {
     const { producer, subject: event } = this;
     const ack = this.#send(this.#record());

@@ -41,12 +41,14 @@ export async function sendWithFault(
   plan.operationIds.add(id);
   if (call.connection) world.recorder.sessions?.addOperation(id, call.connection);
   const clientError = call.client.prepare?.();
-  const fault = clientError ? null : plan.take(call.name);
+  const isLocal = !clientError && call.client.sendsNothing?.() === true;
+  const fault = clientError || isLocal ? null : plan.take(call.name);
   const operation: PendingOperation = { world, id, sender, call, fault, resume };
   if (clientError) {
     record(operation, 'at-once', 'not-sent', null, clientError);
     return { kind: 'error', error: clientError };
   }
+  if (isLocal) return receiveReply(operation, 'at-once', { ...(await call.apply()), isLocal });
   // Two faults ignore an outage: crash-before sends nothing, and a delayed request may find the server up again.
   if (call.isServerDown() && fault?.kind !== 'crash-before' && fault?.kind !== 'delay') {
     await call.loseConnection(undefined);
@@ -159,6 +161,7 @@ function receiveReply(operation: PendingOperation, timing: ResultTiming, result:
     return { kind: 'error', error: value };
   }
   record(operation, timing, 'ok', result);
+  client.afterReply?.();
   return { kind: 'value', value };
 }
 

@@ -2,6 +2,7 @@ import type { Arrival } from '../../model/fault.js';
 import type { Operation } from '../../model/names.js';
 import type { SentSql, SqlValue } from '../../model/sql.js';
 import type { OperationResult } from '../../trace/event.js';
+import type { ProducerState } from '../../trace/transaction-event.js';
 import type { LoggedConnection } from '../session-log.js';
 
 /** The error with which a request was rejected. */
@@ -25,6 +26,8 @@ export interface ServerResult {
   readonly inTransaction?: boolean;
   /** The server executed the request but sends no reply. */
   readonly unanswered?: boolean;
+  /** The client has done it all by itself. */
+  readonly isLocal?: true;
   /** Set if the request waits for a lock and has no result yet. */
   readonly blocked?: LockWait;
   /** What the server sends back, for `ClientLibrary.receive`. */
@@ -52,6 +55,10 @@ export interface ClientLibrary {
    * value or the Error for the application. Without it the application gets the reply.
    */
   receive?(reply: unknown): unknown;
+  /** Called when the trace has the reply. */
+  afterReply?(): void;
+  /** Whether the prepared call needs no request after all. No fault and no outage can then hit it. */
+  sendsNothing?(): boolean;
   /** The error that the client library throws for a failure. */
   errorFor(failure: Failure): Error;
   noReply(): NoReply;
@@ -73,6 +80,8 @@ export interface ServerCall {
   readonly sql?: SentSql;
   /** Set for a statement of an own program that takes no fault or pause. */
   readonly isPassive?: boolean;
+  /** The current state of the sender's transactional producer, if the call goes through one. */
+  readonly producerState?: ProducerState | undefined;
   readonly client: ClientLibrary;
   isServerDown(): boolean;
   /** The server executes the request. */

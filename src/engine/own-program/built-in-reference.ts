@@ -18,6 +18,7 @@ import type { TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import { eventsOf } from '../../trace/steps.js';
 import type { RecordAppended } from '../../trace/store-event.js';
+import { topicsOf } from '../../trace/world-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { FaultPlan } from '../operations/fault-plan.js';
 import { Recorder } from '../recorder.js';
@@ -38,7 +39,7 @@ export async function judgeOwnPrograms({ options }: World): Promise<NamedVerdict
   const { scenario, branch, recorder } = options;
   const teams = new Map<string, ProcessSpec[]>();
   for (const spec of scenario.processes.filter(({ ownProgram }) => ownProgram)) {
-    const key = JSON.stringify([spec.program, spec.database, groupOf(spec, branch).topic]);
+    const key = JSON.stringify([spec.program, spec.database, topicsOf(groupOf(spec, branch))]);
     teams.set(key, [...(teams.get(key) ?? []), spec]);
   }
   const references: Reference[] = [];
@@ -47,7 +48,7 @@ export async function judgeOwnPrograms({ options }: World): Promise<NamedVerdict
     const processes = specs.map(({ name }) => name);
     const handlings = await handlingsOf(
       spec,
-      recordsFor(processes, groupOf(spec, branch).topic, recorder.events),
+      recordsFor(processes, topicsOf(groupOf(spec, branch)), recorder.events),
       options,
     );
     references.push({ processes, database: present(spec.database, 'database'), handlings });
@@ -69,10 +70,16 @@ function groupOf({ consumer }: ProcessSpec, { groups }: WorldOptions['branch']) 
 }
 
 /** One record for each distinct content, if the processes got any. */
-function recordsFor(processes: readonly string[], topic: string, trace: readonly TraceEvent[]): RecordAppended[] {
+function recordsFor(
+  processes: readonly string[],
+  topics: readonly string[],
+  trace: readonly TraceEvent[],
+): RecordAppended[] {
   const fetches = eventsOf(trace, 'operation').filter(({ actor }) => processes.includes(actor));
   const delivered = new Set(fetches.flatMap(fetchedRecords).map(recordName));
-  const all = eventsOf(trace, 'record-appended').filter(({ record }) => record.topic === topic && delivered.size > 0);
+  const all = eventsOf(trace, 'record-appended').filter(
+    ({ record }) => topics.includes(record.topic) && delivered.size > 0,
+  );
   const wanted = all.filter(({ record }, index) => index < undeliveredRecords || delivered.has(recordName(record)));
   return [...new Map(wanted.map((each) => [contentOf(each.record), each])).values()];
 }
@@ -121,12 +128,15 @@ async function playAll(
 async function playOnce(
   own: ProcessSpec,
   records: readonly RecordAppended[],
-  { scenario, branch, server }: WorldOptions,
+  { scenario, branch, server, recorder: original }: WorldOptions,
 ): Promise<Played[]> {
   const { ownProgram: _, ...spec } = own;
-  const group = { ...groupOf(own, branch), reset: 'earliest', committed: [] } as const;
-  const initial = records.map(({ record: { topic, key, value, headers } }) => {
-    return { topic, partition: 0, key, value, headers, event: null, count: 1, timestamp: null };
+  // All records go into one partition, which keeps their order.
+  const { topics: _topics, ...single } = groupOf(own, branch);
+  const group = { ...single, reset: 'earliest', committed: [] } as const;
+  const eventId = original.eventIdPlacesOf(groupOf(own, branch));
+  const initial = records.map(({ record: { key, value, headers } }) => {
+    return { topic: group.topic, partition: 0, key, value, headers, event: null, count: 1, timestamp: null };
   });
   const consumer = { group: group.name, partitions: [0], config: {} };
   const invariants = { invariants: [], dataInvariants: [], customInvariants: [] };
@@ -135,7 +145,11 @@ async function playOnce(
     scenario: {
       ...scenario,
       databases: scenario.databases.filter(({ name }) => name === spec.database),
-      topics: scenario.topics.map((topic) => ({ ...topic, records: topic.name === group.topic ? initial : [] })),
+      topics: scenario.topics.map((topic) =>
+        topic.name === group.topic
+          ? { name: topic.name, partitions: 1, config: {}, ...(eventId && { eventId }), records: initial }
+          : { ...topic, records: [] },
+      ),
       processes: [{ ...spec, variant: programOf(spec).defaultVariant, knobs: {}, consumer }],
       actors: [],
     },

@@ -1,4 +1,5 @@
 import { yieldIfDue } from '../../base/event-loop.js';
+import { type ActorStep, TRANSACTION_OPERATIONS } from '../../model/names.js';
 import { sessionName } from '../../model/session-name.js';
 import type { SqlResult } from '../../model/sql.js';
 import type { Database } from '../../postgres/database.js';
@@ -70,11 +71,19 @@ export class Actor extends Participant<ActorLife> {
     return this.life?.waitingSessions.has(session) ?? false;
   }
 
-  /** Like `state`, except that a pending reply holds up only SQL in the same session. */
+  /** Whether the step's own request is one that blocks, and its session or producer still waits for a reply. */
+  awaitsReplyTo(action: ActorAction): boolean {
+    const blocked = blockedBy(action);
+    return blocked !== null && this.waitsIn(blocked);
+  }
+
+  /** Like `state`, except that a pending reply holds up only SQL in the same session, or the steps of the producer. */
   stateFor(action: ActorAction): LifeState {
     const { state } = this;
     if (state !== 'waiting') return state;
-    return action.action === 'sql' && this.waitsIn(action.session) ? 'waiting' : 'ready';
+    const isHeld =
+      this.awaitsReplyTo(action) || (producerSteps.includes(action.action) && this.waitsIn(producerSession));
+    return isHeld ? 'waiting' : 'ready';
   }
 
   /** How many requests the step would send now. It counts as one if a value is missing. */
@@ -130,6 +139,7 @@ export class Actor extends Participant<ActorLife> {
 
   async #sendAll(progress: StepInProgress, requests: Requests): Promise<void> {
     const { step, plan, life } = progress;
+    const blocked = blockedBy(step);
     for (let next = requests.next(); !next.done; next = requests.next()) {
       await yieldIfDue();
       const request = next.value;
@@ -143,14 +153,13 @@ export class Actor extends Participant<ActorLife> {
       };
       const sender = this.createSender(life, { unit: 0, items: progress.items });
       const result = await sendWithFault(this.world, sender, request.call, plan, async (late) => {
-        if (step.action === 'sql') life.waitingSessions.delete(step.session);
+        if (blocked !== null) life.waitingSessions.delete(blocked);
         if (this.life !== life) return;
         receive(late);
-        if (step.action === 'sql') await this.#resume(progress, requests);
+        if (blocked !== null) await this.#resume(progress, requests);
       });
       if (result.kind === 'dead') return;
-      // Only SQL is synchronous. After any other request the step continues without the reply.
-      if (result.kind === 'waiting' && step.action === 'sql') return void life.waitingSessions.add(step.session);
+      if (result.kind === 'waiting' && blocked !== null) return void life.waitingSessions.add(blocked);
       receive(result);
     }
   }
@@ -184,6 +193,16 @@ export class Actor extends Participant<ActorLife> {
       if (column !== null) skipStep(recorder, { why: 'no-column', subject: column, holds }, origin);
     }
   }
+}
+
+/** Stands for the producer among the waiting sessions. No database session can have this name. */
+const producerSession = ':producer';
+const producerSteps: readonly ActorStep[] = ['produce', 'enqueue', 'ack', 'nack', 'begin-transaction'];
+
+/** SQL blocks its session, and a transactional call its producer. After any other request a step goes on without the reply. */
+function blockedBy(action: ActorAction): string | null {
+  if (action.action === 'sql') return action.session;
+  return TRANSACTION_OPERATIONS.some((name) => name === action.action) ? producerSession : null;
 }
 
 function scopeOf({ recorder }: ParticipantWorld, { memory, lastFetched }: ActorLife, item: MemoryValue | null): Scope {

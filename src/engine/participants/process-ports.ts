@@ -101,10 +101,11 @@ function endsTransaction({ name }: SqlRequest): boolean {
 function consumerClient({ name, world }: Owner, clients: Clients, send: Send): ConsumerClient {
   const consumer = () => present(clients.consumer, `consumer of ${name}`);
   return {
-    eventId: world.recorder.eventIdPlaces(clients.consumer?.group.topic),
+    eventId: clients.consumer ? world.recorder.eventIdPlacesOf(clients.consumer.group) : undefined,
     fetch: async () => (await send(fetchOne(consumer()))) as ConsumedRecord | null,
-    commitOffset: async (_topic, partition, offset) => void (await send(commitOne(consumer(), partition, offset))),
-    seek: (_topic, partition, offset) => withKafkaErrors(() => consumer().seek(partition, offset)),
+    commitOffset: async (topic, partition, offset) =>
+      void (await send(commitOne(consumer(), { topic, partition, offset }))),
+    seek: (topic, partition, offset) => withKafkaErrors(() => consumer().seek(partition, offset, topic)),
   };
 }
 

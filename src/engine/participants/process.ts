@@ -111,8 +111,8 @@ export class Process extends Participant<ProcessLife> {
     return this.life?.waiting ?? false;
   }
 
-  seek(partition: number, offset: number): void {
-    present(this.requireLife().consumer, `consumer of ${this.name}`).seek(partition, offset);
+  seek(partition: number, offset: number, topic: string | null = null): void {
+    present(this.requireLife().consumer, `consumer of ${this.name}`).seek(partition, offset, topic);
   }
 
   /** The request that the process sends next; null unless it is paused. */

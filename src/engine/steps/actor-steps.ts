@@ -1,15 +1,18 @@
-import { Bug, present } from '../../base/assert.js';
-import type { ActorStep } from '../../model/names.js';
-import type { LogRecord } from '../../model/record.js';
+import { present } from '../../base/assert.js';
+import type { ActorStep, TransactionOperation } from '../../model/names.js';
+import type { LogRecord, PartitionOffset } from '../../model/record.js';
 import type { SqlResult } from '../../model/sql.js';
 import type { Step } from '../../scenario/scenario.js';
+import type { Offsets } from '../../scenario/steps/committing.js';
 import type { ActorAction } from '../../scenario/steps/registry.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
 import { CommitOffsetCall, FetchCall, JoinCall, LeaveCall } from '../operations/consumer-calls.js';
 import { EffectCall } from '../operations/effect-call.js';
+import { refusedLocalCall } from '../operations/local-call.js';
 import { ProduceCall } from '../operations/produce-call.js';
 import type { ServerCall } from '../operations/server-call.js';
 import { SqlCall, type SqlRequest } from '../operations/sql-call.js';
+import { TransactionCall } from '../operations/transaction-call.js';
 import type { ActorLife } from '../participants/actor-life.js';
 import { evaluate, evaluateNumber, evaluateQueued, type MemoryValue, type Scope } from '../participants/memory.js';
 import type { ParticipantWorld } from '../participants/participant.js';
@@ -86,10 +89,10 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
     return [];
   },
 
-  *fetch({ max, partition }, { life, remember }) {
+  *fetch({ max, topic, partition }, { life, remember }) {
     const consumer = consumerOf(life);
     yield {
-      call: new FetchCall(consumer, max ?? consumer.client.config['max.poll.records'], partition, 'many'),
+      call: new FetchCall(consumer, max ?? consumer.client.config['max.poll.records'], { topic, partition }, 'many'),
       onReply(records: LogRecord[]) {
         life.lastFetched = records.at(-1) ?? life.lastFetched;
         remember({ kind: 'records', records });
@@ -97,16 +100,14 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
     };
   },
 
-  *'commit-offset'({ offsets, metadata, async }, { life, scope }) {
-    for (const entry of offsets) {
-      const partition = evaluateNumber(entry.partition, scope);
-      const offset = evaluateNumber(entry.offset, scope);
-      yield { call: new CommitOffsetCall(consumerOf(life), partition, offset, metadata, async) };
-    }
+  *'commit-offset'(step, { life, scope }) {
+    const consumer = consumerOf(life);
+    for (const offset of offsetsOf(step, consumer, scope))
+      yield { call: new CommitOffsetCall(consumer, offset, step.metadata, step.async) };
   },
 
-  seek({ partition, offset }, { life, scope }) {
-    consumerOf(life).seek(partition, evaluateNumber(offset, scope));
+  seek({ topic, partition, offset }, { life, scope }) {
+    consumerOf(life).seek(partition, evaluateNumber(offset, scope), topic);
     return [];
   },
 
@@ -118,22 +119,29 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
     yield { call: new LeaveCall(consumerOf(life)) };
   },
 
-  'init-transactions': unfinished,
-  'begin-transaction': unfinished,
-  'send-offsets': unfinished,
-  'commit-transaction': unfinished,
-  'abort-transaction': unfinished,
-  pause: unfinished,
-  resume: unfinished,
+  'init-transactions': transactionRequest,
+
+  'begin-transaction': (_step, { life: { producer } }) =>
+    requestIfRefused(
+      refusedLocalCall('begin-transaction', () => producer.beginTransaction(), producer.transactionState),
+    ),
+
+  *'send-offsets'(step, { life, scope }) {
+    const consumer = consumerOf(life);
+    const offsets = [...offsetsOf(step, consumer, scope)].map((each) => ({ ...each, metadata: step.metadata }));
+    const group = consumer.client.groupMetadata();
+    yield { call: new TransactionCall(life.producer, { name: 'send-offsets', group, offsets }) };
+  },
+
+  'commit-transaction': transactionRequest,
+  'abort-transaction': transactionRequest,
+  pause: setPaused,
+  resume: setPaused,
 
   *effect({ actor, effect, event }, { world, scope }) {
     yield { call: new EffectCall(world, actor, effect, evaluate(event, scope)) };
   },
 };
-
-function unfinished({ action }: Step): never {
-  throw new Bug(`the client cannot ${action} yet`);
-}
 
 export function isActorStep(step: Step): step is Step & ActorAction {
   return Object.hasOwn(actorSteps, step.action);
@@ -151,6 +159,32 @@ function produceRequest(call: ProduceCall, { remember }: Context): ActorRequest 
       if (record) remember({ kind: 'records', records: [record] });
     },
   };
+}
+
+function transactionRequest(
+  { action }: { readonly action: Exclude<TransactionOperation, 'send-offsets'> },
+  { life }: Context,
+): Requests {
+  return [{ call: new TransactionCall(life.producer, { name: action }) }];
+}
+
+function setPaused(step: Step & { action: 'pause' | 'resume' }, { life }: Context): Requests {
+  return requestIfRefused(refusedLocalCall(step.action, () => consumerOf(life).setPaused(step.action, step)));
+}
+
+function requestIfRefused(call: ServerCall | null): Requests {
+  return call ? [{ call }] : [];
+}
+
+/** Lazy, so that an offset without a value fails only after the earlier ones are sent. */
+function* offsetsOf({ topic, offsets }: Offsets, { group }: ConsumerSession, scope: Scope): Iterable<PartitionOffset> {
+  for (const { partition, offset } of offsets) {
+    yield {
+      topic: evaluate(topic, scope) ?? group.topic,
+      partition: evaluateNumber(partition, scope),
+      offset: evaluateNumber(offset, scope),
+    };
+  }
 }
 
 function consumerOf({ consumer }: ActorLife): ConsumerSession {

@@ -54,8 +54,9 @@ export class StepExecutor {
     const state = participant instanceof Actor ? participant.stateFor(step) : participant.state;
     if (state !== 'ready') skipStep(this.world.recorder, { why: state, subject: step.actor });
     else if (participant instanceof Actor) await participant.runStep(step, plan);
-    // `seek` is the only actor step that a process can take.
-    else if (step.action === 'seek') participant.seek(step.partition, evaluateNumber(step.offset, emptyScope));
+    else if (step.action === 'seek')
+      participant.seek(step.partition, evaluateNumber(step.offset, emptyScope), step.topic);
+    else if (step.action === 'pause' || step.action === 'resume') participant.consumer?.setPaused(step.action, step);
     else throw new Bug(`process ${step.actor} cannot take the actor step ${step.action}`);
   }
 }

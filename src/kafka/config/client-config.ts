@@ -120,7 +120,7 @@ export type ProducerOverrides = Overrides<typeof producerTable>;
 export function findIdempotenceConflict(overrides: ProducerOverrides): SettingConflict | null {
   const config = configure(producerSettings, overrides);
   const isTransactional = config['transactional.id'] !== null;
-  if (!config['enable.idempotence']) return isTransactional ? 'idempotence-acks' : null;
+  if (!config['enable.idempotence']) return isTransactional ? 'transactions-idempotence' : null;
   const isExplicit = isTransactional || overrides['enable.idempotence'] !== undefined;
   if (isExplicit && config.retries === 0) return 'idempotence-retries';
   if (isExplicit && !awaitsAllReplicas(config)) return 'idempotence-acks';

@@ -78,7 +78,8 @@ function reportInvalidValue({ value, span }: Located<string>, setting: Setting, 
 /** Finds contradictory settings. If idempotence is on only by default, the producer handles conflicts at run time. */
 function findConflict(owner: ConfigOwner, values: ConfigValues): SettingConflict | null {
   if (owner === 'consumer') return findConsumerConflict(configure(consumerSettings, values));
-  return owner === 'producer' && values['enable.idempotence'] === true ? findIdempotenceConflict(values) : null;
+  const needsIdempotence = values['enable.idempotence'] === true || 'transactional.id' in values;
+  return owner === 'producer' && needsIdempotence ? findIdempotenceConflict(values) : null;
 }
 
 /** Whether the consumer's session timeout is within the broker's bounds. Missing settings have Kafka's defaults. */

@@ -215,7 +215,6 @@ export const parts = {
   notSimulated: {
     'batch-of-one': 'each record is sent as a separate batch',
     'classic-protocol': 'groups use the classic protocol, not KIP-848',
-    compaction: 'the simulated log deletes by time and size only, it does not compact',
     'default-only': "the simulation always uses Kafka's default",
     fetching: 'a fetch returns the available records regardless of their size',
     network: 'the simulation has no network; use a fault to lose or delay a request',
@@ -225,16 +224,13 @@ export const parts = {
     'no-influence': 'nothing in the simulation depends on it',
     'no-size-limit': 'the simulation has no such size limit',
     'of-topic': 'use the matching topic setting in the topic\'s "config"',
-    'one-cluster': 'the simulation has one cluster with one broker',
-    'one-follower': 'a partition has at most one follower, which stays in sync until it fails',
-    'one-topic': 'a group subscribes to exactly one topic, by name',
-    'range-only': 'only the range assignor is simulated',
+    'one-cluster': 'the simulation has one cluster, which every client knows',
+    'one-topic': 'a group subscribes to its topics by name, never by a pattern',
     repeatable: 'a run must be repeatable',
     'round-robin': 'write "partitioner.class: round-robin" instead',
     'said-by-group': 'set it on the group: {reset: earliest}',
     'said-by-scenario': 'the scenario defines this; set "group" on the process or actor, and list topics in "topics"',
     'share-groups': 'share groups (KIP-932) are not simulated',
-    transactions: 'Kafka transactions are not simulated',
     uncompressed: 'records are stored uncompressed here',
   } satisfies Record<NotSimulated, string>,
   conflict: {
@@ -242,6 +238,7 @@ export const parts = {
     'session-timeout':
       'session.timeout.ms of a member must be between group.min.session.timeout.ms (6s) and group.max.session.timeout.ms (30min) of the broker',
     'without-replicas': 'this setting needs several brokers; add "replicas: 3" to the topic, next to "partitions"',
+    'transactions-idempotence': 'a producer with a transactional.id must be idempotent; remove "enable.idempotence"',
     'idempotence-acks': 'an idempotent producer needs "acks: all"',
     'idempotence-retries': 'an idempotent producer needs retries above 0',
     'idempotence-in-flight':

@@ -220,7 +220,6 @@ export const parts = {
   notSimulated: {
     'batch-of-one': 'каждая запись отправляется отдельным батчем',
     'classic-protocol': 'группы здесь работают по классическому протоколу, не по KIP-848',
-    compaction: 'симулируемый лог удаляет только по времени и размеру, без compaction',
     'default-only': 'здесь действует значение Kafka по умолчанию',
     fetching: 'fetch возвращает доступные записи независимо от размера',
     network: 'в симуляции нет сети; чтобы потерять или задержать запрос, задайте сбой',
@@ -230,17 +229,14 @@ export const parts = {
     'no-influence': 'эта настройка здесь ни на что не влияет',
     'no-size-limit': 'такого лимита на размер здесь нет',
     'of-topic': 'задайте соответствующую настройку в "config" топика',
-    'one-cluster': 'кластер здесь один, и брокер в нём один',
-    'one-follower': 'у partition здесь не больше одного фолловера, и до сбоя он не отстаёт',
-    'one-topic': 'группа подписывается ровно на один топик, по имени',
-    'range-only': 'симулируется только range assignor',
+    'one-cluster': 'кластер здесь один, и все клиенты его знают',
+    'one-topic': 'группа подписывается на топики по именам, а не по шаблону',
     repeatable: 'запуск должен быть воспроизводимым',
     'round-robin': 'напишите вместо этого "partitioner.class: round-robin"',
     'said-by-group': 'задайте это в группе: {reset: earliest}',
     'said-by-scenario':
       'это задаётся в сценарии; укажите "group" у процесса или актора, а топики перечислите в "topics"',
     'share-groups': 'share groups (KIP-932) не симулируются',
-    transactions: 'транзакции Kafka не симулируются',
     uncompressed: 'записи здесь хранятся без сжатия',
   },
   conflict: {
@@ -249,6 +245,7 @@ export const parts = {
       'session.timeout.ms участника группы должен быть между group.min.session.timeout.ms (6s) и group.max.session.timeout.ms (30min) брокера',
     'without-replicas':
       'для этой настройки нужно несколько брокеров; добавьте топику "replicas: 3" рядом с "partitions"',
+    'transactions-idempotence': 'продюсер с transactional.id должен быть идемпотентным; уберите "enable.idempotence"',
     'idempotence-acks': 'идемпотентному продюсеру нужно "acks: all"',
     'idempotence-retries': 'идемпотентному продюсеру нужно retries больше 0',
     'idempotence-in-flight':
