@@ -17,6 +17,7 @@ chapters:
       en: The same event twice
       ru: Событие приходит дважды
     lessons:
+      - kafka-from-zero
       - duplicate-900
       - two-events-901
       - crash-before-offset-commit
@@ -26,8 +27,8 @@ chapters:
 
   - id: one-transaction
     title:
-      en: Marker and data in one transaction
-      ru: Маркер и данные в одной транзакции
+      en: One transaction or two
+      ru: Одна транзакция или две
     lessons:
       - split-transaction-bug
       - history-first-refused
@@ -37,8 +38,8 @@ chapters:
 
   - id: unknown
     title:
-      en: When the outcome is unknown
-      ru: Результат неизвестен
+      en: Lost replies and the offset
+      ru: Потерянные ответы и offset
     lessons:
       - commit-lost-in-network
       - commit-never-arrived
@@ -58,6 +59,16 @@ chapters:
       - retention-before-restart
       - group-position-gone
       - inbox-forgets-first
+
+  - id: poison
+    title:
+      en: Records that cannot be handled
+      ru: Записи, которые не удаётся обработать
+    lessons:
+      - poison-record
+      - skip-on-error
+      - dead-letter-topic
+      - retry-topic
 
   - id: concurrency
     title:

@@ -64,7 +64,7 @@ steps:
 
 branches:
   retry:
-    title: { en: "deadlock, C2 retries the batch", ru: "дедлок, C2 повторяет батч" }
+    title: { en: "C2 retries after an error", ru: "после ошибки C2 повторяет батч" }
     steps:
       - C2: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
         expect: { count: 1 }
@@ -127,7 +127,7 @@ branches:
       log: { orders: { 0: [order-1, order-2], 1: [order-2, order-1, order-3] } }
       violates: []
   offset-after-deadlock:
-    title: { en: "deadlock, C2 ignores the error", ru: "дедлок, C2 игнорирует ошибку" }
+    title: { en: "C2 ignores errors", ru: "C2 игнорирует ошибки" }
     steps:
       - C2: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
         expect: { count: 1 }

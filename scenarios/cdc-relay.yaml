@@ -151,7 +151,7 @@ branches:
           right: 1
           because:
             en: A slot starts at the moment it is created. Event 900 stays in the outbox unsent, and the relay sees no error.
-            ru: Слот не видит коммитов, сделанных до его создания. Событие 900 не уйдёт, а relay даже не получит ошибки.
+            ru: Слот не видит коммитов, сделанных до его создания. Событие 900 в Kafka не попадёт, а relay даже не получит ошибки.
       - run: { process: history, until: idle }
         expect: { outcome: applied }
     end:

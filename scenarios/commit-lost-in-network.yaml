@@ -70,7 +70,7 @@ steps:
         We see the rows, but History saw only an error. It leaves the offset at 0: if the rows were missing, moving on
         would lose the event.
       ru: >-
-        Мы строки видим, а History видел только ошибку. Offset он не двигает: если бы строк не оказалось, событие бы
+        Нам видно, что строки на месте, но History получил только ошибку. Offset он не двигает: если бы строк не оказалось, событие бы
         потерялось.
   - restart: history
     say:

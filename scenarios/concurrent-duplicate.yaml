@@ -148,7 +148,7 @@ branches:
         ask:
           question:
             en: An administrator kills the database session of history-1, which never sent ROLLBACK. What will history-2 do?
-            ru: Администратор обрывает сессию history-1 в базе. ROLLBACK тот не отправлял. Что сделает history-2?
+            ru: Администратор обрывает сессию history-1 в базе. Сам history-1 ROLLBACK не отправлял. Что сделает history-2?
           answers:
             - en: Keep waiting until history-1 sends ROLLBACK
               ru: "Будет ждать, пока history-1 не отправит ROLLBACK"

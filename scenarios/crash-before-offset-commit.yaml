@@ -58,7 +58,7 @@ steps:
         - { en: Undo the first attempt and store the row again, ru: Отменит первую попытку и запишет строку заново }
       right: 1
       because:
-        en: The row with this event_id in inbox, called the marker, has survived the crash.
+        en: The marker, the row with this event_id in inbox, has survived the crash.
         ru: Маркер, то есть строка с этим event_id в inbox, пережил падение.
 
 end:

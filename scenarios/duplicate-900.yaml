@@ -35,24 +35,24 @@ invariants:
 
 steps:
   - publisher: { produce: event-ticket-900 }
+    say:
+      en: "The event: ticket 42 is resolved. The service History stores such changes."
+      ru: "Событие: тикет 42 решён. Сервис History ведёт историю таких изменений."
   - crash: publisher
     say:
-      en: Kafka has the event, but the publisher's outbox still lists it as unsent.
-      ru: Событие уже в Kafka, а в outbox паблишера оно числится неотправленным.
+      en: It has not yet noted that the event is sent, so it will send it again.
+      ru: Он не успел отметить, что событие отправлено, и поэтому отправит его снова.
   - restart: publisher
   - publisher: { produce: event-ticket-900 }
-    say:
-      en: It finds the unsent event in its outbox and sends it again.
-      ru: Он снова находит событие в outbox и отправляет его ещё раз.
   - run: history
     expect: { outcome: applied }
     say:
       en: >-
-        One transaction stores the event_id in inbox and the row in history_events.
-        Then History commits offset 1, the next one to read.
+        One transaction stores the change and a marker: the id of the event, in the
+        table inbox. Then History commits offset 1, the next record to read.
       ru: >-
-        Одна транзакция пишет event_id в inbox и строку в history_events.
-        Потом History коммитит offset 1: с него читать дальше.
+        Одна транзакция сохраняет изменение и маркер — id события в таблице inbox.
+        Потом History коммитит offset 1 — номер записи, с которой читать дальше.
   - run: history
     expect: { outcome: already-applied }
     ask:
@@ -65,8 +65,8 @@ steps:
         - { en: Fail on the primary key and retry, ru: Упадёт на первичном ключе и пойдёт в retry }
       right: 2
       because:
-        en: The offset is new, but tryInbox finds the event_id in inbox.
-        ru: Offset новый, но такой event_id в inbox уже есть.
+        en: The offset is new, but the marker in inbox says that this event is already processed.
+        ru: Offset новый, но по маркеру в inbox видно, что это событие уже обработано.
 
 end:
   tables:

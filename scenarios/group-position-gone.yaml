@@ -1,7 +1,7 @@
 id: group-position-gone
 title:
-  en: The committed offset expires or is moved
-  ru: Закоммиченный offset истёк или сдвинут
+  en: A long downtime, or an operator moves the offset
+  ru: Долгий простой и ручной сдвиг offset
 teaches:
   en: >-
     A committed offset can expire or be overwritten while the records are still in the log. Going back is safe, because
@@ -62,7 +62,7 @@ steps:
 
 branches:
   expired-earliest:
-    title: { en: "offset expired, reset=earliest", ru: "offset истёк, reset=earliest" }
+    title: { en: "down for 8 days, reset=earliest", ru: "простой 8 дней, reset=earliest" }
     groups:
       history: { reset: earliest }
     steps:
@@ -76,11 +76,11 @@ branches:
               History stays down for 8 days. The topic keeps records for 30, and the broker has default settings. What
               happens to the committed offset?
             ru: >-
-              History пролежит 8 дней. Топик хранит записи 30 дней, настройки брокера стандартные. Что будет с
+              History не будет работать 8 дней. Топик хранит записи 30 дней, настройки брокера стандартные. Что будет с
               закоммиченным offset?
           answers:
-            - { en: It stays as long as the topic keeps the records, ru: "Он сохранится, пока в топике лежат записи" }
-            - { en: It stays until an operator deletes the group, ru: "Он сохранится, пока группу не удалят вручную" }
+            - { en: It stays as long as the topic keeps the records, ru: "Он будет храниться, пока в топике лежат записи" }
+            - { en: It stays until an operator deletes the group, ru: "Он будет храниться, пока группу не удалят вручную" }
             - { en: "It expires, although the records are still there", ru: "Он истечёт, хотя записи ещё на месте" }
           right: 3
           because:
@@ -106,7 +106,7 @@ branches:
         inbox: []
         no-inbox: [one-row-per-event]
   expired-latest:
-    title: { en: "offset expired, reset=latest", ru: "offset истёк, reset=latest" }
+    title: { en: "down for 8 days, reset=latest", ru: "простой 8 дней, reset=latest" }
     groups:
       history: { reset: latest }
     steps:
@@ -142,7 +142,7 @@ branches:
         inbox: [no-lost-event]
         no-inbox: [no-lost-event]
   expired-none:
-    title: { en: "offset expired, reset=none", ru: "offset истёк, reset=none" }
+    title: { en: "down for 8 days, reset=none", ru: "простой 8 дней, reset=none" }
     groups:
       history: { reset: none, committed: { 1: 0 } }
     steps:

@@ -107,7 +107,7 @@ branches:
       - crash: billing-1
         say:
           en: The charge is committed, but the offset is not.
-          ru: Списание закоммичено, а offset нет.
+          ru: Списание закоммичено, а offset — нет.
       - restart: billing-2
         say:
           en: Another instance of billing takes over the partition.
@@ -120,7 +120,7 @@ branches:
         expect: { rows: [] }
         say:
           en: The marker names the group, so every instance of billing finds it.
-          ru: В маркере имя группы, поэтому его найдёт любой инстанс биллинга.
+          ru: В маркере записано имя группы, поэтому его найдёт любой инстанс биллинга.
       - billing-2: ROLLBACK
         concludes: already-applied
       - billing-2: { commit-offset: 1 }
@@ -164,7 +164,7 @@ branches:
       - crash: billing-1
         say:
           en: The charge is committed, but the offset is not.
-          ru: Списание закоммичено, а offset нет.
+          ru: Списание закоммичено, а offset — нет.
       - restart: billing-2
         say:
           en: Another instance of billing takes over the partition.

@@ -80,7 +80,7 @@ branches:
               or a rebalance.
             ru: >-
               Fetch читает с текущей позиции консьюмера. Закоммиченный offset лишь задаёт, откуда начать после рестарта
-              или ребаланса.
+              или ребалансировки.
     end:
       tables:
         history.inbox: [[event-ticket-900]]

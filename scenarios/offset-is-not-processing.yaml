@@ -7,7 +7,7 @@ teaches:
     An offset is only a position in a partition. The committed offset can be behind or ahead of the database. As a dedup
     key, an offset lets a resent event through or drops a new one. Deduplicate by event_id.
   ru: >-
-    Offset — лишь позиция в партиции. Закоммиченный offset может и отстать от базы, и обогнать её. Дедупликация по
+    Offset — лишь номер записи в партиции. Закоммиченный offset может и отстать от базы, и обогнать её. Дедупликация по
     offset не замечает повторную отправку или теряет новое событие. Ищите дубли по event_id.
 
 databases:
@@ -272,7 +272,7 @@ branches:
           right: 3
           because:
             en: The event_id does not depend on the position in Kafka.
-            ru: От позиции в Kafka event_id не зависит.
+            ru: На какой бы offset ни попало событие, event_id у него тот же.
       - C1: { commit-offset: { partition: 1, offset: 2 } }
     end:
       tables:

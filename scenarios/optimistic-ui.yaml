@@ -149,7 +149,7 @@ branches:
       - anna.phone: INSERT INTO answers VALUES ('order-42', '409 not enough credit')
         say:
           en: This app only logs the 409 and relies on events to update the screen.
-          ru: Здесь приложение только пишет 409 в лог, а экран обновляет по событиям.
+          ru: Здесь приложение только логирует 409, а экран обновляет по событиям.
       - advance: 1h
       - anna.phone: SELECT order_id, status FROM shown
         expect: { rows: [[order-42, sending]] }

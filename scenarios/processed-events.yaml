@@ -58,7 +58,7 @@ steps:
       answers:
         - { en: Both the event_id and the reservation, ru: "И event_id, и резерв" }
         - { en: "Only the event_id, which was written first", ru: "Только event_id: он записан первым" }
-        - { en: "Nothing new: the crash rolls both back", ru: "Ничего нового: падение откатит обе записи" }
+        - { en: "Nothing new: the crash rolls both back", ru: "Ничего нового: падение откатит оба изменения" }
       right: 1
       because:
         en: The server commits the whole transaction, even if the client never gets the reply.

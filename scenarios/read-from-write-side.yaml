@@ -113,7 +113,7 @@ branches:
           right: 3
           because:
             en: Shipping learns about orders from events, so its table is just another projection.
-            ru: Доставка узнаёт о заказах из событий, так что её таблица — тоже проекция.
+            ru: Сервис доставки узнаёт о заказах из событий, так что его таблица — тоже проекция.
       - anna.orders: SELECT id, status FROM orders WHERE id = 'order-42'
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [[order-42, pending]] }

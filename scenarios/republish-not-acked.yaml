@@ -63,7 +63,7 @@ branches:
           right: 2
           because:
             en: The broker refuses before it writes, and the relay marks a row only after an ack.
-            ru: Брокер отказал ещё до записи в лог, а без ack relay строку не отмечает.
+            ru: Брокер отказал, ничего не сохранив, а без ack relay строку не отмечает.
         say:
           en: Too few replicas are in sync. The Kafka client retries until it times out.
           ru: Не хватает in-sync реплик. Клиент Kafka ретраит, пока не выйдет таймаут.

@@ -1,13 +1,13 @@
 id: retention-before-restart
 title:
-  en: Retention runs while the consumer is down
-  ru: Retention во время простоя консьюмера
+  en: The consumer is down for days
+  ru: Консьюмер не работает несколько дней
 teaches:
   en: >-
     After one day Kafka delivered the record again. After three it is gone: retention does not wait for the group, and an
     inbox cannot replay an event. With auto.offset.reset=latest History also skips the records that are still in the log.
   ru: >-
-    Через день Kafka доставила запись снова. Через три её уже нет: retention не ждёт группу, а inbox событие не вернёт. С
+    Через день Kafka доставила запись снова. Через три дня её уже нет: retention не ждёт группу, а inbox событие не вернёт. С
     auto.offset.reset=latest History пропустит ещё и уцелевшие записи.
 
 databases:
@@ -62,7 +62,7 @@ branches:
         ask:
           question:
             en: The topic keeps records for two days, and History was down for one. Which events will it store?
-            ru: Топик хранит записи два дня, History пролежал один. Какие события он сохранит?
+            ru: Топик хранит записи два дня, History не работал один день. Какие события он сохранит?
           answers:
             - en: "Only 901: Kafka deleted 900 after delivering it"
               ru: "Только 901: запись 900 Kafka удалила после доставки"
@@ -98,10 +98,10 @@ branches:
         ask:
           question:
             en: The topic keeps records for two days, and History stays down for three. What happens to the unhandled record?
-            ru: Топик хранит записи два дня, а History пролежит три. Что будет с необработанной записью?
+            ru: Топик хранит записи два дня, а History не будет работать три. Что будет с необработанной записью?
           answers:
             - en: Kafka keeps it until the group commits past it
-              ru: "Kafka сохранит её, пока группа не сдвинет offset"
+              ru: "Kafka будет хранить её, пока группа не сдвинет offset"
             - { en: Kafka moves it to a dead-letter topic, ru: Kafka переложит её в DLQ }
             - { en: Kafka deletes it like any other old record, ru: "Kafka удалит её, как любую старую запись" }
           right: 3

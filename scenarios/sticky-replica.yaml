@@ -8,7 +8,7 @@ teaches:
     (LSN) of her write. That check works for replicas only, not for a projection filled from Kafka.
   ru: >-
     На отстающей реплике Анна не нашла свой заказ. После записи читайте с primary, пока реплика не дойдёт до позиции
-    этой записи в WAL (LSN). Для проекции, которая наполняется из Kafka, такая проверка не работает.
+    вашего commit в WAL (LSN). Для проекции, которая наполняется из Kafka, такая проверка не работает.
 
 databases:
   orders:
@@ -58,7 +58,7 @@ branches:
           right: 2
           because:
             en: A replica answers from what it has replayed so far; it does not wait to catch up.
-            ru: Реплика не ждёт, пока догонит primary, а отдаёт то, что успела применить.
+            ru: Реплика не ждёт, пока догонит primary, а отдаёт то, что успела накатить.
       - anna.primary: SELECT id, status FROM orders WHERE customer_id = 'anna' ORDER BY id
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [[order-42, pending], [order-7, shipped]] }
@@ -129,8 +129,8 @@ branches:
             en: Anna has seen her order on near. The load balancer now offers far. Will that replica pass the same check?
             ru: На near Анна заказ увидела. Теперь балансировщик предлагает реплику far. Пройдёт ли она ту же проверку?
           answers:
-            - { en: "No, far has not replayed the write yet", ru: "Нет, far эту запись ещё не применила" }
-            - { en: "Yes, the write has been replicated by now", ru: "Да, запись ведь уже реплицировалась" }
+            - { en: "No, far has not replayed the write yet", ru: "Нет, до far этот заказ ещё не дошёл" }
+            - { en: "Yes, the write has been replicated by now", ru: "Да, заказ ведь уже реплицировался" }
           right: 1
           because:
             en: Each replica has its own position, so the app checks each one.
@@ -195,7 +195,7 @@ branches:
             ru: Теперь все запросы оператора идут на far. Что это ему гарантирует?
           answers:
             - en: He never gets older data than he has already seen
-              ru: Он не получит данных старее тех, что уже видел
+              ru: Он не увидит более старых данных, чем раньше
             - en: He sees every order as soon as it is committed
               ru: Он увидит любой заказ сразу после commit
             - en: He sees the same orders as a colleague on near
@@ -259,7 +259,7 @@ branches:
         expect: { rows: [[order-42, pending]] }
         say:
           en: far is behind what the clerk has seen, so his reads stay on near.
-          ru: На far данные старее тех, что оператор уже видел, и он остаётся на near.
+          ru: Оператор уже видел данные свежее, чем на far, и поэтому остаётся на near.
       - advance: 5s
       - clerk.far: SELECT pg_last_wal_replay_lsn() >= ${seen}::pg_lsn AS caught_up
         expect: { rows: [[t]] }

@@ -66,7 +66,7 @@ steps:
 
 branches:
   published-at-is-set:
-    title: { en: published_at is set, ru: published_at заполнен }
+    title: { en: published_at at the first delivery, ru: published_at при первой доставке }
     invariants: [drained]
     steps:
       - R1: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
@@ -112,7 +112,7 @@ branches:
       offsets: { history: { tickets.status.v1: { 0: 1 } } }
       violates: [no-lost-event, honest-outcome]
   published-at-is-null:
-    title: { en: published_at is still NULL, ru: published_at ещё NULL }
+    title: { en: published_at at a second copy, ru: published_at при второй копии }
     invariants: [one-row-per-event, drained]
     steps:
       - R1: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
@@ -164,7 +164,7 @@ branches:
       offsets: { history: { tickets.status.v1: { 0: 2 } } }
       violates: [one-row-per-event]
   state-is-reached:
-    title: { en: ticket status matches the event, ru: статус тикета как в событии }
+    title: { en: ticket status at the first delivery, ru: статус тикета при первой доставке }
     invariants: [drained]
     steps:
       - R1: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
@@ -204,7 +204,7 @@ branches:
       offsets: { history: { tickets.status.v1: { 0: 1 } } }
       violates: [no-lost-event, honest-outcome]
   state-has-moved-on:
-    title: { en: ticket status has changed again, ru: статус тикета уже другой }
+    title: { en: ticket status at a redelivery, ru: статус тикета при повторной доставке }
     invariants: [one-row-per-event]
     steps:
       - R1: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'

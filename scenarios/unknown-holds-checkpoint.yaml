@@ -8,7 +8,7 @@ teaches:
     outcome, even if a later record is applied or is a duplicate. The offset moves after a successful retry.
   ru: >-
     Закоммиченный offset значит «всё до меня обработано». Запись с неизвестным результатом не даёт его сдвинуть, даже
-    если следующая обработана или оказалась дублем. Offset двинется только после успешного повтора.
+    если следующая обработана или оказалась дублем. Offset сдвинется только после успешного повтора.
 
 databases:
   history: { schema: history }

@@ -1,0 +1,127 @@
+id: kafka-from-zero
+title:
+  en: "Kafka from zero: a shop and its payments"
+  ru: "Kafka с нуля: магазин и оплата заказов"
+teaches:
+  en: >-
+    An offset is the number of a record in the log. A consumer first does its work and then commits the offset. If it
+    crashes in between, it gets the same record again, and Boris pays twice. The next lesson has the cure.
+  ru: >-
+    Offset — это номер записи в логе. Консьюмер сначала делает работу, а потом коммитит offset. Если он упадёт между
+    этими шагами, то получит ту же запись снова, и Борис заплатит дважды. Как это исправить — в следующем уроке.
+
+databases:
+  billing:
+    schema: CREATE TABLE payments (event_id text, customer text, amount integer)
+    roles: { effect: payments }
+topics:
+  orders: { partitions: 1 }
+events:
+  order-1: { topic: orders, value: { event_id: order-1, customer: Anna, amount: 500 } }
+  order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
+groups:
+  billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
+actors:
+  billing: { database: billing, group: billing }
+invariants:
+  - one-row-per-event
+define:
+  charge: INSERT INTO payments VALUES (${order.event}, ${order.value.customer}, ${order.value.amount})
+
+steps:
+  - say:
+      en: >-
+        Two programs work together: shop takes orders, and billing charges the customers. They talk through Kafka, a
+        server that stores messages until they are needed.
+      ru: >-
+        Вместе работают две программы: shop принимает заказы, а billing списывает за них деньги. Общаются они через
+        Kafka — сервер, который хранит сообщения.
+  - shop: { produce: order-1 }
+    say:
+      en: Anna places an order, and shop reports it. Such a message is called an event. Its id is order-1.
+      ru: Анна оформила заказ, и shop об этом сообщает. Такое сообщение называется событием. Его id — order-1.
+  - shop: { produce: order-2 }
+    say:
+      en: >-
+        Boris orders too. Messages about orders go to the topic "orders", where Kafka adds each to the end of a list,
+        the log.
+      ru: >-
+        Борис тоже сделал заказ. Сообщения о заказах идут в топик orders. Там Kafka дописывает их в конец списка,
+        который называют логом.
+  - say:
+      en: "An entry of the log is a record. Its number there is its offset: 0 for Anna's order, 1 for Boris's."
+      ru: "Элемент лога — это запись, а её порядковый номер — offset: у заказа Анны он 0, у заказа Бориса — 1."
+  - billing: { fetch: 1 }
+    as: order
+    expect: { records: [order-1], log: { orders: { 0: [order-1, order-2] } } }
+    ask:
+      question:
+        en: Now billing reads the first record. What happens to that record in Kafka?
+        ru: Сейчас billing прочитает первую запись. Что станет с этой записью в Kafka?
+      answers:
+        - { en: It is deleted, ru: Она удалится }
+        - { en: It stays in the log, ru: Она останется в логе }
+        - { en: It is labelled as read, ru: Она получит пометку «прочитано» }
+      right: 2
+      because:
+        en: Reading changes nothing in the log.
+        ru: Чтение в логе ничего не меняет.
+    say:
+      en: A program that reads records is called a consumer.
+      ru: Программа, которая читает записи, называется консьюмером.
+  - billing: { do: charge }
+    say:
+      en: billing charges Anna. Each payment is a row in a table of its own database, which Kafka does not see.
+      ru: billing списывает деньги у Анны. Каждый платёж — строка в таблице его базы данных. Kafka эту базу не видит.
+  - billing: { commit-offset: 1 }
+    say:
+      en: >-
+        Then billing saves a bookmark in Kafka: "continue at offset 1". This is called committing the offset. Kafka knows
+        nothing else about its progress.
+      ru: >-
+        Затем billing сохраняет в Kafka закладку: «продолжать с offset 1». Это и называется «закоммитить offset». Больше
+        Kafka о его работе ничего не знает.
+  - billing: { fetch: 1 }
+    as: order
+    expect: { records: [order-2] }
+  - billing: { do: charge }
+    say:
+      en: Boris has paid. Now billing only has to move the bookmark to 2.
+      ru: Борис заплатил. Осталось передвинуть закладку на 2.
+  - crash: billing
+    say:
+      en: But the power fails first. The table and the bookmark survive; all that billing had in memory is gone.
+      ru: Но тут отключается питание. Таблица и закладка уцелели, а всё, что было у billing в памяти, пропало.
+  - restart: billing
+  - billing: { fetch: 1 }
+    as: order
+    expect: { records: [order-2] }
+    ask:
+      question:
+        en: Both orders are paid, and billing asks Kafka for a record. What does it get?
+        ru: Оба заказа оплачены, и billing просит у Kafka запись. Что он получит?
+      answers:
+        - { en: "Nothing, because it has read both records", ru: "Ничего: обе записи он уже прочитал" }
+        - { en: "Anna's order, from the start of the log", ru: "Заказ Анны, с начала лога" }
+        - { en: Boris's order again, ru: Снова заказ Бориса }
+      right: 3
+      because:
+        en: The bookmark still says 1. Getting a record again is called a redelivery.
+        ru: Закладка всё ещё стоит на 1. Это называется повторной доставкой.
+  - billing: { do: charge }
+    say:
+      en: >-
+        To billing the order looks new, so Boris pays twice. That breaks the rule "one payment for each order". A rule
+        that must always hold is called an invariant.
+      ru: >-
+        Для billing заказ выглядит новым, и Борис платит второй раз. Нарушено правило «один заказ — один платёж».
+        Правило, которое должно выполняться всегда, называют инвариантом.
+  - billing: { commit-offset: 2 }
+
+end:
+  tables:
+    billing.payments: [[order-1, Anna, 500], [order-2, Boris, 300], [order-2, Boris, 300]]
+  offsets:
+    billing: { orders: { 0: 2 } }
+  log: { orders: { 0: [order-1, order-2] } }
+  violates: [one-row-per-event]

@@ -1,0 +1,106 @@
+id: poison-record
+title:
+  en: One order cannot be stored
+  ru: Один заказ не удаётся сохранить
+teaches:
+  en: >-
+    A poison record fails on every attempt. A group has one offset for a whole partition, so while billing retries that
+    record, every order behind it waits. Only other partitions go on.
+  ru: >-
+    На ядовитой записи (poison pill) каждая попытка кончается ошибкой. Offset у группы один на всю партицию, поэтому,
+    пока billing повторяет эту запись, все заказы за ней ждут. Работают только другие партиции.
+
+databases:
+  billing:
+    schema: CREATE TABLE payments (event_id text PRIMARY KEY, customer text, amount integer)
+    roles: { effect: payments }
+topics:
+  orders: { partitions: 2 }
+events:
+  order-1: { topic: orders, partition: 0, value: { event_id: order-1, customer: Anna, amount: 500 EUR } }
+  order-2: { topic: orders, partition: 0, value: { event_id: order-2, customer: Boris, amount: 300 } }
+  order-3: { topic: orders, partition: 1, value: { event_id: order-3, customer: Vera, amount: 200 } }
+groups:
+  billing: { topic: orders, reset: earliest, committed: { 0: 0, 1: 0 } }
+actors:
+  billing: { database: billing, group: billing }
+invariants:
+  - no-lost-event
+  - name: good-orders-are-paid
+    sql: SELECT 'order-2' AS waiting WHERE NOT EXISTS (SELECT FROM payments WHERE event_id = 'order-2')
+    message:
+      en: Nothing is wrong with this order, but it is not paid.
+      ru: С этим заказом всё в порядке, но он не оплачен.
+define:
+  charge: INSERT INTO payments VALUES (${order.event}, ${order.value.customer}, ${order.value.amount})
+
+steps:
+  - shop: { produce: order-1 }
+    say:
+      en: A bug in shop has written the amount as "500 EUR" instead of a number.
+      ru: Из-за бага в shop вместо числа в сумму попала строка «500 EUR».
+  - shop: { produce: order-2 }
+  - shop: { produce: order-3 }
+    say:
+      en: The other two orders are fine. order-2 is behind the broken one, and order-3 is in another partition.
+      ru: Два других заказа в порядке. order-2 стоит за битым, а order-3 попал в другую партицию.
+  - billing: { fetch: { max: 1, partition: 0 } }
+    as: order
+    expect: { records: [order-1] }
+  - billing: { do: charge }
+    expect: { error: 22P02 }
+    say:
+      en: After an error, billing does not commit the offset, so that no order is lost. It exits and tries again.
+      ru: После ошибки billing не коммитит offset, чтобы не потерять заказ. Он завершается и пробует заново.
+  - crash: billing
+  - restart: billing
+  - billing: { fetch: { max: 1, partition: 0 } }
+    as: order
+    expect: { records: [order-1] }
+    ask:
+      question:
+        en: order-1 has failed, and billing reads partition 0 again. What does Kafka give it?
+        ru: На order-1 была ошибка, и billing снова читает партицию 0. Что ему отдаст Kafka?
+      answers:
+        - { en: "order-1, however often it has failed", ru: "order-1, сколько бы ошибок ни было" }
+        - { en: "order-1, but only a few more times", ru: "order-1, но лишь ещё несколько раз" }
+        - { en: "order-2, and order-1 later", ru: "order-2, а order-1 — позже" }
+      right: 1
+      because:
+        en: Kafka neither sees the errors of a consumer group nor counts its attempts.
+        ru: Kafka не видит ошибок группы и не считает её попытки.
+  - billing: { do: charge }
+    expect: { error: 22P02 }
+    say:
+      en: The same bytes give the same error. Such a record is called a poison record.
+      ru: Те же байты — та же ошибка. Такую запись называют ядовитой.
+  - billing: { seek: { partition: 0, offset: 0 } }
+    say:
+      en: This time billing stays up. It goes back to retry the record, and meanwhile reads the other partition.
+      ru: На этот раз billing не падает. Он возвращается к записи для retry, а пока читает вторую партицию.
+  - billing: { fetch: { max: 1, partition: 1 } }
+    as: order
+    expect: { records: [order-3] }
+  - billing: { do: charge }
+  - billing: { commit-offset: { partition: 1, offset: 1 } }
+  - check: { lag: { billing: { orders: { 0: 2, 1: 0 } } } }
+    ask:
+      question:
+        en: Vera has paid, and billing keeps retrying order-1. When is Boris's order-2 paid?
+        ru: Вера заплатила, а billing всё повторяет order-1. Когда будет оплачен order-2 Бориса?
+      answers:
+        - { en: Between two retries, ru: Между двумя попытками }
+        - { en: As soon as another consumer joins the group, ru: Как только в группе появится второй консьюмер }
+        - { en: Not before billing gets past order-1, ru: "Не раньше, чем billing пройдёт order-1" }
+      right: 3
+      because:
+        en: Whichever consumer owns the partition starts at order-1. The sign is a lag that grows in one partition.
+        ru: Любой владелец партиции начнёт с order-1. Заметить это можно по лагу, который растёт в одной партиции.
+
+end:
+  tables:
+    billing.payments: [[order-3, Vera, 200]]
+  offsets:
+    billing: { orders: { 0: 0, 1: 1 } }
+  log: { orders: { 0: [order-1, order-2], 1: [order-3] } }
+  violates: [good-orders-are-paid]
