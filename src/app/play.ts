@@ -35,7 +35,7 @@ export async function playAllowedBranches(
   options: PlayOptions = {},
 ): Promise<PlayedBranches> {
   try {
-    return { runs: await playLoaded(loaded, server, options), refusal: null };
+    return { runs: await playLoaded(loaded, server, { withBreaches: true, ...options }), refusal: null };
   } catch (error) {
     if (!(error instanceof UsageError && error.cause instanceof BranchesRefused && error.cause.runs.length > 0))
       throw error;

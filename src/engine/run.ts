@@ -1,3 +1,4 @@
+import type { StepAnswer } from '../invariants/breaches/judged-run.js';
 import { matchesBuiltIn } from '../invariants/matches-built-in.js';
 import { isViolationFinal, type NamedVerdict } from '../invariants/registry.js';
 import type { InvariantVerdict } from '../model/names.js';
@@ -14,6 +15,7 @@ import { judgeOwnPrograms } from './own-program/built-in-reference.js';
 import { ProgramStopped } from './own-program/program-stopped.js';
 import { type ErrorNote, Recorder, type Statement } from './recorder.js';
 import { SessionLog } from './session-log.js';
+import { answersAfterSteps } from './step-answers.js';
 import { StepPlayer } from './step-player.js';
 import { schemaOf } from './world/databases.js';
 import { World } from './world/world.js';
@@ -51,6 +53,8 @@ export interface Run {
   readonly notes: readonly ErrorNote[];
   /** Present only with `withPicture`. */
   readonly sessions?: SessionHistory;
+  /** Present only with `withBreaches`, if a custom invariant is violated. */
+  readonly stepAnswers?: readonly StepAnswer[];
 }
 
 export interface RunOptions {
@@ -62,6 +66,8 @@ export interface RunOptions {
   readonly visit?: ((world: World) => void) | undefined;
   /** Also records what a picture needs, so that the run's JSON trace has one. */
   readonly withPicture?: boolean;
+  /** Finds the exact step at which a custom invariant broke, by playing the branch again. Default: `withPicture`. */
+  readonly withBreaches?: boolean;
   readonly onStatement?: (statement: Statement) => void;
   /** Called for each event, with the state after it. */
   readonly onEvent?: (event: TraceEvent, world: WorldState) => void;
@@ -77,7 +83,7 @@ export async function runBranch(
   scenario: Scenario,
   written: BranchSpec,
   server: DatabaseServer,
-  { variant, onStart, visit, onEvent, onStatement, withPicture }: RunOptions = {},
+  { variant, onStart, visit, onEvent, onStatement, withPicture = false, withBreaches = withPicture }: RunOptions = {},
 ): Promise<Run> {
   const branch = branchInVariant(written, variant);
   const sessions = withPicture
@@ -109,6 +115,10 @@ export async function runBranch(
     });
   for (const verdict of complete ? await judgeOwnPrograms(world) : [])
     invariants.push({ ...verdict, needed: false, announced: false });
+  const broken = branch.customInvariants.filter(({ name }) =>
+    invariants.some((each) => each.name === name && each.verdict === 'violated'),
+  );
+  const playsAgain = withBreaches && broken.length > 0 && !scenario.processes.some(({ ownProgram }) => ownProgram);
   return {
     branch,
     variant: variant ?? defaultVariant ?? null,
@@ -118,6 +128,7 @@ export async function runBranch(
     verdict: runVerdict(recorder.events, invariants),
     notes: recorder.notes,
     ...(sessions && { sessions: sessions.history }),
+    ...(playsAgain && { stepAnswers: await answersAfterSteps({ scenario, branch, variant, server }, broken) }),
   };
 }
 

@@ -206,7 +206,7 @@ function valueText(value: SqlValue): string {
   return value === null ? 'NULL' : JSON.stringify(value);
 }
 
-function rowText(row: Row): string {
+export function rowText(row: Row): string {
   return `(${row.map(valueText).join(', ')})`;
 }
 

@@ -1,0 +1,75 @@
+import type { TraceEvent } from '../../trace/event.js';
+import type { Evidence } from '../invariant.js';
+import { type EvidenceCode, InvariantMonitor } from '../registry.js';
+import type { JudgedRun } from './judged-run.js';
+
+type Piece = Evidence<EvidenceCode>;
+
+/** A verdict costs about as much as the trace is long. Below the square root of this, every event gets one. */
+const workPerPass = 400_000;
+
+/** The violation is absent after the event `after`, and present from the event `upTo` on. */
+interface Interval {
+  readonly piece: Piece;
+  after: number;
+  upTo: number;
+}
+
+/**
+ * For each piece of evidence, the index of the event from which the invariant finds it without a break, if each
+ * beginning of the trace is judged as a whole run. A long trace is sampled, and each pass narrows the intervals.
+ */
+export function dateByReplay({ trace, branch }: JudgedRun, name: string, pieces: readonly Piece[]): number[] {
+  // Work that remains is a violation only when the drain is over.
+  if (name === 'drained') return pieces.map(() => trace.length - 1);
+  const builtIn = branch.invariants.filter((each) => each === name);
+  const data = branch.dataInvariants.filter((each) => each.name === name);
+  if (builtIn.length + data.length === 0) return pieces.map((piece) => causeInStep(piece, trace));
+  const intervals = pieces.map((piece): Interval => ({ piece, after: -1, upTo: trace.length - 1 }));
+  for (let open = intervals; open.length > 0; open = open.filter(({ after, upTo }) => upTo - after > 1))
+    narrow(open, new InvariantMonitor(builtIn, [], data), trace);
+  // A copy lags after every write to its source. It is wrong only after the last write to either.
+  return intervals.map(({ piece, upTo }) =>
+    piece.code === 'copy-differs' ? Math.max(upTo, causeInStep(piece, trace)) : upTo,
+  );
+}
+
+function narrow(intervals: readonly Interval[], monitor: InvariantMonitor, trace: readonly TraceEvent[]): void {
+  const samples = Math.max(8, Math.floor(workPerPass / trace.length));
+  const passes = intervals.map((interval) => {
+    const { after, upTo } = interval;
+    return { interval, from: after, to: upTo, stride: Math.ceil((upTo - after) / samples) };
+  });
+  // The data invariants judge only a run that has ended.
+  monitor.observe({ kind: 'run-ended', unfinished: [], blocked: [] });
+  for (const [index, event] of trace.entries()) {
+    monitor.observe(event);
+    const due = passes.filter(({ from, to, stride }) => index > from && index < to && (index - from) % stride === 0);
+    if (due.length === 0) continue;
+    const found = new Set(monitor.verdicts().flatMap(({ evidence }) => evidence.map(identityOf)));
+    for (const { interval, to } of due) {
+      if (!found.has(identityOf(interval.piece))) Object.assign(interval, { after: index, upTo: to });
+      else interval.upTo = Math.min(interval.upTo, index);
+    }
+  }
+}
+
+/** What stays the same while a violation lasts. Counts, offsets and even the cause of a loss may change. */
+function identityOf({ code, step, args }: Piece): string {
+  if (code.startsWith('lost-') || code === 'never-published')
+    return JSON.stringify([args.group, args.event === '-' ? args.record : args.event]);
+  if (code === 'rows-of-one-event' || code === 'marker-without-row' || code === 'row-without-marker')
+    return JSON.stringify([code, args.table, args.event]);
+  const subject = args.fact ?? (args.copy === undefined && args.counter === undefined ? undefined : args.key);
+  return JSON.stringify(subject === undefined ? [code, step, args] : [code, subject]);
+}
+
+/** The last commit in the step of the evidence, or its last outcome if the evidence is about one. */
+function causeInStep({ step, args }: Piece, trace: readonly TraceEvent[]): number {
+  if (step === 0) return 0;
+  const began = trace.findIndex((event) => event.kind === 'step-began' && event.step === step);
+  const ended = trace.findIndex((event) => event.kind === 'step-ended' && event.step === step);
+  const cause = args.process === undefined ? 'rows-committed' : 'concluded';
+  const index = trace.findLastIndex(({ kind }, at) => at < ended && kind === cause);
+  return Math.max(index, began);
+}

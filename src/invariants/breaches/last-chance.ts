@@ -1,0 +1,63 @@
+import type { OperationDone, TraceEvent } from '../../trace/event.js';
+import type { Evidence } from '../invariant.js';
+import type { EvidenceCode } from '../registry.js';
+
+/** The first of two writes is done and the second is missing. A run without faults passes through such a state too. */
+const halfDone: readonly EvidenceCode[] = [
+  'marker-without-row',
+  'row-without-marker',
+  'lost-behind-offset',
+  'lost-behind-reset',
+  'lost-unparked',
+  'lost-before-publish',
+  'never-published',
+  'event-without-fact',
+  'fact-without-row',
+  'fact-without-call',
+  'copy-lacks-row',
+  'copy-has-extra-row',
+];
+
+/**
+ * A client that has done the first write at `index` may still do the second. Returns the index of the event at which
+ * that work fails, or `index` if it has failed before or the client just goes on to other work.
+ */
+export function lastChanceOf(
+  { code, args }: Evidence<EvidenceCode>,
+  index: number,
+  trace: readonly TraceEvent[],
+): number {
+  if (!halfDone.includes(code)) return index;
+  const next = trace.findIndex(({ kind }, at) => at >= index && (kind === 'operation' || kind === 'step-began'));
+  const write = trace[next];
+  if (write?.kind !== 'operation') return index;
+  // Without a committed offset, only the consumer that has just fetched the record can still save it.
+  if (code === 'lost-behind-reset' && write.name !== 'fetch') return index;
+  if (code === 'event-without-fact' && isRelay(write.actor, trace)) return index;
+  const isOtherWork = (event: TraceEvent) =>
+    event.kind === 'operation' &&
+    event.actor === write.actor &&
+    (event.unit !== write.unit ||
+      event.name === 'fetch' ||
+      (event.name === 'produce' && args.event !== undefined && event.subject !== args.event));
+  const start = trace.findLastIndex((event, at) => at <= next && isOtherWork(event));
+  if (trace.slice(start + 1, next).some((event) => isFailureOf(write, event))) return index;
+  const end = trace.findIndex((event, at) => at > next && (isOtherWork(event) || isFailureOf(write, event)));
+  const last = trace[end];
+  return last && !isOtherWork(last) ? end : index;
+}
+
+/** A relay sends rows that exist, so it has no row left to write. */
+function isRelay(actor: string, [began]: readonly TraceEvent[]): boolean {
+  return (
+    began?.kind === 'world-began' && began.processes.some(({ name, program }) => name === actor && program === 'relay')
+  );
+}
+
+function isFailureOf({ actor }: OperationDone, event: TraceEvent): boolean {
+  if (event.kind === 'process') return event.name === actor && event.state !== 'started';
+  if (event.kind === 'concluded') return event.process === actor;
+  if (event.kind === 'session-ended') return event.actor === actor;
+  if (event.kind !== 'operation' || event.actor !== actor) return false;
+  return event.name === 'rollback' || event.server === 'nothing' || event.server === 'refused';
+}
