@@ -9,18 +9,25 @@ import type { CatalogueEntry, Course } from './course/course.js';
 import { loadCourse } from './course/load.js';
 import { courseSchema } from './course/schema.js';
 import { traceSchema } from './document/document-schema.js';
+import { textsOf } from './explain/lesson-search.js';
 import { archiveMetadataPath, archivePath, createArchive } from './postgres/pglite/archive.js';
 import { renderDiagnostics } from './report/errors/diagnostics.js';
 import { loadScenario } from './scenario/load.js';
+import type { Scenario } from './scenario/scenario.js';
 import { scenarioSchema } from './scenario/schema.js';
 import { serviceSchema } from './service/schema.js';
 
 const root = new URL('../', import.meta.url);
 
 removeUnusedOutput();
-const lessons = indexLessons();
+const scenarios = loadLessons();
+const lessons = scenarios.map(catalogueEntry);
 writeJson('scenarios.json', lessons);
 writeJson('course.json', readCourse(lessons));
+writeJson(
+  'lesson-texts.json',
+  scenarios.map((scenario) => ({ id: scenario.id, texts: textsOf(scenario) })),
+);
 writeJson('course.schema.json', courseSchema());
 writeJson('scenario.schema.json', scenarioSchema());
 writeJson('service.schema.json', serviceSchema());
@@ -50,17 +57,17 @@ function findDeclarations(file: string, found = new Set<string>()): ReadonlySet<
   return found;
 }
 
-function indexLessons(): CatalogueEntry[] {
+function loadLessons(): Scenario[] {
   return readdirSync(new URL('scenarios/', root))
     .filter((file) => file.endsWith('.yaml'))
     .sort()
-    .map((file): CatalogueEntry => {
+    .map((file): Scenario => {
       const text = readFileSync(new URL(`scenarios/${file}`, root), 'utf8');
       const loaded = loadScenario(text);
       if (loaded.kind === 'diagnostics')
         throw new Bug(`\n${renderDiagnostics(`scenarios/${file}`, text, loaded.diagnostics, 'en')}`);
       if (`${loaded.scenario.id}.yaml` !== file) throw new Bug(`scenarios/${file} has the id ${loaded.scenario.id}`);
-      return catalogueEntry(loaded.scenario);
+      return loaded.scenario;
     });
 }
 

@@ -1,3 +1,4 @@
+import type { CatalogueEntry } from '../course/course.js';
 import type { Language } from '../model/text.js';
 import { padEnd, paragraph, widthOf } from '../text/layout.js';
 import { TERM_KINDS, type TermKind } from '../wording/term-kinds.js';
@@ -29,6 +30,21 @@ export function renderTerms(terms: readonly Term[], language: Language, columns:
     ].join('\n');
   });
   return `${blocks.join('\n\n\n')}\n`;
+}
+
+const listedLessons = 5;
+
+/** The best of the lessons that a search has found, under `heading`. */
+export function renderFoundLessons(
+  heading: string,
+  lessons: readonly CatalogueEntry[],
+  language: Language,
+  columns: number,
+): string {
+  const rest = lessons.length - listedLessons;
+  const items = lessons.slice(0, listedLessons).map(({ id, title }) => `${id} · ${title[language]}`);
+  if (rest > 0) items.push(explainWordings[language].moreLessons(rest));
+  return `${[...paragraph(heading, 0, columns), ...items.flatMap((item) => paragraph(item, 2, columns))].join('\n')}\n`;
 }
 
 function placeLines({ name, places = [] }: Term, language: Language, columns: number): string[] {

@@ -11,6 +11,7 @@ import { type ExplainWording, en } from '../wording/en/explain.js';
 import { IDENTIFIERS } from '../wording/en/explain-identifiers.js';
 import { WORDS } from '../wording/en/explain-words.js';
 import type { GlossaryEntry } from '../wording/en/glossary.js';
+import { termsInSentence } from '../wording/glossary.js';
 import { ru } from '../wording/ru/explain.js';
 import type { TermKind } from '../wording/term-kinds.js';
 import { aliases } from './aliases.js';
@@ -22,8 +23,15 @@ import { plainTerm, type Term } from './term.js';
 
 export const explainWordings: Readonly<Record<Language, ExplainWording>> = { en, ru };
 
+const termsByLanguage: Partial<Record<Language, readonly Term[]>> = {};
+
 /** The glossary, in the order in which it is listed. `allMeanings` adds the words of the scenario language. */
 export function termsIn(language: Language): readonly Term[] {
+  termsByLanguage[language] ??= createTerms(language);
+  return termsByLanguage[language];
+}
+
+function createTerms(language: Language): readonly Term[] {
   const wording = explainWordings[language];
   const basicTerm = (kind: TermKind, name: string, text: string, right: string | null = null): Term => ({
     ...plainTerm(kind, name, [text]),
@@ -76,13 +84,22 @@ export function termsIn(language: Language): readonly Term[] {
   ];
 }
 
-/** Finds terms by name, display name or alias, in any language. Returns their texts in `language`. */
+/** Finds terms by name, display name, alias or word form, in any language. Returns their texts in `language`. */
 export function findTerms(input: string, language: Language): readonly Term[] {
   const wanted = normalizeName(input);
   const names = new Set(
     LANGUAGES.flatMap((each) => termsIn(each).flatMap((term) => (namesOf(term).includes(wanted) ? [term.name] : []))),
   );
+  if (names.size === 0) names.add(termWrittenAs(wanted));
   return termsIn(language).filter(({ name }) => names.has(name));
+}
+
+/** The name of the term of which `wanted` is a word form, such as a plural or a Russian case; otherwise `wanted`. */
+function termWrittenAs(wanted: string): string {
+  const [mention] = [wanted, wanted.replaceAll('-', ' ')]
+    .flatMap((text) => LANGUAGES.flatMap((language) => termsInSentence(text, language)))
+    .filter(({ start, end }) => end - start === wanted.length);
+  return normalizeName(mention?.term ?? wanted);
 }
 
 /** All search names in `language`, normalized. */

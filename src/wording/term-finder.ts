@@ -9,7 +9,8 @@ export interface TermMention<Term extends string> {
   readonly end: number;
 }
 
-const endings: Readonly<Record<Language, string>> = {
+/** The endings of nouns and adjectives, as regular expressions. */
+export const wordEndings: Readonly<Record<Language, string>> = {
   en: 's?',
   ru: '(?:[аяыиеуюьйо]|[оеы][йм]|ью|ов|[ая](?:м|ми|х)|ая|ое|ые|ую|ого|ому|ых|ыми|и[йем]|его|ему|ём)?',
 };
@@ -37,7 +38,7 @@ export function termFinder<Term extends string>(
     .sort((first, second) => second.form.length - first.form.length);
   const groups = all.map(({ form }) => {
     const literal = form.replace(/[\\^$.+?()[\]{}|]/g, '\\$&');
-    return `(${literal.replaceAll('*', endings[language]).replaceAll(' ', '\\s+')})`;
+    return `(${literal.replaceAll('*', wordEndings[language]).replaceAll(' ', '\\s+')})`;
   });
   // Not inside a word, nor in a name such as event_id, no-inbox, history.inbox or commit().
   const before = String.raw`(?<![\p{L}\d_]|[\p{L}\d_][-./@=:]|--)`;

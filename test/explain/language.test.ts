@@ -88,5 +88,5 @@ test('the command explains a step, and suggests one for a slip', async () => {
   expect((await cli(['explain', 'advance'])).out).toContain(
     'advance · step\n\nAdvances the simulated clock.\n\nWhere to write it:\n    steps.advance\n',
   );
-  expect((await cli(['explain', 'failover'])).err).toContain('did you mean fail-over');
+  expect((await cli(['explain', 'failover'])).out).toContain('did you mean fail-over');
 });

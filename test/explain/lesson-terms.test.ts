@@ -29,6 +29,15 @@ test.each([
   ['консюмер', 'consumer'],
   ['консьюмер', 'consumer'],
   ['ретрай', 'retry'],
+  ['poison', 'poison-record'],
+  ['ядовитые записи', 'poison-record'],
+  ['dlq', 'dead-letter-topic'],
+  ['dead letter', 'dead-letter-topic'],
+  ['retry-топики', 'retry-topic'],
+  ['ребаланс', 'rebalance'],
+  ['ребалансировку', 'rebalance'],
+  ['exactly once', 'exactly-once'],
+  ['ровно один раз', 'exactly-once'],
 ])('"%s" finds %s and a scenario that shows it', (typed, name) => {
   for (const language of LANGUAGES) {
     expect(findTerms(typed, language)).toMatchObject([{ name, shownBy: expect.any(String) }]);

@@ -1,7 +1,11 @@
+import { catalogue } from '../../app/catalogue.js';
 import { UsageError } from '../../app/errors.js';
-import { renderTermList, renderTerms } from '../../explain/explain.js';
+import { bundledLessonTexts } from '../../app/lesson-texts.js';
+import { renderFoundLessons, renderTermList, renderTerms } from '../../explain/explain.js';
+import { searchLessons } from '../../explain/lesson-search.js';
 import { findMeanings, suggestedNames } from '../../explain/meanings.js';
 import { explainWordings } from '../../explain/terms.js';
+import type { Language } from '../../model/text.js';
 import { nearest } from '../../scenario/yaml/nearest.js';
 import { visible } from '../../text/visible.js';
 import { withLauncher } from '../launcher.js';
@@ -13,23 +17,33 @@ export interface ExplainFlags {
 }
 
 /**
- * Explains the term or code that `words` spell together. Without words, lists all terms.
- * @throws UsageError for an unknown term, with suggestions.
+ * Explains the term or code that `words` spell together, and finds them in the lessons. Without words, lists all terms.
+ * @throws UsageError for an unknown term that no lesson mentions, with suggestions.
  */
 export async function explain(words: readonly string[], flags: ExplainFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   const { columns } = displayOf(process.stdout, process.env, false);
   const name = words.join(' ').trim();
   const output = standardOutput(process.stdout);
-  if (name === '') output.write(renderTermList(lang, columns));
-  else {
-    const terms = findMeanings(name, lang);
-    if (terms.length === 0) {
-      const suggestions = nearest(name.replace(/\s+/g, '-'), suggestedNames(lang));
-      throw new UsageError(explainWordings[lang].unknown(visible(name), suggestions));
-    }
-    output.write(withLauncher(renderTerms(terms, lang, columns)));
-  }
+  output.write(name === '' ? renderTermList(lang, columns) : explanationOf(name, lang, columns));
   await output.finish();
   return 0;
+}
+
+function explanationOf(name: string, lang: Language, columns: number): string {
+  const wording = explainWordings[lang];
+  const terms = findMeanings(name, lang);
+  const lessons = searchLessons(name, bundledLessonTexts())
+    .filter((id) => !terms.some(({ shownBy }) => shownBy === id))
+    .flatMap((id) => catalogue().filter((entry) => entry.id === id));
+  if (terms.length > 0) {
+    const text = withLauncher(renderTerms(terms, lang, columns));
+    // A key such as "from" is an ordinary word in the lessons.
+    const isInLessons = lessons.length > 0 && terms.some(({ kind }) => kind === 'word' || kind === 'identifier');
+    return isInLessons ? `${text}\n${renderFoundLessons(wording.mentionedIn, lessons, lang, columns)}` : text;
+  }
+  const suggestions = nearest(name.replace(/\s+/g, '-'), suggestedNames(lang));
+  if (lessons.length === 0) throw new UsageError(wording.unknown(visible(name), suggestions));
+  const found = renderFoundLessons(wording.onlyInLessons(visible(name)), lessons, lang, columns);
+  return suggestions.length > 0 ? `${found}\n${wording.didYouMean(suggestions)}\n` : found;
 }

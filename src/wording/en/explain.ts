@@ -40,6 +40,10 @@ export const en = {
   restLeftOut: '(The rest of the scenario is left out.)',
   /** Points to the scenario that demonstrates the term. */
   shownBy: (scenario: string) => `Watch it: inbox-sim run ${scenario}`,
+  mentionedIn: 'It also comes up in these lessons:',
+  onlyInLessons: (words: string) => `There is no term "${words}", but these lessons mention it:`,
+  moreLessons: (count: number) => `and ${count} more`,
+  didYouMean: (nearest: readonly string[]) => `Or did you mean ${nearest.join(', ')}?`,
   /** Turns an entry of `refusals.ts` into full sentences. */
   refused: (why: string, instead: string) => `The statement is refused because ${why}. What to do: ${instead}.`,
   heading: 'inbox-sim explain <term or code> explains:',

@@ -33,7 +33,11 @@ export const ru = {
   right: 'Правильно:',
   example: 'Пример:',
   restLeftOut: '(Остальная часть сценария не показана.)',
-  shownBy: (scenario) => `Посмотреть: inbox-sim run ${scenario}`,
+  shownBy: (scenario) => `Урок об этом: inbox-sim run ${scenario}`,
+  mentionedIn: 'Ещё встречается в уроках:',
+  onlyInLessons: (words) => `Термина «${words}» нет, но это встречается в уроках:`,
+  moreLessons: (count) => `и ещё ${count}`,
+  didYouMean: (nearest) => `Или вы имели в виду ${nearest.join(', ')}?`,
   refused: (why, instead) => `Эта команда запрещена: ${why}. Что делать: ${instead}.`,
   heading: 'inbox-sim explain <термин или код> расскажет подробнее:',
   alsoExplained:

@@ -19,6 +19,21 @@ describe('explain', () => {
     expect(russian.out).toMatch(/^закоммиченный offset \(committed-offset\) · термин\n/);
   });
 
+  test('a term with the lessons that mention it', async () => {
+    const { out } = await cli(['explain', 'poison']);
+    expect(out).toMatch(/^poison record · word\n/);
+    expect(out).toContain('run poison-record\n\nIt also comes up in these lessons:\n  dead-letter-topic · ');
+  });
+
+  test('words that only the lessons have', async () => {
+    expect(await cli(['explain', 'ноутбуком', '--lang', 'ru'])).toEqual({
+      code: 0,
+      signal: null,
+      err: '',
+      out: 'Термина «ноутбуком» нет, но это встречается в уроках:\n  optimistic-ui · Телефон показывает заказ до ответа сервера\n',
+    });
+  });
+
   test('without an argument, lists every term', async () => {
     const { code, out } = await cli(['explain']);
     expect(code).toBe(0);
