@@ -31,6 +31,7 @@ export type BrokerErrorName =
   | 'NOT_ENOUGH_REPLICAS_AFTER_APPEND'
   | 'NOT_LEADER_OR_FOLLOWER'
   | 'OFFSET_METADATA_TOO_LARGE'
+  | 'OFFSET_NOT_AVAILABLE'
   | 'OFFSET_OUT_OF_RANGE'
   | 'OPERATION_NOT_ATTEMPTED'
   | 'OUT_OF_ORDER_SEQUENCE_NUMBER'
@@ -132,6 +133,7 @@ const exceptions: Readonly<Record<string, string>> = {
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: 'NotEnoughReplicasAfterAppendException',
   NOT_LEADER_OR_FOLLOWER: 'NotLeaderOrFollowerException',
   OFFSET_METADATA_TOO_LARGE: 'OffsetMetadataTooLarge',
+  OFFSET_NOT_AVAILABLE: 'OffsetNotAvailableException',
   OFFSET_OUT_OF_RANGE: 'OffsetOutOfRangeException',
   OPERATION_NOT_ATTEMPTED: 'OperationNotAttemptedException',
   OUT_OF_ORDER_SEQUENCE_NUMBER: 'OutOfOrderSequenceException',

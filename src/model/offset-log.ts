@@ -5,7 +5,7 @@ import { Bug } from '../base/assert.js';
  * after the log start and before the log end. An entry is one record, or a batch that spans several offsets.
  */
 export class OffsetLog<Entry> {
-  readonly #entries: Entry[] = [];
+  #entries: Entry[] = [];
   readonly #firstOffsetOf: (entry: Entry) => number;
   readonly #lastOffsetOf: (entry: Entry) => number;
   #start = 0;
@@ -92,6 +92,16 @@ export class OffsetLog<Entry> {
     this.#end = end;
     if (this.#followerEnd !== null) this.#followerEnd = Math.min(this.#followerEnd, end);
     return this.#entries.splice(this.countBelow(end, this.#lastOffsetOf));
+  }
+
+  /** For compaction, which moves neither the log start nor the log end. */
+  replace(entries: Entry[]): void {
+    this.#entries = entries;
+  }
+
+  /** Holds the high watermark at `offset`. With null it follows the log end. */
+  holdAt(offset: number | null): void {
+    this.#followerEnd = offset;
   }
 
   /** The follower stops fetching, so the high watermark stays where it is (rule P3). */

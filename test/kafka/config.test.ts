@@ -73,7 +73,8 @@ test("the defaults are Kafka's", () => {
 
 describe('a setting', () => {
   test.each([
-    [topicSettings, 'cleanup.policy', 'compact', 'not-simulated'],
+    [topicSettings, 'cleanup.policy', 'shrink', 'wrong-value'],
+    [topicSettings, 'min.cleanable.dirty.ratio', 1.5, 'wrong-value'],
     [topicSettings, 'cleanup.policy', 'none', 'wrong-value'],
     [topicSettings, 'cleanup.policy', 1, 'wrong-value'],
     [topicSettings, 'compression.type', 'zstd', 'not-simulated'],

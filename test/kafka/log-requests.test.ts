@@ -184,9 +184,9 @@ test('Metadata lists all topics or the named ones, and CreatePartitions can only
   ]);
 });
 
-test('InitProducerId numbers idempotent producers and refuses a transactional one', () => {
+test('InitProducerId numbers idempotent producers and refuses an empty transactional id', () => {
   const { client } = start();
-  expect([null, 'tx', null].flatMap((transactionalId) => client.send('InitProducerId', { transactionalId }))).toEqual([
+  expect([null, '', null].flatMap((transactionalId) => client.send('InitProducerId', { transactionalId }))).toEqual([
     { errorCode: null, producerId: 1, producerEpoch: 0 },
     { errorCode: 'INVALID_REQUEST', producerId: -1, producerEpoch: -1 },
     { errorCode: null, producerId: 2, producerEpoch: 0 },

@@ -100,7 +100,6 @@ function toTraceEvents(
       const [offsets, causes] = [removed.map(({ offset }) => offset), removed.map(({ cause }) => cause)];
       return removed.length === 0 ? [] : { kind: 'log-compacted', topic, partition, offsets, causes };
     }
-    case 'stable-offset-moved':
     case 'transactional-id-expired':
     case 'node-changed':
     case 'replicas-changed':

@@ -38,6 +38,13 @@ export interface TransactionName {
   readonly transaction: number;
 }
 
+/** A transaction's own producer, with the epoch in which it has written. */
+interface ProducerName {
+  readonly clientId: string;
+  readonly producerId: number;
+  readonly producerEpoch: number;
+}
+
 /** The coordinator aborts a transaction after `transaction.timeout.ms`, or when a new producer takes its id. */
 export type TransactionEndCause = 'producer' | 'timeout' | 'fenced';
 
@@ -74,22 +81,20 @@ type TransactionChange =
       readonly producerEpoch: number;
     }
   /** The coordinator has learnt of the transaction's first partition or group. */
-  | ({ readonly kind: 'transaction-began'; readonly clientId: string } & TransactionName)
-  /** The decision. Its markers and committed offsets follow. `clientId` is the transaction's own producer. */
+  | ({ readonly kind: 'transaction-began' } & TransactionName & ProducerName)
+  /** The decision. Its markers and committed offsets follow. */
   | ({
       readonly kind: 'transaction-ended';
-      readonly clientId: string;
       readonly outcome: TransactionOutcome;
       readonly cause: TransactionEndCause;
-    } & TransactionName)
+    } & TransactionName &
+      ProducerName)
   | ({
       readonly kind: 'marker-appended';
       readonly offset: number;
       readonly outcome: TransactionOutcome;
     } & TransactionName &
       PartitionName)
-  /** The last stable offset is the lower of `firstUnstable` and the high watermark. Null means the high watermark. */
-  | ({ readonly kind: 'stable-offset-moved'; readonly firstUnstable: number | null } & PartitionName)
   /** An offset in an open transaction. If that commits, `offset-committed` follows. */
   | ({
       readonly kind: 'offset-sent';

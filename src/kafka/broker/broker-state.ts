@@ -6,6 +6,7 @@ import type { OffsetStore } from './offset-store.js';
 import type { Outages } from './outages.js';
 import type { Replies } from './replies.js';
 import type { Topics } from './topics.js';
+import type { TransactionCoordinator } from './transactions/transaction-coordinator.js';
 
 /** What the requests work on. */
 export interface BrokerState {
@@ -17,5 +18,5 @@ export interface BrokerState {
   readonly replies: Replies;
   readonly memory: Memory;
   readonly emit: Emit;
-  lastProducerId: number;
+  readonly transactions: TransactionCoordinator;
 }

@@ -4,73 +4,28 @@ import { eventIdOf } from '../../model/event-id.js';
 import { type BrokerOverrides, brokerSettings, type TopicOverrides } from '../config/broker-config.js';
 import { configure } from '../config/settings.js';
 import { scenarioSetup } from '../config/topic-setup.js';
-import type { Api, Endpoint, Reply, Request, Respond } from '../protocol/api.js';
+import type { Api, Endpoint, Request, Respond } from '../protocol/api.js';
 import type { RecordBatch } from '../protocol/record-batch.js';
-import type { BrokerEvent, Emit, GroupView, ReplicationView, ReplicaView } from './broker-event.js';
+import type { BrokerEvent, Emit, GroupView, ReplicationView } from './broker-event.js';
 import type { BrokerState } from './broker-state.js';
+import type { CommittedOffset } from './committed-offset.js';
+import { cleanerCheck } from './compaction/cleaner.js';
 import { type FingerprintScope, fingerprintOf } from './fingerprint.js';
 import { GroupCoordinator } from './group-coordinator.js';
-import { Memory, memoryOfState } from './memory.js';
-import { type CommittedOffset, OffsetStore } from './offset-store.js';
+import { Memory, memoryOfState, memoryOfTransactions } from './memory.js';
+import { OffsetStore } from './offset-store.js';
 import { type EventIdReader, Outages } from './outages.js';
 import type { PartitionLog } from './partition-log.js';
+import type { PeriodicCheck } from './periodic-check.js';
 import { syncErrorReply } from './rebalancer.js';
+import type { NodeState } from './replicas/replica-set.js';
+import { changeReplicas, lagCheck } from './replicas/replication.js';
 import { Replies } from './replies.js';
-import { createPartitions } from './requests/create-partitions.js';
-import { createTopics } from './requests/create-topics.js';
-import { deleteRecords } from './requests/delete-records.js';
-import { deleteTopics } from './requests/delete-topics.js';
-import { describeConfigs } from './requests/describe-configs.js';
-import { describeGroups } from './requests/describe-groups.js';
-import { fetch } from './requests/fetch.js';
-import { heartbeat } from './requests/heartbeat.js';
-import { impliedHeartbeats } from './requests/implied-heartbeats.js';
-import { initProducerId } from './requests/init-producer-id.js';
-import { joinGroup } from './requests/join-group.js';
-import { leaveGroup } from './requests/leave-group.js';
-import { listGroups } from './requests/list-groups.js';
-import { listOffsets } from './requests/list-offsets.js';
-import { metadata } from './requests/metadata.js';
-import { offsetCommit } from './requests/offset-commit.js';
-import { offsetFetch } from './requests/offset-fetch.js';
-import { offsetForLeaderEpoch } from './requests/offset-for-leader-epoch.js';
-import { produce } from './requests/produce.js';
-import { syncGroup } from './requests/sync-group.js';
-import { Retention } from './retention.js';
+import { handlers } from './requests/handlers.js';
+import { retentionChecks } from './retention.js';
 import { Topics } from './topics.js';
-
-type Handler<A extends Api> = (state: BrokerState, request: Request<A>, respond: Respond<A>) => void;
-
-function neverWaits<A extends Api>(replyTo: (state: BrokerState, request: Request<A>) => Reply<A>): Handler<A> {
-  return (state, request, respond) => respond(replyTo(state, request), request.now);
-}
-
-const handlers: { readonly [A in Api]: Handler<A> } = {
-  AddOffsetsToTxn: neverWaits(() => ({ errorCode: 'INVALID_REQUEST' })),
-  AddPartitionsToTxn: neverWaits(() => ({ topics: [] })),
-  EndTxn: neverWaits(() => ({ errorCode: 'INVALID_REQUEST', producerId: -1, producerEpoch: -1 })),
-  TxnOffsetCommit: neverWaits(() => ({ topics: [] })),
-  CreatePartitions: neverWaits(createPartitions),
-  CreateTopics: neverWaits(createTopics),
-  DeleteRecords: neverWaits(deleteRecords),
-  DeleteTopics: neverWaits(deleteTopics),
-  DescribeConfigs: neverWaits(describeConfigs),
-  DescribeGroups: neverWaits(describeGroups),
-  Fetch: fetch,
-  Heartbeat: neverWaits(heartbeat),
-  ImpliedHeartbeats: neverWaits(impliedHeartbeats),
-  InitProducerId: neverWaits(initProducerId),
-  JoinGroup: joinGroup,
-  LeaveGroup: neverWaits(leaveGroup),
-  ListGroups: neverWaits(listGroups),
-  ListOffsets: neverWaits(listOffsets),
-  Metadata: neverWaits(metadata),
-  OffsetCommit: neverWaits(offsetCommit),
-  OffsetFetch: neverWaits(offsetFetch),
-  OffsetForLeaderEpoch: neverWaits(offsetForLeaderEpoch),
-  Produce: produce,
-  SyncGroup: syncGroup,
-};
+import { transactionChecks } from './transactions/timeouts.js';
+import { TransactionCoordinator } from './transactions/transaction-coordinator.js';
 
 /**
  * The simulated broker. Clients reach it only through `handle`; the other methods let its owner set it up, break it
@@ -80,7 +35,8 @@ const handlers: { readonly [A in Api]: Handler<A> } = {
 export class Broker implements Endpoint {
   readonly outages: Outages;
   readonly #state: BrokerState;
-  readonly #retention: Retention;
+  readonly #checks: readonly PeriodicCheck[];
+  readonly #startedAt: Instant;
   readonly #events: BrokerEvent[] = [];
 
   /** @throws KafkaRefusal ConfigException */
@@ -89,18 +45,27 @@ export class Broker implements Endpoint {
     const emit: Emit = (change, at) => void this.#events.push({ ...change, at });
     const replies = new Replies();
     this.outages = new Outages(readEventId);
-    this.#state = {
+    const offsets = new OffsetStore();
+    const memory = new Memory(() => this.storedBytes());
+    const state: BrokerState = {
       config,
       topics: new Topics(),
       coordinator: new GroupCoordinator(config, emit, replies),
-      offsets: new OffsetStore(),
+      offsets,
       outages: this.outages,
       replies,
-      memory: new Memory(() => this.storedBytes()),
+      memory,
       emit,
-      lastProducerId: 0,
+      transactions: new TransactionCoordinator(offsets, memory, emit),
     };
-    this.#retention = new Retention(this.#state, startedAt);
+    this.#state = state;
+    this.#startedAt = startedAt;
+    this.#checks = [
+      lagCheck(state, startedAt),
+      ...transactionChecks(state, startedAt),
+      ...retentionChecks(state, startedAt),
+      cleanerCheck(state, startedAt),
+    ];
   }
 
   handle<A extends Api>(request: Request<A>, respond: Respond<A>): void {
@@ -118,7 +83,11 @@ export class Broker implements Endpoint {
   /** When the broker next needs a tick; null if it has no timer running. Any request can change this. */
   nextInstant(): Instant | null {
     const { coordinator, replies } = this.#state;
-    return earliest([coordinator.nextInstant(), replies.nextInstant(), this.#retention.nextInstant()]);
+    return earliest([
+      coordinator.nextInstant(),
+      replies.nextInstant(),
+      ...this.#checks.map((check) => check.nextInstant()),
+    ]);
   }
 
   /** Fires the timers that are due at `now`. On a virtual clock, skip no `nextInstant`; `Network.tick` shows how. */
@@ -126,7 +95,8 @@ export class Broker implements Endpoint {
     const { coordinator, replies } = this.#state;
     coordinator.tick(now);
     replies.flush(now);
-    this.#retention.tick(now);
+    for (const check of this.#checks) check.tick(now);
+    replies.flush(now);
   }
 
   /** Returns the events since the last call, in order. */
@@ -149,10 +119,10 @@ export class Broker implements Endpoint {
     topic: string,
     partitions: number,
     config: TopicOverrides = {},
-    now = this.#retention.startedAt,
-    _replicas: number | null = null,
+    now = this.#startedAt,
+    replicas: number | null = null,
   ): void {
-    this.#state.topics.create(topic, partitions, scenarioSetup(config), now);
+    this.#state.topics.create(topic, partitions, scenarioSetup(config), now, replicas);
   }
 
   /** From now on, a request that would take the state past `bytes` of memory fails and calls `onRefusal`. */
@@ -162,8 +132,10 @@ export class Broker implements Endpoint {
 
   /** An estimate, from above, of the memory that the state takes. */
   storedBytes(): number {
-    const { topics, coordinator, offsets } = this.#state;
-    return memoryOfState(topics.all(), coordinator.groups(), offsets);
+    const { topics, coordinator, offsets, transactions } = this.#state;
+    return (
+      memoryOfState(topics.all(), coordinator.groups(), offsets) + memoryOfTransactions(transactions.all(), offsets)
+    );
   }
 
   /** Removes the member, if it is there, as the end of its session would (rule G4). */
@@ -174,6 +146,20 @@ export class Broker implements Endpoint {
     if (!group || !member) return;
     coordinator.rebalancer.replyToSync(member, syncErrorReply('UNKNOWN_MEMBER_ID'), now);
     coordinator.rebalancer.remove(group, member, 'session-timeout', now);
+    replies.flush(now);
+  }
+
+  /** The transactions that have begun and are not decided. */
+  openTransactions(): readonly { readonly transactionalId: string; readonly clientId: string }[] {
+    const open = this.#state.transactions.all().filter(({ state }) => state === 'Ongoing');
+    return open.map(({ transactionalId, clientId }) => ({ transactionalId, clientId }));
+  }
+
+  /** Aborts the open transaction of this id, if there is one, as its timeout would (rule X5). */
+  timeOutTransaction(transactionalId: string, now: Instant): void {
+    const { transactions, replies } = this.#state;
+    const producer = transactions.get(transactionalId);
+    if (producer?.state === 'Ongoing') transactions.end(producer, 'abort', 'timeout', true, now);
     replies.flush(now);
   }
 
@@ -194,7 +180,7 @@ export class Broker implements Endpoint {
 
   resumeReplication(topic: string, now: Instant): void {
     for (const log of this.partitions(topic)) log.resumeReplication();
-    this.#state.replies.flush(now);
+    this.#afterReplication(now);
   }
 
   /** Promotes the follower of each partition to leader. Unreplicated records are lost (rule P3). */
@@ -204,20 +190,41 @@ export class Broker implements Endpoint {
       log.failOver();
       if (log.end < from) this.#state.emit({ kind: 'log-truncated', topic, partition, from, to: log.end }, now);
     }
-    this.#state.replies.flush(now);
+    this.#afterReplication(now);
+  }
+
+  #afterReplication(now: Instant): void {
+    const { transactions, replies } = this.#state;
+    transactions.writeWaitingMarkers(now);
+    replies.flush(now);
   }
 
   /**
    * Changes a node for all topics that declare their replicas. A `stalled` node stops fetching as a follower, a
    * `stopped` one also gives up its leadership, and a `running` one catches up at once.
    */
-  setNode(node: number, state: ReplicaView['state'], now: Instant): void {
-    this.#state.emit({ kind: 'node-changed', node, state }, now);
+  setNode(node: number, state: NodeState, now: Instant): void {
+    const { topics, emit, replies } = this.#state;
+    if (this.nodeState(node) === state) return;
+    if (state === 'running') topics.nodeStates.delete(node);
+    else topics.nodeStates.set(node, state);
+    emit({ kind: 'node-changed', node, state }, now);
+    changeReplicas(this.#state, (replicas) => replicas.followNodes(now), now);
+    replies.flush(now);
+  }
+
+  nodeState(node: number): NodeState {
+    return this.#state.topics.nodeStates.get(node) ?? 'running';
+  }
+
+  /** The nodes are numbered from 1. */
+  get nodeCount(): number {
+    return this.#state.topics.nodeCount;
   }
 
   /** Null unless the topic declares its replicas. */
-  replication(_topic: string, _partition: number): ReplicationView | null {
-    return null;
+  replication(topic: string, partition: number): ReplicationView | null {
+    return this.partition(topic, partition).replicas?.view() ?? null;
   }
 
   /** Null if no topic has this id. */

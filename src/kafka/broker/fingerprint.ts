@@ -3,12 +3,14 @@ import { hexOf, textOf } from '../protocol/record-text.js';
 import type { BrokerState } from './broker-state.js';
 import type { Group } from './group.js';
 import type { PartitionLog } from './partition-log.js';
+import type { ReplicaSet } from './replicas/replica-set.js';
+import type { Transactional } from './transactions/transactional.js';
 
 /** The parts of the state that matter only in some runs. Each of them tells more states apart. */
 export interface FingerprintScope {
   /** The timestamps of records, and the segments that they fill. */
   readonly timestamps: boolean;
-  /** The timers of groups and members. */
+  /** The timers of groups, members, transactions and stalled followers. */
   readonly timers: boolean;
   /** The commit times from which offsets expire. */
   readonly commitTimes: boolean;
@@ -31,10 +33,32 @@ export function fingerprintOf(state: BrokerState, scope: FingerprintScope): unkn
     return [group.id, [Object.fromEntries(committed), group.protocolType !== null && ofMembers(group, scope)]];
   });
   const logs = topics.logs().map((log) => ofLog(log, scope));
-  return [logs, Object.fromEntries(groups), coordinator.memberCount, outages.fingerprint()];
+  const transactions = state.transactions
+    .all()
+    .map((each) => [each.transactionalId, ofTransactional(each, state, scope)]);
+  return [
+    logs,
+    Object.fromEntries(groups),
+    coordinator.memberCount,
+    outages.fingerprint(),
+    Object.fromEntries(transactions),
+  ];
 }
 
-function ofLog(log: PartitionLog, { timestamps, retryingProducers }: FingerprintScope): unknown {
+function ofTransactional(producer: Transactional, { offsets }: BrokerState, { timers }: FingerprintScope): unknown {
+  const { transactionalId, clientId, state, epoch, lastEpoch, timeoutMs, startedAt, updatedAt } = producer;
+  const logs = [...producer.logs].map(([{ topic, partition }, marker]) => [`${topic}-${partition}`, marker]);
+  return [
+    [clientId, state, epoch, lastEpoch, timeoutMs, Object.fromEntries(logs), [...producer.groups].sort()],
+    offsets.pending.fingerprint(transactionalId),
+    timers && [startedAt, updatedAt],
+  ];
+}
+
+function ofLog(log: PartitionLog, scope: FingerprintScope): unknown {
+  const { retryingProducers } = scope;
+  const isCompacted = log.config['cleanup.policy'] !== 'delete';
+  const timestamps = scope.timestamps || isCompacted;
   const batches = log.batches();
   return [
     [log.start, log.end, log.followerEnd],
@@ -42,7 +66,22 @@ function ofLog(log: PartitionLog, { timestamps, retryingProducers }: Fingerprint
     timestamps && batches.map(({ records }) => records.map(({ timestamp }) => timestamp).join()),
     timestamps && log.segments().map((each) => [each.base, each.bytes, each.firstTimestamp, each.largestTimestamp]),
     retryingProducers.map((clientId) => log.producers.fingerprint(clientId)),
+    isCompacted && [log.cleanedUntil, batches.map(({ deleteHorizon }) => deleteHorizon ?? null)],
+    log.transactions.isUsed && [
+      log.firstUnstable,
+      log.between(log.start).map(({ transaction }) => transaction?.transactionalId ?? null),
+      log.transactions.fingerprint(),
+    ],
+    log.replicas && ofReplicas(log.replicas, scope),
   ];
+}
+
+function ofReplicas(replicas: ReplicaSet, { timers }: FingerprintScope): unknown {
+  const hidden = replicas.all.map(({ diverged, caughtUpAt }) => [
+    diverged.map(({ batch }) => contentOf(batch)),
+    timers && caughtUpAt,
+  ]);
+  return [replicas.view(), hidden];
 }
 
 /** A stored batch never changes, and the explorer asks for it after every move. */
@@ -56,7 +95,7 @@ function contentOf(batch: RecordBatch): string {
     [offsetDelta, field(key), field(value)],
     headers.map((header) => [header.key, field(header.value)]),
   ]);
-  const content = JSON.stringify([batch.baseOffset, batch.lastOffsetDelta, records]);
+  const content = JSON.stringify([batch.baseOffset, batch.lastOffsetDelta, batch.marker?.outcome ?? records]);
   contents.set(batch, content);
   return content;
 }

@@ -8,14 +8,24 @@ export class LeaderEpochs {
   #starts = [{ epoch: 0, offset: 0 }];
   #current = 0;
 
-  /** The number of failovers. */
+  /** The number of changes of the leader. */
   get current(): number {
     return this.#current;
   }
 
   /** A new leader writes from `offset` on. An epoch that is left without records is forgotten. */
   begin(offset: number): void {
-    this.#starts = [...this.#starts.filter((start) => start.offset < offset), { epoch: ++this.#current, offset }];
+    this.truncate(offset);
+    this.#starts.push({ epoch: ++this.#current, offset });
+  }
+
+  truncate(end: number): void {
+    this.#starts = this.#starts.filter(({ offset }) => offset < end);
+  }
+
+  /** Notes the epoch of a batch that an earlier leader wrote. */
+  restore(epoch: number, offset: number): void {
+    if (this.#starts.at(-1)?.epoch !== epoch) this.#starts.push({ epoch, offset });
   }
 
   at(offset: number): number {

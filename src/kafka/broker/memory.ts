@@ -1,9 +1,11 @@
 import type { TopicSetup } from '../config/topic-setup.js';
+import { batchBytes } from '../protocol/batch-size.js';
 import type { GroupProtocol } from '../protocol/join-group.js';
 import type { Group } from './group.js';
 import type { OffsetStore } from './offset-store.js';
 import type { PartitionLog } from './partition-log.js';
 import type { Topic } from './topics.js';
+import type { Transactional } from './transactions/transactional.js';
 
 /** What each thing takes beside its bytes and names, in V8 on 64 bits, rounded up. */
 export const overhead = {
@@ -20,6 +22,11 @@ export const overhead = {
   /** A subscription is also kept as a set of topics, in which a name of two bytes takes a hundred. */
   byteOfMetadata: 32,
   offset: 400,
+  pendingOffset: 1_000,
+  replica: 300,
+  transactionalId: 1_500,
+  /** A transaction keeps this room for the marker of each partition, which must never be refused. */
+  marker: 2_200,
 } as const;
 
 export const memoryMessage = 'the simulated broker has reached its memory limit; delete records or topics';
@@ -68,9 +75,19 @@ export function memoryOfText(...texts: readonly (string | null)[]): number {
   return sum(texts, (text) => 2 * (text?.length ?? 0));
 }
 
-export function memoryOfTopic(name: string, { given }: TopicSetup, partitions: number): number {
+export function memoryOfTopic(
+  name: string,
+  { given }: TopicSetup,
+  partitions: number,
+  replicas: number | null,
+): number {
   const settings = sum(given, (setting) => overhead.setting + memoryOfText(...setting));
-  return overhead.topic + memoryOfText(name) + settings + partitions * (overhead.partition + overhead.segment);
+  return (
+    overhead.topic +
+    memoryOfText(name) +
+    settings +
+    partitions * (overhead.partition + overhead.segment + (replicas ?? 0) * overhead.replica)
+  );
 }
 
 export function memoryOfMember(names: readonly (string | null)[], protocols: readonly GroupProtocol[]): number {
@@ -89,15 +106,46 @@ export function memoryOfOffset(topic: string, metadata: string): number {
 export function memoryOfState(topics: readonly Topic[], groups: readonly Group[], offsets: OffsetStore): number {
   const ofOffsets = (group: Group) => sum(offsets.of(group.id), (each) => memoryOfOffset(each.topic, each.metadata));
   return (
-    sum(topics, ({ name, setup, logs }) => memoryOfTopic(name, setup, 0) + sum(logs, memoryOfLog)) +
+    sum(topics, ({ name, setup, logs }) => memoryOfTopic(name, setup, 0, null) + sum(logs, memoryOfLog)) +
     sum(groups, (group) => memoryOfGroup(group) + ofOffsets(group))
   );
+}
+
+export function memoryOfPendingOffset(group: string, topic: string, metadata: string): number {
+  return overhead.pendingOffset + memoryOfText(group, group) + memoryOfOffset(topic, metadata);
+}
+
+export function memoryOfTransactions(all: Iterable<Transactional>, { pending }: OffsetStore): number {
+  return sum(all, ({ transactionalId, clientId, logs, groups }) => {
+    const ofGroups = sum(groups, (group) => overhead.setting + memoryOfText(group));
+    const ofOffsets = sum(pending.of(transactionalId), ({ group, topic, metadata }) =>
+      memoryOfPendingOffset(group, topic, metadata),
+    );
+    return (
+      overhead.transactionalId +
+      memoryOfText(transactionalId, clientId) +
+      logs.size * overhead.marker +
+      ofGroups +
+      ofOffsets
+    );
+  });
 }
 
 function memoryOfLog(log: PartitionLog): number {
   const { batches, bytes } = log.size;
   const producers = log.producers.count * overhead.producer + 2 * log.producers.nameLengths;
-  return overhead.partition + log.segments().length * overhead.segment + batches * overhead.batch + bytes + producers;
+  const replicas = sum(
+    log.replicas?.all ?? [],
+    ({ diverged }) => overhead.replica + sum(diverged, ({ batch }) => overhead.batch + batchBytes(batch)),
+  );
+  return (
+    overhead.partition +
+    log.segments().length * overhead.segment +
+    batches * overhead.batch +
+    bytes +
+    producers +
+    replicas
+  );
 }
 
 function memoryOfGroup({ id, protocolType, protocolName, members, pendingMembers }: Group): number {

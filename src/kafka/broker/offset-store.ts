@@ -1,19 +1,11 @@
 import type { Instant } from '../../base/time.js';
+import type { CommittedOffset } from './committed-offset.js';
 import type { Group } from './group.js';
-
-export interface CommittedOffset {
-  readonly topic: string;
-  readonly partition: number;
-  /** The next offset that the group will read (rule C1). */
-  readonly offset: number;
-  /** The leader epoch of the last record read, or -1 (rule L12). */
-  readonly leaderEpoch: number;
-  readonly metadata: string;
-  readonly committedAt: Instant;
-}
+import { PendingOffsets } from './transactions/pending-offsets.js';
 
 /** The committed offsets of all groups, like Kafka's `__consumer_offsets` topic. */
 export class OffsetStore {
+  readonly pending = new PendingOffsets();
   readonly #groups = new Map<string, Map<string, CommittedOffset>>();
 
   get(group: string, topic: string, partition: number): CommittedOffset | null {
@@ -32,6 +24,7 @@ export class OffsetStore {
   }
 
   deleteTopics(topics: ReadonlySet<string>): void {
+    this.pending.deleteTopics(topics);
     for (const group of this.#groups.keys())
       for (const committed of this.of(group)) if (topics.has(committed.topic)) this.delete(group, committed);
   }

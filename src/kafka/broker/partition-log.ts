@@ -1,44 +1,37 @@
 import type { Instant } from '../../base/time.js';
-import { OffsetLog } from '../../model/offset-log.js';
 import { type TopicConfig, topicSettings } from '../config/broker-config.js';
 import { configure } from '../config/settings.js';
 import { KafkaRefusal } from '../errors.js';
-import { batchBytes } from '../protocol/batch-size.js';
-import { LazyBatch, lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.js';
+import { lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.js';
+import { BatchLog, type Entry, type RecordPlace, type StoredBatch } from './batch-log.js';
+import type { TransactionName } from './broker-event.js';
 import { LeaderEpochs } from './leader-epochs.js';
 import { type BatchPlace, ProducerState } from './producer-state.js';
-import { type RetentionCause, type Segment, type SegmentEntry, Segments } from './segments.js';
+import type { ReplicaSet } from './replicas/replica-set.js';
+import { type RetentionCause, type Segment, Segments } from './segments.js';
+import { TransactionIndex } from './transactions/transaction-index.js';
 
 export interface AppendResult extends BatchPlace {
   /** The batch as the log holds it. Null for a retry, which gets the place of the original (rule P5). */
   readonly stored: RecordBatch | null;
 }
 
-export interface RecordPlace {
-  readonly offset: number;
-  readonly timestamp: Instant;
-}
-
-/** A batch with what a lookup needs, so that none has to read records or walk the log. */
-interface Entry extends SegmentEntry {
-  readonly batch: RecordBatch;
-  /** The bytes of the batches before it, from any origin. */
-  readonly position: number;
-  /** No timestamp up to here is larger. */
-  readonly newest: Instant;
-}
-
 /**
  * The batches of one partition, in append order. Offsets never change and are not reused (rule L1), except after a
- * failover (rule P3), and they may have gaps. The high watermark equals the log end unless replication is
- * paused (rule L4).
+ * failover (rule P3), and they may have gaps. The high watermark equals the log end unless replication holds
+ * it back (rule L4). With several replicas, this is the leader's log.
  */
 export class PartitionLog {
   readonly producers = new ProducerState();
   readonly epochs = new LeaderEpochs();
+  readonly transactions = new TransactionIndex();
+  /** Null unless the topic declares its replicas. */
+  replicas: ReplicaSet | null = null;
+  /** Compaction has seen everything below this offset. */
+  cleanedUntil = 0;
   /** Called after each change that a waiting request may see. */
   readonly watchers = new Set<() => void>();
-  readonly #log = new OffsetLog<Entry>(firstOffsetIn, lastOffsetIn);
+  readonly #log = new BatchLog();
   readonly #segments: Segments;
   #isClosed = false;
 
@@ -68,10 +61,21 @@ export class PartitionLog {
 
   /** `read_committed` consumers read only below this offset (rule L5). */
   get lastStableOffset(): number {
-    return this.highWatermark;
+    return Math.min(this.firstUnstable ?? Number.POSITIVE_INFINITY, this.highWatermark);
   }
 
-  /** The follower's log end while replication is paused; otherwise null. */
+  /** Where the oldest transaction starts that is open or whose marker is not replicated; null if there is none. */
+  get firstUnstable(): number | null {
+    const first = this.transactions.firstUnstable(this.highWatermark);
+    return first === null ? null : Math.max(first, this.start);
+  }
+
+  /** Whether the partition has no leader. */
+  get isOffline(): boolean {
+    return this.replicas?.leader === null;
+  }
+
+  /** Where replication holds the high watermark; null while it follows the log end. */
   get followerEnd(): number | null {
     return this.#log.followerEnd;
   }
@@ -82,13 +86,17 @@ export class PartitionLog {
   }
 
   get size(): { readonly batches: number; readonly bytes: number } {
-    const { entries } = this.#log;
-    return { batches: entries.length, bytes: endPositionOf(entries.at(-1)) - (entries[0]?.position ?? 0) };
+    return this.#log.size;
   }
 
   /** Oldest first. The first batch may have records below the log start. */
   batches(): readonly RecordBatch[] {
     return this.#log.entries.map(({ batch }) => batch);
+  }
+
+  /** The batches that span an offset from `from` up to, but not including, `to`. */
+  between(from: number, to?: number): readonly Entry[] {
+    return this.#log.between(from, to);
   }
 
   /** Oldest first. */
@@ -101,74 +109,43 @@ export class PartitionLog {
    * @throws KafkaRefusal INVALID_TIMESTAMP for a CreateTime too far in the future, RECORD_LIST_TOO_LARGE above
    * `segment.bytes`, or an error of `ProducerState.checkSequence`.
    */
-  append(batch: RecordBatch, now: Instant, clientId = ''): AppendResult {
+  append(batch: RecordBatch, now: Instant, clientId = '', transaction?: TransactionName): AppendResult {
     const leaderEpoch = this.epochs.current;
     const stored = {
       ...this.#withTimestamps(batch, now),
       baseOffset: this.end,
       ...(leaderEpoch > 0 && { leaderEpoch }),
     };
-    const entry = entryOf(stored, this.#log.entries.at(-1));
+    const entry = this.#log.nextEntry({ batch: stored, transaction });
     const limit = this.config['segment.bytes'];
-    if (entry.bytes > limit) {
+    if (entry.bytes > limit && !batch.marker) {
       const message = `a batch of ${entry.bytes} bytes does not fit into segment.bytes=${limit} of ${this.#name}`;
       throw new KafkaRefusal('RECORD_LIST_TOO_LARGE', message);
     }
-    const original = this.producers.checkSequence(stored);
+    const original = batch.marker ? null : this.producers.checkSequence(stored);
     if (original) return { ...original, stored: null };
-    // Records without a timestamp age from their append (`LogSegment.largestTimestamp`).
-    this.#segments.write(entry.timestamp === -1 ? { ...entry, timestamp: now } : entry, now);
-    this.#log.append(entry);
-    this.producers.addBatch(entry.batch, clientId);
-    this.#changed();
+    if (!batch.isTransactional && this.transactions.isOpen(batch.producerId))
+      throw new KafkaRefusal('INVALID_TXN_STATE', 'the producer has an open transaction in this partition');
+    this.#write(entry, clientId, now);
     return { baseOffset: stored.baseOffset, lastOffset: lastOffsetOf(stored), timestamp: entry.timestamp, stored };
   }
 
-  /** The whole batches from `offset` to the high watermark that fit in `maxBytes`. */
-  read(offset: number, maxBytes: number, firstAlwaysFits: boolean): { batches: RecordBatch[]; bytes: number } {
-    const batches: RecordBatch[] = [];
-    let bytes = 0;
-    for (let entry = this.#readableFrom(offset); entry; entry = this.#readableFrom(lastOffsetIn(entry) + 1)) {
-      if (bytes + entry.bytes > maxBytes && !(firstAlwaysFits && bytes === 0)) break;
-      batches.push(entry.batch);
-      bytes += entry.bytes;
-    }
-    return { batches, bytes };
+  /** The whole batches from `offset` to `limit` that fit in `maxBytes`. */
+  read(offset: number, maxBytes: number, firstAlwaysFits: boolean, limit = this.highWatermark) {
+    return this.#log.read(offset, limit, maxBytes, firstAlwaysFits);
   }
 
-  /** The size of the batches from `offset` to the high watermark, up to `maxBytes` or the size of the first. */
-  readableBytes(offset: number, maxBytes: number): number {
-    const first = this.#readableFrom(offset);
-    if (!first) return 0;
-    const end = this.#log.firstFrom(this.highWatermark)?.position ?? endPositionOf(this.#log.entries.at(-1));
-    return Math.min(end - first.position, Math.max(maxBytes, first.bytes));
+  /** See `BatchLog.readableBytes`. */
+  readableBytes(offset: number, maxBytes: number, limit = this.highWatermark): number {
+    return this.#log.readableBytes(offset, limit, maxBytes);
   }
 
-  /** The first readable record with this timestamp or a later one. */
   firstRecordSince(timestamp: Instant): RecordPlace | null {
-    const { entries } = this.#log;
-    for (let index = this.#log.countBelow(timestamp, ({ newest }) => newest); index < entries.length; index++) {
-      const entry = entries[index] as Entry;
-      if (entry.timestamp < timestamp) continue;
-      const record = this.#readableRecords(entry).find((each) => each.timestamp >= timestamp);
-      if (record) return record;
-    }
-    return null;
+    return this.#log.firstRecordSince(timestamp);
   }
 
-  /** The first of the readable records with the largest timestamp. */
   newestRecord(): RecordPlace | null {
-    const { entries } = this.#log;
-    const known = this.firstRecordSince(Math.max(0, entries.at(-1)?.newest ?? 0));
-    if (known) return known;
-    // That record is deleted or not replicated.
-    let newest = -1;
-    for (const entry of entries) {
-      const isWhole = entry.offset >= this.start && lastOffsetIn(entry) < this.highWatermark;
-      for (const { timestamp } of isWhole ? [entry] : this.#readableRecords(entry))
-        newest = Math.max(newest, timestamp);
-    }
-    return newest < 0 ? null : this.firstRecordSince(newest);
+    return this.#log.newestRecord();
   }
 
   /** Advances the log start to `offset`, at most to the high watermark, and never moves it back (rule L3). */
@@ -177,6 +154,7 @@ export class PartitionLog {
     if (start <= this.start) return;
     this.#log.deleteBefore(start);
     this.#segments.dropBelow(start);
+    this.transactions.forgetBelow(start);
     this.#changed();
   }
 
@@ -194,6 +172,19 @@ export class PartitionLog {
     return this.#segments.nextDeletion(this);
   }
 
+  /** Puts what compaction has kept in place of the segments below `offset`. */
+  replaceBelow(offset: number, kept: readonly StoredBatch[]): void {
+    this.#log.replaceBelow(offset, kept);
+    this.#segments.mergeBelow(offset, (from, to) => this.#log.between(from, to));
+    this.cleanedUntil = offset;
+  }
+
+  /** Null lets the high watermark follow the log end. */
+  holdHighWatermark(offset: number | null): void {
+    this.#log.holdAt(offset);
+    this.#changed();
+  }
+
   /** The follower stops fetching: the high watermark stays where it is, and acks=all waits (rule P3). */
   pauseReplication(): void {
     this.#log.pauseReplication();
@@ -201,19 +192,32 @@ export class PartitionLog {
 
   /** The follower catches up at once. */
   resumeReplication(): void {
-    this.#log.resumeReplication();
-    this.#changed();
+    this.holdHighWatermark(null);
   }
 
   /** Promotes the follower to leader. Unreplicated records are lost, and their offsets will be reused. */
   failOver(): void {
-    const end = this.highWatermark;
+    this.truncate(this.highWatermark);
+    this.epochs.begin(this.end);
+    this.holdHighWatermark(null);
+  }
+
+  /** Cuts the log at `end`, and returns the lost batches. */
+  truncate(end: number): readonly StoredBatch[] {
     const lost = this.#log.truncate(end);
     this.#segments.truncate(end, lost, (base) => this.#log.between(base).map(({ timestamp }) => timestamp));
-    this.producers.truncate(end);
-    this.#log.resumeReplication();
-    this.epochs.begin(end);
-    this.#changed();
+    this.cleanedUntil = Math.min(this.cleanedUntil, end);
+    this.epochs.truncate(end);
+    const batches = this.batches();
+    this.producers.truncate(end, this.replicas ? batches : batches.filter((each) => each.isTransactional));
+    if (lost.some(({ batch }) => batch.isTransactional)) this.transactions.truncate(end, batches);
+    return lost;
+  }
+
+  /** Appends a batch that a new leader has kept from an earlier epoch, with the offsets that it had. */
+  restore(stored: StoredBatch, now: Instant): void {
+    this.epochs.restore(stored.batch.leaderEpoch ?? 0, stored.batch.baseOffset);
+    this.#write(this.#log.nextEntry(stored), '', now);
   }
 
   close(): void {
@@ -225,16 +229,13 @@ export class PartitionLog {
     for (const watcher of this.watchers) watcher();
   }
 
-  /** The entry that spans `offset`, or else the next one; undefined if it is not below the high watermark. */
-  #readableFrom(offset: number): Entry | undefined {
-    const entry = this.#log.firstFrom(offset);
-    return entry && lastOffsetIn(entry) < this.highWatermark ? entry : undefined;
-  }
-
-  #readableRecords({ batch: { baseOffset, records } }: Entry): RecordPlace[] {
-    return records
-      .map(({ offsetDelta, timestamp }) => ({ offset: baseOffset + offsetDelta, timestamp }))
-      .filter(({ offset }) => offset >= this.start && offset < this.highWatermark);
+  #write(entry: Entry, clientId: string, now: Instant): void {
+    // Records without a timestamp age from their append (`LogSegment.largestTimestamp`).
+    this.#segments.write(entry.timestamp === -1 ? { ...entry, timestamp: now } : entry, now);
+    this.#log.append(entry);
+    this.producers.addBatch(entry.batch, clientId);
+    this.transactions.add(entry.batch);
+    this.#changed();
   }
 
   get #name(): string {
@@ -250,30 +251,4 @@ export class PartitionLog {
     if (maxTimestampOf(batch) - now <= maxAhead) return { ...batch, timestampType: 'CreateTime' };
     throw new KafkaRefusal('INVALID_TIMESTAMP', `a CreateTime may lie at most ${maxAhead} ms after the broker's clock`);
   }
-}
-
-function entryOf(stored: RecordBatch, previous: Entry | undefined): Entry {
-  const batch = stored.encoded ? new LazyBatch(stored, stored.encoded) : stored;
-  const timestamp = maxTimestampOf(batch);
-  const newest = Math.max(previous?.newest ?? timestamp, timestamp);
-  return {
-    batch,
-    offset: batch.baseOffset,
-    bytes: batchBytes(batch),
-    timestamp,
-    position: endPositionOf(previous),
-    newest,
-  };
-}
-
-function firstOffsetIn({ offset }: Entry): number {
-  return offset;
-}
-
-function lastOffsetIn({ batch }: Entry): number {
-  return lastOffsetOf(batch);
-}
-
-function endPositionOf(entry: Entry | undefined): number {
-  return entry ? entry.position + entry.bytes : 0;
 }

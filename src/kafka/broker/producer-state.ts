@@ -1,6 +1,6 @@
 import type { Instant } from '../../base/time.js';
 import { KafkaRefusal } from '../errors.js';
-import { lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.js';
+import { isControl, lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.js';
 
 /** What the partition remembers of a batch, even after the batch is deleted. */
 export interface BatchPlace {
@@ -12,6 +12,8 @@ export interface BatchPlace {
 interface KnownProducer {
   readonly clientId: string;
   readonly epoch: number;
+  /** Of its last batch or marker. */
+  readonly lastOffset: number;
   readonly batches: readonly (BatchPlace & { readonly baseSequence: number; readonly nextSequence: number })[];
 }
 
@@ -54,6 +56,24 @@ export class ProducerState {
     );
   }
 
+  /** Undefined for an unknown producer. */
+  epochOf(producerId: number): number | undefined {
+    return this.#producers.get(producerId)?.epoch;
+  }
+
+  /** Whether the partition has a batch of the producer's current epoch. */
+  hasBatches(producerId: number): boolean {
+    return (this.#producers.get(producerId)?.batches.length ?? 0) > 0;
+  }
+
+  /** Whether the batch holds the producer's last sequence number or, if it has none, its epoch. */
+  isLast(batch: RecordBatch): boolean {
+    const producer = this.#producers.get(batch.producerId);
+    const last = producer?.batches.at(-1);
+    if (last) return last.lastOffset === lastOffsetOf(batch);
+    return isControl(batch) && batch.producerEpoch === producer?.epoch;
+  }
+
   isRetry(batch: RecordBatch): boolean {
     return originalOf(batch, this.#producers.get(batch.producerId)) !== undefined;
   }
@@ -65,17 +85,32 @@ export class ProducerState {
     const producer = this.#producers.get(producerId);
     const earlier = producer?.epoch === epoch ? producer.batches : [];
     const place = { baseOffset, lastOffset: lastOffsetOf(batch), timestamp: maxTimestampOf(batch) };
-    const batches = [...earlier, { ...place, baseSequence, nextSequence: nextSequenceOf(batch) }];
+    const batches = isControl(batch)
+      ? earlier
+      : [...earlier, { ...place, baseSequence, nextSequence: nextSequenceOf(batch) }];
     this.#nameLengths += clientId.length - (producer?.clientId.length ?? 0);
-    this.#producers.set(producerId, { clientId, epoch, batches: batches.slice(-batchesKept) });
+    this.#producers.set(producerId, {
+      clientId,
+      epoch,
+      lastOffset: place.lastOffset,
+      batches: batches.slice(-batchesKept),
+    });
   }
 
-  /** Forgets the batches that reach `offset`, which a failover lost. */
-  truncate(offset: number): void {
+  /** Forgets the batches that reach `offset`, which a failover lost. A producer left with none is read from `log`. */
+  truncate(offset: number, log: readonly RecordBatch[]): void {
+    const forgotten = new Map<number, string>();
     for (const [producerId, producer] of this.#producers) {
+      if (producer.lastOffset < offset) continue;
       const batches = producer.batches.filter(({ lastOffset }) => lastOffset < offset);
-      if (batches.length === 0) this.#producers.delete(producerId);
-      else this.#producers.set(producerId, { ...producer, batches });
+      const last = batches.at(-1);
+      if (last) this.#producers.set(producerId, { ...producer, lastOffset: last.lastOffset, batches });
+      else forgotten.set(producerId, producer.clientId);
+    }
+    for (const producerId of forgotten.keys()) this.#producers.delete(producerId);
+    for (const batch of log) {
+      const clientId = forgotten.get(batch.producerId);
+      if (clientId !== undefined) this.addBatch(batch, clientId);
     }
   }
 

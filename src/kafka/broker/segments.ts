@@ -62,10 +62,30 @@ export class Segments {
     const timestamps = timestampsFrom(last.base);
     this.#list = remaining.with(-1, {
       ...last,
+      base: Math.min(last.base, end),
       bytes: lost.reduce((rest, { offset, bytes }) => (offset < nextBase ? rest - bytes : rest), last.bytes),
       firstTimestamp: timestamps[0] ?? null,
       largestTimestamp: timestamps.length > 0 ? timestamps.reduce((one, other) => Math.max(one, other)) : null,
     });
+  }
+
+  /**
+   * After compaction: joins the neighbours below `end` that fitted into one segment before it
+   * (`Cleaner.groupSegmentsBySize`). `entriesIn` gives the batches that are left between two offsets.
+   */
+  mergeBelow(end: number, entriesIn: (from: number, to: number) => readonly SegmentEntry[]): void {
+    const firsts: Segment[] = [];
+    let bytes = Number.POSITIVE_INFINITY;
+    for (const segment of this.#list.filter(({ base }) => base < end)) {
+      bytes += segment.bytes;
+      if (bytes <= this.config['segment.bytes']) continue;
+      firsts.push(segment);
+      bytes = segment.bytes;
+    }
+    const merged = firsts.map(({ base, created }, index) =>
+      entriesIn(base, firsts[index + 1]?.base ?? end).reduce(withEntry, emptySegment(base, created)),
+    );
+    this.#list = [...merged, ...this.#list.filter(({ base }) => base >= end)];
   }
 
   /**
@@ -75,6 +95,7 @@ export class Segments {
    * @returns the log's new base offset and the cause, for each deletion.
    */
   deleteOld(log: { readonly end: number; readonly highWatermark: number }, now: Instant): [number, RetentionCause][] {
+    if (!this.#deletes) return [];
     const causes = ['retention-size', 'retention-time'] as const;
     return causes.flatMap((cause): [number, RetentionCause][] => {
       const count = this.#countDeletable(log, cause === 'retention-size' ? this.#tooLarge() : this.#tooOld(now));
@@ -87,11 +108,17 @@ export class Segments {
 
   /** The earliest time at which `deleteOld` would delete a segment, possibly in the past; null for never. */
   nextDeletion(log: { readonly end: number; readonly highWatermark: number }): Instant | null {
+    if (!this.#deletes) return null;
     if (this.#countDeletable(log, this.#tooLarge()) > 0) return Number.NEGATIVE_INFINITY;
-    const oldest = this.#list[0]?.largestTimestamp ?? null;
+    // Compaction can leave a segment without batches.
+    const oldest = this.#list[0]?.largestTimestamp ?? (this.#list.length > 1 ? this.#list[0]?.created : null) ?? null;
     const retention = this.config['retention.ms'];
     if (oldest === null || retention < 0 || log.highWatermark < (this.#list[1]?.base ?? log.end)) return null;
     return oldest + retention + 1;
+  }
+
+  get #deletes(): boolean {
+    return this.config['cleanup.policy'] !== 'compact';
   }
 
   #countDeletable(
@@ -129,7 +156,9 @@ export class Segments {
   #shouldRoll({ bytes, timestamp }: SegmentEntry, now: Instant): boolean {
     const { bytes: size, firstTimestamp, created } = this.#active();
     const age = firstTimestamp === null ? now - created : timestamp - firstTimestamp;
-    return size > this.config['segment.bytes'] - bytes || (size > 0 && age > this.config['segment.ms']);
+    const { 'segment.ms': longest, 'max.compaction.lag.ms': lag, 'cleanup.policy': policy } = this.config;
+    const maxAge = policy === 'delete' ? longest : Math.min(longest, lag);
+    return size > this.config['segment.bytes'] - bytes || (size > 0 && age > maxAge);
   }
 
   /** Starts a new segment, unless the active one already starts at `base` and so is empty. */

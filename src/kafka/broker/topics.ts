@@ -1,12 +1,15 @@
 import type { Instant } from '../../base/time.js';
 import type { TopicSetup } from '../config/topic-setup.js';
 import { PartitionLog } from './partition-log.js';
+import { type NodeState, ReplicaSet } from './replicas/replica-set.js';
 
 export interface Topic {
   readonly name: string;
   /** A uuid as Kafka prints it. A topic that is created again gets another one (rule T3). */
   readonly id: string;
   readonly setup: TopicSetup;
+  /** Null unless the topic declares them. */
+  readonly replicas: number | null;
   readonly logs: PartitionLog[];
 }
 
@@ -16,6 +19,10 @@ export class Topics {
   readonly #byId = new Map<string, Topic>();
   readonly #byMetricName = new Map<string, Topic>();
   #created = 0;
+  /** The nodes that are not running. */
+  readonly nodeStates = new Map<number, NodeState>();
+  /** The nodes are numbered from 1. There are as many as any topic has ever had replicas. */
+  nodeCount = 1;
 
   all(): Topic[] {
     return [...this.#byName.values()];
@@ -47,8 +54,9 @@ export class Topics {
     return this.#byName.get(topic)?.logs[partition];
   }
 
-  create(name: string, partitions: number, setup: TopicSetup, now: Instant): Topic {
-    const topic = { name, id: topicIdOf(++this.#created, now), setup, logs: [] };
+  create(name: string, partitions: number, setup: TopicSetup, now: Instant, replicas: number | null = null): Topic {
+    const topic = { name, id: topicIdOf(++this.#created, now), setup, replicas, logs: [] };
+    this.nodeCount = Math.max(this.nodeCount, replicas ?? 1);
     this.#byName.set(name, topic);
     this.#byId.set(topic.id, topic);
     this.#byMetricName.set(metricNameOf(name), topic);
@@ -56,8 +64,12 @@ export class Topics {
     return topic;
   }
 
-  grow({ name, setup, logs }: Topic, total: number, now: Instant): void {
-    while (logs.length < total) logs.push(new PartitionLog(name, logs.length, setup.config, now));
+  grow({ name, setup, replicas, logs }: Topic, total: number, now: Instant): void {
+    while (logs.length < total) {
+      const log = new PartitionLog(name, logs.length, setup.config, now);
+      if (replicas !== null) log.replicas = new ReplicaSet(log, replicas, this.nodeStates, now);
+      logs.push(log);
+    }
   }
 
   delete({ name, id, logs }: Topic): void {

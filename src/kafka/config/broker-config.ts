@@ -62,7 +62,7 @@ const brokerTable = {
   'log.retention.check.interval.ms': { type: 'duration-ms', default: 300_000, min: 1, max: unlimited },
   /** How often the cleaner looks for a log to compact. */
   'log.cleaner.backoff.ms': { type: 'duration-ms', default: 15_000, min: 1, max: unlimited },
-  /** How long a follower may lack a record before it leaves the in-sync set. */
+  /** A follower that lacks a record leaves the in-sync set if it has not caught up for this long (rule N1). */
   'replica.lag.time.max.ms': { type: 'duration-ms', default: 30_000, min: 2, max: unlimited },
   'transaction.max.timeout.ms': { type: 'duration-ms', default: 900_000, min: 1, max: int32 },
   'transaction.abort.timed.out.transaction.cleanup.interval.ms': {

@@ -13,7 +13,7 @@ export interface TopicSetup {
   readonly maxBatchBytes: number;
   /** `message.timestamp.before.max.ms`. */
   readonly maxRecordAge: number;
-  /** Whether `cleanup.policy` has `compact`. Records then need a key, but none is ever compacted away. */
+  /** Whether `cleanup.policy` has `compact`. Records then need a key. */
   readonly isCompacted: boolean;
   /** Whether `cleanup.policy` has `delete`. */
   readonly deletes: boolean;
@@ -132,15 +132,10 @@ export function requestedSetup(configs: readonly { name: string; value: string |
   return setupOf(given);
 }
 
-/** A test could wait for compaction that is promised sooner than this, and would wait in vain. */
-const shortestCompactionLag = 3_600_000;
-
 /** The setting that promises something that the simulation does not do; null if there is none. */
-export function misleadingSetting({ given, isCompacted }: TopicSetup): string | null {
+export function misleadingSetting({ given }: TopicSetup): string | null {
   if (textOf(given, 'remote.storage.enable').toLowerCase() === 'true') return 'remote.storage.enable';
-  if (numberOf(given, 'max.decompressed.message.bytes') < largestArray) return 'max.decompressed.message.bytes';
-  const awaitsCompaction = isCompacted && numberOf(given, 'max.compaction.lag.ms') < shortestCompactionLag;
-  return awaitsCompaction ? 'max.compaction.lag.ms' : null;
+  return numberOf(given, 'max.decompressed.message.bytes') < largestArray ? 'max.decompressed.message.bytes' : null;
 }
 
 /** Every setting, by name. */
@@ -161,11 +156,12 @@ function sourceOfDefault(name: string): number {
 
 function setupOf(given: ReadonlyMap<string, string>): TopicSetup {
   const policies = itemsOf(textOf(given, 'cleanup.policy'));
+  const isCompacted = policies.includes('compact');
   const deletes = policies.includes('delete');
   return {
     given,
     config: {
-      'cleanup.policy': 'delete',
+      'cleanup.policy': isCompacted ? (deletes ? 'compact,delete' : 'compact') : 'delete',
       'retention.ms': deletes ? numberOf(given, 'retention.ms') : -1,
       'retention.bytes': deletes ? numberOf(given, 'retention.bytes') : -1,
       'segment.bytes': numberOf(given, given.has(smallSegments.name) ? smallSegments.name : 'segment.bytes'),
@@ -182,7 +178,7 @@ function setupOf(given: ReadonlyMap<string, string>): TopicSetup {
     },
     maxBatchBytes: numberOf(given, 'max.message.bytes'),
     maxRecordAge: numberOf(given, 'message.timestamp.before.max.ms'),
-    isCompacted: policies.includes('compact'),
+    isCompacted,
     deletes,
   };
 }

@@ -1,4 +1,4 @@
-import type { BatchRecord, RecordBatch } from './record-batch.js';
+import { type BatchRecord, baseTimestampOf, type RecordBatch, writtenRecordsOf } from './record-batch.js';
 import { bytesOf } from './record-text.js';
 
 /** The header of a batch in message format v2 (`DefaultRecordBatch.RECORD_BATCH_OVERHEAD`). */
@@ -28,7 +28,6 @@ function recordBytes({ offsetDelta, timestamp, key, value, headers }: BatchRecor
 /** The size of the batch on disk and on the wire. `segment.bytes`, `retention.bytes` and a fetch count this size. */
 export function batchBytes(batch: RecordBatch): number {
   if (batch.encoded) return batch.encoded.bytes.length;
-  const { records } = batch;
-  const baseTimestamp = records[0]?.timestamp ?? 0;
-  return records.reduce((sum, record) => sum + recordBytes(record, baseTimestamp), batchHeaderBytes);
+  const baseTimestamp = baseTimestampOf(batch);
+  return writtenRecordsOf(batch).reduce((sum, record) => sum + recordBytes(record, baseTimestamp), batchHeaderBytes);
 }

@@ -6,7 +6,7 @@ export interface NewTopic {
   /** -1, like `replicationFactor`, for the broker's default or beside `assignments`. */
   readonly numPartitions: number;
   readonly replicationFactor: number;
-  readonly assignments: readonly { readonly partitionIndex: number }[];
+  readonly assignments: readonly { readonly partitionIndex: number; readonly brokerIds?: readonly number[] }[];
   readonly configs: readonly { readonly name: string; readonly value: string | null }[];
 }
 
@@ -23,8 +23,9 @@ export interface CreatedTopic {
   readonly errorMessage: string | null;
   /** Not one of Kafka's fields: the setting that Kafka would take and the simulation refuses. */
   readonly notSimulated: string | null;
-  /** -1 after an error. */
+  /** Both are -1 after an error. */
   readonly numPartitions: number;
+  readonly replicationFactor: number;
   readonly configs: readonly DescribedSetting[];
 }
 

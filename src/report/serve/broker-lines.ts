@@ -58,7 +58,6 @@ export function tellBrokerEvent(event: BrokerEvent, names: MemberNames, words: S
     case 'transaction-began':
     case 'transaction-ended':
     case 'marker-appended':
-    case 'stable-offset-moved':
     case 'offset-sent':
     case 'transactional-id-expired':
     case 'log-compacted':

@@ -14,7 +14,4 @@ export const refusedBeforehand: Readonly<Record<string, string>> = {
 };
 
 /** The single requests to which the port replies otherwise than Kafka, and why. */
-export const differingReplies: Readonly<Record<string, string>> = {
-  'CreateTopics, "cleanup.policy=compact;max.compaction.lag.ms=100"':
-    'Nothing is ever compacted, so a topic that is promised compaction within an hour is refused.',
-};
+export const differingReplies: Readonly<Record<string, string>> = {};

@@ -11,6 +11,9 @@ import { distinct } from './distinct.js';
 export const partitionsPerRequest = 10_000;
 export const tooManyPartitions = `one request can create at most ${partitionsPerRequest} partitions`;
 
+/** A topic that asks for more gets this many. */
+const mostReplicas = 9;
+
 /** Creates topics (rules T1, T2, `ReplicationControlManager.createTopics`). */
 export function createTopics(state: BrokerState, request: Request<'CreateTopics'>): Reply<'CreateTopics'> {
   const { topics } = request.body;
@@ -39,11 +42,13 @@ function create(state: BrokerState, { body, clientId, now }: Request<'CreateTopi
     return { ...failure(topic, 'INVALID_CONFIG', message), notSimulated };
   }
   const numPartitions = partitionCountOf(state, topic);
-  const result = { ...failure(topic, null, null), numPartitions, configs: describeSetup(setup) };
+  const replicationFactor = replicaCountOf(topic);
+  const replicas = replicationFactor > 1 ? replicationFactor : null;
+  const result = { ...failure(topic, null, null), numPartitions, replicationFactor, configs: describeSetup(setup) };
   if (body.validateOnly) return result;
-  if (!state.memory.take(memoryOfTopic(name, setup, numPartitions), 'logs'))
+  if (!state.memory.take(memoryOfTopic(name, setup, numPartitions, replicas), 'logs'))
     throw new KafkaRefusal('POLICY_VIOLATION', memoryMessage);
-  const { id } = state.topics.create(name, numPartitions, setup, now);
+  const { id } = state.topics.create(name, numPartitions, setup, now, replicas);
   state.emit({ kind: 'topic-created', clientId, topic: name, partitions: numPartitions }, now);
   return { ...result, topicId: id };
 }
@@ -77,6 +82,19 @@ function partitionCountOf({ config }: BrokerState, { numPartitions, assignments 
   return assignments.length || (numPartitions === -1 ? config['num.partitions'] : numPartitions);
 }
 
+function replicaCountOf({ replicationFactor, assignments }: NewTopic): number {
+  return Math.min(Math.max(assignments[0]?.brokerIds?.length ?? replicationFactor, 1), mostReplicas);
+}
+
 function failure({ name }: NewTopic, errorCode: ErrorCode, errorMessage: string | null): CreatedTopic {
-  return { name, topicId: null, errorCode, errorMessage, notSimulated: null, numPartitions: -1, configs: [] };
+  return {
+    name,
+    topicId: null,
+    errorCode,
+    errorMessage,
+    notSimulated: null,
+    numPartitions: -1,
+    replicationFactor: -1,
+    configs: [],
+  };
 }

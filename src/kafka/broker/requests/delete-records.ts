@@ -9,6 +9,7 @@ export function deleteRecords(state: BrokerState, { body, now }: Request<'Delete
   const topics = mapPartitions(body.topics, (topic, { partitionIndex: partition, offset }) => {
     const log = state.topics.partition(topic, partition);
     if (!log) return failure('UNKNOWN_TOPIC_OR_PARTITION');
+    if (log.isOffline) return failure('NOT_LEADER_OR_FOLLOWER');
     const { isCompacted, deletes } = state.topics.named(topic)?.setup ?? {};
     if (isCompacted && !deletes) return failure('POLICY_VIOLATION');
     if (offset < -1 || offset > log.highWatermark) return failure('OFFSET_OUT_OF_RANGE');

@@ -5,7 +5,7 @@ import { distinct } from './distinct.js';
 
 /** Deletes topics with their records and committed offsets (rule T3, `ControllerApis.deleteTopics`). */
 export function deleteTopics(
-  { topics, offsets, emit }: BrokerState,
+  { topics, offsets, transactions, emit }: BrokerState,
   { body, clientId, now }: Request<'DeleteTopics'>,
 ): Reply<'DeleteTopics'> {
   const deleted = new Set<string>();
@@ -23,5 +23,6 @@ export function deleteTopics(
     return { name: topic.name, topicId: topic.id, errorCode: null, errorMessage: null };
   });
   offsets.deleteTopics(deleted);
+  transactions.writeWaitingMarkers(now);
   return { responses };
 }

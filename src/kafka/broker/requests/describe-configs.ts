@@ -2,13 +2,7 @@ import { brokerSettings } from '../../config/broker-config.js';
 import { defaultBatchBytes, describeSetup } from '../../config/topic-setup.js';
 import type { ErrorCode } from '../../errors.js';
 import type { Reply, Request } from '../../protocol/api.js';
-import {
-  configSources,
-  configTypes,
-  type DescribedSetting,
-  nodeId,
-  resourceTypes,
-} from '../../protocol/describe-configs.js';
+import { configSources, configTypes, type DescribedSetting, resourceTypes } from '../../protocol/describe-configs.js';
 import { topicNamePattern } from '../../protocol/topic-name.js';
 import type { BrokerState } from '../broker-state.js';
 import { distinct } from './distinct.js';
@@ -32,7 +26,7 @@ export function describeConfigs(state: BrokerState, { body }: Request<'DescribeC
     // Without a name, the request asks what has been changed for all brokers while they ran.
     if (resourceType === resourceTypes.broker) {
       if (resourceName === '') return success([]);
-      return resourceName === String(nodeId)
+      return /^[1-9]\d*$/.test(resourceName) && Number(resourceName) <= state.topics.nodeCount
         ? success(describeBroker(state))
         : failure('INVALID_REQUEST', 'there is no such broker');
     }

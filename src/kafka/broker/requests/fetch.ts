@@ -1,6 +1,7 @@
 import type { BrokerErrorName } from '../../errors.js';
 import type { Request, Respond } from '../../protocol/api.js';
-import type { FetchedPartition, FetchPartition, FetchReply } from '../../protocol/fetch.js';
+import { type FetchedPartition, type FetchPartition, type FetchReply, isolationLevels } from '../../protocol/fetch.js';
+import { lastOffsetOf } from '../../protocol/record-batch.js';
 import type { BrokerState } from '../broker-state.js';
 import type { PartitionLog } from '../partition-log.js';
 
@@ -17,30 +18,35 @@ export function fetch(state: BrokerState, { body, now }: Request<'Fetch'>, respo
     sources: partitions.map((asked) => ({ asked, log: state.topics.partition(topic, asked.partition) })),
   }));
   const sources = topics.flatMap((each) => each.sources);
+  const isCommittedOnly = body.isolationLevel === isolationLevels.read_committed;
   state.replies.wait(
     {
       sender: respond,
       deadline: now + body.maxWaitMs,
       logs: sources.flatMap(({ log }) => log ?? []),
-      isReady: () => isReady(sources, body.minBytes),
-      respond: (at) => respond(read(topics, body.maxBytes), at),
+      isReady: () => isReady(sources, body.minBytes, isCommittedOnly),
+      respond: (at) => respond(read(topics, body.maxBytes, isCommittedOnly), at),
     },
     now,
   );
 }
 
 /** Counts bytes without reading a batch (`DelayedFetch.tryComplete`). */
-function isReady(sources: readonly Source[], minBytes: number): boolean {
+function isReady(sources: readonly Source[], minBytes: number, isCommittedOnly: boolean): boolean {
   let bytes = 0;
   for (const { asked, log } of sources) {
     if (!log || errorOf(asked, log)) return true;
-    bytes += log.readableBytes(asked.fetchOffset, asked.partitionMaxBytes);
+    bytes += log.readableBytes(asked.fetchOffset, asked.partitionMaxBytes, limitOf(log, isCommittedOnly));
     if (bytes >= minBytes) return true;
   }
   return sources.length === 0;
 }
 
-function read(topics: readonly { topic: string; sources: readonly Source[] }[], maxBytes: number): FetchReply {
+function read(
+  topics: readonly { topic: string; sources: readonly Source[] }[],
+  maxBytes: number,
+  isCommittedOnly: boolean,
+): FetchReply {
   let total = 0;
   const readPartition = ({ asked, log }: Source): FetchedPartition => {
     const { partition: partitionIndex, fetchOffset, partitionMaxBytes } = asked;
@@ -48,23 +54,28 @@ function read(topics: readonly { topic: string; sources: readonly Source[] }[], 
     if (!log || errorCode)
       return { partitionIndex, errorCode, highWatermark: -1, lastStableOffset: -1, logStartOffset: -1, records: [] };
     // The first batch of a reply always fits, or a large one would block its consumer.
-    const { batches, bytes } = log.read(fetchOffset, Math.min(maxBytes - total, partitionMaxBytes), total === 0);
+    const room = Math.min(maxBytes - total, partitionMaxBytes);
+    const { batches, bytes } = log.read(fetchOffset, room, total === 0, limitOf(log, isCommittedOnly));
     total += bytes;
-    const { start: logStartOffset, highWatermark } = log;
+    const { start: logStartOffset, highWatermark, lastStableOffset } = log;
+    const fetched = { partitionIndex, errorCode, highWatermark, lastStableOffset, logStartOffset, records: batches };
+    if (!isCommittedOnly) return fetched;
+    const last = batches.at(-1);
     return {
-      partitionIndex,
-      errorCode,
-      highWatermark,
-      lastStableOffset: highWatermark,
-      logStartOffset,
-      records: batches,
+      ...fetched,
+      abortedTransactions: last ? log.transactions.abortedIn(fetchOffset, lastOffsetOf(last) + 1) : [],
     };
   };
   return { responses: topics.map(({ topic, sources }) => ({ topic, partitions: sources.map(readPartition) })) };
 }
 
+function limitOf(log: PartitionLog, isCommittedOnly: boolean): number {
+  return isCommittedOnly ? log.lastStableOffset : log.highWatermark;
+}
+
 function errorOf({ fetchOffset, currentLeaderEpoch }: FetchPartition, log: PartitionLog): BrokerErrorName | null {
   if (log.isClosed) return 'UNKNOWN_TOPIC_OR_PARTITION';
+  if (log.isOffline) return 'NOT_LEADER_OR_FOLLOWER';
   const isOutOfRange = fetchOffset < log.start || fetchOffset > log.end;
   return log.epochs.errorFor(currentLeaderEpoch) ?? (isOutOfRange ? 'OFFSET_OUT_OF_RANGE' : null);
 }

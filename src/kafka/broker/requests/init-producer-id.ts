@@ -1,13 +1,50 @@
+import type { BrokerErrorName } from '../../errors.js';
 import type { Reply, Request } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
+import { fencedAs, lastUsableEpoch, type Transactional } from '../transactions/transactional.js';
 
 /**
- * Each producer session gets a new id (rule P7), also one that asks for the next epoch of its old id: Kafka raises
- * only the epoch of a transactional producer. Such a producer gets an error that it does not retry.
+ * Each session of an idempotent producer gets a new id (rule P7), also one that asks for the next epoch of its old id.
+ * A transactional id keeps its producer id, and the next epoch fences the session before (rule X1).
  */
-export function initProducerId(state: BrokerState, { body }: Request<'InitProducerId'>): Reply<'InitProducerId'> {
-  const { transactionalId, producerId = -1, producerEpoch = -1 } = body;
-  if (transactionalId !== null || (producerId === -1) !== (producerEpoch === -1))
-    return { errorCode: 'INVALID_REQUEST', producerId: -1, producerEpoch: -1 };
-  return { errorCode: null, producerId: ++state.lastProducerId, producerEpoch: 0 };
+export function initProducerId(state: BrokerState, request: Request<'InitProducerId'>): Reply<'InitProducerId'> {
+  const { transactions, config } = state;
+  const { body, clientId, apiVersion, now } = request;
+  const { transactionalId, transactionTimeoutMs = 0, producerId = -1, producerEpoch = -1 } = body;
+  const failure = (error: BrokerErrorName) => ({
+    errorCode: fencedAs(error, 4, apiVersion),
+    producerId: -1,
+    producerEpoch: -1,
+  });
+  if (transactionalId === '' || (producerId === -1) !== (producerEpoch === -1)) return failure('INVALID_REQUEST');
+  if (transactionalId === null) return { errorCode: null, producerId: transactions.newProducerId(), producerEpoch: 0 };
+  if (transactionTimeoutMs <= 0 || transactionTimeoutMs > config['transaction.max.timeout.ms'])
+    return failure('INVALID_TRANSACTION_TIMEOUT');
+  const producer = transactions.get(transactionalId) ?? transactions.create(transactionalId, clientId, now);
+  if (!producer) return failure('POLICY_VIOLATION');
+  const isNewSession = producerId === -1;
+  if (!isNewSession && !isOwnId(producer, producerId, producerEpoch)) return failure('PRODUCER_FENCED');
+  if (producer.isEnding) return failure('CONCURRENT_TRANSACTIONS');
+  if (producer.state === 'Ongoing') {
+    transactions.end(producer, 'abort', 'fenced', true, now);
+    return failure('CONCURRENT_TRANSACTIONS');
+  }
+  const previousClientId = isNewSession && producer.epoch !== -1 ? producer.clientId : null;
+  if (isNewSession || producer.epoch === -1 || producer.epoch === producerEpoch) {
+    producer.lastEpoch = isNewSession ? -1 : producer.epoch;
+    if (producer.epoch >= lastUsableEpoch) producer.changeProducerId(transactions.newProducerId());
+    else producer.epoch++;
+  } else if (producer.lastEpoch !== producerEpoch) return failure('PRODUCER_FENCED');
+  Object.assign(producer, { state: 'Empty', clientId, timeoutMs: transactionTimeoutMs, updatedAt: now });
+  const identity = { producerId: producer.producerId, producerEpoch: producer.epoch };
+  state.emit({ kind: 'producer-initialized', transactionalId, clientId, previousClientId, ...identity }, now);
+  return { errorCode: null, ...identity };
+}
+
+function isOwnId(
+  { epoch, producerId, previousProducerId }: Transactional,
+  givenId: number,
+  givenEpoch: number,
+): boolean {
+  return epoch === -1 || givenId === producerId || (givenId === previousProducerId && givenEpoch >= lastUsableEpoch);
 }

@@ -1,9 +1,11 @@
 import type { ErrorCode } from '../../errors.js';
 import type { Reply, Request } from '../../protocol/api.js';
 import { mapPartitions } from '../../protocol/by-topic.js';
+import { isolationLevels } from '../../protocol/fetch.js';
 import { specialTimestamps } from '../../protocol/list-offsets.js';
+import type { RecordPlace } from '../batch-log.js';
 import type { BrokerState } from '../broker-state.js';
-import type { PartitionLog, RecordPlace } from '../partition-log.js';
+import type { PartitionLog } from '../partition-log.js';
 import { distinct } from './distinct.js';
 
 /** The version from which a request may use each special timestamp. */
@@ -34,26 +36,34 @@ export function listOffsets(state: BrokerState, request: Request<'ListOffsets'>)
     if (repeated.has(`${partitionIndex} ${topic}`)) return failure('INVALID_REQUEST');
     if (timestamp < 0 && apiVersion < (firstVersions.get(timestamp) ?? Number.POSITIVE_INFINITY))
       return failure('UNSUPPORTED_VERSION');
-    const errorCode = log.epochs.errorFor(currentLeaderEpoch);
-    const place = errorCode ? null : lookUp(log, timestamp);
-    return place ? { errorCode, ...place, leaderEpoch: log.epochs.at(place.offset) } : failure(errorCode);
+    const errorCode = log.isOffline ? 'NOT_LEADER_OR_FOLLOWER' : log.epochs.errorFor(currentLeaderEpoch);
+    if (errorCode) return failure(errorCode);
+    const end = body.isolationLevel === isolationLevels.read_committed ? log.lastStableOffset : log.highWatermark;
+    const place = lookUp(log, timestamp, end);
+    // A new leader's high watermark may be lower than the one that clients have seen (KIP-207).
+    if (log.replicas?.isBehindItsEpoch && (timestamp === specialTimestamps.latest || !place))
+      return failure(apiVersion < 5 ? 'LEADER_NOT_AVAILABLE' : 'OFFSET_NOT_AVAILABLE');
+    if (!place) return failure(null);
+    const leaderEpoch = timestamp === specialTimestamps.latest ? log.epochs.current : log.epochs.at(place.offset);
+    return { errorCode, ...place, leaderEpoch };
   });
   return { topics };
 }
 
-function lookUp(log: PartitionLog, timestamp: number): RecordPlace | null {
+function lookUp(log: PartitionLog, timestamp: number, end: number): RecordPlace | null {
+  const ifReadable = (place: RecordPlace | null) => (place && place.offset < end ? place : null);
   switch (timestamp) {
     case specialTimestamps.earliest:
     case specialTimestamps.earliestLocal:
       return { timestamp: -1, offset: log.start };
     case specialTimestamps.latest:
-      return { timestamp: -1, offset: log.highWatermark };
+      return { timestamp: -1, offset: end };
     case specialTimestamps.max:
-      return log.newestRecord();
+      return ifReadable(log.newestRecord());
     case specialTimestamps.latestTiered:
     case specialTimestamps.earliestPendingUpload:
       return null;
     default:
-      return log.firstRecordSince(timestamp);
+      return ifReadable(log.firstRecordSince(timestamp));
   }
 }

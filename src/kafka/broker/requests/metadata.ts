@@ -1,7 +1,8 @@
 import type { ErrorCode } from '../../errors.js';
 import type { Reply, Request } from '../../protocol/api.js';
-import type { TopicMetadata } from '../../protocol/metadata.js';
+import type { ReplicaNodes, TopicMetadata } from '../../protocol/metadata.js';
 import { topicNamePattern } from '../../protocol/topic-name.js';
+import type { ReplicationView } from '../broker-event.js';
 import type { BrokerState } from '../broker-state.js';
 import type { Topic } from '../topics.js';
 import { createTopics } from './create-topics.js';
@@ -27,6 +28,20 @@ export function metadata(state: BrokerState, request: Request<'Metadata'>): Repl
 }
 
 function describe({ name, id, logs }: Topic): TopicMetadata {
-  const partitions = logs.map(({ partition, epochs }) => ({ partitionIndex: partition, leaderEpoch: epochs.current }));
+  const partitions = logs.map(({ partition, epochs, replicas }) => ({
+    partitionIndex: partition,
+    leaderEpoch: epochs.current,
+    ...(replicas && nodesOf(replicas.view())),
+  }));
   return { errorCode: null, name, topicId: id, partitions };
+}
+
+function nodesOf({ leader, replicas }: ReplicationView): ReplicaNodes {
+  return {
+    errorCode: leader === null ? 'LEADER_NOT_AVAILABLE' : null,
+    leaderId: leader ?? -1,
+    replicaNodes: replicas.map(({ node }) => node),
+    isrNodes: replicas.flatMap(({ node, isInSync }) => (isInSync ? node : [])),
+    offlineReplicas: replicas.flatMap(({ node, state }) => (state === 'stopped' ? node : [])),
+  };
 }

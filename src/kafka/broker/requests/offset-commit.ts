@@ -30,6 +30,7 @@ export function offsetCommit(state: BrokerState, request: Request<'OffsetCommit'
     const sender = coordinator.ensureGroup(group, now).members.get(memberId);
     if (sender) sender.lastSeen = Math.max(sender.lastSeen, now);
     const previous = old?.offset ?? null;
+    offsets.pending.overtake(group, { topic, partition });
     offsets.set(group, { topic, partition, offset, leaderEpoch, metadata, committedAt: now });
     emit({ kind: 'offset-committed', clientId, group, topic, partition, previous, offset }, now);
     return null;

@@ -1,6 +1,6 @@
 import type { Reply, Request } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
-import type { CommittedOffset } from '../offset-store.js';
+import type { CommittedOffset } from '../committed-offset.js';
 import { distinct } from './distinct.js';
 
 /** Reads committed offsets. An unknown group, topic or partition has none, which is not an error. */
@@ -10,13 +10,16 @@ export function offsetFetch({ offsets }: BrokerState, { body }: Request<'OffsetF
     topics: (topics ?? partitionsOf(offsets.of(groupId))).map(({ name, partitionIndexes }) => ({
       name,
       partitions: [...new Set(partitionIndexes)].map((partitionIndex) => {
-        const { offset = -1, leaderEpoch = -1, metadata = '' } = offsets.get(groupId, name, partitionIndex) ?? {};
+        const isUnstable =
+          body.requireStable && offsets.pending.has(groupId, { topic: name, partition: partitionIndex });
+        const committed = isUnstable ? null : offsets.get(groupId, name, partitionIndex);
+        const { offset = -1, leaderEpoch = -1, metadata = '' } = committed ?? {};
         return {
           partitionIndex,
           committedOffset: offset,
           committedLeaderEpoch: leaderEpoch,
           metadata,
-          errorCode: null,
+          errorCode: isUnstable ? ('UNSTABLE_OFFSET_COMMIT' as const) : null,
         };
       }),
     })),

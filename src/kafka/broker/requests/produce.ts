@@ -7,6 +7,7 @@ import type { ProducedPartition } from '../../protocol/produce.js';
 import type { BatchRecord, RecordBatch } from '../../protocol/record-batch.js';
 import type { BrokerState } from '../broker-state.js';
 import { memoryMessage, memoryOfText, overhead } from '../memory.js';
+import { admit, checkFirstSequence } from '../transactions/admission.js';
 
 /** The reply for one partition as it stands. It says REQUEST_TIMED_OUT while it waits for the follower. */
 type CurrentReply = () => ProducedPartition;
@@ -38,12 +39,15 @@ export function produce(state: BrokerState, request: Request<'Produce'>, respond
 }
 
 function append(
-  { topics, outages, memory, emit }: BrokerState,
-  { body: { acks }, clientId, now }: Request<'Produce'>,
+  state: BrokerState,
+  request: Request<'Produce'>,
   topic: string,
   index: number,
   [batch, ...otherBatches]: readonly RecordBatch[],
 ): CurrentReply {
+  const { topics, outages, memory, emit } = state;
+  const { body, clientId, now } = request;
+  const { acks } = body;
   const failure = (errorCode: ErrorCode, errorMessage: string | null = null, logStartOffset = -1): CurrentReply => {
     return () => ({ index, errorCode, baseOffset: -1, logAppendTimeMs: -1, logStartOffset, errorMessage });
   };
@@ -52,6 +56,7 @@ function append(
   if (!log || !setup) return failure('UNKNOWN_TOPIC_OR_PARTITION');
   if (acks !== 0 && acks !== 1 && acks !== -1) return failure('INVALID_REQUIRED_ACKS');
   if (!batch || otherBatches.length > 0) return failure('INVALID_RECORD', 'a partition takes one batch');
+  if (log.isOffline) return failure('NOT_LEADER_OR_FOLLOWER');
   // Only the batches of real clients have a size limit (rule P10).
   const size = batch.encoded?.bytes.length ?? 0;
   if (size > setup.maxBatchBytes)
@@ -59,13 +64,18 @@ function append(
   if (!isWellNumbered(batch)) return failure('INVALID_RECORD', 'the records of a batch are numbered from 0', log.start);
   const refusal = outages.refusalOf(topic, index, batch);
   if (refusal) return failure(refusal, injectedMessage);
+  const { errorCode: notAdmitted, transaction } = admit(state, request, log, batch);
+  if (notAdmitted) return failure(notAdmitted);
+  if (acks === -1 && log.replicas?.isUnderMinimum)
+    return failure('NOT_ENOUGH_REPLICAS', 'fewer replicas are in sync than min.insync.replicas', log.start);
   try {
     checkRecords(batch, setup, now);
+    checkFirstSequence(request, log, batch);
     const bytes = overhead.batch + overhead.segment + overhead.producer + memoryOfText(clientId) + batchBytes(batch);
     // A retry needs no room, and its producer must learn that the batch is stored.
     if (!log.producers.isRetry(batch) && !memory.take(bytes, 'logs')) return failure('POLICY_VIOLATION', memoryMessage);
-    const { baseOffset, lastOffset, timestamp, stored } = log.append(batch, now, clientId);
-    if (stored) emit({ kind: 'batch-appended', clientId, topic, partition: index, batch: stored }, now);
+    const { baseOffset, lastOffset, timestamp, stored } = log.append(batch, now, clientId, transaction);
+    if (stored) emit({ kind: 'batch-appended', clientId, topic, partition: index, batch: stored, ...transaction }, now);
     else emit({ kind: 'batch-repeated', clientId, topic, partition: index, baseOffset }, now);
     const logAppendTimeMs = stored?.timestampType === 'CreateTime' ? -1 : timestamp;
     const [leaderEpoch, logStartOffset] = [log.epochs.current, log.start];

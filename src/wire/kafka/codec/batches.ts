@@ -1,7 +1,15 @@
 // Batches of message format v2 (`DefaultRecordBatch`).
 
+import { gzipSync } from 'node:zlib';
 import { batchHeaderBytes } from '../../../kafka/protocol/batch-size.js';
-import { type BatchRecord, maxTimestampOf, type RecordBatch } from '../../../kafka/protocol/record-batch.js';
+import {
+  type BatchRecord,
+  baseTimestampOf,
+  isControl,
+  maxTimestampOf,
+  type RecordBatch,
+  writtenRecordsOf,
+} from '../../../kafka/protocol/record-batch.js';
 import { ByteReader } from './byte-reader.js';
 import { ByteWriter } from './byte-writer.js';
 import { BrokenBatch, BrokenMessage } from './codec-errors.js';
@@ -14,7 +22,15 @@ export const maxBatchItems = 1_000_000;
 
 /** Where the parts of the header start. The length counts from `leaderEpoch`, and the CRC from `attributes`. */
 export const starts = { leaderEpoch: 12, magic: 16, crc: 17, attributes: 21, maxTimestamp: 35 };
-export const flags = { compression: 0x07, logAppendTime: 0x08, transactional: 0x10, control: 0x20 };
+export const flags = {
+  compression: 0x07,
+  logAppendTime: 0x08,
+  transactional: 0x10,
+  control: 0x20,
+  deleteHorizon: 0x40,
+};
+
+const gzip = 1;
 
 /** A batch whose records have not been read. */
 export interface PackedBatch extends Omit<RecordBatch, 'records'> {
@@ -103,28 +119,38 @@ function recordsOf(batch: PackedBatch, bytes: Uint8Array, budget: ItemBudget): B
   }
 }
 
-/** Without compression. */
-export function encodeBatches(batches: readonly RecordBatch[], leaderEpoch = 0): Uint8Array {
+export function encodeBatches(batches: readonly RecordBatch[], leaderEpoch = 0, isGzipped = false): Uint8Array {
   const writer = new ByteWriter();
   for (const batch of batches) {
-    const baseTimestamp = batch.records[0]?.timestamp ?? -1;
-    const records = encodeRecords(batch.records, baseTimestamp);
+    const baseTimestamp = baseTimestampOf(batch);
+    const written = writtenRecordsOf(batch);
+    const plain = encodeRecords(written, baseTimestamp);
+    const records = isGzipped ? gzipSync(plain) : plain;
     const start = writer.length;
     writer.int64(batch.baseOffset);
     writer.int32(batchHeaderBytes - starts.leaderEpoch + records.length);
     writer.int32(leaderEpoch);
     writer.int8(2);
     writer.int32(0);
-    writer.int16(batch.timestampType === 'LogAppendTime' ? flags.logAppendTime : 0);
+    writer.int16(attributesOf(batch) | (isGzipped ? gzip : 0));
     writer.int32(batch.lastOffsetDelta);
     writer.int64(baseTimestamp);
     writer.int64(maxTimestampOf(batch));
     writer.int64(batch.producerId);
     writer.int16(batch.producerEpoch);
     writer.int32(batch.baseSequence);
-    writer.int32(batch.records.length);
+    writer.int32(written.length);
     writer.bytes(records);
     writer.setInt32(start + starts.crc, crc32c(writer.written(start + starts.attributes)));
   }
   return writer.written();
+}
+
+function attributesOf(batch: RecordBatch): number {
+  return (
+    (batch.timestampType === 'LogAppendTime' ? flags.logAppendTime : 0) |
+    (batch.isTransactional ? flags.transactional : 0) |
+    (isControl(batch) ? flags.control : 0) |
+    (batch.deleteHorizon === undefined ? 0 : flags.deleteHorizon)
+  );
 }

@@ -22,6 +22,12 @@ class KeptBatch implements EncodedBatch {
       return decodeRecords(body, count, (delta) => baseTimestamp + delta, { items: Number.POSITIVE_INFINITY });
     });
   }
+
+  /** Kafka compresses again as the producer did. Here any compression becomes gzip, which every client reads. */
+  rewrite(batch: RecordBatch): EncodedBatch {
+    const isCompressed = packedBatches(this.bytes).some(({ attributes }) => attributes & flags.compression);
+    return new KeptBatch(new Uint8Array(encodeBatches([batch], 0, isCompressed)));
+  }
 }
 
 /** Like `decodeBatches`, and each batch gets `encoded`: a copy, since a view would keep the whole request alive. */

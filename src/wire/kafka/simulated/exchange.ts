@@ -11,7 +11,7 @@ import type { Refusal } from '../port-event.js';
 export interface Exchange {
   readonly version: number;
   readonly host: Pick<PortHost, 'address' | 'limits'>;
-  readonly topics: Pick<Broker, 'topicId' | 'topicName'>;
+  readonly topics: Pick<Broker, 'topicId' | 'topicName' | 'nodeCount'>;
   ask<A extends Api>(api: A, body: Body<A>): Promise<Reply<A>>;
   refused(refusal: Refusal): void;
 }

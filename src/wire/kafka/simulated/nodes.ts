@@ -1,4 +1,5 @@
-// The broker knows nothing of nodes. To its clients it is a cluster of one, which leads and coordinates everything.
+// The first node coordinates everything, and leads the topics with one replica. All nodes have the port's address, and
+// a stopped one is still listed, so a client loses no connection.
 
 import { nodeId } from '../../../kafka/protocol/describe-configs.js';
 import { errorNumber } from '../codec/error-codes.js';
@@ -36,22 +37,26 @@ export const metadata: Converter<'Metadata'> = async (body, exchange) => {
     ...numbered(topic),
     topicId: topic.topicId ?? noUuid,
     partitions: topic.partitions.map((each) => ({
-      ...each,
       leaderId: nodeId,
       replicaNodes: [nodeId],
       isrNodes: [nodeId],
+      ...numbered({ errorCode: null, ...each }),
     })),
     topicAuthorizedOperations: authorizedOperations('topic', body.includeTopicAuthorizedOperations),
   }));
   const unknown = unknownIds.map((topicId) => ({ errorCode: errorNumber('UNKNOWN_TOPIC_ID'), name: null, topicId }));
   return {
-    brokers: [{ nodeId, ...host.address }],
+    brokers: nodesOf(exchange).map((id) => ({ nodeId: id, ...host.address })),
     clusterId,
     controllerId: nodeId,
     topics: [...unknown, ...known],
     clusterAuthorizedOperations: authorizedOperations('cluster', body.includeClusterAuthorizedOperations),
   };
 };
+
+function nodesOf({ topics }: Exchange): number[] {
+  return Array.from({ length: topics.nodeCount }, (_, index) => nodeId + index);
+}
 
 /** If a request has any id, Kafka ignores its names (`KafkaApis.handleTopicMetadataRequest`). */
 function resolve(asked: readonly { name: string | null; topicId: string }[], { topics }: Exchange) {
@@ -73,7 +78,7 @@ export const findCoordinator: Converter<'FindCoordinator'> = async ({ keyType, c
   return { ...found, coordinators: coordinatorKeys.map((key) => ({ key, ...found })) };
 };
 
-export const describeCluster: Converter<'DescribeCluster'> = async (body, { host }) => {
+export const describeCluster: Converter<'DescribeCluster'> = async (body, exchange) => {
   if (body.endpointType !== endpointTypes.broker) {
     const error =
       body.endpointType === endpointTypes.controller ? 'MISMATCHED_ENDPOINT_TYPE' : 'UNSUPPORTED_ENDPOINT_TYPE';
@@ -82,7 +87,7 @@ export const describeCluster: Converter<'DescribeCluster'> = async (body, { host
   return {
     clusterId,
     controllerId: nodeId,
-    brokers: [{ brokerId: nodeId, ...host.address }],
+    brokers: nodesOf(exchange).map((brokerId) => ({ brokerId, ...exchange.host.address })),
     clusterAuthorizedOperations: authorizedOperations('cluster', body.includeClusterAuthorizedOperations),
   };
 };

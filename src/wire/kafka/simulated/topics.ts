@@ -12,7 +12,6 @@ export const createTopics: Converter<'CreateTopics'> = async (body, { ask, refus
     topics: topics.map((topic) => ({
       ...numbered(topic),
       topicId: topic.topicId ?? noUuid,
-      replicationFactor: topic.errorCode ? -1 : 1,
     })),
   };
 };

@@ -39,7 +39,7 @@ describe('the events', () => {
       configs: pairs.map(([setting, value]) => ({ name: setting, value })),
     });
     const compact = ['cleanup.policy', 'compact'];
-    const topics = [topic('a', compact), topic('b', compact, ['max.compaction.lag.ms', '1']), topic('c', ['x', '1'])];
+    const topics = [topic('a', compact), topic('b', ['remote.storage.enable', 'true']), topic('c', ['x', '1'])];
     const reply = await client.ask('CreateTopics', 7, { topics });
     expect(reply.topics.map(({ errorCode }) => errorName(errorCode))).toEqual([
       null,
@@ -48,7 +48,7 @@ describe('the events', () => {
     ]);
     expect(told()).toEqual([
       'topic-created',
-      { reason: 'topic-setting', topic: 'b', setting: 'max.compaction.lag.ms' },
+      { reason: 'topic-setting', topic: 'b', setting: 'remote.storage.enable' },
     ]);
   });
 });

@@ -1,0 +1,34 @@
+// How a producer of the older protocol announces where its transaction will write (rule X3).
+
+import type { Reply, Request } from '../../protocol/api.js';
+import type { BrokerState } from '../broker-state.js';
+import { fencedAs } from '../transactions/transactional.js';
+
+/** One unknown partition keeps all from being added. */
+export function addPartitionsToTxn(
+  { topics, transactions }: BrokerState,
+  { body, apiVersion, now }: Request<'AddPartitionsToTxn'>,
+): Reply<'AddPartitionsToTxn'> {
+  const asked = body.topics.flatMap(({ name, partitions }) => partitions.map((index) => topics.partition(name, index)));
+  const logs = asked.filter((log) => log !== undefined);
+  const error =
+    logs.length < asked.length
+      ? 'OPERATION_NOT_ATTEMPTED'
+      : fencedAs(transactions.add(body, { logs: [...new Set(logs)] }, now), 2, apiVersion);
+  return {
+    topics: body.topics.map(({ name, partitions }) => ({
+      name,
+      partitions: [...new Set(partitions)].map((partitionIndex) => ({
+        partitionIndex,
+        errorCode: topics.partition(name, partitionIndex) ? error : 'UNKNOWN_TOPIC_OR_PARTITION',
+      })),
+    })),
+  };
+}
+
+export function addOffsetsToTxn(
+  { transactions }: BrokerState,
+  { body, apiVersion, now }: Request<'AddOffsetsToTxn'>,
+): Reply<'AddOffsetsToTxn'> {
+  return { errorCode: fencedAs(transactions.add(body, { group: body.groupId }, now), 2, apiVersion) };
+}

@@ -1,0 +1,51 @@
+import type { BrokerErrorName } from '../../errors.js';
+import type { Reply, Request } from '../../protocol/api.js';
+import { type EndTxnRequest, usesTransactionV2 } from '../../protocol/transactions.js';
+import type { BrokerState } from '../broker-state.js';
+import { fencedAs, lastUsableEpoch, type Transactional } from '../transactions/transactional.js';
+
+/** `repeat` is a request whose first reply was lost. */
+type Verdict = 'end' | 'repeat' | BrokerErrorName;
+
+/** Commits or aborts (rules X2, X3, `TransactionCoordinator.endTransaction`). The reply does not wait for markers. */
+export function endTxn({ transactions }: BrokerState, request: Request<'EndTxn'>): Reply<'EndTxn'> {
+  const { body, apiVersion, now } = request;
+  const reply = (error: BrokerErrorName | null) => ({
+    errorCode: fencedAs(error, 2, apiVersion),
+    producerId: -1,
+    producerEpoch: -1,
+  });
+  if (body.transactionalId === '') return reply('INVALID_REQUEST');
+  const producer = transactions.get(body.transactionalId);
+  if (!producer) return reply('INVALID_PRODUCER_ID_MAPPING');
+  const isV2 = usesTransactionV2(request);
+  const verdict = isV2 ? judgeV2(producer, body) : judgeOlder(producer, body);
+  if (verdict === 'end') transactions.end(producer, body.committed ? 'commit' : 'abort', 'producer', isV2, now);
+  else if (verdict !== 'repeat') return reply(verdict);
+  if (!isV2) return reply(null);
+  if (producer.nextProducerId !== -1) return { errorCode: null, producerId: producer.nextProducerId, producerEpoch: 0 };
+  return { errorCode: null, producerId: producer.producerId, producerEpoch: producer.epoch };
+}
+
+function judgeOlder(producer: Transactional, { producerId, producerEpoch, committed }: EndTxnRequest): Verdict {
+  if (producerId !== producer.producerId) return 'INVALID_PRODUCER_ID_MAPPING';
+  if (producerEpoch !== producer.epoch) return 'PRODUCER_FENCED';
+  return producer.state === 'Ongoing' ? 'end' : judgeRepeat(producer, committed);
+}
+
+/** The end has raised the epoch, so a repeat comes with the one before. */
+function judgeV2(producer: Transactional, { producerId, producerEpoch, committed }: EndTxnRequest): Verdict {
+  const { state, epoch } = producer;
+  const hadLastEpoch = producerId === producer.previousProducerId && producerEpoch === lastUsableEpoch && epoch === 0;
+  if (producerId !== producer.producerId && !hadLastEpoch) return 'INVALID_PRODUCER_ID_MAPPING';
+  const hasEnded = state !== 'Ongoing' && state !== 'Empty';
+  if (hasEnded && (hadLastEpoch || producerEpoch === epoch - 1)) return judgeRepeat(producer, committed);
+  if (producerEpoch !== epoch || producer.isEnding) return 'PRODUCER_FENCED';
+  // A producer that does not know whether its first write has arrived may always abort.
+  return state === 'Ongoing' || !committed ? 'end' : 'INVALID_TXN_STATE';
+}
+
+function judgeRepeat({ state }: Transactional, committed: boolean): Verdict {
+  if (state === (committed ? 'CompleteCommit' : 'CompleteAbort')) return 'repeat';
+  return state === (committed ? 'PrepareCommit' : 'PrepareAbort') ? 'CONCURRENT_TRANSACTIONS' : 'INVALID_TXN_STATE';
+}

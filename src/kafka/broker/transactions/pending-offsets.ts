@@ -1,0 +1,101 @@
+import type { CommittedOffset } from '../committed-offset.js';
+
+export interface PendingOffset extends CommittedOffset {
+  readonly group: string;
+}
+
+type Place = Pick<CommittedOffset, 'topic' | 'partition'>;
+
+/**
+ * The offsets of open transactions (rule X6). Of two commits for a partition, the one that was sent later wins,
+ * whenever their transactions end (`OffsetMetadataManager.replayEndTransactionMarker`).
+ */
+export class PendingOffsets {
+  readonly #byTransaction = new Map<string, Map<string, PendingOffset>>();
+  /** For each group and partition: the transactional ids in the order of sending, and whether each can still win. */
+  readonly #byGroup = new Map<string, Map<string, Map<string, boolean>>>();
+
+  has(group: string, place: Place): boolean {
+    return this.#byGroup.get(group)?.has(keyOf(group, place)) ?? false;
+  }
+
+  hasGroup(group: string): boolean {
+    return this.#byGroup.has(group);
+  }
+
+  of(transactionalId: string): readonly PendingOffset[] {
+    return [...(this.#byTransaction.get(transactionalId)?.values() ?? [])];
+  }
+
+  add(transactionalId: string, pending: PendingOffset): void {
+    const key = keyOf(pending.group, pending);
+    inner(this.#byTransaction, transactionalId).set(key, pending);
+    const senders = inner(inner(this.#byGroup, pending.group), key);
+    senders.delete(transactionalId);
+    senders.set(transactionalId, true);
+  }
+
+  /** A commit has come after the pending offsets of a partition; with `until`, only after those sent before that one. */
+  overtake(group: string, place: Place, until?: string): void {
+    const senders = this.#sendersOf(group, place);
+    for (const sender of senders?.keys() ?? []) {
+      if (sender === until) break;
+      senders?.set(sender, false);
+    }
+  }
+
+  /** Removes the offsets of a transaction, and returns those that become the committed ones. */
+  end(transactionalId: string, isCommitted: boolean): PendingOffset[] {
+    const all = this.of(transactionalId);
+    const winners = isCommitted ? all.filter((each) => this.#canWin(transactionalId, each)) : [];
+    for (const pending of winners) this.overtake(pending.group, pending, transactionalId);
+    for (const pending of all) this.#delete(transactionalId, pending);
+    return winners;
+  }
+
+  deleteTopics(topics: ReadonlySet<string>): void {
+    for (const transactionalId of this.#byTransaction.keys())
+      for (const pending of this.of(transactionalId))
+        if (topics.has(pending.topic)) this.#delete(transactionalId, pending);
+  }
+
+  fingerprint(transactionalId: string): unknown {
+    const entries = this.of(transactionalId).map((each) => [
+      keyOf(each.group, each),
+      [each.offset, each.metadata, [...(this.#sendersOf(each.group, each) ?? [])]],
+    ]);
+    return Object.fromEntries(entries);
+  }
+
+  #sendersOf(group: string, place: Place): Map<string, boolean> | undefined {
+    return this.#byGroup.get(group)?.get(keyOf(group, place));
+  }
+
+  #canWin(transactionalId: string, pending: PendingOffset): boolean {
+    return this.#sendersOf(pending.group, pending)?.get(transactionalId) ?? false;
+  }
+
+  #delete(transactionalId: string, pending: PendingOffset): void {
+    const key = keyOf(pending.group, pending);
+    remove(this.#byTransaction, transactionalId, key);
+    const partitions = inner(this.#byGroup, pending.group);
+    remove(partitions, key, transactionalId);
+    if (partitions.size === 0) this.#byGroup.delete(pending.group);
+  }
+}
+
+function keyOf(group: string, { topic, partition }: Place): string {
+  return JSON.stringify([group, topic, partition]);
+}
+
+function inner<Value>(outer: Map<string, Map<string, Value>>, key: string): Map<string, Value> {
+  const map = outer.get(key) ?? new Map<string, Value>();
+  outer.set(key, map);
+  return map;
+}
+
+function remove<Value>(outer: Map<string, Map<string, Value>>, key: string, innerKey: string): void {
+  const map = inner(outer, key);
+  map.delete(innerKey);
+  if (map.size === 0) outer.delete(key);
+}

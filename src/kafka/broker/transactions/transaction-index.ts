@@ -1,0 +1,97 @@
+import type { AbortedTransaction } from '../../protocol/fetch.js';
+import { isControl, type RecordBatch } from '../../protocol/record-batch.js';
+
+interface Ended extends AbortedTransaction {
+  readonly markerOffset: number;
+}
+
+interface Aborted extends Ended {
+  /** No transaction that ends later starts below this offset. */
+  readonly stableAfter: number;
+}
+
+/** What a partition knows of the transactions in it (`ProducerStateManager`, `TransactionIndex`). */
+export class TransactionIndex {
+  /** Whether the partition has ever had a transaction. */
+  isUsed = false;
+  /** The first offset of each open transaction by producer id, oldest first. */
+  readonly #open = new Map<number, number>();
+  /** Those whose markers may not be replicated yet. Like `#aborted`, in the order of the markers. */
+  #ended: Ended[] = [];
+  #aborted: Aborted[] = [];
+
+  isOpen(producerId: number): boolean {
+    return this.#open.has(producerId);
+  }
+
+  add(batch: RecordBatch): void {
+    if (!batch.isTransactional) return;
+    this.isUsed = true;
+    const { producerId, baseOffset, marker } = batch;
+    const firstOffset = this.#open.get(producerId);
+    if (firstOffset === undefined && !isControl(batch)) this.#open.set(producerId, baseOffset);
+    if (firstOffset === undefined || !isControl(batch)) return;
+    this.#open.delete(producerId);
+    const ended = { producerId, firstOffset, markerOffset: baseOffset };
+    this.#ended.push(ended);
+    if (marker?.outcome === 'abort') this.#aborted.push({ ...ended, stableAfter: this.#firstOpen ?? baseOffset + 1 });
+  }
+
+  /** A transaction is unstable until its marker is below the high watermark (rule L5). */
+  firstUnstable(highWatermark: number): number | null {
+    if (!this.isUsed) return null;
+    this.#ended = this.#ended.filter(({ markerOffset }) => markerOffset >= highWatermark);
+    return this.#ended.reduce((first, { firstOffset }) => Math.min(first ?? firstOffset, firstOffset), this.#firstOpen);
+  }
+
+  /** The aborted transactions that reach into the offsets from `from` up to, but not including, `to`. */
+  abortedIn(from: number, to: number): AbortedTransaction[] {
+    const found: AbortedTransaction[] = [];
+    for (let index = this.#countBelow(from); index < this.#aborted.length; index++) {
+      const { producerId, firstOffset, stableAfter } = this.#aborted[index] as Aborted;
+      if (firstOffset < to) found.push({ producerId, firstOffset });
+      if (stableAfter >= to) break;
+    }
+    return found;
+  }
+
+  /** Forgets the aborted transactions with these markers, of which compaction has left no batch. */
+  forget(markerOffsets: ReadonlySet<number>): void {
+    this.#aborted = this.#aborted.filter(({ markerOffset }) => !markerOffsets.has(markerOffset));
+  }
+
+  forgetBelow(start: number): void {
+    this.#aborted.splice(0, this.#countBelow(start));
+  }
+
+  /** A transaction whose marker is lost is open again. `log` has the batches that are left. */
+  truncate(end: number, log: readonly RecordBatch[]): void {
+    const aborted = this.#aborted.slice(0, this.#countBelow(end));
+    this.#open.clear();
+    this.#ended = [];
+    for (const batch of log) this.add(batch);
+    this.#aborted = aborted;
+  }
+
+  fingerprint(): unknown {
+    return [
+      [...this.#open.values()],
+      this.#aborted.map(({ firstOffset, markerOffset }) => [firstOffset, markerOffset]),
+    ];
+  }
+
+  get #firstOpen(): number | null {
+    return this.#open.values().next().value ?? null;
+  }
+
+  /** How many abort markers lie below `offset`. */
+  #countBelow(offset: number): number {
+    let [low, high] = [0, this.#aborted.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((this.#aborted[middle] as Aborted).markerOffset < offset) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+}
