@@ -24,6 +24,8 @@ export interface TextOptions {
   readonly branch?: number | 'all' | undefined;
   /** The steps come from `--replay`, so a command without its token would play other steps. */
   readonly isReplay?: boolean;
+  /** Offers `explain` where a term first appears, as a lesson does. */
+  readonly offersTerms?: boolean;
   /** Turns the arguments of a suggestion into a shell command. */
   readonly toCommand?: (args: string) => string;
 }

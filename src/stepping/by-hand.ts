@@ -234,7 +234,13 @@ export async function playByHand(
     visit?.(played);
   };
   try {
-    const run = await runBranch(scenario, branch, server, { visit: atEnd, onEvent, onStatement, withPicture });
+    const run = await runBranch(scenario, branch, server, {
+      visit: atEnd,
+      onEvent,
+      onStatement,
+      withPicture,
+      withBreaches: true,
+    });
     return { scenario, run: withoutExpectations(run), statements, messages };
   } catch (error) {
     if (error instanceof StepRefused) return { problems: [], refused: error };

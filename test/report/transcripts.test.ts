@@ -55,6 +55,7 @@ describe.each([{ id: 'duplicate-900', text: bundledText('duplicate-900') }, ...o
       color: 0,
       tables: id === 'processes-and-replicas' ? 'all' : 'changed',
       branch: 'all',
+      offersTerms: id === 'duplicate-900',
       toCommand: (args: string) => `inbox-sim ${args}${lang === 'en' ? '' : ` --lang ${lang}`}`,
     });
     await expect(printed).toMatchFileSnapshot(`./transcripts/${id}.${lang}.txt`);

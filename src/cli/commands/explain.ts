@@ -33,6 +33,10 @@ export async function explain(words: readonly string[], flags: ExplainFlags): Pr
 function explanationOf(name: string, lang: Language, columns: number): string {
   const wording = explainWordings[lang];
   const terms = findMeanings(name, lang);
+  // A report offers several terms in one command, each in its first sense.
+  const each = terms.length > 0 ? [] : name.split(/\s+/).map((word) => findMeanings(word, lang)[0]);
+  if (each.length > 1 && each.every((term) => term !== undefined))
+    return withLauncher(renderTerms(each, lang, columns));
   const lessons = searchLessons(name, bundledLessonTexts())
     .filter((id) => !terms.some(({ shownBy }) => shownBy === id))
     .flatMap((id) => catalogue().filter((entry) => entry.id === id));

@@ -11,6 +11,7 @@ import { WorldState } from '../../trace/world-state.js';
 import { Formatter } from '../formatter.js';
 import { stepHeading } from '../narration/heading.js';
 import { type NarratedStep, Narrator, withoutAuthor } from '../narration/narrator.js';
+import { foresightOf } from '../narration/violation.js';
 import { endFacts, type Fact } from './final-state.js';
 
 /** One scenario, played with two variants of a program. */
@@ -67,9 +68,10 @@ export function compare(
 }
 
 /** The narrated steps of a run, each with the world after it. The author's texts and expectations fit one variant only. */
-export function* narratedSteps(scenario: Scenario, { trace, variant }: Run): Generator<[NarratedStep, WorldState]> {
-  const [narrator, world, steps] = [new Narrator(scenario, variant), new WorldState(), new StepCollector()];
-  for (const event of trace) {
+export function* narratedSteps(scenario: Scenario, run: Run): Generator<[NarratedStep, WorldState]> {
+  const narrator = new Narrator(scenario, run.variant, undefined, { ...foresightOf(run), questions: [] });
+  const [world, steps] = [new WorldState(), new StepCollector()];
+  for (const event of run.trace) {
     world.apply(event);
     const step = event.kind === 'expectation' ? null : steps.add(event);
     if (step) yield [narrator.narrate(withoutAuthor(step), world), world];

@@ -11,13 +11,14 @@ import { programDetails } from '../findings/own-program.js';
 import { block, Formatter, indent, type TextOptions } from '../formatter.js';
 import { scenarioHeading } from '../narration/heading.js';
 import { isIdleDrain } from '../narration/narrator.js';
+import { foresightOf } from '../narration/violation.js';
 import { differingStores } from '../story/branch-ends.js';
 import { branchHeading } from '../story/branches.js';
 import { stepLines } from '../story/step.js';
 import { labelledList, storeLines } from '../story/stores.js';
 import { databasesOf } from '../story/tables.js';
-import { invariantLines } from '../story/verdicts.js';
-import { type ComparedBranch, type Comparison, narratedSteps } from './comparison.js';
+import { invariantLines, violationLines } from '../story/verdicts.js';
+import { type ComparedBranch, type ComparedStep, type Comparison, narratedSteps } from './comparison.js';
 import { marked, sideFormat, twoSides } from './two-sides.js';
 
 const sides = ['left', 'right'] as const;
@@ -95,7 +96,11 @@ function stepBlocks({ scenario, variants }: Comparison, compared: ComparedBranch
 /** By step number. Of a step that both variants take alike, only the left side has lines. */
 function stepsAsLines(scenario: Scenario, { steps, runs }: ComparedBranch, side: 'left' | 'right', full: Formatter) {
   const run = runs[side];
-  const differing = new Set(steps.flatMap((step) => (step.differs ? [step[side]?.began.step] : [])));
+  // A step that is the same in both variants may break an invariant in only one of them.
+  const brokenIn = (each: Run) => new Set(foresightOf(each).breaches.map(({ step }) => step));
+  const broken = { left: brokenIn(runs.left), right: brokenIn(runs.right) };
+  const breaks = (step: ComparedStep) => sides.some((each) => broken[each].has(step[each]?.began.step ?? 0));
+  const differing = new Set(steps.flatMap((step) => (step.differs || breaks(step) ? [step[side]?.began.step] : [])));
   const databases = run.branch.name === null ? null : databasesOf(scenario, run.branch);
   const narrow = sideFormat(full);
   const lines = new Map<number, string[]>();
@@ -107,7 +112,7 @@ function stepsAsLines(scenario: Scenario, { steps, runs }: ComparedBranch, side:
     lines.set(step.began.step, [
       ...heading,
       ...body,
-      ...(showsState ? storeLines(step, world, databases, narrow) : []),
+      ...(showsState ? storeLines(step, world, databases, narrow, violationLines(step.violations, narrow)) : []),
     ]);
   }
   return lines;

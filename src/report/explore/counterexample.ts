@@ -9,6 +9,7 @@ import { eventsOf, stepsOf } from '../../trace/steps.js';
 import { programFailureText } from '../../wording/program-failure.js';
 import type { Wording } from '../../wording/wordings.js';
 import { stepHeading } from '../narration/heading.js';
+import { stepOf } from '../story/verdicts.js';
 import { numberedOperation } from './matrix.js';
 import { describeMistake, ownMistakesOf } from './mistakes.js';
 
@@ -69,11 +70,11 @@ export function violationTexts(
   const findings = run.invariants
     .filter(({ name, verdict }) => verdict === 'violated' && ends.some(({ violated }) => violated.includes(name)))
     .toSorted((one, other) => harmRankOf(one.name) - harmRankOf(other.name))
-    .flatMap(({ evidence: [first, ...others], furtherEvidence }) => {
+    .flatMap(({ name, evidence: [first, ...others], furtherEvidence }) => {
       if (!first) return [];
       const sentence = wording.evidence[first.code](first.args, first.shownArgs).replace(/\.$/, '');
       const omitted = others.length + furtherEvidence;
-      return `✗ ${sentence}${at(first.step)}.${omitted > 0 ? ` ${wording.furtherItems(omitted)}` : ''}`;
+      return `✗ ${sentence}${at(stepOf(name, first, run))}.${omitted > 0 ? ` ${wording.furtherItems(omitted)}` : ''}`;
     });
   const failures = eventsOf(run.trace, 'program-failed').map((failed) =>
     visible(`✗ ${failed.process}: ${programFailureText(failed, wording)}`),

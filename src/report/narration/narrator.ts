@@ -12,10 +12,13 @@ import { eventMoment, timeMoment } from './events.js';
 import type { Moment, StepContext } from './moment.js';
 import { operationMoment } from './operation.js';
 import { isImmediateSuccess } from './reply.js';
+import { type Foresight, type Violation, ViolationQueue } from './violation.js';
 
 /** A step with its moments. `began` has only those texts of the author that are still true. */
 export interface NarratedStep extends StepEvents {
   readonly moments: readonly Moment[];
+  /** To tell at the end of the step. Empty unless the narrator has the run's {@link Foresight}. */
+  readonly violations: readonly Violation[];
 }
 
 /** Turns the steps of one run, in order, into the moments that every view of the run takes its words from. */
@@ -23,29 +26,40 @@ export class Narrator {
   /** The processes whose variant `--variant` changed. The author's texts describe the original variant. */
   readonly #overridden: ReadonlySet<string>;
   #hidesAuthor: boolean;
+  #asksAlways = false;
   /** After a failure, the answers of a quiz may no longer be true. */
   #hasFailed = false;
   #clock = scenarioStart;
   /** The operations that are executed and whose reply is still on its way. */
   readonly #executed = new Set<number>();
+  #violations: ViolationQueue | undefined;
 
   /** With `sessions`, a sentence names the session that sends a statement instead of its owner. */
   constructor(
     scenario: Scenario,
     variant: string | null,
     readonly sessions?: SessionHistory,
+    foresight?: Foresight,
   ) {
+    this.foresee(foresight);
     this.#overridden = overriddenProcesses(scenario, variant);
     this.#hidesAuthor = isOwnVariant(scenario, variant) || ownProgramsOf(scenario).size > 0;
+  }
+
+  /** For a caller that learns the verdicts after the first steps. */
+  foresee(foresight: Foresight | undefined): void {
+    this.#violations = foresight && new ViolationQueue(foresight);
+    this.#asksAlways = foresight?.isQuiz === true;
   }
 
   narrate(step: StepEvents, world: WorldState): NarratedStep {
     const moments = this.#momentsOf(step, world);
     this.#hidesAuthor ||= eventsOf(step.events, 'operation').some(({ actor }) => this.#overridden.has(actor));
     this.#hasFailed ||= moments.some(({ kind }) => kind === 'failure');
-    if (this.#hidesAuthor) return { ...withoutAuthor(step), moments };
+    const violations = this.#violations?.take(step.began.step, this.#asksAlways || !this.#hidesAuthor) ?? [];
+    if (this.#hidesAuthor) return { ...withoutAuthor(step), moments, violations };
     const { quiz, ...withoutQuiz } = step.began;
-    return { began: this.#hasFailed ? withoutQuiz : step.began, events: step.events, moments };
+    return { began: this.#hasFailed ? withoutQuiz : step.began, events: step.events, moments, violations };
   }
 
   #momentsOf(step: StepEvents, world: WorldState): Moment[] {

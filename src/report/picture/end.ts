@@ -49,7 +49,7 @@ function verdictOf(invariant: CheckedInvariant, run: Run, hasOwnProgram: boolean
   });
   const skipped = invariant.columns?.skipped.join(', ') ?? '';
   const evidence = sentences((format) => [
-    ...evidenceTexts(invariant, format),
+    ...evidenceTexts(invariant, format, run),
     verdict === 'not-exercised' && notExercisedReason(invariant, format.wording),
     hasOwnProgram && announced && format.wording.programReport.unavoidable(name),
     skipped && format.words.skippedColumns(skipped),

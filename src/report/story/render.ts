@@ -4,6 +4,7 @@ import type { TraceEvent } from '../../trace/event.js';
 import { eventsOf } from '../../trace/steps.js';
 import { WorldState } from '../../trace/world-state.js';
 import { block, Formatter, type TextOptions } from '../formatter.js';
+import { type Foresight, foresightOf } from '../narration/violation.js';
 import type { Report } from '../report.js';
 import { allStoreLines } from './stores.js';
 import { Story } from './story.js';
@@ -13,6 +14,7 @@ export function renderText({ scenario, runs, options }: Report, textOptions: Tex
   let text = '';
   for (const run of runs.filter(({ branch }) => story.shows(branch))) {
     text = (text || story.header(run.world)) + story.beginBranch(run.branch);
+    story.foresee(foresightOf(run));
     const world = new WorldState();
     for (const event of run.trace) {
       world.apply(event);
@@ -24,8 +26,14 @@ export function renderText({ scenario, runs, options }: Report, textOptions: Tex
 }
 
 /** The report's text for one step of the first run. */
-export function renderStep({ scenario, runs, options }: Report, textOptions: TextOptions, number: number): string {
+export function renderStep(
+  { scenario, runs, options }: Report,
+  textOptions: TextOptions,
+  number: number,
+  foresight?: Foresight,
+): string {
   const story = new Story(scenario, options, textOptions);
+  story.foresee(foresight);
   const world = new WorldState();
   for (const event of runs[0]?.trace ?? []) {
     world.apply(event);

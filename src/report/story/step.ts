@@ -76,7 +76,7 @@ interface HeadingResult {
   readonly events: readonly TraceEvent[];
 }
 
-function resultOf(step: StepEvents, world: WorldState, format: Formatter): HeadingResult {
+function resultOf(step: NarratedStep, world: WorldState, format: Formatter): HeadingResult {
   const { action, actor, subject } = step.began;
   const variable = emptyVariableOf(step);
   if (variable) return { text: format.words.emptyEach(variable), paint: format.paint.quiet, events: [] };
@@ -99,7 +99,8 @@ function resultOf(step: StepEvents, world: WorldState, format: Formatter): Headi
     events.push(concluded);
     parts.push(format.words.outcome[concluded.outcome]);
   }
-  const { warning, good } = format.paint;
-  const paint = concluded ? (isApplied(concluded.outcome) ? good : warning) : (text: string) => text;
+  const { warning, good, bad } = format.paint;
+  const ofOutcome = concluded ? (isApplied(concluded.outcome) ? good : warning) : (text: string) => text;
+  const paint = step.violations.some((violation) => violation.step === step.began.step) ? bad : ofOutcome;
   return { text: parts.filter(Boolean).join(' · '), paint, events };
 }

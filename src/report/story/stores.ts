@@ -13,8 +13,7 @@ import {
   tableRows,
 } from '../../stored/state-rows.js';
 import { packItems } from '../../text/layout.js';
-import { fits, type GridRow, grid } from '../../text/table.js';
-import { visible } from '../../text/visible.js';
+import { fits, grid } from '../../text/table.js';
 import type { StepEnded, TraceEvent } from '../../trace/event.js';
 import { isRebalancing } from '../../trace/group-event.js';
 import type { PartitionState } from '../../trace/partition-state.js';
@@ -23,7 +22,10 @@ import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { type Formatter, indent } from '../formatter.js';
 import { groupMoment } from '../narration/events.js';
+import type { NarratedStep } from '../narration/narrator.js';
+import { Culprits } from './culprits.js';
 import { kafkaCounts, type StoreCount } from './store-counts.js';
+import { drawTable, gridRows, omittedNote, type ShownRow } from './store-grid.js';
 import { type NamedTable, namedTables } from './tables.js';
 
 const shownCounts = limits.report;
@@ -34,25 +36,30 @@ function tableName({ databases }: WorldState, database: string, table: string): 
   return databases.size > 1 ? `${database}.${table}` : table;
 }
 
-/** The state after a step: the rows of each changed table, and the row counts of the other tables in `databases`. */
+/**
+ * The state after a step: the rows of each changed table, and the row counts of the other tables in `databases`.
+ * `remarks` stand right below the rows.
+ */
 export function storeLines(
-  step: StepEvents,
+  step: NarratedStep,
   world: WorldState,
   databases: ReadonlySet<string> | null,
   format: Formatter,
+  remarks: readonly string[],
 ): string[] {
   const { began, events } = step;
-  if (format.options.tables === 'none') return [];
-  if (format.options.tables === 'all') return allStoreLines(events, world, format);
+  const culprits = new Culprits(step.violations);
+  if (format.options.tables === 'none') return [...remarks];
+  if (format.options.tables === 'all') return [...allStoreLines(events, world, format, culprits), ...remarks];
   const committed = eventsOf(events, 'rows-committed');
   const isChanged = ({ database, table }: NamedTable) => changesTable(committed, database, table.info.name);
   const lines = namedTables(world, null)
     .filter(isChanged)
-    .flatMap(({ database, table }) => tableLines(database, table.info.name, events, world, format));
+    .flatMap(({ database, table }) => tableLines(database, table.info.name, events, culprits, world, format));
   const sizes = namedTables(world, databases)
     .filter((table) => !isChanged(table))
     .map(({ name, table }) => format.words.size(name, table.size));
-  if (eventsOf(events, 'effect-done').length > 0) lines.push(...ledgerLines(world, format));
+  if (eventsOf(events, 'effect-done').length > 0) lines.push(...ledgerLines(world, culprits, format));
   const isCheck = began.action === 'check';
   const summaries = [
     ...(isCheck || lines.length > 0 || events.some(mayHaveWritten)
@@ -63,7 +70,7 @@ export function storeLines(
       : []),
     ...(isCheck || committed.length > 0 ? lagTexts(world, format).flatMap((text) => format.item(text)) : []),
   ];
-  return [...lines, ...openTransactionLines(step, world, format), ...summaries.map(format.paint.quiet)];
+  return [...lines, ...remarks, ...openTransactionLines(step, world, format), ...summaries.map(format.paint.quiet)];
 }
 
 /** After such an operation, the report shows the row counts even if no table changed. */
@@ -128,20 +135,25 @@ function openTransactions(events: readonly TraceEvent[]): StepEnded['uncommitted
 }
 
 /** Every table, the logs that `events` have changed, uncommitted rows, effects, replicas and groups. */
-export function allStoreLines(events: readonly TraceEvent[], world: WorldState, format: Formatter): string[] {
+export function allStoreLines(
+  events: readonly TraceEvent[],
+  world: WorldState,
+  format: Formatter,
+  culprits = new Culprits([]),
+): string[] {
   const touched = changedPartitions(world, events);
   const replicas = replicaRows(world, eventsOf(events, 'rows-committed'));
   return [
     ...eventsOf(events, 'clock-advanced')
       .slice(-1)
       .flatMap(({ clock }) => format.item(format.wording.step.clock(isoInstant(clock))).map(format.paint.quiet)),
-    ...touched.slice(0, shownCounts.partitions).flatMap((log) => logLines(log, world.step, format)),
+    ...touched.slice(0, shownCounts.partitions).flatMap((log) => logLines(log, world.step, culprits, format)),
     ...omittedNote(touched.length - shownCounts.partitions, format.wording.furtherPartitions, format),
     ...[...world.databases].flatMap(([database, tables]) =>
-      [...tables.keys()].flatMap((table) => tableLines(database, table, events, world, format)),
+      [...tables.keys()].flatMap((table) => tableLines(database, table, events, culprits, world, format)),
     ),
     ...openTransactions(events).flatMap((open) => uncommittedLines(open, world, format)),
-    ...(world.ledger.length > 0 ? ledgerLines(world, format) : []),
+    ...(world.ledger.length > 0 ? ledgerLines(world, culprits, format) : []),
     ...(replicas.length > 0 ? drawTable(headers.replicas, replicas, format) : []),
     ...groupLines(events, world, format),
   ];
@@ -151,6 +163,7 @@ function tableLines(
   database: string,
   name: string,
   events: readonly TraceEvent[],
+  culprits: Culprits,
   world: WorldState,
   format: Formatter,
 ): string[] {
@@ -159,7 +172,11 @@ function tableLines(
   const removed = removedRows(eventsOf(events, 'rows-committed'), database, name);
   const all = [...tableRows(table, world.step), ...removed.map((values): StoreRow => ({ sign: '-', values }))];
   if (all.length === 0) return format.item(`${title}: ${format.wording.noRows}`).map(format.paint.quiet);
-  const rows = withFoldedPayloads(table.info.columns, limitRows(all, shownCounts.rows), format);
+  const marked = limitRows(all, shownCounts.rows).map((row) => ({
+    ...row,
+    isCulprit: row.sign !== '' && culprits.hasRow(database, name, row.values),
+  }));
+  const rows = withFoldedPayloads(table.info.columns, marked, format);
   return [
     ...format.item(title + updateNote(database, table.info, events, format)),
     ...drawTable(table.info.columns, rows, format),
@@ -189,15 +206,15 @@ function updateNote(
 /** Folds JSON in a `payload` column, which can take ten lines per row. `--payloads` and `--tables all` show it. */
 function withFoldedPayloads(
   header: readonly string[],
-  rows: readonly StoreRow[],
+  rows: readonly ShownRow[],
   format: Formatter,
-): readonly StoreRow[] {
+): readonly ShownRow[] {
   const column = header.indexOf('payload');
   const { payloads, tables } = format.options;
   if (column < 0 || payloads || tables === 'all' || fits(gridRows(header, rows, format), indent, format.columns))
     return rows;
-  return rows.map(({ sign, values }) => ({
-    sign,
+  return rows.map(({ values, ...row }) => ({
+    ...row,
     values: values[column]?.startsWith('{') ? values.with(column, '{…}') : values,
   }));
 }
@@ -219,19 +236,27 @@ function uncommittedLines(
   return [...format.item(title).map(format.paint.warning), ...tables];
 }
 
-function ledgerLines(world: WorldState, format: Formatter): string[] {
+function ledgerLines(world: WorldState, culprits: Culprits, format: Formatter): string[] {
+  const rows = ledgerRows(world, shownCounts.rows).map((row, index, { length }) => ({
+    ...row,
+    isCulprit: row.sign !== '' && culprits.hasCall(world.ledger.length - length + index),
+  }));
   return [
     ...format.item(format.wording.ledger),
     ...omittedNote(world.ledger.length - shownCounts.rows, format.wording.rowsAbove, format),
-    ...drawTable(format.words.ledgerColumns, ledgerRows(world, shownCounts.rows), format),
+    ...drawTable(format.words.ledgerColumns, rows, format),
   ];
 }
 
-function logLines(log: PartitionState, step: number, format: Formatter): string[] {
+function logLines(log: PartitionState, step: number, culprits: Culprits, format: Formatter): string[] {
+  const rows = logRows(log, step, shownCounts.records).map((row) => ({
+    ...row,
+    isCulprit: culprits.hasRecord(log, Number(row.values[0])),
+  }));
   return [
     ...format.item(format.partition(log, 'alone')),
     ...omittedNote(log.records.length - shownCounts.records, format.wording.rowsAbove, format),
-    ...drawTable(headers.log, logRows(log, step, shownCounts.records), format),
+    ...drawTable(headers.log, rows, format),
   ];
 }
 
@@ -251,23 +276,4 @@ function groupLines(events: readonly TraceEvent[], world: WorldState, format: Fo
         .flatMap(({ text }) => format.item(text, indent + 2).map(paint.quiet)),
     ),
   ];
-}
-
-function omittedNote(omitted: number, text: (count: number) => string, format: Formatter): string[] {
-  return omitted > 0 ? format.item(text(omitted), indent + 2).map(format.paint.quiet) : [];
-}
-
-function drawTable(header: readonly string[], rows: readonly StoreRow[], format: Formatter): string[] {
-  return format.table(gridRows(header, rows, format));
-}
-
-function gridRows(header: readonly string[], rows: readonly StoreRow[], format: Formatter): GridRow[] {
-  const { added, changed, removed, quiet } = format.paint;
-  const paints = { '+': added, '~': changed, '-': removed };
-  const body = rows.map(({ sign, values }) => {
-    // Keep a row without columns visible.
-    const cells = values.length === 0 ? ['()'] : values.map((value) => format.value(value));
-    return sign === '' ? { cells } : { sign, cells, paint: paints[sign] };
-  });
-  return [{ cells: header.map(visible), paint: quiet }, ...body];
 }

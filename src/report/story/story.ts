@@ -14,6 +14,7 @@ import type { WorldState } from '../../trace/world-state.js';
 import { block, Formatter, indent, type TextOptions } from '../formatter.js';
 import { scenarioHeading } from '../narration/heading.js';
 import { isIdleDrain, type NarratedStep, Narrator } from '../narration/narrator.js';
+import type { Foresight } from '../narration/violation.js';
 import { answerText } from '../predict/answer.js';
 import type { ReportOptions } from '../report.js';
 import { branchHeading, branchTable } from './branches.js';
@@ -24,7 +25,8 @@ import { headingLines, statementLines, stepLines } from './step.js';
 import { initialKafkaLines, storeLines } from './stores.js';
 import { suggestionsFor } from './suggestions.js';
 import { databasesOf } from './tables.js';
-import { invariantLines, reasonLines } from './verdicts.js';
+import { TermOffers } from './term-offers.js';
+import { invariantLines, reasonLines, violationLines } from './verdicts.js';
 
 /** A step's text, split at the points where the output may pause. Any part may be empty. */
 export type StepText = readonly [sharedSteps: string, question: string, step: string];
@@ -39,6 +41,9 @@ export class Story {
   readonly format: Formatter;
   readonly #steps = new StepCollector();
   #narrator: Narrator;
+  #foresight: Foresight | undefined;
+  /** Null unless the scenario is a lesson. */
+  readonly #offers: TermOffers | null;
   /** Whether the previous step was only a heading. Such steps get no empty line between them. */
   #wasHeadingOnly = false;
   /** Taken when the first step begins, and printed above it. */
@@ -54,6 +59,13 @@ export class Story {
   ) {
     this.format = new Formatter(options.lang, textOptions);
     this.#narrator = new Narrator(scenario, options.variant);
+    this.#offers = textOptions.offersTerms ? new TermOffers(scenario, this.format) : null;
+  }
+
+  /** Lets the steps from here on say which invariants they break. */
+  foresee(foresight: Foresight | undefined): void {
+    this.#foresight = foresight;
+    this.#narrator.foresee(foresight);
   }
 
   /** Whether a branch is shown in full; the others are rows of a table. */
@@ -99,13 +111,13 @@ export class Story {
     const { format, scenario } = this;
     if (branch.name === null) return '';
     this.#databases = databasesOf(scenario, branch);
-    return block(branchHeading(scenario, branch, format));
+    return this.#plain(block(branchHeading(scenario, branch, format)));
   }
 
   /** Apply `event` to `world` first. Returns the step's text if the event ends a step, otherwise empty parts. */
   addEvent(event: TraceEvent, world: WorldState): StepText {
     if (event.kind === 'world-began') {
-      this.#narrator = new Narrator(this.scenario, this.options.variant);
+      this.#narrator = new Narrator(this.scenario, this.options.variant, undefined, this.#foresight);
       this.#wasHeadingOnly = false;
     }
     const step = this.#steps.add(event);
@@ -125,21 +137,25 @@ export class Story {
     const { heading, body } = stepLines(step, world, format);
     const question = ask ? format.prose(wording.question(ask[language])).map(paint.question) : [];
     const answer = quiz ? format.prose(words.answer(answerText(quiz, language))).map(paint.question) : [];
-    const lines = [...heading, ...body, ...storeLines(step, world, this.#databases, format), ...answer];
+    const broken = violationLines(step.violations, format);
+    const lines = [...heading, ...body, ...storeLines(step, world, this.#databases, format, broken), ...answer];
     const folds = format.options.branch === 'all' && format.options.tables !== 'all';
-    const folded = folds ? this.#shared.foldedBefore(step.began, [...heading, ...body].join('\n')) : 0;
+    const folded = folds ? this.#shared.foldedBefore(step.began, [...heading, ...body, ...broken].join('\n')) : 0;
     if (folded === null) return emptyStep;
     const isHeadingOnly = !ask && lines.length === heading.length;
     const omitsEmptyLine = ask || (isHeadingOnly && this.#wasHeadingOnly);
     const text = block(lines).slice(omitsEmptyLine ? 1 : 0);
     this.#wasHeadingOnly = isHeadingOnly;
     const shared = folded > 0 ? format.prose(words.sharedSteps(folded)).map(paint.quiet) : [];
-    return [block([...this.#initialKafka.splice(0), ...shared]), block(question), text];
+    const before = this.#plain(block([...this.#initialKafka.splice(0), ...shared]));
+    const asked = this.#plain(block(question));
+    this.#offers?.read(question.join('\n'));
+    return [before, asked, this.#withTerms(text, isHeadingOnly)];
   }
 
   /** The verdicts of a run's invariants. */
   verdicts(run: Run): string {
-    return block(invariantLines(run, this.format));
+    return this.#withTerms(block(invariantLines(run, this.format)));
   }
 
   /** The verdicts after a branch. If there is only one branch, {@link closing} prints them instead. */
@@ -161,7 +177,7 @@ export class Story {
   /** The table that compares the branches, or '' if there is only one. */
   comparison(runs: readonly Run[]): string {
     return this.scenario.branches.length > 1
-      ? this.#section(this.format.words.allBranches, branchTable(this.scenario, runs, this.format))
+      ? this.#plain(this.#section(this.format.words.allBranches, branchTable(this.scenario, runs, this.format)))
       : '';
   }
 
@@ -187,7 +203,8 @@ export class Story {
       paint.code(' '.repeat(indent) + (format.options.toCommand?.(command) ?? `inbox-sim ${command}`)),
       ...format.prose(why, indent + 2).map(paint.quiet),
     ]);
-    const text = this.#section(words.whatYouSaw, conclusion) + this.#section(words.tryNext, next);
+    const text =
+      this.#withTerms(this.#section(words.whatYouSaw, conclusion)) + this.#plain(this.#section(words.tryNext, next));
     if (isExpected) return text;
     const { variant } = options;
     const reasons = [
@@ -205,6 +222,19 @@ export class Story {
 
   get #hasOwnProgram(): boolean {
     return ownProgramsOf(this.scenario).size > 0;
+  }
+
+  /** A step that is only a heading may have no empty line below it, so its terms wait for the next one. */
+  #withTerms(text: string, isHeadingOnly = false): string {
+    const offers = this.#offers;
+    if (!offers || text === '') return text;
+    const placed = offers.next(text);
+    offers.read(text);
+    return placed + (isHeadingOnly ? '' : offers.now());
+  }
+
+  #plain(text: string): string {
+    return this.#offers?.next(text) ?? text;
   }
 
   #section(title: string, lines: readonly string[]): string {

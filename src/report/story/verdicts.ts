@@ -1,5 +1,6 @@
 import { limits } from '../../base/limits.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
+import { breachesOf } from '../../invariants/breaches/breaches.js';
 import { matchesBuiltIn } from '../../invariants/matches-built-in.js';
 import { ownVariantName } from '../../model/own-program.js';
 import { problemsOf, unmetInStepText } from '../../stored/problems/problems.js';
@@ -9,6 +10,7 @@ import { visible } from '../../text/visible.js';
 import { isOptionalOperation } from '../../trace/own-program.js';
 import { eventsOf } from '../../trace/steps.js';
 import { type Formatter, indent } from '../formatter.js';
+import type { Violation } from '../narration/violation.js';
 import { missingIdTexts } from './missing-ids.js';
 import { excuseLines } from './own-program.js';
 import { deadLetterAdvice, parkedTexts } from './parked.js';
@@ -36,7 +38,7 @@ export function invariantLines(run: Run, format: Formatter): string[] {
     ...(blocked.length > 0 ? format.item(wording.atEnd.stillBlocked(blocked.join(', '))).map(paint.warning) : []),
     ...violated.flatMap((invariant) => [
       ...format.item(`✗ ${words.violated(invariant.name, invariant.announced)}`).map(paint.bad),
-      ...evidenceTexts(invariant, format).flatMap((text) => format.prose(text, indent + 2)),
+      ...evidenceTexts(invariant, format, run).flatMap((text) => format.prose(text, indent + 2)),
     ]),
     ...excuseLines(run, format),
     ...(holding.length > 0 ? format.item(`✓ ${holds}`).map(paint.good) : []),
@@ -47,6 +49,11 @@ export function invariantLines(run: Run, format: Formatter): string[] {
     ...parkedTexts(run.world, format).flatMap((text) => format.item(text).map(paint.warning)),
     ...(unexercised.length > 0 ? format.item(`○ ${words.notExercised(names(unexercised))}`).map(paint.quiet) : []),
   ];
+}
+
+/** The lines at the end of a step that breaks invariants. */
+export function violationLines(violations: readonly Violation[], format: Formatter): string[] {
+  return violations.flatMap(({ text }) => format.item(`✗ ${text(format)}`).map(format.paint.bad));
 }
 
 /** A misspelt column of a copy is skipped, so "holds" alone would mislead. */
@@ -60,14 +67,27 @@ function columnLines({ name, columns }: CheckedInvariant, format: Formatter): st
   ];
 }
 
-export function evidenceTexts({ evidence, furtherEvidence }: CheckedInvariant, format: Formatter): string[] {
+export function evidenceTexts(
+  { name, evidence, furtherEvidence }: CheckedInvariant,
+  format: Formatter,
+  run: Run,
+): string[] {
   const { wording } = format;
-  const texts = evidence.slice(0, shownCounts.evidence).map(({ code, step, args, shownArgs }) => {
+  const texts = evidence.slice(0, shownCounts.evidence).map((piece) => {
+    const { code, args, shownArgs } = piece;
+    const step = stepOf(name, piece, run);
     const text = format.truncate(wording.evidence[code](args, shownArgs));
     return step === 0 ? text : wording.step.ofStep(step, text);
   });
   const omitted = evidence.length - texts.length + furtherEvidence;
   return omitted > 0 ? [...texts, wording.furtherItems(omitted)] : texts;
+}
+
+/** The step that broke the invariant, as the report has named it; 0 if none did. */
+export function stepOf(name: string, piece: CheckedInvariant['evidence'][number], run: Run): number {
+  return name === 'drained'
+    ? piece.step
+    : (breachesOf(run).find(({ evidence }) => evidence === piece)?.step ?? piece.step);
 }
 
 /** Explains why a run did not end as expected. */
@@ -101,7 +121,8 @@ export function reasonLines(run: Run, format: Formatter): string[] {
   ];
 }
 
-export function invariantReasons({ invariants, trace, world }: Run, format: Formatter): string[] {
+export function invariantReasons(run: Run, format: Formatter): string[] {
+  const { invariants, trace, world } = run;
   const { wording, words } = format;
   // The unexercised invariants of a stopped run say nothing about the scenario.
   const isStopped = trace.some(({ kind }) => kind === 'run-stopped');
@@ -111,7 +132,7 @@ export function invariantReasons({ invariants, trace, world }: Run, format: Form
     const { name, verdict, announced } = invariant;
     if (verdict === 'holds' && announced) return [words.expectedViolated(name)];
     return verdict === 'violated' && !announced
-      ? [`${words.expectedToHold(name)} ${evidenceTexts(invariant, format)[0] ?? ''}`]
+      ? [`${words.expectedToHold(name)} ${evidenceTexts(invariant, format, run)[0] ?? ''}`]
       : [];
   });
   return [

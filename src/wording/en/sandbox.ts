@@ -20,6 +20,14 @@ export const sandbox = {
   seeHelp: 'Type "help" to see the steps and names you can use.',
   availableNames: (kind: 'processes' | 'actors' | 'events' | 'databases' | 'faults', names: string) =>
     `${kind}: ${names}`,
+  /** How to get a record again after the outcome `unknown`. */
+  again: {
+    next: (read: string) => `To get the record again, type "${read}".`,
+    afterRestart: (process: string, restart: string, read: string) =>
+      `${process} has read past the record. To get it again, type "${restart}", then "${read}".`,
+    never: (process: string, seek: string) =>
+      `${process} would not get the record again even after a restart. To go back to it, type "${seek}".`,
+  },
   undone: (step: string) => `Undone: ${step}`,
   nothingToUndo: 'There is nothing to undo.',
   nothingToSave: 'There is nothing to save yet.',

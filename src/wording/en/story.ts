@@ -95,6 +95,11 @@ export const story = {
     `This branch stopped ${step === null ? 'after the steps' : `at step ${step}`}, and was not judged.`,
   whatYouSaw: 'What you saw',
   violated: (name: string, isExpected: boolean) => `Invariant ${name} is violated${isExpected ? ', as expected' : ''}:`,
+  /** `step` is null in the step that breaks the invariant. */
+  breaks: (name: string, step: number | null, what: string) =>
+    `Invariant ${name} ${step === null ? 'breaks here' : `broke at step ${step}`}: ${what}`,
+  isLost: (event: string) => `${event} is lost.`,
+  newTerms: (command: string, count: number) => `New ${count === 1 ? 'term' : 'terms'}? ${command}`,
   comparedColumns: (name: string, compared: string) => `${name} compared: ${compared}.`,
   skippedColumns: (skipped: string) => `Skipped, because the source lacks them: ${skipped}.`,
   holdingNames: (names: string, count: number) =>

@@ -26,6 +26,13 @@ export const sandbox = {
   forExample: (line) => `Например: ${line}`,
   seeHelp: 'Примеры шагов и список имён — в "help".',
   availableNames: (kind, names) => `${kinds[kind]}: ${names}`,
+  again: {
+    next: (read) => `Чтобы получить запись ещё раз, введите "${read}".`,
+    afterRestart: (process, restart, read) =>
+      `${process} эту запись уже прочитал. Чтобы получить её снова, введите "${restart}", затем "${read}".`,
+    never: (process, seek) =>
+      `${process} не получит эту запись снова даже после перезапуска. Чтобы вернуться к ней, введите "${seek}".`,
+  },
   undone: (step) => `Отменено: ${step}`,
   nothingToUndo: 'Отменять нечего.',
   nothingToSave: 'Сохранять пока нечего.',

@@ -1,5 +1,6 @@
 import { describeOperation } from '../../programs/operations.js';
 import type * as en from '../en/story.js';
+import { afterColon } from './after-colon.js';
 import { sides } from './broker.js';
 import { pluralize } from './pluralize.js';
 
@@ -91,6 +92,10 @@ export const story = {
   branchStopped: (step) => `Эта ветка остановлена ${step === null ? 'после шагов' : `на шаге ${step}`} и не проверена.`,
   whatYouSaw: 'Итог',
   violated: (name, isExpected) => `Инвариант ${name} нарушен${isExpected ? ', как и ожидалось' : ''}:`,
+  breaks: (name, step, what) =>
+    `${step === null ? 'Здесь' : `На шаге ${step}`} нарушен инвариант ${name}: ${afterColon(what)}`,
+  isLost: (event) => `событие ${event} потеряно.`,
+  newTerms: (command, count) => `${count === 1 ? 'Термин' : 'Термины'}: ${command}`,
   comparedColumns: (name, compared) => `${name} сравнил колонки: ${compared}.`,
   skippedColumns: (skipped) => `Пропущены, потому что их нет в источнике: ${skipped}.`,
   holdingNames: (names, count) => (count === 1 ? `Инвариант ${names} соблюдён.` : `Инварианты ${names} соблюдены.`),

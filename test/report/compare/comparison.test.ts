@@ -5,6 +5,7 @@ import { programs } from '../../../src/programs/registry.js';
 import { type Comparison, compare } from '../../../src/report/compare/comparison.js';
 import { comparisonDocument } from '../../../src/report/compare/json.js';
 import { renderComparison } from '../../../src/report/compare/text.js';
+import { foresightOf } from '../../../src/report/narration/violation.js';
 import { renderStep } from '../../../src/report/story/render.js';
 import { playScenario } from '../../../src/suite/play.js';
 import { bundledText } from '../../support/bundled.js';
@@ -155,7 +156,12 @@ describe('a comparison', () => {
     const display = { columns: 80, color: 0 } as const;
     const printed = Object.values(branches[0]?.runs ?? {}).map((run) => {
       const options = { target: 'small', variant: run.variant, lang: 'en' } as const;
-      const step = renderStep({ scenario, runs: [run], options }, { ...display, tables: 'changed' }, 4);
+      const step = renderStep(
+        { scenario, runs: [run], options },
+        { ...display, tables: 'changed' },
+        4,
+        foresightOf(run),
+      );
       return `── ${run.variant} `.padEnd(80, '─') + step;
     });
     expect(renderComparison(comparison, display).replaceAll('≠', ' ')).toContain(

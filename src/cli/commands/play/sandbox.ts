@@ -16,6 +16,8 @@ import { visible } from '../../../text/visible.js';
 import type { Output } from '../../output.js';
 import { ScenarioSaver } from '../../scenario-saver.js';
 import { stepNotes, unfiredFaults } from '../run/step-notes.js';
+import { newViolations } from './new-violations.js';
+import { redeliveryHints } from './redelivery.js';
 import { examplesOf, explainRefusal } from './typed-hints.js';
 import { readStep } from './typed-step.js';
 
@@ -108,7 +110,7 @@ export class Sandbox {
 
   async #addStep(line: string): Promise<void> {
     // An offset without a partition needs the current state.
-    if (/offset|seek/i.test(line)) await this.#currentRun();
+    const before = /offset|seek/i.test(line) || this.#yamlSteps.length > 0 ? await this.#currentRun() : null;
     const { yaml, verb } = readStep(line, this.base.scenario, (consumer) => this.#defaultPartition(consumer));
     const { diagnostics } = parseStep(yaml);
     const played =
@@ -119,6 +121,7 @@ export class Sandbox {
       return;
     }
     const number = this.#yamlSteps.length + 1;
+    const foresight = newViolations(played.run, before?.run, number);
     // Do not keep a step that stopped the run: no later step could follow it.
     if (!isStopped) {
       this.#yamlSteps.push(yaml);
@@ -126,8 +129,10 @@ export class Sandbox {
       this.#played = played;
     }
     const { scenario, run } = played;
-    this.output.write(renderStep({ scenario, runs: [run], options: this.options }, this.textOptions, number));
-    this.#print(this.#wrap(stepNotes(played, number, this.lang), 3));
+    this.output.write(
+      renderStep({ scenario, runs: [run], options: this.options }, this.textOptions, number, foresight),
+    );
+    this.#print(this.#wrap([...stepNotes(played, number, this.lang), ...redeliveryHints(run.trace, number)], 3));
   }
 
   /** The consumer's only partition with records or a committed offset. */

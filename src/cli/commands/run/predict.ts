@@ -1,5 +1,6 @@
 import type { Run } from '../../../engine/run.js';
 import { block } from '../../../report/formatter.js';
+import { foresightOf } from '../../../report/narration/violation.js';
 import { feedbackLines, type QuizQuestion, quizOf } from '../../../report/predict/quiz.js';
 import type { Story } from '../../../report/story/story.js';
 import { visible } from '../../../text/visible.js';
@@ -107,6 +108,8 @@ class QuizSession {
     const { story } = this;
     const { format } = story;
     const { branches } = story.scenario;
+    // An `ask` without answers is printed too.
+    const { breaches, questions: askedSteps } = foresightOf(run);
     if (story.beginBranch(run.branch) !== '') {
       const heading = format.wording.prediction.branch(
         branches.findIndex(({ name }) => name === run.branch.name) + 1,
@@ -114,6 +117,7 @@ class QuizSession {
       );
       this.#pager.add(block(format.prose(heading, 0).map(format.paint.heading)));
     }
+    story.foresee({ breaches, questions: [...askedSteps, ...questions.map(({ step }) => step)], isQuiz: true });
     const byStep = new Map(questions.map((question) => [question.step, question]));
     const world = new WorldState();
     for (const event of run.trace) {

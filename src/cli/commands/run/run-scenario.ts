@@ -21,7 +21,7 @@ import { wordings } from '../../../wording/wordings.js';
 import { advisedCommand } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
 import { namedOutput } from '../../files/named-output.js';
-import { withoutSignalHandlers } from '../../interrupt.js';
+import { onInterrupt, withoutSignalHandlers } from '../../interrupt.js';
 import type { Output } from '../../output.js';
 import { applyProgramFlags, checkVariantNotReplaced } from '../../own-program/program-flag.js';
 import { inputPathsOf } from '../../scenario-inputs.js';
@@ -33,6 +33,7 @@ import { displayOf } from '../../terminal/terminal.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
+import { HeldEvents } from './held-events.js';
 import type { RunFlags } from './run-flags.js';
 import type { Stepper } from './stepper.js';
 
@@ -58,7 +59,7 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
     checkVariant(scenario, variant);
     checkVariantNotReplaced(scenario, variant);
   }
-  const textOptions = textOptionsOf(scenario, flags, lang);
+  const textOptions = { ...textOptionsOf(scenario, flags, lang), offersTerms: file.target === scenario.id };
   return withReportOutput(command, inputPathsOf(loaded), async (output) => {
     const engine = await command.engine;
     const { server, about } = engine;
@@ -100,8 +101,8 @@ function textOptionsOf(scenario: Scenario, flags: RunFlags, lang: Language): Tex
     payloads,
     branch,
     isReplay: flags.replay !== undefined,
-    // `new` takes no server and no limits.
-    toCommand: (args) => advisedCommand(args, args.startsWith('new ') ? { lang: flags.lang } : flags),
+    // `new` and `explain` take no server and no limits.
+    toCommand: (args) => advisedCommand(args, /^(?:new|explain) /.test(args) ? { lang: flags.lang } : flags),
   };
 }
 
@@ -189,7 +190,7 @@ async function runQuiz({ loaded, server, flags, options, textOptions, output }: 
   }
 }
 
-/** Plays every branch, and prints each step of the selected branches as soon as it ends. */
+/** Plays every branch, and prints each of the selected ones as soon as it ends. */
 async function streamReport(context: RunContext): Promise<PlayedBranches & { readonly wasReadToEnd: boolean }> {
   const { loaded, server, flags, options, textOptions, output } = context;
   const { scenario, file, lang } = loaded;
@@ -200,6 +201,9 @@ async function streamReport(context: RunContext): Promise<PlayedBranches & { rea
     output.write(text);
   };
   const pager = new Pager(write, pagerPrompt(flags, lang));
+  const held = new HeldEvents(story, (text) => pager.add(text));
+  // An interrupted run still shows how far it has come. A file is written whole or not at all.
+  if (flags.out === undefined) onInterrupt(() => held.release());
   let branch: BranchSpec | undefined;
   // The heading waits for the first event, so that no report starts if PostgreSQL rejects the setup.
   let hasBegun = false;
@@ -220,10 +224,14 @@ async function streamReport(context: RunContext): Promise<PlayedBranches & { rea
         status.update(() => story.format.words.pager.playing(world.step));
         if (!branch || !story.shows(branch)) return story.skipEvent(event);
         if (event.kind === 'world-began') pager.add(story.beginBranch(branch));
-        for (const part of story.addEvent(event, world)) pager.add(part);
+        held.add(event);
       },
-      onBranchEnd: (run) => pager.add(story.shows(run.branch) ? story.branchEnd(run) : ''),
+      onBranchEnd: (run) => {
+        held.release(run);
+        if (story.shows(run.branch)) pager.add(story.branchEnd(run));
+      },
       onBranchRefused: (next, refused) => {
+        held.release();
         const reason = refusalSentence(refused, wordings[lang]);
         // Branches may share the refused step.
         const key = `${refused.line} ${reason}`;
@@ -236,6 +244,7 @@ async function streamReport(context: RunContext): Promise<PlayedBranches & { rea
     return { runs, refusal, wasReadToEnd: await pager.finish() };
   } catch (error) {
     status.clear();
+    held.release();
     const reason = abortReasonOf(error, file.name, lang);
     if (reason === null || !hasBegun) throw error;
     if (!(error instanceof UsageError && error.cause instanceof BranchesRefused)) addEnding(reason, false);

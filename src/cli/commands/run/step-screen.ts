@@ -3,6 +3,7 @@ import type { Run } from '../../../engine/run.js';
 import type { Language } from '../../../model/text.js';
 import type { TextOptions } from '../../../report/formatter.js';
 import { sqlText } from '../../../report/narration/sql.js';
+import { foresightOf } from '../../../report/narration/violation.js';
 import type { ReportOptions } from '../../../report/report.js';
 import { operationLines } from '../../../report/story/moment-lines.js';
 import { renderStep, renderStores } from '../../../report/story/render.js';
@@ -64,7 +65,9 @@ export class StepScreen {
   }
 
   /** Prints the events from the current position up to index `at`, exclusive. */
-  showUpTo(trace: readonly TraceEvent[], at: number): void {
+  showUpTo(run: Run, at: number): void {
+    const { trace } = run;
+    if (this.#shownEvents === 0) this.#story.foresee(foresightOf(run));
     const isWithinStep = trace.slice(this.#shownEvents, at).every(({ kind }) => kind !== 'step-ended');
     for (const event of trace.slice(this.#shownEvents, at)) {
       this.output.write(this.#applyEvent(event));
@@ -84,19 +87,20 @@ export class StepScreen {
   }
 
   /** Moves to index `at` of a trace without printing anything. */
-  seek(trace: readonly TraceEvent[], at: number): void {
+  seek(run: Run, at: number): void {
     this.#story = new Story(this.scenario, this.options, this.textOptions);
+    this.#story.foresee(foresightOf(run));
     this.#world = new WorldState();
-    for (const event of trace.slice(0, at)) this.#applyEvent(event);
+    for (const event of run.trace.slice(0, at)) this.#applyEvent(event);
     this.#shownEvents = at;
     this.#endedRun = null;
   }
 
   /** Moves to an earlier position and prints the state there. */
-  goBack(trace: readonly TraceEvent[], at: number): void {
-    this.seek(trace, at);
+  goBack(run: Run, at: number): void {
+    this.seek(run, at);
     this.#print(['', this.#format.paint.heading(words().stepping.restoredState)]);
-    this.showState(trace);
+    this.showState(run.trace);
   }
 
   /** Prints all stored data at the current position. */

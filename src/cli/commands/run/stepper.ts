@@ -105,9 +105,9 @@ export class Stepper {
   async run(): Promise<void> {
     for (;;) {
       const stop = this.#stops[this.#stopIndex];
-      const { trace } = this.played.run;
-      this.screen.showUpTo(trace, stop?.at ?? trace.length);
-      if (!stop) await this.screen.showVerdict(this.played.run, this.isChanged);
+      const { run } = this.played;
+      this.screen.showUpTo(run, stop?.at ?? run.trace.length);
+      if (!stop) await this.screen.showVerdict(run, this.isChanged);
       this.screen.showSummary();
       const action = await this.prompter.choose(this.#promptText(stop), this.#menuChoices(stop));
       // Esc or `q` in a submenu leads back here.
@@ -249,7 +249,7 @@ export class Stepper {
     }
     this.#changes.push({ at: stop.at, before: this.#steps });
     this.#setRun(unnarrated, played);
-    this.screen.seek(played.run.trace, stop.at);
+    this.screen.seek(played.run, stop.at);
     // Splitting a step shifts the stops, so continue at the first stop at or after the change.
     this.#stopIndex = Math.max(
       0,
@@ -281,7 +281,7 @@ export class Stepper {
       this.#setRun(undone.before, played);
     }
     this.#stopIndex = this.#stops.findIndex(({ at }) => at === stop.at);
-    this.screen.goBack(this.played.run.trace, stop.at);
+    this.screen.goBack(this.played.run, stop.at);
   }
 
   async #save(): Promise<undefined> {

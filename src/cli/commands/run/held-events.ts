@@ -1,0 +1,42 @@
+import type { Run } from '../../../engine/run.js';
+import { foresightOf } from '../../../report/narration/violation.js';
+import type { Story } from '../../../report/story/story.js';
+import type { TraceEvent } from '../../../trace/event.js';
+import { WorldState } from '../../../trace/world-state.js';
+
+/** A longer branch prints its earlier steps while it plays. Only the end of the report names their violations. */
+const maxHeldSteps = 500;
+
+/** Holds back the steps of a branch until its verdicts are known, so that a step can say that it breaks an invariant. */
+export class HeldEvents {
+  /** A list for each step, the unfinished one last. */
+  #steps: TraceEvent[][] = [[]];
+  #world = new WorldState();
+
+  constructor(
+    readonly story: Story,
+    readonly print: (text: string) => void,
+  ) {}
+
+  add(event: TraceEvent): void {
+    this.#steps.at(-1)?.push(event);
+    if (event.kind === 'step-ended' && this.#steps.push([]) > maxHeldSteps + 1) this.#tell(this.#steps.shift() ?? []);
+  }
+
+  /** Prints what is held. `run` is absent if the branch has stopped without verdicts. */
+  release(run?: Run): void {
+    const events = this.#steps.flat();
+    this.#steps = [[]];
+    this.story.foresee(run && foresightOf(run));
+    this.#tell(events);
+    this.story.foresee(undefined);
+  }
+
+  #tell(events: readonly TraceEvent[]): void {
+    for (const event of events) {
+      if (event.kind === 'world-began') this.#world = new WorldState();
+      this.#world.apply(event);
+      for (const part of this.story.addEvent(event, this.#world)) this.print(part);
+    }
+  }
+}
