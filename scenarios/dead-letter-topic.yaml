@@ -53,7 +53,7 @@ branches:
       - billing: { commit-offset: 1 }
         say:
           en: Kafka has confirmed the copy, so it is safe to move past the original.
-          ru: Kafka подтвердила копию, так что оригинал можно оставить позади.
+          ru: Kafka подтвердила копию, так что offset можно двигать дальше.
       - billing: { fetch: 1 }
         as: order
         expect: { records: [order-2] }

@@ -5,10 +5,10 @@ title:
 teaches:
   en: >-
     An offset is the number of a record in the log. A consumer first does its work and then commits the offset. If it
-    crashes in between, it gets the same record again, and Boris pays twice. The next lesson has the cure.
+    crashes in between, it gets the same record again, and Boris pays twice. The next lesson cures this in another service.
   ru: >-
     Offset — это номер записи в логе. Консьюмер сначала делает работу, а потом коммитит offset. Если он упадёт между
-    этими шагами, то получит ту же запись снова, и Борис заплатит дважды. Как это исправить — в следующем уроке.
+    этими шагами, то получит ту же запись снова, и Борис заплатит дважды. Решение — в следующем уроке, на другом сервисе.
 
 databases:
   billing:
@@ -65,7 +65,7 @@ steps:
       right: 2
       because:
         en: Reading changes nothing in the log.
-        ru: Чтение в логе ничего не меняет.
+        ru: От чтения лог не меняется.
     say:
       en: A program that reads records is called a consumer.
       ru: Программа, которая читает записи, называется консьюмером.

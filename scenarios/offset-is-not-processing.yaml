@@ -4,7 +4,7 @@ title:
   ru: Offset как признак обработки
 teaches:
   en: >-
-    An offset is only a position in a partition. The committed offset can be behind or ahead of the database. As a dedup
+    An offset is only a number in a partition. The committed offset can be behind or ahead of the database. As a dedup
     key, an offset lets a resent event through or drops a new one. Deduplicate by event_id.
   ru: >-
     Offset — лишь номер записи в партиции. Закоммиченный offset может и отстать от базы, и обогнать её. Дедупликация по
@@ -271,7 +271,7 @@ branches:
             - { en: "None: both records are duplicates", ru: "Ни одной: обе записи — дубли" }
           right: 3
           because:
-            en: The event_id does not depend on the position in Kafka.
+            en: The event_id is the same at every offset.
             ru: На какой бы offset ни попало событие, event_id у него тот же.
       - C1: { commit-offset: { partition: 1, offset: 2 } }
     end:

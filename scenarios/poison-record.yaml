@@ -77,7 +77,7 @@ steps:
   - billing: { seek: { partition: 0, offset: 0 } }
     say:
       en: This time billing stays up. It goes back to retry the record, and meanwhile reads the other partition.
-      ru: На этот раз billing не падает. Он возвращается к записи для retry, а пока читает вторую партицию.
+      ru: На этот раз billing не падает. Он возвращается к записи для retry, а пока читает другую партицию.
   - billing: { fetch: { max: 1, partition: 1 } }
     as: order
     expect: { records: [order-3] }
@@ -91,7 +91,7 @@ steps:
       answers:
         - { en: Between two retries, ru: Между двумя попытками }
         - { en: As soon as another consumer joins the group, ru: Как только в группе появится второй консьюмер }
-        - { en: Not before billing gets past order-1, ru: "Не раньше, чем billing пройдёт order-1" }
+        - { en: Not before billing gets past order-1, ru: "Не раньше, чем billing разберётся с order-1" }
       right: 3
       because:
         en: Whichever consumer owns the partition starts at order-1. The sign is a lag that grows in one partition.

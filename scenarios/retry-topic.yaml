@@ -76,7 +76,7 @@ branches:
           right: 2
           because:
             en: Kafka keeps the order within a partition, not between two topics. The older event is applied last.
-            ru: Порядок Kafka хранит внутри партиции, но не между топиками. Старое событие обработано последним.
+            ru: Kafka сохраняет порядок внутри партиции, но не между топиками. Старое событие обработано последним.
       - retrier: { commit-offset: 1 }
         say:
           en: Each event was processed once, so an inbox would not have helped.
@@ -129,7 +129,7 @@ branches:
         ask:
           question:
             en: This UPDATE also compares versions. The row has version 2, and the event has 1. What happens?
-            ru: Этот UPDATE ещё и сравнивает версии. У строки версия 2, у события — 1. Что произойдёт?
+            ru: Этот UPDATE ещё и сравнивает версии. В таблице уже версия 2, а в событии версия 1. Что произойдёт?
           answers:
             - { en: It fails and the record is postponed again, ru: "Будет ошибка, и запись снова отложат" }
             - { en: It writes Oslo, ru: Он запишет Осло }

@@ -7,8 +7,8 @@ teaches:
     A lagging replica hid Anna's own order. Keep her reads on the primary until a replica has replayed the WAL position
     (LSN) of her write. That check works for replicas only, not for a projection filled from Kafka.
   ru: >-
-    На отстающей реплике Анна не нашла свой заказ. После записи читайте с primary, пока реплика не дойдёт до позиции
-    вашего commit в WAL (LSN). Для проекции, которая наполняется из Kafka, такая проверка не работает.
+    На отстающей реплике Анна не нашла свой заказ. После записи читайте с primary, пока реплика не дойдёт до вашей
+    позиции в WAL (LSN). Для проекции, которая наполняется из Kafka, такая проверка не работает.
 
 databases:
   orders:
@@ -133,8 +133,8 @@ branches:
             - { en: "Yes, the write has been replicated by now", ru: "Да, заказ ведь уже реплицировался" }
           right: 1
           because:
-            en: Each replica has its own position, so the app checks each one.
-            ru: Позиция у каждой реплики своя, и проверять нужно каждую.
+            en: Each replica has its own LSN, so the app checks each one.
+            ru: LSN у каждой реплики свой, и проверять нужно каждую.
     end:
       tables:
         orders.orders: [[order-7, anna, shipped], [order-42, anna, pending]]
@@ -244,13 +244,13 @@ branches:
               ru: "Через 200 мс: на столько отстаёт near"
           right: 2
           because:
-            en: From that position on, far has everything the clerk has seen.
-            ru: С этой позиции на far есть всё, что оператор уже видел.
+            en: From that LSN on, far has everything the clerk has seen.
+            ru: С этого LSN на far есть всё, что оператор уже видел.
       - clerk.near: SELECT pg_last_wal_replay_lsn() AS lsn
         as: seen
         expect: { rows: [[0/2]] }
         say:
-          en: The app saves the position of the replica that has answered the clerk.
+          en: The app saves the LSN of the replica that has answered the clerk.
           ru: Приложение запоминает LSN реплики, которая ответила оператору.
       - clerk.far: SELECT pg_last_wal_replay_lsn() >= ${seen}::pg_lsn AS caught_up
         expect: { rows: [[f]] }
@@ -267,7 +267,7 @@ branches:
         reads: { item: order-42, key: id, value: status }
         expect: { rows: [[order-42, pending]] }
         say:
-          en: far has reached the saved position, so it is safe to switch.
+          en: far has reached the saved LSN, so it is safe to switch.
           ru: far дошла до сохранённого LSN, можно переключаться.
     end:
       tables:

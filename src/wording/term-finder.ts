@@ -17,8 +17,31 @@ export const wordEndings: Readonly<Record<Language, string>> = {
 
 /** Phrases in which the word of a term means something else. */
 const otherSenses: Readonly<Record<Language, readonly string[]>> = {
-  en: ['WAL position*', 'position* in the WAL', 'write-ahead log', 'replica lag', 'log* in', 'read committed'],
-  ru: ['сторон* записи', 'модел* записи', 'после записи', 'позици* в WAL', 'позици* WAL', 'лаг* реплики'],
+  en: [
+    'WAL position*',
+    'position* in the WAL',
+    'write-ahead log',
+    'replica lag',
+    'replicas lag',
+    'log* in',
+    'only logs',
+    'confirms its position',
+    'confirmed its position',
+    'confirmed position',
+    'read committed',
+  ],
+  ru: [
+    'сторон* записи',
+    'модел* записи',
+    'после записи',
+    'позици* в WAL',
+    'позици* WAL',
+    'лаг* реплики',
+    'слоту позицию',
+    'подтвердил позицию',
+    'подтвердив позицию',
+    'подтверждённ* позици*',
+  ],
 };
 
 /** Code in backticks, and an SQL statement up to the end of its sentence or the next Russian word. */

@@ -34,7 +34,7 @@ test.each<[Language, string, string[]]>([
 test.each<[Language, string]>([
   ['en', 'event_id, tryInbox, history.inbox, no-inbox, event-ticket-900, auto.offset.reset, commit() and --topic'],
   ['en', 'SELECT event FROM outbox WHERE topic = 1; GROUP BY 1 OFFSET 2'],
-  ['en', 'eventual `inbox` logic at a WAL position'],
+  ['en', 'eventual `inbox` logic at a WAL position, or at the confirmed position'],
   ['ru', 'Записать логику на стороне записи и сгруппировать'],
 ])('%s: finds none in %j', (language, sentence) => {
   expect(found(sentence, language)).toEqual([]);
