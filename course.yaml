@@ -130,3 +130,37 @@ twins:
   - [relay-crash-after-ack, relay-marks-first]
   - [processed-events, reserved-twice]
   - [stale-dashboard, read-from-write-side]
+
+homework:
+  - title:
+      en: Your handler, graded by check
+      ru: Свой обработчик и его проверка через check
+    text:
+      en: >-
+        Create the example consumer, delete the body of ProcessHistoryOnce in history/process.go, and write your own.
+        check plays the lessons on your code and names each mistake. You are done when everything passes. There are also
+        the templates typescript, python and java; each prints its own commands.
+      ru: >-
+        Создайте пример консьюмера, удалите тело ProcessHistoryOnce в history/process.go и напишите своё. check прогонит
+        уроки на вашем коде и назовёт каждую ошибку. Задание выполнено, когда проходят все проверки. Есть также шаблоны
+        typescript, python и java; каждый сам подскажет нужные команды.
+    commands:
+      - inbox-sim new --template go
+      - go build -o /dev/null ./history
+      - inbox-sim check 'go run ./history'
+  - title:
+      en: Your service, tested by verify
+      ru: Свой сервис и его проверка через verify
+    text:
+      en: >-
+        Start from the example service, which has an outbox and an inbox, and add an event of your own. Or describe a
+        service that you already have in a service.yaml. verify breaks the service at every commit. You are done when
+        nothing is lost or doubled. You need Go and an installed PostgreSQL.
+      ru: >-
+        Возьмите пример сервиса с outbox и inbox и добавьте в него своё событие. Или опишите в service.yaml сервис,
+        который у вас уже есть. verify устроит сбой на каждом коммите. Задание выполнено, когда ничего не теряется и не
+        дублируется. Понадобятся Go и установленный PostgreSQL.
+    commands:
+      - inbox-sim new --template service
+      - go build -C shop -o bin/shop
+      - inbox-sim verify shop/service.yaml

@@ -1,9 +1,24 @@
 import { platform } from '#platform';
-import type { SearchedLesson } from '../explain/lesson-search.js';
+import { lessonsOf } from '../course/course.js';
+import { currentCourse, ownCourse } from '../course/current-course.js';
+import { type SearchedLesson, textsOf } from '../explain/lesson-search.js';
+import { loadFile } from './load.js';
+import { readScenario } from './scenario-files.js';
+import { currentLanguage } from './words.js';
 
 const { files } = platform;
 
 /** The texts of the bundled lessons. The build stores them apart from the course, which every `run` reads. */
 export function bundledLessonTexts(): readonly SearchedLesson[] {
   return JSON.parse(new TextDecoder().decode(files.read(files.packagePath('dist/lesson-texts.json'))));
+}
+
+/** The texts of the current course's lessons, in its order. @throws UsageError if an own lesson has errors by now. */
+export function courseLessonTexts(): SearchedLesson[] {
+  const bundled = bundledLessonTexts();
+  return lessonsOf(currentCourse()).flatMap(({ id }) =>
+    ownCourse()?.lessonPaths.has(id)
+      ? { id, texts: textsOf(loadFile(readScenario(id), currentLanguage()).scenario) }
+      : bundled.filter((each) => each.id === id),
+  );
 }

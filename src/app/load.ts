@@ -6,6 +6,7 @@ import { loadScenario } from '../scenario/load.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { normalizeSource } from '../scenario/yaml/normalize-source.js';
 import { readAttached } from './attached-files.js';
+import { courseWords } from './course-words.js';
 import { UsageError } from './errors.js';
 import { filesBeside, type ScenarioFile } from './scenario-files.js';
 import { words } from './words.js';
@@ -45,7 +46,9 @@ export function loadFile(
     const warnings = shown.length > 0 ? `${render(shown)}\n` : '';
     return { scenario: parsed.scenario, file, lang, warnings };
   }
-  if (!file.attached && kindOfFile(file.text) === 'service') throw new UsageError(words().isServiceFile(file.name));
+  const kind = file.attached ? 'scenario' : kindOfFile(file.text);
+  if (kind === 'service') throw new UsageError(words().isServiceFile(file.name));
+  if (kind === 'course') throw new UsageError(courseWords().isCourseFile(file.name));
   const { invalidScenario, errors } = diagnosticWordings[lang];
   const count = parsed.diagnostics.filter(({ code }) => !isWarning(code)).length;
   throw new UsageError(`${invalidScenario(file.name, errors(count))}\n\n${render(parsed.diagnostics).trimEnd()}`);

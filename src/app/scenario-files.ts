@@ -1,6 +1,7 @@
 import { platform } from '#platform';
 import { decodeText, encodingOf } from '../base/encoding.js';
 import { limits } from '../base/limits.js';
+import { ownCourse } from '../course/current-course.js';
 import { trials } from '../grade/lessons.js';
 import type { ReadFile } from '../scenario/link/databases.js';
 import { nearest } from '../scenario/yaml/nearest.js';
@@ -27,13 +28,16 @@ export interface ScenarioFile {
 export function readScenario(target: string): ScenarioFile {
   if (/[/\\]|\.ya?ml$/i.test(target))
     return { target, path: target, name: visible(target), text: readText(target, target) };
+  const own = ownCourse()?.lessonPaths;
+  const ownPath = own?.get(target);
+  if (ownPath !== undefined) return { ...readScenario(ownPath), target };
   const known = catalogue().map(({ id }) => id);
   if (known.includes(target) || trials.includes(target)) {
     const name = `${known.includes(target) ? 'scenarios' : 'trials'}/${target}.yaml`;
     const path = files.packagePath(name);
     return { target, path, name, text: readText(path, name) };
   }
-  const near = nearest(target, known);
+  const near = nearest(target, [...new Set([...(own?.keys() ?? []), ...known])]);
   const path = files.exists(target) ? `./${visible(target)}` : null;
   throw new UsageError(words().noScenario(visible(target), near.join(', '), path));
 }

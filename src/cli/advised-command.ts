@@ -9,10 +9,11 @@ import type { ProgramFlags } from './own-program/program-options.js';
 interface RepeatedFlags extends LimitOptions, ProgramFlags {
   readonly postgres?: string | undefined;
   readonly lang?: string | undefined;
+  readonly course?: string | undefined;
 }
 
 /**
- * A command for the user to type next. It starts inbox-sim as the user did, with the same programs, server, limits
+ * A command for the user to type next. It starts inbox-sim as the user did, with the same course, programs, server, limits
  * and language. The caller quotes `args`.
  */
 export function advisedCommand(args: string, flags: RepeatedFlags, env = process.env): string {
@@ -22,6 +23,7 @@ export function advisedCommand(args: string, flags: RepeatedFlags, env = process
   const command = [
     launcher(env),
     args,
+    ...flagWords({ course: flags.course }),
     ...(flags.program ?? []).flatMap((program) => flagWords({ program })),
     ...(postgres === undefined ? [] : ['--postgres', serverWord(postgres, env)]),
     ...flagWords({

@@ -1,9 +1,19 @@
-import { Argument, Command, Option } from 'commander';
+import { Command, Option } from 'commander';
+import { courseWords } from '../app/course-words.js';
 import { defaultFaults } from '../app/explore-defaults.js';
 import { setLanguage, words } from '../app/words.js';
 import { SUITE_REPORTERS } from '../report/reporters/reporter.js';
+import { addAuthoringCommands } from './authoring-commands.js';
 import { type CheckFlags, defineCheck } from './commands/check/check-flags.js';
 import type { CompareFlags } from './commands/compare/compare-flags.js';
+import {
+  addCourseOption,
+  defineList,
+  defineResults,
+  type ListFlags,
+  type ResultsFlags,
+  useCourse,
+} from './commands/course/course-flags.js';
 import type { ExplainFlags } from './commands/explain.js';
 import {
   type ExploreFlags,
@@ -12,10 +22,7 @@ import {
   parseFaults,
   parseProcesses,
 } from './commands/explore/explore-flags.js';
-import type { ListFlags } from './commands/list.js';
 import type { MenuFlags } from './commands/menu.js';
-import type { NewFlags } from './commands/new/new.js';
-import { TEMPLATES } from './commands/new/templates/template.js';
 import { defineOpen, defineSite, type OpenFlags } from './commands/pages/page-flags.js';
 import type { PlayFlags } from './commands/play/play.js';
 import { definePlay } from './commands/play/play-flags.js';
@@ -23,7 +30,6 @@ import { RUN_FORMATS, type RunFlags } from './commands/run/run-flags.js';
 import { defineServe, type ServeFlags } from './commands/serve/serve-flags.js';
 import type { ShowFlags } from './commands/show.js';
 import { parseFilter, parseRepeat, parseReporter, parseWorkers, type TestFlags } from './commands/test/test-flags.js';
-import type { ValidateFlags } from './commands/validate.js';
 import { defineVerify, type VerifyFlags } from './commands/verify/verify-flags.js';
 import type { ForceFlag } from './files/named-output.js';
 import { parseInteger, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
@@ -48,9 +54,10 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
   // Only commands created after this call inherit these settings.
   program.exitOverride().configureOutput({ writeErr: writeStderr });
   setUpHelp(program);
-  program.hook('preAction', (_, command) => {
+  program.hook('preAction', async (_, command) => {
     if (command.options.some(({ long }) => long === '--lang'))
       setLanguage(languageOf(command.opts<{ lang?: string }>().lang, process.stdout, process.env));
+    await useCourse(command.opts<{ course?: string }>().course);
   });
   addMenu(program, setExitCode);
   addRun(program, setExitCode);
@@ -58,12 +65,9 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
     setExitCode(await (await import('./commands/pages/open.js')).open(target, flags)),
   );
 
-  program
-    .command('list')
-    .description(help.list.about)
-    .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
-    .addOption(languageOption())
-    .action(async (flags: ListFlags) => setExitCode(await (await import('./commands/list.js')).list(flags)));
+  defineList(program).action(async (chapter: string | undefined, flags: ListFlags) =>
+    setExitCode(await (await import('./commands/course/list.js')).list(chapter, flags)),
+  );
 
   program
     .command('show')
@@ -100,8 +104,12 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
   defineSite(program).action(async (folder: string, flags: ForceFlag) =>
     setExitCode(await (await import('./commands/pages/site.js')).site(folder, flags)),
   );
+  defineResults(program).action(async (paths: string[], flags: ResultsFlags) =>
+    setExitCode(await (await import('./commands/course/results.js')).results(paths, flags)),
+  );
   addAuthoringCommands(program, setExitCode);
   addTest(program, setExitCode);
+  addCourseOption(program);
   return program;
 }
 
@@ -130,6 +138,7 @@ function addRun(program: Command, setExitCode: (code: number) => void): void {
       .addOption(new Option('--step', help.run.step).conflicts(['predict', 'replay', 'out', 'format', 'answers']))
       .addOption(new Option('--predict', help.run.predict).conflicts(['format', 'out']))
       .option('--plain', help.run.plain)
+      .option('--no-progress', courseWords().help.noProgress)
       .addOption(
         new Option('--answers <file>', help.run.answers).implies({
           predict: true,
@@ -165,41 +174,6 @@ function addCompare(program: Command, setExitCode: (code: number) => void): void
         if (right === undefined && !flags.program) command.error("error: missing required argument 'other'");
         setExitCode(await (await import('./commands/compare/compare.js')).compare(scenario, left, right, flags));
       },
-    );
-}
-
-function addAuthoringCommands(program: Command, setExitCode: (code: number) => void): void {
-  const { help } = words();
-  program
-    .command('validate')
-    .description(help.validate.about)
-    .argument('[paths...]', help.validate.paths)
-    .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
-    .addOption(languageOption())
-    .option('--strict', help.validate.strict)
-    .addHelpText('after', exitCodesHelp('validate'))
-    .action(async (paths: string[], flags: ValidateFlags) =>
-      setExitCode(await (await import('./commands/validate.js')).validate(paths, flags)),
-    );
-
-  program
-    .command('new')
-    .description(help.new.about)
-    .argument('[id]', help.new.id)
-    .addOption(new Option('--template <what>', help.new.template).choices(TEMPLATES))
-    .option('--dir <folder>', help.new.dir, '.')
-    .addOption(languageOption())
-    .option('--no-input', help.new.noInput)
-    .action(async (id: string | undefined, flags: NewFlags) =>
-      setExitCode(await (await import('./commands/new/new.js')).newScenario(id, flags)),
-    );
-
-  program
-    .command('schema')
-    .description(help.schema.about)
-    .addArgument(new Argument('[kind]', help.schema.kind).choices(['scenario', 'service']).default('scenario'))
-    .action(async (kind: 'scenario' | 'service') =>
-      setExitCode(await (await import('./commands/schema.js')).schema(kind)),
     );
 }
 

@@ -1,15 +1,21 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { decodeText } from '../base/encoding.js';
+import { bundledCourseId } from '../course/course.js';
+import { type CourseProgress, isObject, toProgress } from '../course/progress.js';
 import { LANGUAGES, type Language } from '../model/text.js';
 
-/** The menu's state, kept between sessions. */
-export interface Progress {
-  /** The ids of finished lessons, in order of completion. */
-  readonly done: readonly string[];
-  /** The id of the most recently chosen lesson. */
+export interface TerminalProgress extends CourseProgress {
+  /** The id of the lesson that was last chosen in the menu. */
   readonly last: string | null;
+}
+
+/** What is kept between sessions. The bundled course is at the top level, where earlier releases look for it. */
+export interface Progress extends TerminalProgress {
   /** Absent until a language is chosen in the menu. */
   readonly lang?: Language;
+  /** The other courses, by their ids. */
+  readonly courses?: Readonly<Record<string, TerminalProgress>>;
 }
 
 export interface ProgressStore {
@@ -18,6 +24,25 @@ export interface ProgressStore {
 }
 
 const emptyProgress: Progress = { done: [], last: null };
+
+export function progressIn(all: Progress, course: string): TerminalProgress {
+  if (course === bundledCourseId) return toTerminalProgress(all);
+  return Object.entries(all.courses ?? {}).find(([id]) => id === course)?.[1] ?? emptyProgress;
+}
+
+export function changeProgress(
+  store: ProgressStore,
+  course: string,
+  change: (progress: TerminalProgress) => TerminalProgress,
+): void {
+  const all = store.read();
+  const before = progressIn(all, course);
+  const after = change(before);
+  if (after === before) return;
+  store.write(
+    course === bundledCourseId ? { ...all, ...after } : { ...all, courses: { ...all.courses, [course]: after } },
+  );
+}
 
 export function inMemoryProgress(): ProgressStore {
   let current = emptyProgress;
@@ -34,23 +59,23 @@ export function inMemoryProgress(): ProgressStore {
  * an unreadable file counts as empty, and if writing fails, the progress stays in memory.
  */
 export function openProgressFile(environment: NodeJS.ProcessEnv): ProgressStore {
-  const { XDG_STATE_HOME, HOME } = environment;
-  const home = XDG_STATE_HOME || (HOME && join(HOME, '.local', 'state'));
-  const memory = inMemoryProgress();
-  if (!home) return memory;
+  const { XDG_STATE_HOME, HOME, LOCALAPPDATA } = environment;
+  const home = XDG_STATE_HOME || (HOME && join(HOME, '.local', 'state')) || LOCALAPPDATA;
+  if (!home) return inMemoryProgress();
   const path = join(home, 'inbox-sim', 'progress.json');
-  memory.write(readProgress(path));
+  let unsaved: Progress | null = null;
   return {
-    read: memory.read,
+    // The menu's lessons and other terminals write the file too.
+    read: () => unsaved ?? readProgress(path),
     write: (progress) => {
-      memory.write(progress);
       try {
         mkdirSync(dirname(path), { recursive: true });
         const tempPath = `${path}.${process.pid}`;
         writeFileSync(tempPath, `${JSON.stringify({ version: 1, ...progress }, null, 2)}\n`);
         renameSync(tempPath, path);
+        unsaved = null;
       } catch {
-        // The in-memory copy still serves this session.
+        unsaved = progress;
       }
     },
   };
@@ -58,13 +83,22 @@ export function openProgressFile(environment: NodeJS.ProcessEnv): ProgressStore 
 
 function readProgress(path: string): Progress {
   try {
-    const { done, last, lang } = JSON.parse(readFileSync(path, 'utf8')) as Partial<Progress>;
+    const stored = JSON.parse(decodeText(readFileSync(path))?.trim() ?? '') as Partial<Progress>;
+    const { lang, courses } = stored;
+    const others = Object.entries(isObject(courses) ? courses : {});
     return {
-      done: Array.isArray(done) ? done.filter((id) => typeof id === 'string') : [],
-      last: typeof last === 'string' ? last : null,
+      ...toTerminalProgress(stored),
       ...(lang && LANGUAGES.includes(lang) ? { lang } : {}),
+      ...(others.length > 0 && {
+        courses: Object.fromEntries(others.map(([id, each]) => [id, toTerminalProgress(each)])),
+      }),
     };
   } catch {
     return emptyProgress;
   }
+}
+
+function toTerminalProgress(stored: unknown): TerminalProgress {
+  const { done, ...rest } = toProgress(stored);
+  return { done, last: isObject(stored) && typeof stored.last === 'string' ? stored.last : null, ...rest };
 }

@@ -1,6 +1,7 @@
 import { CommanderError } from 'commander';
 import { NothingPlayed, UsageError } from '../app/errors.js';
 import { setLanguage } from '../app/words.js';
+import { setOwnCourse } from '../course/current-course.js';
 import { LANGUAGES } from '../model/text.js';
 import { exitCodes } from './exit-codes.js';
 import { helpLanguage } from './help.js';
@@ -11,7 +12,7 @@ import { bugText } from './version.js';
 
 /**
  * Runs a command and returns its exit code, also after an error. One process may run several commands in sequence, but
- * not concurrently: they share the language and the standard streams.
+ * not concurrently: they share the language, the course and the standard streams.
  */
 export async function runCommand(args: readonly string[]): Promise<number> {
   setLanguage(helpLanguage(args));
@@ -25,6 +26,8 @@ export async function runCommand(args: readonly string[]): Promise<number> {
     return code;
   } catch (error) {
     return reportError(error);
+  } finally {
+    setOwnCourse(null);
   }
 }
 
@@ -35,7 +38,7 @@ function withDefaultCommand(args: readonly string[]): readonly string[] {
     : args;
   const startsWithLanguage = first === '--lang' && LANGUAGES.some((known) => known === language);
   if (startsWithLanguage && (rest[0] === 'help' || rest.includes('--help') || rest.includes('-h'))) return rest;
-  return first === undefined || ['--no-progress', '--plain', '--lang'].includes(first) ? ['menu', ...args] : args;
+  return first === undefined || /^--(?:no-progress|plain|lang|course(?:=.*)?)$/.test(first) ? ['menu', ...args] : args;
 }
 
 /** Returns the exit code. Commander has already printed its own errors. */

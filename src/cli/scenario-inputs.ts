@@ -1,10 +1,21 @@
 import { dirname, join } from 'node:path';
 import type { LoadedScenario } from '../app/load.js';
+import { ownCourse } from '../course/current-course.js';
 
 /** The paths of the scenario and its SQL and included files. No output may overwrite them. */
 export function inputPathsOf({ file, scenario }: Pick<LoadedScenario, 'file' | 'scenario'>): string[] {
   const sqlFiles = scenario.databases.flatMap(({ schema }) =>
     schema.kind === 'custom' ? schema.files.map(({ name }) => name) : [],
   );
-  return [file.path, ...[...sqlFiles, ...(scenario.includes ?? [])].map((name) => join(dirname(file.path), name))];
+  return [
+    file.path,
+    ...[...sqlFiles, ...(scenario.includes ?? [])].map((name) => join(dirname(file.path), name)),
+    ...courseInputPaths(),
+  ];
+}
+
+/** The file of `--course`, if there is one. */
+export function courseInputPaths(): string[] {
+  const own = ownCourse();
+  return own ? [own.path] : [];
 }

@@ -2,9 +2,12 @@ import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
 import { catalogue } from '../app/catalogue.js';
+import { courseWords } from '../app/course-words.js';
 import { UsageError } from '../app/errors.js';
 import { readScenario, type ScenarioFile } from '../app/scenario-files.js';
 import { fileErrorText, words } from '../app/words.js';
+import { lessonsOf } from '../course/course.js';
+import { ownCourse, resolveLesson } from '../course/current-course.js';
 import { trials } from '../grade/lessons.js';
 import { kindOfFile } from '../scenario/expand/definitions.js';
 import { nearest } from '../scenario/yaml/nearest.js';
@@ -12,19 +15,24 @@ import { visible } from '../text/visible.js';
 
 /**
  * Expands folders and glob patterns into files, without duplicates. Any other target, such as a lesson id or a missing
- * file, passes through for `readTarget` to handle. With no targets, returns the ids of all lessons.
- * @throws UsageError if a folder or a pattern has no scenarios, or if service files are skipped and nothing else is left.
+ * file, passes through for `readTarget` to handle. With no targets, returns all lessons of the course.
+ * @throws UsageError if a folder or a pattern has no scenarios, or if only service and course files are left and skipped.
  */
-export function expandTargets(targets: readonly string[], services: 'skip' | 'keep' = 'skip'): string[] {
-  if (targets.length === 0) return catalogue().map(({ id }) => id);
+export function expandTargets(targets: readonly string[], others: 'skip' | 'keep' = 'skip'): string[] {
+  const own = ownCourse();
+  if (targets.length === 0) return (own ? lessonsOf(own.course) : catalogue()).map(({ id }) => resolveLesson(id));
   const files = new Map<string, string>();
-  for (const path of targets.flatMap(expandTarget)) {
+  for (const path of targets.map(resolveLesson).flatMap(expandTarget)) {
     const realPath = existsSync(path) ? realpathSync(path) : path;
     if (!files.has(realPath)) files.set(realPath, path);
   }
   const all = [...files.values()].map((path) => ({ path, kind: kindAt(path) }));
-  const kept = all.filter(({ kind }) => kind !== 'definitions' && (kind !== 'service' || services === 'keep'));
+  const kept = all.filter(
+    ({ kind }) => kind !== 'definitions' && (others === 'keep' || (kind !== 'service' && kind !== 'course')),
+  );
   if (kept.length > 0) return kept.map(({ path }) => path);
+  const course = all.find(({ kind }) => kind === 'course');
+  if (course) throw new UsageError(courseWords().isCourseFile(visible(course.path)));
   const service = all.find(({ kind }) => kind === 'service');
   throw new UsageError(
     service ? words().isServiceFile(visible(service.path)) : words().onlyDefinitions(visible(targets.join(', '))),

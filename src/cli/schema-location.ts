@@ -10,7 +10,7 @@ export const schemaFile = new URL('../scenario.schema.json', import.meta.url);
 
 const packageRoot = fileURLToPath(new URL('../../', import.meta.url));
 const schemaInPackage = join('dist', 'scenario.schema.json');
-const copyName = 'inbox-sim.schema.json';
+export const copyName = 'inbox-sim.schema.json';
 
 /** Where an editor finds the schema. */
 export interface SchemaLocation {

@@ -1,4 +1,5 @@
 import type { LocalText } from '../model/text.js';
+import type { CourseQuestion } from './questions.js';
 
 /** A lesson in the index that the build writes, so that `list` need not parse YAML. */
 export interface CatalogueEntry {
@@ -7,6 +8,8 @@ export interface CatalogueEntry {
   readonly teaches: LocalText;
   /** Every value of `--variant` for this lesson. The variants that it runs by default come first. */
   readonly variants: readonly string[];
+  /** The questions with answers, in all branches. */
+  readonly questions: readonly CourseQuestion[];
 }
 
 export interface Chapter {

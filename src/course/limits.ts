@@ -3,4 +3,8 @@ export const courseLimits = {
   /** Each command with `--course` loads all own lessons, and each page of a site lists all. */
   lessons: 300,
   homework: 20,
+  /** One file of results. */
+  resultsBytes: 1024 * 1024,
+  /** All files and folders that `results` looks at. */
+  resultsFiles: 10_000,
 } as const;

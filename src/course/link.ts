@@ -37,6 +37,7 @@ export class CourseLinker {
       reader.wrongValue(homework.span, expected.fewerTasks);
     if (chapters.value.length === 0 && !reader.hasReportedIn(chapters.span))
       reader.wrongValue(chapters.span, expected.someChapter);
+    if (homework?.value.length) this.#chapterIds.add('homework');
     this.#isLessonMissing = reader.hasReportedIn(chapters.span);
     return {
       id: id?.value ?? `course-${platform.sha256(title.en.trim()).slice(0, 8)}`,

@@ -1,4 +1,5 @@
 import type { Language, LocalText } from '../model/text.js';
+import type { PictureEnd } from '../picture/picture.js';
 import type { TraceDocument } from './document.js';
 
 /** What a page holds besides its code. The element `#data` has it packed: read it with `unpackJson`. */
@@ -18,9 +19,19 @@ export interface PageData {
     /** The relative address of the laboratory's folder, with a final slash. */
     readonly assets: string;
   };
-  /** Present in the pages of a site. Addresses are relative to the page. */
-  readonly course?: {
-    readonly index: string;
-    readonly lessons: readonly { readonly id: string; readonly title: LocalText; readonly address: string }[];
-  };
+  /** Present in the pages of a site. */
+  readonly course?: PageCourse;
+}
+
+/** The course around the lesson of a page. Addresses are relative to the page. */
+export interface PageCourse {
+  readonly id: string;
+  readonly index: string;
+  readonly lessons: readonly { readonly id: string; readonly title: LocalText; readonly address: string }[];
+  /** The id of the page's lesson. */
+  readonly lesson: string;
+  /** Those of the page's lesson. */
+  readonly questions: readonly { readonly key: string; readonly signature: string }[];
+  /** What follows the page's lesson: its twin, the next lesson or the homework. */
+  readonly next: PictureEnd['next'];
 }

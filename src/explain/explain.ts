@@ -7,7 +7,7 @@ import type { Term } from './term.js';
 import { explainWordings } from './terms.js';
 
 /** These kinds have too many names for the list. */
-const unlistedKinds: readonly TermKind[] = ['variant', 'key', 'service-key', 'value', 'setting'];
+const unlistedKinds: readonly TermKind[] = ['variant', 'key', 'service-key', 'course-key', 'value', 'setting'];
 
 /** The output of `explain <term>`: explanations with examples. */
 export function renderTerms(terms: readonly Term[], language: Language, columns: number): string {

@@ -1,5 +1,6 @@
 import type { Language } from '../model/text.js';
 import { TERM_KINDS } from '../wording/term-kinds.js';
+import { courseTerms } from './course-terms.js';
 import { grammarTerms } from './grammar-terms.js';
 import { programValueTerms } from './program-terms.js';
 import { serviceTerms } from './service-terms.js';
@@ -7,12 +8,13 @@ import { settingTerms } from './setting-terms.js';
 import type { Term } from './term.js';
 import { explainWordings, findTerms, knownNames, normalizeName, termsIn } from './terms.js';
 
-/** Everything that `explain` knows: the glossary of `termsIn`, and the words of scenarios and service files. */
+/** Everything that `explain` knows: the glossary of `termsIn`, and the words of scenarios, service files and courses. */
 export function allMeanings(language: Language): readonly Term[] {
   const terms = [
     ...termsIn(language),
     ...grammarTerms(explainWordings[language]),
     ...serviceTerms(explainWordings[language]),
+    ...courseTerms(language),
     ...programValueTerms(language),
     ...settingTerms(language),
   ];

@@ -10,6 +10,7 @@ export const TERM_KINDS = [
   'operation',
   'key',
   'service-key',
+  'course-key',
   'value',
   'setting',
   'fault',

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { courseSchema } from '../../src/course/schema.js';
 import { renderTerms } from '../../src/explain/explain.js';
 import { allMeanings, findMeanings } from '../../src/explain/meanings.js';
 import { stepExamples } from '../../src/explain/step-examples.js';
@@ -16,7 +17,7 @@ import { scenarioAround } from '../support/example.js';
 
 function wordsOfSchema(): string[] {
   const words: string[] = [];
-  JSON.stringify([scenarioSchema(), serviceSchema()], (key, value) => {
+  JSON.stringify([scenarioSchema(), serviceSchema(), courseSchema()], (key, value) => {
     if (key === 'properties') words.push(...Object.keys(value));
     if (key === 'enum' || key === 'const') words.push(...[value].flat().map(String));
     return value;

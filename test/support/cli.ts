@@ -18,8 +18,8 @@ export interface Ended {
   readonly err: string;
 }
 
-/** An environment that keeps the output independent of this machine. */
-const plain = { PATH: pathWithInboxSim, HOME: process.env.HOME };
+/** An environment that keeps the output independent of this machine, and the tests out of its user's progress. */
+const plain = { PATH: pathWithInboxSim, HOME: process.env.HOME, XDG_STATE_HOME: '/dev/null' };
 
 export interface CliOptions {
   readonly cwd?: string | URL;

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { standardOutput } from '../output.js';
 
-/** Writes the JSON Schema of scenarios or of service files. The build generates both from their grammars. */
-export async function schema(kind: 'scenario' | 'service'): Promise<number> {
+/** Writes the JSON Schema of scenarios, service files or courses. The build generates them from their grammars. */
+export async function schema(kind: 'scenario' | 'service' | 'course'): Promise<number> {
   const output = standardOutput(process.stdout);
   output.write(readFileSync(new URL(`../../${kind}.schema.json`, import.meta.url), 'utf8'));
   await output.finish();

@@ -1,5 +1,7 @@
+import { resolve } from 'node:path';
 import { UsageError } from '../../app/errors.js';
 import { parseFile } from '../../app/load.js';
+import { parseCourseFile } from '../../app/load-course.js';
 import { parseServiceFile } from '../../app/load-service.js';
 import {
   isValid,
@@ -24,10 +26,10 @@ export interface ValidateFlags {
   readonly lang?: string;
 }
 
-/** Validates scenarios and service files without running them; by default, all lessons. Returns the exit code. */
+/** Validates scenarios, service files and courses without running them; by default, all lessons. Returns the exit code. */
 export async function validate(paths: readonly string[], flags: ValidateFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
-  const files = await withoutSignalHandlers(() => expandTargets(paths, 'keep').map(validateFile));
+  const files = await withoutSignalHandlers(() => validateAll(expandTargets(paths, 'keep')));
   const output = standardOutput(process.stdout);
   output.write(
     flags.format === 'json'
@@ -39,13 +41,36 @@ export async function validate(paths: readonly string[], flags: ValidateFlags): 
   return passes ? exitCodes.success : exitCodes.usage;
 }
 
-function validateFile(target: string): ValidatedFile {
+/** A course brings its own lessons along. */
+function validateAll(targets: readonly string[]): ValidatedFile[] {
+  const named = new Set(targets.map((path) => resolve(path)));
+  return targets.flatMap((target) => {
+    const lessons: string[] = [];
+    const file = validateFile(target, (path) => lessons.push(path));
+    const others = lessons.filter((path) => !named.has(resolve(path)) && named.add(resolve(path)));
+    return [file, ...others.map((path) => validateFile(path))];
+  });
+}
+
+function validateFile(target: string, onLesson?: (path: string) => void): ValidatedFile {
   try {
     const { path, name, text } = readTarget(target);
-    const isService = kindOfFile(text) === 'service';
-    const loaded = isService ? parseServiceFile({ path, text }, 'check') : parseFile({ path, text });
+    const kind = kindOfFile(text);
+    // A mistake in "chapters" must not make a scenario of a course.
+    const isCourse =
+      kind === 'course' || (/(?:^|[/\\])course\.ya?ml$/.test(path) && !/^(?:steps|branches):/m.test(text));
+    const course = isCourse ? parseCourseFile({ path, text }) : null;
+    for (const { file } of course?.lessons ?? []) onLesson?.(file.path);
+    const loaded =
+      course?.loaded ?? (kind === 'service' ? parseServiceFile({ path, text }, 'check') : parseFile({ path, text }));
     const diagnostics = loaded.kind === 'diagnostics' ? loaded.diagnostics : loaded.warnings;
-    return { file: name, text: normalizeSource(text), diagnostics, problem: null, isService };
+    return {
+      file: name,
+      text: normalizeSource(text),
+      diagnostics,
+      problem: null,
+      isOtherKind: isCourse || kind === 'service',
+    };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return { file: visible(target), text: '', diagnostics: [], problem: error.message };

@@ -1,17 +1,19 @@
 // Switches the language of the course's index, and passes it on to the lessons.
 
 import { LANGUAGES } from '../../model/text.js';
+import { showProgress, watchProgress } from './contents-progress.js';
 import './course.css';
 
 // From a disk or in a sandboxed frame, the lessons have no laboratory.
 if (!origin.startsWith('http')) document.querySelector('.invitation')?.remove();
 
-const buttons = document.querySelectorAll('button');
+const buttons = document.querySelectorAll<HTMLElement>('header button');
 
 function showLanguage(lang: string): void {
   document.documentElement.lang = lang;
-  document.title = `${document.querySelector(`h1 [lang=${lang}]`)?.textContent} · inbox-sim`;
+  document.title = `${(document.querySelector(`h1 [lang=${lang}]`) ?? document.querySelector('h1'))?.textContent} · inbox-sim`;
   for (const button of buttons) button.setAttribute('aria-pressed', String(button.lang === lang));
+  showProgress();
   for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-lesson]')) {
     const state = new URLSearchParams(link.hash.slice(1));
     state.set('lang', lang);
@@ -29,5 +31,9 @@ for (const button of buttons) {
 // A link to a chapter replaces the language in the address, so the history keeps it for the way back.
 addEventListener('hashchange', () => history.replaceState(document.documentElement.lang, ''));
 
-const requested: unknown = new URLSearchParams(location.hash.slice(1)).get('lang') ?? history.state;
+watchProgress(() => showLanguage(document.documentElement.lang));
+
+const address = new URLSearchParams(location.hash.slice(1));
+const requested: unknown = address.get('lang') ?? history.state;
 showLanguage(LANGUAGES.find((lang) => lang === requested) ?? document.documentElement.lang);
+document.getElementById(address.get('to') ?? '')?.scrollIntoView();

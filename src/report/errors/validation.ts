@@ -19,7 +19,8 @@ export interface ValidatedFile {
   readonly diagnostics: readonly Diagnostic[];
   /** The error message if the file is unreadable or is not text. */
   readonly problem: string | null;
-  readonly isService?: boolean;
+  /** A service file or a course. */
+  readonly isOtherKind?: boolean;
 }
 
 /** A diagnostic in JSON. Positions are 1-based, columns count UTF-16 code units, and the end is exclusive. */
@@ -62,8 +63,8 @@ export function renderValidation(
   );
   const primary = primaryDiagnostic(files.flatMap(({ diagnostics }) => diagnostics));
   const invalid = files.filter((file) => !isValid(file)).length;
-  const hasService = files.some(({ isService }) => isService);
-  const totals = wording.totals(files.length, invalid, warningCount(files), hasService);
+  const hasOthers = files.some(({ isOtherKind }) => isOtherKind);
+  const totals = wording.totals(files.length, invalid, warningCount(files), hasOthers);
   return `${[...blocks, ...(primary ? [wording.explain(primary.code)] : []), totals].join('\n\n')}\n`;
 }
 

@@ -1,4 +1,5 @@
-import type { Chapter, Course } from '../../course/course.js';
+import type { Chapter, Course, Homework } from '../../course/course.js';
+import { maxNameLength } from '../../course/results-file.js';
 import { LANGUAGES, type Language, type LocalText, toOneLine } from '../../model/text.js';
 import { escapeHtml, htmlDocument, type PageCode } from './markup.js';
 
@@ -9,6 +10,19 @@ const labels = {
     ru: 'В каждом уроке можно экспериментировать: PostgreSQL работает прямо во вкладке, ничего устанавливать не нужно.',
   },
   chapters: { en: 'Chapters', ru: 'Главы' },
+  homework: { en: 'Homework', ru: 'Домашнее задание' },
+  results: { en: 'Your results', ru: 'Ваши результаты' },
+  nothingYet: {
+    en: 'This browser remembers the lessons that you read to the end, and your first answer to each question. You can then save them here as a file for your teacher.',
+    ru: 'Браузер запоминает уроки, которые вы дочитали до конца, и ваш первый ответ на каждый вопрос. Потом их можно будет сохранить здесь в файл для преподавателя.',
+  },
+  noStorage: {
+    en: 'This browser does not let the site store anything, so your progress and answers are not remembered. To hand in results, allow site data or use another browser.',
+    ru: 'Браузер не разрешает сайту хранить данные, поэтому прогресс и ответы не запоминаются. Чтобы сдать результаты, разрешите хранение данных или откройте курс в другом браузере.',
+  },
+  name: { en: 'Your name, as your teacher knows it', ru: 'Фамилия и имя, как в списке группы' },
+  save: { en: 'Save my results', ru: 'Сохранить результаты' },
+  forget: { en: 'Forget my progress', ru: 'Стереть прогресс' },
   language: { en: 'English', ru: 'Русский' },
 } satisfies Record<string, LocalText>;
 
@@ -23,25 +37,43 @@ export function lessonAddress(id: string): string {
   return `${id}.html`;
 }
 
-/** The course's table of contents. It holds both languages, and `src/page/course` shows one of them. */
-export function renderCourseIndex({ title, about, chapters }: Course, lang: Language, code: PageCode): string {
+/**
+ * The course's table of contents. It holds both languages; `src/page/course` shows one of them, and fills in the
+ * reader's progress. It shows neither what a lesson teaches nor its id, because they may answer its questions.
+ */
+export function renderCourseIndex(
+  { id, title, about, chapters, homework }: Course,
+  lang: Language,
+  code: PageCode,
+): string {
   const buttons = LANGUAGES.map(
     (each) => `<button type="button" lang="${each}" aria-pressed="${each === lang}">${labels.language[each]}</button>`,
   );
-  const links = chapters.map((chapter) => `<li><a href="#${chapter.id}">${inBoth(chapter.title)}</a></li>`);
-  const first = chapters[0]?.lessons[0];
+  const links = chapters.map(
+    (chapter) =>
+      `<li><a href="#${chapter.id}">${inBoth(chapter.title)} <small data-chapter="${chapter.id}"></small></a></li>`,
+  );
+  const first = chapters[0]?.lessons[0]?.id ?? '';
+  // The page's own ids have an underscore, which the id of a chapter cannot have.
   const body = `<header><b>inbox-sim</b>${buttons.join('')}</header>
-<main>
+<main data-course="${id}">
 <div class="intro">
 <h1>${inBoth(title)}</h1>
 ${about ? `<p>${inBoth(about)}</p>` : ''}
-${first ? `<a class="start" data-lesson href="${lessonAddress(first.id)}">${inBoth(labels.start)}</a>${invitation(first.id)}` : ''}
+<p class="no-storage" role="note" hidden>${inBoth(labels.noStorage)}</p>
+<a class="start" data-lesson href="${lessonAddress(first)}">${inBoth(labels.start)}</a>
+<a class="totals" href="#your_results"></a>
+${invitation(first)}
 </div>
-<nav aria-labelledby="chapters">
-<h2 id="chapters">${inBoth(labels.chapters)}</h2>
+<nav aria-labelledby="all_chapters">
+<h2 id="all_chapters">${inBoth(labels.chapters)}</h2>
 <ol>${links.join('\n')}</ol>
+${homework.length > 0 ? `<a href="#homework">${inBoth(labels.homework)}</a>` : ''}
+<a href="#your_results">${inBoth(labels.results)}</a>
 </nav>
-<div>${chapters.map((chapter, index) => chapterSection(chapter, index + 1)).join('\n')}</div>
+<div>${chapters.map((chapter, index) => chapterSection(chapter, index + 1)).join('\n')}
+${homework.length > 0 ? homeworkSection(homework) : ''}
+${resultsSection}</div>
 </main>`;
   return htmlDocument({ lang, title: title[lang], body, ...code });
 }
@@ -55,10 +87,13 @@ function invitation(lesson: string): string {
 
 function chapterSection(chapter: Chapter, number: number): string {
   const cards = chapter.lessons.map(
-    ({ id, title, teaches }, index) => `<li>
+    (
+      { id, title, questions },
+      index,
+    ) => `<li data-id="${id}" data-questions="${questions.map(({ key }) => key).join(' ')}">
 <h3><a data-lesson href="${lessonAddress(id)}">${inBoth(title)}</a></h3>
-<p>${inBoth(teaches)}</p>
-<small>${number}.${index + 1} · ${id}</small>
+<p class="state"></p>
+<small>${number}.${index + 1}</small>
 </li>`,
   );
   return `<section id="${chapter.id}">
@@ -67,6 +102,34 @@ function chapterSection(chapter: Chapter, number: number): string {
 </section>`;
 }
 
+function homeworkSection(homework: readonly Homework[]): string {
+  const tasks = homework.map(
+    ({ title, text, commands }) => `<li>
+<h3>${inBoth(title)}</h3>
+<p>${inBoth(text)}</p>
+${commands.length > 0 ? `<pre>${commands.map((command) => `<code>${escapeHtml(command)}</code>`).join('\n')}</pre>` : ''}
+</li>`,
+  );
+  return `<section id="homework" class="homework">
+<h2>${inBoth(labels.homework)}</h2>
+<ol>${tasks.join('\n')}</ol>
+</section>`;
+}
+
+const resultsSection = `<section id="your_results" class="results">
+<h2>${inBoth(labels.results)}</h2>
+<p class="totals"></p>
+<p class="nothing-yet">${inBoth(labels.nothingYet)}</p>
+<p class="no-storage" hidden>${inBoth(labels.noStorage)}</p>
+<form hidden novalidate>
+<label>${inBoth(labels.name)}<input name="name" autocomplete="name" maxlength="${maxNameLength}"></label>
+<button>${inBoth(labels.save)}</button>
+<button type="button" class="forget">${inBoth(labels.forget)}</button>
+</form>
+<p role="status"></p>
+</section>`;
+
 function inBoth(text: LocalText): string {
+  if (text.en === text.ru) return escapeHtml(toOneLine(text.en));
   return LANGUAGES.map((lang) => `<span lang="${lang}">${escapeHtml(toOneLine(text[lang]))}</span>`).join('');
 }

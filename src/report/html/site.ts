@@ -2,8 +2,10 @@
 
 import { platform } from '#platform';
 import { type Course, lessonsOf } from '../../course/course.js';
-import type { PageData } from '../../document/page-data.js';
+import type { PageCourse, PageData } from '../../document/page-data.js';
 import type { Language } from '../../model/text.js';
+import { formats, sentence } from '../picture/local-text.js';
+import { suggestLessons } from '../story/suggestions.js';
 import { lessonAddress, renderCourseIndex } from './course-index.js';
 import { labCode, plainCode } from './markup.js';
 import { type OfflineFiles, serviceWorkerAddress } from './offline.js';
@@ -41,9 +43,15 @@ export function courseSite(
 ): Site {
   const [lab, index] = [laboratory(assets), sharedCode('course')];
   const lessons = lessonsOf(contents).map(({ id, title }) => ({ id, title, address: lessonAddress(id) }));
-  const course = { index: indexAddress, lessons };
   const site = new Map([...lab.files, ...index.files]);
-  for (const { id, address } of lessons) site.set(address, async () => lab.render(await play(id), { lang, course }));
+  for (const { id, questions } of lessonsOf(contents)) {
+    const course = (): PageCourse => ({
+      ...{ id: contents.id, index: indexAddress, lessons, lesson: id },
+      questions: questions.map(({ key, signature }) => ({ key, signature })),
+      next: whatFollows(contents, id),
+    });
+    site.set(lessonAddress(id), async () => lab.render(await play(id), { lang, course: course() }));
+  }
   site.set(indexAddress, () => renderCourseIndex(contents, lang, plainCode(index.code)));
   const pages = [indexAddress, ...lessons.map(({ address }) => address)];
   return site.set(serviceWorkerAddress, () =>
@@ -54,6 +62,14 @@ export function courseSite(
       pagesAhead: storesAllLessons ? pages : [indexAddress],
     }),
   );
+}
+
+function whatFollows(course: Course, id: string): PageCourse['next'] {
+  return suggestLessons(course, id, formats.en).map(({ command }, index) => ({
+    text: sentence((format) => suggestLessons(course, id, format)[index]?.why ?? ''),
+    command: `inbox-sim ${command}`,
+    ...(command.startsWith('run ') && { lesson: command.slice('run '.length) }),
+  }));
 }
 
 /** The laboratory for one scenario. */

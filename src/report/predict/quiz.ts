@@ -1,3 +1,4 @@
+import type { WrittenQuestion } from '../../course/questions.js';
 import { runsAsWritten } from '../../engine/participants/running-variants.js';
 import type { Run } from '../../engine/run.js';
 import { stepsOf } from '../../trace/steps.js';
@@ -24,6 +25,8 @@ export interface QuizQuestion {
   /** The code of the right answer. */
   readonly right: string;
   readonly because: string;
+  /** Absent if the question is generated. */
+  readonly written?: WrittenQuestion;
 }
 
 /**
@@ -59,6 +62,7 @@ function writtenQuestions({ trace }: Run, format: Formatter): QuizQuestion[] {
         options,
         right: String(quiz.right),
         because: quiz.because[language],
+        written: { text: ask, ...quiz },
       },
     ];
   });

@@ -1,10 +1,11 @@
-import { lessonsOf } from '../../course/course.js';
-import { bundledCourse } from '../../course/current-course.js';
+import { type Course, lessonsOf } from '../../course/course.js';
+import { currentCourse } from '../../course/current-course.js';
 import { runningVariants } from '../../engine/participants/running-variants.js';
 import type { Run } from '../../engine/run.js';
 import { programOf } from '../../programs/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { shellWord } from '../../text/visible.js';
+import { courseWordings } from '../../wording/course-wordings.js';
 import type { Formatter } from '../formatter.js';
 import type { Report } from '../report.js';
 import { branchNumber, branchTitle } from './branches.js';
@@ -45,7 +46,7 @@ export function suggestionsFor(
   const later = runs[runs.findLastIndex((run) => shown.includes(run)) + 1];
   const all = [
     ...(later ? [branch(later)] : suggestComparison(scenario, target, options.variant, format)),
-    ...(options.target === scenario.id ? suggestLessons(scenario.id, format) : []),
+    ...(options.target === scenario.id ? suggestLessons(currentCourse(), scenario.id, format) : []),
   ];
   return all.length > 0 ? all : stepping;
 }
@@ -85,15 +86,22 @@ function suggestComparison(
   return [];
 }
 
-function suggestLessons(id: string, { words: { suggestions } }: Formatter): Suggestion[] {
-  const course = bundledCourse();
+export function suggestLessons(
+  course: Course,
+  id: string,
+  { words: { suggestions }, language }: Formatter,
+): Suggestion[] {
   const lessons = lessonsOf(course).map((lesson) => lesson.id);
   if (!lessons.includes(id)) return [];
   const twin = course.twins.find((pair) => pair.includes(id))?.find((other) => other !== id);
   const next = lessons[lessons.indexOf(id) + 1];
+  const afterCourse =
+    course.homework.length > 0
+      ? { command: 'list homework', why: courseWordings[language].homeworkNext }
+      : { command: 'new my-scenario', why: suggestions.newScenario };
   return [
     ...(twin ? [{ command: `run ${twin}`, why: suggestions.twin(twin === next) }] : []),
-    ...(next === undefined ? [{ command: 'new my-scenario', why: suggestions.newScenario }] : []),
+    ...(next === undefined ? [afterCourse] : []),
     ...(next && next !== twin ? [{ command: `run ${next}`, why: suggestions.next }] : []),
   ];
 }

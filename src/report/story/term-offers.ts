@@ -1,4 +1,4 @@
-import { bundledCourse } from '../../course/current-course.js';
+import { currentCourse } from '../../course/current-course.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { widthOf } from '../../text/layout.js';
 import { type GlossaryTerm, glossaries, termsInSentence } from '../../wording/glossary.js';
@@ -7,7 +7,7 @@ import { type Formatter, indent } from '../formatter.js';
 /** A backend developer knows these, or the sentence around them says enough. */
 const everydayTerms = ['kafka', 'event', 'record', 'log', 'duplicate', 'transaction', 'commit', 'rollback'] as const;
 
-/** The first chapter of the bundled course brings these in, and nearly every later lesson mentions them. */
+/** The first chapter of a course brings these in, and nearly every later lesson mentions them. */
 const basicTerms = [
   'broker',
   'topic',
@@ -43,7 +43,7 @@ export class TermOffers {
     { id, processes, actors }: Scenario,
     readonly format: Formatter,
   ) {
-    const later = bundledCourse().chapters.slice(1);
+    const later = currentCourse().chapters.slice(1);
     const isLater = later.some(({ lessons }) => lessons.some((lesson) => lesson.id === id));
     this.#known = new Set([...everydayTerms, ...(isLater ? basicTerms : [])]);
     this.#names = new Set([...processes, ...actors].map(({ name }) => name));

@@ -223,8 +223,9 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     why: `The service would get a wrong address. If the text is meant for the shell or for Spring, write $\${ instead of \${. "inbox-sim explain template" lists the templates.`,
   },
   'unusable-file': {
-    means: 'A file or a folder that a service file names is missing, too large or in the wrong format.',
-    why: 'Paths start at the folder of the service file. In "setup", a plain path means SQL; write a command as {run: ...}.',
+    means:
+      'A file or a folder that a service file or a course file names is missing, too large or in the wrong format.',
+    why: 'Paths start at the folder of the file that names them. A lesson of a course must be a valid scenario. In "setup" of a service, a plain path means SQL; write a command as {run: ...}.',
   },
   'server-only': {
     means: 'The statement uses session state: a session lock, a prepared statement, a cursor WITH HOLD or currval().',

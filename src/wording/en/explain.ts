@@ -19,13 +19,14 @@ const kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: st
   operation: { one: 'operation', many: 'operations' },
   key: { one: 'key of a scenario', many: 'keys of a scenario' },
   'service-key': { one: 'key of a service file', many: 'keys of a service file' },
+  'course-key': { one: 'key of a course file', many: 'keys of a course file' },
   value: { one: 'value of a key', many: 'values of keys' },
   setting: { one: 'Kafka setting', many: 'Kafka settings' },
   fault: { one: 'fault', many: 'faults' },
   invariant: { one: 'invariant', many: 'invariants' },
   diagnostic: { one: 'error in a scenario', many: 'errors in a scenario' },
   warning: { one: 'warning about a scenario', many: 'warnings about a scenario' },
-  'service-diagnostic': { one: 'error in a service file', many: 'errors in a service file' },
+  'service-diagnostic': { one: 'error in a service or course file', many: 'errors in a service or course file' },
   refusal: { one: 'reason for refusing a statement', many: 'reasons for refusing a statement' },
 };
 

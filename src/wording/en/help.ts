@@ -49,7 +49,7 @@ export const help = {
     answers: 'like --predict, and save your answers to a JSON file',
   },
   list: {
-    about: 'list the bundled scenarios',
+    about: 'list the chapters and lessons of the course',
   },
   show: {
     about: 'show the setup and steps of a scenario without running it',
@@ -119,20 +119,20 @@ export const help = {
       'On a terminal, one key arms a fault. Otherwise, write rules, "release",\n"disarm" or "expire CLIENT" to standard input, one on each line.',
   },
   validate: {
-    about: 'check scenarios and service files without running them',
+    about: 'check scenarios, courses and service files without running them',
     paths: 'files, or folders with *.yaml and *.yml files (default: all bundled scenarios)',
     strict: 'treat warnings as errors',
   },
   new: {
-    about: 'create a scenario, a consumer or a service from a template',
-    id: 'the id of the scenario, also used as the file name; for a consumer or a service, its folder (default: history or shop)',
+    about: 'create a scenario, a course, a consumer or a service from a template',
+    id: 'the id of the scenario, also used as the file name; for a course, a consumer or a service, its folder (default: my-course, history or shop)',
     template:
-      'operations: actors and SQL; program: a consumer and a fault; a language: your own consumer; service: a whole service in Go',
+      'operations: actors and SQL; program: a consumer and a fault; a language: your own consumer; service: a whole service in Go; course: your own course',
     dir: 'the folder for the new file',
     noInput: 'never prompt, even on a terminal',
   },
   schema: {
-    about: 'print the JSON Schema of scenarios or service files',
+    about: 'print the JSON Schema of scenarios, courses or service files',
     kind: 'the kind of file',
   },
   test: {

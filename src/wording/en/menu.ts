@@ -3,9 +3,11 @@ export const menu = {
   mainPrompt: 'What would you like to do?',
   next: (lesson: string) => `next lesson: ${lesson}`,
   course: 'the course ...',
-  search: 'find a scenario ...',
+  search: 'find a lesson ...',
   sandbox: 'the sandbox: type steps of your own',
   explore: 'try every order and every fault ...',
+  homework: 'the homework',
+  results: 'save my results for a teacher ...',
   /** Switches the language, so it is written in the other one. */
   language: 'по-русски',
   quit: 'quit',

@@ -1,3 +1,5 @@
+import { pluralize } from './pluralize.js';
+
 /** The texts of `open`, `site` and `run --format html`. */
 export const pages = {
   help: {
@@ -22,7 +24,7 @@ export const pages = {
   foreignFile: (name: string) =>
     `${name} exists and was not written by "inbox-sim site"; move it, choose another folder, or add --force to overwrite it`,
   written: (lessons: number, index: string) =>
-    `Wrote ${lessons} lessons. Open ${index}, or upload the folder to a static host.`,
+    `Wrote ${pluralize(lessons, 'lesson')}. Open ${index}, or upload the folder to a static host.`,
   largePage: (size: number, limit: number) =>
     `warning: the page takes ${size} KB, more than the ${limit} KB meant for a lesson.\nIt is complete; fewer variants, steps or rows make it smaller.`,
 };

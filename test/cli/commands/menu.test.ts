@@ -3,11 +3,22 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { openProgressFile } from '../../../src/cli/progress.js';
 import { cli, inFolder } from '../../support/cli.js';
+import { ownCourseFiles, ownLesson, writeFiles } from '../../support/course.js';
 import { OnTerminal } from '../../support/pty.js';
 import { slow } from '../../support/slow.js';
 import { SimulatedTerminal } from '../../support/terminal.js';
 
-const entries = { next: 0, course: 1, search: 2, sandbox: 3, explore: 4, language: 5, quit: 6 } as const;
+const entries = {
+  next: 0,
+  course: 1,
+  search: 2,
+  sandbox: 3,
+  explore: 4,
+  homework: 5,
+  results: 6,
+  language: 7,
+  quit: 8,
+} as const;
 
 describe('inbox-sim without a command', () => {
   test('prints its help if there is no terminal', async () => {
@@ -19,17 +30,17 @@ describe('inbox-sim without a command', () => {
   slow.test('leads to the next lesson, and remembers it and the place in the course', async () => {
     await inFolder(async (cwd) => {
       const terminal = new OnTerminal([], { cwd });
-      await terminal.shown(/\(0 of \d+ lessons done\)[\s\S]*next lesson: The same event arrives twice[\s\S]*↑ ↓/);
+      await terminal.shown(/\(0 of \d+ lessons done\)[\s\S]*next lesson: Kafka from zero[\s\S]*↑ ↓/);
       terminal.choose(entries.next);
-      await terminal.shown(/The same event arrives twice\. How do you want to take it\?[\s\S]*↑ ↓/);
+      await terminal.shown(/Kafka from zero.*\. How do you want to take it\?[\s\S]*↑ ↓/);
       terminal.choose(0);
-      await terminal.shown(/\$ inbox-sim run duplicate-900[\s\S]*q quit/);
+      await terminal.shown(/\$ inbox-sim run kafka-from-zero[\s\S]*q quit/);
       terminal.press('a');
-      await terminal.shown(/\(1 of \d+ lessons done\)[\s\S]*Two events of one ticket[\s\S]*↑ ↓/);
+      await terminal.shown(/\(1 of \d+ lessons done\)[\s\S]*The same event arrives twice[\s\S]*↑ ↓/);
       const progress = readFileSync(join(cwd, 'inbox-sim/progress.json'), 'utf8');
-      expect(JSON.parse(progress)).toEqual({ version: 1, done: ['duplicate-900'], last: 'duplicate-900' });
+      expect(JSON.parse(progress)).toEqual({ version: 1, done: ['kafka-from-zero'], last: 'kafka-from-zero' });
       terminal.choose(entries.course);
-      await terminal.shown(/❯ ✓ The same event arrives twice[\s\S]*↑ ↓/);
+      await terminal.shown(/❯ ✓ 1\.1 Kafka from zero[\s\S]*↑ ↓/);
       terminal.press('\u0003');
       expect(await terminal.ended).toBe(130);
     });
@@ -39,14 +50,15 @@ describe('inbox-sim without a command', () => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['--no-progress'], { cwd });
       await terminal.shown(/quit[\s\S]*↑ ↓/);
-      terminal.choose(entries.language);
+      // Without progress, there are no results to save.
+      terminal.choose(entries.language - 1);
       await terminal.shown(/Что будем делать\?[\s\S]*↑ ↓/);
       terminal.choose(entries.search);
       await terminal.shown(/Что ищем/);
       terminal.press('zzz\r');
       await terminal.shown(/Уроков с таким словом нет\./);
       terminal.press('\u007f\u007f\u007fskip-locked\r');
-      await terminal.shown(/two-relays-skip-locked[\s\S]*назад[\s\S]*↑ ↓/);
+      await terminal.shown(/\d Два \S+ .*outbox[\s\S]*назад[\s\S]*↑ ↓/);
       terminal.press('\u0004');
       expect(await terminal.ended).toBe(0);
     });
@@ -65,6 +77,60 @@ describe('inbox-sim without a command', () => {
       await list.ended;
       expect(list.raw).toContain('Одно событие приходит дважды');
       expect((await cli(['list'], { env: { XDG_STATE_HOME: cwd } })).out).toContain('The same event arrives twice');
+    });
+  });
+
+  test('searches the texts of an own course, in any form of a word', async () => {
+    await inFolder(async (cwd) => {
+      writeFiles(cwd, { ...ownCourseFiles, 'lessons/last.yaml': ownLesson('last', 'Что будет после ребалансировки?') });
+      const terminal = new SimulatedTerminal(['--course', 'course.yaml'], { cwd });
+      await terminal.shown(/quit[\s\S]*↑ ↓/);
+      terminal.choose(entries.search);
+      await terminal.shown(/Search for/);
+      terminal.press('rebalance\r');
+      await terminal.shown(/2\.2 Lesson last[\s\S]*↑ ↓/);
+      terminal.press('\u0004');
+      expect(await terminal.ended).toBe(0);
+    });
+  });
+
+  test('Esc and q go back from a list and a search, and q leaves the menu', async () => {
+    await inFolder(async (cwd) => {
+      const terminal = new SimulatedTerminal([], { cwd });
+      const mainMenu = /What would you like to do\?[\s\S]*sandbox[\s\S]*↑ ↓/;
+      await terminal.shown(mainMenu);
+      for (const [entry, question, key] of [
+        [entries.course, /Which lesson\?[\s\S]*↑ ↓/, 'q'],
+        [entries.search, /Search for/, '\u001b'],
+      ] as const) {
+        terminal.choose(entry);
+        await terminal.shown(question);
+        terminal.press(key);
+        await terminal.shown(mainMenu);
+      }
+      terminal.choose(entries.homework);
+      await terminal.shown(/Homework[\s\S]*inbox-sim check[\s\S]*inbox-sim verify[\s\S]*↑ ↓/);
+      terminal.press('q');
+      expect(await terminal.ended).toBe(0);
+    });
+  });
+
+  slow.test('takes an own course: a quiz, and then the file of results', async () => {
+    await inFolder(async (cwd) => {
+      writeFiles(cwd, ownCourseFiles);
+      const terminal = new OnTerminal(['--course', 'course.yaml', '--plain'], { cwd });
+      for (const [question, line] of [
+        [/\(0 of 5 lessons done\)\n1 next lesson: Lesson first[\s\S]*\[1\]: /, '1'],
+        [/How do you want to take it\?[\s\S]*\[1\]: /, '2'],
+        [/How many rows\?[\s\S]*\[1\]: /, '2'],
+        [/\(1 of 5 lessons done\)[\s\S]*\[1\]: /, String(entries.results + 1)],
+        [/Your name.*: /, 'Анна П.'],
+        [/Right: 1\.\nSaved to spring-Анна-П\.json[\s\S]*\[1\]: /, 'q'],
+      ] as const) {
+        await terminal.shown(question);
+        terminal.press(`${line}\r`);
+      }
+      expect(await terminal.ended).toBe(0);
     });
   });
 
@@ -93,19 +159,21 @@ describe('inbox-sim without a command', () => {
         writeFileSync(join(cwd, 'inbox-sim'), '');
         const terminal = new OnTerminal(['--plain'], { cwd });
         await terminal.shown(
-          /\(0 of \d+ lessons done\)\n1 next lesson: The same event[\s\S]*A number from 1 to 7 \[1\]: /,
+          /\(0 of \d+ lessons done\)\n1 next lesson: Kafka from zero[\s\S]*A number from 1 to 9 \[1\]: /,
         );
         terminal.press('\r');
         await terminal.shown(
           /How do you want to take it\?\n1 watch it[\s\S]*5 see it in the browser[\s\S]*A number from 1 to 6 \[1\]: /,
         );
         terminal.press('2\r');
-        await terminal.shown(/What will History do[\s\S]*A number from 1 to 3 \[1\]: /);
-        terminal.press('2\r');
+        for (const question of [/What happens to that record[\s\S]*\[1\]: /, /Both orders are paid[\s\S]*\[1\]: /]) {
+          await terminal.shown(question);
+          terminal.press('2\r');
+        }
         await terminal.shown(
-          /Right answers: 1 of 1\.[\s\S]*\(1 of \d+ lessons done\)[\s\S]*A number from 1 to 7 \[1\]: /,
+          /Right answers: 1 of 2\.[\s\S]*\(1 of \d+ lessons done\)[\s\S]*A number from 1 to 9 \[1\]: /,
         );
-        terminal.press('7\r');
+        terminal.press('9\r');
         expect(await terminal.ended).toBe(0);
       });
     },

@@ -2,6 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { catalogue } from '../../../app/catalogue.js';
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
+import { ownCourse, resolveLesson } from '../../../course/current-course.js';
 import { gradedLessons, trials } from '../../../grade/lessons.js';
 import { nearest } from '../../../scenario/yaml/nearest.js';
 import { shellWord, visible } from '../../../text/visible.js';
@@ -19,7 +20,7 @@ export async function check(command: string, named: readonly string[], flags: Ch
   if (command.trim() === '' || isLesson(command) || (isYaml(command) && !/\s/.test(command)))
     throw new UsageError(words().grade.noCommand);
   const targets = named.flatMap((word) => targetsOf(word, command, named, flags));
-  const lessons = named.length > 0 ? [...new Set(targets)] : bundled;
+  const lessons = named.length > 0 ? [...new Set(targets)] : await defaultLessons();
   const engines = startEngines(flags, Math.min(flags.workers, lessons.length));
   try {
     const { checkLessons } = await import('./check-lessons.js');
@@ -29,12 +30,18 @@ export async function check(command: string, named: readonly string[], flags: Ch
   }
 }
 
+async function defaultLessons(): Promise<readonly string[]> {
+  const own = ownCourse();
+  return own ? (await import('./course-lessons.js')).lessonsToCheck(own) : bundled;
+}
+
 function isLesson(word: string): boolean {
-  return trials.includes(word) || catalogue().some(({ id }) => id === word);
+  return resolveLesson(word) !== word || trials.includes(word) || catalogue().some(({ id }) => id === word);
 }
 
 /** @throws UsageError unless the word names a graded lesson, a trial, scenario files or a folder of them. */
 function targetsOf(word: string, command: string, named: readonly string[], flags: CheckFlags): string[] {
+  if (resolveLesson(word) !== word) return [resolveLesson(word)];
   if (bundled.includes(word)) return [word];
   if (isYaml(word) || (existsSync(word) && statSync(word).isDirectory())) return expandTargets([word]);
   const { notGraded, misspelt, unquoted } = words().grade;

@@ -1,3 +1,4 @@
+import { courseWords } from '../../../app/course-words.js';
 import { words } from '../../../app/words.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import { createPrompter } from '../../terminal/prompter.js';
@@ -11,7 +12,7 @@ export async function askForScenario(
   const prompter = createPrompter(false);
   try {
     const id = known.id ?? (await prompter.input(words().askId, undefined, findProblem));
-    const labels = { ...words().templates, ...words().examples.choices };
+    const labels = { ...words().templates, ...words().examples.choices, course: courseWords().template.choice };
     const choices = TEMPLATES.map((name) => ({ value: name, name: labels[name] }));
     const template = known.template ?? (await prompter.choose(words().askTemplate, choices));
     return { id, template };

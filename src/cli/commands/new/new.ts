@@ -9,6 +9,7 @@ import { fileOutput, standardOutput } from '../../output.js';
 import { locateSchema, schemaFile } from '../../schema-location.js';
 import { writeStderr } from '../../stderr.js';
 import { isInCi, languageOf } from '../../terminal/terminal.js';
+import { newCourse } from './new-course.js';
 import { newExample } from './new-example.js';
 import { createFiles, isTaken } from './new-files.js';
 import { newService } from './new-service.js';
@@ -35,7 +36,7 @@ const templates: Readonly<Record<ScenarioTemplateName, Template>> = {
   program: programTemplate,
 };
 
-/** Creates a scenario file, an own program or a service from a template. Returns the exit code. */
+/** Creates a scenario file, a course, an own program or a service from a template. Returns the exit code. */
 export async function newScenario(id: string | undefined, flags: NewFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   if (id !== undefined) checkId(id);
@@ -47,6 +48,7 @@ export async function newScenario(id: string | undefined, flags: NewFlags): Prom
   }
   if (isExample(choice.template)) return print(newExample(choice.template, choice.id, flags));
   if (choice.template === 'service') return print(newService(choice.id, flags));
+  if (choice.template === 'course') return print(await newCourse(choice.id, flags));
   const file = `${choice.id}.yaml`;
   const path = join(flags.dir, file);
   refuseExisting(path);
@@ -82,6 +84,7 @@ async function resolveChoice(id: string | undefined, flags: NewFlags): Promise<S
   const { template } = flags;
   if (isExample(template)) return { id: id ?? 'history', template };
   if (template === 'service') return { id: id ?? 'shop', template };
+  if (template === 'course') return { id: id ?? 'my-course', template };
   if (id !== undefined && template !== undefined) return { id, template };
   const canPrompt =
     flags.input && process.stdin.isTTY === true && process.stdout.isTTY === true && !isInCi(process.env);

@@ -1,13 +1,13 @@
 import { once } from 'node:events';
-import { filesToAttach } from '../../../app/attached-files.js';
-import { catalogue } from '../../../app/catalogue.js';
-import { bundledCourseSite } from '../../../app/course-site.js';
+import { currentCourseSite, labSourceOf } from '../../../app/course-site.js';
 import { UsageError } from '../../../app/errors.js';
 import { renderNotes } from '../../../app/play.js';
 import { declaredVariants, playVariants } from '../../../app/play-variants.js';
 import { readTraceFile } from '../../../app/trace-file.js';
 import { checkVariant } from '../../../app/variants.js';
 import { currentLanguage, words } from '../../../app/words.js';
+import { lessonsOf } from '../../../course/course.js';
+import { currentCourse } from '../../../course/current-course.js';
 import { lessonAddress } from '../../../report/html/course-index.js';
 import { playerSite, type Site, scenarioSite } from '../../../report/html/site.js';
 import { traceDocument } from '../../../report/json-trace.js';
@@ -28,7 +28,7 @@ export async function open(target: string | undefined, flags: OpenFlags): Promis
   if (flags.variant && (isTrace || target === undefined)) throw new UsageError(words().pages.variantNeedsScenario);
   if (target === undefined) return openCourse('', flags);
   if (isTrace) return serve(playerSite({ traces: [readTraceFile(target)], lang: currentLanguage() }), '', flags);
-  const isLesson = catalogue().some(({ id }) => id === target);
+  const isLesson = lessonsOf(currentCourse()).some(({ id }) => id === target);
   if (isLesson && !flags.variant) return openCourse(lessonAddress(target), flags);
   return withCommand(target, flags, async ({ file, lang, engine }) => {
     const loaded = await loadAndWarn(file, lang);
@@ -38,7 +38,7 @@ export async function open(target: string | undefined, flags: OpenFlags): Promis
       writeStderr(renderNotes(loaded, runs) + (refusal ? `${refusal.message}\n` : ''));
     const scenario = {
       traces: reports.map(traceDocument),
-      source: isLesson ? { lesson: target } : { text: file.text, files: filesToAttach(file) },
+      source: labSourceOf(file),
       variants: variantsOf(loaded.scenario),
       asWritten: !flags.variant,
     };
@@ -52,7 +52,7 @@ async function openCourse(page: string, flags: OpenFlags): Promise<number> {
   const connected = flags.postgres === undefined ? null : await engine;
   try {
     const options = { lang: currentLanguage(), assets: labAssets(), storesAllLessons: false };
-    return await serve(bundledCourseSite(engine, options), page, flags);
+    return await serve(currentCourseSite(engine, options, writeStderr), page, flags);
   } finally {
     await connected?.close();
   }

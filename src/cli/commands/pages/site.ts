@@ -1,7 +1,8 @@
 import { join } from 'node:path';
-import { catalogue } from '../../../app/catalogue.js';
-import { bundledCourseSite } from '../../../app/course-site.js';
+import { currentCourseSite } from '../../../app/course-site.js';
 import { currentLanguage, words } from '../../../app/words.js';
+import { lessonsOf } from '../../../course/course.js';
+import { currentCourse } from '../../../course/current-course.js';
 import { indexAddress } from '../../../report/html/site.js';
 import { visible } from '../../../text/visible.js';
 import { startEngine } from '../../engine.js';
@@ -14,18 +15,15 @@ import { writeSite } from './site-folder.js';
 
 /** Plays the whole course and writes its pages. Returns the exit code. */
 export async function site(folder: string, flags: ForceFlag): Promise<number> {
-  const files = bundledCourseSite(startEngine({}), {
-    lang: currentLanguage(),
-    assets: labAssets(),
-    storesAllLessons: true,
-  });
+  const options = { lang: currentLanguage(), assets: labAssets(), storesAllLessons: true };
+  const files = currentCourseSite(startEngine({}), options, writeStderr);
   const pages = [...files.keys()].filter((path) => path.endsWith('.html'));
   await writeSite(files, folder, flags, (path) => {
     const count = pages.indexOf(path) + 1;
     if (count > 0) writeStderr(`${String(count).padStart(3)}/${pages.length} ${path}\n`);
   });
   const output = standardOutput(process.stdout);
-  output.write(`${words().pages.written(catalogue().length, visible(join(folder, indexAddress)))}\n`);
+  output.write(`${words().pages.written(lessonsOf(currentCourse()).length, visible(join(folder, indexAddress)))}\n`);
   await output.finish();
   return exitCodes.success;
 }

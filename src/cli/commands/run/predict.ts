@@ -11,6 +11,7 @@ import type { Output } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
 import { Pager } from '../../terminal/pager.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
+import type { LessonRecord } from '../course/lesson-record.js';
 import { type AnswerSource, openAnswerSource } from './answer-source.js';
 
 /** One question and its answer in the `--answers` file. */
@@ -40,6 +41,7 @@ interface PredictOptions {
   readonly output: Output;
   readonly answersFile: Output | null;
   readonly plain: boolean;
+  readonly record: LessonRecord | null;
   /** The pager's line of key hints; null turns paging off. */
   readonly prompt: string | null;
 }
@@ -59,6 +61,7 @@ export async function predict(story: Story, runs: readonly Run[], options: Predi
     if (shown[0]) quiz.begin(shown[0].world);
     for (const [index, run] of shown.entries()) await quiz.showRun(run, questions[index] ?? []);
     await quiz.close(runs);
+    options.record?.markRead();
     return null;
   } catch (error) {
     if (!(error instanceof PromptCancelled)) throw error;
@@ -160,6 +163,7 @@ class QuizSession {
     const given = line !== null && codes.includes(line) ? line : null;
     if (line !== null && given === null)
       writeStderr(`inbox-sim: ${prediction.invalidAnswer(visible(line), codes.join(', '))}\n`);
+    if (given !== null && question.written) this.options.record?.addAnswer(question.written, Number(given));
     this.answered.push({
       branch: branch.name,
       step,

@@ -28,4 +28,7 @@ export interface RunFlags extends LimitOptions, ProgramFlags {
   readonly plain?: boolean;
   /** The JSON file to write the quiz answers to. */
   readonly answers?: string;
+  readonly course?: string;
+  /** False with `--no-progress`. */
+  readonly progress?: boolean;
 }

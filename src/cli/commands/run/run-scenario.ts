@@ -30,6 +30,7 @@ import { Pager, pagerPrompt } from '../../terminal/pager.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import { StatusLine } from '../../terminal/status-line.js';
 import { displayOf } from '../../terminal/terminal.js';
+import { lessonRecordOf } from '../course/lesson-record.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
@@ -86,6 +87,7 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
     await output.finish();
     writeStderr(renderNotes(loaded, runs));
     if (refusal) throw refusal;
+    if (wasReadToEnd) lessonRecordOf(file.target, flags)?.markRead();
     // The menu counts a lesson as done by its exit code.
     return !wasReadToEnd && process.env.INBOX_SIM_MENU ? exitCodes.inconclusive : exitCodeOf(runs);
   });
@@ -101,9 +103,14 @@ function textOptionsOf(scenario: Scenario, flags: RunFlags, lang: Language): Tex
     payloads,
     branch,
     isReplay: flags.replay !== undefined,
-    // `new` and `explain` take no server and no limits.
-    toCommand: (args) => advisedCommand(args, /^(?:new|explain) /.test(args) ? { lang: flags.lang } : flags),
+    toCommand: (args) => advisedCommand(args, repeatedFlags(args, flags)),
   };
+}
+
+/** Only a command that plays a scenario takes a server and limits. */
+function repeatedFlags(args: string, flags: RunFlags) {
+  if (args.startsWith('list ')) return { lang: flags.lang, course: flags.course };
+  return /^(?:new|explain) /.test(args) ? { lang: flags.lang } : flags;
 }
 
 /** Resolves `--branch` to a 1-based number or `all`. @throws UsageError */
@@ -155,6 +162,7 @@ async function stepThrough({ loaded, server, flags, options, textOptions, output
     stepper = await Stepper.begin(base, server, screen, prompter);
     await stepper.run();
     if (!stepper.isAtEnd) return exitCodes.inconclusive;
+    lessonRecordOf(file.target, flags)?.markRead();
     return stepper.isChanged ? exitCodes.success : exitCodeOf([await runOriginal()]);
   } catch (error) {
     // An unfinished run gives no verdict on the scenario.
@@ -179,6 +187,7 @@ async function runQuiz({ loaded, server, flags, options, textOptions, output }: 
       output,
       answersFile: file,
       plain,
+      record: lessonRecordOf(options.target, flags),
       prompt: pagerPrompt(flags, lang),
     });
     await output.finish();

@@ -1,6 +1,7 @@
 import { readdirSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readScenario } from '../../../app/scenario-files.js';
+import { kindOfFile } from '../../../scenario/expand/definitions.js';
 import { normalizeSource } from '../../../scenario/yaml/normalize-source.js';
 import { scenarioIdIn } from '../../files/scenario-id.js';
 import { isYaml } from '../../scenario-paths.js';
@@ -32,7 +33,8 @@ function idsIn(folder: string): Map<string, string[]> {
   // Like a suite, this skips hidden files, such as an editor's backups.
   const names = orNull(() => readdirSync(folder))?.filter((name) => isYaml(name) && !name.startsWith('.')) ?? [];
   for (const path of names.sort().map((name) => join(folder, name))) {
-    const id = orNull(() => scenarioIdIn(normalizeSource(readScenario(path).text)));
+    const text = orNull(() => normalizeSource(readScenario(path).text));
+    const id = text === null || kindOfFile(text) === 'course' ? null : orNull(() => scenarioIdIn(text));
     if (id !== null) addTo(ids, id, path);
   }
   return ids;

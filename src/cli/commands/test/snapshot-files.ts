@@ -117,7 +117,7 @@ function isSnapshot(path: string): boolean {
 function possibleSnapshotNames(path: string): string[] {
   if (!existsSync(path)) return [];
   const text = readFileSync(path, 'utf8');
-  if (kindOfFile(text) === 'service') return [];
+  if (['service', 'course'].includes(kindOfFile(text))) return [];
   const loaded = parseFile({ path, text });
   if (loaded.kind === 'scenario') {
     const { scenario } = loaded;

@@ -23,6 +23,7 @@ export interface TestFlags extends LimitOptions, ProgramFlags {
   readonly force?: boolean;
   readonly lang?: string;
   readonly postgres?: string;
+  readonly course?: string;
 }
 
 export interface ReporterTarget {

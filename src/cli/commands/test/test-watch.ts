@@ -6,6 +6,7 @@ import { catalogue } from '../../../app/catalogue.js';
 import type { PostgresEngine } from '../../../app/engine.js';
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
+import { resolveLesson } from '../../../course/current-course.js';
 import type { Language } from '../../../model/text.js';
 import { worstStatus } from '../../../report/reporters/reporter.js';
 import { exitCodeByStatus } from '../../exit-codes.js';
@@ -96,7 +97,7 @@ async function selectEntries(
 /** Watching whole folders also catches new scenarios and SQL files. */
 function foldersToWatch(paths: readonly string[]): string[] {
   const lessons = catalogue().map(({ id }) => id);
-  const folders = (paths.length === 0 ? lessons : paths).map((path) => {
+  const folders = (paths.length === 0 ? expandTargets([]) : paths.map(resolveLesson)).map((path) => {
     if (!existsSync(path)) return lessons.includes(path) ? platform.files.packagePath('scenarios') : globBaseOf(path);
     return statSync(path).isDirectory() ? path : dirname(path);
   });

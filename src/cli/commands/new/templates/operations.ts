@@ -51,7 +51,11 @@ steps:
   - relay:
       produce: { topic: orders.v1, key: "\${pending.first.order_id}", value: { event_id: "\${pending.first.event_id}" } }
     # ${t('A question to show before the step.', 'Вопрос, который выводится перед шагом.')}
-    ask: ${t('The relay sends it again. How many records will the log hold?', 'Паблишер отправляет его ещё раз. Сколько записей будет в логе?')}
+    ask:
+      question: ${t('The relay sends it again. How many records will the log hold?', 'Паблишер отправляет его ещё раз. Сколько записей будет в логе?')}
+      answers: [${t('One, Two', 'Одна, Две')}]
+      right: 2
+      because: ${t('The broker has stored the first record too.', 'Первую запись брокер тоже сохранил.')}
     say: ${t('It sends the same event again.', 'Он отправляет то же событие ещё раз.')}
   - relay: UPDATE outbox SET published_at = now() WHERE event_id = \${pending.first.event_id}
     expect: { count: 1 }

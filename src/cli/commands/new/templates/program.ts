@@ -47,7 +47,13 @@ steps:
   - restart: history
   - run: history
     # ${t('A question to show before the step.', 'Вопрос, который выводится перед шагом.')}
-    ask: ${t('The record comes again. Will there be a second row?', 'Запись приходит снова. Появится ли вторая строка?')}
+    ask:
+      question: ${t('The record comes again. Will there be a second row?', 'Запись приходит снова. Появится ли вторая строка?')}
+      answers:
+        - ${t('Yes, the consumer stores the event again', 'Да, консьюмер сохранит событие ещё раз')}
+        - ${t('No, the consumer skips the event', 'Нет, консьюмер пропустит событие')}
+      right: 2
+      because: ${t('The first COMMIT has stored the id of the event in the inbox.', 'Первый COMMIT сохранил id события в inbox.')}
     expect: { outcome: already-applied }
     say: ${t('The marker is there, and so is the row.', 'Маркер уже есть, есть и строка.')}
 

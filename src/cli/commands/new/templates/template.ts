@@ -7,7 +7,7 @@ export type ScenarioTemplateName = (typeof SCENARIO_TEMPLATES)[number];
 export const EXAMPLES = ['go', 'typescript', 'python', 'java'] as const;
 export type ExampleName = (typeof EXAMPLES)[number];
 
-export const TEMPLATES = [...SCENARIO_TEMPLATES, ...EXAMPLES, 'service'] as const;
+export const TEMPLATES = [...SCENARIO_TEMPLATES, ...EXAMPLES, 'service', 'course'] as const;
 export type TemplateName = (typeof TEMPLATES)[number];
 
 export function isExample(template: TemplateName | undefined): template is ExampleName {
@@ -34,6 +34,6 @@ id: ${yamlId(id)}
 }
 
 /** Quotes an id that an editor could read as a number, a boolean or null. */
-function yamlId(id: string): string {
+export function yamlId(id: string): string {
   return /^[a-z]/.test(id) && !/^(true|false|null|yes|no|on|off)$/.test(id) ? id : `"${id}"`;
 }

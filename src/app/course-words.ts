@@ -1,0 +1,8 @@
+import { courseWordings } from '../wording/course-wordings.js';
+import type { CourseWording } from '../wording/en/course.js';
+import { currentLanguage } from './words.js';
+
+/** The texts about courses and results, in the current language. */
+export function courseWords(): CourseWording {
+  return courseWordings[currentLanguage()];
+}

@@ -1,0 +1,85 @@
+import { platform } from '#platform';
+import { catalogueEntry } from '../course/catalogue-entry.js';
+import type { CatalogueEntry } from '../course/course.js';
+import type { OwnCourse } from '../course/current-course.js';
+import type { LessonProblem } from '../course/link.js';
+import { type LoadedCourse, loadCourse } from '../course/load.js';
+import type { Diagnostic } from '../model/diagnostic.js';
+import type { DiagnosticLayout } from '../report/errors/diagnostics.js';
+import { renderValidation } from '../report/errors/validation.js';
+import { kindOfFile } from '../scenario/expand/definitions.js';
+import { normalizeSource } from '../scenario/yaml/normalize-source.js';
+import { visible } from '../text/visible.js';
+import { catalogue } from './catalogue.js';
+import { courseWords } from './course-words.js';
+import { UsageError } from './errors.js';
+import { parseFile } from './load.js';
+import { filesBeside, readScenario, type ScenarioFile } from './scenario-files.js';
+import { currentLanguage } from './words.js';
+
+const { files } = platform;
+
+export interface OwnLesson {
+  readonly file: ScenarioFile;
+  /** Null if the lesson has errors. */
+  readonly id: string | null;
+  readonly errors: readonly Diagnostic[];
+}
+
+export interface ParsedCourse {
+  readonly loaded: LoadedCourse;
+  readonly lessons: readonly OwnLesson[];
+}
+
+/** Checks a course file and its own lessons. Returns problems as diagnostics instead of throwing. */
+export function parseCourseFile({ path, text }: Pick<ScenarioFile, 'path' | 'text'>): ParsedCourse {
+  const read = filesBeside(path);
+  const folder = path.replace(/[^/\\]*$/, '');
+  const lessons: OwnLesson[] = [];
+  const load = (written: string): CatalogueEntry | LessonProblem => {
+    // A course that was written on Windows must also build elsewhere.
+    const name = written.replaceAll('\\', '/').replace(/^(?:\.\/)+/, '');
+    const found = read(name);
+    if ('problem' in found) return found.problem;
+    if (!['scenario', 'unknown'].includes(kindOfFile(found.text))) return 'not-lesson';
+    const lessonPath = (folder || (name.startsWith('-') ? './' : '')) + name;
+    const file = { target: lessonPath, path: lessonPath, name: visible(lessonPath), text: found.text };
+    const parsed = parseFile(file);
+    if (parsed.kind === 'diagnostics') {
+      lessons.push({ file, id: null, errors: parsed.diagnostics });
+      return 'invalid';
+    }
+    lessons.push({ file, id: parsed.scenario.id, errors: [] });
+    return catalogueEntry(parsed.scenario);
+  };
+  return { loaded: loadCourse(text, { bundled: catalogue(), load, exists: (name) => 'text' in read(name) }), lessons };
+}
+
+/** A folder stands for its `course.yaml`. @throws UsageError with the errors of the course and of its lessons. */
+export function loadCourseOrFail(given: string, layout: DiagnosticLayout): OwnCourse {
+  const texts = courseWords();
+  const isFolder = files.exists(given) && files.stat(given).kind === 'folder';
+  const path = isFolder ? `${given.replace(/[/\\]+$/, '')}/course.yaml` : given;
+  if (!files.exists(path)) throw new UsageError(texts.noCourseFile(visible(path)));
+  const file = readScenario(/[/\\]|\.ya?ml$/i.test(path) ? path : `./${path}`);
+  const kind = kindOfFile(file.text);
+  if (kind !== 'course' && /^(?:steps|branches|processes):/m.test(file.text))
+    throw new UsageError(texts.notCourse(file.name));
+  const { loaded, lessons } = parseCourseFile(file);
+  if (loaded.kind === 'course') {
+    const lessonPaths = new Map(lessons.flatMap(({ id, file }) => (id === null ? [] : [[id, file.path] as const])));
+    return { course: loaded.course, path: file.path, lessonPaths };
+  }
+  const invalid = [{ file, errors: loaded.diagnostics }, ...lessons.filter(({ id }) => id === null)].map(
+    ({ file: { name, text }, errors }) => ({
+      file: name,
+      text: normalizeSource(text),
+      diagnostics: errors,
+      problem: null,
+      isOtherKind: true,
+    }),
+  );
+  throw new UsageError(
+    `${texts.invalidCourse(file.name)}\n\n${renderValidation(invalid, currentLanguage(), layout).trimEnd()}`,
+  );
+}

@@ -1,0 +1,45 @@
+import { Argument, type Command, Option } from 'commander';
+import { words } from '../app/words.js';
+import type { NewFlags } from './commands/new/new.js';
+import { TEMPLATES } from './commands/new/templates/template.js';
+import type { ValidateFlags } from './commands/validate.js';
+import { exitCodesHelp } from './help.js';
+import { languageOption } from './shared-options.js';
+
+/** Defines `validate`, `new` and `schema`. */
+export function addAuthoringCommands(program: Command, setExitCode: (code: number) => void): void {
+  const { help } = words();
+  program
+    .command('validate')
+    .description(help.validate.about)
+    .argument('[paths...]', help.validate.paths)
+    .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
+    .addOption(languageOption())
+    .option('--strict', help.validate.strict)
+    .addHelpText('after', exitCodesHelp('validate'))
+    .action(async (paths: string[], flags: ValidateFlags) =>
+      setExitCode(await (await import('./commands/validate.js')).validate(paths, flags)),
+    );
+
+  program
+    .command('new')
+    .description(help.new.about)
+    .argument('[id]', help.new.id)
+    .addOption(new Option('--template <what>', help.new.template).choices(TEMPLATES))
+    .option('--dir <folder>', help.new.dir, '.')
+    .addOption(languageOption())
+    .option('--no-input', help.new.noInput)
+    .action(async (id: string | undefined, flags: NewFlags) =>
+      setExitCode(await (await import('./commands/new/new.js')).newScenario(id, flags)),
+    );
+
+  program
+    .command('schema')
+    .description(help.schema.about)
+    .addArgument(
+      new Argument('[kind]', help.schema.kind).choices(['scenario', 'service', 'course']).default('scenario'),
+    )
+    .action(async (kind: 'scenario' | 'service' | 'course') =>
+      setExitCode(await (await import('./commands/schema.js')).schema(kind)),
+    );
+}

@@ -1,0 +1,29 @@
+import { courseWords } from '../../../app/course-words.js';
+import { UsageError } from '../../../app/errors.js';
+import { loadFile } from '../../../app/load.js';
+import { readScenario } from '../../../app/scenario-files.js';
+import { currentLanguage } from '../../../app/words.js';
+import { lessonsOf } from '../../../course/course.js';
+import type { OwnCourse } from '../../../course/current-course.js';
+import { gradedLessons } from '../../../grade/lessons.js';
+import { replacedProgram } from '../../../scenario/own-programs.js';
+import { writeStderr } from '../../stderr.js';
+
+/**
+ * The lessons that `check --course` grades, own ones by their paths. One program can stand in for only one built-in
+ * consumer, so it is that of the first lesson that has one. @throws UsageError if no lesson has.
+ */
+export function lessonsToCheck({ course, lessonPaths }: OwnCourse): string[] {
+  const all = lessonsOf(course);
+  const candidates = all.flatMap(({ id }) => {
+    const target = lessonPaths.get(id) ?? (gradedLessons.includes(id) ? id : null);
+    if (target === null) return [];
+    const program = replacedProgram(loadFile(readScenario(target), currentLanguage()).scenario.processes);
+    return program === null ? [] : [{ target, program }];
+  });
+  const program = candidates[0]?.program;
+  if (program === undefined) throw new UsageError(courseWords().nothingToCheck);
+  const targets = candidates.filter((each) => each.program === program).map(({ target }) => target);
+  if (targets.length < all.length) writeStderr(`${courseWords().checked(targets.length, all.length, program)}\n`);
+  return targets;
+}

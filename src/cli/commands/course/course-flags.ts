@@ -1,0 +1,75 @@
+import { type Command, Option } from 'commander';
+import { courseWords } from '../../../app/course-words.js';
+import { words } from '../../../app/words.js';
+import { setOwnCourse } from '../../../course/current-course.js';
+import type { Separator } from '../../../report/results/csv.js';
+import type { ForceFlag } from '../../files/named-output.js';
+import { withoutSignalHandlers } from '../../interrupt.js';
+import { forceOption, languageOption } from '../../shared-options.js';
+import { diagnosticLayoutOf } from '../../terminal/terminal.js';
+
+export interface CourseFlags {
+  readonly course?: string | undefined;
+  readonly lang?: string | undefined;
+}
+
+export interface ListFlags extends CourseFlags {
+  readonly format: 'text' | 'json';
+  readonly all?: boolean;
+  readonly long?: boolean;
+}
+
+export interface ResultsFlags extends CourseFlags, ForceFlag {
+  readonly format?: 'text' | 'csv' | 'json';
+  readonly separator?: Separator;
+  readonly out?: string;
+  readonly save?: string;
+  readonly name?: string;
+}
+
+/** Those that take the id of a lesson, or work on the whole course. */
+const commandsWithCourse = 'menu run open list show compare explore play check site results test'.split(' ');
+
+/** Call this after all commands are defined. */
+export function addCourseOption(program: Command): void {
+  for (const command of program.commands)
+    if (commandsWithCourse.includes(command.name())) command.option('--course <file>', courseWords().help.course);
+}
+
+/** Makes the file of `--course` the current course. @throws UsageError */
+export async function useCourse(path: string | undefined): Promise<void> {
+  if (path === undefined) return;
+  const { loadCourseOrFail } = await import('../../../app/load-course.js');
+  const layout = diagnosticLayoutOf(process.stderr, process.env);
+  setOwnCourse(await withoutSignalHandlers(() => loadCourseOrFail(path, layout)));
+}
+
+/** Adds the command `list`, still without its action. */
+export function defineList(program: Command): Command {
+  const [{ help }, own] = [words(), courseWords().help];
+  return program
+    .command('list')
+    .description(help.list.about)
+    .argument('[chapter]', own.chapter)
+    .option('--all', own.all)
+    .option('--long', own.long)
+    .addOption(new Option('--format <format>', help.shared.format).choices(['text', 'json']).default('text'))
+    .addOption(languageOption());
+}
+
+/** Adds the command `results`, still without its action. */
+export function defineResults(program: Command): Command {
+  const { help } = courseWords();
+  return program
+    .command('results')
+    .summary(help.results)
+    .description(`${help.results}\n\n${help.details}`)
+    .argument('[paths...]', help.paths)
+    .addOption(new Option('--save <file>', help.save).conflicts(['out', 'format', 'separator']))
+    .option('--name <name>', help.name)
+    .addOption(new Option('--format <format>', help.format).choices(['text', 'csv', 'json']))
+    .addOption(new Option('--separator <name>', help.separator).choices(['comma', 'semicolon']))
+    .option('--out <file>', words().help.shared.out)
+    .addOption(forceOption())
+    .addOption(languageOption());
+}

@@ -1,0 +1,33 @@
+import { lessonsOf } from '../../../course/course.js';
+import { currentCourse } from '../../../course/current-course.js';
+import { withAnswer, withDone } from '../../../course/progress.js';
+import { signatureOf, type WrittenQuestion } from '../../../course/questions.js';
+import { changeProgress, openProgressFile } from '../../progress.js';
+import { isInCi } from '../../terminal/terminal.js';
+import type { RunFlags } from '../run/run-flags.js';
+
+/** Remembers what a student does in one lesson. */
+export interface LessonRecord {
+  markRead(): void;
+  /** `given` counts from 1. */
+  addAnswer(question: WrittenQuestion, given: number): void;
+}
+
+/** Null unless a person takes a lesson of the course as it is written. A script that runs one leaves no trace. */
+export function lessonRecordOf(target: string, flags: RunFlags): LessonRecord | null {
+  const isChanged = flags.variant !== undefined || flags.program !== undefined || flags.replay !== undefined;
+  const isRead = flags.predict || (process.stdout.isTTY && flags.format === 'text' && flags.out === undefined);
+  if (flags.progress === false || isChanged || !isRead || isInCi(process.env)) return null;
+  const course = currentCourse();
+  const lesson = lessonsOf(course).find(({ id }) => id === target);
+  if (!lesson) return null;
+  const store = openProgressFile(process.env);
+  return {
+    markRead: () => changeProgress(store, course.id, (progress) => withDone(progress, lesson.id)),
+    addAnswer: (written, given) => {
+      const signature = signatureOf(written);
+      const question = lesson.questions.find((each) => each.signature === signature);
+      if (question) changeProgress(store, course.id, (progress) => withAnswer(progress, question.key, given));
+    },
+  };
+}

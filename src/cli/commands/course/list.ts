@@ -1,0 +1,64 @@
+import { courseWords } from '../../../app/course-words.js';
+import { UsageError } from '../../../app/errors.js';
+import { currentLanguage } from '../../../app/words.js';
+import type { Chapter, Course } from '../../../course/course.js';
+import { currentCourse } from '../../../course/current-course.js';
+import {
+  type ListOptions,
+  renderCatalogue,
+  renderCatalogueJson,
+  renderChapter,
+  renderHomework,
+  renderOverview,
+} from '../../../report/listing/lesson-list.js';
+import { visible } from '../../../text/visible.js';
+import { advisedCommand } from '../../advised-command.js';
+import { exitCodes } from '../../exit-codes.js';
+import { launcher } from '../../launcher.js';
+import { standardOutput } from '../../output.js';
+import { openProgressFile, progressIn } from '../../progress.js';
+import { displayOf } from '../../terminal/terminal.js';
+import type { CourseFlags, ListFlags } from './course-flags.js';
+
+/** Prints the lessons in course order: on a terminal as much as fits the screen, and into a pipe all of them. */
+export async function list(name: string | undefined, flags: ListFlags): Promise<number> {
+  const course = currentCourse();
+  const part = name === undefined ? null : partOf(course, name);
+  const output = standardOutput(process.stdout);
+  const chapters = part === null ? course.chapters : part === 'homework' ? [] : [part];
+  output.write(
+    flags.format === 'json' ? renderCatalogueJson(chapters, currentLanguage()) : textOf(course, part, flags),
+  );
+  await output.finish();
+  return exitCodes.success;
+}
+
+function textOf(course: Course, part: Chapter | 'homework' | null, flags: ListFlags): string {
+  const { isTTY, rows } = process.stdout;
+  // A script gets the same bytes, whatever its user has read.
+  const done = isTTY ? progressIn(openProgressFile(process.env).read(), course.id).done : [];
+  const options = { ...listOptions(flags), done, isLong: flags.long };
+  if (part === 'homework') return renderHomework(course, options);
+  if (part !== null) return renderChapter(course, part, options);
+  // The shell's prompt takes the last row.
+  return isTTY && !flags.all && !flags.long
+    ? renderOverview(course, options, (rows || 24) - 1)
+    : renderCatalogue(course, options);
+}
+
+export function listOptions({ course, lang }: CourseFlags): ListOptions {
+  return {
+    language: currentLanguage(),
+    ...displayOf(process.stdout, process.env, false),
+    done: [],
+    launcher: launcher(),
+    toCommand: (args) => advisedCommand(args, { course, lang }),
+  };
+}
+
+function partOf({ chapters, homework }: Course, name: string): Chapter | 'homework' {
+  if (name === 'homework' && homework.length > 0) return name;
+  const chapter = chapters.find((_, index) => String(index + 1) === name) ?? chapters.find(({ id }) => id === name);
+  if (chapter) return chapter;
+  throw new UsageError(courseWords().list.noChapter(visible(name), chapters.length, homework.length > 0));
+}

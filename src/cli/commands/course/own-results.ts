@@ -1,0 +1,68 @@
+import { courseWords } from '../../../app/course-words.js';
+import { UsageError } from '../../../app/errors.js';
+import { currentLanguage } from '../../../app/words.js';
+import { courseResult } from '../../../course/class-results.js';
+import { currentCourse } from '../../../course/current-course.js';
+import { cleanName, renderResultsFile } from '../../../course/results-file.js';
+import { renderOwnResults } from '../../../report/results/tables.js';
+import { visible } from '../../../text/visible.js';
+import { advisedCommand } from '../../advised-command.js';
+import { exitCodes } from '../../exit-codes.js';
+import { namedOutput } from '../../files/named-output.js';
+import { standardOutput } from '../../output.js';
+import { openProgressFile, progressIn } from '../../progress.js';
+import { courseInputPaths } from '../../scenario-inputs.js';
+import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
+import type { Prompter } from '../../terminal/prompter.js';
+import { displayOf, isInCi } from '../../terminal/terminal.js';
+import type { ResultsFlags } from './course-flags.js';
+
+/** Shows what the user has done on the terminal, and with `--save` writes it to a file. Returns the exit code. */
+export async function ownResults(flags: ResultsFlags): Promise<number> {
+  const texts = courseWords().results;
+  const forClass = (['out', 'format', 'separator'] as const).find((flag) => flags[flag] !== undefined);
+  if (forClass) throw new UsageError(texts.needsFolder(`--${forClass}`));
+  const course = currentCourse();
+  const progress = progressIn(openProgressFile(process.env).read(), course.id);
+  const own = courseResult(course, progress);
+  const isEmpty = own.read + own.answered === 0;
+  let text = renderOwnResults(course, own, currentLanguage(), displayOf(process.stdout, process.env, false));
+  if (flags.save !== undefined) {
+    if (isEmpty) throw new UsageError(texts.nothingYet);
+    const name = await nameOf(flags);
+    if (name === null) return exitCodes.interrupted;
+    const file = namedOutput('--save', flags.save, { ...flags, inputs: courseInputPaths() });
+    try {
+      file.write(renderResultsFile({ ...progress, course: course.id, name }));
+      await file.finish();
+    } finally {
+      file.abandon();
+    }
+    text += `${texts.saved(visible(flags.save))}\n`;
+  } else if (!isEmpty) {
+    text += `${texts.howToSave}\n  ${advisedCommand(`results --save results.json --name "${texts.yourName}"`, flags)}\n`;
+  }
+  const output = standardOutput(process.stdout);
+  output.write(text);
+  await output.finish();
+  return exitCodes.success;
+}
+
+export function askName(prompter: Prompter): Promise<string> {
+  const { askName: question, emptyName } = courseWords().results;
+  return prompter.input(question, undefined, (text) => (cleanName(text) === '' ? emptyName : null));
+}
+
+/** Null if the user cancels. @throws UsageError if there is no name and no terminal to ask for one. */
+async function nameOf({ name = '' }: ResultsFlags): Promise<string | null> {
+  if (cleanName(name) !== '') return name;
+  if (!(process.stdin.isTTY && process.stdout.isTTY) || isInCi(process.env))
+    throw new UsageError(courseWords().results.needsName);
+  const { createPrompter } = await import('../../terminal/prompter.js');
+  try {
+    return await askName(createPrompter(false));
+  } catch (error) {
+    if (error instanceof PromptCancelled) return null;
+    throw error;
+  }
+}

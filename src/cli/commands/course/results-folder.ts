@@ -1,0 +1,76 @@
+import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { courseWords } from '../../../app/course-words.js';
+import { UsageError } from '../../../app/errors.js';
+import { fileErrorText, words } from '../../../app/words.js';
+import { decodeText } from '../../../base/encoding.js';
+import type { HandedIn } from '../../../course/class-results.js';
+import { courseLimits } from '../../../course/limits.js';
+import { parseResultsFile, type Results } from '../../../course/results-file.js';
+import { visible } from '../../../text/visible.js';
+
+export interface ResultsFolder {
+  readonly handedIn: readonly HandedIn[];
+  /** Every file with results, also of other courses. */
+  readonly inputs: readonly string[];
+  /** One for each skipped file, ready to print. */
+  readonly warnings: readonly string[];
+}
+
+/** Reads the results of `course`. One bad file must not cost the teacher the table, so it is only skipped. */
+export function readResultsFolder(paths: readonly string[], course: string): ResultsFolder {
+  const texts = courseWords().results;
+  const [handedIn, inputs, warnings]: [HandedIn[], string[], string[]] = [[], [], []];
+  for (const file of filesIn(paths)) {
+    const results = readResults(file);
+    if (results === null) continue;
+    if (typeof results !== 'string') inputs.push(file);
+    if (typeof results === 'string') warnings.push(texts.skipped(visible(file), results));
+    else if (results.course === course) handedIn.push({ file, results });
+    else warnings.push(texts.skipped(visible(file), texts.otherCourse(visible(results.course), course)));
+  }
+  return { handedIn, inputs, warnings };
+}
+
+/** The reason if the file is skipped; null if it is plainly something else, such as a picture or our own table. */
+function readResults(file: string): Results | string | null {
+  const { problems } = courseWords().results;
+  if (/\.(?:zip|rar|7z|tgz|gz|tar)$/i.test(file)) return problems.archive;
+  try {
+    const stats = statSync(file);
+    const text = (stats.isFile() && stats.size <= courseLimits.resultsBytes && decodeText(readFileSync(file))) || '';
+    const parsed = parseResultsFile(text);
+    if (typeof parsed !== 'string') return parsed;
+    // Mail and messengers rename files, so the content decides. The name only tells what was meant.
+    const isMeant = /\.json\b/i.test(file.replace(/^.*[/\\]/, '')) || text.includes('"inbox-sim/results"');
+    if (parsed === 'not-results' && (!isMeant || text.includes('"format": "inbox-sim/class"'))) return null;
+    return problems[parsed];
+  } catch (error) {
+    return fileErrorText(error);
+  }
+}
+
+/** In path order, each file once. Learning platforms export a folder for each student. @throws UsageError */
+function filesIn(paths: readonly string[]): string[] {
+  const found = new Map<string, string>();
+  let seen = 0;
+  const add = (path: string, isFolder: boolean, realPath: string) => {
+    if (++seen > courseLimits.resultsFiles)
+      throw new UsageError(courseWords().results.tooManyFiles(courseLimits.resultsFiles));
+    if (!isFolder) return void found.set(realPath, found.get(realPath) ?? path);
+    const entries = readdirSync(path, { withFileTypes: true }).sort((one, other) => (one.name < other.name ? -1 : 1));
+    for (const entry of entries)
+      if (!entry.name.startsWith('.') && entry.name !== 'node_modules')
+        add(join(path, entry.name), entry.isDirectory(), join(realPath, entry.name));
+  };
+  for (const path of paths) {
+    try {
+      add(path, statSync(path).isDirectory(), realpathSync(path));
+    } catch (error) {
+      if (error instanceof UsageError) throw error;
+      const failed = (error as NodeJS.ErrnoException).path ?? path;
+      throw new UsageError(words().cannotRead(visible(failed), fileErrorText(error)));
+    }
+  }
+  return [...found.values()];
+}

@@ -1,0 +1,63 @@
+import { courseWords } from '../../../app/course-words.js';
+import { UsageError } from '../../../app/errors.js';
+import { currentLanguage } from '../../../app/words.js';
+import { classResults, type StudentResult } from '../../../course/class-results.js';
+import { currentCourse } from '../../../course/current-course.js';
+import { renderResultsCsv } from '../../../report/results/csv.js';
+import { renderClassTable, renderResultsJson } from '../../../report/results/tables.js';
+import { visible } from '../../../text/visible.js';
+import { exitCodes } from '../../exit-codes.js';
+import { namedOutput } from '../../files/named-output.js';
+import { withoutSignalHandlers } from '../../interrupt.js';
+import { standardOutput } from '../../output.js';
+import { courseInputPaths } from '../../scenario-inputs.js';
+import { writeStderr } from '../../stderr.js';
+import { displayOf } from '../../terminal/terminal.js';
+import type { ResultsFlags } from './course-flags.js';
+import { ownResults } from './own-results.js';
+import { readResultsFolder } from './results-folder.js';
+
+/** Makes the table of a class from `paths`. Without paths, shows or saves the user's own results. */
+export async function results(paths: readonly string[], flags: ResultsFlags): Promise<number> {
+  const texts = courseWords().results;
+  if (flags.name !== undefined && flags.save === undefined) throw new UsageError(texts.nameNeedsSave);
+  if (paths.length === 0) return ownResults(flags);
+  if (flags.save !== undefined) throw new UsageError(texts.saveWithFolder);
+  const { out } = flags;
+  const format = flags.format ?? /\.(csv|json)$/i.exec(out ?? '')?.[1]?.toLowerCase() ?? 'text';
+  if (flags.separator && format !== 'csv') throw new UsageError(texts.separatorNeedsCsv);
+  const [course, lang] = [currentCourse(), currentLanguage()];
+  const { handedIn, inputs, warnings } = await withoutSignalHandlers(() => readResultsFolder(paths, course.id));
+  const students = classResults(course, handedIn);
+  for (const line of [...warnings, ...warningsAbout(students)]) writeStderr(`${line}\n`);
+  if (students.length === 0) throw new UsageError(texts.noFiles(visible(paths.join(', '))));
+  const separator = flags.separator ?? (lang === 'ru' ? 'semicolon' : 'comma');
+  const output =
+    out === undefined
+      ? standardOutput(process.stdout)
+      : namedOutput('--out', out, { ...flags, inputs: [...inputs, ...courseInputPaths()] });
+  try {
+    if (format === 'csv') output.write(renderResultsCsv(course, students, lang, separator));
+    else if (format === 'json') output.write(renderResultsJson(course, students));
+    else
+      output.write(renderClassTable(course, students, lang, displayOf(process.stdout, process.env, out !== undefined)));
+    await output.finish();
+  } finally {
+    output.abandon();
+  }
+  if (out !== undefined) writeStderr(`${texts.written(visible(out))}\n`);
+  if (out !== undefined && format === 'csv' && !flags.separator) writeStderr(`${texts.separators[separator]}\n`);
+  return exitCodes.success;
+}
+
+function warningsAbout(students: readonly StudentResult[]): string[] {
+  const texts = courseWords().results;
+  const behind = students.filter(({ outdated }) => outdated > 0);
+  const outdated = behind.reduce((sum, student) => sum + student.outdated, 0);
+  return [
+    ...students.flatMap(({ name, conflicts, files }) =>
+      conflicts > 0 ? texts.conflicts(visible(name), conflicts, visible(files.join(', '))) : [],
+    ),
+    ...(outdated > 0 ? [texts.outdated(outdated, behind.length)] : []),
+  ];
+}

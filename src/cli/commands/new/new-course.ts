@@ -1,0 +1,46 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { courseWords } from '../../../app/course-words.js';
+import { UsageError } from '../../../app/errors.js';
+import { currentLanguage, words } from '../../../app/words.js';
+import { visible } from '../../../text/visible.js';
+import { advisedCommand } from '../../advised-command.js';
+import { copyName, schemaFile } from '../../schema-location.js';
+import { version } from '../../version.js';
+import { type ExampleFlags, seenFromShell } from './new-example.js';
+import { createFiles, isTaken } from './new-files.js';
+import { packedPackage } from './packed-package.js';
+import { courseTemplate, firstLesson, ignoreTemplate, packageTemplate, workflowTemplate } from './templates/course.js';
+import { programTemplate } from './templates/program.js';
+
+const courseSchema = 'course.schema.json';
+
+/** Writes a course into the new folder `id`. Returns the text to print: the files and the next commands. */
+export async function newCourse(id: string, { dir, lang }: ExampleFlags): Promise<string> {
+  if (isTaken(join(dir, id))) throw new UsageError(words().fileExists(visible(join(dir, id))));
+  const language = currentLanguage();
+  const tarball = `inbox-sim-${version()}.tgz`;
+  const schemaLine = (name: string) => `# yaml-language-server: $schema=./${name}\n`;
+  const files = Object.entries({
+    'course.yaml': schemaLine(courseSchema) + courseTemplate(id, language),
+    [courseSchema]: readFileSync(new URL(courseSchema, schemaFile)),
+    [`lessons/${firstLesson}.yaml`]: schemaLine(copyName) + programTemplate(firstLesson, language),
+    [`lessons/${copyName}`]: readFileSync(schemaFile),
+    '.github/workflows/course.yml': workflowTemplate(language),
+    '.gitignore': ignoreTemplate(language),
+    'package.json': packageTemplate(id, tarball),
+    [tarball]: await packedPackage(),
+  }).map(([name, content]) => ({ path: join(dir, id, name), content }));
+  createFiles(files);
+  const { folder, env } = seenFromShell(dir, id);
+  const course = join(folder, 'course.yaml');
+  const texts = courseWords().template;
+  return [
+    ...files.map(({ path }) => visible(path)),
+    '',
+    texts.next,
+    ...['test --no-snapshots', 'open'].map((args) => `  ${advisedCommand(args, { course, lang }, env)}`),
+    '',
+    texts.start(visible(course)),
+  ].join('\n');
+}

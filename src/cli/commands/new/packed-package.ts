@@ -1,0 +1,42 @@
+// A course carries the inbox-sim that made it, so that its workflow and its students need no other source.
+
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { promisify } from 'node:util';
+import { gzip } from 'node:zlib';
+import { globSync } from 'tinyglobby';
+import { platform } from '#platform';
+
+const block = 512;
+
+/** This package as a tarball that npm installs. `npm pack` would try to build it, which an installed copy cannot do. */
+export function packedPackage(): Promise<Uint8Array> {
+  const root = platform.files.packagePath('.');
+  const { files } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { files: string[] };
+  const paths = globSync(['package.json', 'README.md', 'LICENSE', ...files], { cwd: root }).sort();
+  const entries = paths.flatMap((path) => {
+    const content = readFileSync(join(root, path));
+    return [tarHeader(path, content.length), content, Buffer.alloc(-content.length & (block - 1))];
+  });
+  return promisify(gzip)(Buffer.concat([...entries, Buffer.alloc(2 * block)]));
+}
+
+/** In the ustar format of POSIX, without an owner or a time. */
+function tarHeader(path: string, size: number): Buffer {
+  const header = Buffer.alloc(block);
+  const writeOctal = (value: number, at: number, length: number) =>
+    header.write(value.toString(8).padStart(length - 1, '0'), at);
+  const { dir, base } = posix.parse(`package/${path}`);
+  header.write(base, 0, 100);
+  writeOctal(path.startsWith('bin/') ? 0o755 : 0o644, 100, 8);
+  writeOctal(0, 108, 8);
+  writeOctal(0, 116, 8);
+  writeOctal(size, 124, 12);
+  writeOctal(0, 136, 12);
+  header.write('        0', 148);
+  header.write('ustar\u000000', 257);
+  header.write(dir, 345, 155);
+  const checksum = header.reduce((sum, byte) => sum + byte, 0);
+  header.write(`${checksum.toString(8).padStart(6, '0')}\0`, 148);
+  return header;
+}

@@ -1,0 +1,77 @@
+import { type Course, lessonsOf } from './course.js';
+import { type CourseProgress, type Score, scoreOf } from './progress.js';
+import type { Results } from './results-file.js';
+
+export interface LessonResult extends Score {
+  readonly id: string;
+  readonly isRead: boolean;
+}
+
+export interface CourseResult extends Score {
+  readonly read: number;
+  /** One for each lesson of the course, in its order. */
+  readonly lessons: readonly LessonResult[];
+  /** Answers to questions that the course no longer has in these words. They do not count. */
+  readonly outdated: number;
+}
+
+export interface StudentResult extends CourseResult {
+  readonly name: string;
+  readonly files: readonly string[];
+  /** The questions to which the student's files give different answers. They count as wrong. */
+  readonly conflicts: number;
+}
+
+export interface HandedIn {
+  readonly file: string;
+  readonly results: Results;
+}
+
+export function courseResult(course: Course, progress: CourseProgress): CourseResult {
+  const done = new Set(progress.done);
+  const all = lessonsOf(course);
+  const lessons = all.map(({ id, questions }) => ({ id, isRead: done.has(id), ...scoreOf(progress, questions) }));
+  const score = scoreOf(
+    progress,
+    all.flatMap(({ questions }) => questions),
+  );
+  return {
+    read: lessons.filter(({ isRead }) => isRead).length,
+    ...score,
+    outdated: Object.keys(progress.answers ?? {}).length - score.answered,
+    lessons,
+  };
+}
+
+/** One result for each name, in alphabetical order. The order of the files changes no score. */
+export function classResults(course: Course, files: readonly HandedIn[]): StudentResult[] {
+  const byName = new Map<string, HandedIn[]>();
+  for (const file of files) {
+    const key = nameKey(file.results.name);
+    byName.set(key, byName.get(key) ?? []);
+    byName.get(key)?.push(file);
+  }
+  return [...byName].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, own]) => studentResult(course, own));
+}
+
+/** People type their own name in different ways. */
+function nameKey(name: string): string {
+  return name.normalize('NFKC').toLowerCase().replaceAll('ё', 'е');
+}
+
+/** No question has an answer with this number. */
+const conflicting = -1;
+
+function studentResult(course: Course, files: readonly HandedIn[]): StudentResult {
+  const answers = new Map<string, number>();
+  for (const [key, given] of files.flatMap(({ results }) => Object.entries(results.answers ?? {})))
+    answers.set(key, (answers.get(key) ?? given) === given ? given : conflicting);
+  const progress = { done: files.flatMap(({ results }) => results.done), answers: Object.fromEntries(answers) };
+  const questions = lessonsOf(course).flatMap((lesson) => lesson.questions);
+  return {
+    name: files[0]?.results.name ?? '',
+    files: files.map(({ file }) => file),
+    conflicts: questions.filter(({ key }) => answers.get(key) === conflicting).length,
+    ...courseResult(course, progress),
+  };
+}

@@ -1,0 +1,49 @@
+// The file that a student hands in. The page writes it too, so this needs no platform.
+
+import { type CourseProgress, isObject, toProgress } from './progress.js';
+
+const format = 'inbox-sim/results';
+
+export const maxNameLength = 100;
+
+export interface Results extends CourseProgress {
+  /** The course's id. */
+  readonly course: string;
+  readonly name: string;
+}
+
+export type ResultsProblem = 'not-results' | 'answers-file' | 'newer' | 'no-name';
+
+/** Holds the student's choices, but not which of them are right. */
+export function renderResultsFile({ course, name, done, answers = {} }: Results): string {
+  return `${JSON.stringify({ format, version: 1, course, name: cleanName(name), done, answers }, null, 2)}\n`;
+}
+
+export function parseResultsFile(text: string): Results | ResultsProblem {
+  let stored: unknown;
+  try {
+    stored = JSON.parse(text.replace(/^\ufeff/, ''));
+  } catch {
+    return 'not-results';
+  }
+  if (!isObject(stored)) return 'not-results';
+  if (stored.format === 'inbox-sim/answers') return 'answers-file';
+  if (stored.format !== format) return 'not-results';
+  if (typeof stored.version === 'number' && stored.version > 1) return 'newer';
+  if (stored.version !== 1 || typeof stored.course !== 'string') return 'not-results';
+  const name = typeof stored.name === 'string' ? cleanName(stored.name) : '';
+  return name === '' ? 'no-name' : { course: stored.course.slice(0, 64), name, ...toProgress(stored) };
+}
+
+/** One line of limited length. Empty if nothing of it would be visible. */
+export function cleanName(name: string): string {
+  const line = name.normalize('NFC').replace(/\s+/g, ' ').trim();
+  if (!/[\p{L}\p{N}\p{P}\p{S}]/u.test(line)) return '';
+  return [...line.slice(0, 2 * maxNameLength)].slice(0, maxNameLength).join('').trim();
+}
+
+/** Has the student's name, so that the files of a class can share a folder. */
+export function resultsFileName({ course, name }: Pick<Results, 'course' | 'name'>): string {
+  const words = cleanName(name).match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['results'];
+  return `${course}-${[...words.join('-')].slice(0, 40).join('')}.json`;
+}

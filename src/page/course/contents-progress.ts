@@ -1,0 +1,110 @@
+// Shows in the contents what the reader has done, and saves it as a file of results.
+
+import { cleanName, renderResultsFile, resultsFileName } from '../../course/results-file.js';
+import type { Language } from '../../model/text.js';
+import { type PageProgress, StoredProgress } from './stored-progress.js';
+
+const en = {
+  read: '✓ read',
+  answers: (answered: number, all: number, right: number) => `${answered} of ${all} answered, ${right} right`,
+  lessons: (read: number, all: number) => `${read} of ${all} lessons read`,
+  next: 'Continue:',
+  needsName: 'Type your name.',
+  saved: (file: string) => `Your browser saves ${file}. Send this file to your teacher.`,
+  forget: 'Forget what you have read and answered in this course?',
+};
+
+const ru: typeof en = {
+  read: '✓ прочитан',
+  answers: (answered, all, right) => `ответов: ${answered} из ${all}, верных: ${right}`,
+  lessons: (read, all) => `Прочитано уроков: ${read} из ${all}`,
+  next: 'Продолжить:',
+  needsName: 'Введите имя.',
+  saved: (file) => `Браузер сохраняет файл ${file}. Отправьте его преподавателю.`,
+  forget: 'Стереть отметки о прочитанных уроках и ваши ответы в этом курсе?',
+};
+
+const course = document.querySelector('main')?.dataset.course ?? '';
+const store = new StoredProgress(course);
+const find = <Found extends HTMLElement>(selector: string) => document.querySelector(selector) as Found;
+const [form, nameField] = [find<HTMLFormElement>('.results form'), find<HTMLInputElement>('.results input')];
+const start = find<HTMLAnchorElement>('.start');
+const firstStart = { href: start.getAttribute('href') ?? '', label: [...start.childNodes] };
+const lessons = [...document.querySelectorAll<HTMLElement>('[data-id]')].map((card) => ({
+  card,
+  id: card.dataset.id ?? '',
+  keys: card.dataset.questions?.split(' ').filter(Boolean) ?? [],
+}));
+
+const words = () => ({ en, ru })[document.documentElement.lang as Language];
+
+/** Also sets the address of the start button, without its language. */
+export function showProgress(): void {
+  const progress = store.read();
+  const isRead = ({ id }: { readonly id: string }) => progress.done.includes(id);
+  for (const lesson of lessons) {
+    lesson.card.toggleAttribute('data-read', isRead(lesson));
+    const state = [isRead(lesson) && words().read, answersText(progress, lesson.keys)];
+    lesson.card.querySelector('.state')?.replaceChildren(state.filter(Boolean).join(' · '));
+  }
+  for (const count of document.querySelectorAll<HTMLElement>('nav [data-chapter]')) {
+    const own = lessons.filter(({ card }) => card.closest('section')?.id === count.dataset.chapter);
+    count.textContent = own.some(isRead) ? `${own.filter(isRead).length}/${own.length}` : '';
+  }
+  const answers = answersText(
+    progress,
+    lessons.flatMap(({ keys }) => keys),
+  );
+  const hasBegun = lessons.some(isRead) || answers !== '';
+  const totals = [words().lessons(lessons.filter(isRead).length, lessons.length), answers].filter(Boolean).join(' · ');
+  for (const each of document.querySelectorAll('.totals')) each.textContent = hasBegun ? totals : '';
+  const canStore = store.canStore();
+  for (const note of document.querySelectorAll<HTMLElement>('.no-storage')) note.hidden = canStore;
+  find('.nothing-yet').hidden = hasBegun || !canStore;
+  form.hidden = !hasBegun;
+  nameField.value ||= progress.name;
+  showStart(hasBegun ? lessons.find((lesson) => !isRead(lesson))?.card.querySelector('a') : null);
+}
+
+function answersText({ answers = {}, right }: PageProgress, keys: readonly string[]): string {
+  const answered = keys.filter((key) => answers[key]);
+  const rightCount = answered.filter((key) => right.includes(key)).length;
+  return answered.length > 0 ? words().answers(answered.length, keys.length, rightCount) : '';
+}
+
+function showStart(next: HTMLAnchorElement | null | undefined): void {
+  start.setAttribute('href', next?.getAttribute('href') ?? firstStart.href);
+  start.replaceChildren(...(next ? [`${words().next} `, ...next.cloneNode(true).childNodes] : firstStart.label));
+}
+
+/** `refresh` shows the contents again, after a change here or in another tab. */
+export function watchProgress(refresh: () => void): void {
+  const status = find('.results [role=status]');
+  nameField.addEventListener('input', () => nameField.setCustomValidity(''));
+  form.addEventListener('submit', (event) => {
+    event.preventDefault();
+    const name = cleanName(nameField.value);
+    nameField.setCustomValidity(name === '' ? words().needsName : '');
+    if (!form.reportValidity()) return;
+    store.change((progress) => ({ ...progress, name }));
+    const file = resultsFileName({ course, name });
+    download(file, renderResultsFile({ ...store.read(), course, name }));
+    status.textContent = words().saved(file);
+  });
+  find('.forget').addEventListener('click', () => {
+    if (!confirm(words().forget)) return;
+    store.clear();
+    form.reset();
+    status.textContent = '';
+    refresh();
+  });
+  // Each refresh probes the storage, which other tabs must not answer with a refresh of their own.
+  addEventListener('storage', ({ key }) => key?.endsWith(':probe') || refresh());
+  // Back may restore this page as it was before the lesson.
+  addEventListener('pageshow', ({ persisted }) => persisted && refresh());
+}
+
+function download(name: string, text: string): void {
+  const href = URL.createObjectURL(new Blob([text], { type: 'application/json' }));
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+}

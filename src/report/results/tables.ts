@@ -1,0 +1,94 @@
+import type { CourseResult, StudentResult } from '../../course/class-results.js';
+import { type Course, lessonsOf } from '../../course/course.js';
+import { type Language, toOneLine } from '../../model/text.js';
+import { padEnd, paragraph, widthOf, wrap } from '../../text/layout.js';
+import { type ColourLevel, paintFor } from '../../text/paint.js';
+import { visible } from '../../text/visible.js';
+import { courseWordings } from '../../wording/course-wordings.js';
+
+interface Display {
+  readonly columns: number;
+  readonly color: ColourLevel;
+}
+
+/** Rounds down, so that only a full score is 100. Null if there is nothing to count. */
+export function percent(part: number, whole: number): number | null {
+  return whole === 0 ? null : Math.floor((100 * part) / whole);
+}
+
+/** The students, and then the lessons that any of them has begun. */
+export function renderClassTable(
+  course: Course,
+  students: readonly StudentResult[],
+  language: Language,
+  display: Display,
+): string {
+  const { columns, size } = courseWordings[language].results;
+  const lessons = lessonsOf(course);
+  const byStudent = students.map(({ name, read, answered, right, questions }) => [
+    name,
+    read,
+    answered,
+    right,
+    percent(right, questions),
+  ]);
+  const byLesson = lessons.flatMap(({ id }, index) => {
+    const results = students.flatMap((student) => student.lessons[index] ?? []);
+    const readBy = results.filter(({ isRead }) => isRead).length;
+    const answered = results.reduce((sum, each) => sum + each.answered, 0);
+    const right = results.reduce((sum, each) => sum + each.right, 0);
+    return readBy + answered > 0 ? [[id, readBy, answered, right]] : [];
+  });
+  return paragraphs([
+    [
+      ...titleLines(course, language, display),
+      size(students.length, lessons.length, lessons.flatMap(({ questions }) => questions).length),
+    ],
+    table([columns.name, columns.read, columns.answered, columns.right, columns.percent], byStudent, display),
+    table([columns.lesson, columns.readBy, columns.answered, columns.right], byLesson, display),
+  ]);
+}
+
+export function renderOwnResults(course: Course, own: CourseResult, language: Language, display: Display): string {
+  const { columns, ...texts } = courseWordings[language].results;
+  const rows = own.lessons
+    .filter(({ isRead, answered }) => isRead || answered > 0)
+    .map(({ id, isRead, answered, questions, right }) => [id, isRead ? '✓' : null, `${answered}/${questions}`, right]);
+  const totals = texts.own(own.read, own.lessons.length, own.answered, own.questions, own.right);
+  return paragraphs([
+    titleLines(course, language, display),
+    table([columns.lesson, columns.read, columns.answered, columns.right], rows, display),
+    paragraph(rows.length > 0 ? totals : texts.nothingYet, 0, display.columns),
+  ]);
+}
+
+export function renderResultsJson(course: Course, students: readonly StudentResult[]): string {
+  return `${JSON.stringify({ format: 'inbox-sim/class', version: 1, course: course.id, students }, null, 2)}\n`;
+}
+
+function titleLines({ title }: Course, language: Language, { columns, color }: Display): string[] {
+  return paragraph(toOneLine(title[language]), 0, columns).map(paintFor(color).heading);
+}
+
+/** The first column is text and wraps. The others are aligned to the right. */
+function table(
+  heading: readonly string[],
+  rows: readonly (readonly (string | number | null)[])[],
+  { columns, color }: Display,
+): string[] {
+  if (rows.length === 0) return [];
+  const all = [heading, ...rows].map((row) => row.map((cell) => visible(String(cell ?? '-'))));
+  const [natural = 0, ...widths] = heading.map((_, index) =>
+    all.reduce((widest, row) => Math.max(widest, widthOf(row[index] ?? '')), 0),
+  );
+  const first = Math.min(natural, Math.max(12, columns - widths.reduce((sum, width) => sum + width + 2, 0)));
+  return all.flatMap(([text = '', ...numbers], row) => {
+    const [start = '', ...rest] = wrap(text, first);
+    const line = [padEnd(start, first), ...numbers.map((cell, index) => cell.padStart(widths[index] ?? 0))].join('  ');
+    return [row === 0 ? paintFor(color).quiet(line) : line, ...rest];
+  });
+}
+
+function paragraphs(blocks: readonly (readonly string[])[]): string {
+  return blocks.flatMap((lines) => (lines.length > 0 ? `${lines.join('\n')}\n` : [])).join('\n');
+}

@@ -1,0 +1,102 @@
+import { pluralize } from './pluralize.js';
+
+/** The texts of `--course`, `list`, `results` and `new --template course`. Callers escape the names that they pass. */
+export const en = {
+  help: {
+    course: 'use this course file instead of the bundled course',
+    chapter: 'show only this chapter: its number, its id or "homework"',
+    all: 'show every lesson, even if the list does not fit the screen',
+    long: 'also say what each lesson teaches; this gives answers away',
+    noProgress: 'do not remember this lesson and your answers',
+    results: 'show or save your results, or make a table of a class',
+    details:
+      'Without a folder, results shows what you have read and answered in the terminal, and --save writes that to a file for your teacher. With a folder of such files, it makes a table of the class.',
+    paths: 'folders or files with the results of students',
+    save: 'save your own results to this file',
+    name: 'your name, for --save',
+    format: 'output format (default: csv or json if --out ends so, otherwise text)',
+    separator: 'the separator of the CSV (default: comma, or semicolon in Russian)',
+  },
+  noCourseFile: (path: string) =>
+    `there is no course file ${path}; to start a course, run: inbox-sim new --template course`,
+  notCourse: (path: string) => `${path} is not a course file; a course has "title" and "chapters"`,
+  isCourseFile: (path: string) => `${path} is a course file, not a scenario; give it as --course ${path}`,
+  invalidCourse: (path: string) => `${path} is not a valid course`,
+  nothingToCheck: 'no lesson of this course has a consumer that your program can replace',
+  checked: (count: number, all: number, program: string) =>
+    `Your program replaces the consumer "${program}", which runs in ${count} of the course's ${pluralize(all, 'lesson')}.`,
+  unexpectedEnd: (file: string) =>
+    `warning: ${file} does not end as its scenario says; "inbox-sim test" shows the difference`,
+  homeworkNext: 'the course ends here; now comes the homework',
+
+  list: {
+    homework: 'Homework',
+    done: (done: number, all: number) => `${done} of ${all} read`,
+    next: 'Next:',
+    chapter: 'A chapter:',
+    all: 'All lessons:',
+    tasks: 'Homework:',
+    noChapter: (name: string, count: number, hasHomework: boolean) =>
+      `there is no chapter "${name}"; choose a number from 1 to ${count}${hasHomework ? ', or homework' : ''}`,
+  },
+
+  results: {
+    columns: {
+      name: 'name',
+      lesson: 'lesson',
+      read: 'read',
+      readBy: 'read by',
+      answered: 'answered',
+      right: 'right',
+      percent: 'right, %',
+      outdated: 'outdated answers',
+      files: 'files',
+    },
+    outOf: (column: string, all: number) => `${column} (of ${all})`,
+    size: (students: number, lessons: number, questions: number) =>
+      [pluralize(students, 'student'), pluralize(lessons, 'lesson'), pluralize(questions, 'question')].join(', '),
+    own: (read: number, lessons: number, answered: number, questions: number, right: number) =>
+      `Lessons read: ${read} of ${lessons}. Questions answered: ${answered} of ${questions}. Right: ${right}.`,
+    nothingYet:
+      'Nothing is read or answered yet. The terminal remembers the lessons that you take in the menu or with "run", and the answers of --predict. The browser keeps its own results: save them on the page with the contents.',
+    howToSave: 'To save a file for your teacher:',
+    yourName: 'YOUR NAME',
+    askName: 'Your name, as your teacher knows it',
+    needsName: 'the file needs your name; add --name "YOUR NAME"',
+    emptyName: 'Type your name.',
+    nameNeedsSave: '--name needs --save FILE',
+    saveWithFolder: '--save writes your own results and takes no folder; to write the table of a class, use --out',
+    needsFolder: (flag: string) => `${flag} is for the table of a class; name the folder with the students' files`,
+    separatorNeedsCsv: '--separator needs --format csv',
+    saved: (path: string) => `Saved to ${path}. Send this file to your teacher.`,
+    written: (path: string) => `Wrote ${path}.`,
+    separators: {
+      comma: 'It has commas, as Excel expects in English. For Excel in Russian, add --separator semicolon.',
+      semicolon: 'It has semicolons, as Excel expects in Russian. For Excel in English, add --separator comma.',
+    },
+    noFiles: (paths: string) => `found no results of this course in ${paths}`,
+    tooManyFiles: (limit: number) => `there are more than ${limit} files here; name the folder with the results itself`,
+    skipped: (file: string, reason: string) => `warning: skipped ${file}: ${reason}`,
+    problems: {
+      'not-results': 'it is not a file of results, or it is damaged',
+      'answers-file': 'it comes from --answers; ask for a file from "results --save" or from the page',
+      newer: 'a newer inbox-sim has saved it; upgrade yours',
+      'no-name': 'it has no name',
+      archive: 'it is an archive; unpack it',
+    },
+    otherCourse: (found: string, wanted: string) =>
+      `it belongs to the course "${found}", not to "${wanted}"; name that course's file with --course`,
+    conflicts: (name: string, count: number, files: string) =>
+      `warning: the files of ${name} differ in ${pluralize(count, 'answer')}, counted as wrong: ${files}. If these are two students, change "name" in one file.`,
+    outdated: (count: number, students: number) =>
+      `warning: not counted: ${pluralize(count, 'answer')} of ${pluralize(students, 'student')} to questions that were changed or removed since`,
+  },
+
+  template: {
+    choice: 'course: a course of your own, with a workflow that publishes its site',
+    next: 'Test the course and look at it:',
+    start: (file: string) => `The chapters are in ${file}. The manual explains the rest: docs/courses.md.`,
+  },
+};
+
+export type CourseWording = typeof en;

@@ -1,0 +1,102 @@
+import type { CourseWording } from '../en/course.js';
+import { pluralize } from './pluralize.js';
+
+export const ru: CourseWording = {
+  help: {
+    course: 'взять курс из этого файла вместо встроенного',
+    chapter: 'показать одну главу: её номер, id или "homework"',
+    all: 'показать все уроки, даже если список не помещается на экран',
+    long: 'добавить вывод каждого урока; в нём есть ответы на вопросы',
+    noProgress: 'не запоминать этот урок и ваши ответы',
+    results: 'показать или сохранить свои результаты, собрать таблицу группы',
+    details:
+      'Без папки results показывает, что вы прочитали и как ответили в терминале, а --save сохраняет это в файл для преподавателя. Из папки с такими файлами results собирает таблицу группы.',
+    paths: 'папки или файлы с результатами студентов',
+    save: 'сохранить свои результаты в этот файл',
+    name: 'ваше имя, для --save',
+    format: 'формат вывода (по умолчанию csv или json по расширению в --out, иначе text)',
+    separator: 'разделитель в CSV (по умолчанию semicolon, а на английском comma)',
+  },
+  noCourseFile: (path) => `файла курса ${path} нет; создать свой курс: inbox-sim new --template course`,
+  notCourse: (path) => `${path} — не файл курса; в курсе должны быть "title" и "chapters"`,
+  isCourseFile: (path) => `${path} — файл курса, а не сценарий; укажите его так: --course ${path}`,
+  invalidCourse: (path) => `в курсе ${path} есть ошибки`,
+  nothingToCheck: 'в уроках этого курса нет консьюмера, который можно заменить вашей программой',
+  checked: (count, all, program) =>
+    `Ваша программа заменяет консьюмер «${program}». Уроков с ним в курсе: ${count} из ${all}.`,
+  unexpectedEnd: (file) =>
+    `предупреждение: ${file} заканчивается не так, как описано в сценарии; разницу покажет "inbox-sim test"`,
+  homeworkNext: 'это последний урок; дальше домашнее задание',
+
+  list: {
+    homework: 'Домашнее задание',
+    done: (done, all) => `прочитано ${done} из ${all}`,
+    next: 'Дальше:',
+    chapter: 'Одна глава:',
+    all: 'Все уроки:',
+    tasks: 'Задание:',
+    noChapter: (name, count, hasHomework) =>
+      `главы «${name}» нет; укажите номер от 1 до ${count}${hasHomework ? ' или homework' : ''}`,
+  },
+
+  results: {
+    columns: {
+      name: 'имя',
+      lesson: 'урок',
+      read: 'прочитано',
+      readBy: 'прочитали',
+      answered: 'ответов',
+      right: 'верных',
+      percent: 'верных, %',
+      outdated: 'устаревших ответов',
+      files: 'файлов',
+    },
+    outOf: (column, all) => `${column} (из ${all})`,
+    size: (students, lessons, questions) =>
+      [
+        pluralize(students, 'студент', 'студента', 'студентов'),
+        pluralize(lessons, 'урок', 'урока', 'уроков'),
+        pluralize(questions, 'вопрос', 'вопроса', 'вопросов'),
+      ].join(', '),
+    own: (read, lessons, answered, questions, right) =>
+      `Прочитано уроков: ${read} из ${lessons}. Ответов на вопросы: ${answered} из ${questions}, верных: ${right}.`,
+    nothingYet:
+      'Пока нет ни прочитанных уроков, ни ответов. Терминал запоминает уроки, пройденные через меню или "run", и ответы в --predict. У браузера результаты свои: сохраните их на странице с оглавлением.',
+    howToSave: 'Сохранить файл для преподавателя:',
+    yourName: 'ФАМИЛИЯ ИМЯ',
+    askName: 'Ваши фамилия и имя, как в списке группы',
+    needsName: 'в файле должно быть ваше имя; добавьте --name "ФАМИЛИЯ ИМЯ"',
+    emptyName: 'Введите имя.',
+    nameNeedsSave: '--name работает только вместе с --save ФАЙЛ',
+    saveWithFolder: '--save сохраняет ваши результаты, папка ему не нужна; таблицу группы записывает --out',
+    needsFolder: (flag) => `${flag} относится к таблице группы; укажите папку с файлами студентов`,
+    separatorNeedsCsv: '--separator работает только вместе с --format csv',
+    saved: (path) => `Сохранено в ${path}. Отправьте этот файл преподавателю.`,
+    written: (path) => `Таблица записана в ${path}.`,
+    separators: {
+      comma: 'Разделитель — запятая, как ждёт английский Excel. Для русского добавьте --separator semicolon.',
+      semicolon: 'Разделитель — точка с запятой, как ждёт русский Excel. Для английского добавьте --separator comma.',
+    },
+    noFiles: (paths) => `в ${paths} нет результатов этого курса`,
+    tooManyFiles: (limit) => `здесь больше ${limit} файлов; укажите саму папку с результатами`,
+    skipped: (file, reason) => `предупреждение: файл ${file} пропущен: ${reason}`,
+    problems: {
+      'not-results': 'это не файл с результатами, или он повреждён',
+      'answers-file': 'он записан через --answers; нужен файл из "results --save" или со страницы курса',
+      newer: 'он сохранён более новой версией inbox-sim; обновите свою',
+      'no-name': 'в нём нет имени',
+      archive: 'это архив; распакуйте его',
+    },
+    otherCourse: (found, wanted) => `он от курса «${found}», а не «${wanted}»; укажите файл того курса в --course`,
+    conflicts: (name, count, files) =>
+      `предупреждение: в файлах с именем ${name} расходятся ответы (${count}), они засчитаны как неверные: ${files}. Если это два разных студента, измените "name" в одном из файлов.`,
+    outdated: (count, students) =>
+      `предупреждение: не засчитаны ответы на вопросы, которые с тех пор изменены или удалены (ответов: ${count}, студентов: ${students})`,
+  },
+
+  template: {
+    choice: 'course: свой курс и workflow, который публикует его сайт',
+    next: 'Проверьте курс и откройте его в браузере:',
+    start: (file) => `Главы перечислены в ${file}. Остальное описано в документации: docs/ru/courses.md.`,
+  },
+};

@@ -1,0 +1,76 @@
+import { describe, expect, test } from 'vitest';
+import { lessonsOf } from '../../../../src/course/course.js';
+import { bundledCourse } from '../../../../src/course/current-course.js';
+import { LANGUAGES, toOneLine } from '../../../../src/model/text.js';
+import { renderCourseIndex } from '../../../../src/report/html/course-index.js';
+import { renderCatalogue, renderOverview } from '../../../../src/report/listing/lesson-list.js';
+import { courseIds } from '../../../support/bundled.js';
+import { cli, inFolder } from '../../../support/cli.js';
+import { ownCourseFiles, writeFiles } from '../../../support/course.js';
+import { SimulatedTerminal } from '../../../support/terminal.js';
+
+const course = bundledCourse();
+const toCommand = (args: string) => `npx inbox-sim ${args}`;
+
+describe.each(LANGUAGES)('in %s', (language) => {
+  const options = { language, columns: 80, color: 0, done: [], launcher: 'inbox-sim', toCommand } as const;
+
+  test('the overview fits 80 x 24 with the prompt, and names the next lesson, wherever the student is', () => {
+    for (const [count, next] of courseIds().entries()) {
+      const text = renderOverview(course, { ...options, done: courseIds().slice(0, count) }, 23);
+      expect(text.split('\n').length).toBeLessThanOrEqual(24);
+      expect(text.split('\n').filter((line) => line.length > 80)).toEqual([]);
+      expect(text).toContain(`inbox-sim run ${next}\n`);
+    }
+  });
+
+  test.each([50, 80])('the whole list fits %i columns', (columns) => {
+    const lines = renderCatalogue(course, { ...options, columns, isLong: true }).split('\n');
+    expect(lines.filter((line) => line.length > columns)).toEqual([]);
+  });
+
+  test('only --long says what a lesson teaches', () => {
+    const told = (text: string) =>
+      lessonsOf(course).filter(({ teaches }) => text.includes(toOneLine(teaches[language]).slice(0, 60))).length;
+    const wide = { ...options, columns: 1000 };
+    const contents = [
+      renderOverview(course, wide, 1000),
+      renderCatalogue(course, wide),
+      renderCourseIndex(course, language, { rules: [], head: '', tail: '' }),
+      renderCatalogue(course, { ...wide, isLong: true }),
+    ];
+    expect(contents.map(told)).toEqual([0, 0, 0, courseIds().length]);
+  });
+});
+
+test('a pipe gets a line for every lesson, and a chapter can be chosen', async () => {
+  const idsIn = async (...args: string[]) => (await cli(['list', ...args])).out.match(/(?<=^ {3})\S+(?= · )/gm);
+  const second = course.chapters[1]!;
+  expect(await idsIn()).toEqual(courseIds());
+  expect(await idsIn('2')).toEqual(second.lessons.map(({ id }) => id));
+  expect(await idsIn(second.id)).toEqual(await idsIn('2'));
+  expect(await cli(['list', '0'])).toMatchObject({ code: 2, err: expect.stringContaining('no chapter "0"') });
+});
+
+test('a short course is listed whole on a terminal, with its own progress', () =>
+  inFolder(async (cwd) => {
+    const progress = { version: 1, done: ['duplicate-900'], courses: { spring: { done: ['first'] } } };
+    writeFiles(cwd, { ...ownCourseFiles, 'inbox-sim/progress.json': JSON.stringify(progress) });
+    const terminal = new SimulatedTerminal(['list', '--course', 'course.yaml'], { cwd, env: { NO_COLOR: '1' } });
+    await terminal.ended;
+    expect(terminal.raw.replaceAll('\r', '')).toMatchInlineSnapshot(`
+      "Весенний курс · 1 of 5 read
+
+       1. Start · 1/3
+          ✓ first · Lesson first
+          ▶ duplicate-900 · The same event arrives twice
+            two-events-901 · Lesson two-events-901
+       2. End · 0/2
+            crash-before-offset-commit · A crash before the offset commit
+            last · Lesson last
+
+      Next:     inbox-sim run duplicate-900 --course course.yaml
+      Homework: inbox-sim list homework --course course.yaml
+      "
+    `);
+  }));

@@ -1,0 +1,150 @@
+import { copyFileSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { courseQuestions } from '../../../../src/course/questions.js';
+import { renderResultsFile } from '../../../../src/course/results-file.js';
+import { cli, inFolder } from '../../../support/cli.js';
+import { ownCourseFiles, ownLesson, writeFiles } from '../../../support/course.js';
+
+const both = (text: string) => ({ en: text, ru: text });
+const question = { text: both('How many rows?'), answers: ['None', 'One'].map(both), right: 2, because: null };
+const [first = '', last = ''] = ['first', 'last'].map((id) => courseQuestions(id, [question])[0]?.key);
+const fileOf = (name: string, answers = { [first]: 2 }, course = 'spring') =>
+  renderResultsFile({ course, name, done: ['first'], answers });
+
+type Run = (line: string, input?: string) => ReturnType<typeof cli>;
+
+function withFiles(files: Parameters<typeof writeFiles>[1], use: (run: Run, cwd: string) => Promise<void>) {
+  const course = 'id: spring\ntitle: Spring\nchapters: [{title: C, lessons: [lessons/first.yaml, lessons/last.yaml]}]';
+  return inFolder((cwd) => {
+    writeFiles(cwd, { ...ownCourseFiles, 'course.yaml': course, ...files });
+    const env = { XDG_STATE_HOME: cwd };
+    return use((line, input = '') => cli([...line.split(' '), '--course', 'course.yaml'], { cwd, env, input }), cwd);
+  });
+}
+
+const jsonAt = (cwd: string, name: string): unknown => JSON.parse(readFileSync(join(cwd, name), 'utf8'));
+
+test('the first answer on the terminal reaches the file, and an old progress file loses nothing', () =>
+  withFiles({ 'inbox-sim/progress.json': '' }, async (run, cwd) => {
+    const old = new URL('../../../releases/229c51d/progress.json', import.meta.url);
+    copyFileSync(old, join(cwd, 'inbox-sim/progress.json'));
+    expect((await run('results --save a.json --name Anna')).code).toBe(2);
+    await run('run first --predict', '1\n');
+    await run('run first --predict', '2\n');
+    await run('run last --predict --no-progress', '2\n');
+    await run('run lessons/last.yaml --predict', '2\n');
+    await run('run last');
+    const own = { done: ['first'], answers: { [first]: 1 } };
+    expect(jsonAt(cwd, 'inbox-sim/progress.json')).toEqual({
+      ...JSON.parse(readFileSync(old, 'utf8')),
+      courses: { spring: { ...own, last: null } },
+    });
+    expect((await run('results --save a.json')).err).toContain('add --name');
+    expect((await run('results --save a.json --name Анна')).out).toMatchInlineSnapshot(`
+      "Spring
+
+      lesson  read  answered  right
+      first      ✓       1/1      0
+
+      Lessons read: 1 of 2. Questions answered: 1 of 2. Right: 0.
+      Saved to a.json. Send this file to your teacher.
+      "
+    `);
+    expect(jsonAt(cwd, 'a.json')).toEqual({
+      ...{ format: 'inbox-sim/results', version: 1, course: 'spring', name: 'Анна' },
+      ...own,
+    });
+  }));
+
+test('a class: two files of one student, other files, and an edited question', () =>
+  withFiles(
+    {
+      'r/anna.json': fileOf('Алёна Орлова'),
+      'r/anna (1).json.txt': Buffer.from(`\ufeff${fileOf(' алена  орлова', { [first]: 2, [last]: 2 })}`, 'utf16le'),
+      'r/boris/a.json': `\ufeff${fileOf('Boris')}`,
+      'r/boris/b.json': fileOf('Boris', { [first]: 1 }),
+      'r/carl.json': fileOf('Carl', { 'first/00000000': 2, [last]: 1 }),
+      'r/other.json': fileOf('Dora', undefined, 'autumn'),
+      'r/cut.json': fileOf('Eve').slice(0, 60),
+      'r/nameless.json': fileOf('\u200b'),
+      'r/newer.json': fileOf('Fay').replace('"version": 1', '"version": 2'),
+      'r/quiz.json': '{"format": "inbox-sim/answers"}',
+      'r/more.zip': 'PK',
+      'r/photo.png': new Uint8Array([0x89, 0xff]),
+    },
+    async (run) => {
+      const { code, out, err } = await run('results r r/carl.json');
+      expect(code).toBe(0);
+      expect(out).toMatchInlineSnapshot(`
+        "Spring
+        3 students, 2 lessons, 2 questions
+
+        name          read  answered  right  right, %
+        Boris            1         1      0         0
+        Carl             1         1      0         0
+        алена орлова     1         2      2       100
+
+        lesson  read by  answered  right
+        first         3         2      1
+        last          0         2      1
+        "
+      `);
+      expect(err).toMatchInlineSnapshot(`
+        "warning: skipped r/cut.json: it is not a file of results, or it is damaged
+        warning: skipped r/more.zip: it is an archive; unpack it
+        warning: skipped r/nameless.json: it has no name
+        warning: skipped r/newer.json: a newer inbox-sim has saved it; upgrade yours
+        warning: skipped r/other.json: it belongs to the course "autumn", not to "spring"; name that course's file with --course
+        warning: skipped r/quiz.json: it comes from --answers; ask for a file from "results --save" or from the page
+        warning: the files of Boris differ in 1 answer, counted as wrong: r/boris/a.json, r/boris/b.json. If these are two students, change "name" in one file.
+        warning: not counted: 1 answer of 1 student to questions that were changed or removed since
+        "
+      `);
+      expect((await run('results r/other.json')).code).toBe(2);
+    },
+  ));
+
+test('a corrected right answer regrades the files, and other edits of a lesson change nothing', () =>
+  withFiles(
+    {
+      'r/a.json': fileOf('A', { [first]: 1, [last]: 2 }),
+      'lessons/first.yaml': ownLesson('first').replace('right: 2', 'right: 1'),
+      'lessons/last.yaml': ownLesson('last').replace('(1)', '(7)').replace('It inserts', 'Just'),
+    },
+    async (run) => {
+      const { out, err } = await run('results r --format json');
+      expect([JSON.parse(out).students[0], err]).toMatchObject([{ answered: 2, right: 2, outdated: 0 }, '']);
+    },
+  ));
+
+test('the CSV has a BOM and the separator of the language, and no name becomes a formula or a date', () => {
+  const names = ['=1+1', '+7', '-x', '@SUM(A1)', '\t=cmd', '＝A1', 'a;=1,"@b', '007', '12-05', '2024', 'x\u001b[2J\ny'];
+  return withFiles(Object.fromEntries(names.map((name, at) => [`r/${at}.json`, fileOf(name)])), async (run, cwd) => {
+    const read = async (flags: string) => {
+      await run(`results r --out class.csv ${flags}`);
+      return readFileSync(join(cwd, 'class.csv'), 'utf8').split('\r\n');
+    };
+    const [heading, ...rows] = await read('--lang ru');
+    expect(heading).toMatch(/^\ufeff"имя";"прочитано \(из 2\)";/);
+    expect(rows.map((row) => row.replace(';1;1;1;50;0;1;1;1;0;', ''))).toEqual([
+      ...[`"'+7"`, `"'-x"`, `"'007"`, `"'12-05"`, '"2024"', `"'=1+1"`, `"'＝A1"`, `"'=cmd"`, `"'@SUM(A1)"`],
+      ...[`"a;'=1,'""@b"`, '"x\\u{1b}[2J y"', ''],
+    ]);
+    expect((await read('--lang en'))[1]).toBe(`"'+7",1,1,1,50,0,1,1,1,0,`);
+    expect((await read('--lang en --separator semicolon'))[1]).toBe(rows[0]);
+    expect((await run('results r')).out).not.toContain('\u001b');
+    expect((await run('results r --out r/0.json --force')).code).toBe(2);
+  });
+});
+
+test('a class of 300 with long names has a row for each, within 80 columns', () => {
+  const files = Array.from({ length: 300 }, (_, at) => [`r/${at}.json`, fileOf(`№${at} ${'Имя '.repeat(at)}`)]);
+  return withFiles(Object.fromEntries(files), async (run) => {
+    const lines = (await run('results r --lang ru')).out.split('\n');
+    expect([lines.filter((line) => line.startsWith('№')).length, lines.filter((line) => line.length > 80)]).toEqual([
+      300,
+      [],
+    ]);
+  });
+});

@@ -1,0 +1,63 @@
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { cli } from '../../support/cli.js';
+import { ownCourseFiles, writeFiles } from '../../support/course.js';
+import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
+import { serve, tempFolder } from './files.js';
+import { Player } from './player.js';
+
+const open = useBrowser();
+
+/** Two courses with the same lessons, on one host below a path. */
+async function twoCourses(): Promise<{ cwd: string; address: string }> {
+  const cwd = tempFolder();
+  const rest = 'title: Курс\nchapters: [{title: Глава, lessons: [lessons/first.yaml, lessons/last.yaml]}]\n';
+  const homework = 'homework: [{title: Your turn, text: Write <it>., commands: inbox-sim check ./it}]';
+  writeFiles(cwd, {
+    ...ownCourseFiles,
+    'spring.yaml': `id: spring\n${rest}${homework}`,
+    'autumn.yaml': `id: autumn\n${rest}`,
+  });
+  for (const id of ['spring', 'autumn'])
+    expect((await cli(['site', `public/${id}`, '--course', `${id}.yaml`], { cwd })).code).toBe(0);
+  return { cwd, address: await serve(join(cwd, 'public')) };
+}
+
+it('remembers each course apart, leads to the homework, and saves results that make a table', async () => {
+  const { cwd, address } = await twoCourses();
+  writeFiles(cwd, { 'public/index.html': '<link rel="icon" href="data:,">' });
+  const page = await open(address, { viewport: phone });
+  await page.goto(`${address}spring/`);
+  const player = new Player(page);
+  await page.getByRole('link', { name: 'Start the first lesson' }).click();
+  await player.walkTo('answers');
+  await player.part('answers').nth(1).click();
+  await player.walkTo('end');
+  await page.getByRole('link', { name: 'Lesson last' }).first().click();
+  await player.walkTo('end');
+  await page.getByRole('link', { name: 'Homework' }).first().click();
+  await page.getByText('Write <it>.').waitFor();
+  const states = () => page.locator('.state').allTextContents();
+  expect(await states()).toEqual(['✓ read · 1 of 1 answered, 1 right', '✓ read · 1 of 1 answered, 0 right']);
+  expect([await axeFindings(page), await sidewaysScroll(page)]).toEqual([[], 0]);
+
+  await page.getByLabel('Your name').fill(' Анна / П. ');
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByText('Save my results').click()]);
+  expect(download.suggestedFilename()).toBe('spring-Анна-П.json');
+  await download.saveAs(join(cwd, 'results/a.json'));
+  const { out } = await cli(['results', 'results', '--course', 'spring.yaml'], { cwd });
+  expect(out).toMatch(/^Анна \/ П\. +2 +2 +1 +50$/m);
+
+  await page.goto(`${address}autumn/`);
+  expect(await states()).toEqual(['', '']);
+  await page.goto(`${address}spring/`);
+  page.once('dialog', (dialog) => dialog.accept());
+  await page.getByText('Forget my progress').click();
+  expect(await states()).toEqual(['', '']);
+
+  await page.addInitScript('Object.defineProperty(window, "localStorage", { get() { throw new Error("denied"); } })');
+  await page.reload();
+  await page.getByRole('note').getByText('does not let the site store anything').waitFor();
+  await page.getByRole('link', { name: 'Start the first lesson' }).click();
+  await player.walkTo('end');
+});

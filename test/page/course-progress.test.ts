@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import { courseQuestions } from '../../src/course/questions.js';
+import { rememberAnswer, rememberRead, suggestionsIn } from '../../src/page/course/lesson-page.js';
+import { StoredProgress } from '../../src/page/course/stored-progress.js';
+
+const both = (text: string) => ({ en: text, ru: text });
+const quiz = { answers: ['0', '1'].map(both), right: 1, because: both('So.') };
+const questions = courseQuestions('a', [{ text: both('Rows?'), ...quiz, right: 2 }]);
+const key = questions[0]?.key ?? '';
+const next = [{ text: both('next'), command: 'inbox-sim run b', lesson: 'b' }];
+const course = { id: 'spring', index: 'index.html', lessons: [], lesson: 'a', questions, next };
+
+function storageWith(items = new Map<string, string>()) {
+  return () => ({
+    getItem: (name: string) => items.get(name) ?? null,
+    setItem: (name: string, value: string) => void items.set(name, value),
+    removeItem: (name: string) => void items.delete(name),
+  });
+}
+
+test.each([
+  [0, []],
+  [1, [key]],
+])('the first answer %i to an unchanged question is kept, in this course only', (choice, right) => {
+  const storage = storageWith();
+  const store = new StoredProgress('spring', storage);
+  rememberAnswer(course, { text: both('Edited?'), quiz }, 1 - choice, store);
+  rememberAnswer(course, { text: both('Rows?'), quiz }, choice, store);
+  rememberAnswer(course, { text: both('Rows?'), quiz }, 1 - choice, store);
+  rememberRead(course, store);
+  expect(store.read()).toEqual({ done: ['a'], answers: { [key]: choice + 1 }, right, name: '' });
+  expect(new StoredProgress('autumn', storage).read()).toEqual({ done: [], right: [], name: '' });
+});
+
+test.each(['{', 'null', '{"done": 5, "answers": {"a/1": "x"}, "right": {}, "name": 1}'])(
+  'the stored value %s counts as empty',
+  (value) => {
+    const store = new StoredProgress('spring', storageWith(new Map([['inbox-sim:progress:spring', value]])));
+    expect([store.read(), store.canStore()]).toEqual([{ done: [], right: [], name: '' }, true]);
+  },
+);
+
+test('a browser that forbids storage breaks no lesson', () => {
+  const store = new StoredProgress('spring', () => {
+    throw new Error('SecurityError');
+  });
+  rememberRead(course, store);
+  expect([store.read().done, store.canStore()]).toEqual([[], false]);
+});
+
+test('the course of the page names the next lesson, whatever the simulator suggests', () => {
+  const compare = { text: both(''), command: 'inbox-sim compare a x y', lesson: 'a', variant: 'y' };
+  const bundled = { text: both(''), command: 'inbox-sim run z', lesson: 'z' };
+  expect(suggestionsIn(course, [compare, bundled])).toEqual([compare, ...next]);
+  expect(suggestionsIn(undefined, [compare, bundled])).toEqual([compare, bundled]);
+});
