@@ -369,6 +369,7 @@ describe('help and version', () => {
       'verify',
       'serve',
       'site',
+      'results',
       'validate',
       'new',
       'schema',
