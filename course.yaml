@@ -1,4 +1,4 @@
-# The bundled course. docs/courses.md describes the keys; a copy of this file is a start for your own course.
+# The bundled course. docs/courses.md describes the keys; to start your own from a copy, change its id.
 id: inbox-sim
 title:
   en: How messaging fails

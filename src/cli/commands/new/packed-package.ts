@@ -9,13 +9,20 @@ import { platform } from '#platform';
 
 const block = 512;
 
+interface Manifest {
+  readonly files: readonly string[];
+  readonly scripts?: unknown;
+}
+
 /** This package as a tarball that npm installs. `npm pack` would try to build it, which an installed copy cannot do. */
 export function packedPackage(): Promise<Uint8Array> {
   const root = platform.files.packagePath('.');
-  const { files } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { files: string[] };
-  const paths = globSync(['package.json', 'README.md', 'LICENSE', ...files], { cwd: root }).sort();
+  // npm warns of the script `prepare`, although it would not run it.
+  const { scripts: _, ...manifest } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Manifest;
+  const paths = globSync(['package.json', 'README.md', 'LICENSE', ...manifest.files], { cwd: root }).sort();
   const entries = paths.flatMap((path) => {
-    const content = readFileSync(join(root, path));
+    const content =
+      path === 'package.json' ? Buffer.from(JSON.stringify(manifest, null, 2)) : readFileSync(join(root, path));
     return [tarHeader(path, content.length), content, Buffer.alloc(-content.length & (block - 1))];
   });
   return promisify(gzip)(Buffer.concat([...entries, Buffer.alloc(2 * block)]));
