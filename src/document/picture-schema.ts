@@ -15,38 +15,73 @@ const rowChange = {
   after: row,
 };
 
-function byKind(kinds: Readonly<Record<string, object>>): object {
-  return { anyOf: Object.entries(kinds).map(([kind, properties]) => object({ kind: { const: kind }, ...properties })) };
+const outcomes = ['committed', 'aborted'];
+const replica = object({
+  broker: count,
+  logEnd: count,
+  inSync: flag,
+  state: { enum: ['running', 'stalled', 'stopped'] },
+});
+
+type Properties = Readonly<Record<string, unknown>>;
+
+/** `optional` has the optional properties of some of the kinds. */
+function byKind(
+  kinds: Readonly<Record<string, Properties>>,
+  optional: Readonly<Record<string, Properties>> = {},
+): object {
+  return {
+    anyOf: Object.entries(kinds).map(([kind, required]) =>
+      object({ kind: { const: kind }, ...required }, optional[kind]),
+    ),
+  };
 }
 
 /** The part of the trace's JSON Schema that describes {@link import('../picture/picture.js').Picture}. */
 export const pictureDefinitions = {
   localText: object({ en: text, ru: text }),
-  picture: object({
-    title: local,
-    branchTitle: orNull(local),
-    variantSummary: orNull(local),
-    cast: list(ref('castMember')),
-    initial: list(ref('pictureChange')),
-    steps: list(object({ index: count, heading: local })),
-    moments: list(ref('moment')),
-    end: ref('pictureEnd'),
-  }),
-  castMember: byKind({
-    participant: {
-      ...member,
-      role: { enum: ['producer', 'relay', 'consumer', 'client'] },
-      group: textOrNull,
-      variant: textOrNull,
+  picture: object(
+    {
+      title: local,
+      branchTitle: orNull(local),
+      variantSummary: orNull(local),
+      cast: list(ref('castMember')),
+      initial: list(ref('pictureChange')),
+      steps: list(object({ index: count, heading: local })),
+      moments: list(ref('moment')),
+      end: ref('pictureEnd'),
     },
-    broker: { ...member, groups: list(object({ name: text, topic: text })) },
-    database: {
-      ...member,
-      replicaOf: textOrNull,
-      tables: list(object({ name: text, columns: list(text), role: { enum: [...TABLE_ROLES, null] } })),
+    {
+      terms: list(
+        object(
+          { term: text, name: local, text: local, forms: object({ en: list(text), ru: list(text) }) },
+          { more: local },
+        ),
+      ),
+      variants: list(object({ name: text, correct: flag, summary: local })),
     },
-    outside: member,
-  }),
+  ),
+  castMember: byKind(
+    {
+      participant: {
+        ...member,
+        role: { enum: ['producer', 'relay', 'consumer', 'client'] },
+        group: textOrNull,
+        variant: textOrNull,
+      },
+      broker: { ...member, groups: list(object({ name: text, topic: text })) },
+      database: {
+        ...member,
+        replicaOf: textOrNull,
+        tables: list(object({ name: text, columns: list(text), role: { enum: [...TABLE_ROLES, null] } })),
+      },
+      outside: member,
+    },
+    {
+      participant: { readsCommitted: flag },
+      broker: { topics: list(object({ name: text, compacted: flag, minInSync: countOrNull })) },
+    },
+  ),
   moment: object(
     { step: count, actor: textOrNull, label: local, text: local, changes: list(ref('pictureChange')) },
     {
@@ -59,8 +94,22 @@ export const pictureDefinitions = {
       message: ref('message'),
       outcome: { enum: OUTCOMES },
       stopped: flag,
+      breaches: list(
+        object({
+          invariant: text,
+          step: count,
+          text: local,
+          evidence: list(local),
+          subjects: list(ref('breachSubject')),
+        }),
+      ),
     },
   ),
+  breachSubject: byKind({
+    row: { database: text, table: text, row: list(textOrNull) },
+    record: { ...atPartition, offset: count },
+    call: { index: count },
+  }),
   message: object(
     {
       id: count,
@@ -75,24 +124,43 @@ export const pictureDefinitions = {
       serverHas: local,
       differs: flag,
     },
-    { blockedBy: list(text), oneWay: flag },
+    {
+      blockedBy: list(text),
+      oneWay: flag,
+      record: object({ key: textOrNull, value: textOrNull }),
+      locks: object({ session: text, table: text, rows: list(list(textOrNull)) }),
+    },
   ),
-  pictureChange: byKind({
-    row: { database: text, ...rowChange },
-    transaction: { database: text, session: text, rows: orNull(list(object(rowChange))) },
-    partitions: { topic: text, count },
-    record: { ...atPartition, offset: count, key: textOrNull, event: textOrNull },
-    'log-start': { ...atPartition, offset: count },
-    'log-end': { ...atPartition, offset: count },
-    committed: { ...atPartition, group: text, offset: countOrNull },
-    position: { ...atPartition, consumer: text, offset: countOrNull },
-    assignment: { consumer: text, partitions: list(count) },
-    eviction: { consumer: text, isEvicted: flag },
-    participant: { name: text, state: { enum: ['running', 'crashed', 'stopped', 'frozen'] } },
-    broker: { isUp: flag },
-    effect: { effect: text, event: textOrNull, actor: text },
-    clock: { elapsed: count },
-  }),
+  pictureChange: byKind(
+    {
+      row: { database: text, ...rowChange },
+      transaction: { database: text, session: text, rows: orNull(list(object(rowChange))) },
+      partitions: { topic: text, count },
+      record: { ...atPartition, offset: count, key: textOrNull, event: textOrNull },
+      'log-start': { ...atPartition, offset: count },
+      'log-end': { ...atPartition, offset: count },
+      committed: { ...atPartition, group: text, offset: countOrNull },
+      position: { ...atPartition, consumer: text, offset: countOrNull },
+      'transaction-marker': { ...atPartition, offset: count, transaction: text, outcome: { enum: outcomes } },
+      'last-stable': { ...atPartition, offset: countOrNull },
+      pending: { ...atPartition, group: text, offset: count, transaction: text },
+      compacted: { ...atPartition, offsets: list(count) },
+      replicas: { ...atPartition, leader: countOrNull, highWatermark: count, replicas: list(replica) },
+      'kafka-transaction': { transaction: text, producer: textOrNull, state: { enum: ['ready', 'open', ...outcomes] } },
+      paused: { consumer: text, topic: text, partitions: list(count) },
+      assignment: { consumer: text, partitions: list(count) },
+      eviction: { consumer: text, isEvicted: flag },
+      participant: { name: text, state: { enum: ['running', 'crashed', 'stopped', 'frozen'] } },
+      broker: { isUp: flag },
+      effect: { effect: text, event: textOrNull, actor: text },
+      clock: { elapsed: count },
+    },
+    {
+      record: { value: textOrNull, transaction: text },
+      'kafka-transaction': { fenced: text },
+      assignment: { topic: text },
+    },
+  ),
   pictureEnd: object({
     summary: local,
     invariants: list(

@@ -2,8 +2,10 @@
 
 import type { InvariantVerdict, Outcome } from '../model/names.js';
 import type { Row, RowChange, TableRole } from '../model/sql.js';
-import type { LocalText } from '../model/text.js';
+import type { Language, LocalText } from '../model/text.js';
 import type { ClientView, ServerView } from '../trace/event.js';
+import type { ReplicasChanged } from '../trace/log-event.js';
+import type { TransactionOutcome } from '../trace/transaction-event.js';
 
 export interface Picture {
   readonly title: LocalText;
@@ -18,6 +20,20 @@ export interface Picture {
   /** Every step has at least one moment. */
   readonly moments: readonly Moment[];
   readonly end: PictureEnd;
+  /** The terms that the run uses. Absent in the pictures of earlier releases, as is `variants`. */
+  readonly terms?: readonly PictureTerm[];
+  /** Every variant that the scenario accepts. */
+  readonly variants?: readonly { readonly name: string; readonly correct: boolean; readonly summary: LocalText }[];
+}
+
+export interface PictureTerm {
+  /** The name that `explain` takes. */
+  readonly term: string;
+  readonly name: LocalText;
+  readonly text: LocalText;
+  readonly more?: LocalText;
+  /** How a sentence may write the term. `*` stands for an ending. */
+  readonly forms: Readonly<Record<Language, readonly string[]>>;
 }
 
 /** A participant's id is its name. The other ids are `:kafka`, `:outside`, and `db:` with the database's name. */
@@ -27,8 +43,19 @@ export type CastMember = { readonly id: string; readonly name: string } & (
       readonly role: 'producer' | 'relay' | 'consumer' | 'client' | 'service';
       readonly group: string | null;
       readonly variant: string | null;
+      readonly readsCommitted?: boolean;
     }
-  | { readonly kind: 'broker'; readonly groups: readonly { readonly name: string; readonly topic: string }[] }
+  | {
+      readonly kind: 'broker';
+      /** A group has an entry for each of its topics. */
+      readonly groups: readonly { readonly name: string; readonly topic: string }[];
+      /** Only the topics that are compacted or declare their replicas. */
+      readonly topics?: readonly {
+        readonly name: string;
+        readonly compacted: boolean;
+        readonly minInSync: number | null;
+      }[];
+    }
   | { readonly kind: 'database'; readonly replicaOf: string | null; readonly tables: readonly PictureTable[] }
   | { readonly kind: 'outside' }
 );
@@ -58,8 +85,26 @@ export interface Moment {
   readonly outcome?: Outcome;
   /** The run stops here. A request that was under way has no moment. */
   readonly stopped?: boolean;
+  /** The invariants that this moment breaks for good. */
+  readonly breaches?: readonly PictureBreach[];
   readonly changes: readonly Change[];
 }
+
+export interface PictureBreach {
+  readonly invariant: string;
+  /** The step that broke it. A loss is told later if it would answer a question that is still to come. */
+  readonly step: number;
+  /** What is broken, as a short sentence. */
+  readonly text: LocalText;
+  readonly evidence: readonly LocalText[];
+  readonly subjects: readonly BreachSubject[];
+}
+
+export type BreachSubject =
+  | { readonly kind: 'row'; readonly database: string; readonly table: string; readonly row: Row }
+  | ({ readonly kind: 'record'; readonly offset: number } & AtPartition)
+  /** Counts the run's outside calls from 0. */
+  | { readonly kind: 'call'; readonly index: number };
 
 export interface PictureQuestion {
   readonly text: LocalText;
@@ -92,6 +137,10 @@ export interface Message {
   readonly blockedBy?: readonly string[];
   /** The server sends no reply, as with `acks=0`. */
   readonly oneWay?: boolean;
+  /** The one record that the request has stored or fetched. */
+  readonly record?: { readonly key: string | null; readonly value: string | null };
+  /** The stored rows that `SELECT ... FOR UPDATE` has locked until the session's transaction ends. */
+  readonly locks?: { readonly session: string; readonly table: string; readonly rows: readonly Row[] };
 }
 
 interface AtPartition {
@@ -117,8 +166,40 @@ export type Change =
   | ({ readonly kind: 'committed'; readonly group: string; readonly offset: number | null } & AtPartition)
   /** The offset that a consumer reads next; null once it has lost its position. */
   | ({ readonly kind: 'position'; readonly consumer: string; readonly offset: number | null } & AtPartition)
-  /** The partitions that a consumer believes it has. */
-  | { readonly kind: 'assignment'; readonly consumer: string; readonly partitions: readonly number[] }
+  /** Ends the `transaction` in this partition. */
+  | ({ readonly kind: 'transaction-marker' } & AtPartition & PictureMarker)
+  /** Null if the log has no transaction. */
+  | ({ readonly kind: 'last-stable'; readonly offset: number | null } & AtPartition)
+  /** An offset that becomes the group's if `transaction` commits. */
+  | ({
+      readonly kind: 'pending';
+      readonly group: string;
+      readonly offset: number;
+      readonly transaction: string;
+    } & AtPartition)
+  | ({ readonly kind: 'compacted'; readonly offsets: readonly number[] } & AtPartition)
+  | ({ readonly kind: 'replicas' } & AtPartition & PictureReplicas)
+  /** The coordinator's state of a `transactional.id`. `fenced` names the participant that has just lost the id. */
+  | {
+      readonly kind: 'kafka-transaction';
+      readonly transaction: string;
+      readonly producer: string | null;
+      readonly state: 'ready' | 'open' | TransactionOutcome;
+      readonly fenced?: string;
+    }
+  /** The partitions that a consumer believes it has. `topic` is present if its group reads several. */
+  | {
+      readonly kind: 'assignment';
+      readonly consumer: string;
+      readonly partitions: readonly number[];
+      readonly topic?: string;
+    }
+  | {
+      readonly kind: 'paused';
+      readonly consumer: string;
+      readonly partitions: readonly number[];
+      readonly topic: string;
+    }
   /** The group has removed a live consumer that did not ask to leave. False once it rejoins or ends. */
   | { readonly kind: 'eviction'; readonly consumer: string; readonly isEvicted: boolean }
   | { readonly kind: 'participant'; readonly name: string; readonly state: ParticipantState }
@@ -138,7 +219,19 @@ export interface PictureRecord {
   readonly offset: number;
   readonly key: string | null;
   readonly event: string | null;
+  /** Null for a tombstone, and absent in the pictures of earlier releases. A long value is cut. */
+  readonly value?: string | null;
+  /** The `transactional.id`, if the record belongs to a transaction. */
+  readonly transaction?: string;
 }
+
+export interface PictureMarker {
+  readonly offset: number;
+  readonly transaction: string;
+  readonly outcome: TransactionOutcome;
+}
+
+export type PictureReplicas = Pick<ReplicasChanged, 'leader' | 'highWatermark' | 'replicas'>;
 
 export interface PictureEnd {
   /** Whether the run went as expected, as a sentence. */

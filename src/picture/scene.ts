@@ -1,8 +1,9 @@
 // The state of a picture's world at one moment. Every `at` counts moments from 1; 0 is the start.
 
-import { OffsetLog } from '../model/offset-log.js';
 import type { Row } from '../model/sql.js';
-import type { Change, Moment, ParticipantState, Picture, PictureRecord, PictureRowChange } from './picture.js';
+import { databaseId } from './cast.js';
+import type { Change, Message, Moment, ParticipantState, Picture, PictureBreach, PictureRowChange } from './picture.js';
+import { ScenePartition } from './scene-partition.js';
 
 export interface SceneRow {
   /** Stays the same when the row is updated, and grows in insertion order. */
@@ -19,39 +20,18 @@ export interface SceneTable {
   /** The committed rows in insertion order. */
   readonly rows: SceneRow[];
   readonly deleted: SceneRow[];
-}
-
-export interface Pin {
-  readonly offset: number;
-  readonly before: number | null;
-  readonly at: number;
-}
-
-type SceneRecord = PictureRecord & { readonly at: number };
-
-export class ScenePartition extends OffsetLog<SceneRecord> {
-  /** By group. */
-  readonly committed = new Map<string, Pin>();
-  /** By consumer. */
-  readonly positions = new Map<string, Pin>();
-
-  constructor(
-    readonly topic: string,
-    readonly partition: number,
-  ) {
-    super(({ offset }) => offset);
-  }
-
-  get records(): readonly SceneRecord[] {
-    return this.entries;
-  }
+  /** By the id of a row. */
+  readonly breaches: Map<number, PictureBreach>;
 }
 
 export interface SceneTransaction {
   readonly database: string;
   readonly session: string;
   readonly rows: readonly PictureRowChange[];
+  readonly locks: NonNullable<Message['locks']>[];
 }
+
+export type PartitionsByTopic = Map<string, readonly number[]>;
 
 export interface Scene {
   at: number;
@@ -61,8 +41,13 @@ export interface Scene {
   readonly partitions: ScenePartition[];
   /** The open transactions, oldest first. */
   readonly transactions: SceneTransaction[];
-  readonly assignments: Map<string, readonly number[]>;
+  /** By `transactional.id`. */
+  readonly kafkaTransactions: Map<string, Extract<Change, { kind: 'kafka-transaction' }> & { readonly at: number }>;
+  /** By consumer. The only topic of a group is the empty name in `assignments`. */
+  readonly assignments: Map<string, PartitionsByTopic>;
+  readonly paused: Map<string, PartitionsByTopic>;
   readonly evicted: Set<string>;
+  readonly fenced: Set<string>;
   /** A participant without an entry is running. */
   readonly states: Map<string, ParticipantState>;
   readonly effects: (Extract<Change, { kind: 'effect' }> & { readonly at: number })[];
@@ -70,6 +55,9 @@ export interface Scene {
   readonly inFlight: Map<number, Moment>;
   /** Each participant's latest moment with a message or an outcome. A crash or a stop erases it. */
   readonly memory: Map<string, Moment>;
+  /** The statements that wait for a lock, by message id. */
+  readonly waits: Map<number, { readonly actor: string; readonly message: Message }>;
+  readonly breaches: PictureBreach[];
 }
 
 /** The state after the first `at` moments. */
@@ -81,12 +69,17 @@ export function sceneAt(picture: Picture, at: number): Scene {
     tables: [],
     partitions: [],
     transactions: [],
+    kafkaTransactions: new Map(),
     assignments: new Map(),
+    paused: new Map(),
     evicted: new Set(),
+    fenced: new Set(),
     states: new Map(),
     effects: [],
     inFlight: new Map(),
     memory: new Map(),
+    waits: new Map(),
+    breaches: [],
   };
   for (const member of picture.cast) {
     if (member.kind === 'database') for (const { name } of member.tables) tableOf(scene, member.name, name);
@@ -103,7 +96,28 @@ export function advance(scene: Scene, moment: Moment): void {
   if (message?.client === 'waiting') scene.inFlight.set(message.id, moment);
   else if (message) scene.inFlight.delete(message.id);
   if (actor !== null && (message ? message.client !== 'crashed' : outcome)) scene.memory.set(actor, moment);
+  if (actor !== null && message?.client === 'waiting' && message.blockedBy)
+    scene.waits.set(message.id, { actor, message });
+  else if (message) scene.waits.delete(message.id);
   for (const change of moment.changes) applyChange(scene, change);
+  if (message?.locks) {
+    const { locks, to } = message;
+    const holder = scene.transactions.find(
+      ({ database, session }) => databaseId(database) === to && session === locks.session,
+    );
+    holder?.locks.push(locks);
+  }
+  for (const breach of moment.breaches ?? []) addBreach(scene, breach);
+}
+
+/** A row stays marked through its later updates. */
+function addBreach(scene: Scene, breach: PictureBreach): void {
+  scene.breaches.push(breach);
+  for (const subject of breach.subjects) {
+    if (subject.kind !== 'row') continue;
+    const { rows, breaches } = tableOf(scene, subject.database, subject.table);
+    for (const { id, values } of rows) if (isSameRow(values, subject.row)) breaches.set(id, breach);
+  }
 }
 
 export function isSameRow(left: Row | null, right: Row | null): boolean {
@@ -114,7 +128,7 @@ export function isSameRow(left: Row | null, right: Row | null): boolean {
 export function tableOf({ tables }: Scene, database: string, name: string): SceneTable {
   let table = tables.find((other) => other.database === database && other.name === name);
   if (!table) {
-    table = { database, name, rows: [], deleted: [] };
+    table = { database, name, rows: [], deleted: [], breaches: new Map() };
     tables.push(table);
   }
   return table;
@@ -138,14 +152,21 @@ function applyChange(scene: Scene, change: Change): void {
       const { database, session, rows } = change;
       const open = scene.transactions;
       const index = open.findIndex((other) => other.database === database && other.session === session);
-      open.splice(index < 0 ? open.length : index, 1, ...(rows ? [{ database, session, rows }] : []));
+      const locks = open[index]?.locks ?? [];
+      open.splice(index < 0 ? open.length : index, 1, ...(rows ? [{ database, session, rows, locks }] : []));
       break;
     }
     case 'partitions':
       for (let partition = 0; partition < change.count; partition++) partitionOf(scene, change.topic, partition);
       break;
     case 'assignment':
-      scene.assignments.set(change.consumer, change.partitions);
+    case 'paused': {
+      const all = change.kind === 'paused' ? scene.paused : scene.assignments;
+      all.set(change.consumer, (all.get(change.consumer) ?? new Map()).set(change.topic ?? '', change.partitions));
+      break;
+    }
+    case 'kafka-transaction':
+      changeKafkaTransaction(scene, change);
       break;
     case 'eviction':
       if (change.isEvicted) scene.evicted.add(change.consumer);
@@ -153,7 +174,9 @@ function applyChange(scene: Scene, change: Change): void {
       break;
     case 'participant':
       scene.states.set(change.name, change.state);
-      if (change.state === 'crashed' || change.state === 'stopped') scene.memory.delete(change.name);
+      if (change.state === 'running' || change.state === 'frozen') break;
+      for (const each of [scene.memory, scene.paused, scene.fenced]) each.delete(change.name);
+      for (const [id, { actor }] of scene.waits) if (actor === change.name) scene.waits.delete(id);
       break;
     case 'broker':
       scene.isBrokerUp = change.isUp;
@@ -165,8 +188,18 @@ function applyChange(scene: Scene, change: Change): void {
       scene.elapsed = change.elapsed;
       break;
     default:
-      changeLog(partitionOf(scene, change.topic, change.partition), change, scene.at);
+      partitionOf(scene, change.topic, change.partition).apply(change, scene.at);
   }
+}
+
+function changeKafkaTransaction(scene: Scene, change: Extract<Change, { kind: 'kafka-transaction' }>): void {
+  const { transaction, producer, state, fenced } = change;
+  scene.kafkaTransactions.set(transaction, { ...change, at: scene.at });
+  if (state === 'ready') scene.fenced.delete(producer ?? '');
+  if (fenced !== undefined) scene.fenced.add(fenced);
+  if (state === 'open') return;
+  for (const { pending } of scene.partitions)
+    for (const [group, pin] of pending) if (pin.transaction === transaction) pending.delete(group);
 }
 
 function changeRow({ rows, deleted }: SceneTable, { change, before, after }: PictureRowChange, at: number): void {
@@ -184,32 +217,4 @@ function changeRow({ rows, deleted }: SceneTable, { change, before, after }: Pic
     rows.splice(index, 1);
     deleted.push({ ...old, at });
   }
-}
-
-function changeLog(log: ScenePartition, change: Extract<Change, { partition: number }>, at: number): void {
-  switch (change.kind) {
-    case 'record':
-      // An old trace may show a truncation only as an offset that is used again.
-      if (change.offset < log.end) log.truncate(change.offset);
-      log.append({ offset: change.offset, key: change.key, event: change.event, at });
-      break;
-    case 'log-start':
-      log.deleteBefore(change.offset);
-      break;
-    case 'log-end':
-      log.truncate(change.offset);
-      break;
-    case 'committed':
-      movePin(log.committed, change.group, change.offset, at);
-      break;
-    case 'position':
-      movePin(log.positions, change.consumer, change.offset, at);
-      break;
-  }
-}
-
-function movePin(pins: Map<string, Pin>, owner: string, offset: number | null, at: number): void {
-  const before = pins.get(owner)?.offset ?? null;
-  if (offset === null) pins.delete(owner);
-  else if (offset !== before) pins.set(owner, { offset, before, at });
 }

@@ -1,6 +1,6 @@
 import { programOf, programs } from '../programs/registry.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { ownVariants } from '../scenario/variants.js';
+import { ownVariants, type VariantInfo } from '../scenario/variants.js';
 
 /** One test of a suite: a scenario, as written or with another variant. */
 export interface SuiteCase {
@@ -25,10 +25,14 @@ export function caseOfVariant(scenario: Scenario, variant: string): SuiteCase | 
 }
 
 export function variantsOf(scenario: Scenario): string[] {
+  return variantInfos(scenario).map(({ name }) => name);
+}
+
+export function variantInfos(scenario: Scenario): VariantInfo[] {
   const ofPrograms = programs
     .filter(({ name }) => scenario.processes.some(({ program }) => program === name))
     .flatMap(({ variants }) => variants);
-  return [...ownVariants(scenario), ...ofPrograms].map(({ name }) => name);
+  return [...ownVariants(scenario), ...ofPrograms].map(({ name, correct, summary }) => ({ name, correct, summary }));
 }
 
 /** Unlike {@link caseOfVariant}, this does not check that the variant exists. */

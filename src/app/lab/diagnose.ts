@@ -3,20 +3,29 @@ import type { Language } from '../../model/text.js';
 import { includedPrefix } from '../../report/errors/diagnostic-place.js';
 import { diagnosticSentence } from '../../report/errors/diagnostics.js';
 import { parseFile } from '../load.js';
+import { editWords } from './edit-texts.js';
 import type { Source } from './run-spec.js';
 import { fileOf } from './source.js';
 import type { TextProblem } from './text-problem.js';
+import { withoutUnfitExpectations } from './unfit-expectations.js';
 
 /** The loader's errors and warnings, in the order of the text. Does not need PostgreSQL. */
 export async function diagnose({ source }: { readonly source: Source }): Promise<TextProblem[]> {
-  const parsed = parseFile(fileOf(source));
-  return (parsed.kind === 'scenario' ? parsed.warnings : parsed.diagnostics).map(toProblem);
+  const file = fileOf(source);
+  const parsed = parseFile(file);
+  if (parsed.kind === 'scenario') return parsed.warnings.map((warning) => toProblem(warning, true));
+  const isPlayable = withoutUnfitExpectations(file, parsed.diagnostics) !== null;
+  return parsed.diagnostics.map((diagnostic) => toProblem(diagnostic, isPlayable));
 }
 
-function toProblem(diagnostic: Diagnostic): TextProblem {
-  const sentence = (lang: Language) => includedPrefix(diagnostic) + diagnosticSentence(diagnostic, lang);
+function toProblem(diagnostic: Diagnostic, isPlayable: boolean): TextProblem {
+  const isError = !isWarning(diagnostic.code);
+  const sentence = (lang: Language) =>
+    (isError && isPlayable ? `${editWords[lang].unfitExpectation} ` : '') +
+    includedPrefix(diagnostic) +
+    diagnosticSentence(diagnostic, lang);
   return {
-    severity: isWarning(diagnostic.code) ? 'warning' : 'error',
+    severity: isError && !isPlayable ? 'error' : 'warning',
     message: { en: sentence('en'), ru: sentence('ru') },
     span: diagnostic.span,
   };

@@ -4,10 +4,11 @@ import { nearest } from '../../scenario/yaml/nearest.js';
 import { visible } from '../../text/visible.js';
 import { catalogue } from '../catalogue.js';
 import { UsageError } from '../errors.js';
-import { type LoadedScenario, loadFile } from '../load.js';
+import { type LoadedScenario, loadFile, parseFile } from '../load.js';
 import { readScenario, type ScenarioFile } from '../scenario-files.js';
 import { words } from '../words.js';
 import type { Source } from './run-spec.js';
+import { withoutUnfitExpectations } from './unfit-expectations.js';
 
 const mebibyte = 1024 * 1024;
 
@@ -28,9 +29,17 @@ function readLesson(id: string): ScenarioFile {
   throw new UsageError(words().noScenario(visible(id), nearest(id, known).join(', '), null));
 }
 
-/** @throws UsageError with all diagnostics, if the scenario has errors. */
+/** @throws UsageError with all diagnostics, if the scenario has errors outside its expectations. */
 export function loadSource(source: Source, lang: Language): LoadedScenario {
-  return loadFile(fileOf(source), lang);
+  const file = fileOf(source);
+  try {
+    return loadFile(file, lang);
+  } catch (error) {
+    const parsed = parseFile(file);
+    const rest = parsed.kind === 'diagnostics' && withoutUnfitExpectations(file, parsed.diagnostics);
+    if (!rest) throw error;
+    return loadFile(rest, lang);
+  }
 }
 
 export async function sourceText({ source }: { readonly source: Source }): Promise<string> {

@@ -1,4 +1,5 @@
 import type { CastMember, Moment } from '../../picture/picture.js';
+import { Prose } from '../popup/terms.js';
 import { clientFact, type Fact, Slot, serverFact } from './slot.js';
 import { Broker, Database, Ledger } from './stores.js';
 import { titleOf, type View } from './view.js';
@@ -12,7 +13,7 @@ function stateOf({ scene }: View, { kind, id }: CastMember) {
   return kind === 'broker' && !scene.isBrokerUp ? 'down' : (scene.states.get(id) ?? 'running');
 }
 
-export function Card({ view, member, isInFocus }: CardProps & { readonly isInFocus?: boolean }) {
+export function Card({ view, member }: CardProps) {
   const { moment } = view;
   const title = titleOf(view, member);
   const isActive = moment?.actor === member.id || moment?.message?.to === member.id;
@@ -24,12 +25,13 @@ export function Card({ view, member, isInFocus }: CardProps & { readonly isInFoc
       data-member={member.id}
       data-state={stateOf(view, member)}
       data-active={isActive}
-      data-focus={isInFocus}
     >
       <Badge view={view} member={member} />
       <div class="place-title">
         <div class="place-name">{title}</div>
-        <div class="place-role">{roleOf(view, member)}</div>
+        <div class="place-role">
+          <Prose text={roleOf(view, member)} />
+        </div>
       </div>
       {member.kind === 'participant' ? <Memory view={view} member={member} /> : <Result view={view} member={member} />}
       {member.kind === 'broker' && <Broker view={view} member={member} />}
@@ -45,8 +47,9 @@ function roleOf(view: View, member: CastMember): string {
   if (member.kind === 'database')
     return titleOf(view, member) === member.name ? words.database : `${words.database}: ${member.name}`;
   if (member.kind !== 'participant') return member.kind === 'broker' ? words.broker : words.noRollback;
-  const consumers = picture.cast.filter((other) => other.kind === 'participant' && other.group !== null);
-  return words.roles[member.role] + (member.group && consumers.length > 1 ? `, ${words.group(member.group)}` : '');
+  const groups = new Set(picture.cast.flatMap((other) => (other.kind === 'participant' && other.group) || []));
+  const group = member.group && groups.size > 1 && words.group(member.group);
+  return [words.roles[member.role], group, member.readsCommitted && 'read_committed'].filter(Boolean).join(', ');
 }
 
 export function Badge({ view, member }: CardProps) {
@@ -57,6 +60,7 @@ export function Badge({ view, member }: CardProps) {
     <div class="place-badge">
       {state !== 'running' ? <b data-badge={state}>{words.states[state]}</b> : isWaiting && <b>{words.waits}</b>}
       {scene.evicted.has(member.id) && <b data-badge="evicted">{words.evicted}</b>}
+      {scene.fenced.has(member.id) && <b data-badge="fenced">✕ fenced</b>}
     </div>
   );
 }
@@ -76,14 +80,28 @@ function Memory({ view, member: { id, group } }: { view: View; member: CastMembe
   const sharesGroup = view.cast.some(
     (other) => other.kind === 'participant' && other.id !== id && other.group === group,
   );
-  const partitions = scene.evicted.has(id) ? [] : (scene.assignments.get(id) ?? []);
+  const topics = [...(room.last.assignments.get(id)?.keys() ?? [])];
+  const hasTopics = topics.length > 1;
+  const listed = (topic: string, partitions: readonly number[] = []) =>
+    (hasTopics ? `${topic}: ` : '') + words.assigned(partitions.join(', '));
+  const assigned = scene.evicted.has(id) ? undefined : scene.assignments.get(id);
+  const paused = [...(scene.paused.get(id) ?? [])].flatMap(([topic, partitions]) =>
+    partitions.length > 0 ? listed(topic, partitions) : [],
+  );
   return (
     <>
       <Slot label={words.knows} fact={fact} facts={facts} volume={source ? volumeOf(view, source) : 'past'} />
-      {room.last.assignments.has(id) && sharesGroup && (
-        <div class="place-note">{words.assigned(partitions.join(', '))}</div>
-      )}
+      {sharesGroup && topics.map((topic) => <Note text={listed(topic, assigned?.get(topic))} />)}
+      {room.pausing.has(id) && <Note isOpen text={paused.length > 0 ? words.paused(paused.join('; ')) : ''} />}
     </>
+  );
+}
+
+function Note({ text, isOpen }: { text: string; isOpen?: boolean }) {
+  return (
+    <div class={isOpen ? 'place-note place-open' : 'place-note'} title={text}>
+      {text || null}
+    </div>
   );
 }
 

@@ -1,6 +1,6 @@
 import type { CastMember } from '../../picture/picture.js';
-import { logWidth, type Room } from './room.js';
-import { describeColumns, signWidth, tellingWidth } from './table-columns.js';
+import { emptyTableRoom, logWidth, type Room } from './room.js';
+import { describeColumns, firstColumnWidth, tellingWidth } from './table-columns.js';
 
 /** In pixels. With `enough`, a card shows everything that tells its rows apart. */
 type Widths = readonly [least: number, enough: number, most: number];
@@ -12,14 +12,18 @@ const clamp = (least: number, value: number, most: number) => Math.max(least, Ma
 function widthsOf(member: CastMember, room: Room): Widths {
   if (member.kind === 'participant') return [130, 130, 290];
   if (member.kind === 'outside') return [220, 280, 420];
-  if (member.kind === 'broker') return [192, 192, clamp(380, 1.9 * Math.max(...room.logs.map(logWidth)), 540)];
+  if (member.kind === 'broker') return [192, 192, clamp(460, 1.9 * Math.max(...room.logs.map(logWidth)), 540)];
   const tables = member.tables.map(({ name, columns }) => {
-    const table =
-      room.tables[room.last.tables.findIndex((each) => each.database === member.name && each.name === name)];
-    return describeColumns(columns, [...(table?.rows ?? [])], table?.updated ?? new Set());
+    const index = room.last.tables.findIndex((each) => each.database === member.name && each.name === name);
+    const table = room.tables[index] ?? emptyTableRoom();
+    return { first: firstColumnWidth(table), columns: describeColumns(columns, [...table.rows], table.updated) };
   });
-  const enough = clamp(196, Math.max(...tables.map(tellingWidth)) + signWidth + padding, 380);
-  const whole = Math.max(...tables.map((columns) => columns.reduce((sum, { width }) => sum + width, 0)));
+  const enough = clamp(
+    196,
+    Math.max(...tables.map(({ first, columns }) => first + tellingWidth(columns))) + padding,
+    380,
+  );
+  const whole = Math.max(...tables.map(({ columns }) => columns.reduce((sum, { width }) => sum + width, 0)));
   return [Math.min(enough, 230), enough, clamp(460, 1.6 * whole, 680)];
 }
 

@@ -1,5 +1,7 @@
 import type { ComponentChildren } from 'preact';
+import type { PictureBreach } from '../../picture/picture.js';
 import type { Labels } from './labels.js';
+import type { View } from './view.js';
 
 /** Is as high as the longest of `texts`, whichever it shows now. */
 export function Steady(props: { class: string; texts: readonly string[]; children: ComponentChildren }) {
@@ -28,6 +30,19 @@ export function ShowAll(props: { name: string; isOpen: boolean; words: Labels; o
     >
       {text}
     </button>
+  );
+}
+
+/** Says what the red rows or records above it break. */
+export function Alarm({ view: { moment, lang }, breach }: { view: View; breach: PictureBreach }) {
+  return (
+    <div
+      class="place-note place-alarm"
+      title={breach.text[lang]}
+      data-alarm={moment?.breaches?.includes(breach) ?? false}
+    >
+      <span aria-hidden="true">✗</span> {breach.text[lang]}
+    </div>
   );
 }
 

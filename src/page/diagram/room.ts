@@ -1,16 +1,20 @@
 // Finds the most space that each table and log needs during the run. Cards reserve it, so that they never move.
 
 import type { Row } from '../../model/sql.js';
-import type { Picture } from '../../picture/picture.js';
-import { advance, type Scene, type ScenePartition, type SceneTable, sceneAt } from '../../picture/scene.js';
+import { harmfulMoments } from '../../picture/harm.js';
+import type { Moment, Picture } from '../../picture/picture.js';
+import { advance, type Scene, type SceneTable, sceneAt } from '../../picture/scene.js';
+import type { ScenePartition } from '../../picture/scene-partition.js';
 import { shortenIds } from './short-id.js';
-import { heightOf, linesOf } from './table-lines.js';
+import { heightOf, linesOf, notesOf } from './table-lines.js';
 
 export interface TableRoom {
   height: number;
   readonly rows: Set<Row>;
   /** The indexes of the columns that an update changes. */
   readonly updated: Set<number>;
+  /** The length of the longest name of a session that locks a row without changing it; 0 if none does. */
+  holderLength: number;
 }
 
 export interface LogRoom {
@@ -20,8 +24,15 @@ export interface LogRoom {
   cells: number[];
   /** The length of the longest text in a cell. */
   characters: number;
+  /** The values of all records that the log ever has. */
+  readonly values: Set<string | null>;
   readonly consumers: Set<string>;
   readonly groups: Set<string>;
+  /** The groups that ever have an offset in an open transaction. */
+  readonly pending: Set<string>;
+  hasLastStable: boolean;
+  /** The number of replicas; 0 unless the topic declares them. */
+  replicas: number;
 }
 
 export interface Room {
@@ -29,20 +40,31 @@ export interface Room {
   readonly tables: TableRoom[];
   readonly logs: LogRoom[];
   readonly last: Scene;
+  /** The consumers that ever pause a partition. */
+  readonly pausing: Set<string>;
+  readonly harmful: ReadonlySet<Moment>;
 }
 
 export function emptyTableRoom(): TableRoom {
-  return { height: 1, rows: new Set(), updated: new Set() };
+  return { height: 1, rows: new Set(), updated: new Set(), holderLength: 0 };
 }
 
 export function roomOf(picture: Picture): Room {
   const scene = sceneAt(picture, 0);
-  const room: Room = { tables: [], logs: [], last: scene };
+  const room: Room = {
+    tables: [],
+    logs: [],
+    last: scene,
+    pausing: new Set(),
+    harmful: harmfulMoments(picture.moments),
+  };
   for (const moment of [null, ...picture.moments]) {
     if (moment) advance(scene, moment);
-    if (moment?.changes.length === 0) continue;
+    if (moment?.changes.length === 0 && !moment.breaches && !moment.message?.locks && !moment.message?.blockedBy)
+      continue;
     for (const [index, table] of scene.tables.entries())
       room.tables[index] = growTable(scene, table, room.tables[index]);
+    for (const consumer of scene.paused.keys()) room.pausing.add(consumer);
     for (const [index, log] of scene.partitions.entries()) room.logs[index] = growLog(log, room.logs[index]);
   }
   return room;
@@ -50,8 +72,9 @@ export function roomOf(picture: Picture): Room {
 
 function growTable(scene: Scene, table: SceneTable, room = emptyTableRoom()): TableRoom {
   const lines = linesOf(scene, table);
-  room.height = Math.max(room.height, heightOf(lines));
-  for (const { values, before } of lines) {
+  room.height = Math.max(room.height, heightOf(lines) + notesOf(scene, table).length);
+  for (const { values, before, holder } of lines) {
+    room.holderLength = Math.max(room.holderLength, holder?.length ?? 0);
     room.rows.add(values);
     for (const [index, value] of before?.entries() ?? []) if (value !== values[index]) room.updated.add(index);
   }
@@ -60,15 +83,31 @@ function growTable(scene: Scene, table: SceneTable, room = emptyTableRoom()): Ta
 
 function growLog(log: ScenePartition, known: LogRoom | undefined): LogRoom {
   const { topic, partition, start, end, positions, committed } = log;
-  const room = known ?? { topic, partition, cells: [], characters: 0, consumers: new Set(), groups: new Set() };
+  const room = known ?? {
+    topic,
+    partition,
+    cells: [],
+    characters: 0,
+    values: new Set(),
+    consumers: new Set(),
+    groups: new Set(),
+    pending: new Set(),
+    hasLastStable: false,
+    replicas: 0,
+  };
   const cells = new Set(room.cells).add(start).add(end);
-  for (const { offset, event, key } of log.records) {
+  for (const { offset, event, key, value } of log.records) {
+    if (value !== undefined) room.values.add(value);
     cells.add(offset).add(offset + 1);
     room.characters = Math.max(room.characters, shortenIds(event ?? key ?? '').length);
   }
+  for (const offset of log.markers.keys()) cells.add(offset).add(offset + 1);
   if (cells.size > room.cells.length) room.cells = [...cells].sort((one, other) => one - other);
   for (const consumer of positions.keys()) room.consumers.add(consumer);
   for (const group of committed.keys()) room.groups.add(group);
+  for (const group of log.pending.keys()) room.pending.add(group);
+  room.hasLastStable ||= log.lastStable !== undefined;
+  room.replicas = log.replicas?.replicas.length ?? 0;
   return room;
 }
 
@@ -77,14 +116,19 @@ export function cellOf({ cells }: LogRoom, offset: number): number {
   return offset > (cells.at(-1) ?? 0) ? cells.length : cells.findLastIndex((first) => first <= offset);
 }
 
-/** The pixels that the log needs to stand in one row, with two lines of text in a cell. */
+/** The pixels that the log needs to stand in one row, with two lines for the event in a cell. */
 export function logWidth(room: LogRoom): number {
-  return room.cells.length * Math.max(66, 15 + 4 * room.characters);
+  return room.cells.length * Math.max(room.hasLastStable || room.replicas > 0 ? 92 : 66, 15 + 4 * room.characters);
 }
 
 /** The index of the first of `size` cells around the latest change of the log. */
 export function windowStart(log: ScenePartition, room: LogRoom, size: number): number {
-  const marks = [...log.records.slice(-1), ...log.committed.values(), ...log.positions.values()];
+  const marks = [
+    ...log.records.slice(-1),
+    ...log.markers.values(),
+    ...log.committed.values(),
+    ...log.positions.values(),
+  ];
   const focus = marks.sort((one, other) => one.at - other.at).at(-1)?.offset ?? log.end;
   return Math.max(0, Math.min(cellOf(room, focus) - Math.floor(size / 2), cellOf(room, log.end) + 1 - size));
 }

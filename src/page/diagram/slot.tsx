@@ -6,14 +6,15 @@ import { Steady } from './parts.js';
 import { shortenIds } from './short-id.js';
 import type { View } from './view.js';
 
-type Tone = 'done' | 'lost' | 'unknown' | 'waiting';
+/** `harm` is a success that breaks an invariant. */
+type Tone = 'done' | 'harm' | 'lost' | 'unknown' | 'waiting';
 
 export interface Fact {
   readonly tone: Tone;
   readonly text: string;
 }
 
-const signs = { done: '✓', lost: '✕', unknown: '?', waiting: '…' };
+const signs = { done: '✓', harm: '!', lost: '✕', unknown: '?', waiting: '…' };
 const clientTones = {
   ok: 'done',
   error: 'lost',
@@ -24,19 +25,31 @@ const clientTones = {
 } as const;
 const serverTones = { done: 'done', nothing: 'lost', refused: 'lost', pending: 'waiting', blocked: 'waiting' } as const;
 
-export function clientFact({ lang, words }: View, moment: Moment | undefined): Fact | undefined {
+function toneOf({ room }: View, moment: Moment | undefined, tone: Tone): Tone {
+  return tone === 'done' && moment && room.harmful.has(moment) ? 'harm' : tone;
+}
+
+export function clientFact(view: View, moment: Moment | undefined): Fact | undefined {
+  const { lang, words } = view;
   const { message, outcome } = moment ?? {};
   if (message)
     return {
-      tone: message.oneWay ? 'unknown' : clientTones[message.client],
+      tone: message.oneWay ? 'unknown' : toneOf(view, moment, clientTones[message.client]),
       text: shortenIds(message.clientKnows[lang]),
     };
-  return outcome && { tone: isApplied(outcome) ? 'done' : 'unknown', text: words.outcomes[outcome] };
+  return (
+    outcome && { tone: isApplied(outcome) ? toneOf(view, moment, 'done') : 'unknown', text: words.outcomes[outcome] }
+  );
 }
 
-export function serverFact({ lang }: View, moment: Moment | undefined): Fact | undefined {
+export function serverFact(view: View, moment: Moment | undefined): Fact | undefined {
   const message = moment?.message;
-  return message && { tone: serverTones[message.server], text: shortenIds(message.serverHas[lang]) };
+  return (
+    message && {
+      tone: toneOf(view, moment, serverTones[message.server]),
+      text: shortenIds(message.serverHas[view.lang]),
+    }
+  );
 }
 
 /** Where a long name such as `unique_violation` or `TimeoutException` may break. */

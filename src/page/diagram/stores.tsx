@@ -2,9 +2,10 @@
 
 import type { CastMember } from '../../picture/picture.js';
 import type { Scene } from '../../picture/scene.js';
+import { Term } from '../popup/terms.js';
 import { emptyTableRoom } from './room.js';
 import { Table } from './table.js';
-import { heightOf, type Line, linesOf } from './table-lines.js';
+import { heightOf, type Line, linesOf, notesOf } from './table-lines.js';
 import { Topic } from './topic.js';
 import type { View } from './view.js';
 
@@ -15,6 +16,19 @@ export function Broker({ view, member }: { view: View; member: CastMember & { ki
       {[...new Set(view.room.logs.map(({ topic }) => topic))].map((topic) => (
         <Topic key={topic} view={view} name={topic} groups={groupsOf(topic)} />
       ))}
+      {[...view.room.last.kafkaTransactions.keys()].map((id) => {
+        const { state } = view.scene.kafkaTransactions.get(id) ?? {};
+        return (
+          <div key={id} class="place-note" data-transaction={id} data-state={state}>
+            {state && (
+              <>
+                <Term term="kafka transaction">{view.words.transaction}</Term> {id}:{' '}
+                {view.words.transactionStates[state]}
+              </>
+            )}
+          </div>
+        );
+      })}
     </div>
   );
 }
@@ -42,7 +56,8 @@ export function Database({ view, member }: { view: View; member: CastMember & { 
                 columns={member.tables.find(({ name }) => name === table.name)?.columns ?? []}
                 lines={linesOf(scene, table)}
                 room={room.tables[sourceOf(table.name)] ?? emptyTableRoom()}
-                words={words}
+                notes={notesOf(scene, table)}
+                view={view}
               />
             ),
         )}
@@ -56,18 +71,37 @@ export function Database({ view, member }: { view: View; member: CastMember & { 
   );
 }
 
-export function Ledger({ view: { scene, room, words } }: { view: View }) {
-  const all = callsOf(room.last);
-  const reserved = { ...emptyTableRoom(), height: heightOf(all), rows: new Set(all.map(({ values }) => values)) };
-  return <Table name={words.calls} columns={words.callColumns} lines={callsOf(scene)} room={reserved} words={words} />;
+export function Ledger({ view }: { view: View }) {
+  const { scene, room, words } = view;
+  const [all, lines] = [callsOf(room.last), callsOf(scene)];
+  const notesOn = (calls: readonly Line[]) =>
+    [...new Set(calls.flatMap(({ breach }) => breach ?? []))].map((breach) => ({ kind: 'breach', breach }) as const);
+  const reserved = {
+    ...emptyTableRoom(),
+    height: heightOf(all) + notesOn(all).length,
+    rows: new Set(all.map(({ values }) => values)),
+  };
+  return (
+    <Table
+      name={words.calls}
+      columns={words.callColumns}
+      lines={lines}
+      notes={notesOn(lines)}
+      room={reserved}
+      view={view}
+    />
+  );
 }
 
 function callsOf(scene: Scene): Line[] {
-  return scene.effects.map(({ effect, event, actor, at }) => ({
+  return scene.effects.map(({ effect, event, actor, at }, index) => ({
     values: [effect, event, actor],
     before: null,
     sign: at === scene.at ? '+' : null,
     session: null,
     at,
+    breach: scene.breaches.find(({ subjects }) =>
+      subjects.some((each) => each.kind === 'call' && each.index === index),
+    ),
   }));
 }

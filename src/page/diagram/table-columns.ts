@@ -13,11 +13,15 @@ export interface Column {
 }
 
 const timestamp = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:\+00|Z)?$/;
-export const signWidth = 18;
 /** Columns up to this rank name a row, change, or differ between rows. */
 const lastTellingRank = 3;
 const maxCharacters = 24;
 const pixels = { value: 7.3, heading: 6.7, padding: 10 };
+
+/** The first column has the sign of a change, and the session that locks the row. */
+export function firstColumnWidth({ holderLength }: { readonly holderLength: number }): number {
+  return 18 + (holderLength && 12 + Math.ceil(Math.min(holderLength, 10) * pixels.value));
+}
 
 /** Sizes and ranks the columns by every row that the table ever has, so that they stay put during the run. */
 export function describeColumns(names: readonly string[], rows: readonly Row[], updated: Set<number>): Column[] {

@@ -1,4 +1,6 @@
 import type { Row } from '../../model/sql.js';
+import { databaseId } from '../../picture/cast.js';
+import type { PictureBreach } from '../../picture/picture.js';
 import { isSameRow, type Scene, type SceneTable } from '../../picture/scene.js';
 
 export interface Line {
@@ -9,7 +11,15 @@ export interface Line {
   readonly session: string | null;
   /** The moment of the last change. */
   readonly at: number;
+  /** The session that has locked the stored row with `FOR UPDATE`. */
+  readonly holder?: string | undefined;
+  readonly breach?: PictureBreach | undefined;
 }
+
+/** A line below the rows. */
+export type TableNote =
+  | { readonly kind: 'breach'; readonly breach: PictureBreach }
+  | { readonly kind: 'wait'; readonly waiter: string; readonly holders: readonly string[] };
 
 export const maxLines = 6;
 
@@ -17,11 +27,27 @@ export const maxLines = 6;
 export function linesOf(scene: Scene, table: SceneTable): Line[] {
   const isNew = (at: number) => at > 0 && at === scene.at;
   const deleted = new Set(table.deleted.filter(({ at }) => isNew(at)));
+  const locks = scene.transactions.flatMap(({ database, locks }) =>
+    database === table.database ? locks.filter((lock) => lock.table === table.name) : [],
+  );
   const lines = [...table.rows, ...deleted]
     .sort((one, other) => one.id - other.id)
     .map((row): Line => {
       const sign = deleted.has(row) ? '-' : row.before ? '~' : '+';
-      return { values: row.values, before: row.before, sign: isNew(row.at) ? sign : null, session: null, at: row.at };
+      return {
+        values: row.values,
+        before: row.before,
+        sign: isNew(row.at) ? sign : null,
+        session: null,
+        at: row.at,
+        holder:
+          locks
+            .filter(({ rows }) => rows.some((each) => isSameRow(each, row.values)))
+            .map(({ session }) => session)
+            .filter((each, index, all) => all.indexOf(each) === index)
+            .join(', ') || undefined,
+        breach: table.breaches.get(row.id),
+      };
     });
   for (const { database, session, rows } of scene.transactions) {
     if (database !== table.database) continue;
@@ -39,11 +65,33 @@ export function linesOf(scene: Scene, table: SceneTable): Line[] {
   return lines;
 }
 
+/** A wait belongs to the table that its statement names and in which a blocking session holds rows. */
+export function notesOf(scene: Scene, { database, name, rows, breaches }: SceneTable): TableNote[] {
+  const holding = scene.transactions
+    .filter((open) => open.database === database && [...open.rows, ...open.locks].some(({ table }) => table === name))
+    .map(({ session }) => session);
+  const waits = [...scene.waits.values()].flatMap(
+    ({ actor, message: { to, request, blockedBy = [] } }): TableNote[] => {
+      const holders = blockedBy.filter((session) => holding.includes(session));
+      const isHere =
+        to === databaseId(database) &&
+        request
+          .toLowerCase()
+          .split(/[^\p{L}\d_]+/u)
+          .includes(name.toLowerCase());
+      return isHere && holders.length > 0 ? [{ kind: 'wait', waiter: actor, holders }] : [];
+    },
+  );
+  const broken = new Set(rows.flatMap(({ id }) => breaches.get(id) ?? []));
+  return [...waits, ...[...broken].map((breach) => ({ kind: 'breach', breach }) as const)];
+}
+
 /** The lines that changed last, filled up with their nearest neighbours. */
 export function windowOf(lines: readonly Line[]): Line[] {
   const latest = lines.reduce((most, { at }) => Math.max(most, at), 0);
   const focus = lines.findLastIndex(({ at }) => at === latest);
-  const distance = (line: Line, index: number) => Math.abs(index - focus) + (line.at === latest ? 0 : lines.length);
+  const distance = (line: Line, index: number) =>
+    Math.abs(index - focus) + (line.at === latest || line.breach ? 0 : lines.length);
   return lines
     .map((line, index) => ({ line, index, distance: distance(line, index) }))
     .sort((one, other) => one.distance - other.distance)

@@ -1,10 +1,11 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { Labels } from './labels.js';
-import { ShowAll, scrollable } from './parts.js';
+import { Alarm, ShowAll, scrollable } from './parts.js';
 import type { TableRoom } from './room.js';
-import { type Column, describeColumns, fitColumns, signWidth } from './table-columns.js';
-import { type Line, windowOf } from './table-lines.js';
+import { type Column, describeColumns, firstColumnWidth, fitColumns } from './table-columns.js';
+import { type Line, type TableNote, windowOf } from './table-lines.js';
 import { useWidth } from './use-width.js';
+import type { View } from './view.js';
 import './table.css';
 
 interface TableProps {
@@ -14,30 +15,37 @@ interface TableProps {
   readonly columns: readonly string[];
   readonly lines: readonly Line[];
   readonly room: TableRoom;
-  readonly words: Labels;
+  readonly notes: readonly TableNote[];
+  readonly view: View;
 }
 
 const minWidth = 230;
 const isStored = ({ session, sign }: Line) => session === null && sign !== '-';
 
-export function Table({ name, database, columns, lines, room, words }: TableProps) {
+export function Table({ name, database, columns, lines, room, notes, view }: TableProps) {
+  const { words, moment } = view;
+  const firstWidth = firstColumnWidth(room);
   const [ref, width] = useWidth();
   const [isOpen, setOpen] = useState(false);
   const all = useMemo(() => describeColumns(columns, [...room.rows], room.updated), [columns, room]);
-  const kept = isOpen ? all : fitColumns(all, width - signWidth);
+  const kept = isOpen ? all : fitColumns(all, width - firstWidth);
   const total = kept.reduce((sum, column) => sum + column.width, 0);
   const shown = isOpen ? lines : windowOf(lines);
   const isLedger = database === undefined;
   const isCut =
     shown.length < lines.length ||
-    total > width - signWidth ||
+    total > width - firstWidth ||
     shown.some(({ values }) =>
       all.some((column) => !kept.includes(column) || !column.isWhole(values[column.index] ?? null)),
     );
   const basis = Math.max(
     minWidth,
-    all.reduce((sum, column) => sum + column.width, signWidth),
+    all.reduce((sum, column) => sum + column.width, firstWidth),
   );
+  const isWritten = (session: string | null) =>
+    moment?.changes.some(
+      (change) => change.kind === 'transaction' && change.session === session && change.rows?.at(-1)?.table === name,
+    ) ?? false;
   const empty = isLedger ? words.noCalls : words.noRows;
   return (
     <div
@@ -54,9 +62,9 @@ export function Table({ name, database, columns, lines, room, words }: TableProp
       </div>
       <div class="place-rows" style={{ '--lines': String(room.height + 1) }} {...(isOpen && scrollable(name))}>
         <table aria-label={name}>
-          <Head {...{ kept, total, isOpen, words }} />
+          <Head {...{ kept, total, firstWidth, isOpen, words }} />
           {[...new Set(shown.map(({ session }) => session))].map((session) => (
-            <tbody key={session} data-session={session}>
+            <tbody key={session} data-session={session} data-new={isWritten(session)}>
               {session !== null && (
                 <tr>
                   <th scope="rowgroup" colSpan={kept.length + 1}>
@@ -79,16 +87,26 @@ export function Table({ name, database, columns, lines, room, words }: TableProp
             </tfoot>
           )}
         </table>
+        {notes.map((note) =>
+          note.kind === 'breach' ? (
+            <Alarm view={view} breach={note.breach} />
+          ) : (
+            <div class="place-note place-wait" data-waiter={note.waiter} data-new={Boolean(moment?.message?.blockedBy)}>
+              {words.waitsFor(note.waiter, note.holders.join(', '))}
+            </div>
+          ),
+        )}
       </div>
     </div>
   );
 }
 
-function Head({ kept, total, isOpen, words }: { kept: Column[]; total: number; isOpen: boolean; words: Labels }) {
+function Head(props: { kept: Column[]; total: number; firstWidth: number; isOpen: boolean; words: Labels }) {
+  const { kept, total, firstWidth, isOpen, words } = props;
   return (
     <thead>
       <tr>
-        <th scope="col" style={{ width: `${signWidth}px` }}>
+        <th scope="col" style={{ width: `${firstWidth}px` }}>
           <span class="place-spoken">{words.change}</span>
         </th>
         {kept.map((column) => (
@@ -103,17 +121,27 @@ function Head({ kept, total, isOpen, words }: { kept: Column[]; total: number; i
 
 function TableRow(props: { line: Line; columns: Column[]; isOpen: boolean; isLedger: boolean; words: Labels }) {
   const { line, columns, isOpen, isLedger, words } = props;
-  const { values, before, sign } = line;
+  const { values, before, sign, holder, breach } = line;
+  const shownSign = breach ? '✗' : sign;
   const data = isLedger
     ? { 'data-effect': values[0], 'data-event': values[1] }
     : { 'data-row': JSON.stringify(values) };
   return (
-    <tr data-sign={sign} {...(isStored(line) && data)}>
+    <tr data-sign={sign} data-holder={holder} data-breach={breach?.invariant} {...(isStored(line) && data)}>
       <td>
-        {sign && (
-          <b role="img" aria-label={words.signs[sign]} title={words.signs[sign]}>
-            {sign}
+        {shownSign && (
+          <b role="img" aria-label={words.signs[shownSign]} title={words.signs[shownSign]}>
+            {shownSign}
           </b>
+        )}
+        {holder && (
+          <span class="place-holder" role="img" aria-label={words.lockedBy(holder)} title={words.lockedBy(holder)}>
+            <svg viewBox="0 0 10 12" aria-hidden="true">
+              <path d="M1 5h8v6H1z" fill="currentColor" />
+              <path d="M2.7 5V3.3a2.3 2.3 0 0 1 4.6 0V5" fill="none" stroke="currentColor" />
+            </svg>
+            {holder}
+          </span>
         )}
       </td>
       {columns.map(({ index, shorten }) => {

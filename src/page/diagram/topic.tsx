@@ -1,8 +1,11 @@
-import { useState } from 'preact/hooks';
-import type { Pin, ScenePartition } from '../../picture/scene.js';
-import { ShowAll, scrollable } from './parts.js';
+import { useMemo, useState } from 'preact/hooks';
+import type { Pin, ScenePartition } from '../../picture/scene-partition.js';
+import { Prose, Term } from '../popup/terms.js';
+import { breachesIn, Cell } from './cell.js';
+import { Alarm, ShowAll, scrollable } from './parts.js';
+import { briefValues } from './record-value.js';
+import { Replicas } from './replicas.js';
 import { cellOf, type LogRoom, logWidth, windowStart } from './room.js';
-import { shortenIds } from './short-id.js';
 import { useWidth } from './use-width.js';
 import type { View } from './view.js';
 import './topic.css';
@@ -34,6 +37,11 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
     <div class="place-topic" ref={ref} data-list={isList}>
       <div class="place-caption">
         <b title={name}>{name}</b>
+        {settingsOf(view, name)?.compacted && (
+          <span class="place-count">
+            <Term term="compaction">compact</Term>
+          </span>
+        )}
         {(isOpen || limit < needed || hasMore) && (
           <ShowAll name={name} isOpen={isOpen} words={words} onChange={setOpen} />
         )}
@@ -45,8 +53,9 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
           const size = isList ? Math.min(limit, room.cells.length) : needed;
           const style = {
             '--cells': String(size),
-            '--positions': String(consumers.length),
-            '--groups': String(owners.length),
+            '--positions': String(consumers.length + Number(room.hasLastStable)),
+            '--groups': String(owners.length + room.pending.size),
+            '--notes': String(breachesIn(view.room.last, room).length + (room.replicas && room.replicas + 1)),
             '--group-lines': owners.length > 1 ? '2' : '1',
           };
           return (
@@ -54,6 +63,7 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
               key={room.partition}
               class="place-log"
               style={style}
+              data-short-ids={room.characters <= 8}
               data-topic={log?.topic}
               data-partition={log?.partition}
             >
@@ -94,12 +104,15 @@ function Log({
   const { view, room, from, size } = cells;
   const { words, scene } = view;
   const count = log.records.length;
+  const isPaused = (consumer: string) => scene.paused.get(consumer)?.get(log.topic)?.includes(log.partition) ?? false;
+  const brief = useMemo(() => briefValues(room.values), [room]);
   const offsets = room.cells.slice(from, from + size).filter((offset) => offset <= log.end);
   const shown = offsets.filter((offset) => log.at(offset)).length;
   return (
     <>
       <div class="place-note">
-        {words.partition(log.partition)} · {shown < count ? words.someRecords(shown, count) : words.records(count)}
+        <Prose text={words.partition(log.partition)} /> ·{' '}
+        {shown < count ? words.someRecords(shown, count) : words.records(count)}
       </div>
       <div class="place-positions">
         {[...log.positions]
@@ -111,32 +124,28 @@ function Log({
               kind="position"
               owner={owner}
               pin={pin}
-              text={words.position(owner, pin.offset)}
+              isPaused={isPaused(owner)}
+              text={words[isPaused(owner) ? 'pausedAt' : 'position'](owner, pin.offset)}
             />
           ))}
+        {log.lastStable && (
+          <PinMark
+            {...cells}
+            kind="last-stable"
+            pin={log.lastStable}
+            text={`last stable offset: ${log.lastStable.offset}`}
+          />
+        )}
       </div>
       <ol aria-label={`${log.topic}, ${words.partition(log.partition)}`}>
-        {offsets.map((offset, index) => {
-          const record = log.at(offset);
-          const last = Math.min(room.cells[from + index + 1] ?? log.end, log.end) - 1;
-          const isNew = scene.at > 0 && record?.at === scene.at;
-          const absent = offset < log.start ? words.deletedRecord : offset < log.end ? words.gap : words.noRecord;
-          const title = [record?.event, record?.key && `key: ${record.key}`].filter(Boolean).join('\n');
-          return (
-            <li
-              key={offset}
-              style={{ '--order': String(2 * index + 1) }}
-              data-record={record?.offset}
-              data-event={record?.event}
-              data-new={isNew}
-              data-deleted={offset < log.start}
-              title={title}
-            >
-              <b>{last > offset ? `${offset}–${last}` : offset}</b>
-              <span>{record ? shortenIds(record.event ?? record.key ?? '') : absent}</span>
-            </li>
-          );
-        })}
+        {offsets.map((offset, index) => (
+          <Cell
+            key={offset}
+            {...{ view, log, offset, brief }}
+            last={Math.min(room.cells[from + index + 1] ?? log.end, log.end) - 1}
+            order={2 * index + 1}
+          />
+        ))}
       </ol>
       {groups.map((owner) => {
         const pin = log.committed.get(owner);
@@ -147,12 +156,27 @@ function Log({
           <PinMark key={owner} {...cells} kind="committed" owner={owner} pin={pin} text={text} />
         ) : (
           <div key={owner} class="place-pin" data-new={hasExpired(view, log, owner)}>
-            <span>{text}</span>
+            <div>
+              <Term term="committed offset">{text}</Term>
+            </div>
           </div>
         );
       })}
+      {[...log.pending].map(([owner, pin]) => (
+        <PinMark key={owner} {...cells} kind="pending" owner={owner} pin={pin} text={words.pendingOffset(pin.offset)} />
+      ))}
+      {log.replicas && (
+        <Replicas view={view} state={log.replicas} minInSync={settingsOf(view, log.topic)?.minInSync ?? 1} />
+      )}
+      {breachesIn(scene, log).map((breach) => (
+        <Alarm view={view} breach={breach} />
+      ))}
     </>
   );
+}
+
+function settingsOf({ picture }: View, topic: string) {
+  return picture.cast.find((member) => member.kind === 'broker')?.topics?.find(({ name }) => name === topic);
 }
 
 function hasExpired({ moment }: View, { topic, partition }: ScenePartition, group: string): boolean {
@@ -162,9 +186,23 @@ function hasExpired({ moment }: View, { topic, partition }: ScenePartition, grou
   );
 }
 
+const pinTerms = {
+  position: 'position',
+  committed: 'committed offset',
+  pending: 'kafka transaction',
+  'last-stable': 'last stable offset',
+};
+
+interface PinProps extends LogWindow {
+  readonly kind: keyof typeof pinTerms;
+  readonly owner?: string;
+  readonly pin: Pin;
+  readonly text: string;
+  readonly isPaused?: boolean;
+}
+
 /** In a list, a pin stands before its record, or at the edge of the window if that record is not shown. */
-function PinMark(props: LogWindow & { kind: 'position' | 'committed'; owner: string; pin: Pin; text: string }) {
-  const { view, room, from, size, kind, owner, pin, text } = props;
+function PinMark({ view, room, from, size, kind, owner, pin, text, isPaused }: PinProps) {
   const index = cellOf(room, pin.offset) - from;
   const share = (index + 0.5) / size;
   return (
@@ -177,10 +215,13 @@ function PinMark(props: LogWindow & { kind: 'position' | 'committed'; owner: str
       data-pin={kind}
       data-owner={owner}
       data-offset={pin.offset}
+      data-paused={isPaused}
       data-outside={share < 0 ? 'before' : share > 1 ? 'after' : undefined}
       data-new={pin.at > 0 && pin.at === view.scene.at}
     >
-      <span title={text}>{text}</span>
+      <div title={text}>
+        <Term term={pinTerms[kind]}>{text}</Term>
+      </div>
     </div>
   );
 }

@@ -1,20 +1,39 @@
+import { useMemo } from 'preact/hooks';
 import type { Language } from '../../model/text.js';
 import type { CastMember, Moment, Picture } from '../../picture/picture.js';
-import type { Scene } from '../../picture/scene.js';
-import type { Labels } from './labels.js';
-import type { Room } from './room.js';
+import { type Scene, sceneAt } from '../../picture/scene.js';
+import { columnsOf } from './columns.js';
+import { type Labels, labels } from './labels.js';
+import { type Room, roomOf } from './room.js';
 
 /** What every part of the place draws from. */
 export interface View {
   readonly picture: Picture;
   /** The members that have a card on the stage. */
   readonly cast: readonly CastMember[];
+  readonly columns: readonly CastMember[][];
   readonly scene: Scene;
   readonly room: Room;
   /** Undefined at the start. */
   readonly moment: Moment | undefined;
   readonly lang: Language;
   readonly words: Labels;
+}
+
+export function useView({ picture, at, lang }: { picture: Picture; at: number; lang: Language }): View {
+  const room = useMemo(() => roomOf(picture), [picture]);
+  const columns = useMemo(() => columnsOf(picture), [picture]);
+  const scene = useMemo(() => sceneAt(picture, at), [picture, at]);
+  const moment = picture.moments[scene.at - 1];
+  return { picture, cast: columns.flat(), columns, scene, room, moment, lang, words: labels[lang] };
+}
+
+/** A service and its database often share a name, which is enough on their cards but not in a line of text. */
+export function nameOf(view: View, id: string | null | undefined): string | undefined {
+  const member = view.picture.cast.find((other) => other.id === id);
+  const title = member && titleOf(view, member);
+  const isShared = member?.kind === 'database' && view.cast.some((other) => other.id === title);
+  return isShared ? view.words.databaseOf(member.name) : title;
 }
 
 export function titleOf({ cast, words }: View, member: CastMember): string {

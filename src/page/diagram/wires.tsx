@@ -1,14 +1,14 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { replicationOf } from '../../picture/cast.js';
-import type { CastMember, Moment } from '../../picture/picture.js';
+import type { Moment } from '../../picture/picture.js';
 import { Arrows, ReplicationArrow } from './arrows.js';
 import { areNeighbours } from './columns.js';
 import { type Box, loopOf, type Point, routeOf, spread } from './route.js';
 import type { View } from './view.js';
 
 /** Lies over the cards and connects them: a thin line for each pair that talks, and arrows for the messages. */
-export function Wires({ view, columns }: { view: View; columns: readonly CastMember[][] }) {
-  const { picture, scene, moment, lang } = view;
+export function Wires({ view }: { view: View }) {
+  const { picture, columns, scene, moment, lang } = view;
   const ref = useRef<HTMLDivElement>(null);
   const [boxes, setBoxes] = useState(new Map<string | null, Box>());
   useLayoutEffect(() => {
@@ -62,5 +62,5 @@ export function Wires({ view, columns }: { view: View; columns: readonly CastMem
 function boxOf(card: HTMLElement): Box {
   const { offsetLeft: left, offsetTop: top, offsetWidth, offsetHeight } = card;
   const slot = card.querySelector<HTMLElement>('.place-slot') ?? card;
-  return { left, top, right: left + offsetWidth, bottom: top + offsetHeight, port: slot.offsetTop + 30 };
+  return { left, top, right: left + offsetWidth, bottom: top + offsetHeight, port: slot.offsetTop + 24 };
 }

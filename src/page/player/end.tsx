@@ -1,4 +1,5 @@
 import type { PictureEnd } from '../../picture/picture.js';
+import { Prose, Term } from '../popup/terms.js';
 import { branchesOf, branchName, type Run, variantsOf } from './runs.js';
 import type { Playback } from './use-playback.js';
 import './end.css';
@@ -7,20 +8,32 @@ const signs = { violated: '✗', 'not-exercised': '?', holds: '✓' };
 const order = Object.keys(signs);
 
 export function End({ playback, run, side }: { playback: Playback; run: Run; side: number }) {
-  const { lang, words } = playback;
-  const { summary, teaches, problems, invariants } = run.picture.end;
+  const { lang, words, runs, nextBranch } = playback;
+  const { summary, problems, invariants } = run.picture.end;
+  const branches = branchesOf(runs, run);
+  // The lesson sums up all branches, so it would answer the questions of the next ones.
+  const teaches = nextBranch ? null : run.picture.end.teaches;
   const worstFirst = invariants.toSorted((one, other) => order.indexOf(one.verdict) - order.indexOf(other.verdict));
   // Why an invariant had nothing to check matters to an author, but hardly to a reader who has changed the run.
   const folded = run.original ? invariants.filter(({ verdict }) => verdict === 'not-exercised') : [];
   return (
     <>
       <div class="end" data-end data-changed={Boolean(run.original)}>
-        <h2>{words.end}</h2>
-        {teaches && <p class="end-lesson">{teaches[lang]}</p>}
+        <h2>{nextBranch ? words.endOfBranch(branches.indexOf(run) + 1, branches.length) : words.end}</h2>
+        {teaches && (
+          <p class="end-lesson">
+            <Prose text={teaches} />
+          </p>
+        )}
         <p class={teaches ? 'narration-note' : 'end-lesson'}>{summary[lang]}</p>
         {problems.map((problem) => (
           <p class="end-problem">{problem[lang]}</p>
         ))}
+        {invariants.length > folded.length && (
+          <h3>
+            <Term term="invariant">{words.invariants}</Term>
+          </h3>
+        )}
         <Verdicts playback={playback} invariants={worstFirst.filter((each) => !folded.includes(each))} />
         {folded.length > 0 && (
           <details class="end-unchecked">
@@ -49,7 +62,7 @@ function Verdicts({
             {signs[verdict]}
           </span>
           <div>
-            {text[lang]} {expected && verdict === 'violated' && <small>{words.expected}</small>}
+            <Prose text={text} /> {expected && verdict === 'violated' && <small>{words.expected}</small>}
             {evidence.map((fact) => (
               <p>{fact[lang]}</p>
             ))}
@@ -80,6 +93,7 @@ function Suggestions({ playback }: { playback: Playback }) {
         {run.picture.end.next
           .filter(({ variant }) => !other || variant !== other.variant)
           .filter(({ lesson }) => lesson || !offers)
+          .filter(({ variant }) => variant || !playback.nextBranch)
           .map((next) => (
             <li key={next.command}>
               <Target playback={playback} next={next} />

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { LANGUAGES } from '../../model/text.js';
+import { GlossaryButton } from '../popup/terms.js';
 import { languageNames } from './labels.js';
 import type { Playback } from './use-playback.js';
 import './header.css';
@@ -18,6 +19,7 @@ export function Header({ playback, home }: { playback: Playback; home: Component
         )}
         <h1>{run.picture.title[lang]}</h1>
       </div>
+      <GlossaryButton label={words.glossary} />
       <fieldset class="header-languages" aria-label={words.language}>
         {LANGUAGES.map((each) => (
           <button key={each} type="button" lang={each} aria-pressed={each === lang} onClick={() => setLanguage(each)}>
@@ -30,8 +32,15 @@ export function Header({ playback, home }: { playback: Playback; home: Component
   );
 }
 
+function nextLesson({ course, run, other }: Playback) {
+  const lessons = other || run.original ? [] : (course?.lessons ?? []);
+  const index = lessons.findIndex(({ id }) => id === run.lesson);
+  return index < 0 ? undefined : lessons[index + 1];
+}
+
 /** The buttons use `aria-disabled`, because a disabled button loses the focus. */
-function Controls({ playback: { words, screen, screens, index, go } }: { playback: Playback }) {
+function Controls({ playback }: { playback: Playback }) {
+  const { lang, words, screen, screens, index, go, nextBranch } = playback;
   const next = useRef<HTMLButtonElement>(null);
   const focused = document.activeElement;
   // An answer's button leaves with its question. Next takes the focus, so that the keyboard keeps its place.
@@ -39,6 +48,8 @@ function Controls({ playback: { words, screen, screens, index, go } }: { playbac
     if (focused && !focused.isConnected) next.current?.focus({ preventScroll: true });
   });
   const last = screens.length - 1;
+  const lesson = index === last && !nextBranch && nextLesson(playback);
+  const onward = lesson ? 'lesson' : index === last && nextBranch && 'branch';
   return (
     <nav class="controls" aria-label={words.controls}>
       <button type="button" data-action="back" aria-disabled={index === 0} onClick={() => go(index - 1)}>
@@ -52,8 +63,14 @@ function Controls({ playback: { words, screen, screens, index, go } }: { playbac
         value={index}
         onInput={(event) => go(event.currentTarget.valueAsNumber)}
       />
-      <button type="button" ref={next} data-action="next" aria-disabled={index === last} onClick={() => go(index + 1)}>
-        {words.next[screen.kind]} <span aria-hidden="true">→</span>
+      <button
+        type="button"
+        ref={next}
+        data-action="next"
+        aria-disabled={index === last && !onward}
+        onClick={lesson ? () => location.assign(`${lesson.address}#lang=${lang}`) : playback.next}
+      >
+        {onward ? words.onward[onward] : words.next[screen.kind]} <span aria-hidden="true">→</span>
       </button>
     </nav>
   );

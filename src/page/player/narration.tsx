@@ -1,25 +1,31 @@
 import './narration.css';
+import type { ComponentChildren } from 'preact';
+import type { PictureBreach } from '../../picture/picture.js';
+import { Prose } from '../popup/terms.js';
 import { End } from './end.js';
 import { Answer, Question } from './quiz.js';
-import type { Run } from './runs.js';
+import { branchesOf, branchName, type Run } from './runs.js';
 import type { Playback } from './use-playback.js';
 
 interface Props {
   readonly playback: Playback;
   readonly run: Run;
   readonly side: number;
+  /** The moment's request. */
+  readonly children?: ComponentChildren;
 }
 
-/** The text above the picture. The element stays in place, so that a screen reader announces each change. */
+/** The text of the screen. The element stays in place, so that a screen reader announces each change. */
 export function Narration(props: Props) {
   return (
     <div class="narration" aria-live="polite" aria-atomic="true">
+      {props.playback.isAtFork && <Fork {...props} />}
       <Content key={props.playback.screen.id} {...props} />
     </div>
   );
 }
 
-function Content({ playback, run, side }: Props) {
+function Content({ playback, run, side, children }: Props) {
   const { lang, words, screen, question } = playback;
   const { moments, steps } = run.picture;
   const at = screen.at[side] ?? 0;
@@ -43,28 +49,73 @@ function Content({ playback, run, side }: Props) {
           {ofStep.length > 1 && words.part(at - moments.findIndex(({ step }) => step === moment.step), ofStep.length)}
           {addsToText && ` · ${heading}`}
         </p>
-        <h2>{moment.text[lang]}</h2>
-        {moment.notes?.map((note) => (
-          <p class="narration-note">{note[lang]}</p>
+        <h2>
+          <Prose text={moment.text} />
+        </h2>
+        {moment.breaches?.map((breach) => (
+          <Breach playback={playback} breach={breach} />
         ))}
+        {moment.notes?.map((note) => (
+          <p class="narration-note">
+            <Prose text={note} />
+          </p>
+        ))}
+        {children}
       </div>
       <div class="narration-aside">
         {moment.question && <Answer playback={playback} question={moment.question} at={at} />}
-        {moment.say && moment.say[lang] !== moment.text[lang] && <p class="narration-remark">{moment.say[lang]}</p>}
+        {moment.say && moment.say[lang] !== moment.text[lang] && (
+          <p class="narration-remark">
+            <Prose text={moment.say} />
+          </p>
+        )}
       </div>
     </>
   );
 }
 
-function Start({ playback: { lang, words, other, invitation }, run: { picture } }: Props) {
+function Breach({ playback: { lang, words }, breach }: { playback: Playback; breach: PictureBreach }) {
+  return (
+    <div class="narration-breach" title={breach.invariant}>
+      <b>
+        <span aria-hidden="true">✗</span> <Prose text={`${words.breach} ${breach.text[lang]}`} />
+      </b>
+      {breach.evidence.map((fact) => (
+        <p>
+          <Prose text={fact} />
+        </p>
+      ))}
+    </div>
+  );
+}
+
+function Start({ playback: { words, other, invitation }, run: { picture } }: Props) {
   return (
     <>
       <div>
         <p class="narration-caption">{words.start}</p>
         {!other && <h2>{invitation}</h2>}
         {!other && <p class="narration-note narration-keys">{words.keys}</p>}
+        {!other && picture.terms && <p class="narration-note">{words.touchTerms}</p>}
       </div>
-      {picture.variantSummary && <p class="narration-remark">{picture.variantSummary[lang]}</p>}
+      {picture.variantSummary && (
+        <p class="narration-remark">
+          <Prose text={picture.variantSummary} />
+        </p>
+      )}
     </>
+  );
+}
+
+/** Tells a reader who comes from the previous branch why the run has jumped back. */
+function Fork({ playback: { lang, words, runs, screen }, run }: Props) {
+  const branches = branchesOf(runs, run);
+  return (
+    <p class="narration-fork">
+      <b>
+        {words.fork(branches.indexOf(run) + 1, branches.length)} {branchName(run, lang)}
+      </b>
+      {screen.kind !== 'start' && words.forkSame}
+    </p>
   );
 }

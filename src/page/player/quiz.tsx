@@ -1,4 +1,5 @@
 import type { PictureQuestion } from '../../picture/picture.js';
+import { Prose } from '../popup/terms.js';
 import { questionKey } from './screens.js';
 import type { Playback } from './use-playback.js';
 import './quiz.css';
@@ -13,7 +14,9 @@ export function Question({ playback: { lang, words, answer }, question: { text, 
     <>
       <div class="quiz-question">
         <p class="narration-caption">{words.question}</p>
-        <h2 id="question">{text[lang]}</h2>
+        <h2 id="question">
+          <Prose text={text} />
+        </h2>
         {!quiz && <p class="narration-note">{words.think}</p>}
       </div>
       {quiz && (
@@ -43,9 +46,13 @@ export function Answer({ playback: { lang, words, answers }, question, at }: Pro
         </p>
       )}
       <p>
-        <b>✓ {result === 'right' ? words.right : words.answer}</b> {quiz.answers[quiz.right]?.[lang]}
+        <b>✓ {result === 'right' ? words.right : words.answer}</b> <Prose text={quiz.answers[quiz.right] ?? ''} />
       </p>
-      {quiz.because && <p>{quiz.because[lang]}</p>}
+      {quiz.because && (
+        <p>
+          <Prose text={quiz.because} />
+        </p>
+      )}
     </div>
   );
 }

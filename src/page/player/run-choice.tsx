@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { useOpenPopup } from '../popup/popup.js';
 import { branchesOf, branchName, type Run, runName, variantsOf } from './runs.js';
 import type { Playback } from './use-playback.js';
 import './run-choice.css';
@@ -8,6 +9,8 @@ interface Choice {
   readonly value: string;
   readonly label: string;
   readonly run?: Run | undefined;
+  /** The variant that the entry stands for, if the list says what it does. */
+  readonly variant?: string;
 }
 
 export function RunChoice({ playback }: { playback: Playback }) {
@@ -52,7 +55,12 @@ export function RunChoice({ playback }: { playback: Playback }) {
 function variantChoices({ runs, run, variants }: Playback): Choice[] {
   const played = variantsOf(runs, run);
   const names = new Set([...(variants?.names ?? []), ...played.map(({ variant }) => variant)]);
-  return [...names].map((name) => ({ value: name, label: name, run: played.find(({ variant }) => variant === name) }));
+  return [...names].map((name) => ({
+    value: name,
+    label: name,
+    variant: name,
+    run: played.find(({ variant }) => variant === name),
+  }));
 }
 
 function Choices({ playback, kind, choices }: { playback: Playback; kind: 'branch' | 'variant'; choices: Choice[] }) {
@@ -88,7 +96,7 @@ export function SideChoice({ playback, side, name }: { playback: Playback; side:
     if (first) show(first, second);
   };
   const choices = [
-    ...runs.map((run) => ({ value: run.id, label: runName(runs, run, lang), run })),
+    ...runs.map((run) => ({ value: run.id, label: runName(runs, run, lang), variant: run.variant, run })),
     ...variantChoices(playback).filter(({ run }) => !run),
   ];
   return <RunList {...{ playback, choices, onChoose }} name="side" label={name} value={sides[side]?.id ?? ''} />;
@@ -103,7 +111,15 @@ interface ListProps {
   onChoose(run: Run): void;
 }
 
-function RunList({ playback: { words, variants, run: shown }, name, label, value, choices, onChoose }: ListProps) {
+function RunList({
+  playback: { lang, words, variants, run: shown },
+  name,
+  label,
+  value,
+  choices,
+  onChoose,
+}: ListProps) {
+  const openPopup = useOpenPopup();
   const [awaited, setAwaited] = useState<Choice | null>(null);
   const choose = async (choice: Choice) => {
     setAwaited(choice);
@@ -113,20 +129,46 @@ function RunList({ playback: { words, variants, run: shown }, name, label, value
     setAwaited((current) => (current === choice ? null : current));
     if (run) onChoose(run);
   };
+  const content = (close: () => void) => (
+    <ul class="runs-list">
+      {choices.map((choice, index) => {
+        const isRepeated = choices.findIndex(({ variant }) => variant === choice.variant) < index;
+        const about = !isRepeated && shown.picture.variants?.find((each) => each.name === choice.variant);
+        const onClick = () => {
+          close();
+          if (choice.value !== value) void choose(choice);
+        };
+        return (
+          <li key={choice.value}>
+            <button
+              type="button"
+              value={choice.value}
+              aria-current={choice.value === value}
+              autofocus={choice.value === value}
+              onClick={onClick}
+            >
+              <b>{choice.label}</b> {about && !about.correct && <small>{words.wrongVariant}</small>}
+              {about && <span>{about.summary[lang]}</span>}
+            </button>
+          </li>
+        );
+      })}
+    </ul>
+  );
+  const current = awaited ?? choices.find((choice) => choice.value === value);
   return (
-    <label class={`runs-choice runs-${name}`} aria-busy={awaited !== null}>
-      {awaited ? words.playing : label}
-      <select
+    <div class={`runs-choice runs-${name}`} aria-busy={awaited !== null}>
+      <span aria-hidden="true">{awaited ? words.playing : label}</span>
+      <button
+        type="button"
         name={name}
-        value={awaited?.value ?? value}
-        onChange={(event) => choose(choices[event.currentTarget.selectedIndex] as Choice)}
+        value={current?.value}
+        aria-label={`${label}: ${current?.label}`}
+        aria-haspopup="dialog"
+        onClick={({ currentTarget }) => openPopup({ anchor: currentTarget, title: label, content })}
       >
-        {choices.map((each) => (
-          <option key={each.value} value={each.value}>
-            {each.label}
-          </option>
-        ))}
-      </select>
-    </label>
+        {current?.label}
+      </button>
+    </div>
   );
 }

@@ -32,6 +32,12 @@ export function branchesOf(runs: readonly Run[], run: Run): Run[] {
   return runs.filter(({ variant, original }) => variant === run.variant && !original);
 }
 
+/** The branch `distance` places after this one. A changed run has no neighbours. */
+export function branchAfter(runs: readonly Run[], run: Run, distance = 1): Run | undefined {
+  const branches = branchesOf(runs, run);
+  return branches.includes(run) ? branches[branches.indexOf(run) + distance] : undefined;
+}
+
 export function variantsOf(runs: readonly Run[], run: Run): Run[] {
   return runs.filter(({ branch, original }) => branch === run.branch && !original);
 }

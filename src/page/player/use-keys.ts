@@ -2,20 +2,20 @@ import { useLayoutEffect } from 'preact/hooks';
 import type { Playback } from './use-playback.js';
 
 /** Listens in the capture phase, so that the arrows stop at questions and reach the end from the timeline too. */
-export function useKeys({ index, screens, question, go, answer }: Playback): void {
+export function useKeys({ index, screen, screens, question, go, next, answer }: Playback): void {
   useLayoutEffect(() => {
     const targets: Record<string, number> = {
       ArrowLeft: index - 1,
-      ArrowRight: index + 1,
       Home: 0,
       End: screens.length - 1,
     };
     const onKeyDown = (event: KeyboardEvent) => {
       if (event.altKey || event.ctrlKey || event.metaKey || needsKey(event)) return;
       const target = event.shiftKey ? undefined : targets[event.key];
-      if (target !== undefined) {
-        const wouldSkipQuestion = event.repeat && question && event.key === 'ArrowRight';
-        if (!wouldSkipQuestion) go(target);
+      if (target !== undefined) go(target);
+      else if (event.key === 'ArrowRight' && !event.shiftKey) {
+        // A key that is held down stops at a question and at the end of a branch.
+        if (!event.repeat || (!question && screen.kind !== 'end')) next();
       } else if (question && /^[1-9]$/.test(event.key)) answer(Number(event.key) - 1);
       else return;
       event.preventDefault();
@@ -27,12 +27,10 @@ export function useKeys({ index, screens, question, go, answer }: Playback): voi
 }
 
 function needsKey(event: KeyboardEvent): boolean {
-  const { key } = event;
   // The event's own target hides an editor inside a shadow root.
   const [target] = event.composedPath();
   if (!(target instanceof HTMLElement)) return false;
+  if (target.closest('dialog')) return true;
   if (target.matches('[data-scrolls]')) return target.scrollWidth > target.clientWidth;
-  // After choosing a branch, the reader presses the right arrow to play it. Up and down still change the choice.
-  if (target.matches('.runs-choice select')) return key !== 'ArrowLeft' && key !== 'ArrowRight';
   return target.isContentEditable || target.matches('textarea, select, input:not(.controls *)');
 }

@@ -3,7 +3,7 @@ import type { PageData } from '../../document/page-data.js';
 import { LANGUAGES, type Language } from '../../model/text.js';
 import { sharedLength } from './align.js';
 import { labels } from './labels.js';
-import type { Run } from './runs.js';
+import { branchAfter, type Run } from './runs.js';
 import { jumpTarget, partingOf, questionKey, type Screen, screensOf } from './screens.js';
 import type { Address } from './use-address.js';
 
@@ -49,9 +49,22 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
   const reached = useReached(sides, screen);
   const go = (target: number) => update({ at: (screens[target] ?? screen).id });
   const question = questionOf(sides, screen);
+  /** Goes back to the last moment that the runs share, so that the reader misses nothing of a new one. */
+  const show = (first: Run, second?: Run) => {
+    const at = Math.min(screen.at[0] ?? 0, sharedMoments(run, first), sharedMoments(first, second));
+    update({ run: first.id, vs: second?.id ?? '', at: String(at) });
+  };
+  const [previousBranch, nextBranch] = [-1, 1].map((distance) =>
+    other ? undefined : branchAfter(runs, run, distance),
+  );
+  const fork = useMemo(() => previousBranch && String(sharedMoments(previousBranch, run)), [previousBranch, run]);
   return {
     ...{ lang, words: labels[lang], course: page.course, runs, variants, offers, run, other, sides },
-    ...{ screens, screen, index, reached, answers, question, go },
+    ...{ screens, screen, index, reached, answers, question, go, show, nextBranch },
+    /** Whether this is the last screen that the branch shares with the one before it. */
+    isAtFork: screen.id === fork,
+    /** Leads on from the end of a branch into the next one. */
+    next: () => (screen.kind === 'end' && nextBranch ? show(nextBranch) : go(index + 1)),
     invitation: invitation ?? labels[lang].invitation,
     /** The screen of the first difference between the sides; -1 if there is none. */
     parting: screens.findIndex(({ id }) => id === parting),
@@ -63,11 +76,6 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
       if (!question?.quiz?.answers[choice]) return;
       setAnswers({ ...answers, [question.key]: choice });
       go(index + 1);
-    },
-    /** Goes back to the last moment that the runs share, so that the reader misses nothing of a new one. */
-    show(first: Run, second?: Run) {
-      const at = Math.min(screen.at[0] ?? 0, sharedMoments(run, first), sharedMoments(first, second));
-      update({ run: first.id, vs: second?.id ?? '', at: String(at) });
     },
     setLanguage: (chosen: Language) => update({ lang: chosen }),
   };

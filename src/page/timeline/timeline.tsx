@@ -1,18 +1,28 @@
 import { useMemo } from 'preact/hooks';
 import type { Language } from '../../model/text.js';
-import type { Picture } from '../../picture/picture.js';
+import type { Moment, Picture } from '../../picture/picture.js';
 import { HEADER, type Layout, layOut } from '../../report/timeline/layout.js';
 import { sectionOf } from '../../report/timeline/section.js';
-import { SAMPLE, type Shape, sampleOf } from '../../report/timeline/shapes.js';
+import { mark, SAMPLE, type Shape, sampleOf } from '../../report/timeline/shapes.js';
 import { signWords } from '../../report/timeline/words.js';
+import { durationText } from '../../text/duration.js';
 import { visible } from '../../text/visible.js';
 import { useScroller } from './use-scroller.js';
 import './timeline.css';
 
 const labels = {
-  en: { timeline: 'Timeline', start: 'Start', legend: 'Legend', step: 'Step' },
-  ru: { timeline: 'Шкала времени', start: 'Начало', legend: 'Обозначения', step: 'Шаг' },
+  en: { timeline: 'Timeline', start: 'Start', legend: 'Legend', step: 'Step', clock: 'Time since the run began' },
+  ru: {
+    timeline: 'Шкала времени',
+    start: 'Начало',
+    legend: 'Обозначения',
+    step: 'Шаг',
+    clock: 'Время с начала прогона',
+  },
 };
+
+/** With six lanes, this leaves a laptop the height for the place. */
+const DEPTH = 160;
 
 interface TimelineProps {
   readonly picture: Picture;
@@ -25,7 +35,7 @@ interface TimelineProps {
 }
 
 export function Timeline({ picture, at: wanted, reached, lang, onSelect }: TimelineProps) {
-  const layout = useMemo(() => layOut(picture, lang), [picture, lang]);
+  const layout = useMemo(() => layOut(picture, lang, DEPTH), [picture, lang]);
   const { width, height, columns } = layout;
   const at = Math.min(wanted, picture.moments.length);
   const drawn = Math.max(at, reached);
@@ -51,6 +61,7 @@ export function Timeline({ picture, at: wanted, reached, lang, onSelect }: Timel
   return (
     <div class="time">
       <LaneNames layout={layout} />
+      <Clock moments={picture.moments.slice(0, at)} lang={lang} />
       <div
         class="time-scroller"
         ref={scroller}
@@ -102,6 +113,20 @@ function targetOfKey(key: string, at: number, { columns, brackets }: Layout): nu
     End: end,
   };
   return targets[key];
+}
+
+function Clock({ moments, lang }: { readonly moments: readonly Moment[]; readonly lang: Language }) {
+  const clock = moments.flatMap(({ changes }) => changes).findLast((change) => change.kind === 'clock');
+  if (!clock?.elapsed) return null;
+  const text = durationText(clock.elapsed, lang);
+  return (
+    <p class="time-clock" title={`${labels[lang].clock}: ${text}`} data-new={moments.at(-1)?.changes.includes(clock)}>
+      <svg width="16" height="16" role="img" aria-label={labels[lang].clock}>
+        <Shapes shapes={mark('clock', [8, 8])} />
+      </svg>
+      <span>{text}</span>
+    </p>
+  );
 }
 
 function LaneNames({ layout }: { readonly layout: Layout }) {

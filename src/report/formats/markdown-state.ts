@@ -1,5 +1,6 @@
 import type { Change, Picture } from '../../picture/picture.js';
-import type { Scene, ScenePartition, SceneRow } from '../../picture/scene.js';
+import type { Scene, SceneRow } from '../../picture/scene.js';
+import type { ScenePartition } from '../../picture/scene-partition.js';
 import { visible } from '../../text/visible.js';
 import { plain, table } from './markdown-text.js';
 import type { FormatWords } from './words.js';

@@ -1,9 +1,12 @@
+import type { Run } from '../../engine/run.js';
 import { brokerId, databaseId, outsideId } from '../../picture/cast.js';
 import type { CastMember, Moment } from '../../picture/picture.js';
+import { eventsOf } from '../../trace/steps.js';
+import { topicsOf } from '../../trace/world-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 
 /** Omits the participants that do nothing in this branch. */
-export function castOf(world: WorldState, moments: readonly Moment[]): CastMember[] {
+export function castOf({ world, trace }: Pick<Run, 'world' | 'trace'>, moments: readonly Moment[]): CastMember[] {
   const servers = new Map<string, Set<string>>();
   for (const { actor, message } of moments) {
     if (actor === null) continue;
@@ -13,10 +16,18 @@ export function castOf(world: WorldState, moments: readonly Moment[]): CastMembe
   const participants = [...servers].flatMap(([name, used]) => {
     const info = world.processes.get(name);
     if (!info) return [];
-    const { group, variant, program } = info;
+    const { group, variant, program, readsCommitted } = info;
     const role =
       group !== null ? 'consumer' : program === 'relay' ? 'relay' : used.has(brokerId) ? 'producer' : 'client';
-    return { id: name, name, kind: 'participant', role, group, variant } as const;
+    return {
+      id: name,
+      name,
+      kind: 'participant',
+      role,
+      group,
+      variant,
+      ...(readsCommitted && { readsCommitted }),
+    } as const;
   });
   const withRole = (...roles: string[]) => participants.filter(({ role }) => roles.includes(role));
   const uses = (users: readonly CastMember[], server: string) => users.some(({ id }) => servers.get(id)?.has(server));
@@ -26,13 +37,19 @@ export function castOf(world: WorldState, moments: readonly Moment[]): CastMembe
     const id = databaseId(replicaOf ?? name);
     return uses(senders, id) || (uses(clients, id) && !uses(consumers, id));
   });
-  const groups = [...world.groups.values()].map(({ name, topic }) => ({ name, topic }));
+  const groups = [...world.groups.values()].flatMap((group) =>
+    topicsOf(group).map((topic) => ({ name: group.name, topic })),
+  );
+  const topics = eventsOf(trace, 'world-began')
+    .flatMap((began) => began.topics)
+    .filter(({ compacted, replicas }) => compacted || replicas)
+    .map(({ name, compacted = false, minInSync = null }) => ({ name, compacted, minInSync }));
   const ordered: CastMember[] = [
     ...clients.filter((client) => sources.some(({ id }) => uses([client], id))),
     ...sources,
     ...senders,
     ...(world.partitions.size > 0 || servers.has(brokerId)
-      ? [{ id: brokerId, name: 'Kafka', kind: 'broker', groups } as const]
+      ? [{ id: brokerId, name: 'Kafka', kind: 'broker', groups, ...(topics.length > 0 && { topics }) } as const]
       : []),
     ...consumers,
     ...databases,

@@ -3,24 +3,53 @@ import type { RowChange } from '../../model/sql.js';
 import type { Change, PictureRowChange } from '../../picture/picture.js';
 import type { TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
+import type { LogCompacted, ReplicasChanged } from '../../trace/log-event.js';
 import type { TransactionChange } from '../../trace/session-history.js';
+import type { MarkerAppended, OffsetPending, TransactionChanged } from '../../trace/transaction-event.js';
+import { topicsOf } from '../../trace/world-event.js';
 import type { WorldState } from '../../trace/world-state.js';
+import { formats } from './local-text.js';
 
 /** Applies the event to `world` and returns what it changes in the picture. */
 export function applyEvent(event: TraceEvent, world: WorldState): Change[] {
   const changes = changesOf(event, world);
   world.apply(event);
   if (event.kind === 'operation') {
-    for (const { topic, partition } of new Map(fetchedRecords(event).map((each) => [each.partition, each])).values()) {
+    const fetched = new Map(fetchedRecords(event).map((each) => [`${each.partition} ${each.topic}`, each]));
+    for (const { topic, partition } of fetched.values()) {
       const offset = world.position(event.actor, topic, partition);
       changes.push({ kind: 'position', consumer: event.actor, topic, partition, offset });
     }
   }
   const consumer = event.kind === 'process' ? event.name : event.kind === 'assignment-changed' ? event.process : '';
-  const info = world.processes.get(consumer);
-  if (info?.group)
-    changes.push({ kind: 'assignment', consumer, partitions: info.alive ? world.partitionsOf(consumer) : [] });
-  return changes;
+  return [...changes, ...assignments(consumer, world), ...lastStableOffset(event, world)];
+}
+
+function assignments(consumer: string, world: WorldState): Change[] {
+  const group = world.groupOf(consumer);
+  return (group ? topicsOf(group) : []).map((topic) => ({
+    kind: 'assignment',
+    consumer,
+    partitions: world.processes.get(consumer)?.alive ? world.partitionsOf(consumer, topic) : [],
+    ...(group?.topics && { topic }),
+  }));
+}
+
+function lastStableOffset(event: TraceEvent, world: WorldState): Change[] {
+  const kinds = ['marker-appended', 'log-start-moved', 'log-truncated', 'log-compacted', 'replicas-changed'];
+  const place =
+    event.kind === 'record-appended' ? event.record : kinds.includes(event.kind) && 'partition' in event && event;
+  if (!place || world.transactions.size === 0) return [];
+  const { topic, partition } = place;
+  const log = world.partition(topic, partition);
+  const hasTransactions =
+    log.markers.length > 0 || log.lastStableOffset < log.highWatermark || log.records.at(-1)?.transaction !== undefined;
+  return [{ kind: 'last-stable', topic, partition, offset: hasTransactions ? log.lastStableOffset : null }];
+}
+
+/** A picture repeats a value in its record and in each message about it. */
+export function shownValue(value: string | null): string | null {
+  return value && formats.en.truncate(value);
 }
 
 export function transactionChange({ database, session, rows }: TransactionChange): Change {
@@ -43,8 +72,19 @@ function changesOf(event: TraceEvent, before: WorldState): Change[] {
       return [{ kind: 'partitions', topic: event.topic, count: event.partitions }];
     case 'rows-committed':
       return event.changes.map((change) => ({ kind: 'row', database: event.database, ...rowChange(change) }));
-    case 'record-appended':
-      return [{ kind: 'record', ...offsetOf(event.record), key: event.record.key, event: event.event }];
+    case 'record-appended': {
+      const { record, transactionalId: transaction } = event;
+      const content = { key: record.key, event: event.event, value: shownValue(record.value) };
+      return [{ kind: 'record', ...offsetOf(record), ...content, ...(transaction !== undefined && { transaction }) }];
+    }
+    case 'marker-appended':
+    case 'offset-pending':
+    case 'transaction-changed':
+    case 'log-compacted':
+    case 'replicas-changed':
+      return brokerChanges(event, before);
+    case 'pause-changed':
+      return [{ kind: 'paused', consumer: event.process, topic: event.topic, partitions: event.partitions }];
     case 'log-start-moved':
       return [{ kind: 'log-start', ...offsetOf(event) }];
     case 'log-truncated':
@@ -62,10 +102,12 @@ function changesOf(event: TraceEvent, before: WorldState): Change[] {
     case 'process': {
       const { name, state } = event;
       if (state === 'started') return [{ kind: 'participant', name, state: 'running' }];
-      return [{ kind: 'participant', name, state }, ...lostPositions(name, [], before)];
+      const group = before.groupOf(name);
+      const lost = (group ? topicsOf(group) : []).flatMap((topic) => lostPositions(name, topic, [], before));
+      return [{ kind: 'participant', name, state }, ...lost];
     }
     case 'assignment-changed':
-      return lostPositions(event.process, event.partitions, before);
+      return lostPositions(event.process, event.topic, event.partitions, before);
     case 'position-moved':
       return [{ kind: 'position', consumer: event.process, ...offsetOf(event) }];
     case 'operation':
@@ -75,13 +117,7 @@ function changesOf(event: TraceEvent, before: WorldState): Change[] {
     case 'member-removed':
     case 'membership-lost':
     case 'commit-refused':
-    case 'log-compacted':
-    case 'replicas-changed':
     case 'transaction-began':
-    case 'transaction-changed':
-    case 'marker-appended':
-    case 'offset-pending':
-    case 'pause-changed':
     case 'session-ended':
     case 'step-began':
     case 'step-skipped':
@@ -99,8 +135,32 @@ function changesOf(event: TraceEvent, before: WorldState): Change[] {
   }
 }
 
-function lostPositions(consumer: string, kept: readonly number[], world: WorldState): Change[] {
-  const topic = world.groups.get(world.processes.get(consumer)?.group ?? '')?.topic ?? '';
+function brokerChanges(
+  event: MarkerAppended | OffsetPending | TransactionChanged | LogCompacted | ReplicasChanged,
+  before: WorldState,
+): Change[] {
+  switch (event.kind) {
+    case 'marker-appended':
+      return [
+        { kind: 'transaction-marker', ...offsetOf(event), transaction: event.transactionalId, outcome: event.outcome },
+      ];
+    case 'offset-pending':
+      return [{ kind: 'pending', group: event.group, ...offsetOf(event), transaction: event.transactionalId }];
+    case 'transaction-changed': {
+      const { transactionalId: transaction, process: producer, state, previous } = event;
+      const isFenced = previous !== undefined && previous !== producer && before.processes.get(previous)?.alive;
+      return [{ kind: 'kafka-transaction', transaction, producer, state, ...(isFenced && { fenced: previous }) }];
+    }
+    case 'log-compacted':
+      return [{ kind: 'compacted', topic: event.topic, partition: event.partition, offsets: event.offsets }];
+    case 'replicas-changed': {
+      const { topic, partition, leader, highWatermark, replicas } = event;
+      return [{ kind: 'replicas', topic, partition, leader, highWatermark, replicas }];
+    }
+  }
+}
+
+function lostPositions(consumer: string, topic: string, kept: readonly number[], world: WorldState): Change[] {
   return (world.partitions.get(topic) ?? [])
     .filter(({ partition }) => world.position(consumer, topic, partition) !== null && !kept.includes(partition))
     .map(({ partition }) => ({ kind: 'position', consumer, topic, partition, offset: null }));

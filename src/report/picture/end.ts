@@ -2,6 +2,7 @@ import { limits } from '../../base/limits.js';
 import { runsAsWritten } from '../../engine/participants/running-variants.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
 import { INVARIANTS } from '../../model/names.js';
+import type { LocalText } from '../../model/text.js';
 import type { PictureEnd } from '../../picture/picture.js';
 import { ownProgramsOf } from '../../scenario/own-programs.js';
 import { problemsOf } from '../../stored/problems/problems.js';
@@ -36,6 +37,13 @@ export function endOf(report: Report, run: Run): PictureEnd {
     teaches: runsAsWritten(scenario, options.variant) && run.verdict === 'as-announced' ? scenario.teaches : null,
     next: suggestionsOf(report),
   };
+}
+
+export function violatedText(name: string): LocalText {
+  const builtIn = INVARIANTS.find((each) => each === name);
+  return sentence(({ wording: { moments } }) =>
+    builtIn ? moments.invariants[builtIn].violated : moments.world.violated(name),
+  );
 }
 
 function verdictOf(invariant: CheckedInvariant, run: Run, hasOwnProgram: boolean): PictureEnd['invariants'][number] {

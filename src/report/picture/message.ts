@@ -1,17 +1,23 @@
 import { limits } from '../../base/limits.js';
 import { faultText } from '../../model/fault-text.js';
+import type { LogRecord } from '../../model/record.js';
 import type { LocalText } from '../../model/text.js';
 import { serverOf } from '../../picture/cast.js';
 import type { Message } from '../../picture/picture.js';
 import type { OperationDone } from '../../trace/event.js';
+import { fetchedRecords } from '../../trace/fetched-records.js';
 import { operationName } from '../narration/reply.js';
 import { clientKnows, isOneWay, type OperationFacts, serverHas, serverView, viewsDiffer } from '../narration/sides.js';
 import { sqlText } from '../narration/sql.js';
+import { shownValue } from './changes.js';
 import { formats, localText } from './local-text.js';
+import { locksOf } from './locks.js';
 
 /** The request and the reply that a picture draws between two lanes. */
 export function messageOf(facts: OperationFacts, database: string): Message {
   const { operation } = facts;
+  const record = recordOf(facts);
+  const locks = facts.transaction === 'open' && locksOf(facts, database);
   const { id, arrived, name, sql, fault, client, blockedBy, result } = operation;
   const request = sql
     ? sqlText(sql)
@@ -30,7 +36,15 @@ export function messageOf(facts: OperationFacts, database: string): Message {
     differs: isOneWay(operation) || viewsDiffer(operation),
     ...(blockedBy && { blockedBy }),
     ...(isOneWay(operation) && { oneWay: true }),
+    ...(record && { record: { key: record.key, value: shownValue(record.value) } }),
+    ...(locks && { locks }),
   };
+}
+
+function recordOf({ operation, appended, world }: OperationFacts): LogRecord | undefined {
+  if (operation.name === 'produce') return appended?.record;
+  const [first, second] = fetchedRecords(operation);
+  return first && !second ? world.stored(first)?.record : undefined;
 }
 
 /** The rows that an actor's statement returned. */

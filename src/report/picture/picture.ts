@@ -3,14 +3,17 @@ import type { Run } from '../../engine/run.js';
 import type { LocalText } from '../../model/text.js';
 import type { Moment, Picture } from '../../picture/picture.js';
 import { ownVariants } from '../../scenario/variants.js';
+import { variantInfos } from '../../suite/cases.js';
 import type { SessionHistory } from '../../trace/session-history.js';
 import { type StepEvents, stepsOf } from '../../trace/steps.js';
 import { WorldState } from '../../trace/world-state.js';
 import { stepHeading } from '../narration/heading.js';
 import { isIdleDrain, Narrator } from '../narration/narrator.js';
+import { foresightOf } from '../narration/violation.js';
 import type { Report } from '../report.js';
 import { branchTitle } from '../story/branches.js';
 import { withAuthor } from './author.js';
+import { withBreaches } from './breaches.js';
 import { castOf } from './cast.js';
 import { applyEvent } from './changes.js';
 import { endOf } from './end.js';
@@ -18,6 +21,7 @@ import { Evictions } from './evictions.js';
 import { localText, sentence, sentences } from './local-text.js';
 import { OpenTransactions } from './open-transactions.js';
 import { StepMoments } from './step-moments.js';
+import { termsOf } from './terms.js';
 
 export function pictureOf(report: Report, run: Run, sessions: SessionHistory): Picture {
   const state = { world: new WorldState(), sessions, transactions: new OpenTransactions(), evictions: new Evictions() };
@@ -25,17 +29,20 @@ export function pictureOf(report: Report, run: Run, sessions: SessionHistory): P
   const initial = (firstStep < 0 ? run.trace : run.trace.slice(0, firstStep)).flatMap((event) =>
     applyEvent(event, state.world),
   );
-  const narrator = new Narrator(report.scenario, report.options.variant, sessions);
+  const narrator = new Narrator(report.scenario, report.options.variant, sessions, foresightOf(run));
   const steps = stepsOf(run.trace).map((events) => {
     const step = narrator.narrate(events, state.world);
     const heading = localText(({ wording, language }) => stepHeading(step, wording, language));
-    const all = new StepMoments(step, heading, state).build();
+    const built = new StepMoments(step, heading, state).build();
+    const all = built.map(({ moment }) => moment);
     const isIdle = isIdleDrain(step) && step.began.subject.count !== 0;
-    return { index: step.began.step, heading, moments: isIdle ? [idleMoment(step, all)] : withAuthor(all, step.began) };
+    const moments = isIdle ? [idleMoment(step, all)] : withAuthor(all, step.began);
+    const origins = isIdle ? [step.began] : built.map(({ event }) => event);
+    return { index: step.began.step, heading, moments: withBreaches(moments, origins, step, run.trace) };
   });
   const moments = steps.flatMap((step) => step.moments);
-  const cast = castOf(run.world, moments);
-  return {
+  const cast = castOf(run, moments);
+  const picture = {
     title: report.scenario.title,
     branchTitle: run.branch.name === null ? null : localText((format) => branchTitle(run.branch, format)),
     variantSummary: variantSummary(report, new Set(cast.map(({ id }) => id))),
@@ -45,6 +52,7 @@ export function pictureOf(report: Report, run: Run, sessions: SessionHistory): P
     moments,
     end: endOf(report, run),
   };
+  return { ...picture, terms: termsOf(picture), variants: variantInfos(report.scenario) };
 }
 
 /** A drain that finds no work is one moment. */

@@ -46,8 +46,8 @@ export class StepMoments {
     readonly state: RunState,
   ) {}
 
-  /** Applies the step's events to the run's state. */
-  build(): PictureMoment[] {
+  /** Applies the step's events to the run's state, and returns each moment with the event that began it. */
+  build(): { readonly moment: PictureMoment; readonly event: TraceEvent }[] {
     const { began, events, moments } = this.step;
     const byEvent = new Map(moments.map((moment) => [moment.event, moment]));
     this.#addEvent(began);
@@ -61,14 +61,17 @@ export class StepMoments {
     ]);
     const isStopped = events.some(({ kind }) => kind === 'run-stopped');
     return this.#drafts.map(({ event, actor, label, texts: [text = this.heading, ...notes], changes, ...rest }) => ({
-      step: began.step,
-      actor,
-      label,
-      text: event === began && began.action === 'say' ? this.heading : text,
-      ...rest,
-      ...(notes.length > 0 && { notes }),
-      ...(isStopped && changes === last.changes && { stopped: true }),
-      changes,
+      event,
+      moment: {
+        step: began.step,
+        actor,
+        label,
+        text: event === began && began.action === 'say' ? this.heading : text,
+        ...rest,
+        ...(notes.length > 0 && { notes }),
+        ...(isStopped && changes === last.changes && { stopped: true }),
+        changes,
+      },
     }));
   }
 

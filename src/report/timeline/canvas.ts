@@ -1,7 +1,5 @@
 import { arrow, type Mark, mark, type Point, type Shape, type Stroke } from './shapes.js';
 
-export const LANE_GAP = 44;
-
 /** The room of one moment. Column 0 is the start, before any moment. */
 export interface Column {
   readonly at: number;
@@ -28,6 +26,8 @@ export class Canvas {
   readonly openSpans = new Map<string, Span>();
   /** The first column of each stroke and mark. */
   readonly firstUse = new Map<Stroke | Mark, number>();
+
+  constructor(readonly laneGap: number) {}
 
   addColumn(width: number): void {
     const { at, right: left } = this.column;

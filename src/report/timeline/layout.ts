@@ -2,8 +2,9 @@
 
 import type { Language } from '../../model/text.js';
 import { activeCast, replicationOf } from '../../picture/cast.js';
+import { harmfulMoments } from '../../picture/harm.js';
 import type { Message, Moment, Picture } from '../../picture/picture.js';
-import { Canvas, type Column, LANE_GAP, type Span } from './canvas.js';
+import { Canvas, type Column, type Span } from './canvas.js';
 import { drawChanges, laneKey } from './lifelines.js';
 import { fitText, textWidth } from './measure.js';
 import { drawMessage, LEG_WIDTH, messageKey } from './messages.js';
@@ -12,6 +13,7 @@ import { laneTitle, type Sign, signWords } from './words.js';
 
 /** The height of the row with the steps. */
 export const HEADER = 26;
+const LANE_GAP = { least: 32, most: 44 };
 const MIN_COLUMN = 52;
 const MAX_LABEL = 170;
 
@@ -36,11 +38,15 @@ interface Bracket {
   last: Column;
 }
 
-export function layOut(picture: Picture, lang: Language): Layout {
-  const lanes = activeCast(picture).map((member, index) => ({
+/** The lanes move closer together, as far as their labels allow, to stay within `depth` from first to last. */
+export function layOut(picture: Picture, lang: Language, depth = Infinity): Layout {
+  const cast = activeCast(picture);
+  const gap = Math.max(LANE_GAP.least, Math.min(LANE_GAP.most, Math.floor(depth / (cast.length - 1))));
+  const harmful = harmfulMoments(picture.moments);
+  const lanes = cast.map((member, index) => ({
     id: member.id,
     ...laneTitle(member, lang),
-    y: HEADER + 28 + index * LANE_GAP,
+    y: HEADER + 28 + index * gap,
   }));
   const heights = new Map(lanes.map(({ id, y }) => [id, y]));
   const height = (lanes.at(-1)?.y ?? HEADER) + 32;
@@ -48,7 +54,7 @@ export function layOut(picture: Picture, lang: Language): Layout {
   const abandoned = abandonedWaits(picture.moments);
   const earlier = new Map<number, Message>();
   const brackets: Bracket[] = [];
-  const canvas = new Canvas();
+  const canvas = new Canvas(gap);
   for (const { id, y } of lanes) canvas.open(laneKey(id), 'running', [0, y]);
   drawChanges(canvas, picture.initial, heights, false);
 
@@ -72,8 +78,13 @@ export function layOut(picture: Picture, lang: Language): Layout {
     }
     for (const wait of abandoned.get(moment) ?? []) canvas.close(messageKey(wait), column.middle + LEG_WIDTH);
     drawChanges(canvas, moment.changes, heights, message !== undefined);
-    if (!message) drawEvent(canvas, moment, actorY, height);
-    column.shapes.push(label(text, [column.middle, labelY], toneOf(moment), { 'text-anchor': 'middle' }));
+    const isHarmful = harmful.has(moment);
+    if (!message && !(isHarmful && moment.outcome)) drawEvent(canvas, moment, actorY, height);
+    if (moment.breaches) canvas.mark('breach', [column.middle, serverY ?? actorY ?? HEADER + 28]);
+    else if (isHarmful && actorY !== undefined) canvas.mark('event', [column.middle, actorY]);
+    column.shapes.push(
+      label(text, [column.middle, labelY], isHarmful ? 'lost' : toneOf(moment), { 'text-anchor': 'middle' }),
+    );
 
     const bracket = brackets.at(-1);
     if (bracket?.step === step) {

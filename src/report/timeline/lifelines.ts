@@ -4,7 +4,7 @@ import { LEG_WIDTH } from './messages.js';
 
 export const laneKey = (id: string) => `lane ${id}`;
 
-/** Draws what the changes of one moment do to the lanes: crashes, restarts, freezes, outages and transactions. */
+/** Draws what the changes of one moment do to the lanes: crashes, restarts, freezes, pauses, outages and transactions. */
 export function drawChanges(
   canvas: Canvas,
   changes: readonly Change[],
@@ -29,15 +29,25 @@ export function drawChanges(
       if (y !== undefined) canvas.open(laneKey(':kafka'), change.isUp ? 'running' : 'outage', [middle, y]);
     } else if (change.kind === 'transaction') {
       const y = heights.get(`db:${change.database}`);
-      if (y !== undefined) drawTransaction(canvas, change, y);
+      if (y !== undefined)
+        drawTransaction(canvas, JSON.stringify([change.database, change.session]), change.rows !== null, y);
+    } else if (change.kind === 'kafka-transaction') {
+      const y = heights.get(':kafka');
+      if (y !== undefined) drawTransaction(canvas, `transaction ${change.transaction}`, change.state === 'open', y);
+      const fencedY = heights.get(change.fenced ?? '');
+      if (change.state === 'ready') canvas.close(`of ${change.producer} fenced`, middle);
+      if (fencedY !== undefined) canvas.open(`of ${change.fenced} fenced`, 'fenced', [middle, fencedY - 5]);
+    } else if (change.kind === 'paused') {
+      const [key, y] = [`of ${change.consumer} paused ${change.topic}`, heights.get(change.consumer)];
+      if (change.partitions.length > 0 && y !== undefined) canvas.open(key, 'paused', [middle, y + 6]);
+      else canvas.close(key, middle);
     }
   }
 }
 
-function drawTransaction(canvas: Canvas, change: Extract<Change, { kind: 'transaction' }>, y: number): void {
+function drawTransaction(canvas: Canvas, key: string, isOpen: boolean, y: number): void {
   const { middle } = canvas.column;
-  const key = JSON.stringify([change.database, change.session]);
-  if (change.rows === null) canvas.close(key, middle);
+  if (!isOpen) canvas.close(key, middle);
   else if (!canvas.openSpans.has(key))
     canvas.open(key, 'transaction', [middle, canvas.freeHeight('transaction', [y, y + 11, y + 22, y - 11])]);
 }
@@ -51,6 +61,7 @@ function drawState(
   const key = laneKey(name);
   if (state === 'crashed' || state === 'stopped') {
     if (canvas.close(key, x)) canvas.mark(state, [x, y]);
+    for (const other of canvas.openSpans.keys()) if (other.startsWith(`of ${name} `)) canvas.close(other, x);
     return;
   }
   if (state === 'running' && canvas.openSpans.get(key)?.stroke !== 'frozen' && canvas.column.at > 0) {

@@ -1,5 +1,5 @@
 import type { Message } from '../../picture/picture.js';
-import { type Canvas, LANE_GAP } from './canvas.js';
+import type { Canvas } from './canvas.js';
 import { hasAnswered, legsOf } from './legs.js';
 import { line, type Point } from './shapes.js';
 
@@ -22,8 +22,8 @@ export function drawMessage(
   const server: Point = [middle, serverY];
   const receiver: Point = [middle + LEG_WIDTH, clientY];
   // A message stops in the last gap before its goal. The exact middle could lie on another lane.
-  const beforeServer: Point = [middle - 7, serverY - (down * LANE_GAP) / 2];
-  const beforeClient: Point = [middle + 10, clientY + (down * LANE_GAP) / 2];
+  const beforeServer: Point = [middle - 7, serverY - (down * canvas.laneGap) / 2];
+  const beforeClient: Point = [middle + 10, clientY + (down * canvas.laneGap) / 2];
   const stop = (how: 'lost' | 'delayed', from: Point, [x, y]: Point) => {
     const end: Point = [x, canvas.freeHeight('delayed', [y, y + 4, y - 4])];
     canvas.add(how, line(how, from, end));

@@ -28,6 +28,8 @@ const strokes = {
   frozen: ['changed', 8, '1.5 3'],
   outage: ['lost', 2, '2 6'],
   evicted: ['lost', 2, '8 3 2 3'],
+  fenced: ['lost', 3, '3 3'],
+  paused: ['unknown', 3, '10 4'],
   replication: ['changed', 3],
   clock: ['line', 1],
 } satisfies Record<string, StrokeStyle>;
@@ -81,6 +83,7 @@ const marks = {
     stroked(`${at}m-2.5-2a2.5 2.3 0 1 1 3.5 2q-1 .5-1 2m0 1.2v1.8`, ['card', 1.6]),
   ],
   handled: (at) => [filled(at + circle(7.5), 'done'), stroked(`${at}m-4 0l3 3l5-6`, ['card', 1.8])],
+  breach: (at) => [filled(at + circle(8), 'lost'), stroked(`${at}m0-5v6m0 1.8v2.2`, ['card', 2.2])],
   crashed: (at) => [filled(`${at}m4-11l-10 13h5l-3 9l10-13h-5z`, 'lost')],
   stopped: (at) => [stroked(`${at}m0-7v14`, ['ink', 3])],
   restart: (at) => [filled(at + circle(5), 'card'), stroked(at + circle(5), ['ink', 2])],
@@ -110,6 +113,8 @@ export function sampleOf(sign: Sign): Shape[] {
     case 'lost':
       return [line(sign, at(0), at(21)), ...mark(sign, at(21))];
     case 'evicted':
+    case 'fenced':
+    case 'paused':
     case 'delayed':
     case 'blocked':
     case 'transaction':

@@ -3,6 +3,7 @@ import { faultNames } from '../fault-names.js';
 
 /** Texts about a run that the reader has changed in the page. */
 export const edits = {
+  unfitExpectation: 'The run goes on without this expectation.',
   fault: (fault: FaultKind, operation: string) => `${operation}: ${faultNames.en[fault].toLowerCase()}`,
   noFault: (operation: string) => `${operation}: no fault`,
   wait: 'wait a minute',

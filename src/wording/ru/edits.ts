@@ -2,6 +2,7 @@ import type * as en from '../en/edits.js';
 import { faultNames } from '../fault-names.js';
 
 export const edits = {
+  unfitExpectation: 'Прогон идёт без этого ожидания.',
   fault: (fault, operation) => `${operation}: ${faultNames.ru[fault].toLowerCase()}`,
   noFault: (operation) => `${operation}: без сбоя`,
   wait: 'подождать минуту',

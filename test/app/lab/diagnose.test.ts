@@ -56,6 +56,28 @@ branches:
     `);
   });
 
+  it('in expectations are warnings, and the text plays with the other expectations', async () => {
+    const text = fromWindows(`${shop}steps:
+  - { A: INSERT INTO t VALUES (1), expect: { tables: { d.gone: [] }, count: 2 } }
+  - check:
+      log: { gone: { 0: [] } }
+end:
+  offsets: { nobody: { gone: { 0: 1 } } }
+  tables: { d.t: [[5]] }`);
+    const problems = underlined(text, await diagnose({ source: { text } }));
+    expect(problems.map((each) => each.replace(/(?<=expectation\.).*/s, ''))).toEqual(
+      ['d.gone', 'gone', 'nobody', 'gone'].map((name) => `warning «${name}» The run goes on without this expectation.`),
+    );
+    const { marks } = await play({ source: { text }, variant: null, branch: null, edits: [] }, context);
+    expect(marks.steps).toEqual([{ branch: null, lines: [6, 7] }]);
+    expect(marks.problems.map(({ message }) => message.en.split(/[:\n]/)[0])).toEqual(['count', 'd.t']);
+  });
+
+  it('in an expectation stay errors while another error stops the run', async () => {
+    const text = fromWindows(`${shop}steps:\n  - crash: B\n  - check: { log: { gone: { 0: [] } } }`);
+    expect((await diagnose({ source: { text } })).map(({ severity }) => severity)).toEqual(['error', 'error']);
+  });
+
   it('point into a schema that PostgreSQL rejects', async () => {
     const text = fromWindows(`databases:
   d:

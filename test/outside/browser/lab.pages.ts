@@ -13,7 +13,7 @@ it('puts the picture where the plain player has it, and plays a variant that is 
   const page = await open(`${await serveLab('duplicate-900')}#at=6`);
   expect(await page.locator('.place').boundingBox()).toEqual(await plain.locator('.place').boundingBox());
   expect(await page.locator('.narration-caption').textContent()).toMatch(/^Step 5 of 7, action 2 of \d/);
-  await page.locator('[name=variant]').selectOption('check-then-insert');
+  await new Player(page).choose('variant', 'check-then-insert');
   await page.waitForURL(/run=check-then-insert/);
   await new Player(page).playThrough(await traceOf(['duplicate-900', '--variant', 'check-then-insert']));
 });

@@ -29,7 +29,7 @@ it('leads from the end to a comparison, and keeps it in the address', async () =
   const page = await open(await writePage(lesson));
   await page.keyboard.press('End');
   await page.getByRole('button', { name: 'Compare with unknown-advances' }).click();
-  await page.getByLabel('Run B').getByRole('combobox').selectOption('inbox');
+  await new Player(page).choose('side', 'inbox');
   await page.getByRole('button', { name: 'Go to the first difference' }).click();
   await new Player(page).chooseLanguage('ru');
   expect(await hash(page)).toBe('#at=9&run=unknown-advances&vs=inbox&lang=ru');

@@ -38,7 +38,14 @@ export class Player {
   }
 
   async chooseBranch(index: number): Promise<void> {
-    await this.root.locator('select[name=branch]').selectOption({ index });
+    await this.root.locator('button[name=branch]').click();
+    await this.root.locator('.runs-list button').nth(index).click();
+  }
+
+  /** Chooses `value` in the list of variants, or in that of the second side. */
+  async choose(list: 'variant' | 'side', value: string): Promise<void> {
+    await this.root.locator(`button[name=${list}]`).last().click();
+    await this.root.locator(`.runs-list button[value="${value}"]`).click();
   }
 
   /** Goes forward until `goal` appears, and picks the first answer of each quiz. Runs inside the page for speed. */

@@ -34,7 +34,7 @@ it('copies a link whose first picture has the same text, variant, edits, step an
   const other = await open(link);
   await other.locator('.place').waitFor();
   expect(await other.locator(parts).allTextContents()).toEqual(shown);
-  expect(await other.locator('[name=variant]').inputValue()).toBe('no-inbox');
+  expect(await other.locator('[name=variant]').getAttribute('value')).toBe('no-inbox');
   expect(await other.evaluate('localStorage.length')).toBe(0);
 });
 

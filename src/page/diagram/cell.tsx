@@ -1,0 +1,145 @@
+import type { ComponentChildren } from 'preact';
+import type { PictureBreach } from '../../picture/picture.js';
+import type { Scene } from '../../picture/scene.js';
+import type { ScenePartition, SceneRecord } from '../../picture/scene-partition.js';
+import { useOpenPopup } from '../popup/popup.js';
+import { Term } from '../popup/terms.js';
+import { spreadValue } from './record-value.js';
+import { shortenIds } from './short-id.js';
+import type { View } from './view.js';
+import './cell.css';
+
+interface Place {
+  readonly view: View;
+  readonly log: ScenePartition;
+}
+
+interface CellProps extends Place {
+  readonly offset: number;
+  /** The last offset of a gap. */
+  readonly last: number;
+  readonly order: number;
+  brief(record: SceneRecord): string;
+}
+
+/** The breaches that name a record of the log, or only those of the record at `offset`. */
+export function breachesIn(
+  { breaches }: Scene,
+  log: { topic: string; partition: number },
+  offset?: number,
+): PictureBreach[] {
+  return breaches.filter(({ subjects }) =>
+    subjects.some(
+      (each) =>
+        each.kind === 'record' &&
+        each.topic === log.topic &&
+        each.partition === log.partition &&
+        each.offset === (offset ?? each.offset),
+    ),
+  );
+}
+
+/** What keeps some consumers from the record. */
+function statusOf(log: ScenePartition, record: SceneRecord) {
+  const state = log.transactionState(record);
+  if (state === 'open' || state === 'aborted') return state;
+  return log.replicas && record.offset >= log.replicas.highWatermark ? 'unreplicated' : undefined;
+}
+
+const nameOf = ({ event, key }: SceneRecord) => shortenIds(event ?? key ?? '');
+
+/** One offset of a log, or a gap. A touch on a record shows all of it. */
+export function Cell({ view, log, offset, last, order, brief }: CellProps) {
+  const { scene, words } = view;
+  const openPopup = useOpenPopup();
+  const [record, marker, compacted] = [log.at(offset), log.markers.get(offset), log.compacted.get(offset)];
+  const status = record && statusOf(log, record);
+  const [breach] = breachesIn(scene, log, offset);
+  const head = (
+    <div class="place-offset">
+      <b>{last > offset ? `${offset}–${last}` : offset}</b>
+      {breach && (
+        <b role="img" aria-label={words.signs['✗']}>
+          ✗
+        </b>
+      )}
+      {status && <em>{words.recordStates[status]}</em>}
+    </div>
+  );
+  const open = (anchor: Element, shown: SceneRecord) =>
+    openPopup({ anchor, title: words.recordAt(offset), content: () => <Details {...{ view, log }} record={shown} /> });
+  return (
+    <li
+      style={{ '--order': String(order) }}
+      data-record={record?.offset}
+      data-event={record?.event}
+      data-status={status}
+      data-marker={marker?.outcome}
+      data-compacted={compacted && offset}
+      data-new={scene.at > 0 && (record ?? marker ?? compacted)?.at === scene.at}
+      data-deleted={offset < log.start}
+      data-breach={breach?.invariant}
+    >
+      {record ? (
+        <button type="button" aria-haspopup="dialog" onClick={({ currentTarget }) => open(currentTarget, record)}>
+          {head}
+          <span>{nameOf(record)}</span>
+          <small>{brief(record)}</small>
+        </button>
+      ) : (
+        <div>
+          {head}
+          {withoutRecord({ view, log }, offset)}
+        </div>
+      )}
+    </li>
+  );
+}
+
+function withoutRecord({ view: { words }, log }: Place, offset: number): ComponentChildren {
+  const [marker, compacted] = [log.markers.get(offset), log.compacted.get(offset)];
+  if (marker)
+    return (
+      <span>
+        <Term term="transaction marker">{words.markers[marker.outcome]}</Term>
+      </span>
+    );
+  if (!compacted)
+    return <span>{offset < log.start ? words.deletedRecord : offset < log.end ? words.gap : words.noRecord}</span>;
+  return (
+    <>
+      <span>
+        <s>{compacted.record && nameOf(compacted.record)}</s>
+      </span>
+      <small>
+        <Term term="compaction">{words.compacted}</Term>
+      </small>
+    </>
+  );
+}
+
+function Details({ view: { words }, log, record }: Place & { readonly record: SceneRecord }) {
+  const { event, key, value, transaction } = record;
+  const state = log.transactionState(record);
+  const facts = [
+    [words.place, `${log.topic}, ${words.partition(log.partition)}`],
+    [words.event, event],
+    [words.transaction, state && `${transaction}: ${words.transactionStates[state]}`],
+    [words.key, key ?? 'null'],
+    [words.value, value === null ? 'null (tombstone)' : value && spreadValue(value)],
+  ];
+  return (
+    <dl class="place-details">
+      {facts.flatMap(([name, text]) =>
+        typeof text === 'string'
+          ? [
+              <dt>{name}</dt>,
+              <dd>
+                <pre>{text}</pre>
+              </dd>,
+            ]
+          : [],
+      )}
+    </dl>
+  );
+}

@@ -1,0 +1,49 @@
+import type { PictureRecord } from '../../picture/picture.js';
+import { shortenIds } from './short-id.js';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const timestamp = /^\d{4}-\d\d-\d\d[ T]\d\d:/;
+
+function fieldsOf(value: string | null): Fields | null {
+  try {
+    const parsed: unknown = JSON.parse(value ?? '');
+    return typeof parsed === 'object' && !Array.isArray(parsed) ? (parsed as Fields | null) : null;
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Returns a function that sums up a record's value in a few words. A cell is narrow, so the fields that tell `values`
+ * apart come first, and those that repeat the event id or the key, or hold a time, are left out.
+ */
+export function briefValues(values: Iterable<string | null>): (record: PictureRecord) => string {
+  const all = [...values].map(fieldsOf).filter((fields) => fields !== null);
+  const differs = (name: string) => all.some((each) => JSON.stringify(each[name]) !== JSON.stringify(all[0]?.[name]));
+  return ({ value, event, key }) => {
+    if (value === null) return 'tombstone';
+    const fields = fieldsOf(value ?? '');
+    if (!fields) return value ?? '';
+    const telling = Object.entries(fields)
+      .filter(([, field]) => field !== null && ![event, key].includes(String(field)) && !timestamp.test(String(field)))
+      .sort(([one], [other]) => Number(differs(other)) - Number(differs(one)));
+    // A word such as "paid" explains itself, but a number does not.
+    const texts = telling.map(([name, field]) =>
+      typeof field === 'string' ? field : `${name} ${JSON.stringify(field)}`,
+    );
+    return shortenIds(texts.join(', '));
+  };
+}
+
+/** One field on a line, with the very characters of the value: parsing would round a large number. */
+export function spreadValue(value: string): string {
+  if (!fieldsOf(value)) return value;
+  let depth = 0;
+  return value.replace(/"(?:[^"\\]|\\.)*"|[{}[\],:]|\s+/g, (token) => {
+    if (token === '{' || token === '[') return depth++ === 0 ? '{\n  ' : token;
+    if (token === '}' || token === ']') return --depth === 0 ? '\n}' : token;
+    if (token === ',') return depth === 1 ? ',\n  ' : ', ';
+    return token === ':' ? ': ' : token.trim();
+  });
+}

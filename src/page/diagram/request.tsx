@@ -1,0 +1,26 @@
+import { scrollable } from './parts.js';
+import { nameOf, type View } from './view.js';
+import './request.css';
+
+/** The text of this moment's request, with the record that it carries or gets. */
+export function Request({ view }: { view: View }) {
+  const { moment, words } = view;
+  if (!moment?.message) return null;
+  const { to, request, record } = moment.message;
+  return (
+    <div class="place-request" {...scrollable(words.request.arrived)}>
+      <span>{`${nameOf(view, moment.actor)} → ${nameOf(view, to)}: `}</span>
+      <code>{request}</code>
+      {record && (
+        <p>
+          {record.key !== null && (
+            <>
+              <span>{words.key}:</span> {record.key}{' '}
+            </>
+          )}
+          <span>{words.value}:</span> {record.value ?? 'null'}
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,40 @@
+import { useLayoutEffect } from 'preact/hooks';
+import type { Playback } from './use-playback.js';
+
+const CHANGES = '.side-place :is([data-sign], [data-new="true"], [data-alarm="true"])';
+const MARGIN = 12;
+
+const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect();
+
+/**
+ * Scrolls to what a screen brings. Returns whether a phone pins the sentence and follows the change in the cards, which
+ * it does unless the text matters more. `scrollIntoView` would also scroll the page around a frame.
+ */
+export function useFollow({ run, other, screen, isAtFork }: Playback): boolean {
+  const moment = screen.kind === 'moment' && !isAtFork ? run.picture.moments[(screen.at[0] ?? 0) - 1] : undefined;
+  const isPinned = Boolean(moment && !other && !moment.question && !moment.say && !moment.message?.differs);
+  useLayoutEffect(() => {
+    const text = document.querySelector('.side-text');
+    // The timeline must stay under the reader's finger.
+    if (!text || (moment && document.activeElement?.closest('.time'))) return;
+    const isPhone = matchMedia('(width < 760px)').matches;
+    if (getComputedStyle(text).position === 'sticky') revealChanges(text.getBoundingClientRect().height);
+    else if (!moment || isPhone) {
+      const hidden = Math.max(0, boxOf('.header')?.bottom ?? 0) - text.getBoundingClientRect().top;
+      if (hidden > 0) scrollBy(0, -hidden);
+    }
+  }, [screen.id, run.id]);
+  return isPinned;
+}
+
+/** Brings the changes between the pinned sentence and the controls. The last one wins if they do not all fit. */
+function revealChanges(covered: number): void {
+  const changed = [...document.querySelectorAll(CHANGES)];
+  const marked = changed.filter((element) => element.matches('[data-alarm="true"]'));
+  const fresh = changed.filter((element) => !element.closest('[data-session][data-new="false"]'));
+  const boxes = (marked.length > 0 ? marked : fresh).map((element) => element.getBoundingClientRect());
+  if (boxes.length === 0) return;
+  const above = covered + MARGIN - Math.min(...boxes.map(({ top }) => top));
+  const below = Math.max(...boxes.map(({ bottom }) => bottom)) + MARGIN - (boxOf('.controls')?.top ?? innerHeight);
+  scrollBy(0, below > 0 ? below : Math.max(below, Math.min(0, -above)));
+}

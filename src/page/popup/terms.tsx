@@ -1,0 +1,102 @@
+import { type ComponentChildren, createContext } from 'preact';
+import { useContext, useMemo } from 'preact/hooks';
+import type { Language, LocalText } from '../../model/text.js';
+import type { PictureTerm } from '../../picture/picture.js';
+import { termFinder } from '../../wording/term-finder.js';
+import { useOpenPopup } from './popup.js';
+
+interface TermsProps {
+  readonly terms: readonly PictureTerm[];
+  readonly lang: Language;
+}
+
+const Terms = createContext(termsOf({ terms: [], lang: 'en' }));
+
+function termsOf({ terms, lang }: TermsProps) {
+  const forms = terms.map(({ term, forms }) => ({ term, forms: forms[lang] }));
+  return { terms, lang, find: termFinder(forms, lang) };
+}
+
+export function TermsProvider({ terms, lang, children }: TermsProps & { readonly children: ComponentChildren }) {
+  return <Terms.Provider value={useMemo(() => termsOf({ terms, lang }), [terms, lang])}>{children}</Terms.Provider>;
+}
+
+/** A text in which the first mention of each term opens its explanation. */
+export function Prose({ text }: { text: LocalText | string }) {
+  const { lang, find } = useContext(Terms);
+  const sentence = typeof text === 'string' ? text : text[lang];
+  const mentions = find(sentence).filter((each, _, all) => each === all.find(({ term }) => term === each.term));
+  return (
+    <>
+      {mentions.flatMap(({ term, start, end }, index) => [
+        sentence.slice(mentions[index - 1]?.end ?? 0, start),
+        <Term term={term}>{sentence.slice(start, end)}</Term>,
+      ])}
+      {sentence.slice(mentions.at(-1)?.end ?? 0)}
+    </>
+  );
+}
+
+/** Plain text if the run does not carry the term. */
+export function Term({ term, children }: { term: string; children: ComponentChildren }) {
+  const { terms, lang } = useContext(Terms);
+  const openPopup = useOpenPopup();
+  const entry = terms.find((each) => each.term === term);
+  if (!entry) return <>{children}</>;
+  const open = (event: Event) => {
+    event.preventDefault();
+    const content = () => <Meaning entry={entry} lang={lang} />;
+    openPopup({ anchor: event.currentTarget as Element, title: entry.name[lang], content });
+  };
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a button is a block that does not wrap with its sentence
+    <span
+      class="term"
+      role="button"
+      tabIndex={0}
+      aria-haspopup="dialog"
+      data-term={term}
+      onClick={open}
+      onKeyDown={(event) => (event.key === 'Enter' || event.key === ' ') && open(event)}
+    >
+      {children}
+    </span>
+  );
+}
+
+function Meaning({ entry: { text, more }, lang }: { entry: PictureTerm; lang: Language }) {
+  return (
+    <>
+      <p>{text[lang]}</p>
+      {more && <p class="popup-more">{more[lang]}</p>}
+    </>
+  );
+}
+
+/** Opens all terms of the run. The glossary's order lets each one build on those before it. */
+export function GlossaryButton({ label }: { label: string }) {
+  const { terms, lang } = useContext(Terms);
+  const openPopup = useOpenPopup();
+  if (terms.length === 0) return null;
+  const content = () => (
+    <dl>
+      {terms.flatMap((entry) => [
+        <dt>{entry.name[lang]}</dt>,
+        <dd>
+          <Meaning entry={entry} lang={lang} />
+        </dd>,
+      ])}
+    </dl>
+  );
+  return (
+    <button
+      type="button"
+      class="link"
+      data-action="glossary"
+      aria-haspopup="dialog"
+      onClick={({ currentTarget }) => openPopup({ anchor: currentTarget, title: label, content })}
+    >
+      {label}
+    </button>
+  );
+}

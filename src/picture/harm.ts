@@ -1,0 +1,15 @@
+import type { Moment } from './picture.js';
+
+/** The moments that must not look like a success: those that break an invariant, and the outcome that follows one. */
+export function harmfulMoments(moments: readonly Moment[]): Set<Moment> {
+  const harmful = new Set<Moment>();
+  const culprits = new Set<string | null>();
+  for (const moment of moments) {
+    const { actor, breaches, message, outcome } = moment;
+    if (message?.operation === 'fetch') culprits.delete(actor);
+    const isCause = breaches?.some(({ step }) => step === moment.step);
+    if (isCause) culprits.add(actor);
+    if ((outcome && culprits.delete(actor)) || isCause) harmful.add(moment);
+  }
+  return harmful;
+}
