@@ -1,4 +1,5 @@
 import { OUTCOMES, VERDICTS } from '../model/names.js';
+import { kafkaChangesSchema, kafkaFinalSchema } from './kafka-document.js';
 import { pictureDefinitions } from './picture-schema.js';
 import { count, countOrNull, list, map, object, ref, text, textOrNull } from './schema-parts.js';
 
@@ -97,29 +98,38 @@ export const traceSchema = {
     recordResult: object({ record: { oneOf: [{ type: 'null' }, ref('recordRef')] } }),
     offsetResult: object({ topic: text, partition: count, offset: count }),
     errorResult: object({ error: text, constraint: textOrNull }, { exception: textOrNull }),
-    changes: object({
-      rows: list(
-        object({
-          database: text,
-          table: text,
-          change: { enum: ['insert', 'update', 'delete', 'truncate'] },
-          before: { oneOf: [{ type: 'null' }, ref('row')] },
-          after: { oneOf: [{ type: 'null' }, ref('row')] },
-        }),
-      ),
-      records: list(ref('recordRef')),
-      offsets: list(object({ group: text, topic: text, partition: count, from: countOrNull, to: countOrNull })),
-      log: list(object({ topic: text, partition: count, logStart: count })),
-      effects: list(ref('effect')),
-    }),
+    changes: object(
+      {
+        rows: list(
+          object({
+            database: text,
+            table: text,
+            change: { enum: ['insert', 'update', 'delete', 'truncate'] },
+            before: { oneOf: [{ type: 'null' }, ref('row')] },
+            after: { oneOf: [{ type: 'null' }, ref('row')] },
+          }),
+        ),
+        records: list(ref('recordRef')),
+        offsets: list(object({ group: text, topic: text, partition: count, from: countOrNull, to: countOrNull })),
+        log: list(object({ topic: text, partition: count, logStart: count })),
+        effects: list(ref('effect')),
+      },
+      kafkaChangesSchema,
+    ),
     effect: object({ effect: text, event: textOrNull, actor: text }),
-    membership: object({
-      state: text,
-      generation: count,
-      members: list(
-        object({ memberId: text, process: textOrNull, partitions: list(count) }, { formerPartitions: list(count) }),
-      ),
-    }),
+    membership: object(
+      {
+        state: text,
+        generation: count,
+        members: list(
+          object(
+            { memberId: text, process: textOrNull, partitions: list(count) },
+            { formerPartitions: list(count), byTopic: map(list(count)), formerByTopic: map(list(count)) },
+          ),
+        ),
+      },
+      { assignor: text },
+    ),
     final: object(
       {
         tables: map(map(list(ref('row')))),
@@ -130,6 +140,7 @@ export const traceSchema = {
         blocked: list(text),
       },
       {
+        ...kafkaFinalSchema,
         replicas: map(object({ of: text, replayLsn: text, currentLsn: text })),
         parked: list(
           object({ ...recordRef, group: text, copy: object({ topic: text, partition: count, offset: count }) }),
@@ -137,12 +148,15 @@ export const traceSchema = {
       },
     ),
     partition: object({ committed: countOrNull, logStart: count, logEnd: count, lag: { type: ['integer', 'null'] } }),
-    logRecord: object({
-      offset: count,
-      key: textOrNull,
-      headers: list({ type: 'array', items: [text, textOrNull], minItems: 2, maxItems: 2 }),
-      value: textOrNull,
-    }),
+    logRecord: object(
+      {
+        offset: count,
+        key: textOrNull,
+        headers: list({ type: 'array', items: [text, textOrNull], minItems: 2, maxItems: 2 }),
+        value: textOrNull,
+      },
+      { transaction: object({ id: text, state: { enum: ['open', 'committed', 'aborted'] } }) },
+    ),
     invariant: object({
       name: text,
       verdict: { enum: VERDICTS },

@@ -1,6 +1,7 @@
 import type { InvariantVerdict, Outcome } from '../model/names.js';
 import type { Picture } from '../picture/picture.js';
 import type { ClientView, ServerView } from '../trace/event.js';
+import type { KafkaChangesDocument, KafkaFinalDocument } from './kafka-document.js';
 
 /**
  * The JSON output of a run. `version` increases when an existing property changes or is removed; new properties may
@@ -124,7 +125,7 @@ export interface RecordRefDocument {
 
 export type RowDocument = Readonly<Record<string, string | null>>;
 
-export interface ChangesDocument {
+export interface ChangesDocument extends KafkaChangesDocument {
   readonly rows: readonly {
     readonly database: string;
     readonly table: string;
@@ -157,16 +158,21 @@ export interface EffectDocument {
 export interface MembershipDocument {
   readonly state: string;
   readonly generation: number;
+  /** Absent for `range`. */
+  readonly assignor?: string;
   readonly members: readonly {
     readonly memberId: string;
     readonly process: string | null;
     readonly partitions: readonly number[];
     /** During a rebalance, the previous assignment. Absent if empty. */
     readonly formerPartitions?: readonly number[];
+    /** These two are present only if the group reads several topics. The two above are then for the first. */
+    readonly byTopic?: Readonly<Record<string, readonly number[]>>;
+    readonly formerByTopic?: Readonly<Record<string, readonly number[]>>;
   }[];
 }
 
-export interface FinalDocument {
+export interface FinalDocument extends KafkaFinalDocument {
   readonly tables: Readonly<Record<string, Readonly<Record<string, readonly RowDocument[]>>>>;
   readonly groups: Readonly<Record<string, Readonly<Record<string, Readonly<Record<string, PartitionDocument>>>>>>;
   readonly log: Readonly<Record<string, Readonly<Record<string, readonly LogRecordDocument[]>>>>;
@@ -205,6 +211,8 @@ export interface LogRecordDocument {
   readonly headers: readonly (readonly [string, string | null])[];
   /** The value as text; null is a tombstone. */
   readonly value: string | null;
+  /** Present for a record of a Kafka transaction. `id` is the producer's `transactional.id`. */
+  readonly transaction?: { readonly id: string; readonly state: 'open' | 'committed' | 'aborted' };
 }
 
 export interface InvariantDocument {

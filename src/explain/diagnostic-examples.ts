@@ -12,6 +12,11 @@ const camelCaseId = (topic: string) =>
 const statusColumn = (pending: string) =>
   `databases:\n  history: {schema: history}\n  shop:\n    schema: CREATE TABLE outbox (event_id text,\n      sent boolean NOT NULL DEFAULT false)\n    roles: {source: {table: outbox, pending: ${pending}}}\nsteps:\n  - run: history`;
 
+const transactional = 'actors:\n  P1: {producer: {transactional.id: p1}}\nsteps:\n';
+
+const compacted = (more: string) =>
+  `topics:\n  tickets:\n    partitions: 1\n    config: {cleanup.policy: compact${more}}\nsteps:\n  - advance: 1h\n  - run: history`;
+
 export const diagnosticExamples: Readonly<Record<DiagnosticCode, Example>> = {
   'yaml-syntax': {
     wrong: 'teaches: Remember: an offset is no proof',
@@ -35,6 +40,10 @@ export const diagnosticExamples: Readonly<Record<DiagnosticCode, Example>> = {
   'operation-as-sql': {
     wrong: 'actors:\n  C1: {database: history, group: history}\nsteps:\n  - C1: fetch 3',
     right: 'actors:\n  C1: {database: history, group: history}\nsteps:\n  - C1: {fetch: 3}',
+  },
+  'not-a-step': {
+    wrong: 'actors:\n  C1: {group: history}\nsteps:\n  - C1: acknowledge',
+    right: 'actors:\n  C1: {group: history}\nsteps:\n  - C1: {commit-offset: {partition: 0, offset: 1}}',
   },
   'comment-cuts-text': {
     wrong: "actors:\n  W1: {database: history}\nsteps:\n  - W1: INSERT INTO inbox VALUES ('e #1')",
@@ -253,6 +262,11 @@ steps:
     wrong: 'steps:\n  - crash: history\n  - run: history',
     right: 'steps:\n  - crash: history\n  - restart: history\n  - run: history',
   },
+  'transaction-order': {
+    wrong: `${transactional}  - P1: begin-transaction`,
+    right: `${transactional}  - P1: init-transactions\n  - P1: begin-transaction`,
+  },
+  'never-compacted': { wrong: compacted(''), right: compacted(', segment.ms: 1m') },
   'no-steps': { wrong: 'steps: []', right: 'steps:\n  - run: history' },
   'nothing-judged': {
     wrong: 'invariants: []\nsteps:\n  - run: history',

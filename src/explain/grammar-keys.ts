@@ -51,7 +51,7 @@ function describeValue(schema: JsonSchema): Pick<GrammarKey, 'description' | 'va
   );
   return {
     description: schema.description as string | undefined,
-    values: [...new Set(forms.flatMap((form) => form.enum ?? form.const ?? []).map(String))],
+    values: [...new Set([...forms, ...named].flatMap((form) => form.enum ?? form.const ?? []).map(String))],
     innerKeys: [...new Set(named.flatMap((form) => Object.keys(form.properties ?? {})))],
   };
 }

@@ -20,6 +20,8 @@ const sharesKeysWith: Readonly<Record<string, string | readonly string[]>> = {
   'once-per-fact': 'copy-matches-source',
   'counter-matches-events': 'copy-matches-source',
   seek: 'commit-offset',
+  'send-offsets': 'commit-offset',
+  resume: 'pause',
 };
 
 /** Values that the JSON Schema does not list, because their key also takes other text. */

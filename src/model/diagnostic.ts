@@ -2,6 +2,7 @@ import type { Expected, Found, NameKind } from './expected.js';
 import type { FaultKind } from './fault.js';
 import type { NotSimulated, SettingConflict } from './kafka-setting.js';
 import type { Operation, StepModifier } from './names.js';
+import type { MistakenWord, TransactionOrder } from './not-a-step.js';
 import type { RefusalCode, ServerOnlyCode } from './refusal.js';
 import type { LocalText } from './text.js';
 
@@ -97,6 +98,7 @@ export interface ErrorArgs {
   readonly 'look-alike-letter': LookAlike & { readonly name: string };
   readonly 'actor-runs': { readonly actor: string; readonly example: string };
   readonly 'operation-as-sql': { readonly actor: string; readonly found: string; readonly right: string };
+  readonly 'not-a-step': MistakenWord;
   readonly 'comment-cuts-text': NoArgs;
   readonly 'odd-character': { readonly kind: OddCharacter; readonly character: string };
   readonly 'each-missing': NoArgs;
@@ -199,6 +201,8 @@ export interface WarningArgs {
   /** `read` is the date as PostgreSQL parses it; `other` has day and month swapped. */
   readonly 'ambiguous-date': { readonly found: string; readonly read: string; readonly other: string };
   readonly 'dead-actor': { readonly name: string; readonly line: number };
+  readonly 'transaction-order': { readonly actor: string; readonly action: string; readonly why: TransactionOrder };
+  readonly 'never-compacted': { readonly topic: string };
   readonly 'no-steps': NoArgs;
   readonly 'nothing-judged': NoArgs;
 }
@@ -223,6 +227,7 @@ const errors: Readonly<Record<keyof ErrorArgs, true>> = {
   'look-alike-letter': true,
   'actor-runs': true,
   'operation-as-sql': true,
+  'not-a-step': true,
   'comment-cuts-text': true,
   'odd-character': true,
   'each-missing': true,
@@ -273,6 +278,8 @@ const warnings: Readonly<Record<keyof WarningArgs, true>> = {
   'server-only': true,
   'ambiguous-date': true,
   'dead-actor': true,
+  'transaction-order': true,
+  'never-compacted': true,
   'no-steps': true,
   'nothing-judged': true,
 };

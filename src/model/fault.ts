@@ -115,8 +115,8 @@ export const faultTexts: Readonly<Record<FaultKind, FaultTexts>> = {
   },
   delay: {
     explanation: {
-      en: 'The request reaches the server late: after a duration, at a labelled step, or at the end of the run ("later"). After a produce or an asynchronous offset commit, the client keeps working. After an SQL statement, it waits.',
-      ru: 'Запрос доходит до сервера с задержкой: через заданное время, на шаге с меткой или в конце запуска ("later"). После produce и асинхронного коммита offset клиент работает дальше, а после SQL-запроса ждёт.',
+      en: 'The request reaches the server late: after a duration, at a labelled step, or at the end of the run ("later"). After a produce or an asynchronous offset commit, the client keeps working. After an SQL statement or a call of a Kafka transaction, it waits.',
+      ru: 'Запрос доходит до сервера с задержкой: через заданное время, на шаге с меткой или в конце запуска ("later"). После produce и асинхронного коммита offset клиент работает дальше, а после SQL-запроса или вызова транзакции Kafka ждёт.',
     },
     example:
       'steps:\n  - run: history\n    fault: {commit-offset: {delay: arrives}}\n  - advance: 5s\n    label: arrives',

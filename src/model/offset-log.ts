@@ -79,13 +79,6 @@ export class OffsetLog<Entry> {
     return this.#entries.splice(0, this.countBelow(start, this.#lastOffsetOf));
   }
 
-  /** Leaves gaps, as compaction does, and returns the removed entries. The log start and end stay. */
-  removeWhere(isRemoved: (entry: Entry) => boolean): Entry[] {
-    const removed: Entry[] = [];
-    for (const entry of this.#entries.splice(0)) (isRemoved(entry) ? removed : this.#entries).push(entry);
-    return removed;
-  }
-
   /** Sets the log end and returns the lost entries. A batch that spans `end` is lost whole. */
   truncate(end: number): Entry[] {
     this.#start = Math.min(this.#start, end);

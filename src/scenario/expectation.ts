@@ -37,7 +37,8 @@ export interface ExpectedOffset extends PartitionOffset {
   readonly line: number;
 }
 
-export type ExpectedPartitions = readonly { readonly topic: string; readonly partition: number }[];
+/** They name their topic only if the group reads several. */
+export type ExpectedPartitions = readonly { readonly topic?: string; readonly partition: number }[];
 
 /** The expected state of transactions, pauses and replicas. */
 export interface KafkaExpectation {

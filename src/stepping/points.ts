@@ -7,6 +7,7 @@ import { programOf } from '../programs/registry.js';
 import type { ScheduledStep } from '../scenario/generate/schedule.js';
 import type { Scenario } from '../scenario/scenario.js';
 import type { OperationDone, StepBegan, TraceEvent } from '../trace/event.js';
+import { isRequest } from '../trace/steps.js';
 import { type Action, type Point, pointKey } from './edit.js';
 
 export type EditedStep = ScheduledStep & {
@@ -56,7 +57,7 @@ export function pointsOf(played: ScheduledRun): RunPoint[] {
       current = event;
       if (event.line === null) atEnd = participants.actions(steps.length, null);
       else if (event.action !== 'say' && event.action !== 'check') add(event.step - 1, event.actor, null, true);
-    } else if (event.kind === 'operation' && !event.arrived && (event.client !== 'not-sent' || event.fault)) {
+    } else if (event.kind === 'operation' && !event.arrived && (isRequest(event) || event.fault)) {
       const step = owners.get(event.id) ?? -1;
       add(step, event.actor, event, current?.action === 'run' && current.step === step + 1 && started.has(step));
       started.add(step);

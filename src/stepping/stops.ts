@@ -1,6 +1,7 @@
 import type { Operation } from '../model/names.js';
 import type { OperationOccurrence } from '../scenario/generate/schedule.js';
 import type { OperationDone, TraceEvent } from '../trace/event.js';
+import { isRequest } from '../trace/steps.js';
 
 /** A point at which the user can pause a run: before a step, or before an operation within a `run` step. */
 export interface Stop {
@@ -46,6 +47,5 @@ export function stopsOf(trace: readonly TraceEvent[]): Stop[] {
 }
 
 function isSentBy(event: TraceEvent, actor: string | null): event is OperationDone {
-  // `not-sent`: the client itself rejected the operation.
-  return event.kind === 'operation' && event.actor === actor && !event.arrived && event.client !== 'not-sent';
+  return event.kind === 'operation' && event.actor === actor && !event.arrived && isRequest(event);
 }

@@ -7,6 +7,7 @@ import type { PartitionState } from '../trace/partition-state.js';
 import { eventsOf } from '../trace/steps.js';
 import type { RowsCommitted } from '../trace/store-event.js';
 import type { TableRows } from '../trace/table-rows.js';
+import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
 
 export interface StoreRow {
@@ -62,17 +63,20 @@ export function replicaRows({ replicas, commitCounts }: WorldState, committed: r
 export function groupRows(
   world: WorldState,
   events: readonly TraceEvent[],
-  partitionsOf: (member: GroupMember) => readonly number[],
+  partitionsOf: (member: GroupMember, topic: string) => readonly number[],
 ): StoreRow[] {
   const moved = new Set(
     [...eventsOf(events, 'offset-committed'), ...eventsOf(events, 'offset-expired')].map(
       ({ group, topic, partition }) => `${group} ${topic} ${partition}`,
     ),
   );
-  return [...world.groups.values()].flatMap(({ name, topic }) =>
+  const subscriptions = [...world.groups.values()].flatMap((group) =>
+    topicsOf(group).map((topic) => ({ ...group, topic })),
+  );
+  return subscriptions.flatMap(({ name, topic }) =>
     (world.partitions.get(topic) ?? []).flatMap(({ partition, end, highWatermark }): StoreRow[] => {
       const committed = world.committed(name, topic, partition);
-      const member = world.memberships.get(name)?.members.find((each) => partitionsOf(each).includes(partition));
+      const member = world.memberships.get(name)?.members.find((each) => partitionsOf(each, topic).includes(partition));
       if (committed === null && end === 0 && !member) return [];
       const lag = committed === null ? '-' : highWatermark - committed;
       const values = [name, topic, partition, committed ?? '-', highWatermark, lag, member?.memberId ?? '-'];

@@ -3,6 +3,7 @@ import type {
   ChangesDocument,
   FinalDocument,
   OperationDocument,
+  PartitionDocument,
   ResultDocument,
   RowDocument,
   StepDocument,
@@ -18,7 +19,9 @@ import { runsOwnProgram } from '../trace/own-program.js';
 import { parkedRecords } from '../trace/parked-records.js';
 import type { ProgramFailed } from '../trace/program-event.js';
 import { eventsOf, type StepEvents, stepsOf } from '../trace/steps.js';
+import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
+import { kafkaChanges, kafkaFinal } from './kafka-document.js';
 import { storedLimits } from './limits.js';
 import { problemsOf } from './problems/problems.js';
 import { type TraceWords, traceEn } from './words/trace-en.js';
@@ -168,11 +171,21 @@ function changesDocument(events: StepEvents['events'], world: WorldState): Chang
       logStart: offset,
     })),
     effects: eventsOf(events, 'effect-done').map(({ effect, event, actor }) => ({ effect, event, actor })),
+    ...kafkaChanges(events),
   };
 }
 
 function rowDocument({ columns }: TableInfo, row: Row): RowDocument {
   return Object.fromEntries(columns.map((column, index) => [column, row[index] ?? null]));
+}
+
+function groupPartitions(group: string, topic: string, world: WorldState): Record<string, PartitionDocument> {
+  return Object.fromEntries(
+    (world.partitions.get(topic) ?? []).map(({ partition, start, highWatermark: end }) => {
+      const committed = world.committed(group, topic, partition);
+      return [partition, { committed, logStart: start, logEnd: end, lag: committed === null ? null : end - committed }];
+    }),
+  );
 }
 
 function finalDocument({ world, trace }: Run): FinalDocument {
@@ -185,34 +198,31 @@ function finalDocument({ world, trace }: Run): FinalDocument {
       ]),
     ),
   ]);
-  const groups = [...world.groups.values()].map(({ name, topic }) => [
-    name,
-    {
-      [topic]: Object.fromEntries(
-        (world.partitions.get(topic) ?? []).map(({ partition, start, highWatermark: end }) => {
-          const committed = world.committed(name, topic, partition);
-          return [
-            partition,
-            { committed, logStart: start, logEnd: end, lag: committed === null ? null : end - committed },
-          ];
-        }),
-      ),
-    },
+  const groups = [...world.groups.values()].map((group) => [
+    group.name,
+    Object.fromEntries(topicsOf(group).map((topic) => [topic, groupPartitions(group.name, topic, world)])),
   ]);
   const log = [...world.partitions].map(([topic, partitions]) => [
     topic,
     Object.fromEntries(
       partitions.map(({ partition, records }) => [
         partition,
-        records.map(({ record: { offset, key, headers, value } }) => ({ offset, key, headers, value })),
+        records.map(({ record: { offset, key, headers, value }, transaction }) => ({
+          offset,
+          key,
+          headers,
+          value,
+          ...(transaction && { transaction: { id: transaction.id, state: transaction.state } }),
+        })),
       ]),
     ),
   ]);
-  const memberships = [...world.memberships].map(([name, { state, generation, members }]) => [
+  const memberships = [...world.memberships].map(([name, { state, generation, assignor, members }]) => [
     name,
     {
       state,
       generation,
+      ...(assignor !== undefined && { assignor }),
       members: members.map(({ instanceId, ...member }) => member),
     },
   ]);
@@ -225,5 +235,6 @@ function finalDocument({ world, trace }: Run): FinalDocument {
     ...([...world.groups.values()].some(({ deadLetter }) => deadLetter) && { parked: parkedDocuments(world) }),
     ledger: world.ledger.map(({ effect, event, actor }) => ({ effect, event, actor })),
     blocked: eventsOf(trace, 'run-ended').flatMap(({ blocked }) => blocked),
+    ...kafkaFinal(world),
   };
 }

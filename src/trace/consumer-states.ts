@@ -26,6 +26,11 @@ export class ConsumerStates {
     else paused.delete(topic);
   }
 
+  /** A consumer that leaves its group closes its client. */
+  forgetPauses(process: string): void {
+    this.#states.get(process)?.paused.clear();
+  }
+
   place({ process, topic, partition, offset }: PositionMoved): void {
     this.#stateOf(process).positions.set(partitionName(topic, partition), offset);
     this.#everPositioned.add(partitionKey(process, topic, partition));

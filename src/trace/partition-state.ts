@@ -136,7 +136,9 @@ export class PartitionState extends OffsetLog<StoredRecord> {
   #compact(offsets: readonly number[]): void {
     const gone = new Set(offsets);
     this.#markers = this.#markers.filter(({ offset }) => !gone.has(offset));
-    for (const stored of this.removeWhere(({ record }) => gone.has(record.offset))) {
+    const removed = this.entries.filter(({ record }) => gone.has(record.offset));
+    this.replace(this.entries.filter(({ record }) => !gone.has(record.offset)));
+    for (const stored of removed) {
       this.#compacted.push(stored);
       this.#removed.set(stored.record.offset, stored);
     }

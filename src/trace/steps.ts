@@ -29,6 +29,12 @@ export function eventsOf<K extends TraceEvent['kind']>(
   return events.filter((event): event is TraceEvent & { readonly kind: K } => event.kind === kind);
 }
 
+/** Whether a request has left the client, so that a fault could have hit it. */
+export function isRequest({ client, server, result }: OperationDone): boolean {
+  const endsEmptyTransaction = result?.kind === 'transaction' && server === 'nothing';
+  return client !== 'not-sent' && !endsEmptyTransaction;
+}
+
 /** The operations that the step itself has sent. */
 export function ownOperations({ began, events }: StepEvents): OperationDone[] {
   return eventsOf(events, 'operation').filter(({ actor, arrived }) => actor === began.actor && !arrived);

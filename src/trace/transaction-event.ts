@@ -24,7 +24,7 @@ export interface TransactionBegan {
 export interface TransactionChanged {
   readonly kind: 'transaction-changed';
   readonly transactionalId: string;
-  /** The producer id and the epoch that the latest `init-transactions` got. */
+  /** The producer id and the epoch that the producer has got, or has written the transaction with. */
   readonly producerId: number;
   readonly epoch: number;
   /** The participant that last initialised the id; null if its client id matches no participant. */

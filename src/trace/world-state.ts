@@ -93,6 +93,7 @@ export class WorldState {
         break;
       case 'operation':
         if (event.name === 'produce') this.deadLetters.claim(this.groupOf(event.actor));
+        if (event.name === 'leave') this.#consumers.forgetPauses(event.actor);
         for (const record of fetchedRecords(event)) this.#consumers.movePast(event.actor, record);
         break;
       case 'concluded':

@@ -23,6 +23,7 @@ databases:
   far: { replica-of: shop, lag: manual }
 topics:
   t: { partitions: 2, config: { retention.ms: 1000 } }
+  v: { partitions: 1, replicas: 3 }
 events:
   e1:
     {
@@ -36,6 +37,7 @@ events:
 groups:
   g: { topic: t, reset: earliest, committed: { 0: 0 } }
   h: { topic: t, reset: "by_duration:PT1H" }
+  k: { topics: [t, v], committed: { v: { 0: 0 } } }
 processes:
   p:
     {
@@ -54,6 +56,7 @@ actors:
   A2: { sessions: { read: shop, write: shop }, group: h, partitions: [0] }
   M: { group: h, subscribe: true }
   U: { sessions: { write: shop, read: far } }
+  T: { group: k, subscribe: true, producer: { transactional.id: x } }
 invariants:
   - one-row-per-event
   - name: no-orphans
@@ -128,6 +131,21 @@ steps:
       log: { t: { 0: [e1] } }
       assignment: { g: { p: [0, 1] } }
       ledger: [[mail, e1]]
+  - T: init-transactions
+  - T: begin-transaction
+  - T: { send-offsets: { topic: v, partition: 0, offset: 1 } }
+  - T: commit-transaction
+    fault: lost-reply
+  - T: abort-transaction
+  - T: { pause: { topic: v, partition: 0 } }
+  - T: resume
+  - broker: { stall: 2 }
+  - check:
+      paused: { T: { v: [0] } }
+      transactions: { x: open }
+      last-stable-offset: { v: { 0: 0 } }
+      high-watermark: { v: { 0: 1 } }
+      replicas: { v: { 0: { leader: 1, in-sync: [1, 3], log-end: { 2: 0 } } } }
 branches:
   first:
     title: { en: The first end, ru: Первый конец }

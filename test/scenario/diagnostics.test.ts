@@ -71,7 +71,7 @@ const cases: Case[] = [
     'wrong-type',
     'topics: {t: {partitions: 2}}',
     'topics: {t: 2}',
-    '5:13 error wrong-type: expected a mapping with partitions, event-id, config, records; found "2"',
+    '5:13 error wrong-type: expected a mapping with partitions, replicas, event-id, config, records; found "2"',
   ],
   [
     'wrong-type',
@@ -382,7 +382,7 @@ const cases: Case[] = [
     'unknown-key',
     'publisher: {produce: e1}',
     'broker: {produce: e1}',
-    '14:14 error unknown-key: unknown key "produce"; available: refuse, accept, pause-replication, resume-replication, fail-over',
+    '14:14 error unknown-key: unknown key "produce"; available: refuse, accept, pause-replication, resume-replication, fail-over, stall, catch-up, stop, start',
   ],
   [
     'yaml-syntax',
@@ -483,8 +483,8 @@ const cases: Case[] = [
   [
     'not-simulated',
     'partitions: 2',
-    'partitions: 2, config: {cleanup.policy: compact}',
-    '5:54 error not-simulated: "cleanup.policy: compact" is not simulated: the simulated log deletes by time and size only, it does not compact',
+    'partitions: 2, config: {compression.type: gzip}',
+    '5:38 error not-simulated: "compression.type" is not simulated: records are stored uncompressed here',
   ],
   [
     'not-simulated',
@@ -562,7 +562,7 @@ const cases: Case[] = [
     'unknown-name',
     'partitions: 2',
     'partitions: 2, config: {retention: 5d}',
-    '5:38 error unknown-name: there is no setting "retention"; did you mean retention.ms or retention.bytes?',
+    '5:38 error unknown-name: there is no setting "retention"; did you mean retention.ms, retention.bytes or delete.retention.ms?',
   ],
   [
     'wrong-value',

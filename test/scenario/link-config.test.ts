@@ -33,11 +33,11 @@ test.each<Row>([
     'нет настройки «retention.sm»; возможно, имелось в виду retention.ms или retention.bytes?',
   ],
   [
-    'cleanup.policy: compact',
     '',
-    'not-simulated at compact',
-    '"cleanup.policy: compact" is not simulated: the simulated log deletes by time and size only, it does not compact',
-    '«cleanup.policy: compact» не симулируется: симулируемый лог удаляет только по времени и размеру, без compaction',
+    'group.protocol: consumer',
+    'not-simulated at consumer',
+    '"group.protocol: consumer" is not simulated: groups use the classic protocol, not KIP-848',
+    '«group.protocol: consumer» не симулируется: группы здесь работают по классическому протоколу, не по KIP-848',
   ],
   [
     'retention.ms: soon',

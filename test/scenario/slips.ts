@@ -21,6 +21,11 @@ export const slips: readonly (readonly [step: string, english: string, russian: 
     '16:5 ошибка actor-lacks: у C1 нет базы для SQL; напишите в "actors" {C1: {database: ...}}',
   ],
   [
+    'C1: heartbeat',
+    '16:9 error not-a-step: "heartbeat" is not a step: a member sends heartbeats by itself as time passes; to stop them, use "freeze"',
+    '16:9 ошибка not-a-step: «heartbeat» — не шаг: участник группы сам шлёт heartbeat, пока идёт время; остановить их можно шагом "freeze"',
+  ],
+  [
     'ruun: p',
     '16:5 error unknown-key: "ruun" is not an actor or a step keyword; did you mean run?',
     '16:5 ошибка unknown-key: «ruun» — не актор и не ключевое слово шага; возможно, имелось в виду run?',

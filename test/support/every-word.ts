@@ -19,6 +19,7 @@ databases:
 topics:
   t: {partitions: 2, config: {retention.ms: 604800000}}
   u: {partitions: 1}
+  v: {partitions: 1, replicas: 3, config: {min.insync.replicas: 2, cleanup.policy: compact}}
 broker: {offsets.retention.minutes: 10080}
 events:
   e1: {topic: t, key: k, partition: 1, headers: [{a: b}, {a: null}], timestamp: 2026-10-03T09:00:00Z, value: {event_id: e1, n: 1, deep: [1, {x: y}], no: null}}
@@ -27,6 +28,7 @@ events:
 groups:
   g: {topic: t, reset: earliest, committed: {0: 0, 1: 0}}
   h: {topic: t, reset: by_duration:PT1H}
+  k: {topics: [u, v], committed: {v: {0: 0}}}
 processes:
   p: {program: history, variant: inbox, group: g, database: history, partitions: [0, 1], on-unknown: continue}
   r: {program: relay, database: orders, topic: t, strategy: flag, batch: 10, interval: 1s, mark: after-ack, event-id: row, producer: {acks: all}}
@@ -35,6 +37,7 @@ processes:
 actors:
   A: {database: orders, group: h, subscribe: true, consumer: {max.poll.records: 10}, producer: {acks: all}, memory: {cursor: 0, none: null}}
   B: {sessions: {one: orders, two: history, far: far}, group: h, partitions: [0]}
+  T: {group: k, consumer: {isolation.level: read_committed}, producer: {transactional.id: x}}
 invariants:
   - one-row-per-event
   - drained
@@ -115,6 +118,19 @@ steps:
   - broker: {resume-replication: t}
   - broker: {fail-over: t}
   - check: {tables: {history.inbox: []}, offsets: {g: {t: {0: "-"}}}, lag: {g: {t: {0: 1}}}, log: {t: {0: [e1, {event: e1, topic: t, partition: 0, offset: 0, key: k, value: null, timestamp: now}]}}, assignment: {h: {A: [0]}}, ledger: [[mail, e1]], violates: [drained]}
+  - T: init-transactions
+  - T: begin-transaction
+  - T: {send-offsets: {topic: u, partition: 0, offset: 1}}
+  - T: commit-transaction
+    fault: lost-reply
+  - T: abort-transaction
+  - T: {pause: {topic: v, partition: 0}}
+  - T: resume
+  - broker: {stall: 2}
+  - broker: {catch-up: 2}
+  - broker: {stop: 1}
+  - broker: {start: 1}
+  - check: {paused: {T: {v: [0]}}, transactions: {x: open}, last-stable-offset: {v: {0: 0}}, high-watermark: {v: {0: 0}}, replicas: {v: {0: {leader: 1, in-sync: [1], log-end: {2: 0}}}}, log: {v: {0: [{marker: commit}, {transaction: open}]}}}
   - say: over
 branches:
   one: {title: {en: one, ru: один}, groups: {g: {reset: latest, committed: {0: 1}}}, steps: [{say: more}], end: {violates: {inbox: [drained], no-inbox: []}}}

@@ -57,8 +57,8 @@ function topicsOfGroup(name: string, { groups }: WorldState): readonly string[] 
 /** Names the topics only if there are several. */
 function printPartitions(partitions: ExpectedPartitions, topics: readonly string[]): string {
   const names = topics.flatMap((topic) =>
-    sorted(partitions.filter((each) => each.topic === topic).map(({ partition }) => partition)).map((partition) =>
-      topics.length > 1 ? `${topic}-${partition}` : partition,
+    sorted(partitions.filter((each) => (each.topic ?? topic) === topic).map(({ partition }) => partition)).map(
+      (partition) => (topics.length > 1 ? `${topic}-${partition}` : partition),
     ),
   );
   return names.join(', ') || '-';

@@ -6,7 +6,6 @@ import { logRecordOf } from '../../kafka/protocol/record-text.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { GroupMember } from '../../trace/group-event.js';
 import type { OffsetCommitted } from '../../trace/store-event.js';
-import type { TransactionChanged } from '../../trace/transaction-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { ReplicaEvents } from './replica-events.js';
 import { outcomeOf, transactionChangedEvent } from './transaction-events.js';
@@ -22,10 +21,9 @@ export function takeBrokerEvents(broker: Broker, world: WorldState): TraceEvent[
     if (event.kind === 'group-changed') outdated.delete(event.group);
   }
   const views = outdated.size === 0 ? [] : broker.groups().filter(({ group }) => outdated.has(group));
-  const transactions = new Map<string, TransactionChanged>();
   const replicas = new ReplicaEvents(broker, world);
   return [
-    ...events.flatMap((event) => [toTraceEvents(event, world, transactions), replicas.follow(event)].flat()),
+    ...events.flatMap((event) => [toTraceEvents(event, world), replicas.follow(event)].flat()),
     ...replicas.rest(),
     ...views.map((view) => groupChangedEvent(view, world)),
   ];
@@ -47,11 +45,7 @@ export function offsetCommittedEvent(
   };
 }
 
-function toTraceEvents(
-  event: BrokerEvent,
-  world: WorldState,
-  transactions: Map<string, TransactionChanged>,
-): TraceEvent | TraceEvent[] {
+function toTraceEvents(event: BrokerEvent, world: WorldState): TraceEvent | TraceEvent[] {
   switch (event.kind) {
     case 'batch-appended': {
       const { topic, partition, batch, transactionalId } = event;
@@ -78,7 +72,7 @@ function toTraceEvents(
     case 'producer-initialized':
     case 'transaction-began':
     case 'transaction-ended':
-      return transactionChangedEvent(event, world, transactions);
+      return transactionChangedEvent(event, processOf(event.clientId, world));
     case 'marker-appended': {
       const { topic, partition, offset, transactionalId, outcome } = event;
       return { kind: 'marker-appended', topic, partition, offset, transactionalId, outcome: outcomeOf[outcome] };

@@ -51,6 +51,10 @@ const errorCodes: Readonly<Partial<Record<Operation, string>>> = {
   join: 'COORDINATOR_NOT_AVAILABLE',
   leave: 'COORDINATOR_NOT_AVAILABLE',
   produce: 'NOT_ENOUGH_REPLICAS',
+  'init-transactions': 'COORDINATOR_NOT_AVAILABLE',
+  'send-offsets': 'COORDINATOR_NOT_AVAILABLE',
+  'commit-transaction': 'COORDINATOR_NOT_AVAILABLE',
+  'abort-transaction': 'COORDINATOR_NOT_AVAILABLE',
   effect: 'REFUSED',
 };
 

@@ -1,8 +1,11 @@
 import type { SqlValue } from '../../model/sql.js';
 import type {
+  ExpectedOffset,
+  ExpectedPartitions,
   ExpectedPartitionValue,
   ExpectedRecord,
   ExpectedRow,
+  KafkaExpectation,
   StateExpectation,
   StepExpectation,
 } from '../../scenario/expectation.js';
@@ -28,19 +31,18 @@ export function expectationTexts(expect: StepExpectation, subjects: SubjectWordi
 }
 
 /** Formats each part of an expected state in the scenario language. */
-export function stateTexts(
-  { tables, offsets, lag, log, assignment, lsn, ledger, violates }: StateExpectation,
-  subjects: SubjectWording,
-): string[] {
+export function stateTexts(state: StateExpectation, subjects: SubjectWording): string[] {
+  const { tables, offsets, lag, log, assignment, lsn, ledger, violates } = state;
   return [
     ...tables.map(({ database, table, rows }) => `${database}.${table}: ${rowsText(rows)}`),
     ...log.map(({ topic, partition, records }) => `log ${topic} partition ${partition}: ${recordsText(records)}`),
     ...offsets.map((expected) => partitionValueText(subjects.offset, expected)),
     ...lag.map((expected) => partitionValueText(subjects.lag, expected)),
     ...assignment.map(({ group, members }) => {
-      const all = Object.entries(members).map(([member, partitions]) => `${member}: [${partitions.join(', ')}]`);
+      const all = Object.entries(members).map(([member, partitions]) => `${member}: ${partitionsText(partitions)}`);
       return `assignment of ${group}: {${all.join(', ')}}`;
     }),
+    ...kafkaTexts(state),
     ...lsn.map(({ database, lsn: position }) => `${subjects.lsn(database)}: ${position}`),
     ...(ledger
       ? [`ledger: ${listText(ledger.value.map(({ effect, event }) => listText([effect, valueText(event)])))}`]
@@ -54,6 +56,33 @@ export function stateTexts(
         ]
       : []),
   ];
+}
+
+function kafkaTexts({ paused, transactions, lastStableOffset, highWatermark, replicas }: KafkaExpectation): string[] {
+  const offsetTexts = (key: string, offsets: readonly ExpectedOffset[]) =>
+    offsets.map(({ topic, partition, offset }) => `${key} ${topic} partition ${partition}: ${offset}`);
+  return [
+    ...paused.map(({ consumer, partitions }) => `paused ${consumer}: ${partitionsText(partitions)}`),
+    ...transactions.map(({ id, state }) => `transactions ${id}: ${state}`),
+    ...offsetTexts('last-stable-offset', lastStableOffset),
+    ...offsetTexts('high-watermark', highWatermark),
+    ...replicas.map(({ topic, partition, leader, inSync, logEnds }) => {
+      const ends = logEnds.map(({ broker, end }) => [String(broker), String(end)] as const);
+      const parts = {
+        leader,
+        'in-sync': inSync && listText(inSync.map(String)),
+        'log-end': ends[0] && mappingText(ends),
+      };
+      const given = Object.entries(parts).flatMap(([name, text]) => (text ? [[name, text] as const] : []));
+      return `replicas ${topic} partition ${partition}: ${mappingText(given)}`;
+    }),
+  ];
+}
+
+function partitionsText(partitions: ExpectedPartitions): string {
+  return listText(
+    partitions.map(({ topic, partition }) => (topic ? `${topic} partition ${partition}` : String(partition))),
+  );
 }
 
 function partitionValueText(

@@ -36,9 +36,10 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
     [script.databases, databases.map((database) => databaseEntry(database, processes, wording))],
     [
       script.topics,
-      topics.map(({ name, partitions, config, eventId, records = [] }) => ({
+      topics.map(({ name, partitions, replicas, config, eventId, records = [] }) => ({
         text: joinParts([
           `${name}: ${script.partitions(partitions)}`,
+          ...(replicas ? [`replicas ${replicas}`] : []),
           ...(eventId ? [`event-id ${eventId.join(' | ')}`] : []),
           ...settings('', config),
         ]),

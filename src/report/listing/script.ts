@@ -82,11 +82,13 @@ function labelledLines(label: string, text: string, columns: number): string[] {
 function branchLines(scenario: Scenario, branch: BranchSpec, language: Language, columns: number): string[] {
   const wording = wordings[language];
   const { script, subjects } = wording;
-  const groups = branch.groups.flatMap(({ name, topic, reset, deadLetter, committed }) => {
-    const offsets = committed.map(({ partition, offset }) => `${partition}:${offset}`).join(' ');
+  const groups = branch.groups.flatMap(({ name, topic, topics = [topic], reset, deadLetter, committed }) => {
+    const offsets = committed
+      .map((each) => `${each.topic ? `${each.topic} ` : ''}${each.partition}:${each.offset}`)
+      .join(' ');
     const rest = offsets === '' ? '' : `, ${script.committed} ${offsets}`;
     const parksIn = deadLetter === undefined ? '' : `, dead-letter ${deadLetter}`;
-    return paragraph(`${name} <- ${topic}, auto.offset.reset=${reset}${rest}${parksIn}`, 3, columns);
+    return paragraph(`${name} <- ${topics.join(' + ')}, auto.offset.reset=${reset}${rest}${parksIn}`, 3, columns);
   });
   const lines = [...(groups.length > 0 ? [script.groups, ...groups, ''] : []), script.steps];
   for (const [index, step] of branch.steps.entries()) {

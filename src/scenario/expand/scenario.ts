@@ -5,7 +5,7 @@ import { defaultVariantName } from '../variants.js';
 import type { Entry } from '../yaml/collections.js';
 import { type Located, pairsOf, type Reader, valueNode } from '../yaml/reader.js';
 import type { Definitions } from './definitions.js';
-import { childOf, mapValues } from './nodes.js';
+import { childOf, mapValues, newMap, textOf } from './nodes.js';
 import { ExpansionBudget, findActorUse, StepExpander } from './steps.js';
 
 export interface ReadVariant {
@@ -34,9 +34,11 @@ export function readExpanded(
   const hasDefinitions = define.length + variants.length > 0 || hasActorUse(root);
   const budget = new ExpansionBudget(reader);
   const defaultUses = new Set<Node>();
+  const declared = ['processes', 'actors'].flatMap((key) => pairsOf(childOf(root, key) ?? newMap([], root)));
+  const participants = new Set(declared.map(({ key }) => textOf(key)));
   const readWith = (replacements: readonly Entry<Node[]>[], variant: string | null) => {
     const definitions = new Map([...define, ...replacements].map(({ name, value }) => [name.value, value]));
-    const expander = new StepExpander(definitions, variant, defaultUses, budget, reader);
+    const expander = new StepExpander(definitions, variant, defaultUses, participants, budget, reader);
     const errorsBefore = reader.errorCount;
     const expanded = hasDefinitions ? expandAll(root, expander) : root;
     const isComplete = reader.errorCount === errorsBefore;

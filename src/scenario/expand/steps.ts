@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, type Node, Pair } from 'yaml';
 import { limits } from '../../base/limits.js';
-import { ACTOR_STEPS, RESERVED_WORDS, STEP_MODIFIERS } from '../../model/names.js';
+import { ACTOR_STEPS, LOCAL_CALLS, RESERVED_WORDS, STEP_MODIFIERS, TRANSACTION_OPERATIONS } from '../../model/names.js';
 import { parseSessionName } from '../../model/session-name.js';
 import { bareWords, oneWordStatements } from '../grammar/step.js';
 import { use as useRule } from '../grammar/use.js';
@@ -30,6 +30,8 @@ export class ExpansionBudget {
   }
 }
 
+const unreservedWords: readonly string[] = [...TRANSACTION_OPERATIONS, ...LOCAL_CALLS];
+
 interface Scope {
   /** The scenario's step that is being expanded. */
   readonly origin: Node;
@@ -47,6 +49,8 @@ export class StepExpander {
     readonly variant: string | null,
     /** The uses in the scenario as written. Its expander fills the set, and those of the variants read it. */
     readonly defaultUses: Set<Node>,
+    /** The names of the declared processes and actors. */
+    readonly participants: ReadonlySet<string>,
     readonly budget: ExpansionBudget,
     readonly reader: Reader,
   ) {}
@@ -120,12 +124,17 @@ export class StepExpander {
     return parts.flat();
   }
 
+  /** The words for transactions and pauses are not reserved, and a participant of such a name keeps its steps. */
+  #namesParticipant({ key }: NodePair): boolean {
+    return unreservedWords.includes(textOf(key)) && this.participants.has(textOf(key));
+  }
+
   /** Adds the actor to a step that has none. */
   #plainStep(item: Node, { actor, origin }: Scope): ExpandedStep[] {
     const pairs = pairsOf(item);
     const cut = pairs.find((pair) => isRestOfText(pair, item));
     if (cut) return this.reader.report('unquoted-text', spanOf(cut.key), { rest: textOf(cut.key) }) ?? [];
-    const action = pairs.find((pair) => hasKeyIn(ACTOR_STEPS, pair));
+    const action = pairs.find((pair) => hasKeyIn(ACTOR_STEPS, pair) && !this.#namesParticipant(pair));
     if (isMap(item) && !action) return [describeStep(item)];
     if (!actor) return this.reader.wrongValue(spanOf(origin), 'actor-before-do') ?? [];
     const value = !action ? item : textOf(action.key) === 'sql' ? valueNode(action) : newMap([action], item);

@@ -6,7 +6,13 @@ import {
   findIdempotenceConflict,
   producerSettings,
 } from '../../kafka/config/client-config.js';
-import { configure, type Setting, type Settings, validateSetting } from '../../kafka/config/settings.js';
+import {
+  configure,
+  type Setting,
+  type SettingProblem,
+  type Settings,
+  validateSetting,
+} from '../../kafka/config/settings.js';
 import type { SettingConflict } from '../../model/kafka-setting.js';
 import type { ConfigValues } from '../setup.js';
 import type { Entry } from '../yaml/collections.js';
@@ -32,7 +38,7 @@ export function linkConfig(
   for (const { name, value } of given ?? []) {
     const setting = Object.hasOwn(settings.known, name.value) ? settings.known[name.value] : undefined;
     const read = setting ? parseSetting(name.value, setting, value.value) : value.value;
-    const problem = validateSetting(settings, name.value, read);
+    const problem = widened(validateSetting(settings, name.value, read), name.value);
     if (!problem) values[name.value] = read;
     else if (problem.kind === 'unknown-name') reader.unknownName('setting', name, Object.keys(settings.known));
     else if (problem.kind === 'not-simulated') {
@@ -51,6 +57,15 @@ export function linkConfig(
     if (conflict) reader.report('conflicting-settings', first.name.span, { conflict });
   }
   return values;
+}
+
+/** Kafka has many settings for share groups and for KIP-848. They are known by their prefixes. */
+function widened(problem: SettingProblem | null, setting: string): SettingProblem | null {
+  if (problem?.kind !== 'unknown-name') return problem;
+  if (/^(?:group\.)?share\./.test(setting)) return { kind: 'not-simulated', setting, reason: 'share-groups' };
+  return setting.startsWith('group.consumer.')
+    ? { kind: 'not-simulated', setting, reason: 'classic-protocol' }
+    : problem;
 }
 
 function reportInvalidValue({ value, span }: Located<string>, setting: Setting, reader: Reader): void {

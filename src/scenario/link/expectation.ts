@@ -8,6 +8,7 @@ import type {
   StepExpectation,
 } from '../expectation.js';
 import type { stateExpectation, stepExpectation } from '../grammar/expectation.js';
+import { RESULT_KEYS, type ResultKey } from '../steps/word.js';
 import type { Located, Reader } from '../yaml/reader.js';
 import type { Read } from '../yaml/rules.js';
 import { linkKafkaState, linkPartitions } from './kafka-expectation.js';
@@ -88,6 +89,19 @@ export function linkStepExpectation(read: ReadStepExpectation, symbols: SymbolTa
     server: toExpected(read.server, reader, identity<string>),
     state: linkState(read, symbols),
   };
+}
+
+/** Reports keys of `expect` that the step's word, `action`, can never satisfy. */
+export function checkResultKeys(
+  expect: ReadStepExpectation,
+  allowed: readonly ResultKey[],
+  action: string,
+  reader: Reader,
+): void {
+  for (const key of RESULT_KEYS) {
+    const given = expect[key];
+    if (given && !allowed.includes(key)) reader.report('expectation-not-here', given.span, { key, action });
+  }
 }
 
 /** `blocked: true` accepts any blocking session. `blocked: false` expects no blocking. */

@@ -22,7 +22,7 @@ export function linkKafkaState(read: ReadState, symbols: SymbolTable): KafkaExpe
 export function linkPartitions(read: ReadPartitions, group: string, symbols: SymbolTable): ExpectedPartitions {
   const spec = findByName(symbols.groups, group);
   return splitByTopic(read, spec ? topicsOf(spec) : [], symbols, '[0]').flatMap(({ topic, value }) =>
-    value.map((partition) => ({ topic, partition: partition.value })),
+    value.map((partition) => ({ ...(spec?.topics && { topic }), partition: partition.value })),
   );
 }
 

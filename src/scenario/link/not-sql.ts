@@ -9,7 +9,19 @@ interface Correction {
   readonly right: string;
 }
 
-const bareOperations: readonly string[] = ['fetch', 'join', 'leave'];
+/** Repeats the words with `canStandAlone`, because their registry imports this module. */
+export const bareOperations: readonly string[] = [
+  'fetch',
+  'join',
+  'leave',
+  'init-transactions',
+  'begin-transaction',
+  'commit-transaction',
+  'abort-transaction',
+  'pause',
+  'resume',
+];
+const takesNumber = ['fetch', 'pause', 'resume'];
 
 /** The keywords that may follow each transaction command. For example, `begin tx` is not valid SQL. */
 const keywordsAfter: Readonly<Record<string, readonly string[]>> = {
@@ -39,7 +51,7 @@ function findCorrection(text: string): Correction | null {
   if (word === 'sql' || !(ACTOR_STEPS as readonly string[]).includes(word)) return null;
   // FETCH with a cursor name is real SQL.
   if (word === 'fetch' && !/^\d*$/.test(rest)) return null;
-  if (bareOperations.includes(word) && (rest === '' || word !== 'fetch')) return { found, right: word };
+  if (bareOperations.includes(word) && (rest === '' || !takesNumber.includes(word))) return { found, right: word };
   return { found, right: `{${word}: ${rest === '' || rest.length > 40 ? '...' : rest}}` };
 }
 

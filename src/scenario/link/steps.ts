@@ -9,19 +9,21 @@ import {
   WORLD_STEPS,
   type WorldStep,
 } from '../../model/names.js';
+import { whyNotAStep } from '../../model/not-a-step.js';
 import { parseSessionName } from '../../model/session-name.js';
 import { topicsOf } from '../../trace/world-event.js';
 import { type FaultContext, readFaults } from '../grammar/fault.js';
 import { operationWords, type ReadAction, type ReadStep } from '../grammar/step.js';
 import type { Conclusion, Step } from '../scenario.js';
 import { actorWord, type StepAction, stepWord, worldWord } from '../steps/registry.js';
-import { type LinkContext, RESTRICTED_MODIFIERS, RESULT_KEYS, type RestrictedModifier } from '../steps/word.js';
+import { type LinkContext, RESTRICTED_MODIFIERS, type RestrictedModifier } from '../steps/word.js';
 import { eachName } from '../template.js';
 import { toLocalText } from '../yaml/collections.js';
 import { nearest } from '../yaml/nearest.js';
 import { type Located, pairsOf, type Reader, spanOf } from '../yaml/reader.js';
-import { linkStepExpectation, type ReadStepExpectation } from './expectation.js';
+import { checkResultKeys, linkStepExpectation } from './expectation.js';
 import { requireDeadLetter } from './groups.js';
+import { operationCalled } from './mistaken-word.js';
 import { RememberedNames } from './remembered-names.js';
 import { findByName, type SymbolTable } from './symbol-table.js';
 
@@ -113,7 +115,7 @@ export class StepLinker {
 
   #linkActorAction(
     { word, key, written }: ReadAction & { readonly kind: 'actor' },
-    { each, params }: ReadStep['modifiers'],
+    { each, params, expect }: ReadStep['modifiers'],
     context: LinkContext,
   ): LinkedAction | undefined {
     const { symbols, reader } = context;
@@ -131,6 +133,7 @@ export class StepLinker {
       actor,
       word,
       remembered,
+      expectsError: Boolean(expect?.read.error ?? expect?.read.client),
       params: (params?.read ?? []).map(({ template }) => template),
       checkReferences: (template, span) => remembered.checkAll(actor, template, span, each?.read ?? null),
     });
@@ -166,10 +169,13 @@ export class StepLinker {
       return this.#reader.wrongValue(spanOf(second.key), { is: 'one-operation', actor: name });
     }
     if (operation) {
+      const why = whyNotAStep(operation.value);
+      if (why) return this.#reader.report('not-a-step', operation.span, { word: operation.value, why });
+      const meant = operationCalled(operation.value);
       return this.#reader.report('unknown-name', operation.span, {
         what: 'operation',
         name: operation.value,
-        nearest: nearest(operation.value, operations),
+        nearest: meant && operations.includes(meant) ? [meant] : nearest(operation.value, operations),
         known: operations,
       });
     }
@@ -197,7 +203,7 @@ export class StepLinker {
     if (each && actor !== null)
       this.#remembered.check(actor, { name: each.read.value, path: [] }, each.read.span, null);
     if (as && actor !== null) this.#remembered.add(actor, as.read.value);
-    if (expect && linked) checkResultKeys(expect.read, linked, reader);
+    if (expect && linked) checkResultKeys(expect.read, stepWord(linked.action.action).expects, linked.name, reader);
     return {
       label: label?.read.value ?? null,
       ask: ask ? toLocalText(ask.read.question) : null,
@@ -278,13 +284,4 @@ export class StepLinker {
 
 function displayName(word: WorldStep | ActorStep): string {
   return word === 'sql' ? 'SQL' : word;
-}
-
-/** Reports keys of `expect` that this word can never satisfy. */
-function checkResultKeys(expect: ReadStepExpectation, { action, name }: LinkedAction, reader: Reader): void {
-  const allowed = stepWord(action.action).expects;
-  for (const key of RESULT_KEYS) {
-    const given = expect[key];
-    if (given && !allowed.includes(key)) reader.report('expectation-not-here', given.span, { key, action: name });
-  }
 }

@@ -81,6 +81,8 @@ export interface ActorContext extends LinkContext {
   /** The values of the `params` modifier. */
   readonly params: readonly ValueTemplate[];
   readonly remembered: RememberedNames;
+  /** Whether the step's `expect` has `error` or `client`. */
+  readonly expectsError: boolean;
   /** Reports each `${name}` in the template that the actor does not remember at this step. */
   checkReferences(template: ValueTemplate, span: Span): void;
 }

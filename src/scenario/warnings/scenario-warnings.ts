@@ -7,6 +7,7 @@ import type { BranchSpec, Scenario, Step } from '../scenario.js';
 import { branchInVariant } from '../variants.js';
 import type { Entry, ReadText } from '../yaml/collections.js';
 import type { Reader } from '../yaml/reader.js';
+import { warnOfIdleCleaner, warnOfTransactionOrder } from './kafka-warnings.js';
 import { warnOfKeylessOutbox } from './keyless-outbox.js';
 import { warnOfPendingColumns } from './pending-columns.js';
 import { initialSends, sendsOf, warnOfRepeatedIds, warnOfSharedIds } from './repeated-ids.js';
@@ -21,6 +22,8 @@ export function addWarnings(scenario: Scenario, { read, variants }: ExpandedScen
     ...variants.flatMap((variant) => branchSteps(scenario, variant.read, variant.name.value)),
   ];
   for (const steps of branches) addStepWarnings(steps, scenario.processes, reader);
+  for (const steps of branches) warnOfTransactionOrder(steps, scenario, reader);
+  warnOfIdleCleaner(scenario, read, reader);
   const initial = initialSends(scenario.topics, read, reader);
   for (const steps of branches) {
     const sends = [...initial, ...sendsOf(steps, scenario.topics)];

@@ -9,6 +9,7 @@ import {
 } from '../../model/diagnostic.js';
 import type { Expected, Found, NameKind } from '../../model/expected.js';
 import type { FileLine } from '../../model/file-line.js';
+import { whyNotAStep } from '../../model/not-a-step.js';
 import { findLookAlike } from './look-alike.js';
 import { nearest } from './nearest.js';
 
@@ -108,6 +109,8 @@ export class Reader {
   unknownName(what: NameKind, name: Located<string>, known: readonly string[]): undefined {
     if (this.#broken.has(what === 'session' || what === 'table' ? ownerOf(name.value) : name.value)) return undefined;
     if (this.#reportLookAlike(name, name.value, known)) return undefined;
+    const why = what === 'operation' || what === 'broker-change' ? whyNotAStep(name.value) : undefined;
+    if (why) return this.report('not-a-step', name.span, { word: name.value, why });
     return this.report('unknown-name', name.span, {
       what,
       name: name.value,
@@ -120,6 +123,9 @@ export class Reader {
   unknownKey(key: Located<string>, known: readonly string[], step = false): undefined {
     if (step && this.#broken.has(ownerOf(key.value))) return undefined;
     if (this.#reportLookAlike(key, step ? ownerOf(key.value) : key.value, known)) return undefined;
+    // Outside a step, a word such as `release` could mean anything.
+    const why = step || /^(?:share|elect|reassign)/.test(key.value) ? whyNotAStep(key.value) : undefined;
+    if (why) return this.report('not-a-step', key.span, { word: key.value, why });
     return this.report('unknown-key', key.span, {
       key: key.value,
       step,

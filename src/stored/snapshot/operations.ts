@@ -1,4 +1,5 @@
 import { faultText } from '../../model/fault-text.js';
+import { isKafkaOperation } from '../../model/names.js';
 import { recordName } from '../../model/record.js';
 import { rowCountOf } from '../../model/sql.js';
 import { padEnd } from '../../text/layout.js';
@@ -89,6 +90,9 @@ export function outcomeLines(event: RecordConcluded, status: CheckpointStatus): 
 
 /** `name  reply  note`; a reply that is too long for its column pushes the note to the next line. */
 function alignColumns(name: string, reply: string, note: string): string[] {
+  // The names of a transaction's calls are too long for the column.
+  if (name.length >= replyColumn - nameColumn && isKafkaOperation(name))
+    return [' '.repeat(nameColumn) + name, ...alignColumns('', reply, note)];
   const head = ' '.repeat(nameColumn) + padEnd(name, replyColumn - nameColumn);
   if (note === '') return [head + collapseSpaces(reply)];
   const width = noteColumn - replyColumn - 1;

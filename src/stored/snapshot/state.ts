@@ -1,5 +1,6 @@
 import type { Row } from '../../model/sql.js';
 import type { StepEnded, TraceEvent } from '../../trace/event.js';
+import { memberPartitions } from '../../trace/group-event.js';
 import type { PartitionState } from '../../trace/partition-state.js';
 import { changedPartitions, changesTable, removedRows, unchangedGroups } from '../../trace/step-facts.js';
 import { eventsOf } from '../../trace/steps.js';
@@ -19,6 +20,7 @@ import {
 } from '../state-rows.js';
 import { backgroundText } from '../words/background.js';
 import { storedWords as wording } from '../words/en.js';
+import { markerNames, replicaEnds } from '../words/kafka-events.js';
 import { cell, line, renderTable } from './lines.js';
 
 const shownCounts = storedLimits;
@@ -59,6 +61,7 @@ export function stateLines(world: WorldState, events: readonly TraceEvent[]): st
 function touchesGroups(events: readonly TraceEvent[]): boolean {
   const kinds: readonly TraceEvent['kind'][] = [
     'record-appended',
+    'marker-appended',
     'log-truncated',
     'offset-committed',
     'offset-expired',
@@ -103,12 +106,31 @@ function uncommittedLines({ uncommitted }: StepEnded, world: WorldState): string
 }
 
 function logLines(log: PartitionState, step: number): string[] {
-  const rows = logRows(log, step, shownCounts.records);
-  return [...titleLines(`${log.topic}-${log.partition}`, log.records.length - rows.length), ...grid(headers.log, rows)];
+  const title = `${log.topic}-${log.partition}`;
+  const notes = log.replicas ? [line(5, replicaEnds(log.replicas))] : [];
+  if (log.markers.length === 0 && !log.records.some(({ transaction }) => transaction)) {
+    const rows = logRows(log, step, shownCounts.records);
+    return [...titleLines(title, log.records.length - rows.length), ...grid(headers.log, rows), ...notes];
+  }
+  const entries = log.recordsAndMarkers;
+  const rows = entries.slice(-shownCounts.records).map((entry): StoreRow => {
+    const sign = entry.step === step ? '+' : '';
+    if (!('record' in entry))
+      return { sign, values: [String(entry.offset), '-', `(${markerNames[entry.outcome]})`, entry.transactionalId] };
+    const { record, event, transaction } = entry;
+    const state = transaction ? `${transaction.id}, ${transaction.state}` : '-';
+    return { sign, values: [String(record.offset), record.key, event ?? record.value, state] };
+  });
+  return [
+    ...titleLines(title, entries.length - rows.length),
+    ...grid([...headers.log, 'TRANSACTION'], rows),
+    line(5, `last stable offset ${log.lastStableOffset}`),
+    ...notes,
+  ];
 }
 
 function groupLines(world: WorldState, events: readonly TraceEvent[]): string[] {
-  const rows = groupRows(world, events, ({ partitions }) => partitions);
+  const rows = groupRows(world, events, memberPartitions);
   if (rows.length === 0) return world.groups.size > 0 ? [line(3, wording.nothingCommitted)] : [];
   const shown = limitRows(rows, shownCounts.rows);
   const omitted = rows.length - shown.length;

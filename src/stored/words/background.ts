@@ -1,7 +1,8 @@
 import type { TraceEvent } from '../../trace/event.js';
-import type { GroupChanged } from '../../trace/group-event.js';
+import type { GroupChanged, GroupMember } from '../../trace/group-event.js';
 import { memberName } from '../../trace/group-event.js';
 import type { WorldState } from '../../trace/world-state.js';
+import { kafkaEventText, partialAssignmentText } from './kafka-events.js';
 
 const removals = {
   left: 'it has left',
@@ -41,6 +42,7 @@ export function backgroundText(event: TraceEvent, world: WorldState): string | n
         return `${event.process} has not polled within max.poll.interval.ms; its client takes it out of group ${event.group}`;
       return `${event.process} learns that it is out of group ${event.group}: ${event.cause}`;
     case 'assignment-changed':
+      if (event.added || world.groups.get(event.group)?.topics) return partialAssignmentText(event);
       if (event.cause === 'lost') return `${event.process} has lost its partitions`;
       if (event.cause === 'revoked') return `${event.process} gives its partitions up`;
       return `${event.process} is given ${event.partitions.map((each) => `${event.topic}-${each}`).join(', ') || 'no partition'}`;
@@ -65,13 +67,20 @@ export function backgroundText(event: TraceEvent, world: WorldState): string | n
       return `the server has ended the session of ${session}${event.timeout ? ` (${event.timeout})` : ''}, which does not know yet`;
     }
     default:
-      return null;
+      return kafkaEventText(event);
   }
 }
 
 /** Lists a group's members, with their partitions if the group is stable. */
 export function memberNames(group: GroupChanged): string {
   return group.members
-    .map((member) => memberName(member, group) + (group.state === 'Stable' ? ` [${member.partitions.join(', ')}]` : ''))
+    .map(
+      (member) => memberName(member, group) + (group.state === 'Stable' ? ` [${partitionsOf(member).join(', ')}]` : ''),
+    )
     .join(', ');
+}
+
+function partitionsOf({ partitions, byTopic }: GroupMember): readonly (number | string)[] {
+  if (!byTopic) return partitions;
+  return Object.entries(byTopic).flatMap(([topic, numbers]) => numbers.map((partition) => `${topic}-${partition}`));
 }

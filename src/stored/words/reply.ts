@@ -49,6 +49,7 @@ export function replyOf(event: OperationDone): Reply {
   const bothSides = `the client knows nothing; the server has: ${has}`;
   // The violated constraint, or else the Kafka client's exception unless it repeats the error code.
   const errorDetail = error?.constraint ?? (error?.exception === error?.code ? '' : (error?.exception ?? ''));
+  const producerState = error?.producerState && `producer state: ${error.producerState}`;
   switch (event.client) {
     case 'ok':
       return error?.exception === null
@@ -63,7 +64,9 @@ export function replyOf(event: OperationDone): Reply {
     case 'not-sent':
       return [
         'not sent',
-        isSqlOperation(name) ? 'the session is gone' : [error?.code, errorDetail].filter(Boolean).join('; '),
+        isSqlOperation(name)
+          ? 'the session is gone'
+          : [error?.code, errorDetail, producerState].filter(Boolean).join('; '),
       ];
     case 'waiting':
       if (blockedBy) return [`blocked (by ${blockedBy.map(visible).join(', ')})`];
@@ -71,7 +74,10 @@ export function replyOf(event: OperationDone): Reply {
   }
 }
 
-function successReply({ name, result, subject }: OperationDone): Reply {
+function successReply({ name, result, subject, server }: OperationDone): Reply {
+  if (result?.kind === 'transaction' && server === 'nothing')
+    return ['ok', 'the transaction is empty: nothing is sent'];
+  if (result?.kind === 'offsets') return [`offset ${result.offsets.map(({ offset }) => offset).join(', ')}`];
   const label = (record: RecordRef) => recordName(record) + (record.event === null ? '' : ` ${record.event}`);
   if (result?.kind === 'record') {
     if (!result.record) return ['nothing new'];

@@ -89,6 +89,17 @@ export const warnings: { readonly [C in keyof WarningArgs]: (args: WarningArgs[C
     `PostgreSQL takes the first number of ${found} for the month and stores ${read}; write that, or ${other}`,
   'dead-actor': ({ name, line }) =>
     `${name} is dead since line ${line}, so that this step is not taken; put "restart: ${name}" before it`,
+  'transaction-order': ({ actor, action, why }) =>
+    `the client refuses this ${action}: ${
+      {
+        'not-initialized': `${actor} has a transactional.id and has not initialized it since its start; put "${actor}: init-transactions" before it`,
+        initialized: `${actor} has already initialized its producer; remove the step, or put "restart: ${actor}" before it`,
+        'not-open': `${actor} has no open transaction; put "${actor}: begin-transaction" before it`,
+        open: `the transaction of ${actor} is still open; put "${actor}: commit-transaction" or "${actor}: abort-transaction" before it`,
+      }[why]
+    }`,
+  'never-compacted': ({ topic }) =>
+    `${topic} is never compacted here: the cleaner leaves the active segment alone, and that stays active for 7 days; add "segment.ms: 1m", and send a record after that time`,
   'no-steps': () => 'nothing happens in this scenario; give it "steps"',
   'nothing-judged': () =>
     'nothing is judged here, so that every run is inconclusive; add "invariants", "end" or an "expect"',

@@ -230,7 +230,7 @@ export const parts = {
     'round-robin': 'write "partitioner.class: round-robin" instead',
     'said-by-group': 'set it on the group: {reset: earliest}',
     'said-by-scenario': 'the scenario defines this; set "group" on the process or actor, and list topics in "topics"',
-    'share-groups': 'share groups (KIP-932) are not simulated',
+    'share-groups': 'it is for share groups (KIP-932), and the simulation has only consumer groups',
     uncompressed: 'records are stored uncompressed here',
   } satisfies Record<NotSimulated, string>,
   conflict: {

@@ -3,6 +3,7 @@ import type { DiagnosticArgs, DiagnosticCode } from '../../model/diagnostic.js';
 import { aroundWarnings, warnings } from '../../stored/words/warnings.js';
 import { codePoint } from '../../text/code-point.js';
 import { parts } from './diagnostic-parts.js';
+import { describeMistakenWord } from './not-a-step.js';
 import { pluralize } from './pluralize.js';
 import { refusals } from './refusals.js';
 
@@ -24,6 +25,7 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
     `${actor} is an actor and has no program to run; write each operation as a step, such as "${actor}: ${example}"`,
   'operation-as-sql': ({ actor, found, right }) =>
     `"${found}" is not valid SQL or a valid operation; write "${actor}: ${right}"`,
+  'not-a-step': describeMistakenWord,
   'comment-cuts-text': () =>
     '"#" after a space starts a YAML comment, which cuts off this statement inside SQL quotes; quote the whole statement, or use a "|" block',
   'odd-character': ({ kind, character }) =>

@@ -41,6 +41,11 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     means: 'An operation is written in capitals or with arguments after it, so it would be read as SQL.',
     why: "A string after an actor's name goes to PostgreSQL, which would only report a syntax error. Write an operation with arguments as a mapping: {fetch: 3}.",
   },
+  'not-a-step': {
+    means:
+      'The word names something that is not simulated, that Kafka does by itself, or that is written in another way.',
+    why: 'Share groups (KIP-932), the group protocol of KIP-848 and two-phase commit are not simulated. Heartbeats, compaction and elections happen by themselves.',
+  },
   'comment-cuts-text': {
     means: 'In an unquoted string, a "#" after a space starts a YAML comment, even inside SQL quotes.',
     why: 'The rest of the statement would be lost. Quote the whole statement, or write it on the lines below a "|".',
@@ -63,7 +68,7 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   },
   'actor-lacks': {
     means:
-      'The actor is not set up for this step. SQL needs a database, reading a record or reporting its outcome needs a group, and joining needs a subscription.',
+      'The actor is not set up for this step. SQL needs a database, reading a record or reporting its outcome needs a group, joining needs a subscription, and a Kafka transaction needs a transactional.id.',
     why: 'The entry in "actors" says what the actor connects to. An actor with a group assigns all partitions to itself. With "subscribe: true" it becomes a group member and has to "join".',
   },
   'process-acts': {
@@ -238,6 +243,14 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   'dead-actor': {
     means: 'This process or actor crashed in an earlier step and has not been restarted.',
     why: 'The step will be skipped, and a skipped step makes the run inconclusive.',
+  },
+  'transaction-order': {
+    means: 'The producer is in no state for this step, so its client throws IllegalStateException.',
+    why: 'A producer with a transactional.id needs init-transactions after every start, and sends only between begin-transaction and a commit or an abort. To show the error, add "expect: {error: IllegalStateException}".',
+  },
+  'never-compacted': {
+    means: 'The topic is compacted, but all its records stay in the active segment.',
+    why: 'The cleaner works only on closed segments. The broker closes one when a record arrives after segment.ms, which is 7 days by default.',
   },
   'no-steps': {
     means: 'The scenario has no steps in any branch.',

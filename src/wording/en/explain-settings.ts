@@ -1,6 +1,7 @@
 /** What each simulated Kafka setting does. */
 export const settings: Readonly<Record<string, string>> = {
-  'cleanup.policy': 'What the broker does with old records. "delete" removes whole segments.',
+  'cleanup.policy':
+    'What the broker does with old records. "delete" removes whole segments, and "compact" keeps the latest record of each key.',
   'retention.ms': 'How long the topic keeps records; -1 means forever.',
   'retention.bytes': 'The size of a partition above which the broker deletes old segments; -1 means no limit.',
   'segment.bytes': 'The size at which the broker starts a new segment.',
@@ -8,6 +9,24 @@ export const settings: Readonly<Record<string, string>> = {
   'message.timestamp.type':
     'Whether a record gets its time from the producer (CreateTime) or the broker (LogAppendTime).',
   'message.timestamp.after.max.ms': 'How far in the future the CreateTime of a record may be.',
+  'delete.retention.ms': 'How long a tombstone stays after the first compaction that has seen it.',
+  'min.cleanable.dirty.ratio':
+    'The share of a log that must be new since the last compaction for the next one to start.',
+  'min.compaction.lag.ms': 'How long a record is safe from compaction.',
+  'max.compaction.lag.ms':
+    'The age at which a record is due for compaction, whatever the dirty ratio. It also limits segment.ms.',
+  'min.insync.replicas':
+    'With fewer in-sync replicas, the leader rejects sends with "acks: all", and consumers get no new records. Needs "replicas".',
+  'unclean.leader.election.enable':
+    'Lets a replica that is out of sync become the leader, and so lose acknowledged records. Needs "replicas".',
+  'log.cleaner.backoff.ms': 'How often the broker looks for a log to compact.',
+  'replica.lag.time.max.ms': 'How long a follower may lag before it leaves the in-sync set.',
+  'transaction.max.timeout.ms': 'The highest transaction.timeout.ms that the broker allows.',
+  'transaction.abort.timed.out.transaction.cleanup.interval.ms':
+    'How often the broker looks for transactions that have timed out.',
+  'transactional.id.expiration.ms': 'How long the broker remembers a transactional.id that is not in use.',
+  'transaction.remove.expired.transaction.cleanup.interval.ms':
+    'How often the broker looks for expired transactional ids.',
   'group.initial.rebalance.delay.ms': 'How long the first rebalance of an empty group waits for more members.',
   'group.min.session.timeout.ms': 'The lowest session.timeout.ms that the broker allows.',
   'group.max.session.timeout.ms': 'The highest session.timeout.ms that the broker allows.',

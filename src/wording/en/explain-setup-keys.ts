@@ -35,10 +35,11 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'events.value':
     'The payload of the record. A mapping becomes JSON, and by default its event_id identifies the event. ~ is a tombstone.',
   'events.timestamp': 'The time of the record, such as "2026-10-03T08:00:00Z".',
-  'groups.topic': 'The topic that the group reads.',
+  'groups.topic': 'The topic that the group reads. A group needs it, or "topics".',
   'groups.reset':
     'Where the group starts if it has no valid offset (auto.offset.reset): "earliest" at the start of the log, "latest" at its end, "by_duration:PT1H" an hour back. With "none", the fetch fails.',
-  'groups.committed': 'The committed offset of each partition before the first step: {0: 5}.',
+  'groups.committed':
+    'The committed offset of each partition before the first step: {0: 5}, or with several topics {orders: {0: 5}}.',
   'processes.program': 'The built-in program that the process runs.',
   'processes.variant': 'The variant to run. "inbox-sim show" lists the variants for a scenario.',
   'processes.database': 'The database to connect to.',

@@ -34,6 +34,10 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'nack.error': 'The error that the producer reports; REQUEST_TIMED_OUT by default.',
   'fetch.max': 'The maximum number of records to read.',
   'fetch.partition': 'Reads only from this partition.',
+  'fetch.topic': 'Reads only from this topic, if the group has several.',
+  'pause.partition': 'The partition to pause or resume; all assigned ones by default.',
+  'pause.topic': 'The topic to pause or resume, if the group has several; all by default.',
+  'commit-offset.topic': 'The topic of the offset. It is required if the group reads several.',
   'commit-offset.offset': 'The offset to commit: that of the last processed record, plus 1.',
   'commit-offset.partition':
     'The partition of the offset. A group member, or an actor that reads several partitions, must name it.',
@@ -75,7 +79,7 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'end.offsets':
     'The expected committed offsets by group, topic and partition, or "-" for none: {billing: {orders: {0: 1}}}.',
   'end.lag': 'The expected lag by group, topic and partition: {billing: {orders: {0: 0}}}.',
-  'end.log': 'The expected records by topic and partition: {orders: {0: [e1, e2]}}.',
+  'end.log': 'The expected records and transaction markers by topic and partition: {orders: {0: [e1, e2]}}.',
   'end.assignment': 'The partitions that the coordinator must have assigned to each member: {billing: {C1: [0, 1]}}.',
   'end.lsn': 'The expected WAL position of each database: {shop: 0/2}.',
   'end.ledger': 'The expected calls to outside systems, in order: [[mail, e1]].',

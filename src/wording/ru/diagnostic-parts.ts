@@ -121,7 +121,7 @@ function describeExpected(expected: Expected): string {
     case 'topic-of-group':
       return `ещё и "topic": группа читает ${expected.topics.join(', ')}`;
     case 'by-topic':
-      return `значения по топикам, например ${expected.example}: группа читает несколько топиков`;
+      return `значение для каждого топика, например ${expected.example}: группа читает несколько топиков`;
     case 'answers':
       return `от 2 до ${expected.most} ответов`;
     case 'more-than':
@@ -199,7 +199,7 @@ export const parts = {
     setting: 'настройки',
     lesson: 'урока',
     chapter: 'главы',
-    'topic-of-group': 'в подписке группы топика',
+    'topic-of-group': 'у группы топика',
     broker: 'брокера',
     'transactional-id': 'transactional.id',
   },
@@ -236,7 +236,7 @@ export const parts = {
     'said-by-group': 'задайте это в группе: {reset: earliest}',
     'said-by-scenario':
       'это задаётся в сценарии; укажите "group" у процесса или актора, а топики перечислите в "topics"',
-    'share-groups': 'share groups (KIP-932) не симулируются',
+    'share-groups': 'это настройка для share groups (KIP-932), а здесь есть только consumer group',
     uncompressed: 'записи здесь хранятся без сжатия',
   },
   conflict: {

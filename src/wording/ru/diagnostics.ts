@@ -3,6 +3,7 @@ import type { DiagnosticArgs } from '../../model/diagnostic.js';
 import { codePoint } from '../../text/code-point.js';
 import type { en } from '../en/diagnostics.js';
 import { parts } from './diagnostic-parts.js';
+import { describeMistakenWord } from './not-a-step.js';
 import { refusals } from './refusals.js';
 
 export const ru = {
@@ -35,6 +36,7 @@ export const ru = {
     'actor-runs': ({ actor, example }) =>
       `${actor} — актор, программы у него нет; каждая его операция — отдельный шаг, например "${actor}: ${example}"`,
     'operation-as-sql': ({ actor, found, right }) => `«${found}» — не SQL и не операция; напишите "${actor}: ${right}"`,
+    'not-a-step': describeMistakenWord,
     'comment-cuts-text': () =>
       'знак "#" после пробела начинает комментарий YAML, и запрос обрывается внутри кавычек; возьмите весь запрос в кавычки или используйте блок "|"',
     'odd-character': ({ kind, character }) =>
@@ -151,6 +153,17 @@ export const ru = {
       `первое число в ${found} PostgreSQL считает месяцем и сохранит ${read}; напишите так или ${other}`,
     'dead-actor': ({ name, line }) =>
       `${name} не работает со строки ${line}, и этот шаг не будет выполнен; поставьте перед ним "restart: ${name}"`,
+    'transaction-order': ({ actor, action, why }) =>
+      `клиент отклонит этот ${action}: ${
+        {
+          'not-initialized': `у ${actor} есть transactional.id, но после запуска он его не зарегистрировал; поставьте перед шагом "${actor}: init-transactions"`,
+          initialized: `${actor} уже зарегистрировал свой transactional.id; уберите шаг или поставьте перед ним "restart: ${actor}"`,
+          'not-open': `у ${actor} нет открытой транзакции; поставьте перед шагом "${actor}: begin-transaction"`,
+          open: `транзакция ${actor} ещё открыта; поставьте перед шагом "${actor}: commit-transaction" или "${actor}: abort-transaction"`,
+        }[why]
+      }`,
+    'never-compacted': ({ topic }) =>
+      `compaction в ${topic} здесь не сработает: активный сегмент не чистится, а активен он 7 дней; добавьте "segment.ms: 1m" и отправьте запись, когда это время пройдёт`,
     'no-steps': () => 'в этом сценарии ничего не происходит; добавьте "steps"',
     'nothing-judged': () =>
       'сценарий ничего не проверяет, поэтому по запуску нельзя сделать вывод; добавьте "invariants", "end" или "expect"',

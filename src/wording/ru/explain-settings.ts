@@ -1,11 +1,28 @@
 export const settings: Readonly<Record<string, string>> = {
-  'cleanup.policy': 'Что брокер делает со старыми записями. При "delete" удаляет целыми сегментами.',
+  'cleanup.policy':
+    'Что брокер делает со старыми записями. При "delete" удаляет целыми сегментами, при "compact" оставляет последнюю запись каждого ключа.',
   'retention.ms': 'Сколько времени топик хранит записи; -1 — бессрочно.',
   'retention.bytes': 'Размер партиции, после которого брокер удаляет старые сегменты; -1 — без ограничения.',
   'segment.bytes': 'При каком размере сегмента брокер начинает новый.',
   'segment.ms': 'Через какое время брокер начинает новый сегмент.',
   'message.timestamp.type': 'Кто ставит время записи: продюсер (CreateTime) или брокер (LogAppendTime).',
   'message.timestamp.after.max.ms': 'Насколько CreateTime записи может опережать часы брокера.',
+  'delete.retention.ms': 'Сколько tombstone хранится после первого compaction, который его увидел.',
+  'min.cleanable.dirty.ratio': 'Какая доля лога должна накопиться после прошлого compaction, чтобы начался следующий.',
+  'min.compaction.lag.ms': 'Сколько времени compaction не трогает запись.',
+  'max.compaction.lag.ms':
+    'Возраст записи, после которого compaction начнётся при любом dirty ratio. Ограничивает и segment.ms.',
+  'min.insync.replicas':
+    'Если синхронных реплик меньше, лидер отклоняет отправку с "acks: all", а консьюмеры не видят новых записей. Нужен ключ "replicas".',
+  'unclean.leader.election.enable':
+    'Разрешает отставшей реплике стать лидером, даже если пропадут подтверждённые записи. Нужен ключ "replicas".',
+  'log.cleaner.backoff.ms': 'Как часто брокер ищет лог для compaction.',
+  'replica.lag.time.max.ms': 'Сколько follower может отставать, прежде чем выпадет из ISR.',
+  'transaction.max.timeout.ms': 'Максимальный transaction.timeout.ms, который разрешает брокер.',
+  'transaction.abort.timed.out.transaction.cleanup.interval.ms':
+    'Как часто брокер ищет транзакции с истёкшим таймаутом.',
+  'transactional.id.expiration.ms': 'Сколько брокер помнит transactional.id, которым не пользуются.',
+  'transaction.remove.expired.transaction.cleanup.interval.ms': 'Как часто брокер ищет устаревшие transactional.id.',
   'group.initial.rebalance.delay.ms': 'Сколько пустая группа ждёт других участников перед первой ребалансировкой.',
   'group.min.session.timeout.ms': 'Минимальный session.timeout.ms, который разрешает брокер.',
   'group.max.session.timeout.ms': 'Максимальный session.timeout.ms, который разрешает брокер.',

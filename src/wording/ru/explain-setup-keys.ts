@@ -33,6 +33,8 @@ export const setupKeys: Readonly<Record<string, string>> = {
     'Когда строка таблицы "source" ждёт публикации: пока в указанных колонках NULL или пока в каждой одно из её значений, например {status: [new, retry]}.',
   'marker.group': 'Группа консьюмеров, которая пишет в эту таблицу.',
   'topics.partitions': 'Сколько партиций у топика в начале.',
+  'topics.replicas':
+    'Сколько брокеров хранят каждую партицию; номера идут с 1. Включает для топика ISR и выборы лидера.',
   'topics.event-id':
     'Где у записи id события: value.eventId, value.meta.id, header.ce_id или key. По умолчанию — value.event_id.',
   'topics.config': 'Настройки топика. Называются так же, как в Kafka.',
@@ -45,10 +47,12 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'events.value':
     'Содержимое записи. Словарь превращается в JSON, а событие по умолчанию определяет поле event_id. ~ означает tombstone.',
   'events.timestamp': 'Время записи, например "2026-10-03T08:00:00Z".',
-  'groups.topic': 'Топик, который читает группа.',
+  'groups.topic': 'Топик, который читает группа. Нужен либо он, либо "topics".',
+  'groups.topics': 'Несколько топиков вместо "topic". Каждый консьюмер группы читает их все.',
   'groups.reset':
     'Откуда группа читает, если подходящего offset нет (auto.offset.reset): "earliest" — с начала лога, "latest" — с конца, "by_duration:PT1H" — за последний час. При "none" fetch вернёт ошибку.',
-  'groups.committed': 'Закоммиченные offset по партициям до первого шага: {0: 5}.',
+  'groups.committed':
+    'Закоммиченные offset по партициям до первого шага: {0: 5}. Если топиков несколько: {orders: {0: 5}}.',
   'groups.dead-letter':
     'Топик (DLQ), куда группа откладывает записи, которые не может обработать. Запись, которую брокер там сохранил, не потеряна.',
   'processes.program': 'Встроенная программа, которую выполняет процесс.',

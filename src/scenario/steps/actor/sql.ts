@@ -3,6 +3,7 @@ import { present } from '../../../base/assert.js';
 import { ACTOR_STEPS } from '../../../model/names.js';
 import { parseSessionName, sessionName } from '../../../model/session-name.js';
 import { walPositionFunctions } from '../../../postgres/sql/unrepeatable.js';
+import { reportMistakenWord } from '../../link/mistaken-word.js';
 import { reportCutByComment, reportOperationAsSql } from '../../link/not-sql.js';
 import { adaptStatement, linkStatement } from '../../link/statement.js';
 import { findByName } from '../../link/symbol-table.js';
@@ -24,8 +25,11 @@ export const sql = defineActorWord({
     const { symbols, reader, key } = context;
     const { actor, session } = parseSessionName(key.value);
     if (reportNonSql(source, actor, reader)) return undefined;
-    const { sessions } = present(symbols.actor(actor), `actor ${actor}`);
+    const spec = present(symbols.actor(actor), `actor ${actor}`);
+    const { sessions } = spec;
     const names = Object.keys(sessions).map((each) => sessionName(actor, each));
+    // A scenario may show PostgreSQL's syntax error on purpose.
+    if ((names.length === 0 || !context.expectsError) && reportMistakenWord(source, spec, reader)) return undefined;
     if (names.length === 0) return reader.actorLacks(key.span, { actor, lack: 'database', action: 'SQL' });
     if (!Object.hasOwn(sessions, session)) return reader.unknownName('session', key, names);
     const database = findByName(symbols.databases, sessions[session] ?? '');
