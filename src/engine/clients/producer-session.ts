@@ -40,6 +40,13 @@ export class ProducerSession {
     return transactions?.id ? transactions.state : undefined;
   }
 
+  /** A clean shutdown aborts the open transaction. */
+  close(): void {
+    if (!this.transactionState || this.world.broker.outages.isDown) return;
+    this.client.transactions.close(this.world.now());
+    this.world.recordKafkaEvents();
+  }
+
   /** @throws KafkaRefusal unless the producer is ready for a transaction. */
   beginTransaction(): void {
     const { transactions } = this.client;

@@ -183,6 +183,7 @@ export class JoinCall extends KafkaCall {
 
   execute(): ServerResult {
     this.consumer.start();
+    this.consumer.client.checkAssignors();
     return successResult({ kind: 'membership', group: this.consumer.group.name });
   }
 

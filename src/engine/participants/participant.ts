@@ -3,6 +3,7 @@ import type { Database } from '../../postgres/database.js';
 import type { ActorSpec, ConsumerSpec, GroupSpec, ProcessSpec } from '../../scenario/setup.js';
 import { Connections } from '../clients/connections.js';
 import { ConsumerSession } from '../clients/consumer-session.js';
+import type { ProducerSession } from '../clients/producer-session.js';
 import type { Sender } from '../operations/sender.js';
 import type { SqlWorld } from '../operations/sql-call.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
@@ -16,6 +17,7 @@ export type LifeState = 'dead' | 'waiting' | 'frozen' | 'ready';
 /** A participant's state from a start to the next crash or stop. Nothing in it survives a restart. */
 export interface Life {
   readonly consumer: ConsumerSession | null;
+  readonly producer?: ProducerSession | null;
   readonly connections: Connections;
   readonly gate: FreezeGate;
 }
@@ -70,6 +72,7 @@ export abstract class Participant<L extends Life> {
     if (!life) return;
     this.#life = null;
     this.world.recorder.emit({ kind: 'process', name: this.name, state });
+    if (state === 'stopped' && !life.gate.frozen) life.producer?.close();
     life.consumer?.end(state);
     await life.connections.disconnectAll();
     await life.gate.release();

@@ -14,7 +14,7 @@ const requestTimeout = 30_000;
 export type PartitionObstacle = 'paused' | 'pending-offset' | 'transaction' | 'no-leader';
 
 function hasNoLeader(error: unknown): boolean {
-  return error instanceof KafkaRefusal && ['NOT_LEADER_OR_FOLLOWER', 'LEADER_NOT_AVAILABLE'].includes(error.code);
+  return error instanceof KafkaRefusal && ['NOT_LEADER_OR_FOLLOWER', 'OFFSET_NOT_AVAILABLE'].includes(error.code);
 }
 
 /**

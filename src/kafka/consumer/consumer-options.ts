@@ -4,7 +4,7 @@ import type { ConsumerOverrides } from '../config/client-config.js';
 export interface ConsumerOptions {
   readonly group: string;
   readonly topics: readonly string[];
-  /** The manually assigned partitions of each topic (`assign`); null subscribes as a group member. */
+  /** Manually assigned partitions (`assign`), in each topic that has them; null subscribes as a group member. */
   readonly partitions: readonly number[] | null;
   readonly discoversPartitions?: boolean | undefined;
   /** `auto.offset.reset`. */

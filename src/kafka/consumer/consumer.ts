@@ -52,13 +52,15 @@ export class Consumer extends RecordReader implements BackgroundClient {
     const { topics, partitions } = this.options;
     this.#state = 'alive';
     this.#autoCommit.restartInterval(now);
-    for (const topic of topics) requireTopic(this.link, topic);
+    const counts = topics.map((topic) => requireTopic(this.link, topic));
     this.network.attach(this);
     if (!partitions) return;
-    this.partitions.assignProvisionally(
-      topics.flatMap((topic) => partitions.map((partition) => ({ topic, partition }))),
-      now,
+    const assigned = topics.flatMap((topic, index) =>
+      partitions.flatMap((partition) =>
+        topics.length > 1 && partition >= (counts[index] ?? 0) ? [] : { topic, partition },
+      ),
     );
+    this.partitions.assignProvisionally(assigned, now);
   }
 
   /** Null with manual assignment, or while the consumer has no member id. */
@@ -98,6 +100,12 @@ export class Consumer extends RecordReader implements BackgroundClient {
   pollAndWait(now: Instant): void {
     this.#poll(now);
     this.waitInPoll();
+  }
+
+  /** @throws KafkaRefusal if the group has refused the member because they share no assignor (rule G16). */
+  checkAssignors(): void {
+    const failure = this.#membership?.failure;
+    if (failure?.code === 'INCONSISTENT_GROUP_PROTOCOL') throw failure;
   }
 
   /** Stays inside an empty poll until the next `poll`. Meanwhile the consumer rejoins and auto-commits on ticks. */

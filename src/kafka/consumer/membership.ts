@@ -62,6 +62,10 @@ export class Membership {
     return this.#state;
   }
 
+  get failure(): KafkaRefusal | null {
+    return this.#failure;
+  }
+
   /** See `Consumer.fingerprint`. */
   get fingerprint(): unknown[] {
     const { assignors, lastAssignment } = this.#requests;

@@ -5,7 +5,7 @@ import { isRetriedSend, produceException } from '../client/exceptions.js';
 import { TopicMetadata } from '../client/topic-metadata.js';
 import { partitionName } from '../client/topic-partition.js';
 import { configureProducer, type ProducerConfig, type ProducerOverrides } from '../config/client-config.js';
-import { KafkaRefusal } from '../errors.js';
+import { injectedMessage, KafkaRefusal } from '../errors.js';
 import { batchBytes } from '../protocol/batch-size.js';
 import type { ProducedPartition } from '../protocol/produce.js';
 import { type BatchIdentity, noProducer } from '../protocol/record-batch.js';
@@ -55,9 +55,10 @@ export class Producer {
   readonly #inFlight = new Map<string, number[]>();
   /** By send number, the records of the open transaction that have no reply yet. */
   readonly #unanswered = new Map<number, EnqueuedRecord>();
-  /** By send number, what became of the records that the end of their transaction has delivered or dropped. */
+  /** By send number, what became of the records of transactions. None is sent again once it has a reply. */
   readonly #outcomes = new Map<number, Acknowledgement | KafkaRefusal>();
   #lastSend = 0;
+  #firstOfTransaction = 0;
   #hasFatalError = false;
 
   /** @throws KafkaRefusal ConfigException */
@@ -67,6 +68,9 @@ export class Producer {
     // Every producer takes an id, because it also seeds the partitioner.
     this.#producerId = this.#link.ask('InitProducerId', { transactionalId: null }).producerId;
     this.transactions = new Transactions(this.#link, this.config, {
+      begin: () => {
+        this.#firstOfTransaction = this.#lastSend + 1;
+      },
       flush: (now) => this.#flush(now),
       drop: () => this.#drop(),
     });
@@ -118,8 +122,11 @@ export class Producer {
     if (outcome) return outcome;
     this.transactions.beforeRecord(now);
     const timestamp = enqueued.createTime ?? now;
-    const { errorCode, errorMessage, baseOffset, logAppendTimeMs } = this.#produce(enqueued, timestamp, now);
+    const { errorCode, errorMessage, baseOffset, logAppendTimeMs } = this.#deliver(enqueued, timestamp, now);
     const acked: EnqueuedRecord = { ...enqueued, state: 'acked' };
+    // Without a leader the real client sends nothing, so neither `retries` nor `acks` matters (rule N3).
+    if (errorCode === 'NOT_LEADER_OR_FOLLOWER' && errorMessage !== injectedMessage)
+      throw new KafkaRefusal(errorCode, errorMessage ?? '', 'TimeoutException');
     if (errorCode !== null && errorCode !== 'REQUEST_TIMED_OUT') {
       const refusal = new KafkaRefusal(errorCode, errorMessage ?? '', produceException(errorCode, this.config.retries));
       if (this.#unanswered.has(enqueued.send) && !isRetriedSend(errorCode)) this.handleSendError(enqueued, errorCode);
@@ -133,7 +140,9 @@ export class Producer {
     const appended: LogRecord = { topic, partition, offset: baseOffset, key, value, headers, timestamp: storedAt };
     if (errorCode) return { enqueued, appended, offset: null, refusal: null };
     this.#removeFromInFlight(enqueued);
-    return { enqueued: acked, appended, offset: this.config.acks === '0' ? -1 : baseOffset, refusal: null };
+    const answer = { enqueued: acked, appended, offset: this.config.acks === '0' ? -1 : baseOffset, refusal: null };
+    if (this.transactions.id !== null) this.#outcomes.set(enqueued.send, answer);
+    return answer;
   }
 
   /**
@@ -141,8 +150,8 @@ export class Producer {
    * for the partition and renumbers the remaining sends (KIP-360). A transactional one can only abort (rule X8).
    */
   nack(enqueued: EnqueuedRecord, code = 'REQUEST_TIMED_OUT'): EnqueuedRecord {
-    if (this.transactions.id === null) this.#sequences.abandon(enqueued);
-    else if (this.#unanswered.has(enqueued.send)) this.transactions.failRecord(code);
+    if (this.transactions.id === null) this.#sequences.renumber(enqueued, true);
+    else if (enqueued.send >= this.#firstOfTransaction) this.transactions.failRecord(code);
     this.#removeFromInFlight(enqueued);
     return { ...enqueued, state: 'nacked' };
   }
@@ -169,9 +178,7 @@ export class Producer {
   #flush(now: Instant): boolean {
     for (const enqueued of [...this.#unanswered.values()]) {
       try {
-        const outcome = this.ack(enqueued, now);
-        if (outcome.offset === null) return false;
-        this.#outcomes.set(enqueued.send, outcome);
+        if (this.ack(enqueued, now).offset === null) return false;
       } catch (error) {
         if (!(error instanceof KafkaRefusal)) throw error;
         if (!this.#unanswered.has(enqueued.send)) this.#outcomes.set(enqueued.send, error);
@@ -200,6 +207,15 @@ export class Producer {
     const sends = this.#inFlightOf(record);
     this.#unanswered.delete(send);
     if (sends.includes(send)) sends.splice(sends.indexOf(send), 1);
+  }
+
+  /** If the next send is out of order, the log has lost acknowledged records. A new epoch gets past that (rule P6). */
+  #deliver(enqueued: EnqueuedRecord, timestamp: Instant, now: Instant): ProducedPartition {
+    const reply = this.#produce(enqueued, timestamp, now);
+    if (reply.errorCode !== 'OUT_OF_ORDER_SEQUENCE_NUMBER' || this.transactions.id !== null) return reply;
+    if (this.#inFlightOf(enqueued.record)[0] !== enqueued.send || this.#sequences.isOvertaken(enqueued)) return reply;
+    this.#sequences.renumber(enqueued, false);
+    return this.#produce(enqueued, timestamp, now);
   }
 
   /** Replication cannot catch up during a step, so the request does not wait for the follower. */

@@ -42,11 +42,18 @@ export class Sequences {
     if (numbered) numbered.settled = true;
   }
 
-  /** Starts a new epoch for the partition, and renumbers the sends that remain. */
-  abandon(abandoned: Send): void {
-    const numbering = this.#partitions.get(partitionName(abandoned.record));
-    if (!numbering?.sends.has(abandoned.send)) return;
-    this.settle(abandoned);
+  /** Whether a later send of the partition is settled. */
+  isOvertaken({ record, send }: Send): boolean {
+    const sends = this.#partitions.get(partitionName(record))?.sends ?? [];
+    return [...sends].some(([number, { settled }]) => number > send && settled);
+  }
+
+  /** Starts a new epoch for the partition, and renumbers the sends that remain: this one too, unless it is given up. */
+  renumber({ record, send: number }: Send, isGivenUp: boolean): void {
+    const numbering = this.#partitions.get(partitionName(record));
+    const cause = numbering?.sends.get(number);
+    if (!numbering || !cause) return;
+    cause.settled = isGivenUp;
     numbering.epoch++;
     numbering.next = 0;
     for (const send of numbering.sends.values()) {

@@ -34,6 +34,8 @@ export interface TransactionRequest {
 
 /** The producer's records that have no reply yet. */
 export interface RecordQueue {
+  /** Later records belong to a new transaction. */
+  begin(): void;
   /** Delivers them. Returns false if one fails or has to wait. */
   flush(now: Instant): boolean;
   drop(): void;
@@ -96,6 +98,7 @@ export class Transactions {
   begin(): void {
     this.#require('ready', 'begin a transaction');
     this.#update({ state: 'in-transaction' });
+    this.records.begin();
   }
 
   /** Runs the client's checks. Throws like `begin`. */
@@ -126,6 +129,16 @@ export class Transactions {
       if (code) throw new KafkaRefusal(code, `the broker answers ${code}`, refuse(code));
     };
     return { isLocal, send, timeOut, refuse };
+  }
+
+  /** A producer that is closed aborts its open transaction, and still sends a call that has timed out (rule X9). */
+  close(now: Instant): void {
+    if (!this.#memory.isStarted || this.state === 'fatal-error') return;
+    try {
+      this.prepare({ name: this.state === 'committing' ? 'commit-transaction' : 'abort-transaction' }).send(now);
+    } catch (error) {
+      if (!(error instanceof KafkaRefusal)) throw error;
+    }
   }
 
   /** A transactional producer takes a record only inside a transaction. Throws like `begin`. */
