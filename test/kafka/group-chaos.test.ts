@@ -18,7 +18,7 @@ function generator(seed: number): (below: number) => number {
 }
 
 /** Lets members join, poll, freeze, crash and close at random. Returns the problems found. */
-function chaos(seed: number): string[] {
+function chaos(seed: number, strategy: string): string[] {
   const pick = generator(seed);
   const lab = groupLab(4, 5, { 'group.initial.rebalance.delay.ms': pick(2) * 3000 });
   const living: Consumer[] = [];
@@ -38,7 +38,7 @@ function chaos(seed: number): string[] {
           topics: [topic],
           partitions: null,
           reset: 'earliest',
-          config,
+          config: { ...config, 'partition.assignment.strategy': strategy },
         });
         next.start(now);
         living.push(next);
@@ -58,8 +58,23 @@ function chaos(seed: number): string[] {
     const view = lab.broker.groups().find(({ group }) => group === 'history');
     if (view?.state !== 'Stable') continue;
     const owned = view.members.flatMap(({ assignment }) => decodeAssignment(assignment).get(topic) ?? []).sort();
-    if (owned.join() !== '0,1,2,3') problems.push(`seed ${seed} step ${step}: ${JSON.stringify(view)}`);
+    // Between its two rebalances a cooperative group leaves the partitions that move without an owner.
+    const expected = strategy === 'cooperative-sticky' ? [...new Set(owned)].join() : '0,1,2,3';
+    if (owned.join() !== expected) problems.push(`seed ${seed} step ${step}: ${JSON.stringify(view)}`);
   }
+  // Dynamic members that keep polling share all partitions in the end. Static ones may fence each other for ever.
+  const dynamic = living.filter(({ config }) => config['group.instance.id'] === null);
+  for (const consumer of living) {
+    if (!dynamic.includes(consumer)) consumer.crash(now);
+    else {
+      consumer.thaw(now);
+      consumer.pollAndWait(now);
+    }
+  }
+  now += 1_000_000;
+  lab.tick(now);
+  const shared = dynamic.flatMap((consumer) => consumer.assignment()).sort();
+  if (dynamic.length > 0 && shared.join() !== '0,1,2,3') problems.push(`seed ${seed} settles on ${shared}`);
   // After all members have crashed, the group must become Empty.
   for (const consumer of living) consumer.crash(now);
   lab.tick(now + 3_600_000);
@@ -67,7 +82,10 @@ function chaos(seed: number): string[] {
   return rest === 'Empty' ? problems : [...problems, `seed ${seed} ends in ${rest}`];
 }
 
-test('whatever the members do, a Stable group owns each partition once, and without them it becomes Empty', () => {
-  const seeds = Array.from({ length: 300 }, (_, seed) => seed);
-  expect(slow.rows(seeds, { except: seeds.slice(0, 30) }).flatMap((seed) => chaos(seed))).toEqual([]);
-});
+test.each(['range', 'roundrobin', 'sticky', 'cooperative-sticky'])(
+  'whatever the members do, a %s group owns each partition once, and without them it becomes Empty',
+  (strategy) => {
+    const seeds = Array.from({ length: 75 }, (_, seed) => seed);
+    expect(slow.rows(seeds, { except: seeds.slice(0, 8) }).flatMap((seed) => chaos(seed, strategy))).toEqual([]);
+  },
+);

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { clientCommitRules } from './rules/client-commit.js';
 import { commitRules } from './rules/commit.js';
 import { commitAnswerRules } from './rules/commit-answers.js';
+import { cooperativeRules } from './rules/cooperative.js';
 import { groupRules } from './rules/group.js';
 import { logRules } from './rules/log.js';
 import { offsetCommitRules } from './rules/offset-commit.js';
@@ -10,6 +11,7 @@ import { producerRules } from './rules/producer.js';
 import { retentionRules } from './rules/retention.js';
 import { sendingRules } from './rules/sending.js';
 import { staticMemberRules } from './rules/static-member.js';
+import { transactionalProducerRules } from './rules/transactional-producer.js';
 
 const rules = [
   ...[
@@ -22,6 +24,7 @@ const rules = [
     ...retentionRules,
   ],
   ...[...sendingRules, ...groupRules, ...staticMemberRules, ...offsetCommitRules],
+  ...[...cooperativeRules, ...transactionalProducerRules],
 ];
 
 test.each(rules.map((rule) => [`${rule.rule}: ${rule.says}`, rule] as const))('%s', (_, { seen, expected }) => {
@@ -37,6 +40,7 @@ test('every rule that the simulated log follows has a row', () => {
       ...['1.3', 'G1', 'G2', 'G3', 'G4', 'G5', 'G6', 'G7', 'G10', 'G11'],
       ...['R1', 'R2', 'R3', 'R4', 'R5', 'R6'],
       ...['P1', 'P2', 'P3', 'P4', 'P5', 'P7'],
+      ...['L5', 'L7', 'G13', 'G15', 'G17', 'G18', 'X1', 'X2', 'X7', 'X8', 'X9'],
     ].sort(),
   );
 });

@@ -1,12 +1,15 @@
 import type { FinalDocument } from '../../../src/document/document.js';
 import type { Run } from '../../../src/engine/run.js';
+import { comparePartitions } from '../../../src/kafka/client/topic-partition.js';
 import { exceptionOf } from '../../../src/kafka/errors.js';
 import type { DatabaseServer } from '../../../src/postgres/database.js';
 import { traceDocument } from '../../../src/report/json-trace.js';
 import { loadScenario } from '../../../src/scenario/load.js';
 import { playScenario } from '../../../src/suite/play.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../../src/trace/event.js';
-import type { StoredRecord } from '../../../src/trace/partition-state.js';
+import { formerPartitionsOf, type GroupMember, memberPartitions } from '../../../src/trace/group-event.js';
+import { inSyncBrokers } from '../../../src/trace/log-event.js';
+import { isCommitted, type StoredRecord } from '../../../src/trace/partition-state.js';
 
 /** No schedule has a database, so PostgreSQL need not start. */
 const noDatabases = { reset: async () => {}, setClock: () => {} } as Partial<DatabaseServer> as DatabaseServer;
@@ -23,8 +26,26 @@ export async function simulate(text: string): Promise<string> {
   const [run] = runs;
   if (!run) throw new Error('a scenario has at least one branch');
   const { final } = traceDocument({ scenario, runs, options: { target: '', variant: null, lang: 'en' } });
-  const lines = [...run.trace.flatMap(answerOf), '', ...logs(run), ...groups(final), ...assignments(run.trace)];
+  const hasTransactions = scenario.actors.some(({ producer }) => 'transactional.id' in producer);
+  const ending = [...logs(run, hasTransactions), ...groups(final, run.trace), ...assignments(run.trace)];
+  const lines = [...answers(run.trace), '', ...ending];
   return lines.map((line) => `${line}\n`).join('');
+}
+
+/** The answers, and after each step that can change them, the leaders and in-sync sets of declared replicas. */
+function answers(trace: readonly TraceEvent[]): string[] {
+  const replicas = new Map<string, string>();
+  let action = '';
+  return trace.flatMap((event) => {
+    if (event.kind === 'step-began') action = event.action;
+    if (event.kind === 'replicas-changed') {
+      const state =
+        event.leader === null ? 'no leader' : `leader ${event.leader}, in sync ${inSyncBrokers(event).sort()}`;
+      replicas.set(`${event.topic}-${event.partition}`, state);
+    }
+    if (event.kind !== 'step-ended' || (action !== 'broker' && action !== 'advance')) return answerOf(event);
+    return [...replicas].map(([partition, state]) => `${partition}: ${state}`);
+  });
 }
 
 /** A line for each operation that is over for its actor. */
@@ -57,12 +78,25 @@ function nameOf({ topic, partition, offset, event }: RecordRef): string {
   return `${topic}-${partition}@${offset} ${event ?? '-'}`;
 }
 
-/** What consumers can see of the logs, which ends at the high watermark. */
-function logs({ world }: Run): string[] {
-  return [...world.partitions.values()].flat().map(({ topic, partition, start, highWatermark, records }) => {
-    const seen = records.filter(({ record }) => record.offset < highWatermark).map(storedText);
-    return [`${topic}-${partition}: from ${start} to ${highWatermark}`, ...seen].join(', ');
-  });
+/** What consumers can see of the logs: up to the high watermark, and with `read_committed`. */
+function logs({ world }: Run, hasTransactions: boolean): string[] {
+  return [...world.partitions.values()]
+    .flat()
+    .sort(comparePartitions)
+    .flatMap((log) => {
+      const { topic, partition, start, highWatermark, lastStableOffset, records } = log;
+      const line = (range: string, end: number, readable: readonly StoredRecord[]) => {
+        const seen = readable.filter(({ record }) => record.offset < end);
+        const texts = seen.map((stored, index) => {
+          const { offset } = stored.record;
+          const followsGap = offset !== (seen[index - 1]?.record.offset ?? start - 1) + 1;
+          return `${followsGap ? `@${offset} ` : ''}${storedText(stored)}`;
+        });
+        return [`${topic}-${partition}: ${range} to ${end}`, ...texts].join(', ');
+      };
+      const committed = hasTransactions ? [line('committed', lastStableOffset, records.filter(isCommitted))] : [];
+      return [line(`from ${start}`, highWatermark, records), ...committed];
+    });
 }
 
 /** A record with all that its producer gave it: the event, the key, and the headers in their order. */
@@ -72,7 +106,7 @@ function storedText({ event, record: { key, headers } }: StoredRecord): string {
 }
 
 /** What `kafka-consumer-groups` says of each group, with its members where it has any. */
-function groups({ groups, memberships }: FinalDocument): string[] {
+function groups({ groups }: FinalDocument, trace: readonly TraceEvent[]): string[] {
   const inOrder = Object.entries(groups).sort(([one], [other]) => (one < other ? -1 : 1));
   return inOrder.flatMap(([group, topics]) => {
     const offsets = Object.entries(topics).flatMap(([topic, partitions]) =>
@@ -80,10 +114,16 @@ function groups({ groups, memberships }: FinalDocument): string[] {
         committed === null ? [] : [`${group} ${topic}-${partition}: committed ${committed}, lag ${lag}`],
       ),
     );
-    const { generation, members = [] } = memberships[group] ?? {};
-    const standing = members
-      .map(({ process, partitions, formerPartitions }) => `${process} [${(formerPartitions ?? partitions).join(',')}]`)
-      .sort();
+    const changes = trace.filter((event) => event.kind === 'group-changed');
+    const { generation, members = [] } = changes.findLast((event) => event.group === group) ?? {};
+    const names = Object.keys(topics);
+    const partitionsOf = (member: GroupMember) =>
+      names.flatMap((topic) =>
+        [...formerPartitionsOf(member, topic), ...memberPartitions(member, topic)].map((partition) =>
+          names.length > 1 ? `${topic}-${partition}` : partition,
+        ),
+      );
+    const standing = members.map((member) => `${member.process} [${partitionsOf(member)}]`).sort();
     return [
       ...offsets,
       ...(members.length === 0 ? [] : [`${group}: generation ${generation}, ${standing.join(', ')}`]),
@@ -93,27 +133,46 @@ function groups({ groups, memberships }: FinalDocument): string[] {
 
 const causes = { assigned: 'given', discovered: 'given', revoked: 'gives up', lost: 'has lost' } as const;
 
-/** What each member was given and gave up, in order. */
+/** What each member was given and gave up, in order. The trace has an event for each topic, and Java one call. */
 function assignments(trace: readonly TraceEvent[]): string[] {
-  const told = new Map<string, string[]>();
-  const owned = new Map<string, readonly number[]>();
-  const tell = (member: string, what: string, partitions: readonly number[] = []) => {
-    if (partitions.length > 0) told.set(member, [...(told.get(member) ?? []), `${what} ${partitions.join(',')}`]);
+  const changes = trace.filter((event) => event.kind === 'assignment-changed');
+  const hasSeveralTopics = new Set(changes.map(({ topic }) => topic)).size > 1;
+  const told = new Map<string, { what: string; partitions: readonly string[]; topic?: string }[]>();
+  const owned = new Map<string, readonly string[]>();
+  const tell = (member: string, what: string, partitions: readonly string[], topic = '') => {
+    const calls = told.get(member) ?? [];
+    const last = calls.at(-1);
+    const goesOn = last?.what === what && (last.topic ?? '') < topic;
+    const earlier = goesOn ? (calls.pop()?.partitions ?? []) : [];
+    told.set(member, [...calls, { what, topic, partitions: [...earlier, ...partitions] }]);
   };
   for (const event of trace) {
     if (event.kind === 'assignment-changed') {
-      const { process, partitions, cause } = event;
-      tell(process, causes[cause], cause === 'assigned' ? partitions : owned.get(process));
-      owned.set(process, partitions);
+      const { process, topic, partitions, cause } = event;
+      const prefix = hasSeveralTopics ? `${topic}-` : '';
+      const all = owned.get(process) ?? [];
+      const before = all.filter((name) => name.startsWith(prefix));
+      const after = partitions.map((partition) => `${prefix}${partition}`);
+      const isGain = cause === 'assigned' || cause === 'discovered';
+      tell(process, causes[cause], isGain ? without(after, before) : without(before, after), topic);
+      owned.set(process, [...without(all, before), ...after].sort());
     }
+    if (event.kind === 'process' && event.state === 'crashed') owned.delete(event.name);
     // A client that is closed gives its partitions up; the trace says so with the end alone.
     const closed = event.kind === 'process' && event.state === 'stopped' ? event.name : leaving(event);
     if (closed === null) continue;
-    tell(closed, causes.revoked, owned.get(closed));
+    tell(closed, causes.revoked, owned.get(closed) ?? []);
     owned.delete(closed);
   }
   const inOrder = [...told].sort(([one], [other]) => (one < other ? -1 : 1));
-  return inOrder.map(([member, changes]) => `${member}: ${changes.join(', ')}`);
+  return inOrder.flatMap(([member, calls]) => {
+    const texts = calls.flatMap(({ what, partitions }) => (partitions.length > 0 ? `${what} ${partitions}` : []));
+    return texts.length > 0 ? `${member}: ${texts.join(', ')}` : [];
+  });
+}
+
+function without(names: readonly string[], others: readonly string[]): string[] {
+  return names.filter((name) => !others.includes(name));
 }
 
 function leaving(event: TraceEvent): string | null {

@@ -2,23 +2,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /** The clients of one schedule. Each actor has a consumer, a producer, or both, once it needs them. */
 final class Actors {
@@ -28,7 +21,11 @@ final class Actors {
       "fetch", ApiKeys.FETCH,
       "commit-offset", ApiKeys.OFFSET_COMMIT,
       "join", ApiKeys.JOIN_GROUP,
-      "leave", ApiKeys.LEAVE_GROUP);
+      "leave", ApiKeys.LEAVE_GROUP,
+      "init-transactions", ApiKeys.INIT_PRODUCER_ID,
+      "send-offsets", ApiKeys.TXN_OFFSET_COMMIT,
+      "commit-transaction", ApiKeys.END_TXN,
+      "abort-transaction", ApiKeys.END_TXN);
 
   /** Words of the scenario language that the clients do not understand here. */
   private static final List<String> NOT_PLAYED = List.of("count", "offsets");
@@ -44,7 +41,9 @@ final class Actors {
   private final Gateway gateway;
   private final Cluster cluster;
   private final Map<String, ConsumerActor> consumers = new HashMap<>();
-  private final Map<String, KafkaProducer<String, String>> producers = new HashMap<>();
+  private final Map<String, ProducerActor> producers = new HashMap<>();
+  /** Also those that have crashed. */
+  private final List<ProducerActor> allProducers = new ArrayList<>();
   /** By the label of the step before which it arrives. */
   private final Map<String, UnderWay> underWay = new HashMap<>();
   /** The consumers that have crashed or left, by their member ids. */
@@ -64,18 +63,20 @@ final class Actors {
   String ask(String actor, String operation, JsonNode what, JsonNode fault) throws Exception {
     for (String unknown : NOT_PLAYED)
       if (what.has(unknown)) throw new IllegalArgumentException("A schedule cannot say " + unknown);
+    if (operation.matches("produce|send-offsets|.*-transactions?")) return askProducer(actor, operation, what, fault);
     String clientId = Names.shared(schedule, actor);
     if (!fault.isMissingNode()) gateway.harm(clientId, faultOf(REQUESTS.get(operation), fault));
     try {
       return switch (operation) {
-        case "produce" -> produce(actor, what);
         case "join" -> join(actor);
         case "fetch" -> {
           if (!what.isMissingNode()) throw new IllegalArgumentException("max.poll.records says how much a fetch takes");
-          yield consumer(actor).fetch();
+          yield consumer(actor).fetch(scenario.findValue("segment.ms") != null);
         }
         case "leave" -> retire(actor).close();
-        case "seek" -> consumer(actor).seek(what.path("partition").asInt(), what.path("offset").asLong());
+        case "seek" -> consumer(actor).seek(partitionOf(actor, what), what.path("offset").asLong());
+        case "pause", "resume" ->
+            consumer(actor).setPaused(what.isMissingNode() ? null : partitionOf(actor, what), operation.equals("pause"));
         case "commit-offset" -> commit(actor, what, fault);
         default -> throw new IllegalArgumentException("Kafka has no operation " + operation);
       };
@@ -85,6 +86,23 @@ final class Actors {
     } finally {
       if (!fault.has("delay")) gateway.heal(clientId);
     }
+  }
+
+  private String askProducer(String actor, String operation, JsonNode what, JsonNode fault) throws Exception {
+    ProducerActor producer;
+    try {
+      producer = producers.computeIfAbsent(actor, this::newProducer);
+    } catch (KafkaException refused) {
+      return refused.getClass().getSimpleName();
+    }
+    Gateway.Fault harm = fault.isMissingNode() ? null : faultOf(REQUESTS.get(operation), fault);
+    String answer = producer.ask(operation, harm, () -> switch (operation) {
+      case "produce" -> producer.produce(recordOf(what));
+      case "send-offsets" -> producer.sendOffsets(offsetsOf(actor, what), consumer(actor).groupMetadata());
+      default -> producer.transact(operation);
+    });
+    cluster.awaitMarkers(producer.transactionalId);
+    return answer;
   }
 
   private static Gateway.Fault faultOf(ApiKeys request, JsonNode fault) {
@@ -100,7 +118,7 @@ final class Actors {
 
   /** The process is gone without a word. Its client stands still for ever, which the broker cannot tell from that. */
   void crash(String actor) {
-    retire(actor).freeze();
+    if (consumers.containsKey(actor)) retire(actor).freeze();
     producers.remove(actor);
   }
 
@@ -113,10 +131,12 @@ final class Actors {
   }
 
   /** A process that lives ends in order before it starts anew. */
-  void restart(String actor) {
+  void restart(String actor) throws Exception {
     if (consumers.containsKey(actor)) retire(actor).close();
-    KafkaProducer<String, String> producer = producers.remove(actor);
-    if (producer != null) producer.close();
+    ProducerActor producer = producers.remove(actor);
+    if (producer == null) return;
+    producer.close();
+    cluster.awaitMarkers(producer.transactionalId);
   }
 
   /** Lets the members of a group join anew, but for those in "without". */
@@ -136,27 +156,35 @@ final class Actors {
   private ConsumerActor newConsumer(String name) {
     JsonNode actor = scenario.path("actors").path(name);
     String group = actor.path("group").asText();
-    String topic = cluster.topicOf(group);
-    Map<String, Object> config = clientConfig(name);
+    List<String> topics = cluster.topicsOf(group);
+    Map<String, Object> config = new HashMap<>();
+    config.put("bootstrap.servers", gateway.bootstrap());
+    config.put("client.id", Names.shared(schedule, name));
     config.put("group.id", Names.shared(schedule, group));
     config.put("auto.offset.reset", scenario.path("groups").path(group).path("reset").asText("latest"));
     config.put("enable.auto.commit", false);
     config.put("default.api.timeout.ms", 5_000);
     config.putAll(Settings.of(actor.path("consumer")));
     List<String> told = assignments.computeIfAbsent(name, unknown -> new ArrayList<>());
-    ConsumerActor consumer = new ConsumerActor(config, Names.shared(schedule, topic), told);
+    ConsumerActor consumer = new ConsumerActor(config, topics.stream().map(cluster::shared).toList(), told);
     if (actor.path("subscribe").asBoolean()) return consumer;
-    List<Integer> partitions = new ArrayList<>();
-    actor.path("partitions").forEach(partition -> partitions.add(partition.asInt()));
-    consumer.assign(partitions.isEmpty() ? IntStream.range(0, cluster.partitions(topic)).boxed().toList() : partitions);
+    List<Integer> numbers = new ArrayList<>();
+    actor.path("partitions").forEach(partition -> numbers.add(partition.asInt()));
+    consumer.assign(topics.stream()
+        .flatMap(topic -> cluster.partitionsOf(topic).stream())
+        .filter(partition -> numbers.isEmpty() || numbers.contains(partition.partition()))
+        .toList());
     return consumer;
   }
 
-  private Map<String, Object> clientConfig(String actor) {
-    Map<String, Object> config = new HashMap<>();
-    config.put("bootstrap.servers", gateway.bootstrap());
-    config.put("client.id", Names.shared(schedule, actor));
-    return config;
+  private TopicPartition partitionOf(String actor, JsonNode what) {
+    String topic = what.path("topic").asText(cluster.topicsOf(groupOf(actor)).get(0));
+    return new TopicPartition(cluster.shared(topic), what.path("partition").asInt());
+  }
+
+  private Map<TopicPartition, OffsetAndMetadata> offsetsOf(String actor, JsonNode what) {
+    JsonNode next = what.has("offset") ? what.path("offset") : what;
+    return Map.of(partitionOf(actor, what), new OffsetAndMetadata(next.asLong(), what.path("metadata").asText("")));
   }
 
   /** The next step comes when the coordinator knows of the member. */
@@ -174,9 +202,7 @@ final class Actors {
   }
 
   private String commit(String actor, JsonNode what, JsonNode fault) {
-    JsonNode next = what.has("offset") ? what.path("offset") : what;
-    OffsetAndMetadata offset = new OffsetAndMetadata(next.asLong(), what.path("metadata").asText(""));
-    Map<Integer, OffsetAndMetadata> offsets = Map.of(what.path("partition").asInt(), offset);
+    Map<TopicPartition, OffsetAndMetadata> offsets = offsetsOf(actor, what);
     ConsumerActor consumer = consumer(actor);
     if (!what.path("async").asBoolean()) return consumer.commitSync(offsets);
     CompletableFuture<String> answer = consumer.commitAsync(offsets);
@@ -197,41 +223,20 @@ final class Actors {
     return commit.actor() + " commit-offset: " + commit.answer().getNow("no answer");
   }
 
-  private String produce(String actor, JsonNode what) throws Exception {
+  private JsonNode recordOf(JsonNode what) {
     JsonNode event = scenario.path("events").path(what.isTextual() ? what.asText() : what.path("event").asText());
     ObjectNode fields = event.isMissingNode() ? new ObjectMapper().createObjectNode() : event.deepCopy();
     if (what.isObject()) fields.setAll((ObjectNode) what);
-    String value = fields.path("value").isNull() ? null : fields.path("value").toString();
-    ProducerRecord<String, String> record = new ProducerRecord<>(
-        Names.shared(schedule, fields.path("topic").asText()),
-        fields.has("partition") ? fields.path("partition").asInt() : null,
-        fields.has("timestamp") ? Instant.parse(fields.path("timestamp").asText()).toEpochMilli() : null,
-        fields.has("key") ? fields.path("key").asText() : null,
-        value);
-    for (JsonNode header : fields.path("headers")) {
-      var named = header.properties().iterator().next();
-      byte[] bytes = named.getValue().isNull() ? null : named.getValue().asText().getBytes(StandardCharsets.UTF_8);
-      record.headers().add(named.getKey(), bytes);
-    }
-    try {
-      if (!producers.containsKey(actor)) producers.put(actor, newProducer(actor));
-      RecordMetadata place = producers.get(actor).send(record).get();
-      return Names.ofRecord(place.topic(), place.partition(), place.offset(), value);
-    } catch (ExecutionException refused) {
-      return refused.getCause().getClass().getSimpleName();
-    } catch (RuntimeException refused) {
-      return refused.getClass().getSimpleName();
-    }
+    return fields;
   }
 
-  private KafkaProducer<String, String> newProducer(String name) {
-    Map<String, Object> config = clientConfig(name);
-    // The client tries again after 0.1, 0.2, 0.4, 0.8, 1.6 and 3 s. The time for a record ends within the last pause,
-    // where it is given up with a TimeoutException. During an attempt the client would hand on the broker's error.
-    config.putAll(Map.of("retry.backoff.max.ms", 3_000, "delivery.timeout.ms", 4_300));
-    config.putAll(Map.of("max.block.ms", 3_000, "request.timeout.ms", 2_000));
-    config.putAll(Settings.of(scenario.path("actors").path(name).path("producer")));
-    return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
+  /** Each has a client id of its own, so that a fault can go on for one that has crashed. */
+  private ProducerActor newProducer(String name) {
+    String clientId = Names.shared(schedule, name + "-producer-" + allProducers.size());
+    JsonNode settings = scenario.path("actors").path(name).path("producer");
+    ProducerActor producer = new ProducerActor(schedule, clientId, settings, gateway);
+    allProducers.add(producer);
+    return producer;
   }
 
   /** The broker keeps the client id of a static member's first life, so that only the member id tells who it is. */
@@ -260,6 +265,6 @@ final class Actors {
 
   void close() {
     consumers.values().forEach(ConsumerActor::close);
-    producers.values().forEach(KafkaProducer::close);
+    allProducers.forEach(ProducerActor::close);
   }
 }

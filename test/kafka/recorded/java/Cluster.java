@@ -1,6 +1,5 @@
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,23 +10,23 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** The topics and groups of one schedule, as an administrator makes and sees them. */
 final class Cluster implements AutoCloseable {
@@ -35,37 +34,51 @@ final class Cluster implements AutoCloseable {
   private static final String FOLLOWER = "broker-2-fetcher-0";
   /** The follower stands still for all topics at once, so that the schedules which need it take turns. */
   private static final ReentrantLock FOLLOWER_IN_USE = new ReentrantLock();
+  private static final List<TransactionState> ENDING =
+      List.of(TransactionState.PREPARE_COMMIT, TransactionState.PREPARE_ABORT, TransactionState.PREPARE_EPOCH_FENCE);
 
   private final String schedule;
-  private final String bootstrap;
   private final Gateway gateway;
   /** Null with real brokers. */
   private final SimulatedBroker simulated;
+  /** Null unless a topic declares its replicas. */
+  private final Replicas replicas;
   private final Admin admin;
+  private final Logs logs;
+  private final boolean hasTransactions;
+  private final List<String> replicated = new ArrayList<>();
   /** The number of partitions of each topic, by the names of the schedule. */
   private final Map<String, Integer> topics = new TreeMap<>();
-  /** The topic of each group, by the names of the schedule. */
-  private final Map<String, String> groups = new TreeMap<>();
+  /** The topics of each group, by the names of the schedule. */
+  private final Map<String, List<String>> groups = new TreeMap<>();
 
-  Cluster(String schedule, JsonNode scenario, Gateway gateway, SimulatedBroker simulated) throws Exception {
+  Cluster(String schedule, JsonNode scenario, Gateway gateway, SimulatedBroker simulated, Replicas replicas)
+      throws Exception {
     this.schedule = schedule;
-    this.bootstrap = gateway.bootstrap();
-    this.admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap));
+    this.admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, gateway.bootstrap()));
+    this.logs = new Logs(admin, gateway.bootstrap());
     this.gateway = gateway;
     this.simulated = simulated;
+    this.replicas = replicas;
+    this.hasTransactions = scenario.findValue("transactional.id") != null;
     // Only these schedules need a follower, which takes time from all others.
-    boolean hasFollowers = !scenario.path("steps").findValues("broker").isEmpty();
+    boolean hasFollowers = scenario.findValue("pause-replication") != null;
     List<NewTopic> created = new ArrayList<>();
     scenario.path("topics").properties().forEach(topic -> {
       int partitions = topic.getValue().path("partitions").asInt();
       topics.put(topic.getKey(), partitions);
-      created.add(new NewTopic(shared(topic.getKey()), replicas(partitions, hasFollowers))
-          .configs(topicSettings(topic.getValue().path("config"))));
+      int declared = topic.getValue().path("replicas").asInt();
+      if (declared > 0) replicated.add(topic.getKey());
+      var nodes = declared > 0 ? Replicas.placement(partitions, declared) : replicas(partitions, hasFollowers);
+      created.add(new NewTopic(shared(topic.getKey()), nodes).configs(topicSettings(topic.getValue().path("config"))));
     });
     admin.createTopics(created).all().get();
     for (var group : scenario.path("groups").properties()) {
-      String topic = group.getValue().path("topic").asText();
-      groups.put(group.getKey(), topic);
+      List<String> read = new ArrayList<>();
+      group.getValue().path("topics").forEach(each -> read.add(each.asText()));
+      if (read.isEmpty()) read.add(group.getValue().path("topic").asText());
+      groups.put(group.getKey(), read);
+      String topic = read.get(0);
       Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
       group.getValue().path("committed").properties().forEach(offset -> committed.put(
           partition(topic, Integer.parseInt(offset.getKey())), new OffsetAndMetadata(offset.getValue().asLong())));
@@ -89,12 +102,22 @@ final class Cluster implements AutoCloseable {
     return settings;
   }
 
-  int partitions(String topic) {
-    return topics.get(topic);
+  List<TopicPartition> partitionsOf(String topic) {
+    return IntStream.range(0, topics.get(topic)).mapToObj(number -> partition(topic, number)).toList();
   }
 
-  String topicOf(String group) {
+  List<String> topicsOf(String group) {
     return groups.get(group);
+  }
+
+  /** A real coordinator writes the markers after it has answered. The id is null for a producer without one. */
+  void awaitMarkers(String transactionalId) throws Exception {
+    if (transactionalId == null || simulated != null) return;
+    for (int tries = 0; tries < 50; tries++) {
+      var listed = admin.listTransactions(new ListTransactionsOptions().filterStates(ENDING)).all().get();
+      if (listed.stream().noneMatch(each -> each.transactionalId().equals(transactionalId))) return;
+      Thread.sleep(100);
+    }
   }
 
   void addPartitions(String topic, int total) throws Exception {
@@ -110,6 +133,10 @@ final class Cluster implements AutoCloseable {
 
   void change(JsonNode what) throws Exception {
     String change = what.fieldNames().next();
+    if (replicas != null) {
+      replicas.change(change, what.path(change).asInt());
+      return;
+    }
     if (simulated != null) {
       simulated.change(change, shared(what.path(change).asText()));
       return;
@@ -129,8 +156,8 @@ final class Cluster implements AutoCloseable {
   /** The follower leads from now on, with the records that it has. */
   private void failOver(String topic) throws Exception {
     Map<TopicPartition, Optional<NewPartitionReassignment>> order = new HashMap<>();
-    for (int number = 0; number < partitions(topic); number++)
-      order.put(partition(topic, number), Optional.of(new NewPartitionReassignment(List.of(2, 1))));
+    for (TopicPartition partition : partitionsOf(topic))
+      order.put(partition, Optional.of(new NewPartitionReassignment(List.of(2, 1))));
     admin.alterPartitionReassignments(order).all().get();
     admin.electLeaders(ElectionType.PREFERRED, order.keySet()).all().get();
     gateway.heal(FOLLOWER);
@@ -145,20 +172,26 @@ final class Cluster implements AutoCloseable {
   /** What stands in the logs and in the groups; {@code actors} has the names of the members by their ids. */
   List<String> describe(Map<String, String> actors, ToIntFunction<String> generationOf) throws Exception {
     List<String> lines = new ArrayList<>();
-    for (var topic : topics.entrySet())
-      for (int number = 0; number < topic.getValue(); number++)
-        lines.add(describe(topic.getKey(), number));
+    for (String topic : topics.keySet())
+      for (TopicPartition partition : partitionsOf(topic)) {
+        lines.add(logs.describe(partition, IsolationLevel.READ_UNCOMMITTED));
+        if (hasTransactions) lines.add(logs.describe(partition, IsolationLevel.READ_COMMITTED));
+      }
     for (var group : groups.entrySet()) {
       var committed = admin.listConsumerGroupOffsets(shared(group.getKey())).partitionsToOffsetAndMetadata().get();
-      for (int number = 0; number < topics.get(group.getValue()); number++) {
-        TopicPartition partition = partition(group.getValue(), number);
-        OffsetAndMetadata offset = committed.get(partition);
-        if (offset == null) continue;
-        long lag = offset(partition, OffsetSpec.latest()) - offset.offset();
-        lines.add(group.getKey() + " " + group.getValue() + "-" + number + ": committed " + offset.offset() + ", lag "
-            + lag);
-      }
-      var members = members(group.getKey()).stream().map(member -> describe(member, actors)).sorted().toList();
+      for (String topic : group.getValue())
+        for (TopicPartition partition : partitionsOf(topic)) {
+          OffsetAndMetadata offset = committed.get(partition);
+          if (offset == null) continue;
+          long lag = logs.offset(partition, OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED) - offset.offset();
+          lines.add(group.getKey() + " " + Names.own(partition.toString()) + ": committed " + offset.offset() + ", lag "
+              + lag);
+        }
+      var members = members(group.getKey()).stream()
+          .map(member -> actors.getOrDefault(member.consumerId(), Names.own(member.clientId())) + " ["
+              + Names.ofAssignment(member.assignment().topicPartitions(), group.getValue().size()) + "]")
+          .sorted()
+          .toList();
       if (members.isEmpty()) continue;
       int generation = generationOf.applyAsInt(group.getKey());
       lines.add(group.getKey() + ": generation " + generation + ", " + String.join(", ", members));
@@ -166,35 +199,11 @@ final class Cluster implements AutoCloseable {
     return lines;
   }
 
-  private String describe(String topic, int number) throws Exception {
-    TopicPartition partition = partition(topic, number);
-    long start = offset(partition, OffsetSpec.earliest());
-    long end = offset(partition, OffsetSpec.latest());
-    StringBuilder line = new StringBuilder(topic + "-" + number + ": from " + start + " to " + end);
-    for (ConsumerRecord<String, String> record : read(partition, start, end))
-      line.append(", ").append(Names.ofStored(record));
-    return line.toString();
-  }
-
-  private static String describe(MemberDescription member, Map<String, String> actors) {
-    return actors.getOrDefault(member.consumerId(), Names.own(member.clientId())) + " ["
-        + Names.ofPartitions(member.assignment().topicPartitions().stream().map(TopicPartition::partition).toList())
-        + "]";
-  }
-
-  private List<ConsumerRecord<String, String>> read(TopicPartition partition, long start, long end) {
-    List<ConsumerRecord<String, String>> records = new ArrayList<>();
-    Map<String, Object> config = Map.of(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
-    try (var reader = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
-      reader.assign(List.of(partition));
-      reader.seek(partition, start);
-      while (reader.position(partition) < end) reader.poll(Duration.ofMillis(100)).forEach(records::add);
-    }
-    return records;
-  }
-
-  private long offset(TopicPartition partition, OffsetSpec spec) throws Exception {
-    return admin.listOffsets(Map.of(partition, spec)).partitionResult(partition).get().offset();
+  /** The leaders and in-sync sets of the topics that declare their replicas. */
+  List<String> describeReplicas() throws Exception {
+    List<String> lines = new ArrayList<>();
+    for (String topic : replicated) lines.addAll(Replicas.describe(admin, shared(topic)));
+    return lines;
   }
 
   private Collection<MemberDescription> members(String group) throws Exception {
@@ -206,7 +215,7 @@ final class Cluster implements AutoCloseable {
     }
   }
 
-  private String shared(String name) {
+  String shared(String name) {
     return Names.shared(schedule, name);
   }
 
@@ -217,6 +226,7 @@ final class Cluster implements AutoCloseable {
   @Override
   public void close() throws IOException {
     admin.close();
+    if (replicas != null) replicas.restore();
     if (!FOLLOWER_IN_USE.isHeldByCurrentThread()) return;
     gateway.heal(FOLLOWER);
     FOLLOWER_IN_USE.unlock();

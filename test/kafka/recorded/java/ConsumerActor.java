@@ -1,18 +1,20 @@
 import java.lang.reflect.Field;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -33,16 +35,18 @@ final class ConsumerActor {
 
   private final BlockingQueue<Runnable> calls = new LinkedBlockingQueue<>();
   private final KafkaConsumer<String, String> consumer;
-  private final String topic;
+  private final List<String> topics;
+  /** What the schedule has paused, as far as the client still has it paused. */
+  private final Set<TopicPartition> paused = new HashSet<>();
   /** What the group has given the member and taken from it, in order. */
   private final List<String> assignments;
   private final CountDownLatch thaw = new CountDownLatch(1);
   private boolean waitsInPoll;
   private RuntimeException thrown;
 
-  ConsumerActor(Map<String, Object> config, String topic, List<String> assignments) {
+  ConsumerActor(Map<String, Object> config, List<String> topics, List<String> assignments) {
     this.consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
-    this.topic = topic;
+    this.topics = topics;
     this.assignments = assignments;
     Thread thread = new Thread(this::work, "consumer");
     thread.setDaemon(true);
@@ -75,9 +79,9 @@ final class ConsumerActor {
     return answer.join();
   }
 
-  void assign(List<Integer> partitions) {
+  void assign(List<TopicPartition> partitions) {
     ask(() -> {
-      consumer.assign(partitions.stream().map(partition -> new TopicPartition(topic, partition)).toList());
+      consumer.assign(partitions);
       return "ok";
     });
   }
@@ -85,7 +89,7 @@ final class ConsumerActor {
   /** Subscribes, and stays in poll until the group has an assignment. */
   void join() {
     ask(() -> {
-      consumer.subscribe(List.of(topic), new AssignmentListener());
+      consumer.subscribe(topics, new AssignmentListener());
       waitsInPoll = true;
       return "ok";
     });
@@ -112,15 +116,16 @@ final class ConsumerActor {
     if (error != null) throw error;
   }
 
-  String fetch() {
+  /** A poll gets records of one segment. With {@code crossesSegments} the fetch goes on to the end of the log. */
+  String fetch(boolean crossesSegments) {
     return ask(() -> {
       waitsInPoll = false;
       throwHeld();
-      consumer.resume(consumer.paused());
+      consumer.resume(consumer.paused().stream().filter(partition -> !paused.contains(partition)).toList());
       long began = System.currentTimeMillis();
-      ConsumerRecords<String, String> records;
-      do records = consumer.poll(Duration.ofMillis(100));
-      while (records.isEmpty() && isWorthWaiting(System.currentTimeMillis() - began));
+      List<ConsumerRecord<String, String>> records = new ArrayList<>();
+      do consumer.poll(Duration.ofMillis(100)).forEach(records::add);
+      while (records.isEmpty() ? isWorthWaiting(System.currentTimeMillis() - began) : crossesSegments && !isAtEnd());
       consumer.pause(consumer.assignment());
       waitsInPoll = records.isEmpty();
       return records.isEmpty() ? "nothing" : textOf(records);
@@ -128,34 +133,37 @@ final class ConsumerActor {
   }
 
   private boolean isWorthWaiting(long milliseconds) {
-    if (milliseconds < PATIENCE_MILLISECONDS) return true;
-    boolean isAtEnd = consumer.assignment().stream()
-        .allMatch(partition -> consumer.currentLag(partition).orElse(1) == 0);
-    return !isAtEnd && milliseconds < ANSWER_MILLISECONDS;
+    return milliseconds < PATIENCE_MILLISECONDS || (!isAtEnd() && milliseconds < ANSWER_MILLISECONDS);
   }
 
-  private static String textOf(ConsumerRecords<String, String> records) {
-    return StreamSupport.stream(records.spliterator(), false)
-        .sorted(Comparator.<ConsumerRecord<String, String>>comparingInt(ConsumerRecord::partition)
+  private boolean isAtEnd() {
+    return consumer.assignment().stream()
+        .allMatch(partition -> paused.contains(partition) || consumer.currentLag(partition).orElse(1) == 0);
+  }
+
+  private static String textOf(List<ConsumerRecord<String, String>> records) {
+    return records.stream()
+        .sorted(Comparator.<ConsumerRecord<String, String>, String>comparing(ConsumerRecord::topic)
+            .thenComparingInt(ConsumerRecord::partition)
             .thenComparingLong(ConsumerRecord::offset))
         .map(record -> Names.ofRecord(record.topic(), record.partition(), record.offset(), record.value()))
         .collect(Collectors.joining(", "));
   }
 
-  String commitSync(Map<Integer, OffsetAndMetadata> offsets) {
+  String commitSync(Map<TopicPartition, OffsetAndMetadata> offsets) {
     return ask(() -> {
-      consumer.commitSync(byPartition(offsets));
+      consumer.commitSync(offsets);
       return "ok";
     });
   }
 
   /** Completes when a later call of the consumer has got the answer. */
-  CompletableFuture<String> commitAsync(Map<Integer, OffsetAndMetadata> offsets) {
+  CompletableFuture<String> commitAsync(Map<TopicPartition, OffsetAndMetadata> offsets) {
     CompletableFuture<String> answer = new CompletableFuture<>();
     ask(() -> {
       // An asynchronous commit does not wait until the client has found its coordinator; this question does.
-      if (consumer.subscription().isEmpty()) consumer.committed(byPartition(offsets).keySet());
-      consumer.commitAsync(byPartition(offsets), (committed, error) ->
+      if (consumer.subscription().isEmpty()) consumer.committed(offsets.keySet());
+      consumer.commitAsync(offsets, (committed, error) ->
           answer.complete(error == null ? "ok" : error.getClass().getSimpleName()));
       return "ok";
     });
@@ -167,16 +175,28 @@ final class ConsumerActor {
     commitSync(Map.of());
   }
 
-  private Map<TopicPartition, OffsetAndMetadata> byPartition(Map<Integer, OffsetAndMetadata> offsets) {
-    return offsets.entrySet().stream()
-        .collect(Collectors.toMap(offset -> new TopicPartition(topic, offset.getKey()), Map.Entry::getValue));
-  }
-
-  String seek(int partition, long offset) {
+  String seek(TopicPartition partition, long offset) {
     return ask(() -> {
-      consumer.seek(new TopicPartition(topic, partition), offset);
+      consumer.seek(partition, offset);
       return "ok";
     });
+  }
+
+  /** Null stands for all assigned partitions. The next fetch resumes those that the schedule has not paused. */
+  String setPaused(TopicPartition partition, boolean isPaused) {
+    return ask(() -> {
+      Set<TopicPartition> partitions = partition == null ? consumer.assignment() : Set.of(partition);
+      if (isPaused) paused.addAll(partitions);
+      else paused.removeAll(partitions);
+      consumer.pause(partitions);
+      return "ok";
+    });
+  }
+
+  ConsumerGroupMetadata groupMetadata() {
+    CompletableFuture<ConsumerGroupMetadata> metadata = new CompletableFuture<>();
+    calls.add(() -> metadata.complete(consumer.groupMetadata()));
+    return metadata.join();
   }
 
   /** Who it is to the coordinator; empty while it is no member. */
@@ -233,6 +253,7 @@ final class ConsumerActor {
   private final class AssignmentListener implements ConsumerRebalanceListener {
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+      paused.retainAll(consumer.paused());
       if (waitsInPoll) consumer.pause(partitions);
       tell("given", partitions);
     }
@@ -248,8 +269,7 @@ final class ConsumerActor {
     }
 
     private void tell(String what, Collection<TopicPartition> partitions) {
-      if (!partitions.isEmpty())
-        assignments.add(what + " " + Names.ofPartitions(partitions.stream().map(TopicPartition::partition).toList()));
+      if (!partitions.isEmpty()) assignments.add(what + " " + Names.ofAssignment(partitions, topics.size()));
     }
   }
 }

@@ -2,6 +2,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -63,7 +64,13 @@ final class Gateway implements AutoCloseable {
   }
 
   private void serve(Socket client, int brokerPort) throws IOException {
-    Socket broker = new Socket(InetAddress.getLoopbackAddress(), brokerPort);
+    Socket broker;
+    try {
+      broker = new Socket(InetAddress.getLoopbackAddress(), brokerPort);
+    } catch (ConnectException stopped) {
+      client.close();
+      return;
+    }
     client.setTcpNoDelay(true);
     broker.setTcpNoDelay(true);
     // The replies that replace those of the broker, by correlation id. After an empty one the connection is silent.

@@ -59,7 +59,7 @@ public final class Judge {
   private void play(List<String> names) throws Exception {
     try (Gateway gateway = new Gateway(); var broker = new SimulatedBroker(script, gateway, Brokers.SETTINGS)) {
       ExecutorService players = Executors.newFixedThreadPool(Recorder.AT_A_TIME);
-      List<Path> files = Recorder.chosen(schedules, names);
+      List<Path> files = Recorder.chosen(schedules, names, false);
       List<Future<List<String>>> played = new ArrayList<>();
       for (Path file : files) played.add(players.submit(() -> play(file, gateway, broker)));
       for (int index = 0; index < files.size(); index++) {
@@ -75,7 +75,7 @@ public final class Judge {
   }
 
   private static List<String> play(Path file, Gateway gateway, SimulatedBroker broker) {
-    try (Schedule schedule = new Schedule(Recorder.nameOf(file), file, gateway, broker)) {
+    try (Schedule schedule = new Schedule(Recorder.nameOf(file), file, gateway, broker, null)) {
       return schedule.play();
     } catch (Exception error) {
       return List.of(error.toString());

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
 
 /** How a recording names records and partitions. {@code simulated.ts} writes the same. */
@@ -45,6 +46,12 @@ final class Names {
     } catch (JsonProcessingException error) {
       return "-";
     }
+  }
+
+  /** Such as {@code 0,1}, or {@code orders-0,retry-0} for a consumer of several topics. */
+  static String ofAssignment(Collection<TopicPartition> partitions, int topics) {
+    if (topics == 1) return ofPartitions(partitions.stream().map(TopicPartition::partition).toList());
+    return partitions.stream().map(partition -> own(partition.toString())).sorted().collect(Collectors.joining(","));
   }
 
   static String ofPartitions(Collection<Integer> partitions) {

@@ -3,13 +3,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AdminClientConfig;
 
 /** Plays every schedule of the folder, or those that are named, and writes what came of each into a file beside it. */
 public final class Recorder {
@@ -27,8 +24,12 @@ public final class Recorder {
     boolean complete = true;
     if (isChosen(AdminCalls.NAME, names)) recordAdmin(schedules, folder.resolve(AdminCalls.NAME));
     if (isChosen(REQUESTS, names)) complete = recordRequests(schedules, folder.resolve(REQUESTS));
-    if (isChosen(KeylessBatches.NAME, names) || !chosen(schedules, names).isEmpty())
+    if (isChosen(Assignments.NAME, names))
+      Files.write(schedules.resolveSibling(Assignments.NAME + ".txt"), new Assignments().compute());
+    if (isChosen(KeylessBatches.NAME, names) || !chosen(schedules, names, false).isEmpty())
       complete &= recordSchedules(schedules, folder, names);
+    List<Path> replicated = chosen(schedules, names, true);
+    if (!replicated.isEmpty()) complete &= recordReplicas(replicated, folder.resolve("replicas"));
     // Clients that a schedule has let crash still have threads.
     System.exit(complete ? 0 : 1);
   }
@@ -39,7 +40,6 @@ public final class Recorder {
 
   private static void recordAdmin(Path schedules, Path folder) throws Exception {
     try (Gateway gateway = new Gateway(); Brokers brokers = new Brokers(folder, gateway, 1, Brokers.LONE_SETTINGS)) {
-      createOffsetsTopic(gateway);
       Files.write(schedules.resolveSibling(AdminCalls.NAME + ".txt"), AdminCalls.answers(gateway));
     }
   }
@@ -47,7 +47,6 @@ public final class Recorder {
   /** The test that compares the simulated broker's replies with the recording also makes it, if it gets an address. */
   private static boolean recordRequests(Path schedules, Path folder) throws Exception {
     try (Gateway gateway = new Gateway(); Brokers brokers = new Brokers(folder, gateway, 1, Brokers.LONE_SETTINGS)) {
-      createOffsetsTopic(gateway);
       ProcessBuilder test = new ProcessBuilder("node", "node_modules/vitest/vitest.mjs", "run", "--config",
           "test/vitest.config.ts", "test/kafka/recorded/requests.test.ts");
       test.environment().put("INBOX_SIM_RECORDED_KAFKA", gateway.bootstrap());
@@ -57,10 +56,9 @@ public final class Recorder {
 
   private static boolean recordSchedules(Path schedules, Path folder, List<String> names) throws Exception {
     try (Gateway gateway = new Gateway(); Brokers brokers = new Brokers(folder, gateway, 2, Brokers.SETTINGS)) {
-      createOffsetsTopic(gateway);
       ExecutorService players = Executors.newFixedThreadPool(AT_A_TIME);
-      List<Future<Boolean>> played = chosen(schedules, names).stream()
-          .map(file -> players.submit(() -> record(file, gateway)))
+      List<Future<Boolean>> played = chosen(schedules, names, false).stream()
+          .map(file -> players.submit(() -> record(file, gateway, null)))
           .toList();
       boolean complete = true;
       for (Future<Boolean> each : played) complete &= each.get();
@@ -70,25 +68,29 @@ public final class Recorder {
     }
   }
 
-  /** Kafka makes the topic for committed offsets when a group first needs it, and no schedule should wait for that. */
-  private static void createOffsetsTopic(Gateway gateway) throws Exception {
-    try (Admin admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, gateway.bootstrap()))) {
-      admin.listConsumerGroupOffsets("none").partitionsToOffsetAndMetadata().get();
+  /** These stop brokers, so they have a cluster of their own and take turns. */
+  private static boolean recordReplicas(List<Path> files, Path folder) throws Exception {
+    try (Gateway gateway = new Gateway();
+        Brokers brokers = new Brokers(folder, gateway, Replicas.MOST + 1, Brokers.REPLICA_SETTINGS)) {
+      boolean complete = true;
+      for (Path file : files) complete &= record(file, gateway, new Replicas(brokers, gateway));
+      return complete;
     }
   }
 
-  static List<Path> chosen(Path schedules, List<String> names) throws IOException {
+  static List<Path> chosen(Path schedules, List<String> names, boolean withReplicas) throws IOException {
     try (Stream<Path> files = Files.list(schedules)) {
       return files.filter(file -> file.toString().endsWith(".yaml"))
           .filter(file -> isChosen(nameOf(file), names))
+          .filter(file -> Schedule.declaresReplicas(file) == withReplicas)
           .sorted()
           .toList();
     }
   }
 
-  private static boolean record(Path file, Gateway gateway) {
+  private static boolean record(Path file, Gateway gateway, Replicas replicas) {
     String name = nameOf(file);
-    try (Schedule schedule = new Schedule(name, file, gateway, null)) {
+    try (Schedule schedule = new Schedule(name, file, gateway, null, replicas)) {
       Files.write(file.resolveSibling(name + ".txt"), schedule.play());
       System.out.println(name);
       return true;

@@ -1,6 +1,7 @@
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,19 +16,21 @@ final class Schedule implements AutoCloseable {
   /** What may stand beside an action. */
   private static final Set<String> MODIFIERS = Set.of("say", "label", "fault", "expect");
 
+  private static final Set<String> LOCAL = Set.of("seek", "pause", "resume", "begin-transaction");
+
   private final Cluster cluster;
   private final Actors actors;
   private final JsonNode steps;
   private final List<String> lines = new ArrayList<>();
 
-  /** {@code simulated} is null with real brokers. */
-  Schedule(String name, Path file, Gateway gateway, SimulatedBroker simulated) throws Exception {
+  /** {@code simulated} is null with real brokers, and {@code replicas} unless a topic declares its replicas. */
+  Schedule(String name, Path file, Gateway gateway, SimulatedBroker simulated, Replicas replicas) throws Exception {
     JsonNode scenario = new YAMLMapper().readTree(file.toFile());
     Settings.of(scenario.path("broker")).forEach((setting, value) -> {
-      if (!value.equals(Brokers.SETTINGS.get(setting)))
+      if (!value.equals((replicas == null ? Brokers.SETTINGS : Brokers.REPLICA_SETTINGS).get(setting)))
         throw new IllegalArgumentException("The brokers run with another " + setting);
     });
-    cluster = new Cluster(name, scenario, gateway, simulated);
+    cluster = new Cluster(name, scenario, gateway, simulated, replicas);
     actors = new Actors(name, scenario, gateway, cluster);
     steps = scenario.path("steps");
   }
@@ -67,9 +70,19 @@ final class Schedule implements AutoCloseable {
       default -> {
         String operation = what.isTextual() ? what.asText() : what.fieldNames().next();
         String answer = actors.ask(action.getKey(), operation, what.path(operation), step.path("fault"));
-        // The simulator's trace has no operation for a seek, which asks the broker nothing.
-        if (answer != null && !operation.equals("seek")) lines.add(action.getKey() + " " + operation + ": " + answer);
+        // The simulator's trace has no operation for a call that succeeds without the broker.
+        boolean isLocal = LOCAL.contains(operation) && (operation.equals("seek") || answer.equals("ok"));
+        if (answer != null && !isLocal) lines.add(action.getKey() + " " + operation + ": " + answer);
       }
+    }
+    if (action.getKey().matches("broker|advance")) lines.addAll(cluster.describeReplicas());
+  }
+
+  static boolean declaresReplicas(Path file) {
+    try {
+      return new YAMLMapper().readTree(file.toFile()).path("topics").findValue("replicas") != null;
+    } catch (IOException error) {
+      throw new UncheckedIOException(error);
     }
   }
 
