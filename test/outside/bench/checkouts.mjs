@@ -23,6 +23,7 @@ export function benchFor(checkout) {
     'test/outside/clients/kafka',
     'test/support/programs',
     'examples/go',
+    'examples/service-go',
   ])
     cpSync(join(root, name), join(copy, name), { recursive: true });
   return join(copy, relative(root, benchFolder));

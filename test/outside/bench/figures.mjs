@@ -61,6 +61,8 @@ export const measurements = [
     figures: [time('serve-start', 0.1), memory('serve-memory', 0.333)],
   },
   { file: 'serve.mjs', run: 'serveRecords', seconds: 15, figures: [time('serve-records', 2)] },
+  { file: 'verify.mjs', run: 'verifySchedule', seconds: 20, figures: [time('verify-schedule', 1.5)] },
+  { file: 'verify.mjs', run: 'verifyWhole', seconds: 30, figures: [time('verify')] },
 ];
 
 /** The measurements that `--short` leaves out: they need Go or Java, or use only what other measurements and the tests use. */
@@ -73,6 +75,8 @@ export const notInShort = [
   'check',
   'serveStart',
   'serveRecords',
+  'verifySchedule',
+  'verifyWhole',
 ];
 
 export const figures = measurements.flatMap((measurement) => measurement.figures);

@@ -10,7 +10,7 @@ import { kafkaCommand } from './builds.mjs';
 /** Metadata v4 for no topics, with its size. */
 const metadataRequest = Buffer.from('0000000f 0003 0004 00000001 ffff 00000000 00'.replaceAll(' ', ''), 'hex');
 
-async function freePorts(count) {
+export async function freePorts(count) {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
   await Promise.all(servers.map((server) => once(server, 'listening')));
   const ports = servers.map((server) => server.address().port);
