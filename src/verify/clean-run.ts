@@ -28,6 +28,8 @@ export interface CleanPlay {
   readonly longestPause: number;
   /** The tables that the idle service keeps writing. */
   readonly idleWrites: readonly string[];
+  /** The tables that each start of the service writes, and no input does. */
+  readonly startWrites: readonly string[];
   /** By topic and partition. */
   readonly recordCounts: ReadonlyMap<string, readonly number[]>;
   readonly sessions: number;
@@ -54,6 +56,8 @@ export interface CleanOptions {
   readonly pace: number;
   /** How long to go on watching after the last input. */
   readonly tail: number;
+  /** Whether to restart the service at the end, to see what a start writes. */
+  readonly restarts: boolean;
   onInput(index: number): void;
 }
 
@@ -69,7 +73,7 @@ export function playClean(ground: Ground, options: CleanOptions): Promise<CleanP
   );
 }
 
-async function playInputs(bed: TestBed, { pace, tail, onInput }: CleanOptions): Promise<CleanPlay> {
+async function playInputs(bed: TestBed, { pace, tail, restarts, onInput }: CleanOptions): Promise<CleanPlay> {
   const { journal, ground } = bed;
   await startService(bed);
   await bed.watchTables();
@@ -89,7 +93,7 @@ async function playInputs(bed: TestBed, { pace, tail, onInput }: CleanOptions): 
   const exit = journal.exits[exitsAtStart];
   if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
   const late = habitsOf(bed);
-  return {
+  const play = {
     checkpoints,
     habits: late,
     hasLateReader: late.topics.length > early.topics.length || late.readers.length > early.readers.length,
@@ -98,6 +102,29 @@ async function playInputs(bed: TestBed, { pace, tail, onInput }: CleanOptions): 
     recordCounts: new Map(late.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
     sessions: bed.servers.proxy?.sessions() ?? 0,
   };
+  return { ...play, startWrites: restarts ? await tablesOfStart(bed, checkpoints, pace) : [] };
+}
+
+/** What a restart changes may be work that is done again. It is not if the first start has written there too. */
+async function tablesOfStart(bed: TestBed, [first, ...later]: readonly Checkpoint[], pace: number): Promise<string[]> {
+  const { journal, service } = bed;
+  const ofInput = tablesWritten(
+    later.flatMap(({ changes }) => changes),
+    1,
+  );
+  const candidates = (first?.state.tables ?? []).filter(({ name, rows }) => rows.length > 0 && !ofInput.includes(name));
+  if (candidates.length === 0 || journal.kafka.lags().length > 0) return [];
+  const before = await bed.state();
+  await bed.restart('stopped');
+  const end = performance.now() + service.startTimeout;
+  while ((await bed.lack()) && !bed.crashLoop() && performance.now() < end) await bed.pause();
+  await bed.pause(Math.min(pace, timing.reread));
+  const changed = changedTables(bed.judge, before, await bed.state());
+  return candidates.map(({ name }) => name).filter((name) => changed.includes(name));
+}
+
+export function changedTables(judge: Judge, before: State, after: State): string[] {
+  return [...new Set(judge.compare(before, after).flatMap(({ place }) => (place.kind === 'table' ? place.name : [])))];
 }
 
 function habitsOf({ journal: { kafka } }: TestBed): Habits {
@@ -141,8 +168,11 @@ async function watchTail(bed: TestBed, tail: number): Promise<number> {
   while (performance.now() < end) {
     await bed.pause();
     const next = await bed.state();
-    if (next !== state && bed.judge.fingerprint(next) !== bed.judge.fingerprint(state))
+    if (next !== state && bed.judge.fingerprint(next) !== bed.judge.fingerprint(state)) {
       [longest, activeAt] = [Math.max(longest, performance.now() - activeAt), performance.now()];
+      // This is late work of the input. Only what follows it is written by an idle service.
+      journal.takeChanges();
+    }
     state = next;
   }
   return Math.max(longest, ...journal.statementsAbout(state.tables).map(({ longestPause }) => longestPause));

@@ -1,6 +1,6 @@
 import type { Input, Service } from '../service/service.js';
 import { keyOf } from './change.js';
-import type { Checkpoint } from './clean-run.js';
+import { type Checkpoint, changedTables } from './clean-run.js';
 import type { Reference } from './reference.js';
 import { CannotVerify, type Change, type CleanRun, type Hint, type Schedule, type Site } from './result.js';
 
@@ -56,7 +56,10 @@ export function planOf(service: Service, reference: Reference): { clean: CleanRu
     topics: readers.flatMap((reader) => (reader.group === group ? [reader.topic] : [])).sort(),
   }));
   const sites = byInput.flat().map(({ site }) => site);
-  return { clean: { sites, groups, hints: hintsOf(service, reference) }, schedules };
+  return {
+    clean: { sites, groups, hints: [...hintsOf(service, reference), ...unbroken(sites, reference)] },
+    schedules,
+  };
 }
 
 export function mayRepeat(input: Input): boolean {
@@ -86,6 +89,18 @@ function sitesOf(checkpoint: Checkpoint | undefined, input: number, reference: R
     counts.set(keyOf(change), occurrence);
     return { site: { change, input, occurrence, next: changes[at + 1]?.change ?? null }, followsFetch };
   });
+}
+
+/** The tables whose changes the plan misses: the idle service writes them too, or the two clean runs commit differently. */
+function unbroken(sites: readonly Site[], { plays: [{ checkpoints }], judge, idleWrites }: Reference): Hint[] {
+  const states = checkpoints.map(({ state }) => state);
+  const changed = new Set(states.slice(1).flatMap((state, at) => changedTables(judge, states[at] ?? state, state)));
+  const met = new Set(
+    sites.flatMap(({ change }) => (change.kind === 'commit' ? change.writes.map(({ table }) => table) : [])),
+  );
+  return [...changed]
+    .filter((table) => idleWrites.includes(table) || !met.has(table))
+    .map((table) => ({ kind: 'commit-without-fault', table }));
 }
 
 function hintsOf({ input }: Service, { plays: [{ checkpoints, recordCounts }], judge }: Reference): Hint[] {

@@ -2,7 +2,7 @@ import { present } from '../base/assert.js';
 import type { Service } from '../service/service.js';
 import type { Ground } from './bed/servers.js';
 import type { Habits } from './bed/test-bed.js';
-import { type CleanPlay, MissingTopics, playClean, Restless } from './clean-run.js';
+import { type CleanOptions, type CleanPlay, MissingTopics, playClean, Restless } from './clean-run.js';
 import { Judge } from './judge/judge.js';
 import { CannotVerify, type Progress } from './result.js';
 import { timing } from './timing.js';
@@ -41,9 +41,11 @@ export async function learnReference(given: Ground, isParallel: boolean, onProgr
     };
     const [pace = 0, slower = 0] = paces;
     const onInput = (input: number) => onProgress({ phase: 'clean-run', input, inputs: service.input.length });
+    const playing = (options: Omit<CleanOptions, 'judge' | 'habits'>) => (signal: AbortSignal) =>
+      playClean({ ...ground, signal }, { judge: judgeOf([]), habits, ...options });
     const plays = await both(
-      (signal) => playClean({ ...ground, signal }, { judge: judgeOf([]), habits, pace, tail, onInput }),
-      (signal) => playClean({ ...ground, signal }, { judge: judgeOf([]), habits, pace: slower, tail: 0, onInput() {} }),
+      playing({ pace, tail, restarts: false, onInput }),
+      playing({ pace: slower, tail: 0, restarts: true, onInput() {} }),
       isParallel,
       ground.signal,
     ).catch((error: unknown) => {
@@ -54,6 +56,7 @@ export async function learnReference(given: Ground, isParallel: boolean, onProgr
     });
     if (!plays) continue;
     const [first, second] = plays;
+    background = [...new Set([...background, ...second.startWrites])];
     const judge = judgeOf(plays);
     const differences = first.checkpoints
       .map(({ state }, index) => judge.compare(state, present(second.checkpoints[index], 'checkpoint').state))

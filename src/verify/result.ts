@@ -102,7 +102,8 @@ export type Outcome =
   | { readonly kind: 'not-fired' }
   /** Two copies cannot share a port that is written into the code. */
   | { readonly kind: 'impossible'; readonly why: 'fixed-port' }
-  | { readonly kind: 'out-of-time' };
+  /** `unconfirmed` has lasted once, and the budget has ended before it could show again. */
+  | { readonly kind: 'out-of-time'; readonly unconfirmed?: Finding };
 
 export interface Played {
   readonly schedule: Schedule;
@@ -121,13 +122,15 @@ export interface CleanRun {
   readonly hints: readonly Hint[];
 }
 
-/** Something that limits what the verdict is worth, with a cure in the service file. */
+/** Something that limits what the verdict is worth. */
 export type Hint =
   /** Neither the input nor the service writes to a topic that the service reads. */
   | { readonly kind: 'topic-without-input'; readonly topic: string }
   | { readonly kind: 'input-changed-nothing'; readonly input: number; readonly status: number | null }
   /** No record has another behind it in its partition, so a skipped record cannot show. */
-  | { readonly kind: 'no-second-record'; readonly topic: string };
+  | { readonly kind: 'no-second-record'; readonly topic: string }
+  /** The input changes this table in a commit that no schedule can single out. */
+  | { readonly kind: 'commit-without-fault'; readonly table: string };
 
 /** Why the run without faults gives nothing to compare with. */
 export type Obstacle =
@@ -189,6 +192,8 @@ export interface VerifyOptions {
   onProgress(progress: Progress): void;
   /** With the schedules that will be played. */
   onCleanRun(clean: CleanRun, schedules: readonly Schedule[]): void;
+  /** Just before the verification ends, in whatever way, if the clean run has ended. */
+  onCompared(compared: Compared): void;
   /** Once for each schedule, when its outcome is final. */
   onPlayed(played: Played): void;
 }
@@ -199,10 +204,15 @@ export class UnknownSchedule extends Error {
   }
 }
 
+export interface Compared {
+  readonly setAside: readonly SetAside[];
+  /** The entries of `ignore` that have matched nothing. */
+  readonly unusedIgnores: readonly string[];
+}
+
 export interface Verification {
   /** Null if the budget has ended before it. */
   readonly clean: CleanRun | null;
   /** In the order of the plan. */
   readonly played: readonly Played[];
-  readonly setAside: readonly SetAside[];
 }

@@ -10,10 +10,16 @@ import type { Priority, Turns } from './turns.js';
 
 type TimedPlay = Play & { readonly milliseconds: number };
 
+function playedOf(schedule: Schedule, { start, happenings, milliseconds }: TimedPlay, outcome: Outcome): Played {
+  return { schedule, outcome, start, happenings, milliseconds };
+}
+
 /** Plays schedules side by side, and lets a difference count only when it has passed every doubt. */
 export class ScheduleRunner {
   /** When each long wait will end. */
   readonly waits = new Set<() => number>();
+  /** By id: how a schedule that has differed once ends if the budget ends before it is played again. */
+  readonly unconfirmed = new Map<string, Played>();
   readonly #silent = new Set<string>();
   readonly #controls = new Map<string, Promise<State[]>>();
   /** By signature: the id of the first schedule in which it is confirmed, once the earlier ones are decided. */
@@ -72,6 +78,11 @@ export class ScheduleRunner {
       throw error;
     });
     if (typeof play.end === 'string') this.#report(schedule, play, { kind: play.end });
+    else
+      this.unconfirmed.set(
+        schedule.id,
+        playedOf(schedule, play, { kind: 'out-of-time', unconfirmed: play.end.finding }),
+      );
     return play;
   }
 
@@ -89,11 +100,14 @@ export class ScheduleRunner {
     const again = await this.#play(schedule, 'alone');
     if (typeof again.end === 'object') this.#report(schedule, again, { kind: 'finding', finding: again.end.finding });
     else this.#report(schedule, first, { kind: 'not-confirmed', finding });
-    return typeof again.end === 'object' ? schedule.id : null;
+    // Another finding confirms nothing for the schedules that ended as this one first did.
+    return typeof again.end === 'object' && signatureOf(again.end.finding) === signatureOf(finding)
+      ? schedule.id
+      : null;
   }
 
-  #report(schedule: Schedule, { start, happenings, milliseconds }: TimedPlay, outcome: Outcome): void {
-    this.onPlayed({ schedule, outcome, start, happenings, milliseconds });
+  #report(schedule: Schedule, play: TimedPlay, outcome: Outcome): void {
+    this.onPlayed(playedOf(schedule, play, outcome));
   }
 
   async #play(schedule: Schedule, priority: Priority): Promise<TimedPlay> {

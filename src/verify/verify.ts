@@ -36,6 +36,7 @@ export async function verify(
   const budget = setTimeout(() => ended.abort(outOfTime), Math.min(options.budget, 2 ** 31 - 1));
   const launcher = await openLauncher();
   const played = new Map<string, Played>();
+  let unconfirmed: ReadonlyMap<string, Played> = new Map();
   let [reference, clean, schedules]: [Reference | null, CleanRun | null, readonly Schedule[]] = [null, null, []];
   try {
     options.onProgress({ phase: 'setup' });
@@ -52,6 +53,7 @@ export async function verify(
       options.onPlayed(each);
     };
     const runner = new ScheduleRunner(reference.ground, reference, turns, onPlayed, (error) => ended.abort(error));
+    unconfirmed = runner.unconfirmed;
     const showProgress = () => options.onProgress(progressOf(runner, played.size, schedules.length));
     const progress = setInterval(showProgress, 250);
     await runner.run(schedules).finally(() => clearInterval(progress));
@@ -64,15 +66,23 @@ export async function verify(
     if (reason !== outOfTime && reason !== finished) throw reason;
   } finally {
     clearTimeout(budget);
+    const judge = reference?.judge;
+    if (judge) options.onCompared({ setAside: judge.setAside(), unusedIgnores: judge.unusedIgnores() });
     await launcher.close();
   }
   const unplayed = (schedule: Schedule): Played => {
-    const each: Played = { schedule, outcome: { kind: 'out-of-time' }, start: null, happenings: [], milliseconds: 0 };
+    const each: Played = unconfirmed.get(schedule.id) ?? {
+      schedule,
+      outcome: { kind: 'out-of-time' },
+      start: null,
+      happenings: [],
+      milliseconds: 0,
+    };
     options.onPlayed(each);
     return each;
   };
   const all = schedules.map((schedule) => played.get(schedule.id) ?? unplayed(schedule));
-  return { clean, played: all, setAside: reference?.judge.setAside() ?? [] };
+  return { clean, played: all };
 }
 
 /** The SQL files with which the setup begins run only once. */

@@ -38,7 +38,9 @@ export function shop(mode: string, changed: Partial<Service> = {}): Service {
     files: [],
     processes: [{ name: 'shop', run: `exec "${process.execPath}" shop.mjs ${mode}`, cwd: folder, env: {}, port: null }],
     stubs: calls ? [{ name: 'payments', port: null, status: 200, contentType: 'application/json', body: '{}' }] : [],
-    input: apiModes.includes(mode) ? [request('anna'), request('boris')] : [record('e1', 2), record('e2', 3)],
+    input: apiModes.includes(mode.split(' ')[0]!)
+      ? [request('anna'), request('boris')]
+      : [record('e1', 2), record('e2', 3)],
     ignore: [],
     postgres: { port: null, connects: 'at-start' },
     kafka: { port: null },
@@ -50,7 +52,7 @@ export function shop(mode: string, changed: Partial<Service> = {}): Service {
 }
 
 export function verified(service: Service, databases: Databases, changed: Partial<VerifyOptions> = {}) {
-  const quiet = { onProgress() {}, onCleanRun() {}, onPlayed() {} };
+  const quiet = { onProgress() {}, onCleanRun() {}, onCompared() {}, onPlayed() {} };
   const all = { replay: null, shard: null, budget: 170_000, workers: null, kafka: null };
   return verify(service, databases, { ...all, signal: new AbortController().signal, ...quiet, ...changed });
 }

@@ -13,12 +13,15 @@ beforeAll(async () => {
 afterAll(() => databases.close());
 
 const timeout = 180_000;
+/** A shard without any schedule. */
+const nothing = { index: 1000, count: 1000 };
 
 describe.concurrent('a schedule', { timeout }, () => {
   test.each(
     slow.rows(
       [
         ['right', '1a', 'same'],
+        ['notes-starts', '1a', 'same'],
         ['two-transactions', '1a', 'lost'],
         ['skip', '1d', 'lost'],
         ['commit-first', 'hold-1', 'lost'],
@@ -34,19 +37,24 @@ describe.concurrent('a schedule', { timeout }, () => {
       { except: ['right', 'two-transactions'] },
     ),
   )('of the mode %s, %s, ends %s', async (mode, replay, verdict) => {
-    const service = shop(mode, mode === 'right' ? { patience: 3000 } : {});
+    const service = shop(mode, verdict === 'same' ? { patience: 3000 } : {});
     expect(verdictsOf(await verified(service, databases, { replay }))).toEqual({ [verdict]: replay });
   });
-});
 
-slow.test(
-  'a topic that the client does not create is made for it, so that the relay is tested',
-  async () => {
+  slow.test('meets the commits of a relay that polls rarely, which are no idle writes', async () => {
+    const { clean } = await verified(shop('outbox 2500', { patience: 8000 }), databases, { shard: nothing });
+    expect(clean?.sites.filter(({ input }) => input === 0).map(({ change }) => change)).toEqual([
+      { kind: 'commit', writes: ['orders', 'outbox'].map((table) => ({ table, kind: 'insert' })) },
+      { kind: 'produce', topic: 'order-events' },
+      { kind: 'commit', writes: [{ table: 'outbox', kind: 'update' }] },
+    ]);
+  });
+
+  slow.test('meets the produce to a topic that the client does not create', async () => {
     const service = shop('outbox', { env: { CREATES_TOPICS: 'no' }, patience: 3000 });
     const verification = await verified(service, databases, { replay: '3a' });
     expect(verification.played.map(({ schedule, outcome }) => [schedule, outcome])).toMatchObject([
       [{ site: { change: { kind: 'produce', topic: 'order-events' } } }, { kind: 'same' }],
     ]);
-  },
-  timeout,
-);
+  });
+});

@@ -11,7 +11,7 @@ const renamings: readonly SetAside['why'][] = ['id', 'sequence', 'time'];
 const shownIds = 24;
 
 export function closingLines(ending: Ending, view: View): string[] {
-  const { schedules, played, setAside } = ending;
+  const { schedules, played, setAside, unusedIgnores } = ending;
   const { words, subject } = view;
   const status = statusOf(ending);
   const { sign, colour } = styleOf(status === 'passed' || status === 'inconclusive' ? status : 'failed', view);
@@ -20,6 +20,7 @@ export function closingLines(ending: Ending, view: View): string[] {
   const hasTotal = subject.replay === null && schedules.length > 0;
   const paragraphs = [
     setAsideLines(setAside, view).map(view.paint.quiet),
+    unusedIgnores.flatMap((entry) => view.item(`! ${words.unusedIgnore(entry)}`, 0)).map(view.paint.warning),
     hasTotal && played.some(hasFired) ? triedLines(played, view).map(view.paint.quiet) : [],
     hasTotal
       ? [...view.item(`${sign} ${words.total(same, schedules.length)}`, 0).map(colour), ...namedLines(played, view)]

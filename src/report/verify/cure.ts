@@ -40,6 +40,7 @@ const isMarkerName = withWord('inbox|processed|handled|consumed|seen|dedup(e|lic
 interface Case {
   readonly finding: Finding;
   readonly schedule: Schedule;
+  /** Whether a request has met the fault, and not the consumer of the event that it has caused. */
   readonly isRequest: boolean;
   /** The changes of the faulted input in the run without faults. */
   readonly usual: readonly Change[];
@@ -55,11 +56,13 @@ export function cureOf(
   { service }: Subject,
 ): Cure {
   const { input, before, after } = aroundFault(schedule, happenings, finding.input);
+  const usual = clean.sites.flatMap((site) => (site.input === input ? site.change : []));
+  const isDownstream = differsDownstream(finding, usual, clean);
   const found: Case = {
     finding,
     schedule,
-    isRequest: service.input[input]?.kind === 'http',
-    usual: clean.sites.flatMap((site) => (site.input === input ? site.change : [])),
+    isRequest: service.input[input]?.kind === 'http' && !isDownstream,
+    usual,
     lasted: before.flatMap((each) => changeOf(each) ?? []),
     after,
   };
@@ -70,7 +73,8 @@ export function cureOf(
     case 'lost':
       return ofLost(found);
     case 'half-done':
-      return diagnosis.event === 'phantom' ? 'dual-write' : ofLostEvent(found);
+      if (diagnosis.event === 'lost') return ofLostEvent(found);
+      return isDownstream ? ofLost({ ...found, lasted: [] }) : 'dual-write';
     case 'parked':
       return 'parked';
     case 'stuck':
@@ -95,6 +99,14 @@ export function isDoubtful({ diagnosis, differences }: Finding, { sites }: Clean
 }
 
 const isCommit = (change: Change) => change.kind === 'commit';
+
+/** The service reads its own event, and the tables of the input's first commit are as they should be. */
+function differsDownstream({ differences }: Finding, usual: readonly Change[], { groups }: CleanRun): boolean {
+  const isRead = (change: Change) =>
+    change.kind === 'produce' && groups.some(({ topics }) => topics.includes(change.topic));
+  const first = usual.find(isCommit)?.writes.map(({ table }) => table) ?? [];
+  return usual.some(isRead) && differences.every(({ place }) => place.kind === 'table' && !first.includes(place.name));
+}
 
 function ofDoubled({ finding: { differences }, schedule, isRequest, usual }: Case): Cure {
   const differsIn = (kind: string) => differences.some(({ place }) => place.kind === kind);

@@ -38,6 +38,9 @@ export class HappeningNarrator {
         return [['<', story.responds(happening.status), 'plain']];
       case 'broker': {
         const { event } = happening;
+        // verify removes a dead member at once, so its session has not really ended.
+        if (event.kind === 'member-removed' && event.cause === 'session-timeout')
+          return [['-', story.removed(this.#names.remove(event), event.group), 'plain']];
         const told = event.kind === 'batch-appended' && isInput(event) ? { ...event, clientId: '' } : event;
         return tellBrokerEvent(told, this.#names, serveWordings[view.lang])?.() ?? [];
       }

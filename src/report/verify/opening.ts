@@ -65,12 +65,14 @@ export function hintText(hint: Hint, view: View): string {
       return advice.changedNothing(inputText(hint.input, view), hint.status);
     case 'no-second-record':
       return advice.noSecondRecord(hint.topic);
+    case 'commit-without-fault':
+      return advice.commitWithoutFault(hint.table);
   }
 }
 
 function hintCure(hint: Hint, view: View): string[] {
   const { words, service, subject } = view;
-  if (hint.kind === 'input-changed-nothing') return [];
+  if (!('topic' in hint)) return [];
   const { topic } = hint;
   const record = (key: string | null, id: string) => [
     'input:',

@@ -56,14 +56,18 @@ export function outcomeHeading(played: Played, view: View): string[] {
 export function outcomeDetails(played: Played, clean: CleanRun, view: View): string[] {
   const { outcome, schedule } = played;
   const { words, subject } = view;
-  if (outcome.kind === 'same' || outcome.kind === 'out-of-time') return [];
+  if (outcome.kind === 'same') return [];
   if (outcome.kind === 'not-fired' || outcome.kind === 'impossible') return view.prose(words.warnings[outcome.kind]);
-  const { finding } = outcome;
+  const finding = outcome.kind === 'out-of-time' ? outcome.unconfirmed : outcome.finding;
+  if (!finding) return [];
   const { diagnosis, differences } = finding;
   const cure = cureOf(played, finding, clean, subject);
   const { input } = aroundFault(schedule, played.happenings, finding.input);
   const story = `${words.at(inputText(input, view))} ${words.afterwards} ${aftermathOf(played, finding.input, view).join(' → ')}.`;
-  const meaning = outcome.kind === 'not-confirmed' ? words.warnings[outcome.kind] : meaningOf(finding, view);
+  const meaning =
+    outcome.kind === 'not-confirmed' || outcome.kind === 'out-of-time'
+      ? words.warnings[outcome.kind]
+      : meaningOf(finding, view);
   const command = (label: string, text: string) =>
     `  ${label.padEnd(Math.max(words.lesson.length, words.again.length))} ${view.code([text], 0).join('')}`;
   return [

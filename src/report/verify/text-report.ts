@@ -28,11 +28,11 @@ export class TextReport {
 
   played(played: Played, clean: CleanRun): string {
     const { view } = this;
-    const { kind } = played.outcome;
+    const { outcome } = played;
     const isReplay = view.subject.replay !== null;
-    if (!isReplay && (kind === 'same' || kind === 'out-of-time')) return '';
+    if (!isReplay && (outcome.kind === 'same' || (outcome.kind === 'out-of-time' && !outcome.unconfirmed))) return '';
     const story = isReplay && played.happenings.length > 0 ? ['', ...happeningLines(played, view)] : [];
-    const isShort = kind === 'like';
+    const isShort = outcome.kind === 'like';
     const gap = isShort && this.#wasShort ? [] : [''];
     this.#wasShort = isShort;
     return textOf([

@@ -1,18 +1,16 @@
 import type { CaseStatus } from '../../suite/case-status.js';
 import { durationText } from '../../text/duration.js';
-import type { SetAside } from '../../verify/judge/difference.js';
-import type { CannotVerify, CleanRun, Played, Schedule } from '../../verify/result.js';
+import type { CannotVerify, CleanRun, Compared, Played, Schedule } from '../../verify/result.js';
 import { nameOf, weights } from './outcome.js';
 import type { View } from './view.js';
 
 /** All that is known when a verification ends, in whatever way. */
-export interface Ending {
+export interface Ending extends Compared {
   /** Null if the run without faults has not ended. */
   readonly clean: CleanRun | null;
   readonly schedules: readonly Schedule[];
   /** In the order of `schedules`. */
   readonly played: readonly Played[];
-  readonly setAside: readonly SetAside[];
   readonly stoppedBy: CannotVerify | 'interrupt' | null;
 }
 

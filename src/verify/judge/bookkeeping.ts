@@ -26,6 +26,7 @@ const FILLERS =
   'text|reason|code|details?|class|type|stack|trace|delay|left|remaining|made|completion|total|current|utc';
 const isRetryName = madeOf(
   'attempts?|attempted|retry|retries|retried|tries|try|redeliver(y|ies|ed)|resubmission|backoff|' +
+    '(re)?intentos|tentativas|popytki|' +
     'errors?|err|exception|fail(ed|ures?|s)?|duplicates?|dup|(delivery|receive|received|seen|send|publish)_count|times_seen',
   FILLERS,
 );

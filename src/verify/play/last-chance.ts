@@ -28,7 +28,7 @@ export function signatureOf({ diagnosis, differences }: Finding): string {
   const shapeOf = (each: Difference) =>
     JSON.stringify([each.place, each.kind, each.kind === 'changed' && each.fields.map(({ field }) => field)]);
   const name = diagnosis.name === 'stuck' ? diagnosis.how : diagnosis;
-  return JSON.stringify([name, diagnosis.name === 'stuck' ? [] : [...new Set(differences.map(shapeOf))].sort()]);
+  return JSON.stringify([name, [...new Set(differences.map(shapeOf))].sort()]);
 }
 
 /** Silence is not the end: a stalled service is restarted, and then gets the patience for its leases and back-offs. */

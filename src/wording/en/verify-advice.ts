@@ -58,6 +58,8 @@ export const advice = {
     `No table, topic or stub is changed by ${input}${status === null ? '' : `, which gets status ${status}`}. That is right for a duplicate or a read; otherwise check it.`,
   noSecondRecord: (topic: string) =>
     `No record of ${topic} has another behind it in its partition, so a consumer that skips a failed record would pass.`,
+  commitWithoutFault: (table: string) =>
+    `A COMMIT that writes only ${table} gets no fault: the service makes it without input too, or not in every run.`,
   addRecord: 'Add a second record with the same key and another id.',
   addLine: (file: string) => `Add a second line to ${file}, with another id.`,
   addCause: 'Add an input that causes a second one, with the same key.',

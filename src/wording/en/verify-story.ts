@@ -50,6 +50,7 @@ export const story = {
     'second-copy': 'a second copy of the service starts',
     thawed: 'the first copy goes on (SIGCONT)',
   },
+  removed: (member: string, group: string) => `${member} is removed from group ${group}`,
   exited: (process: string, status: string) => `the process ${process} ends by itself (${status}) and is started again`,
   leftOut: (count: number) => `${count} more happenings are not shown`,
 

@@ -49,6 +49,7 @@ export const verify = {
   warnings: {
     'not-confirmed': 'It differed once, but not when it was played again alone. This may be a race in the service.',
     'not-fired': 'The change did not come this time, so the schedule has shown nothing.',
+    'out-of-time': 'It differed once, but the budget ran out before it was played again. So it does not count yet.',
     impossible: 'Two copies cannot share a fixed port. Let the service take its port from PORT.',
   },
 
@@ -78,6 +79,7 @@ export const verify = {
     background: 'written without any input',
     ignored: 'listed in "ignore"',
   } satisfies Record<SetAside['why'], string>,
+  unusedIgnore: (entry: string) => `"${entry}" in "ignore" has matched nothing in this run. Check its spelling.`,
   tried: (what: string) => `Tried: ${what}.`,
   kinds: {
     kill: 'a kill',
@@ -128,6 +130,7 @@ export const verify = {
     needsYes: 'nothing was started; if the service takes its addresses only from verify, add --yes',
     declined: 'nothing was started',
   },
+  needsUnix: 'verify stops and freezes processes with Unix signals; on Windows, run it in WSL',
   unquoted: (command: string) => `put the whole command in quotes: ${command}`,
   htmlNeedsReplay: '--format html shows one schedule; add --replay with its id, such as --replay 1a',
   unknownSchedule: (id: string) => `this service has no schedule "${id}"; it has these:`,

@@ -48,6 +48,7 @@ export const story = {
     'second-copy': 'запускается вторая копия сервиса',
     thawed: 'первая копия продолжает работу (SIGCONT)',
   },
+  removed: (member, group) => `${member} исключён из группы ${group}`,
   exited: (process, status) => `процесс ${process} завершился сам (${status}) и запускается снова`,
   leftOut: (count) => `не показано событий: ${count}`,
 

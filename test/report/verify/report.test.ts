@@ -48,6 +48,7 @@ const hints: CleanRun['hints'] = [
   { kind: 'topic-without-input', topic: 'refunds' },
   { kind: 'no-second-record', topic: 'orders' },
   { kind: 'no-second-record', topic: 'order-events' },
+  { kind: 'commit-without-fault', table: 'jobs' },
 ];
 const aside = (why: SetAside['why'], name: string, field: string | null): SetAside => ({
   place: { kind: 'table', name },
@@ -56,7 +57,15 @@ const aside = (why: SetAside['why'], name: string, field: string | null): SetAsi
 });
 
 function endingOf(played: Played[], more: Partial<Ending> = {}): Ending {
-  return { clean, schedules: played.map(({ schedule }) => schedule), played, setAside: [], stoppedBy: null, ...more };
+  return {
+    clean,
+    schedules: played.map(({ schedule }) => schedule),
+    played,
+    setAside: [],
+    unusedIgnores: [],
+    stoppedBy: null,
+    ...more,
+  };
 }
 
 const everyOutcome = endingOf(
@@ -69,8 +78,10 @@ const everyOutcome = endingOf(
     withOutcome('6a', { kind: 'impossible', why: 'fixed-port' }),
     parked,
     late,
+    withOutcome('8a', { kind: 'out-of-time', unconfirmed: finding }),
   ],
   {
+    unusedIgnores: ['outbox.noet'],
     setAside: [
       ...[aside('id', 'outbox', 'id'), aside('id', 'outbox', 'payload.id'), aside('sequence', 'orders', 'id')],
       ...[
@@ -144,6 +155,22 @@ test.each(Object.entries(sketches))('the cure %s is chosen, and its lesson exist
   const { played, finding: found, clean: run } = made(sketch);
   const chosen = cureOf(played, found, run, ofFile);
   expect([chosen, existsSync(join(root, `scenarios/${lessonByCure[chosen]}.yaml`))]).toEqual([cure, true]);
+});
+
+test.each([
+  ['repeated-request', 'orders', { name: 'doubled' }],
+  ['no-inbox', 'stock', { name: 'doubled' }],
+  ['dual-write', 'orders', { name: 'half-done', event: 'phantom' }],
+  ['skipped', 'stock', { name: 'half-done', event: 'phantom' }],
+] as const)('a service that reads its own event gets the cure %s if %s differs', (cure, table, diagnosis) => {
+  const usual = [changes.order, changes.produce, changes.work];
+  const differences = [differs[diagnosis.name === 'doubled' ? 'extra' : 'missing']('table', table)];
+  const {
+    played,
+    finding: found,
+    clean: run,
+  } = made({ ...sketches['dual-write'], kind: 'error', usual, diagnosis, differences });
+  expect(cureOf(played, found, { ...run, groups: [{ group: 'stock', topics: ['order-events'] }] }, ofFile)).toBe(cure);
 });
 
 test.each(Object.entries(endings))('the status if %s', (_, [ending, status]) => {

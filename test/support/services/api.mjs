@@ -43,10 +43,10 @@ export const apis = {
   'new-id': { place: placeWithOutbox, relay: () => sendThenMark((event) => send({ ...event, id: randomUUID() })) },
 };
 
-export async function serve({ place, relay }) {
+export async function serve({ place, relay }, period) {
   await createTables(relay ? [ordersTable, outboxTable] : [ordersTable]);
   await connectProducer();
-  if (relay) every(50, relay);
+  if (relay) every(period, relay);
   createServer(async (request, response) => {
     const [status, body] = await answer(request, place);
     response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));

@@ -28,6 +28,11 @@ export const consumers = {
   // Right.
   right: { handle: commitAfter(reserveOnce) },
   lease: { handle: commitAfter(enqueue), tables: [stockTable, queueTable], start: startWorkers },
+  'notes-starts': {
+    handle: commitAfter(reserveOnce),
+    tables: [stockTable, inboxTable, 'nodes (started_at timestamptz DEFAULT now())'],
+    start: () => pool.query('INSERT INTO nodes DEFAULT VALUES'),
+  },
   // Calls PAYMENTS_URL.
   'call-with-key': { handle: commitAfter((event) => chargeAndReserve(event, { 'idempotency-key': event.id })) },
 

@@ -8,10 +8,10 @@
 import { apis, serve } from './api.mjs';
 import { consume, consumers } from './consumers.mjs';
 
-const [mode = '', milliseconds = '1000'] = process.argv.slice(2);
+const [mode = '', milliseconds] = process.argv.slice(2);
 
-if (Object.hasOwn(consumers, mode)) await consume(consumers[mode], Number(milliseconds));
-else if (Object.hasOwn(apis, mode)) await serve(apis[mode]);
+if (Object.hasOwn(consumers, mode)) await consume(consumers[mode], Number(milliseconds ?? 1000));
+else if (Object.hasOwn(apis, mode)) await serve(apis[mode], Number(milliseconds ?? 50));
 else {
   console.error(`Usage: node shop.mjs ${Object.keys({ ...consumers, ...apis }).join('|')} [MILLISECONDS]`);
   process.exit(2);

@@ -19,6 +19,7 @@ describe('a column', () => {
   it.each<[string, Value, Value]>([
     ['outbox.attempts int4', 0, 3],
     ['Outbox.retryCount int4', 1, 2],
+    ['outbox.intentos int4', 0, 1],
     ['outbox.retries_left int4', 3, 1],
     ['inbox_state.receive_count int4', 1, 2],
     ['outbox.last_error', null, 'broken pipe'],

@@ -5,7 +5,7 @@ import { type Ending, statusOf } from '../../../report/verify/verdict.js';
 import { View, verifyWordings } from '../../../report/verify/view.js';
 import { shellWord } from '../../../text/visible.js';
 import { findDangers } from '../../../verify/launch/dangers.js';
-import { CannotVerify, type Played } from '../../../verify/result.js';
+import { CannotVerify, type Compared, type Played } from '../../../verify/result.js';
 import { verify as verifyService } from '../../../verify/verify.js';
 import { localServer } from '../../engine.js';
 import { exitCodeByStatus } from '../../exit-codes.js';
@@ -25,6 +25,7 @@ import { openVerifyOutputs, type VerifyOutputs } from './verify-outputs.js';
 export async function verify(args: readonly string[], flags: VerifyFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   const words = verifyWordings[lang];
+  if (process.platform === 'win32') throw new UsageError(words.needsUnix);
   if (args.length > 1)
     throw new UsageError(words.unquoted(verifyCommand(invocationOf(args.map(shellWord).join(' '), flags), flags)));
   if (flags.format === 'html' && flags.replay === undefined) throw new UsageError(words.htmlNeedsReplay);
@@ -60,6 +61,7 @@ async function playAll(flags: VerifyFlags, outputs: VerifyOutputs, onStderr: Vie
   const progress = new ProgressDisplay(onStderr);
   const played = new Map<string, Played>();
   let plan: Pick<Ending, 'clean' | 'schedules'> = { clean: null, schedules: [] };
+  let compared: Compared = { setAside: [], unusedIgnores: [] };
   try {
     const verification = await verifyService(service, databases, {
       ...{ replay, shard, budget, signal, workers: flags.workers ?? null, kafka: flags.kafka ?? null },
@@ -69,17 +71,20 @@ async function playAll(flags: VerifyFlags, outputs: VerifyOutputs, onStderr: Vie
         progress.clear();
         outputs.print((report) => report.cleanRun(clean, schedules));
       },
+      onCompared(each) {
+        compared = each;
+      },
       onPlayed(each) {
         played.set(each.schedule.id, each);
         progress.clear();
         outputs.print((report) => report.played(each, present(plan.clean, 'clean run')));
       },
     });
-    return { ...plan, ...verification, stoppedBy: null };
+    return { ...plan, ...compared, ...verification, stoppedBy: null };
   } catch (error) {
     const stoppedBy = signal.aborted ? 'interrupt' : error;
     if (stoppedBy !== 'interrupt' && !(stoppedBy instanceof CannotVerify)) throw error;
-    return { ...plan, played: plan.schedules.flatMap(({ id }) => played.get(id) ?? []), setAside: [], stoppedBy };
+    return { ...plan, ...compared, played: plan.schedules.flatMap(({ id }) => played.get(id) ?? []), stoppedBy };
   } finally {
     progress.cleansUp();
     await Promise.resolve(databases?.close()).finally(() => progress.end());
