@@ -1,6 +1,6 @@
 // Guesses the usual mistake behind a finding, from its diagnosis, its schedule and what the servers have seen.
 
-import { isIdName, isOutboxName, withWord } from '../../verify/judge/names.js';
+import { isIdName, isOutboxName, isStatusName, withWord } from '../../verify/judge/names.js';
 import type { Change, CleanRun, Finding, Happening, Played, Schedule } from '../../verify/result.js';
 import type { cures } from '../../wording/en/verify-cures.js';
 import { aroundFault, changeOf, commitsOffsetInHold } from './phrases.js';
@@ -85,14 +85,17 @@ export function cureOf(
   }
 }
 
-/** Whether the difference may be harmless: no amount differs, and no row, event or call of the work itself. */
+/** Whether the difference may be harmless: no amount or status differs, and no row, event or call of the work itself. */
 export function isDoubtful({ diagnosis, differences }: Finding, { sites }: CleanRun): boolean {
   if (differences.length === 0 || diagnosis.name === 'stuck' || diagnosis.name === 'parked') return false;
   const written = sites.flatMap(({ change }) => (isCommit(change) ? change.writes.map(({ table }) => table) : []));
   const isAmount = (text: string | null) => /^-?[\d.]+$/.test(text ?? '');
   const mayBeHarmless = differences.every((each) =>
     each.kind === 'changed'
-      ? each.fields.every(({ field, found, expected }) => !isIdName(field) && !isAmount(found) && !isAmount(expected))
+      ? each.fields.every(
+          ({ field, found, expected }) =>
+            !isIdName(field) && !isStatusName(field) && !isAmount(found) && !isAmount(expected),
+        )
       : each.kind === 'extra' && each.place.kind === 'table' && !written.includes(each.place.name),
   );
   return diagnosis.name === 'different' || mayBeHarmless;

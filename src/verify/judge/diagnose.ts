@@ -4,7 +4,15 @@ import type { Diagnosis, Place } from './difference.js';
 import { type Entry, type Leaf, placeKey, rowEntry } from './entries.js';
 import { groupBy } from './groups.js';
 import type { Change, Mismatch } from './mismatches.js';
-import { isDeadLetterName, isFailure, isIdName, isOutboxName, isPayloadName, isStatusName } from './names.js';
+import {
+  isDeadLetterName,
+  isFailure,
+  isIdName,
+  isOutboxName,
+  isPayloadName,
+  isStatusName,
+  isUnfinished,
+} from './names.js';
 import { type Fact, idsOfCell } from './renaming.js';
 import { scan } from './scan.js';
 
@@ -140,12 +148,12 @@ function parkingOf({ mismatches, notes }: Evidence): Place | undefined {
     const isExhausted = entry.leaves.some(
       (leaf) => isColumn(leaf) && isAttemptsLeaf(leaf) && Number(leaf.text) >= MANY_ATTEMPTS,
     );
-    const isUnfinished =
+    const isLeft =
       mismatch.kind === 'changed' &&
       mismatch.changes.some(
         ({ found }) => found === undefined || found.leaf.type === 'word' || isStatusName(found.leaf.name),
       );
-    return isExhausted && isUnfinished && hasPayload(entry) && entry.table !== null && holdsMessages(entry.table);
+    return isExhausted && isLeft && hasPayload(entry) && entry.table !== null && holdsMessages(entry.table);
   });
   const kept = notes.find((entry) => hasPayload(entry) && /fail/i.test(entry.place.name));
   return parked?.fact.entry.place ?? kept?.place;
@@ -186,6 +194,7 @@ function wayOf(
   if (expected === undefined) return path.includes('[') ? 'further' : null;
   const [ours, theirs] = [expected.leaf.text, found?.leaf.text ?? null];
   if (theirs === null || theirs === old) return 'short';
+  if (isStatusName(expected.leaf.name) && isUnfinished(theirs) && !isUnfinished(ours ?? '')) return 'short';
   if (ours === null || isIdName(expected.leaf.name) || isStatusName(expected.leaf.name)) return null;
   const start = old === undefined || old === null ? 0 : sizeOf(old);
   // Later inputs may move the value the other way, so the faulted input's own step gives the direction.

@@ -164,8 +164,11 @@ export class Judge {
       );
       return { expected, found, matching, mismatches, cost };
     });
+    // A number in an entry that only one state has fits any sequence, and hides nothing.
+    const isNoted = (why: SetAside['why'] | null) => why !== 'sequence' || comparison.mismatches.length === 0;
     for (const { entry, cells } of [...comparison.expected, ...comparison.found]) {
-      for (const { leaf, parts } of cells) for (const part of parts) this.note(entry.place, leaf.field, whyOf(part));
+      for (const { leaf, parts } of cells)
+        for (const why of parts.map(whyOf).filter(isNoted)) this.note(entry.place, leaf.field, why);
     }
     return comparison;
   }

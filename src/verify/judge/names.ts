@@ -59,6 +59,9 @@ export const isMessagesName = withWord(
 );
 export const isDeadLetterName = withWord('dlq|dlt|dead|deadletters?|parked|parking|poison(ed)?|quarantined?');
 
+/** A status that says that the work is still to come. */
+export const isUnfinished = withWord('new|created|pending|received|queued|waiting|awaiting|processing|in_progress');
+
 /** A status that says that the work has not succeeded. */
 export const isFailure = withWord(
   'fail(ed|ure)?|error(ed)?|dead|dlq|dlt|parked|poison(ed)?|exhausted|abandoned|discarded|quarantined|gave_up',

@@ -160,3 +160,23 @@ describe('a service that calls a bank', () => {
     expect(name(found)).toBe(diagnosis);
   });
 });
+
+describe('an order that a consumer confirms', () => {
+  const orders = (status: string, run = 3) => state(table('orders: id uuid key, status', [uuid(run), status]));
+  const { name } = judgeOf((run) => orders('confirmed', run));
+
+  it.each([
+    ['pending', 'lost'],
+    ['AWAITING_PAYMENT', 'lost'],
+    ['shipped', 'different'],
+  ])('and that stays %s is %s', (status, expected) => {
+    expect(name(orders(status))).toBe(expected);
+  });
+});
+
+it('a number of the input is not listed as renamed because its row is extra', () => {
+  const accounts = (...rows: number[][]) => state(table('accounts: id serial key, user_id int8', ...rows));
+  const { judge, before, expected, lines, setAside } = judgeOf(() => accounts([1, 7]), { given: ['/accounts/7'] });
+  judge.compare(before, expected);
+  expect([lines(accounts([2, 7])), setAside()]).toEqual([[], ['accounts.id sequence']]);
+});
