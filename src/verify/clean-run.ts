@@ -116,8 +116,7 @@ async function tablesOfStart(bed: TestBed, [first, ...later]: readonly Checkpoin
   if (candidates.length === 0 || journal.kafka.lags().length > 0) return [];
   const before = await bed.state();
   await bed.restart('stopped');
-  const end = performance.now() + service.startTimeout;
-  while ((await bed.lack()) && !bed.crashLoop() && performance.now() < end) await bed.pause();
+  await bed.waitWhile(async () => (await bed.lack()) !== null && !bed.crashLoop(), service.startTimeout);
   await bed.pause(Math.min(pace, timing.reread));
   const changed = changedTables(bed.judge, before, await bed.state());
   return candidates.map(({ name }) => name).filter((name) => changed.includes(name));

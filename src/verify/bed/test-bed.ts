@@ -85,6 +85,10 @@ export class TestBed {
     if (this.#isClosed) throw new Error('the schedule has ended');
   }
 
+  async waitWhile(goesOn: () => boolean | Promise<boolean>, atMost: number): Promise<void> {
+    for (const end = performance.now() + atMost; (await goesOn()) && performance.now() < end; ) await this.pause();
+  }
+
   /** The current state. It is the same object until something may have changed. A real change counts as progress. */
   async state(): Promise<State> {
     const { journal, servers } = this;

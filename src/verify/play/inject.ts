@@ -137,8 +137,7 @@ export class Injection {
 
   async #killAfterOffsetCommit(): Promise<void> {
     const { bed } = this;
-    const end = performance.now() + timing.hold;
-    while (bed.journal.kafka.lags().length > 0 && performance.now() < end) await bed.pause();
+    await bed.waitWhile(() => bed.journal.kafka.lags().length > 0, timing.hold);
     await bed.restart('killed');
   }
 
@@ -146,12 +145,9 @@ export class Injection {
   async #outlastAttempts(): Promise<void> {
     const { bed } = this;
     const begun = performance.now();
-    const isTrying = () => {
-      const now = performance.now();
-      const mayPause = Math.max(this.stall, timing.tail) + 2 * (this.#firedAt - begun);
-      return now - this.#firedAt < mayPause && now - begun < Math.max(bed.service.patience, timing.outage);
-    };
-    while (this.#attempts < outageAttempts && isTrying()) await bed.pause();
+    const mayPause = () => Math.max(this.stall, timing.tail) + 2 * (this.#firedAt - begun);
+    const isTrying = () => this.#attempts < outageAttempts && performance.now() - this.#firedAt < mayPause();
+    await bed.waitWhile(isTrying, Math.max(bed.service.patience, timing.outage));
     this.disarm();
   }
 
@@ -164,9 +160,11 @@ export class Injection {
     await bed.startSecondCopy();
     // A start may wait for a lock of the frozen copy, as a migration does.
     const mayStart = () => journal.idleFor < (journal.logins === 0 ? bed.service.startTimeout : 3 * this.stall);
-    while ((await bed.lack()) && mayStart()) await bed.pause();
+    await bed.waitWhile(async () => (await bed.lack()) !== null && mayStart(), bed.service.startTimeout);
     journal.active();
-    while (journal.idleFor < 2 * this.reference.pace) await bed.pause().then(() => bed.state());
+    // The second copy may never rest while the first holds its lock.
+    const quiet = 2 * this.reference.pace;
+    await bed.waitWhile(() => bed.state().then(() => journal.idleFor < quiet), quiet + this.stall + timing.tail);
     journal.add({ kind: 'service', what: 'thawed' });
     journal.add({ kind: 'fault', change: this.#picked, fault: 'released' });
     bed.servers.proxy?.faults.release();

@@ -6,7 +6,7 @@ import { kindOf, mayRepeat } from '../plan.js';
 import type { Reference } from '../reference.js';
 import { CannotVerify, type Happening, type Schedule } from '../result.js';
 import type { State } from '../state.js';
-import { outageAttempts } from '../timing.js';
+import { outageAttempts, timing } from '../timing.js';
 import type { Turn } from '../turns.js';
 import { type Arrival, Goal } from './goal.js';
 import { Injection } from './inject.js';
@@ -43,8 +43,10 @@ export async function reachWithoutFault(goal: Goal): Promise<void> {
   // A second group on a topic may get its position a moment after the first.
   const topics = reference.habits.readers.map(({ topic }) => topic);
   const quiet = goal.input < 0 && new Set(topics).size < topics.length ? reference.pace : 0;
+  const mayIdle = bed.service.patience + goal.stall;
+  const end = performance.now() + bed.service.startTimeout + 2 * mayIdle;
   while ((await goal.reach(quiet)) === 'stalled') {
-    if (bed.journal.idleFor < bed.service.patience + goal.stall && !bed.crashLoop()) continue;
+    if (bed.journal.idleFor < mayIdle && performance.now() < end && !bed.crashLoop()) continue;
     if ((await goal.match()) !== 'stalled') return;
     throw new CannotVerify({
       kind: 'clean-runs-differ',
@@ -120,9 +122,12 @@ class SchedulePlayer {
     goal.mayBeUndone = !succeeded(await bed.feed(goal.input), goal);
     for (let left = outageAttempts; left > 0 && goal.mayBeUndone && input && mayRepeat(input); left--) {
       const isRestarting = async () =>
-        (this.schedule.kind !== 'outage' && this.#injection?.isBusy) || (await bed.lack());
-      do await bed.pause(100);
-      while ((await isRestarting()) && bed.journal.idleFor < bed.service.startTimeout && !bed.crashLoop());
+        (this.schedule.kind !== 'outage' && this.#injection?.isBusy) || (await bed.lack()) !== null;
+      await bed.pause(100);
+      await bed.waitWhile(
+        async () => (await isRestarting()) && !bed.crashLoop(),
+        timing.hold + bed.service.startTimeout,
+      );
       goal.mayBeUndone = !succeeded(await bed.feed(goal.input, true), goal);
     }
   }
