@@ -33,6 +33,8 @@ export interface Subject {
   lessonCommand(lesson: string): string;
 }
 
+/** So that the heading and the advice stay on the screen. */
+const mostLogRows = 16;
 const longestLogLine = 300;
 
 /** The language, width and colours of one report. Its methods escape the texts that they get. */
@@ -76,9 +78,11 @@ export class View {
 
   log(lines: readonly string[]): string[] {
     if (lines.length === 0) return this.prose(this.words.noLog);
-    const rows = lines.flatMap((line) =>
+    const wrapped = lines.map((line) =>
       wrapValue(visible(cut(line.replaceAll('\t', '  '), longestLogLine)), this.columns - 6),
     );
+    while (wrapped.length > 1 && wrapped.flat().length > mostLogRows) wrapped.shift();
+    const rows = wrapped.flat();
     return [...this.prose(this.words.log), ...rows.map((row) => this.paint.quiet(`    │ ${row}`.trimEnd()))];
   }
 
