@@ -92,6 +92,13 @@ export class OffsetLog<Entry> {
     this.#entries = entries;
   }
 
+  /** Leaves gaps, as compaction does, and returns the removed entries. */
+  removeWhere(isRemoved: (entry: Entry) => boolean): Entry[] {
+    const removed = this.#entries.filter(isRemoved);
+    this.replace(this.#entries.filter((entry) => !isRemoved(entry)));
+    return removed;
+  }
+
   /** Holds the high watermark at `offset`. With null it follows the log end. */
   holdAt(offset: number | null): void {
     this.#followerEnd = offset;

@@ -75,8 +75,12 @@ export class PartitionState extends OffsetLog<StoredRecord> {
 
   /** The records and the transaction markers, oldest first. */
   get recordsAndMarkers(): readonly (StoredRecord | StoredMarker)[] {
-    if (this.#markers.length === 0) return this.entries;
-    return [...this.entries, ...this.#markers].sort((one, other) => offsetOfEntry(one) - offsetOfEntry(other));
+    return this.#markers.length === 0 ? this.entries : this.latest(this.entries.length + this.#markers.length);
+  }
+
+  /** Whether a transaction has ever written to the partition. */
+  get hasTransactions(): boolean {
+    return this.#open.size + this.#ended.length + this.#markers.length > 0;
   }
 
   /** The records that compaction has removed, in the order of their removal. */
@@ -101,6 +105,12 @@ export class PartitionState extends OffsetLog<StoredRecord> {
   /** The lowest position from which a consumer has nothing more to read. */
   get afterLastRecord(): number {
     return Math.max(this.start, (this.entries.at(-1)?.record.offset ?? -1) + 1);
+  }
+
+  /** The last `count` of the records and transaction markers, oldest first. `count` is above 0. */
+  latest(count: number): (StoredRecord | StoredMarker)[] {
+    const both = [...this.entries.slice(-count), ...this.#markers.slice(-count)];
+    return both.sort((one, other) => offsetOfEntry(one) - offsetOfEntry(other)).slice(-count);
   }
 
   /** The record at `offset`, even if retention or compaction has removed it. */
@@ -136,9 +146,7 @@ export class PartitionState extends OffsetLog<StoredRecord> {
   #compact(offsets: readonly number[]): void {
     const gone = new Set(offsets);
     this.#markers = this.#markers.filter(({ offset }) => !gone.has(offset));
-    const removed = this.entries.filter(({ record }) => gone.has(record.offset));
-    this.replace(this.entries.filter(({ record }) => !gone.has(record.offset)));
-    for (const stored of removed) {
+    for (const stored of this.removeWhere(({ record }) => gone.has(record.offset))) {
       this.#compacted.push(stored);
       this.#removed.set(stored.record.offset, stored);
     }

@@ -57,3 +57,8 @@ export interface OffsetPending {
   readonly transactionalId: string;
   readonly process: string | null;
 }
+
+/** A transaction keeps only the offset that it sent last for a partition. */
+export function replaces(later: OffsetPending, earlier: OffsetPending): boolean {
+  return (['transactionalId', 'group', 'topic', 'partition'] as const).every((key) => later[key] === earlier[key]);
+}

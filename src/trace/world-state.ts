@@ -12,7 +12,7 @@ import { type LogChange, PartitionState, type StoredRecord } from './partition-s
 import { RecordsByEvent } from './records-by-event.js';
 import type { BrokerChanged, EffectDone, LogTruncated, PartitionsAdded, RecordAppended } from './store-event.js';
 import { TableRows } from './table-rows.js';
-import type { OffsetPending, TransactionChanged } from './transaction-event.js';
+import { type OffsetPending, replaces, type TransactionChanged } from './transaction-event.js';
 
 /** The state of tables, logs, groups and participants, rebuilt from trace events for invariants and reports. */
 export class WorldState {
@@ -77,7 +77,7 @@ export class WorldState {
         this.#changeTransaction(event);
         break;
       case 'offset-pending':
-        this.pendingOffsets = [...this.pendingOffsets, event];
+        this.pendingOffsets = [...this.pendingOffsets.filter((each) => !replaces(event, each)), event];
         break;
       case 'group-changed':
         this.memberships.set(event.group, event);

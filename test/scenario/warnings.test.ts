@@ -210,6 +210,14 @@ const rows: Row[] = [
     'databases:\n  history: {schema: history}\n  shop: {schema: "CREATE TABLE t (a date, b date DEFAULT now())", rows: {t: [[02.01.2026], {b: 2026-01-02}, [13/01/2026]]}}\nsteps:\n  - run: history',
     '6:79 ambiguous-date: PostgreSQL takes the first number of 02.01.2026 for the month and stores 2026-02-01; write that, or 2026-01-02',
   ],
+  [
+    diagnosticExamples['transaction-order'].wrong,
+    '11:9 transaction-order: the client refuses this begin-transaction: P1 has a transactional.id and has not initialized it since its start; put "P1: init-transactions" before it',
+  ],
+  [
+    diagnosticExamples['never-compacted'].wrong,
+    '8:30 never-compacted: tickets is never compacted here: the cleaner leaves the active segment alone, and that stays active for 7 days; add "segment.ms: 1m", and send a record after that time',
+  ],
   ['steps: []', '1:5 no-steps: nothing happens in this scenario; give it "steps"'],
   [
     'invariants: []\nsteps:\n  - run: history',

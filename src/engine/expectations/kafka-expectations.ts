@@ -20,7 +20,7 @@ export function checkKafkaState(expected: KafkaExpectation, world: WorldState, c
     compare(line, `paused of ${consumer}`, [printPartitions(partitions, topics)], [printPartitions(found, topics)]);
   }
   for (const { line, id, state } of expected.transactions)
-    compare(line, `transaction of ${id}`, [state], [world.transactions.get(id)?.state ?? 'none']);
+    compare(line, `transactions of ${id}`, [state], [world.transactions.get(id)?.state ?? 'none']);
   for (const { line, topic, partition, leader, inSync, logEnds } of expected.replicas) {
     const found = world.partitions.get(topic)?.[partition]?.replicas ?? { leader: null, replicas: [] };
     const log = `${topic}-${partition}`;
@@ -28,7 +28,7 @@ export function checkKafkaState(expected: KafkaExpectation, world: WorldState, c
     if (inSync) compare(line, `in-sync of ${log}`, [printNumbers(inSync)], [printNumbers(inSyncBrokers(found))]);
     for (const { broker, end } of logEnds) {
       const logEnd = found.replicas.find((replica) => replica.broker === broker)?.logEnd;
-      compare(line, `log-end of ${log} on broker ${broker}`, [String(end)], [String(logEnd ?? '-')]);
+      compare(line, `log-end.${broker} of ${log}`, [String(end)], [String(logEnd ?? '-')]);
     }
   }
 }

@@ -109,11 +109,9 @@ export function operationsOf(step: Step, events: readonly TraceEvent[], sentIds:
   for (const event of events) {
     if (event.kind === 'step-ended') withinStep = false;
     if (event.kind !== 'operation' || !('actor' in step) || event.actor !== step.actor) continue;
-    // With `each`, an SQL step may send statements while a later step runs.
-    const belongsToStep =
-      step.action === 'sql' || step.action === 'send-offsets'
-        ? sentIds.has(event.id)
-        : (withinStep && !event.arrived) || byId.has(event.id);
+    // With `each`, a step that has waited for a reply may send requests while a later step runs.
+    const isOfThisStep = (withinStep && !event.arrived) || byId.has(event.id);
+    const belongsToStep = sentIds.has(event.id) || (step.action !== 'sql' && isOfThisStep);
     if (belongsToStep || step.action === 'run') byId.set(event.id, event);
   }
   return [...byId.values()];

@@ -39,6 +39,11 @@ function subjectText(subject: string, { subjects }: TraceWords): string {
   if (what === 'offset' || what === 'lag') return subjects[what](group, partition);
   const [, lsnOf] = /^lsn of (.*)$/.exec(subject) ?? [];
   if (lsnOf !== undefined) return subjects.lsn(lsnOf);
+  const [, key, of = ''] = /^(paused|transactions) of (.*)$/s.exec(subject) ?? [];
+  if (key !== undefined) return subjects.keyOf(key, of);
+  const [, fact, log = ''] =
+    /^(last-stable-offset|high-watermark|leader|in-sync|log-end\.\d+) of (\S+)$/.exec(subject) ?? [];
+  if (fact !== undefined) return subjects.keyOfPartition(fact, log);
   const [, membersOf] = /^members of (.*)$/.exec(subject) ?? [];
   return membersOf === undefined ? subject : subjects.members(membersOf);
 }

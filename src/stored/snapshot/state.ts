@@ -108,12 +108,11 @@ function uncommittedLines({ uncommitted }: StepEnded, world: WorldState): string
 function logLines(log: PartitionState, step: number): string[] {
   const title = `${log.topic}-${log.partition}`;
   const notes = log.replicas ? [line(5, replicaEnds(log.replicas))] : [];
-  if (log.markers.length === 0 && !log.records.some(({ transaction }) => transaction)) {
+  if (!log.hasTransactions) {
     const rows = logRows(log, step, shownCounts.records);
     return [...titleLines(title, log.records.length - rows.length), ...grid(headers.log, rows), ...notes];
   }
-  const entries = log.recordsAndMarkers;
-  const rows = entries.slice(-shownCounts.records).map((entry): StoreRow => {
+  const rows = log.latest(shownCounts.records).map((entry): StoreRow => {
     const sign = entry.step === step ? '+' : '';
     if (!('record' in entry))
       return { sign, values: [String(entry.offset), '-', `(${markerNames[entry.outcome]})`, entry.transactionalId] };
@@ -122,7 +121,7 @@ function logLines(log: PartitionState, step: number): string[] {
     return { sign, values: [String(record.offset), record.key, event ?? record.value, state] };
   });
   return [
-    ...titleLines(title, entries.length - rows.length),
+    ...titleLines(title, log.records.length + log.markers.length - rows.length),
     ...grid([...headers.log, 'TRANSACTION'], rows),
     line(5, `last stable offset ${log.lastStableOffset}`),
     ...notes,

@@ -40,6 +40,8 @@ export const traceEn = {
     lag: (group: string, partition: string) => `lag of ${group} in ${partition}`,
     lsn: (database: string) => `LSN of ${database}`,
     members: (group: string) => `members of ${group}`,
+    keyOf: (key: string, name: string) => `${key} of ${name}`,
+    keyOfPartition: (key: string, partition: string) => `${key} of ${partition}`,
   },
   failure: {
     stopped,

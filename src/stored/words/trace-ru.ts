@@ -25,6 +25,8 @@ export const traceRu: TraceWords = {
     lag: (group, partition) => `lag группы ${group} в ${partition}`,
     lsn: (database) => `LSN базы ${database}`,
     members: (group) => `участники группы ${group}`,
+    keyOf: (key, name) => `${key} для ${name}`,
+    keyOfPartition: (key, partition) => `${key} для ${partition}`,
   },
   failure: {
     stopped: {

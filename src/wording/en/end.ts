@@ -7,6 +7,9 @@ export const subjects = {
   lag: (group: string, partition: string) => `lag of ${group} in ${placeText(partition, 'en', 'inside')}`,
   lsn: (database: string) => `LSN of ${database}`,
   members: (group: string) => `members of ${group}`,
+  /** `key` is a key of the scenario language. */
+  keyOf: (key: string, name: string) => `${key} of ${name}`,
+  keyOfPartition: (key: string, partition: string) => `${key} of ${placeText(partition, 'en', 'inside')}`,
   violatesFor: (variant: string) => `violates, ${variant}`,
 };
 

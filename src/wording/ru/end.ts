@@ -7,6 +7,8 @@ export const subjects = {
   lag: (group, partition) => `lag группы ${group} в ${placeText(partition, 'ru', 'inside')}`,
   lsn: (database) => `LSN базы ${database}`,
   members: (group) => `участники группы ${group}`,
+  keyOf: (key, name) => `${key} для ${name}`,
+  keyOfPartition: (key, partition) => `${key} для ${placeText(partition, 'ru', 'inside')}`,
   violatesFor: (variant) => `violates для варианта ${variant}`,
 } satisfies typeof en.subjects;
 
