@@ -3,6 +3,7 @@ export const QUESTION_KINDS = [
   'client',
   'server',
   'waits',
+  'fetched',
   'count',
   'rows',
   'records',

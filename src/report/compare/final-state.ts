@@ -1,5 +1,6 @@
 import { recordName } from '../../model/record.js';
 import type { Row } from '../../model/sql.js';
+import { topicsOf } from '../../trace/world-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 
 /** One item of the final state. */
@@ -16,16 +17,19 @@ export function endFacts(world: WorldState): Fact[] {
       [...table.rows()].map(({ values }) => ({ label: `${database}.${table.info.name}`, text: rowText(values) })),
     ),
   );
-  const log = [...world.partitions.values()]
-    .flat()
-    .flatMap(({ records }) =>
-      records.map(({ record, event }) => ({ label: recordName(record), text: event ?? record.value ?? 'NULL' })),
-    );
-  const offsets = [...world.groups.values()].flatMap(({ name, topic }) =>
-    (world.partitions.get(topic) ?? []).map(({ partition, highWatermark: end }) => ({
-      label: `${name} ${topic}-${partition}`,
-      text: `${world.committed(name, topic, partition) ?? '-'}/${end}`,
+  const log = [...world.partitions.values()].flat().flatMap(({ records }) =>
+    records.map(({ record, event, transaction }) => ({
+      label: recordName(record),
+      text: (event ?? record.value ?? 'NULL') + (transaction ? `, ${transaction.state}` : ''),
     })),
+  );
+  const offsets = [...world.groups.values()].flatMap((group) =>
+    topicsOf(group)
+      .flatMap((topic) => world.partitions.get(topic) ?? [])
+      .map(({ topic, partition, highWatermark: end }) => ({
+        label: `${group.name} ${topic}-${partition}`,
+        text: `${world.committed(group.name, topic, partition) ?? '-'}/${end}`,
+      })),
   );
   const effects = world.ledger.map(({ effect, event }) => ({ label: effect, text: event ?? '-' }));
   return [...rows, ...log, ...offsets, ...effects];

@@ -7,18 +7,24 @@ import { differenceLines } from '../../stored/problems/difference.js';
 import { stopText } from '../../stored/problems/stop.js';
 import { durationText } from '../../text/duration.js';
 import type { ClockAdvanced, OperationDone, ProcessChanged, TraceEvent } from '../../trace/event.js';
-import { type GroupChanged, isRebalancing, memberName } from '../../trace/group-event.js';
 import { isOptionalOperation } from '../../trace/own-program.js';
 import type { TransactionChange } from '../../trace/session-history.js';
-import type { Wording } from '../../wording/wordings.js';
-import type { Formatter } from '../formatter.js';
+import { alone, background, named } from './background.js';
+import { assignmentMoment, groupMoment, positionMoment } from './group-events.js';
+import {
+  compactionMoment,
+  markerMoment,
+  pauseMoment,
+  replicasMoment,
+  transactionMoment,
+  transactionOffsetMoment,
+} from './kafka-events.js';
 import type { Line, Moment, StepContext, Write } from './moment.js';
 import { outcomeMoment } from './outcome.js';
-import { partitionNote } from './reply.js';
+import { logName } from './places.js';
 
 type OtherEvent = Exclude<TraceEvent, OperationDone | ClockAdvanced>;
 type Teller<Event> = (event: Event, context: StepContext) => Moment | null;
-type Label = keyof Wording['moments']['labels'];
 
 /** Null for the events that a heading, an operation, a table or the end of the report tells. */
 const tellers: { readonly [Event in OtherEvent as Event['kind']]: Teller<Event> | null } = {
@@ -41,11 +47,12 @@ const tellers: { readonly [Event in OtherEvent as Event['kind']]: Teller<Event> 
     background(event, brokerId, 'deleted', (words, format) =>
       words.logStart(format.partition(event, 'alone'), event.from, event.offset, event.cause),
     ),
-  'log-truncated': (event) =>
+  'log-truncated': (event, { world }) =>
     background(event, brokerId, 'truncated', (words, format) =>
-      words.truncated(format.partition(event, 'alone'), event.offset),
+      words.truncated(logName(event, world, format, 'alone'), event.offset),
     ),
-  'offset-committed': (event) => {
+  'offset-committed': (event, context) => {
+    if (event.transactionalId !== undefined) return transactionOffsetMoment(event, context);
     const { process, unasked, offset } = event;
     if (!unasked || process === null) return null;
     return background(event, process, 'commit', (words, format) =>
@@ -69,40 +76,14 @@ const tellers: { readonly [Event in OtherEvent as Event['kind']]: Teller<Event> 
     background(event, event.process, event.cause === 'max.poll.interval.ms' ? 'latePoll' : 'mustRejoin', (words) =>
       words.membershipLost(event.process, event.group, event.cause),
     ),
-  'assignment-changed': (event) => {
-    const { process, topic, partitions, cause } = event;
-    return background(event, brokerId, cause === 'discovered' ? 'add-partitions' : 'rebalance', (words, format) =>
-      cause === 'revoked' || cause === 'lost'
-        ? words.partitionsReleased(process, cause)
-        : words.assigned(
-            process,
-            partitions.map((partition) => format.partition({ topic, partition }, 'alone')).join(', '),
-          ),
-    );
-  },
-  'position-moved': (event, { world }) => {
-    const { process, group, topic, partition, offset, cause } = event;
-    // The position in a partition that has never had a record says nothing.
-    const texts: Write<string[]> = (format) =>
-      world.partition(topic, partition).end === 0
-        ? []
-        : [
-            format.wording.step.position(
-              partitionNote(event, world, format),
-              offset,
-              cause,
-              world.groups.get(group)?.reset ?? '',
-            ),
-          ];
-    return {
-      kind: 'background',
-      event,
-      actor: process,
-      label: ({ wording }) => wording.moments.positionLabel(offset),
-      sentences: (format) => texts(format).map((text) => `${process} ${text}`),
-      brief: (format) => texts(format).map((text) => ({ text, tone: 'quiet', lacksActor: true })),
-    };
-  },
+  'assignment-changed': assignmentMoment,
+  'position-moved': positionMoment,
+  'pause-changed': pauseMoment,
+  'transaction-changed': transactionMoment,
+  'marker-appended': markerMoment,
+  'offset-pending': transactionOffsetMoment,
+  'log-compacted': compactionMoment,
+  'replicas-changed': replicasMoment,
   'step-skipped': (event) =>
     failure(event, isOptionalOperation(event) ? 'quiet' : 'bad', ({ wording: { step } }) => {
       const text = step.skipped[event.why](event.subject, event.holds, event.occurrence);
@@ -125,38 +106,12 @@ const tellers: { readonly [Event in OtherEvent as Event['kind']]: Teller<Event> 
   'program-failed': null,
   'program-log': null,
   'transaction-left-open': null,
-  'log-compacted': null,
-  'replicas-changed': null,
   'transaction-began': null,
-  'transaction-changed': null,
-  'marker-appended': null,
-  'offset-pending': null,
-  'pause-changed': null,
 };
 
 export function eventMoment(event: OtherEvent, context: StepContext): Moment | null {
   // The teller always matches the kind, but TypeScript cannot prove it after the lookup.
   return (tellers[event.kind] as Teller<OtherEvent> | null)?.(event, context) ?? null;
-}
-
-export function groupMoment(event: GroupChanged): Moment {
-  const { group, state, generation, members } = event;
-  const moment = background(event, brokerId, members.length === 0 ? 'emptyGroup' : 'rebalance', (words) => {
-    const names = members.map(
-      (each) => memberName(each, event) + (state === 'Stable' ? ` [${each.partitions.join(', ')}]` : ''),
-    );
-    return words.group(group, state, generation, names.join(', ') || words.noMembers);
-  });
-  return {
-    ...moment,
-    sentences: ({ wording }) => {
-      const words = wording.moments.group;
-      if (isRebalancing(event)) return [words.rebalancing(group)];
-      if (members.length === 0) return [state === 'Dead' ? words.deleted(group) : words.empty(group)];
-      const shares = members.map((each) => words.share(memberName(each, event), each.partitions));
-      return [words.stable(group, generation, shares.join('; '))];
-    },
-  };
 }
 
 export function processMoment(event: ProcessChanged, state: ProcessChanged['state'] | 'restarted'): Moment {
@@ -176,22 +131,6 @@ export function rollbackMoment(event: TraceEvent, { database, session }: Transac
   );
 }
 
-/** A moment that needs no line under its step's heading. */
-export function alone(event: TraceEvent, actor: string | null, label: Write<string>, sentence: Write<string>): Moment {
-  return { kind: 'background', event, actor, label, sentences: (format) => [sentence(format)], brief: () => [] };
-}
-
-/** The activity of a server or a client library. Both forms have the same words. */
-function background(
-  event: TraceEvent,
-  actor: string,
-  label: Label,
-  write: (words: Wording['background'], format: Formatter) => string,
-): Moment {
-  const text: Write<string> = (format) => write(format.wording.background, format);
-  return { ...alone(event, actor, named(label), text), brief: (format) => [{ text: text(format), tone: 'quiet' }] };
-}
-
 function failure(event: TraceEvent, tone: Line['tone'], texts: Write<string[]>): Moment {
   const moment = alone(
     event,
@@ -200,8 +139,4 @@ function failure(event: TraceEvent, tone: Line['tone'], texts: Write<string[]>):
     (format) => texts(format).join('\n'),
   );
   return { ...moment, kind: 'failure', brief: (format) => texts(format).map((text) => ({ text, tone })) };
-}
-
-function named(label: Label): Write<string> {
-  return ({ wording }) => wording.moments.labels[label];
 }

@@ -1,3 +1,5 @@
+import type { PartitionOffset } from '../../model/record.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import type { OperationDone, StepBegan, TraceEvent } from '../../trace/event.js';
 import type { RecordAppended } from '../../trace/store-event.js';
 import type { WorldState } from '../../trace/world-state.js';
@@ -45,8 +47,12 @@ export interface Request {
 
 /** What surrounds an event in its step. */
 export interface StepContext {
+  readonly scenario: Scenario;
   readonly began: StepBegan;
+  readonly events: readonly TraceEvent[];
   readonly world: WorldState;
+  /** The aborted records that a fetch or a move of the position has passed. */
+  abortedBefore(event: TraceEvent): readonly PartitionOffset[];
   /** The operations that the step itself has sent. */
   readonly own: readonly OperationDone[];
   /** The step's operations in one unit of work. An actor has only unit 0. */

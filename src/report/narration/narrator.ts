@@ -9,8 +9,10 @@ import { eventsOf, ownOperations, type StepEvents } from '../../trace/steps.js';
 import type { RecordAppended } from '../../trace/store-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { eventMoment, timeMoment } from './events.js';
+import { reactionsOf, withElectionsFirst } from './kafka-events.js';
 import type { Moment, StepContext } from './moment.js';
 import { operationMoment } from './operation.js';
+import { ReadPositions } from './read-positions.js';
 import { isImmediateSuccess } from './reply.js';
 import { type Foresight, type Violation, ViolationQueue } from './violation.js';
 
@@ -32,11 +34,12 @@ export class Narrator {
   #clock = scenarioStart;
   /** The operations that are executed and whose reply is still on its way. */
   readonly #executed = new Set<number>();
+  readonly #positions = new ReadPositions();
   #violations: ViolationQueue | undefined;
 
   /** With `sessions`, a sentence names the session that sends a statement instead of its owner. */
   constructor(
-    scenario: Scenario,
+    readonly scenario: Scenario,
     variant: string | null,
     readonly sessions?: SessionHistory,
     foresight?: Foresight,
@@ -63,13 +66,17 @@ export class Narrator {
   }
 
   #momentsOf(step: StepEvents, world: WorldState): Moment[] {
-    const context = contextOf(step, world);
+    const context = contextOf(this.scenario, step, world, this.#positions);
     const { action, subject } = step.began;
     const endsIdle = action === 'drain' || (subject.until === 'idle' && context.own.length > 1);
     const transient = transientGroupStates(step.events);
+    const reactions = reactionsOf(step.events);
+    const toldByCall = new Set<TraceEvent>([...reactions.values()].flat());
     // The trace reports an appended record before the operation that sent it.
     let appended: RecordAppended | null = null;
-    return step.events.flatMap((event) => {
+    return withElectionsFirst(step.events).flatMap((event) => {
+      this.#positions.add(event);
+      if (toldByCall.has(event)) return [];
       if (event.kind === 'record-appended') appended = event;
       if (event.kind === 'clock-advanced') {
         const elapsed = event.clock - this.#clock;
@@ -82,20 +89,24 @@ export class Narrator {
       const request = { operation: event, world, session, wasExecuted: this.#executed.has(event.id), appended };
       if (event.client === 'waiting' && event.server === 'done') this.#executed.add(event.id);
       appended = null;
-      return operationMoment(request, context);
+      const caused = (reactions.get(event) ?? []).flatMap((each) => eventMoment(each, context) ?? []);
+      return operationMoment(request, context, caused);
     });
   }
 }
 
-function contextOf(step: StepEvents, world: WorldState): StepContext {
+function contextOf(scenario: Scenario, step: StepEvents, world: WorldState, positions: ReadPositions): StepContext {
   const units = new Map<string, OperationDone[]>();
   for (const operation of eventsOf(step.events, 'operation')) {
     const key = `${operation.actor} ${operation.unit}`;
     if (!units.get(key)?.push(operation)) units.set(key, [operation]);
   }
   return {
+    scenario,
     began: step.began,
+    events: step.events,
     world,
+    abortedBefore: (event) => positions.abortedBefore(event, world),
     own: ownOperations(step),
     unit: (actor, unit) => units.get(`${actor} ${unit}`) ?? [],
   };

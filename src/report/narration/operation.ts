@@ -1,17 +1,21 @@
 import { faultTexts } from '../../model/fault.js';
-import { isSqlOperation } from '../../model/names.js';
+import { isSqlOperation, LOCAL_CALLS, TRANSACTION_OPERATIONS } from '../../model/names.js';
 import { statementKindOf } from '../../programs/operations.js';
 import { statementFrame } from '../../text/statement-frame.js';
 import type { OperationDone } from '../../trace/event.js';
+import { isAborted } from '../../trace/partition-state.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { type Formatter, indent } from '../formatter.js';
 import { awaitedGap } from './awaited-gap.js';
 import type { Line, Moment, Request, StepContext } from './moment.js';
-import { causeOf, errorText, isImmediateSuccess, operationName, partitionNote, replyOf, replyText } from './reply.js';
+import { partitionNote, recordList } from './places.js';
+import { causeOf, clientRefusalText, isImmediateSuccess, operationName, replyOf, replyText } from './reply.js';
 import { bothSides, isOneWay } from './sides.js';
 import { sqlValue } from './sql.js';
 
-export function operationMoment(request: Request, { began, own, unit }: StepContext): Moment {
+/** `caused` is the broker's reaction to a transactional call. */
+export function operationMoment(request: Request, context: StepContext, caused: readonly Moment[]): Moment {
+  const { began, own, unit, abortedBefore } = context;
   const { operation, world, session } = request;
   const { actor, name, subject, sql } = operation;
   return {
@@ -35,8 +39,14 @@ export function operationMoment(request: Request, { began, own, unit }: StepCont
     },
     notes: (format) => {
       const gap = awaitedGap(operation, unit(actor, operation.unit), began);
+      const aborted = abortedBefore(operation);
+      const skipped =
+        aborted.length > 0
+          ? [format.wording.kafka.skipsAborted(recordList(aborted, world, format), aborted.length)]
+          : [];
       return [
-        ...recordNotes(request, format).map((text): Line => ({ text, tone: 'quiet' })),
+        ...caused.flatMap(({ brief }) => brief(format)),
+        ...[...skipped, ...recordNotes(request, format)].map((text): Line => ({ text, tone: 'quiet' })),
         ...(gap === null ? [] : [{ text: format.words.awaitsGap(actor, gap), tone: 'warning' } as const]),
       ];
     },
@@ -48,6 +58,10 @@ export function operationBrief(operation: OperationDone, world: WorldState, form
   if (!isImmediateSuccess(operation)) return failureBrief(operation, values || operationName(operation), world, format);
   const text = values ? `${values}: ${replyText(operation, world, format)}` : successBrief(operation, world, format);
   return [{ text, tone: 'done', lacksActor: true }];
+}
+
+export function isLocalCall({ name }: OperationDone): boolean {
+  return LOCAL_CALLS.some((call) => call === name);
 }
 
 function successBrief(operation: OperationDone, world: WorldState, format: Formatter): string {
@@ -66,8 +80,15 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
   if (client === 'waiting' && blockedBy)
     return [{ text: words.waitsFor(name, blockedBy.join(', ')), tone: 'warning', sign, lacksActor }];
   if (client === 'not-sent') {
-    const why = isSqlOperation(operation.name) ? words.connectionGone : errorText(operation);
-    return [{ text: words.notSent(name, why), tone: 'warning', sign, lacksActor }];
+    const why = isSqlOperation(operation.name) ? words.connectionGone : clientRefusalText(operation, format);
+    return [
+      {
+        text: (isLocalCall(operation) ? words.refusedByClient : words.notSent)(name, why),
+        tone: 'warning',
+        sign,
+        lacksActor,
+      },
+    ];
   }
   const what = !arrived ? name : resumed === undefined ? words.endsLate(name) : words.resumes(name);
   if (arrived && isImmediateSuccess({ ...operation, arrived: false }))
@@ -98,6 +119,9 @@ function successSentence(request: Request, format: Formatter): string {
   const { operation, session } = request;
   const { name, subject } = operation;
   const reply = replyOf(request, format);
+  const call = TRANSACTION_OPERATIONS.find((each) => each === name);
+  if (call === 'send-offsets') return format.wording.kafka.does[call](session, reply);
+  if (call) return format.wording.kafka.does[call](session) + (reply && `: ${reply}`);
   if (name === 'begin') return does.begin(session);
   if (name === 'commit') return does.commit(session);
   if (name === 'rollback') return does.rollback(session);
@@ -120,7 +144,9 @@ function failureSentence(request: Request, format: Formatter): string {
   const name = operationName(operation);
   if (client === 'waiting' && blockedBy) return does.wait(session, name, blockedBy.join(', '));
   if (client === 'not-sent' && operation.name === 'rollback') return does.cannotRollBack(session);
-  if (client === 'not-sent') return does.cannotSend(session, name, sql ? words.connectionGone : errorText(operation));
+  if (isLocalCall(operation)) return `${session}: ${words.refusedByClient(name, clientRefusalText(operation, format))}`;
+  if (client === 'not-sent')
+    return does.cannotSend(session, name, sql ? words.connectionGone : clientRefusalText(operation, format));
   if (arrived) {
     const isReply = (request.wasExecuted || fault?.kind === 'late-reply') && (client === 'ok' || client === 'error');
     const text = isReply
@@ -144,7 +170,10 @@ function recordNotes({ operation, appended, world }: Request, { words, options }
   if (!appended || appended.event !== operation.subject) return [];
   const { record, event } = appended;
   const copies = event === null ? [] : world.recordsOf(event);
-  const first = copies.find(({ topic, partition }) => topic === record.topic && partition === record.partition);
+  // A record of an aborted transaction is no earlier copy.
+  const first = copies.find(
+    (copy) => copy.topic === record.topic && copy.partition === record.partition && !isAborted(world.stored(copy)),
+  );
   return [
     ...(options.payloads ? [`key: ${record.key ?? 'NULL'}`, `value: ${record.value ?? 'NULL'}`] : []),
     ...(first && first.offset < record.offset ? [words.repeats(first.offset, first.value === record.value)] : []),

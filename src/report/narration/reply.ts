@@ -1,15 +1,16 @@
-import { limits } from '../../base/limits.js';
 import { faultTexts } from '../../model/fault.js';
 import { type Row, rowCountOf } from '../../model/sql.js';
 import { statementKindOf } from '../../programs/operations.js';
 import { summarizeSql } from '../../scenario/sql-summary.js';
 import type { OperationDone, OperationResult, RecordRef } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
+import type { FetchObstacle } from '../../trace/group-event.js';
 import { fetchObstacleOf } from '../../trace/step-facts.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { sessionLabel } from '../findings/own-program.js';
 import type { Formatter } from '../formatter.js';
 import type { Request } from './moment.js';
+import { contentOf, isPartitioned, logName, partitionNote, transactionNote, truncatedList } from './places.js';
 import { conditionNames } from './sql.js';
 
 type SqlResult = OperationResult & { readonly kind: 'sql' };
@@ -18,6 +19,11 @@ type SqlResult = OperationResult & { readonly kind: 'sql' };
 export function isImmediateSuccess({ client, error, arrived, name, result }: OperationDone): boolean {
   const isRolledBack = name === 'commit' && result?.kind === 'sql' && result.tag === 'ROLLBACK';
   return client === 'ok' && error === null && !arrived && !isRolledBack;
+}
+
+/** The client ends a transaction without records or offsets by itself. */
+export function isEmptyTransaction({ result, client, server }: OperationDone): boolean {
+  return result?.kind === 'transaction' && client === 'ok' && server === 'nothing';
 }
 
 /** The label of an operation, such as `INSERT INTO inbox`, `produce e1` or `commit`. */
@@ -39,12 +45,13 @@ function plainName({ name, sql, subject }: OperationDone): string {
 export function replyText(operation: OperationDone, world: WorldState, format: Formatter): string {
   const { name, result } = operation;
   const { reply } = format.wording;
-  const position = (record: RecordRef) => reply.offset(record.offset) + partitionNote(record, world, format);
+  const position = (record: RecordRef) =>
+    reply.offset(record.offset) + partitionNote(record, world, format) + transactionNote(record, world, format);
   if (name === 'fetch') {
     return (
       truncatedList(
         fetchedRecords(operation),
-        (record) => format.words.recordAt(record.event, position(record)),
+        (record) => format.words.recordAt(record.event ?? contentOf(record, world, format), position(record)),
         format,
       ) || emptyFetchText(operation, world, format)
     );
@@ -54,6 +61,8 @@ export function replyText(operation: OperationDone, world: WorldState, format: F
       return result.record ? sentRecordPosition(result.record, world, format) : '';
     case 'offset':
       return partitionNote(result, world, format).trim();
+    case 'transaction':
+      return isEmptyTransaction(operation) ? format.wording.kafka.emptyTransaction : '';
     case 'changes':
       return result.transactions === 0 ? reply.nothingNew : reply.changes(result.transactions);
     case 'effect':
@@ -68,36 +77,36 @@ export function replyText(operation: OperationDone, world: WorldState, format: F
 }
 
 function emptyFetchText(operation: OperationDone, world: WorldState, format: Formatter): string {
-  const { words } = format;
-  const { reply } = format.wording;
   const obstacle = fetchObstacleOf(operation);
-  if (obstacle?.kind !== 'rebalance' && obstacle?.kind !== 'replication') return reply.nothingNew;
-  const why =
-    obstacle.kind === 'rebalance'
-      ? words.rebalancing(obstacle.group)
-      : words.awaitsReplication(reply.offset(obstacle.offset) + partitionNote(obstacle, world, format));
-  return `${reply.nothingNew} (${why})`;
+  const { nothingNew } = format.wording.reply;
+  return obstacle ? `${nothingNew} (${obstacleText(obstacle, world, format)})` : nothingNew;
+}
+
+function obstacleText(obstacle: FetchObstacle, world: WorldState, format: Formatter): string {
+  const { words, wording } = format;
+  const { obstacles } = wording.kafka;
+  switch (obstacle.kind) {
+    case 'rebalance':
+      return words.rebalancing(obstacle.group);
+    case 'replication':
+      return words.awaitsReplication(wording.reply.offset(obstacle.offset) + partitionNote(obstacle, world, format));
+    case 'transaction': {
+      // A consumer may have sought past the last stable offset.
+      const { lastStableOffset } = world.partition(obstacle.topic, obstacle.partition);
+      return obstacles.transaction(Math.min(lastStableOffset, obstacle.offset), partitionNote(obstacle, world, format));
+    }
+    case 'pending-offset':
+      return obstacles[obstacle.kind];
+    default:
+      return obstacles[obstacle.kind](logName(obstacle, world, format, 'inside'));
+  }
 }
 
 function sentRecordPosition(record: RecordRef, world: WorldState, format: Formatter): string {
-  const isPartitioned = (world.partitions.get(record.topic)?.length ?? 0) > 1;
   const note =
-    partitionNote(record, world, format) || (isPartitioned ? ` ${format.words.inPartition(record.partition)}` : '');
-  return format.wording.reply.offset(record.offset) + note;
-}
-
-/** Names the partition, but only if another partition has records too. */
-export function partitionNote(
-  { topic, partition }: Pick<RecordRef, 'topic' | 'partition'>,
-  world: WorldState,
-  format: Formatter,
-): string {
-  const { words } = format;
-  const others = [...world.partitions.values()]
-    .flat()
-    .filter((log) => log.end > 0 && (log.topic !== topic || log.partition !== partition));
-  if (others.length === 0) return '';
-  return ` ${others.some((log) => log.topic !== topic) ? words.inLog(format.partition({ topic, partition })) : words.inPartition(partition)}`;
+    partitionNote(record, world, format) ||
+    (isPartitioned(record, world) ? ` ${format.words.inPartition(record.partition)}` : '');
+  return format.wording.reply.offset(record.offset) + note + transactionNote(record, world, format);
 }
 
 function sqlReplyText({ name, subject }: OperationDone, { tag, columns, rows }: SqlResult, format: Formatter): string {
@@ -115,14 +124,6 @@ function sqlReplyText({ name, subject }: OperationDone, { tag, columns, rows }: 
   return truncatedList(rows, (row) => format.value(row[id] ?? null), format);
 }
 
-function truncatedList<T>(items: readonly T[], textOf: (item: T) => string, { wording }: Formatter): string {
-  const omitted = items.length - limits.report.records;
-  return (
-    items.slice(0, limits.report.records).map(textOf).join(', ') +
-    (omitted > 0 ? ` ${wording.furtherItems(omitted)}` : '')
-  );
-}
-
 /** The error code, followed by its condition name and constraint if known. */
 export function errorText({ error }: OperationDone): string {
   if (!error) return '';
@@ -131,14 +132,30 @@ export function errorText({ error }: OperationDone): string {
   return [code, name, constraint && `(${constraint})`].filter(Boolean).join(' ');
 }
 
+/** The error of a Kafka client that has sent nothing, and the reason for it. */
+export function clientRefusalText(operation: OperationDone, { wording: { kafka } }: Formatter): string {
+  const { name, error } = operation;
+  const state = error?.producerState;
+  const isAboutState =
+    error?.code === 'IllegalStateException' || state === 'abortable-error' || state === 'fatal-error';
+  const ofState =
+    state &&
+    isAboutState &&
+    (name === 'init-transactions' && state === 'ready' ? kafka.initializedTwice : kafka.producerIs[state]);
+  const why = name === 'pause' || name === 'resume' ? kafka.notAssigned : ofState;
+  return errorText(operation) + (why ? ` (${why})` : '');
+}
+
 export function causeOf(operation: OperationDone, { words, wording, language }: Formatter): string {
   const { fault, server, client, arrived } = operation;
   if (fault && 'connection' in fault) return words.timedOut;
   const note = fault && faultTexts[fault.kind].note;
   if (note && !arrived) return note[language];
   if (client === 'error' && operation.error?.code === 'REQUEST_TIMED_OUT') return words.deliveryTimedOut;
-  if (server === 'refused' || (client === 'error' && server !== 'done'))
-    return wording.reply.error(errorText(operation));
+  if (server === 'refused' || (client === 'error' && server !== 'done')) {
+    const meaning = fault ? undefined : new Map(Object.entries(wording.kafka.errors)).get(operation.error?.code ?? '');
+    return wording.reply.error(errorText(operation)) + (meaning ? ` (${meaning})` : '');
+  }
   if (client === 'error' || (client === 'ok' && server === 'done')) return words.rolledBackInstead;
   if (server === 'nothing') return wording.background.brokerDown;
   return arrived ? '' : words.notReplicated;
@@ -149,5 +166,11 @@ export function replyOf({ operation, world }: Request, format: Formatter): strin
   const { result } = operation;
   if (result?.kind === 'offset')
     return format.wording.reply.offset(result.offset) + partitionNote(result, world, format);
+  if (result?.kind === 'offsets')
+    return truncatedList(
+      result.offsets,
+      (each) => format.wording.reply.offset(each.offset) + partitionNote(each, world, format),
+      format,
+    );
   return replyText({ ...operation, client: 'ok' }, world, format);
 }

@@ -1,6 +1,6 @@
 // What the client knows about an operation, and what the server has.
 
-import { isKafkaOperation } from '../../model/names.js';
+import { isKafkaOperation, TRANSACTION_OPERATIONS } from '../../model/names.js';
 import { rowCountOf } from '../../model/sql.js';
 import { statementKindOf } from '../../programs/operations.js';
 import type { OperationDone, ServerView } from '../../trace/event.js';
@@ -8,7 +8,7 @@ import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { Wording } from '../../wording/wordings.js';
 import type { Formatter } from '../formatter.js';
 import type { Request } from './moment.js';
-import { errorText, replyOf } from './reply.js';
+import { errorText, isEmptyTransaction, replyOf } from './reply.js';
 
 export interface OperationFacts extends Request {
   /** The session's transaction after the operation. It is `lost` if it was rolled back because the session ended. */
@@ -54,8 +54,9 @@ function serverSide({ name, server, result }: OperationDone, { words }: Formatte
 }
 
 /** A client that has not sent a request, or has the server's reply, is in no doubt. */
-export function viewsDiffer({ client, server, fault, error }: OperationDone): boolean {
-  if (client === 'not-sent') return false;
+export function viewsDiffer(operation: OperationDone): boolean {
+  const { client, server, fault, error } = operation;
+  if (client === 'not-sent' || isEmptyTransaction(operation)) return false;
   if (client === 'ok') return server !== 'done';
   if (client === 'error') return error?.exception === 'TimeoutException';
   if (client === 'waiting') return server === 'done' || server === 'refused';
@@ -78,7 +79,9 @@ export function clientKnows(facts: OperationFacts, format: Formatter): string {
     case 'no-reply':
       if (operation.name === 'fetch') return client.noRecords;
       if (operation.name === 'produce') return client.unknownRecord;
-      return operation.name === 'commit' ? client.unknownCommit : client.unknown(operation.name);
+      return operation.name === 'commit' || operation.name === 'commit-transaction'
+        ? client.unknownCommit
+        : client.unknown(operation.name);
     case 'ok':
       return operation.server === 'done' ? knownReply(facts, words, format) : client.noError;
   }
@@ -98,6 +101,7 @@ function knownReply(facts: OperationFacts, words: Words, format: Formatter): str
 export function serverHas(facts: OperationFacts, format: Formatter): string {
   const words = format.wording.moments;
   const { name, server, blockedBy = [] } = facts.operation;
+  if (isEmptyTransaction(facts.operation)) return format.wording.kafka.nothingToSend;
   if (facts.transaction === 'lost') return words.server.rolledBack;
   if (isOneWay(facts.operation)) return serverView(facts) === 'done' ? words.server.stored : words.server.refused;
   switch (server) {
@@ -108,7 +112,7 @@ export function serverHas(facts: OperationFacts, format: Formatter): string {
     case 'blocked':
       return words.server.blocked(blockedBy.join(', '));
     case 'refused':
-      if (facts.transaction === 'open') return words.server.aborted;
+      if (facts.transaction === 'open' && !isKafkaOperation(name)) return words.server.aborted;
       return name === 'commit' ? words.server.rolledBack : words.server.refused;
     case 'done':
       return resultText(facts, words, format);
@@ -134,6 +138,8 @@ function resultText(facts: OperationFacts, words: Words, format: Formatter): str
   const { server } = words;
   const reply = replyOf(facts, format);
   if (isRead(facts.operation)) return server.returned(readText(facts, words, format));
+  const call = TRANSACTION_OPERATIONS.find((each) => each === name);
+  if (call) return format.wording.kafka.has[call];
   switch (result?.kind) {
     case 'sql':
       return sqlResultText(result.tag, facts, words);

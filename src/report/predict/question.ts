@@ -9,6 +9,8 @@ import type { PartitionState } from '../../trace/partition-state.js';
 import { eventsOf, type StepEvents, stepsOf } from '../../trace/steps.js';
 import { WorldState } from '../../trace/world-state.js';
 import { QUESTION_KINDS, type QuestionKind } from '../../wording/question-kinds.js';
+import { fetchedQuestion } from './fetched-question.js';
+import { numberOptions } from './number-options.js';
 
 /** A question whose answer is in the trace. */
 export interface Question {
@@ -38,8 +40,8 @@ interface StateBefore {
 }
 
 /**
- * Picks one question per decisive step: a step with an `ask`, a fault or a blocked statement. A run without such steps
- * uses its `run` steps. Prefers a question that matches the `ask`, then the kind used least so far.
+ * Picks one question per decisive step: a step with an `ask`, a fault, a blocked statement, or a fetch that meets an open
+ * or aborted Kafka transaction. A run without such steps uses its `run` steps. Prefers a question that matches the `ask`, then the kind used least so far.
  */
 export function questionsOf(runs: readonly Run[]): Question[][] {
   const timesAsked = new Map<QuestionKind, number>();
@@ -60,6 +62,7 @@ function candidatesByStep(trace: readonly TraceEvent[]): Question[][] {
   const steps = stepsOf(trace).filter(({ began }) => began.line !== null);
   const decisive = steps.filter(isDecisive);
   const chosen = decisive.length > 0 ? decisive : steps.filter(({ began }) => began.action === 'run');
+  const fetches = new Map(steps.flatMap((step) => (step.began.action === 'fetch' ? [[step.began.step, step]] : [])));
   const world = new WorldState();
   let before: StateBefore = { rows: new Map(), records: 0, committed: null, hasUncommitted: false };
   let hasUncommitted = false;
@@ -71,7 +74,11 @@ function candidatesByStep(trace: readonly TraceEvent[]): Question[][] {
     if (step && event.kind === 'step-began') before = { ...captureCounts(world, step), hasUncommitted };
     world.apply(event);
     if (event.kind === 'step-ended') hasUncommitted = event.uncommitted.length > 0;
-    return step && event.kind === 'step-ended' ? [candidatesFor(step, before, world)] : [];
+    if (event.kind !== 'step-ended') return [];
+    const reading = fetches.get(event.step);
+    const ofFetch = reading ? fetchedQuestion(reading, world) : [];
+    if (ofFetch.length > 0) return [ofFetch.map((question) => ({ ...question, matchesAsk: false }))];
+    return step ? [candidatesFor(step, before, world)] : [];
   });
 }
 
@@ -248,8 +255,4 @@ function captureCounts(world: WorldState, step: StepEvents): Omit<StateBefore, '
     records: recordsIn([...world.partitions.values()].flat()),
     committed: read && world.committed(read.group, read.topic, read.partition),
   };
-}
-
-function numberOptions(...all: readonly number[]): string[] {
-  return [...new Set(all)].sort((one, other) => one - other).map(String);
 }

@@ -1,7 +1,9 @@
 import type { Run } from '../../engine/run.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { eventsOf } from '../../trace/steps.js';
+import { topicsOf } from '../../trace/world-event.js';
 import type { Formatter } from '../formatter.js';
+import { uncommittedNote } from './store-counts.js';
 import { databasesOf, namedTables } from './tables.js';
 
 const maxFacts = 4;
@@ -67,12 +69,16 @@ function tableFacts(
   return facts;
 }
 
-function kafkaFacts({ world }: Run, { words }: Formatter): Facts {
-  const records = [...world.partitions.values()].flat().reduce((sum, log) => sum + log.records.length, 0);
-  const offsets = [...world.groups.values()].flatMap(({ name, topic }) =>
-    (world.partitions.get(topic) ?? []).flatMap(({ partition }) => world.committed(name, topic, partition) ?? []),
+function kafkaFacts({ world }: Run, format: Formatter): Facts {
+  const { words } = format;
+  const logs = [...world.partitions.values()].flat();
+  const records = logs.reduce((sum, log) => sum + log.records.length, 0);
+  const offsets = [...world.groups.values()].flatMap((group) =>
+    logs.flatMap(({ topic, partition }) =>
+      topicsOf(group).includes(topic) ? (world.committed(group.name, topic, partition) ?? []) : [],
+    ),
   );
-  const facts = new Map([['records', words.inKafka(records)]]);
+  const facts = new Map([['records', words.inKafka(records) + uncommittedNote(logs, format)]]);
   // Omit the offsets if there are several: the cell has no room for their groups and partitions.
   return offsets.length > 1 ? facts : facts.set('offset', words.committed(offsets[0] ?? null));
 }

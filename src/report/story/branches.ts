@@ -35,7 +35,7 @@ export function branchTable(scenario: Scenario, runs: readonly Run[], format: Fo
     const at = runs.findIndex((each) => each.branch.name === branch.name);
     const run = runs[at];
     if (!run) return { cells: [...named, '', words.branchVerdict.refused], paint: paint.bad };
-    const facts = (ends[at] ?? []).map((fact) => visible(fact).replace(/ (?!=)/g, noBreakSpace)).join('\n');
+    const facts = (ends[at] ?? []).map((fact) => visible(fact).replace(/ (?![=(])/g, noBreakSpace)).join('\n');
     const cells = [...named, facts, verdictCell(run, format)];
     return run.verdict === 'as-announced' ? { cells } : { cells, paint: paint.bad };
   });

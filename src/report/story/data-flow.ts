@@ -3,6 +3,7 @@ import { programOf } from '../../programs/registry.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { summarizeSql } from '../../scenario/sql-summary.js';
 import { packItems } from '../../text/layout.js';
+import { topicsOf } from '../../trace/world-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { Formatter } from '../formatter.js';
 
@@ -55,7 +56,8 @@ function flowsOf({ processes, actors, databases }: Scenario, branches: readonly 
     if (!('actor' in step)) continue;
     const [node, actor, process] = [`actor ${step.actor}`, actorByName.get(step.actor), processByName.get(step.actor)];
     const consumer = (process ?? actor)?.consumer;
-    if (consumer) add(`topic ${groups.get(consumer.group)?.topic}`, node);
+    const group = consumer && groups.get(consumer.group);
+    for (const topic of group ? topicsOf(group) : []) add(`topic ${topic}`, node);
     if (process?.database) connect(step.actor, process.database, programOf(process).ports.includes('changes'));
     if (process?.topic && variantOf(process, undefined).variant.sends?.produce !== 0)
       add(node, `topic ${process.topic}`);

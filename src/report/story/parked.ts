@@ -1,6 +1,7 @@
 import { limits } from '../../base/limits.js';
 import type { Run } from '../../engine/run.js';
 import { parkedRecords } from '../../trace/parked-records.js';
+import { topicsOf } from '../../trace/world-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { Formatter } from '../formatter.js';
 
@@ -21,7 +22,13 @@ export function deadLetterAdvice({ invariants, world }: Run, { words }: Formatte
   const losses = invariants.flatMap(({ evidence, announced }) => (announced ? [] : evidence));
   const advice = losses.flatMap(({ code, args: { event = '', group: name = '' } }) => {
     const [group, topic] = [world.groups.get(name), world.recordsOf(event).at(-1)?.topic];
-    if (code !== 'lost-behind-offset' || topic === undefined || group?.deadLetter || topic === group?.topic) return [];
+    if (
+      code !== 'lost-behind-offset' ||
+      topic === undefined ||
+      group?.deadLetter ||
+      (group && topicsOf(group).includes(topic))
+    )
+      return [];
     return words.maybeParked(event, topic, name);
   });
   return advice.slice(0, 1);

@@ -11,7 +11,9 @@ import type { WorldState } from '../../trace/world-state.js';
 import { type Formatter, indent } from '../formatter.js';
 import { stepHeading } from '../narration/heading.js';
 import type { NarratedStep } from '../narration/narrator.js';
-import { isImmediateSuccess, partitionNote, replyText } from '../narration/reply.js';
+import { isLocalCall } from '../narration/operation.js';
+import { partitionNote, transactionNote } from '../narration/places.js';
+import { isImmediateSuccess, replyText } from '../narration/reply.js';
 import { sqlText } from '../narration/sql.js';
 import { momentLines } from './moment-lines.js';
 
@@ -86,11 +88,17 @@ function resultOf(step: NarratedStep, world: WorldState, format: Formatter): Hea
   const fetch = headingFetch(step);
   if (fetch) {
     if (!fetchObstacleOf(fetch)) events.push(fetch);
-    parts.push(...fetchedRecords(fetch).map((record) => partitionNote(record, world, format).trim()));
+    parts.push(
+      ...fetchedRecords(fetch).map((record) =>
+        (partitionNote(record, world, format) + transactionNote(record, world, format)).replace(/^,? /, ''),
+      ),
+    );
   } else if (action !== 'run' && operation && others.length === 0) {
     events.push(operation);
     parts.push(
-      isImmediateSuccess(operation) ? replyText(operation, world, format) : format.words.failed[operation.client],
+      isImmediateSuccess(operation)
+        ? replyText(operation, world, format)
+        : format.words.failed[isLocalCall(operation) ? 'error' : operation.client],
     );
   }
   const outcomes = eventsOf(step.events, 'concluded').filter(({ process }) => process === actor);

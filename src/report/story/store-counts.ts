@@ -1,20 +1,24 @@
+import { inSyncBrokers } from '../../trace/log-event.js';
+import type { PartitionState } from '../../trace/partition-state.js';
+import { topicsOf } from '../../trace/world-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { Formatter } from '../formatter.js';
 import { namedTables } from './tables.js';
 
 /** The size of a table or a log, or a committed offset. */
 export interface StoreCount {
-  readonly store: 'tables' | 'kafka';
+  /** The partition that the count belongs to. Null for a table, and empty for a topic without records. */
+  readonly log: string | null;
   /** Tells the count from the others of a run. */
   readonly key: string;
   readonly text: string;
-  /** Null if the group has no offset. */
-  readonly value: number | null;
+  /** Null if the group has no offset, and absent if the text is no count. */
+  readonly value?: number | null;
 }
 
 export function tableCounts(world: WorldState, { words }: Formatter): StoreCount[] {
   return namedTables(world, null).map(({ name, table: { size } }) => ({
-    store: 'tables',
+    log: null,
     key: `table ${name}`,
     text: words.size(name, size),
     value: size,
@@ -23,24 +27,54 @@ export function tableCounts(world: WorldState, { words }: Formatter): StoreCount
 
 /** Each log that has had a record, followed by the offsets of its groups. */
 export function kafkaCounts(world: WorldState, format: Formatter): StoreCount[] {
-  const { words } = format;
-  const count = (key: string, text: string, value: number | null): StoreCount => ({ store: 'kafka', key, text, value });
   return [...world.partitions].flatMap(([topic, logs]) => {
     const used = logs.filter(({ end }) => end > 0);
-    if (used.length === 0) return [count(`topic ${topic}`, words.logSize(topic, 0), 0)];
-    const groups = [...world.groups.values()].filter((group) => group.topic === topic);
-    return used.flatMap((log) => {
-      const key = `${topic} ${log.partition}`;
-      const name = used.length > 1 ? `${format.partition(log, 'alone')}:` : topic;
-      return [
-        count(`log ${key}`, words.logSize(name, log.records.length), log.records.length),
-        ...groups.map(({ name: group }) => {
-          const offset = world.committed(group, topic, log.partition);
-          return count(`group ${group} ${key}`, words.groupAt(group, offset), offset);
-        }),
-      ];
-    });
+    if (used.length === 0) return [{ log: '', key: `topic ${topic}`, text: format.words.logSize(topic, 0), value: 0 }];
+    return used.flatMap((log) =>
+      logCounts(log, used.length > 1 ? `${format.partition(log, 'alone')}:` : topic, world, format),
+    );
   });
+}
+
+function logCounts(state: PartitionState, name: string, world: WorldState, format: Formatter): StoreCount[] {
+  const {
+    words,
+    wording: { kafka },
+  } = format;
+  const { topic, partition, records, markers, replicas, highWatermark } = state;
+  const log = `${topic} ${partition}`;
+  const remark = (text: string): StoreCount => ({ log, key: '', text });
+  const groups = [...world.groups.values()].filter((group) => topicsOf(group).includes(topic));
+  const paused = [...world.processes.keys()].filter((each) => world.pausedOf(each, topic).includes(partition));
+  const inSync = replicas && kafka.inSyncCount(inSyncBrokers(replicas).length, replicas.replicas.length);
+  return [
+    {
+      log,
+      key: `log ${log}`,
+      text: words.logSize(name, records.length) + uncommittedNote([state], format),
+      value: records.length,
+    },
+    ...(markers.length > 0 ? [remark(kafka.markers(markers.length))] : []),
+    ...(inSync ? [remark(replicas.leader === null ? kafka.noLeader : inSync)] : []),
+    ...groups.map(({ name: group }) => {
+      const value = world.committed(group, topic, partition);
+      // A transaction marker counts as lag, which the number of records does not show.
+      const lag = markers.length > 0 && value !== null ? ` ${kafka.lag(highWatermark - value)}` : '';
+      return { log, key: `group ${group} ${log}`, text: words.groupAt(group, value) + lag, value };
+    }),
+    ...paused.map((consumer) => remark(kafka.isPaused(consumer))),
+  ];
+}
+
+/** Follows a number of records, if some are in an open or aborted transaction. */
+export function uncommittedNote(logs: readonly PartitionState[], { wording }: Formatter): string {
+  const count = (wanted: string) =>
+    logs.reduce(
+      (sum, { records }) => sum + records.filter(({ transaction }) => transaction?.state === wanted).length,
+      0,
+    );
+  const note = wording.kafka.ofThem(count('open'), count('aborted'));
+  return note && ` (${note})`;
 }
 
 /** Adds the earlier value to each count that has changed. A log that `before` lacks was empty. */
@@ -52,6 +86,8 @@ export function withChanges(
   const earlier = new Map(before.map(({ key, value }) => [key, value]));
   return now.map((count) => {
     const was = earlier.get(count.key) ?? (count.key.startsWith('group ') ? null : 0);
-    return before.length === 0 || was === count.value ? count : { ...count, text: `${count.text} (${words.was(was)})` };
+    return before.length === 0 || count.value === undefined || was === count.value
+      ? count
+      : { ...count, text: `${count.text} (${words.was(was)})` };
   });
 }

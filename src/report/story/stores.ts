@@ -7,7 +7,6 @@ import {
   headers,
   ledgerRows,
   limitRows,
-  logRows,
   replicaRows,
   type StoreRow,
   tableRows,
@@ -16,14 +15,14 @@ import { packItems } from '../../text/layout.js';
 import { fits, grid } from '../../text/table.js';
 import type { StepEnded, TraceEvent } from '../../trace/event.js';
 import { isRebalancing } from '../../trace/group-event.js';
-import type { PartitionState } from '../../trace/partition-state.js';
 import { changedPartitions, changesTable, removedRows, unchangedGroups } from '../../trace/step-facts.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { type Formatter, indent } from '../formatter.js';
-import { groupMoment } from '../narration/events.js';
+import { groupMoment } from '../narration/group-events.js';
 import type { NarratedStep } from '../narration/narrator.js';
 import { Culprits } from './culprits.js';
+import { logLines, needsTable } from './log-lines.js';
 import { kafkaCounts, type StoreCount } from './store-counts.js';
 import { drawTable, gridRows, omittedNote, type ShownRow } from './store-grid.js';
 import { type NamedTable, namedTables } from './tables.js';
@@ -61,13 +60,13 @@ export function storeLines(
     .map(({ name, table }) => format.words.size(name, table.size));
   if (eventsOf(events, 'effect-done').length > 0) lines.push(...ledgerLines(world, culprits, format));
   const isCheck = began.action === 'check';
+  const logs = isCheck ? [...world.partitions.values()].flat().filter(needsTable).slice(0, shownCounts.partitions) : [];
+  lines.push(...logs.flatMap((log) => logLines(log, world, culprits, format)));
   const summaries = [
     ...(isCheck || lines.length > 0 || events.some(mayHaveWritten)
       ? labelledList(isCheck ? format.words.tables : format.words.unchanged, sizes, format)
       : []),
-    ...(isCheck
-      ? labelledList('Kafka', [...kafkaFacts(world, format), ...rebalancingFacts(world, format)], format)
-      : []),
+    ...(isCheck ? kafkaLines('Kafka', kafkaCounts(world, format), rebalancingFacts(world, format), format) : []),
     ...(isCheck || committed.length > 0 ? lagTexts(world, format).flatMap((text) => format.item(text)) : []),
   ];
   return [...lines, ...remarks, ...openTransactionLines(step, world, format), ...summaries.map(format.paint.quiet)];
@@ -89,23 +88,33 @@ export function labelledList(label: string, all: readonly string[], { wording, c
 export function initialKafkaLines(world: WorldState, format: Formatter): string[] {
   const isEmpty = [...world.partitions.values()].flat().every(({ end }) => end === 0);
   if (isEmpty || format.options.tables === 'none') return [];
-  return labelledList(format.words.initialKafka, kafkaFacts(world, format), format).map(format.paint.quiet);
+  return kafkaLines(format.words.initialKafka, kafkaCounts(world, format), [], format).map(format.paint.quiet);
 }
 
 function rebalancingFacts({ memberships }: WorldState, { words }: Formatter): string[] {
   return [...memberships.values()].filter(isRebalancing).map(({ group }) => words.rebalancing(group));
 }
 
-function kafkaFacts(world: WorldState, format: Formatter): string[] {
-  return kafkaCounts(world, format).map(({ text }) => text);
+/** The status of `--step`. */
+export function countLines(counts: readonly StoreCount[], format: Formatter): string[] {
+  const tables = counts.flatMap(({ log, text }) => (log === null ? text : []));
+  return [...labelledList(format.words.tables, tables, format), ...kafkaLines('Kafka', counts, [], format)];
 }
 
-/** The status of `--step`: a line for the tables, and one for Kafka. */
-export function countLines(counts: readonly StoreCount[], format: Formatter): string[] {
-  const texts = (wanted: StoreCount['store']) => counts.flatMap(({ store, text }) => (store === wanted ? text : []));
+/** A list for each log that has records. The empty topics and `others` follow the last one. */
+function kafkaLines(
+  label: string,
+  counts: readonly StoreCount[],
+  others: readonly string[],
+  format: Formatter,
+): string[] {
+  const byLog = new Map<string, string[]>();
+  for (const { log, text } of counts) if (log && !byLog.get(log)?.push(text)) byLog.set(log, [text]);
+  const lists = [...byLog.values()].slice(0, shownCounts.partitions);
+  const last = [...(lists.pop() ?? []), ...counts.flatMap(({ log, text }) => (log === '' ? text : [])), ...others];
   return [
-    ...labelledList(format.words.tables, texts('tables'), format),
-    ...labelledList('Kafka', texts('kafka'), format),
+    ...[...lists, last].flatMap((texts) => labelledList(label, texts, format)),
+    ...omittedNote(byLog.size - shownCounts.partitions, format.wording.furtherPartitions, format),
   ];
 }
 
@@ -147,7 +156,7 @@ export function allStoreLines(
     ...eventsOf(events, 'clock-advanced')
       .slice(-1)
       .flatMap(({ clock }) => format.item(format.wording.step.clock(isoInstant(clock))).map(format.paint.quiet)),
-    ...touched.slice(0, shownCounts.partitions).flatMap((log) => logLines(log, world.step, culprits, format)),
+    ...touched.slice(0, shownCounts.partitions).flatMap((log) => logLines(log, world, culprits, format)),
     ...omittedNote(touched.length - shownCounts.partitions, format.wording.furtherPartitions, format),
     ...[...world.databases].flatMap(([database, tables]) =>
       [...tables.keys()].flatMap((table) => tableLines(database, table, events, culprits, world, format)),
@@ -245,18 +254,6 @@ function ledgerLines(world: WorldState, culprits: Culprits, format: Formatter): 
     ...format.item(format.wording.ledger),
     ...omittedNote(world.ledger.length - shownCounts.rows, format.wording.rowsAbove, format),
     ...drawTable(format.words.ledgerColumns, rows, format),
-  ];
-}
-
-function logLines(log: PartitionState, step: number, culprits: Culprits, format: Formatter): string[] {
-  const rows = logRows(log, step, shownCounts.records).map((row) => ({
-    ...row,
-    isCulprit: culprits.hasRecord(log, Number(row.values[0])),
-  }));
-  return [
-    ...format.item(format.partition(log, 'alone')),
-    ...omittedNote(log.records.length - shownCounts.records, format.wording.rowsAbove, format),
-    ...drawTable(headers.log, rows, format),
   ];
 }
 

@@ -6,6 +6,7 @@ const ask: Readonly<Record<QuestionKind, (actor: string, subject: string) => str
   server: (_, operation) => `Will the server carry out the ${operation}?`,
   client: (actor, operation) => `What will ${actor} know about the ${operation}?`,
   outcome: (actor, event) => `Which outcome will ${actor} return for ${event}?`,
+  fetched: (actor, level) => `How many records will ${actor} get with isolation.level=${level}?`,
   count: () => 'How many rows will the statement find or change?',
   rows: (_, table) => `How many rows does ${table} have after that?`,
   records: (_, topic) => `How many records does ${topic} hold after that?`,
@@ -42,6 +43,8 @@ const because: Readonly<Record<string, string>> = {
   'outcome unknown': 'No reply tells the consumer whether anything is stored',
   'outcome rejected': 'No retry can make this record readable',
   count: 'A statement sees what was committed before it began, and its own transaction',
+  fetched:
+    'With read_committed a consumer stops at an open transaction and skips aborted records; with read_uncommitted it gets them all. Neither gets a transaction marker',
   rows: 'Only committed rows count',
   records: 'Each request that the broker accepts adds one, whether its answer comes or not',
   offset: 'The offset moves only when a consumer commits it, and names the next record to read',

@@ -11,6 +11,7 @@ import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';
 import { exploration } from './exploration.js';
 import { failure } from './failure.js';
+import { kafka } from './kafka.js';
 import { moments } from './moments.js';
 import { prediction } from './prediction.js';
 import { programReport } from './program-report.js';
@@ -36,6 +37,7 @@ export const en = {
   step,
   story,
   moments,
+  kafka,
   programReport,
   programFailure: (failed: ProgramFailed) => programFailureText(failed, { programReport }),
 

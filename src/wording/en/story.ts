@@ -14,6 +14,7 @@ export const story = {
   recordAt: (event: string | null, place: string) => (event === null ? place : `${event} at ${place}`),
   inPartition: (partition: number) => `in partition ${partition}`,
   ofGroup: (group: string) => `group ${group}`,
+  inTopic: (topic: string) => `in topic ${topic}`,
   inLog: (log: string) => `in ${log}`,
   repeats: (offset: number, isSame: boolean) =>
     `the same event_id as at offset ${offset}, ${isSame ? 'and the same' : 'but another'} payload`,
@@ -51,6 +52,7 @@ export const story = {
   notReplicated: 'no ack, because the record is not replicated',
   rolledBackInstead: 'the answer was ROLLBACK: the transaction had been aborted',
   connectionGone: 'the connection is gone',
+  refusedByClient: (call: string, why: string) => `${call} fails: ${why}`,
   notSent: (operation: string, why: string) => `${operation} is not sent: ${why}`,
   waitsFor: (operation: string, sessions: string) => `${operation} waits for ${sessions}`,
   resumes: (operation: string) => `${operation} stops waiting`,

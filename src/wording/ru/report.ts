@@ -7,6 +7,7 @@ import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';
 import { exploration } from './exploration.js';
 import { failure } from './failure.js';
+import { kafka } from './kafka.js';
 import { moments } from './moments.js';
 import { pluralize } from './pluralize.js';
 import { prediction } from './prediction.js';
@@ -30,6 +31,7 @@ export const ru = {
   step,
   story,
   moments,
+  kafka,
   programReport,
   programFailure: (failed) => programFailureText(failed, { programReport }),
 

@@ -17,6 +17,7 @@ export const story = {
   recordAt: (event, place) => (event === null ? place : `${event} (${place})`),
   inPartition: (partition) => `в партиции ${partition}`,
   ofGroup: (group) => `группа ${group}`,
+  inTopic: (topic) => `в топике ${topic}`,
   inLog: (log) => `в ${log}`,
   repeats: (offset, isSame) =>
     `event_id тот же, что на offset ${offset}, ${isSame ? 'и payload тот же' : 'но payload другой'}`,
@@ -51,6 +52,7 @@ export const story = {
   notReplicated: 'ack не пришёл, потому что запись не дошла до реплики',
   rolledBackInstead: 'в ответ пришёл ROLLBACK, потому что транзакция уже прервана',
   connectionGone: 'соединения уже нет',
+  refusedByClient: (call, why) => `${call} завершается ошибкой ${why}`,
   notSent: (operation, why) => `${operation} не отправлен: ${why}`,
   waitsFor: (operation, sessions) => `${operation} ждёт ${sessions}`,
   resumes: (operation) => `${operation} больше не ждёт`,

@@ -410,9 +410,11 @@ slow.describe('a package whose data directory is damaged', () => {
           cwd: folder,
         }),
       );
-      expect({ code, out, err }).toEqual({
+      // A longer command moves the lines that stand at the right.
+      const flush = (text: string) => text.replace(/^ +(?=New term)/gm, '');
+      expect({ code, out: flush(out), err }).toEqual({
         code: 0,
-        out: transcript('duplicate-900.en.txt').replaceAll('   inbox-sim ', '   node bin/inbox-sim.js '),
+        out: flush(transcript('duplicate-900.en.txt')).replaceAll(' inbox-sim ', ' node bin/inbox-sim.js '),
         err: 'warning: no prebuilt data directory matches this PGlite version, so initdb must run, which takes a few seconds; reinstall inbox-sim, or in a clone run "npm run build".\n',
       });
     });

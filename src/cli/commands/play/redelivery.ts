@@ -27,5 +27,10 @@ export function redeliveryHints(trace: readonly TraceEvent[], number: number): s
   const restart = restartPosition(world, group, partition, topic);
   return restart !== null && restart <= offset
     ? [again.afterRestart(process, `restart ${process}`, read)]
-    : [again.never(process, `${process}: seek ${offset} partition ${partition}`)];
+    : [
+        again.never(
+          process,
+          `${process}: seek ${offset} partition ${partition}${group.topics ? ` topic ${topic}` : ''}`,
+        ),
+      ];
 }

@@ -90,13 +90,17 @@ export class Sandbox {
     const { processes, actors, events, databases } = this.base.scenario;
     const examples = examplesOf(this.base.scenario);
     const typical = ['produce', 'run', 'fault', 'until', 'crash', 'restart', 'commit-offset', 'advance'] as const;
+    const transactional = ['init-transactions', 'begin-transaction', 'send-offsets', 'commit-transaction'] as const;
+    const replicated = this.base.scenario.topics.some(({ replicas }) => replicas);
     const names = (kind: 'processes' | 'actors' | 'events' | 'databases', all: readonly { readonly name: string }[]) =>
       all.length === 0 ? [] : [availableNames(kind, all.map(({ name }) => name).join(', '))];
     this.#print([
       ...Object.entries(commands).map(([word, meaning]) => `${word.padEnd(7)}${meaning}`),
       '',
       steps,
-      ...typical.flatMap((key) => (examples[key] ? `  ${examples[key]}` : [])),
+      ...[...typical, ...transactional, ...(replicated ? (['broker'] as const) : [])].flatMap((key) =>
+        examples[key] ? `  ${examples[key]}` : [],
+      ),
       ...this.#wrap(
         [guest(this.base.guest, this.base.guestGroup), availableNames('faults', FAULT_KINDS.join(', '))],
         0,
@@ -141,7 +145,7 @@ export class Sandbox {
     const subscription = [...processes, ...actors].find(({ name }) => name === consumer)?.consumer;
     const state = this.#played?.run.world;
     const group = state?.groups.get(subscription?.group ?? this.base.guestGroup ?? '');
-    if (!state || !group) return null;
+    if (!state || !group || group.topics) return null;
     const [only, ...others] = (state.partitions.get(group.topic) ?? [])
       .filter(({ partition }) => subscription?.partitions?.includes(partition) ?? true)
       .filter(({ partition, end }) => end > 0 || state.committed(group.name, group.topic, partition) !== null);
@@ -154,7 +158,7 @@ export class Sandbox {
    */
   #baseFor(lines: readonly string[]): BaseScenario {
     const guestLines = lines.filter((line) => line.includes(guestName));
-    const consumes = guestLines.some((line) => /[:{]\s*(?:fetch|commit-offset|seek)\b/.test(line));
+    const consumes = guestLines.some((line) => /[:{]\s*(?:fetch|commit-offset|seek|pause|resume)\b/.test(line));
     const { guest, guestGroup, ...base } = this.base;
     return guestLines.length === 0 ? base : { ...base, guest, guestGroup: consumes ? guestGroup : undefined };
   }

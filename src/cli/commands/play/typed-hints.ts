@@ -6,12 +6,17 @@ import { maxSendsInUnit } from '../../../scenario/max-sends.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { nearest } from '../../../scenario/yaml/nearest.js';
 import type { PlayFailure } from '../../../stepping/by-hand.js';
-import { processVerbs, sqlKeywords, type Verb, verbs } from './typed-step.js';
+import { processVerbs, sqlKeywords, transactionalActors, transactionVerbs, type Verb, verbs } from './typed-step.js';
 
 type Examples = { [Key in Verb | 'fault' | 'until']?: string | undefined };
 
 /** Example lines that use the scenario's names. They prefer a process that `line` mentions. */
-export function examplesOf({ processes, actors, events, topics, branches, databases }: Scenario, line = ''): Examples {
+export function examplesOf(scenario: Scenario, line = ''): Examples {
+  const { processes, actors, events, topics, branches, databases } = scenario;
+  const producer = transactionalActors(scenario)[0]?.name;
+  const consumer = [...processes, ...actors].find((each) => each.consumer)?.name;
+  // A group with several topics needs the topic too.
+  const place = `partition 0${branches[0]?.groups[0]?.topics ? ` topic ${branches[0].groups[0].topic}` : ''}`;
   const running = processes.find(({ name }) => line.split(/[\s,:]/).includes(name)) ?? processes[0];
   const name = (running ?? actors[0])?.name;
   const [event, topic, group] = [events[0]?.name, topics[0]?.name, branches[0]?.groups[0]?.name];
@@ -20,6 +25,10 @@ export function examplesOf({ processes, actors, events, topics, branches, databa
   const replica = databases.find((each) => each.replica !== null)?.name;
   return {
     ...Object.fromEntries(processVerbs.map((verb) => [verb, name && `${verb} ${name}`])),
+    ...Object.fromEntries(transactionVerbs.map((verb) => [verb, producer && `${producer}: ${verb}`])),
+    'send-offsets': producer && `${producer}: send-offsets 1 ${place}`,
+    pause: consumer && `${consumer}: pause`,
+    resume: consumer && `${consumer}: resume`,
     run: running && `run ${name}`,
     until: operation && `run ${name} until ${operation}`,
     fault: operation ? `run ${name}, fault: ${operation} lost-reply` : event && `produce ${event}, fault: lost-reply`,
@@ -28,14 +37,14 @@ export function examplesOf({ processes, actors, events, topics, branches, databa
     ack: 'ack queued',
     nack: 'nack queued',
     fetch: group && 'fetch',
-    'commit-offset': group && 'commit offset 1 partition 0',
-    seek: group && 'seek 0 partition 0',
+    'commit-offset': group && `commit offset 1 ${place}`,
+    seek: group && `seek 0 ${place}`,
     rebalance: group && `rebalance ${group}`,
     replay: replica && `replay ${replica}`,
     'add-partitions': topic && `add-partitions topic: ${topic}, partitions: ${(topics[0]?.partitions ?? 0) + 1}`,
     'delete-records': topic && `delete-records topic: ${topic}, partition: 0, before: 1`,
     advance: 'advance 5s',
-    broker: 'broker down',
+    broker: topics.some(({ replicas }) => replicas) ? 'broker stop 1' : 'broker down',
     say: 'say "..."',
   };
 }

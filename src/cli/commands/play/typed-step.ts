@@ -1,4 +1,10 @@
-import { ACTOR_STEPS, type ActorStep, WORLD_STEPS, type WorldStep } from '../../../model/names.js';
+import {
+  ACTOR_STEPS,
+  type ActorStep,
+  TRANSACTION_OPERATIONS,
+  WORLD_STEPS,
+  type WorldStep,
+} from '../../../model/names.js';
 import { guestName } from '../../../scenario/generate/scenario-yaml.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import { actorWord } from '../../../scenario/steps/registry.js';
@@ -20,8 +26,7 @@ const synonyms: readonly (readonly [Verb, ...string[]])[] = [
   ['run', 'step', 'process', 'handle'],
   ['crash', 'kill', 'stop'],
   ['restart', 'start', 'reboot'],
-  ['freeze', 'pause'],
-  ['thaw', 'resume', 'unfreeze'],
+  ['thaw', 'unfreeze'],
   ['kill-session', 'disconnect'],
   ['advance', 'wait', 'sleep'],
   ['produce', 'send', 'publish'],
@@ -49,7 +54,9 @@ export const processVerbs: readonly Verb[] = [
   'kill-session',
   'recreate-slot',
 ];
-const consumerVerbs: readonly Verb[] = ['fetch', 'commit-offset', 'seek', 'join', 'leave'];
+const consumerVerbs: readonly Verb[] = ['fetch', 'commit-offset', 'seek', 'join', 'leave', 'pause', 'resume'];
+export const transactionVerbs: readonly Verb[] = [...TRANSACTION_OPERATIONS, 'begin-transaction'];
+const nodeChanges = new Map(Object.entries({ crash: 'stop', restart: 'start', freeze: 'stall', thaw: 'catch-up' }));
 const bareVerbs: readonly Verb[] = ACTOR_STEPS.filter((word) => actorWord(word).canStandAlone);
 
 /**
@@ -59,7 +66,8 @@ const bareVerbs: readonly Verb[] = ACTOR_STEPS.filter((word) => actorWord(word).
 export function readStep(typed: string, scenario: Scenario, partitionOf: DefaultPartition): TypedStep {
   const line = typed.replace(/^-\s+/, '');
   const [actor, rest] = splitActor(line, scenario);
-  const [verb, text] = splitVerb(rest);
+  const [written, text] = splitVerb(rest, actor !== null && onlyProduces(actor, scenario));
+  const verb = meansProcess(written, actor, text) ? (written === 'pause' ? 'freeze' : 'thaw') : written;
   if (verb === null && actor === null) return { yaml: line, verb };
   if (verb === 'say') return { yaml: splitModifiers(`say: ${text}`, false).join('\n'), verb };
   const [action, ...modifiers] = splitModifiers(` ${text}`, verb === 'sql' || (verb === null && !text.startsWith('{')));
@@ -73,9 +81,29 @@ export function readStep(typed: string, scenario: Scenario, partitionOf: Default
     .replace(/^-9 (?=[a-z][\w.-]*$)/i, '');
   if (WORLD_STEPS.some((each) => each === verb))
     return step(worldStepYaml(verb, `${actor ?? ''} ${object}`.trim(), scenario));
-  const name = actor ?? (consumerVerbs.includes(verb) ? guestName : 'publisher');
+  const name = actor ?? defaultActor(verb, scenario);
   if (object === '' && bareVerbs.includes(verb)) return step(`${name}: ${verb}`);
   return step(`${name}: { ${verb}: ${operandYaml(verb, object, scenario, partitionOf(name))} }`);
+}
+
+/** `pause history` freezes the process, while `history: pause` and `pause partition 0` stop only its fetches. */
+function meansProcess(verb: Verb | null, actor: string | null, object: string): boolean {
+  return (verb === 'pause' || verb === 'resume') && actor === null && !/^(?:\{|partition\b|topic\b)/.test(object);
+}
+
+/** Whether `commit transaction` can only mean Kafka's transaction. */
+function onlyProduces(name: string, { actors }: Scenario): boolean {
+  const actor = actors.find((each) => each.name === name);
+  return actor?.producer['transactional.id'] !== undefined && Object.keys(actor.sessions).length === 0;
+}
+
+export function transactionalActors({ actors }: Scenario): Scenario['actors'] {
+  return actors.filter(({ producer }) => producer['transactional.id'] !== undefined);
+}
+
+function defaultActor(verb: Verb, scenario: Scenario): string {
+  if (consumerVerbs.includes(verb)) return guestName;
+  return (transactionVerbs.includes(verb) && onlyName(transactionalActors(scenario))) || 'publisher';
 }
 
 function splitActor(line: string, { processes, actors }: Scenario): [actor: string | null, rest: string] {
@@ -90,10 +118,11 @@ function splitActor(line: string, { processes, actors }: Scenario): [actor: stri
 }
 
 /** Tries two-word verbs first, so that `commit offset` and `delete records` are not taken for SQL. */
-function splitVerb(text: string): [verb: Verb | null, rest: string] {
+function splitVerb(text: string, hasNoSql = false): [verb: Verb | null, rest: string] {
   const [, first, second, afterTwo = ''] = /^([a-z]+)[\s_-]+([a-z]+)(?![\w-]):?(.*)$/is.exec(text) ?? [];
   const twoWordVerb = verbs.get(`${first}-${second}`.toLowerCase());
-  if (twoWordVerb) return [twoWordVerb, afterTwo.trim()];
+  const isSql = /^(?:begin|commit|abort)\s+transaction\b/i.test(text) && !hasNoSql;
+  if (twoWordVerb && !isSql) return [twoWordVerb, afterTwo.trim()];
   if (sqlStart.test(text) || /^fetch\s.*\b(?:from|in)\s+\w+;?$/i.test(text)) return ['sql', text];
   const [, word = '', afterOne = ''] = /^([a-z]+)(?![\w-]):?(.*)$/is.exec(text) ?? [];
   const verb = verbs.get(word.toLowerCase());
@@ -103,6 +132,10 @@ function splitVerb(text: string): [verb: Verb | null, rest: string] {
 function worldStepYaml(verb: Verb, object: string, { processes, branches }: Scenario): string {
   if (object === 'broker' && verb === 'crash') return 'broker: down';
   if (object === 'broker' && verb === 'restart') return 'broker: up';
+  const [, node] = /^broker\s+(\d+)$/.exec(object) ?? [];
+  if (node && nodeChanges.has(verb)) return `broker: { ${nodeChanges.get(verb)}: ${node} }`;
+  const [, change, target] = /^([a-z]+(?:[ -][a-z]+)??)\s+([\w.-]+)$/.exec(object) ?? [];
+  if (verb === 'broker' && change) return `broker: { ${change.replace(' ', '-')}: ${target} }`;
   if (verb === 'advance')
     return `advance: ${object.replace(/^(\d+)\s*(?:(ms)|(s)(?:ec(?:ond)?s?)?|(m)(?:in(?:ute)?s?)?|(h)(?:ours?)?|(d)(?:ays?)?)$/, '$1$2$3$4$5$6')}`;
   const [, name, until, occurrence] = /^(?:([\w.-]+),?\s+)?until:?\s+([a-z -]+?)(?:\s+(\d+))?$/i.exec(object) ?? [];
@@ -121,13 +154,20 @@ function operandYaml(verb: Verb, object: string, { events }: Scenario, defaultPa
     return count ? `{ event: ${event}, count: ${count} }` : withBraces(object) || onlyName(events);
   }
   const partitionPattern = /,?\s*\(?(?:(?:on|in|from|for)\s+)?partition:?\s+(\d+)\)?,?/;
-  const partition = partitionPattern.exec(object)?.[1];
+  const topicPattern = /,?\s*(?:(?:on|in|of|from|for)\s+)?topic:?\s+([\w.-]+),?/;
+  const [partition, topic] = [partitionPattern, topicPattern].map((pattern) => pattern.exec(object)?.[1]);
   const [isPlain, number] =
-    /^\s*(?:to\s+)?(?:offset:?\s+)?(-?\d*)\s*$/.exec(` ${object.replace(partitionPattern, '')}`) ?? [];
-  if (verb === 'fetch' && isPlain && partition) return `{ ${number ? `max: ${number}, ` : ''}partition: ${partition} }`;
-  if ((verb !== 'commit-offset' && verb !== 'seek') || !number) return withBraces(object);
-  const chosen = partition ?? defaultPartition;
-  return `{ offset: ${number}${chosen === null ? '' : `, partition: ${chosen}`} }`;
+    /^\s*(?:to\s+)?(?:offset:?\s+)?(-?\d*)\s*$/.exec(
+      ` ${object.replace(partitionPattern, '').replace(topicPattern, '')}`,
+    ) ?? [];
+  const mapping = (fields: Readonly<Record<string, string | number | null | undefined>>) =>
+    `{ ${Object.entries(fields)
+      .flatMap(([key, value]) => (value == null || value === '' ? [] : `${key}: ${value}`))
+      .join(', ')} }`;
+  const selects = verb === 'fetch' || ((verb === 'pause' || verb === 'resume') && !number);
+  if (selects && isPlain && (partition || topic)) return mapping({ max: number, partition, topic });
+  if (!['commit-offset', 'send-offsets', 'seek'].includes(verb) || !number) return withBraces(object);
+  return mapping({ offset: number, partition: partition ?? defaultPartition, topic });
 }
 
 function withBraces(object: string): string {

@@ -29,7 +29,7 @@ function bareWord(word: TransactionOperation | 'begin-transaction', description:
 export const initTransactions = bareWord(
   'init-transactions',
   'Takes over the transactional.id: aborts its open transaction and fences its earlier producers. Needed after every start.',
-  { en: 'takes over its transactional.id', ru: 'регистрирует свой transactional.id' },
+  { en: 'registers its transactional.id', ru: 'регистрирует свой transactional.id' },
 );
 
 export const beginTransaction = bareWord(

@@ -7,7 +7,8 @@ import { readStep } from '../../../../src/cli/commands/play/typed-step.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { scenarioOf, smallWorld } from '../../../support/play.js';
 
-const actors = 'actors: {C1: {group: g, database: history}, reboot: {database: history}}';
+const actors =
+  'actors: {C1: {group: g, database: history}, reboot: {database: history}, T: {group: g, producer: {transactional.id: t}}}';
 const scenario = scenarioOf(smallWorld('  - run: p', actors));
 const stepOf = (line: string): unknown => parse(readStep(line, scenario, () => 0).yaml);
 
@@ -40,6 +41,18 @@ const spellings = [
   ['{C1: fetch, as: got}', 'C1 poll as got', 'C1: fetch, as: got'],
   ['{C1: COMMIT, fault: lost-reply}', 'C1: COMMIT, fault: lost-reply', 'C1 COMMIT with lost-reply'],
   ['reboot: SELECT 1', 'reboot SELECT 1'],
+  ['freeze: p', 'pause p', 'pause'],
+  ['thaw: p', 'resume p'],
+  ['C1: pause', 'C1 pause'],
+  ['C1: {resume: {partition: 1, topic: t}}', 'C1 resume partition 1 of topic t'],
+  ['guest: {pause: {partition: 0}}', 'pause partition 0'],
+  ['C1: {fetch: {max: 2, topic: t}}', 'C1 poll 2 from topic t'],
+  ['T: commit-transaction', 'commit-transaction', 'T commit transaction', 'T: commit transaction'],
+  ['{T: init-transactions, fault: lost-reply}', 'init transactions with lost reply'],
+  ['T: {send-offsets: {offset: 1, partition: 0}}', 'send offsets 1', 'T: send-offsets 1 partition 0'],
+  ['C1: commit transaction', 'C1 commit transaction'],
+  ['broker: {stop: 2}', 'broker stop 2', 'stop broker 2', 'kill broker 2'],
+  ['broker: {catch-up: 2}', 'broker catch up 2', 'broker catch-up 2'],
 ];
 
 test.each(spellings)('play understands the ways to type %s', (step, ...lines) => {
@@ -50,6 +63,8 @@ test.each([
   "SELECT 'a, fault: b', $$c, say: d$$",
   'select id, label::text, fault as error from t',
   'start transaction',
+  'begin transaction',
+  'COMMIT TRANSACTION',
   'commit',
   'FETCH 1 FROM c',
 ])('SQL stays as typed: %s', (line) => {
@@ -59,9 +74,11 @@ test.each([
 test('every suggested example is a valid step', () => {
   const { 'recreate-slot': _, rebalance: __, ...examples } = examplesOf(scenario);
   const steps = Object.values(examples).flatMap((line) => (line ? `  - ${JSON.stringify(stepOf(line))}` : []));
-  expect(scenarioOf(smallWorld(steps.join('\n'), 'actors: {guest: {group: g}}')).branches[0]?.steps).toHaveLength(
-    steps.length,
-  );
+  expect(
+    scenarioOf(
+      smallWorld(steps.join('\n'), 'actors: {guest: {group: g}, T: {group: g, producer: {transactional.id: t}}}'),
+    ).branches[0]?.steps,
+  ).toHaveLength(steps.length);
 });
 
 test.each([
