@@ -1,5 +1,5 @@
 // The simulated broker on a port, for SimulatedBroker.java. Arguments: its port, the port to give to clients, and
-// settings as NAME=VALUE. Each line of the input changes the replication of a topic, and gets a line back.
+// settings as NAME=VALUE. Each line of the input changes the replication of a topic or a broker, and gets a line back.
 import { createInterface } from 'node:readline';
 import { Broker } from '../../../dist/kafka/broker/broker.js';
 import { openKafkaPort } from '../../../dist/wire/kafka/port.js';
@@ -24,14 +24,19 @@ const port = await openKafkaPort({
 });
 console.log('ready');
 
+const setNode = (state) => (node) => broker.setNode(Number(node), state, Date.now());
 const changes = {
+  stall: setNode('stalled'),
+  'catch-up': setNode('running'),
+  stop: setNode('stopped'),
+  start: setNode('running'),
   'pause-replication': (topic) => broker.pauseReplication(topic),
   'resume-replication': (topic) => broker.resumeReplication(topic, Date.now()),
   'fail-over': (topic) => broker.failOver(topic, Date.now()),
 };
 for await (const line of createInterface({ input: process.stdin })) {
-  const [change, topic] = line.split(' ');
-  changes[change](topic);
+  const [change, subject] = line.split(' ');
+  changes[change](subject);
   console.log('done');
 }
 await port.close();

@@ -75,8 +75,8 @@ final class Actors {
         }
         case "leave" -> retire(actor).close();
         case "seek" -> consumer(actor).seek(partitionOf(actor, what), what.path("offset").asLong());
-        case "pause", "resume" ->
-            consumer(actor).setPaused(what.isMissingNode() ? null : partitionOf(actor, what), operation.equals("pause"));
+        case "pause", "resume" -> consumer(actor)
+            .setPaused(what.isMissingNode() ? null : partitionOf(actor, what), operation.equals("pause"));
         case "commit-offset" -> commit(actor, what, fault);
         default -> throw new IllegalArgumentException("Kafka has no operation " + operation);
       };

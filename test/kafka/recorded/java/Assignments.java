@@ -40,7 +40,8 @@ final class Assignments {
 
   private String group(String assignor) {
     Map<String, Integer> counts = new LinkedHashMap<>();
-    for (String topic : List.of("t", "a", "u").subList(0, 1 + random.nextInt(3))) counts.put(topic, 1 + random.nextInt(7));
+    for (String topic : List.of("t", "a", "u").subList(0, 1 + random.nextInt(3)))
+      counts.put(topic, 1 + random.nextInt(7));
     List<TopicPartition> partitions = new ArrayList<>();
     counts.forEach((topic, count) -> {
       for (int number = 0; number < count; number++) partitions.add(new TopicPartition(topic, number));
@@ -62,7 +63,8 @@ final class Assignments {
       for (int index = 0; index < partitions.size() && assignor.endsWith("sticky"); index++)
         if (isZombie ? random.nextInt(3) == 0 : ownerOf.get(index) == member) claim.add(partitions.get(index));
       subscriptions.put(id, subscription(assignor, counts.keySet(), claim, claimed, generation, instance));
-      members.put(id, String.join(" ", id, instance == null ? "-" : instance, "" + generation, "" + claimed, text(claim)));
+      members.put(id,
+          String.join(" ", id, instance == null ? "-" : instance, "" + generation, "" + claimed, text(claim)));
     }
     var assignments = create(assignor).assign(cluster(partitions), new GroupSubscription(subscriptions));
     String topics = counts.entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));

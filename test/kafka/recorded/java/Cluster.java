@@ -69,7 +69,7 @@ final class Cluster implements AutoCloseable {
       topics.put(topic.getKey(), partitions);
       int declared = topic.getValue().path("replicas").asInt();
       if (declared > 0) replicated.add(topic.getKey());
-      var nodes = declared > 0 ? Replicas.placement(partitions, declared) : replicas(partitions, hasFollowers);
+      var nodes = declared > 0 ? replicas.placement(partitions, declared) : replicas(partitions, hasFollowers);
       created.add(new NewTopic(shared(topic.getKey()), nodes).configs(topicSettings(topic.getValue().path("config"))));
     });
     admin.createTopics(created).all().get();
@@ -202,7 +202,7 @@ final class Cluster implements AutoCloseable {
   /** The leaders and in-sync sets of the topics that declare their replicas. */
   List<String> describeReplicas() throws Exception {
     List<String> lines = new ArrayList<>();
-    for (String topic : replicated) lines.addAll(Replicas.describe(admin, shared(topic)));
+    for (String topic : replicated) lines.addAll(replicas.describe(admin, shared(topic)));
     return lines;
   }
 

@@ -3,7 +3,6 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** Lets the Java client do against the simulated broker's port what it did against Kafka, and compares the answers. */
 public final class Judge {
@@ -36,6 +36,7 @@ public final class Judge {
     Judge judge = new Judge();
     if (Recorder.isChosen(AdminCalls.NAME, names)) judge.callAdmin();
     judge.play(names);
+    judge.playReplicas(names);
     for (String name : names.isEmpty() ? judge.exceptions.keySet() : names)
       if (!judge.judged.contains(name)) judge.fail(name + ": there is no such schedule or call");
     System.out.println(judge.agreed + " agree with Kafka, " + judge.excused + " differ as " + EXCEPTIONS + " says, "
@@ -60,13 +61,7 @@ public final class Judge {
     try (Gateway gateway = new Gateway(); var broker = new SimulatedBroker(script, gateway, Brokers.SETTINGS)) {
       ExecutorService players = Executors.newFixedThreadPool(Recorder.AT_A_TIME);
       List<Path> files = Recorder.chosen(schedules, names, false);
-      List<Future<List<String>>> played = new ArrayList<>();
-      for (Path file : files) played.add(players.submit(() -> play(file, gateway, broker)));
-      for (int index = 0; index < files.size(); index++) {
-        String name = Recorder.nameOf(files.get(index));
-        System.out.println(name);
-        compare(name, Files.readAllLines(schedules.resolve(name + ".txt")), await(played.get(index)));
-      }
+      compareAll(files, file -> players.submit(() -> play(file, gateway, broker, null)));
       if (Recorder.isChosen(KeylessBatches.NAME, names)) {
         List<String> recorded = Files.readAllLines(schedules.resolveSibling(KeylessBatches.NAME + ".txt"));
         compare(KeylessBatches.NAME, recorded, KeylessBatches.measure(gateway));
@@ -74,8 +69,29 @@ public final class Judge {
     }
   }
 
-  private static List<String> play(Path file, Gateway gateway, SimulatedBroker broker) {
-    try (Schedule schedule = new Schedule(Recorder.nameOf(file), file, gateway, broker, null)) {
+  /** These stop brokers, so each has a port of its own. */
+  private void playReplicas(List<String> names) throws Exception {
+    ExecutorService players = Executors.newFixedThreadPool(Recorder.AT_A_TIME);
+    List<Path> files = Recorder.chosen(schedules, names, true);
+    compareAll(files, file -> players.submit(() -> {
+      try (Gateway gateway = new Gateway();
+          var broker = new SimulatedBroker(script, gateway, Brokers.REPLICA_SETTINGS)) {
+        return play(file, gateway, broker, new Replicas(null, broker, gateway));
+      }
+    }));
+  }
+
+  private void compareAll(List<Path> files, Function<Path, Future<List<String>>> start) throws Exception {
+    List<Future<List<String>>> played = files.stream().map(start).toList();
+    for (int index = 0; index < files.size(); index++) {
+      String name = Recorder.nameOf(files.get(index));
+      System.out.println(name);
+      compare(name, Files.readAllLines(schedules.resolve(name + ".txt")), await(played.get(index)));
+    }
+  }
+
+  private static List<String> play(Path file, Gateway gateway, SimulatedBroker broker, Replicas replicas) {
+    try (Schedule schedule = new Schedule(Recorder.nameOf(file), file, gateway, broker, replicas)) {
       return schedule.play();
     } catch (Exception error) {
       return List.of(error.toString());

@@ -1,6 +1,7 @@
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -8,6 +9,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** What a new consumer finds in a partition. */
@@ -32,8 +34,15 @@ record Logs(Admin admin, String bootstrap) {
     return line.toString();
   }
 
+  /** A broker may learn of a new topic only after a short schedule has ended. */
   long offset(TopicPartition partition, OffsetSpec spec, IsolationLevel isolation) throws Exception {
-    var offsets = admin.listOffsets(Map.of(partition, spec), new ListOffsetsOptions(isolation));
-    return offsets.partitionResult(partition).get().offset();
+    for (int tries = 1; ; tries++)
+      try {
+        var offsets = admin.listOffsets(Map.of(partition, spec), new ListOffsetsOptions(isolation));
+        return offsets.partitionResult(partition).get().offset();
+      } catch (ExecutionException error) {
+        if (tries == 20 || !(error.getCause() instanceof UnknownTopicOrPartitionException)) throw error;
+        Thread.sleep(200);
+      }
   }
 }

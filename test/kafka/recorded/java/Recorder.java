@@ -73,7 +73,7 @@ public final class Recorder {
     try (Gateway gateway = new Gateway();
         Brokers brokers = new Brokers(folder, gateway, Replicas.MOST + 1, Brokers.REPLICA_SETTINGS)) {
       boolean complete = true;
-      for (Path file : files) complete &= record(file, gateway, new Replicas(brokers, gateway));
+      for (Path file : files) complete &= record(file, gateway, new Replicas(brokers, null, gateway));
       return complete;
     }
   }

@@ -21,9 +21,9 @@ final class SimulatedBroker implements AutoCloseable {
     awaitLine();
   }
 
-  /** The simulated follower is no node, so that only the broker's owner can stop or promote it. */
-  synchronized void change(String what, String topic) throws IOException {
-    input.write(what + " " + topic + "\n");
+  /** Only the broker's owner can change its replicas. {@code subject} is a topic or the number of a broker. */
+  synchronized void change(String what, String subject) throws IOException {
+    input.write(what + " " + subject + "\n");
     input.flush();
     awaitLine();
   }

@@ -27,6 +27,7 @@ steps:
   - C: { commit-offset: { partition: 0, offset: 3 } }
   - N: fetch
   - broker: { stop: 1 }
+  - C: fetch
   - broker: { start: 2 }
   - W1: { produce: e4 }
   - W1: { produce: e5 }
