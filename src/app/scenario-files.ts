@@ -8,6 +8,7 @@ import { nearest } from '../scenario/yaml/nearest.js';
 import { normalizeSource } from '../scenario/yaml/normalize-source.js';
 import { visible } from '../text/visible.js';
 import { catalogue } from './catalogue.js';
+import { courseWords } from './course-words.js';
 import { UsageError } from './errors.js';
 import { fileErrorText, words } from './words.js';
 
@@ -39,7 +40,14 @@ export function readScenario(target: string): ScenarioFile {
   }
   const near = nearest(target, [...new Set([...(own?.keys() ?? []), ...known])]);
   const path = files.exists(target) ? `./${visible(target)}` : null;
-  throw new UsageError(words().noScenario(visible(target), near.join(', '), path));
+  const hint = overlooksCourse() ? `\n${courseWords().maybeOwn}` : '';
+  throw new UsageError(words().noScenario(visible(target), near.join(', '), path) + hint);
+}
+
+/** Whether the working folder has a course of its own, while the command uses the bundled one. */
+export function overlooksCourse(): boolean {
+  const name = 'course.yaml';
+  return !ownCourse() && files.exists(name) && files.resolve('.', name) !== files.resolve(files.packagePath('.'), name);
 }
 
 function readText(path: string, name: string): string {

@@ -57,7 +57,7 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
   program.hook('preAction', async (_, command) => {
     if (command.options.some(({ long }) => long === '--lang'))
       setLanguage(languageOf(command.opts<{ lang?: string }>().lang, process.stdout, process.env));
-    await useCourse(command.opts<{ course?: string }>().course);
+    await useCourse(command);
   });
   addMenu(program, setExitCode);
   addRun(program, setExitCode);

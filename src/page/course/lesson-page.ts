@@ -38,8 +38,26 @@ function leadsOn({ lesson, variant, command }: PictureEnd['next'][number]): bool
   return lesson ? !variant : /^inbox-sim (?:list|new) /.test(command);
 }
 
+const labels = {
+  homework: { en: 'Homework', ru: 'К заданию' },
+  your_results: { en: 'Results', ru: 'Результаты' },
+};
+
+function linkTo({ index }: PageCourse, section: keyof typeof labels, lang: Language) {
+  return { href: `${index}#lang=${lang}&to=${section}`, label: labels[section][lang] };
+}
+
 /** The link for a suggestion that leads to the homework; null for any other. */
 export function homeworkLink(course: PageCourse | undefined, { command }: PictureEnd['next'][number], lang: Language) {
-  if (!course || command !== 'inbox-sim list homework') return null;
-  return { href: `${course.index}#lang=${lang}&to=homework`, label: { en: 'Homework', ru: 'Домашнее задание' }[lang] };
+  return course && command === 'inbox-sim list homework' ? linkTo(course, 'homework', lang) : null;
+}
+
+/** Where Next leads from the last lesson of a course; null in any other page. */
+export function onwardLink(course: PageCourse | undefined, lang: Language) {
+  if (!course || course.lessons.at(-1)?.id !== course.lesson) return null;
+  return linkTo(
+    course,
+    course.next.some((next) => homeworkLink(course, next, lang)) ? 'homework' : 'your_results',
+    lang,
+  );
 }

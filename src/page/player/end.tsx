@@ -1,4 +1,5 @@
 import type { PictureEnd } from '../../picture/picture.js';
+import { homeworkLink, suggestionsIn } from '../course/lesson-page.js';
 import { Prose, Term } from '../popup/terms.js';
 import { branchesOf, branchName, type Run, variantsOf } from './runs.js';
 import type { Playback } from './use-playback.js';
@@ -74,7 +75,7 @@ function Verdicts({
 }
 
 function Suggestions({ playback }: { playback: Playback }) {
-  const { lang, words, runs, run, other, offers, show, go } = playback;
+  const { lang, words, runs, run, other, course, offers, show, go } = playback;
   const branches = branchesOf(runs, run);
   const branch = branches
     .slice(branches.findIndex((each) => each.branch === run.branch) + 1)
@@ -90,9 +91,9 @@ function Suggestions({ playback }: { playback: Playback }) {
             </button>
           </li>
         )}
-        {run.picture.end.next
+        {suggestionsIn(course, run.picture.end.next)
           .filter(({ variant }) => !other || variant !== other.variant)
-          .filter(({ lesson }) => lesson || !offers)
+          .filter((next) => next.lesson || !offers || homeworkLink(course, next, lang))
           .filter(({ variant }) => variant || !playback.nextBranch)
           .map((next) => (
             <li key={next.command}>
@@ -121,6 +122,13 @@ function Suggestions({ playback }: { playback: Playback }) {
 /** A link if the page or its course has the run; otherwise the command that plays it. */
 function Target({ playback, next }: { playback: Playback; next: PictureEnd['next'][number] }) {
   const { lang, words, runs, run, course, variants, show } = playback;
+  const homework = homeworkLink(course, next, lang);
+  if (homework)
+    return (
+      <a class="link" href={homework.href}>
+        {homework.label}
+      </a>
+    );
   const here = variantsOf(runs, run).find(({ lesson, variant }) => lesson === next.lesson && variant === next.variant);
   const variant = next.lesson === run.lesson && variants?.names.find((name) => name === next.variant);
   if (here ? here !== run : variant) {

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { LANGUAGES } from '../../model/text.js';
+import { onwardLink } from '../course/lesson-page.js';
 import { GlossaryButton } from '../popup/terms.js';
 import { languageNames } from './labels.js';
 import type { Playback } from './use-playback.js';
@@ -48,7 +49,10 @@ function Controls({ playback }: { playback: Playback }) {
     if (focused && !focused.isConnected) next.current?.focus({ preventScroll: true });
   });
   const last = screens.length - 1;
-  const lesson = index === last && !nextBranch && nextLesson(playback);
+  const isFinished = index === last && !nextBranch;
+  const lesson = isFinished && nextLesson(playback);
+  const afterCourse = isFinished && !playback.other ? onwardLink(playback.course, lang) : null;
+  const address = lesson ? `${lesson.address}#lang=${lang}` : afterCourse?.href;
   const onward = lesson ? 'lesson' : index === last && nextBranch && 'branch';
   return (
     <nav class="controls" aria-label={words.controls}>
@@ -67,10 +71,11 @@ function Controls({ playback }: { playback: Playback }) {
         type="button"
         ref={next}
         data-action="next"
-        aria-disabled={index === last && !onward}
-        onClick={lesson ? () => location.assign(`${lesson.address}#lang=${lang}`) : playback.next}
+        aria-disabled={index === last && !onward && !address}
+        onClick={address ? () => location.assign(address) : playback.next}
       >
-        {onward ? words.onward[onward] : words.next[screen.kind]} <span aria-hidden="true">→</span>
+        {afterCourse ? afterCourse.label : onward ? words.onward[onward] : words.next[screen.kind]}{' '}
+        <span aria-hidden="true">→</span>
       </button>
     </nav>
   );

@@ -1,6 +1,7 @@
-import { useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { PageData } from '../../document/page-data.js';
 import { LANGUAGES, type Language } from '../../model/text.js';
+import { rememberAnswer, rememberRead } from '../course/lesson-page.js';
 import { sharedLength } from './align.js';
 import { labels } from './labels.js';
 import { branchAfter, type Run } from './runs.js';
@@ -58,6 +59,10 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
     other ? undefined : branchAfter(runs, run, distance),
   );
   const fork = useMemo(() => previousBranch && String(sharedMoments(previousBranch, run)), [previousBranch, run]);
+  const isRead = screen.kind === 'end' && !nextBranch;
+  useLayoutEffect(() => {
+    if (isRead && page.course) rememberRead(page.course);
+  }, [isRead]);
   return {
     ...{ lang, words: labels[lang], course: page.course, runs, variants, offers, run, other, sides },
     ...{ screens, screen, index, reached, answers, question, go, show, nextBranch },
@@ -75,6 +80,7 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
     answer(choice: number) {
       if (!question?.quiz?.answers[choice]) return;
       setAnswers({ ...answers, [question.key]: choice });
+      if (page.course) rememberAnswer(page.course, question, choice);
       go(index + 1);
     },
     setLanguage: (chosen: Language) => update({ lang: chosen }),

@@ -98,13 +98,13 @@ export function locateInFile(diagnostic: Diagnostic, reader: Reader): Diagnostic
 export function kindOfFile(source: string): 'scenario' | 'definitions' | 'service' | 'course' | 'unknown' {
   const text = normalizeSource(source);
   // Saves parsing each scenario twice.
-  if (/^id:/m.test(text) && !/^(?:input|chapters):/m.test(text)) return 'scenario';
+  if (/^id:/m.test(text) && !/^(?:input|chapters?|lessons):/m.test(text)) return 'scenario';
   const root = parseYaml(text).document?.contents;
   const pairs = root ? pairsOf(root) : [];
   const keys = root ? pairs.map(({ key }) => textOf(key)) : (text.match(/^[a-z-]+(?=:)/gm) ?? []);
   const has = (...names: string[]) => names.some((name) => keys.some((key) => key === name));
   if (has('steps', 'branches')) return 'scenario';
-  if (has('chapters')) return 'course';
+  if (has('chapters', 'chapter', 'lessons')) return 'course';
   if (has('id')) return has('input') ? 'unknown' : 'scenario';
   const processes = pairs.filter(({ key }) => textOf(key) === 'processes').flatMap((pair) => pairsOf(valueNode(pair)));
   const startsProgram = processes.some((pair) => pairsOf(valueNode(pair)).some(({ key }) => textOf(key) === 'run'));

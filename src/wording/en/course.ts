@@ -22,6 +22,8 @@ export const en = {
   notCourse: (path: string) => `${path} is not a course file; a course has "title" and "chapters"`,
   isCourseFile: (path: string) => `${path} is a course file, not a scenario; give it as --course ${path}`,
   invalidCourse: (path: string) => `${path} is not a valid course`,
+  notChosen: 'note: this is the bundled course; for the one in this folder, add --course course.yaml',
+  maybeOwn: 'For a lesson of the course in this folder, add --course course.yaml.',
   nothingToCheck: 'no lesson of this course has a consumer that your program can replace',
   checked: (count: number, all: number, program: string) =>
     `Your program replaces the consumer "${program}", which runs in ${count} of the course's ${pluralize(all, 'lesson')}.`,

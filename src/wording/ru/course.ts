@@ -21,6 +21,8 @@ export const ru: CourseWording = {
   notCourse: (path) => `${path} — не файл курса; в курсе должны быть "title" и "chapters"`,
   isCourseFile: (path) => `${path} — файл курса, а не сценарий; укажите его так: --course ${path}`,
   invalidCourse: (path) => `в курсе ${path} есть ошибки`,
+  notChosen: 'примечание: это встроенный курс; для курса из этой папки добавьте --course course.yaml',
+  maybeOwn: 'Для урока из курса в этой папке добавьте --course course.yaml.',
   nothingToCheck: 'в уроках этого курса нет консьюмера, который можно заменить вашей программой',
   checked: (count, all, program) =>
     `Ваша программа заменяет консьюмер «${program}». Уроков с ним в курсе: ${count} из ${all}.`,

@@ -30,12 +30,16 @@ it('remembers each course apart, leads to the homework, and saves results that m
   await page.goto(`${address}spring/`);
   const player = new Player(page);
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
+  await player.part('next').waitFor();
   await player.walkTo('answers');
   await player.part('answers').nth(1).click();
   await player.walkTo('end');
-  await page.getByRole('link', { name: 'Lesson last' }).first().click();
+  await page.getByRole('link', { name: 'Lesson last' }).click();
+  await page.waitForURL(/last\.html/);
+  await player.part('next').waitFor();
   await player.walkTo('end');
-  await page.getByRole('link', { name: 'Homework' }).first().click();
+  await page.getByRole('link', { name: 'Homework' }).waitFor();
+  await player.part('next').click();
   await page.getByText('Write <it>.').waitFor();
   const states = () => page.locator('.state').allTextContents();
   expect(await states()).toEqual(['✓ read · 1 of 1 answered, 1 right', '✓ read · 1 of 1 answered, 0 right']);
@@ -59,5 +63,6 @@ it('remembers each course apart, leads to the homework, and saves results that m
   await page.reload();
   await page.getByRole('note').getByText('does not let the site store anything').waitFor();
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
+  await player.part('next').waitFor();
   await player.walkTo('end');
 });

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { type Command, Option } from 'commander';
 import { courseWords } from '../../../app/course-words.js';
 import { words } from '../../../app/words.js';
@@ -6,6 +7,7 @@ import type { Separator } from '../../../report/results/csv.js';
 import type { ForceFlag } from '../../files/named-output.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { forceOption, languageOption } from '../../shared-options.js';
+import { writeStderr } from '../../stderr.js';
 import { diagnosticLayoutOf } from '../../terminal/terminal.js';
 
 export interface CourseFlags {
@@ -37,11 +39,23 @@ export function addCourseOption(program: Command): void {
 }
 
 /** Makes the file of `--course` the current course. @throws UsageError */
-export async function useCourse(path: string | undefined): Promise<void> {
-  if (path === undefined) return;
+export async function useCourse(command: Command): Promise<void> {
+  const path = command.opts<CourseFlags>().course;
+  if (path === undefined) return noteOverlookedCourse(command);
   const { loadCourseOrFail } = await import('../../../app/load-course.js');
   const layout = diagnosticLayoutOf(process.stderr, process.env);
   setOwnCourse(await withoutSignalHandlers(() => loadCourseOrFail(path, layout)));
+}
+
+/** A teacher who forgets `--course` would publish or grade the wrong course. */
+async function noteOverlookedCourse(command: Command): Promise<void> {
+  const name = command.name();
+  const takesWholeCourse =
+    ['list', 'menu', 'site', 'results'].includes(name) ||
+    (['open', 'test'].includes(name) && command.args.length === 0);
+  if (!takesWholeCourse || !existsSync('course.yaml')) return;
+  const { overlooksCourse } = await import('../../../app/scenario-files.js');
+  if (overlooksCourse()) writeStderr(`${courseWords().notChosen}\n`);
 }
 
 /** Adds the command `list`, still without its action. */

@@ -81,6 +81,13 @@ test('a lesson cannot be outside the project, not even through a link', () =>
     { 'course.yaml': 'title: T\nchapters: [{title: C, lessons: [../away.yaml, link.yaml, /away.yaml]}]' },
   ));
 
+test('a forgotten --course is pointed out in the folder of a course, but not in the package', () =>
+  withCourse(async (_, folder) => {
+    for (const args of [['list'], ['show', 'first']])
+      expect((await cli(args, { cwd: join(folder, 'c') })).err).toContain('add --course course.yaml');
+    expect((await cli(['list'], { cwd: new URL('../../../..', import.meta.url) })).err).toBe('');
+  }));
+
 test.each([
   ['list --course nowhere.yaml', 'there is no course file nowhere.yaml'],
   ['list --course c/lessons/first.yaml', 'is not a course file'],
