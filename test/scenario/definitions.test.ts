@@ -222,7 +222,8 @@ end: {violates: {default: [], no-claim: [one-row-per-event]}}
         ≠  payments
         ≠    event_id
         ≠    e1
-        ≠  + e1
+        ≠  ✗ e1
+        ≠  ✗ Invariant one-row-per-event breaks here: e1 has 2 rows in shop.payments.
         ≠  unchanged: inbox empty
 
         ── default ─────────────────────────────────────────────────────────────────────

@@ -212,7 +212,7 @@ const rows: Row[] = [
   ],
   [
     diagnosticExamples['transaction-order'].wrong,
-    '11:9 transaction-order: the client refuses this begin-transaction: P1 has a transactional.id and has not initialized it since its start; put "P1: init-transactions" before it',
+    '10:9 transaction-order: the client refuses this begin-transaction: P1 has a transactional.id and has not initialized it since its start; put "P1: init-transactions" before it',
   ],
   [
     diagnosticExamples['never-compacted'].wrong,

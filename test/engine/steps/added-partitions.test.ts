@@ -44,7 +44,10 @@ steps:
   - {C: {fetch: 9}, expect: {records: [{value: seen}]}}
   - {C: {fetch: {partition: 1}}, expect: {records: []}}
   - C: {commit-offset: {partition: 1, offset: 2}}`;
-  expect(await onScenario(text, 'run')).toMatchObject({ code: 0, out: expect.stringContaining('C gets t-0, t-1') });
+  expect(await onScenario(text, 'run')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('C gets t partition 0, t partition 1'),
+  });
 });
 
 test.each(['subscribe: true', 'partitions: [0]'])('discover-partitions excludes %s', async (key) => {
