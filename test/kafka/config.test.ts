@@ -35,6 +35,12 @@ test("the defaults are Kafka's", () => {
     'segment.ms': 604_800_000,
     'message.timestamp.type': 'CreateTime',
     'message.timestamp.after.max.ms': 3_600_000,
+    'delete.retention.ms': 86_400_000,
+    'min.cleanable.dirty.ratio': 0.5,
+    'min.compaction.lag.ms': 0,
+    'max.compaction.lag.ms': Number.MAX_SAFE_INTEGER,
+    'min.insync.replicas': 1,
+    'unclean.leader.election.enable': false,
   });
   expect(configure(brokerSettings, {})).toEqual({
     'auto.create.topics.enable': true,
@@ -45,6 +51,12 @@ test("the defaults are Kafka's", () => {
     'offsets.retention.minutes': 10_080,
     'offsets.retention.check.interval.ms': 600_000,
     'log.retention.check.interval.ms': 300_000,
+    'log.cleaner.backoff.ms': 15_000,
+    'replica.lag.time.max.ms': 30_000,
+    'transaction.max.timeout.ms': 900_000,
+    'transaction.abort.timed.out.transaction.cleanup.interval.ms': 10_000,
+    'transactional.id.expiration.ms': 604_800_000,
+    'transaction.remove.expired.transaction.cleanup.interval.ms': 3_600_000,
   });
   expect(configureConsumer({})).toEqual({
     'group.instance.id': null,

@@ -50,6 +50,9 @@ function ofTransactional(producer: Transactional, { offsets }: BrokerState, { ti
   const logs = [...producer.logs].map(([{ topic, partition }, marker]) => [`${topic}-${partition}`, marker]);
   return [
     [clientId, state, epoch, lastEpoch, timeoutMs, Object.fromEntries(logs), [...producer.groups].sort()],
+    Object.fromEntries(
+      [...producer.firstTries].map(([{ topic, partition }, tried]) => [`${topic}-${partition}`, tried]),
+    ),
     offsets.pending.fingerprint(transactionalId),
     timers && [startedAt, updatedAt],
   ];

@@ -22,7 +22,7 @@ export const overhead = {
   /** A subscription is also kept as a set of topics, in which a name of two bytes takes a hundred. */
   byteOfMetadata: 32,
   offset: 400,
-  pendingOffset: 1_000,
+  pendingOffset: 500,
   replica: 300,
   transactionalId: 1_500,
   /** A transaction keeps this room for the marker of each partition, which must never be refused. */
@@ -116,7 +116,7 @@ export function memoryOfPendingOffset(group: string, topic: string, metadata: st
 }
 
 export function memoryOfTransactions(all: Iterable<Transactional>, { pending }: OffsetStore): number {
-  return sum(all, ({ transactionalId, clientId, logs, groups }) => {
+  return sum(all, ({ transactionalId, clientId, logs, groups, firstTries }) => {
     const ofGroups = sum(groups, (group) => overhead.setting + memoryOfText(group));
     const ofOffsets = sum(pending.of(transactionalId), ({ group, topic, metadata }) =>
       memoryOfPendingOffset(group, topic, metadata),
@@ -125,6 +125,7 @@ export function memoryOfTransactions(all: Iterable<Transactional>, { pending }: 
       overhead.transactionalId +
       memoryOfText(transactionalId, clientId) +
       logs.size * overhead.marker +
+      firstTries.size * overhead.setting +
       ofGroups +
       ofOffsets
     );

@@ -67,7 +67,7 @@ export class PartitionLog {
   /** Where the oldest transaction starts that is open or whose marker is not replicated; null if there is none. */
   get firstUnstable(): number | null {
     const first = this.transactions.firstUnstable(this.highWatermark);
-    return first === null ? null : Math.max(first, this.start);
+    return first === null ? null : Math.max(first, this.#log.at(this.start)?.offset ?? this.start);
   }
 
   /** Whether the partition has no leader. */

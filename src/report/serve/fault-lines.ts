@@ -8,8 +8,8 @@ import type { WireFault } from '../../wire/armed-faults.js';
 import type { RequestMeaning } from '../../wire/kafka/faults/fault-rule.js';
 import type { PortEvent } from '../../wire/kafka/port-event.js';
 import type { ServeWording } from '../../wording/en/serve.js';
-import { logOf, type Told } from './broker-lines.js';
-import { nameText } from './shown-text.js';
+import type { Told } from './serve-line.js';
+import { nameText, placeOf } from './shown-text.js';
 
 type FaultEvent = Extract<PortEvent, { kind: 'fault' | 'released' }>;
 
@@ -40,9 +40,11 @@ export function tellSides(
 }
 
 function requestText({ operation, clientId, group, partitions }: RequestMeaning, words: ServeWording): string {
-  const places = partitions
-    .slice(0, shownPartitions)
-    .map((each) => (operation === 'commit-offset' ? words.offsetOf(each.offset ?? 0, logOf(each)) : logOf(each)));
+  const hasOffsets = operation === 'commit-offset' || operation === 'send-offsets';
+  const places = partitions.slice(0, shownPartitions).map((each) => {
+    if (!hasOffsets) return `${nameText(each.topic)} [${each.partition}]`;
+    return words.offsetOf(each.offset ?? 0, words.places.partition(placeOf(each), 'inside'));
+  });
   if (partitions.length > places.length) places.push('…');
   const about = places.length > 0 || group === null ? places.join(', ') : words.ofGroup(nameText(group));
   return words.request(operation, nameText(clientId), about);

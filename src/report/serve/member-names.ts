@@ -1,3 +1,5 @@
+import type { GroupView } from '../../kafka/broker/broker-event.js';
+import { type Assignment, decodeAssignment } from '../../kafka/protocol/consumer-protocol.js';
 import type { GroupMember } from '../../wire/kafka/cluster.js';
 import { nameText } from './shown-text.js';
 
@@ -6,6 +8,8 @@ interface Named {
   readonly number: number;
   /** Whether another member has had the same client id. */
   isShared: boolean;
+  /** What it had after the last rebalance. */
+  assignment?: Uint8Array;
 }
 
 /** Names a member by its client id. Many clients have the same id by default; such members become `id#1`, `id#2`. */
@@ -14,7 +18,7 @@ export class MemberNames {
   readonly #groups = new Map<string, Map<string, Named>>();
 
   of(member: GroupMember): string {
-    const { clientId, number, isShared } = this.#groups.get(member.group)?.get(member.memberId) ?? this.#add(member);
+    const { clientId, number, isShared } = this.#named(member);
     return nameText(clientId) + (isShared ? `#${number}` : '');
   }
 
@@ -25,6 +29,28 @@ export class MemberNames {
     members?.delete(member.memberId);
     if (members?.size === 0) this.#groups.delete(member.group);
     return name;
+  }
+
+  /** Takes a Stable group. Returns the partitions that a cooperative rebalance has taken away and given to nobody yet. */
+  noteAssignments({ group, members, protocolName }: GroupView): Assignment {
+    const handedOver = new Map<string, number[]>();
+    if (protocolName !== 'cooperative-sticky') return handedOver;
+    const pairsOf = (bytes: Uint8Array = new Uint8Array()) =>
+      [...decodeAssignment(bytes)].flatMap(([topic, numbers]) => numbers.map((number) => [topic, number] as const));
+    const owned = new Set(members.flatMap(({ assignment }) => pairsOf(assignment).map(String)));
+    for (const member of members) {
+      const named = this.#named({ ...member, group });
+      for (const [topic, number] of pairsOf(named.assignment).filter((pair) => !owned.has(String(pair)))) {
+        if (!handedOver.has(topic)) handedOver.set(topic, []);
+        handedOver.get(topic)?.push(number);
+      }
+      named.assignment = member.assignment;
+    }
+    return handedOver;
+  }
+
+  #named(member: GroupMember): Named {
+    return this.#groups.get(member.group)?.get(member.memberId) ?? this.#add(member);
   }
 
   #add({ group, memberId, clientId }: GroupMember): Named {

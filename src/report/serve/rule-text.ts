@@ -1,7 +1,6 @@
 import { formatDuration } from '../../base/time.js';
-import type { KafkaOperation } from '../../model/names.js';
 import type { WireFault } from '../../wire/armed-faults.js';
-import type { FaultRule } from '../../wire/kafka/faults/fault-rule.js';
+import type { FaultRule, PortOperation } from '../../wire/kafka/faults/fault-rule.js';
 import type { CommitRule } from '../../wire/postgres-proxy/commit-rule.js';
 
 export type ServeRule = FaultRule | CommitRule;
@@ -27,7 +26,7 @@ function conditionsOf(rule: ServeRule): [word: string, value: string | number | 
   ];
 }
 
-function topicWord(operation: KafkaOperation): string {
+function topicWord(operation: PortOperation): string {
   if (operation === 'produce') return 'to';
   return operation === 'fetch' ? 'from' : 'of';
 }

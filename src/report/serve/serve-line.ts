@@ -28,3 +28,6 @@ export function paintedLine(
     index === 0 ? `${paint.quiet(time)} ${colour(`${sign} ${row}`)}` : ' '.repeat(time.length + 1) + colour(`  ${row}`),
   );
 }
+
+/** A line without its time. */
+export type Told = readonly [sign: string, text: string, tone: Tone];

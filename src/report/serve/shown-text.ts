@@ -1,6 +1,7 @@
 // Short forms of what clients send. Each takes constant time, however long its input.
 
 import { hexOf } from '../../kafka/protocol/record-text.js';
+import type { PartitionPlace } from '../../model/place-text.js';
 
 /** Kafka's limit for a topic. Client ids and groups may be much longer. */
 const longestName = 249;
@@ -32,4 +33,8 @@ function textAtStart(bytes: Uint8Array, limit: number): string | null {
   } catch {
     return null;
   }
+}
+
+export function placeOf({ topic, partition }: PartitionPlace): PartitionPlace {
+  return { topic: nameText(topic), partition };
 }

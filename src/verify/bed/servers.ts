@@ -30,7 +30,7 @@ export interface Ground {
 }
 
 /** After one of these the service cannot work, however long we wait. */
-const fatalRefusals: readonly Refusal['reason'][] = ['tls', 'sasl', 'consumer-protocol', 'transactions', 'foreign'];
+const fatalRefusals: readonly Refusal['reason'][] = ['tls', 'sasl', 'consumer-protocol', 'share-groups', 'foreign'];
 
 /** A group starts at once, and a test may use short sessions. */
 const brokerSettings = { 'group.initial.rebalance.delay.ms': 0, 'group.min.session.timeout.ms': 1 };

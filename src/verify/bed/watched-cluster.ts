@@ -69,6 +69,10 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
 
   return {
     versions: cluster.versions,
+    transactionVersion: cluster.transactionVersion,
+    nodes: cluster.nodes,
+    transactions: () => cluster.transactions(),
+    timeOut: (transaction) => cluster.timeOut(transaction),
     topicName,
     attach: (host) => cluster.attach(host),
     members: () => cluster.members(),

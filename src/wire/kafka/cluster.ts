@@ -1,3 +1,4 @@
+import type { NodeState } from '../../kafka/broker/replicas/replica-set.js';
 import type { WireRequest } from './codec/frames.js';
 import type { ApiName, Draft, ReplyBody } from './codec/messages.js';
 import type { PortEvent } from './port-event.js';
@@ -39,6 +40,18 @@ export interface GroupMember {
   readonly clientId: string;
 }
 
+export interface OpenTransaction {
+  readonly transactionalId: string;
+  readonly clientId: string;
+}
+
+/** The nodes that hold replicas, numbered from 1. */
+export interface Nodes {
+  count(): number;
+  set(node: number, state: NodeState): void;
+  state(node: number): NodeState;
+}
+
 /** What a real cluster still has, or no longer has, of the things that the run created. */
 export interface Cleanup {
   readonly removed: { readonly topics: readonly string[]; readonly groups: readonly string[] };
@@ -51,6 +64,10 @@ export interface Cluster {
   attach(host: PortHost): void;
   /** The versions that it takes. The port answers ApiVersions from them, and sends no other request. */
   readonly versions: ReadonlyMap<ApiName, { readonly min: number; readonly max: number }>;
+  /** Its feature `transaction.version`, from which clients choose their protocol; 0 if it has none. */
+  readonly transactionVersion: number;
+  /** Null for a real cluster. */
+  readonly nodes: Nodes | null;
   /** `hangUp` closes the client's connection, when the cluster's end closes between two requests. */
   connect(nodeId: number | null, hangUp: () => void): ClusterConnection;
   /** The name behind a topic id that a reply has given out; null for any other id. */
@@ -58,6 +75,9 @@ export interface Cluster {
   members(): readonly GroupMember[];
   /** Removes a member at once, as the end of its session would. */
   expire(member: GroupMember): Promise<void>;
+  transactions(): readonly OpenTransaction[];
+  /** Aborts a transaction at once and fences its producer, as the end of `transaction.timeout.ms` would. */
+  timeOut(transaction: OpenTransaction): Promise<void>;
   /** Null if there is nothing to clean up. Ends within a few seconds. */
   close(): Promise<Cleanup | null>;
 }

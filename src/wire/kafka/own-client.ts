@@ -51,9 +51,16 @@ export class OwnClient {
     readonly clientId = ownClientId,
   ) {}
 
-  createTopic(topic: { readonly name: string; readonly partitions: number; readonly config?: object }): Promise<void> {
+  createTopic(topic: {
+    readonly name: string;
+    readonly partitions: number;
+    readonly replicas?: number | null;
+    readonly config?: object;
+  }): Promise<void> {
     const configs = Object.entries(topic.config ?? {}).map(([name, value]) => ({ name, value: String(value) }));
-    const topics = [{ name: topic.name, numPartitions: topic.partitions, replicationFactor: -1, configs }];
+    const topics = [
+      { name: topic.name, numPartitions: topic.partitions, replicationFactor: topic.replicas ?? -1, configs },
+    ];
     return this.#insist(
       topic.name,
       async () => (await this.#ask(this.port, 'CreateTopics', { topics, timeoutMs })).topics[0],

@@ -4,7 +4,7 @@ import type { PortLimits } from './port-limits.js';
 
 /** Why the port, or the cluster behind it, has turned a client away. */
 export type Refusal =
-  | { readonly reason: 'tls' | 'sasl' | 'consumer-protocol' | 'transactions' }
+  | { readonly reason: 'tls' | 'sasl' | 'consumer-protocol' | 'share-groups' }
   /** The first bytes are those of another protocol, such as HTTP. */
   | { readonly reason: 'not-kafka' }
   | { readonly reason: 'unsupported-request'; readonly api: string; readonly version: number }

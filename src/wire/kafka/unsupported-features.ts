@@ -4,9 +4,6 @@ import { errorReply } from './codec/error-reply.js';
 import type { WireRequest } from './codec/frames.js';
 import type { Refusal } from './port-event.js';
 
-/** The `keyType` of FindCoordinator. */
-const transactionCoordinator = 1;
-
 /**
  * Answers a request that starts a feature which the port lacks. Each error is one that clients do not retry; with a
  * closed connection they would try for ever.
@@ -14,7 +11,7 @@ const transactionCoordinator = 1;
 export function unsupportedFeature(
   request: WireRequest,
 ): { readonly refusal: Refusal; readonly reply: AnyReply } | null {
-  const refuse = (reason: 'sasl' | 'consumer-protocol' | 'transactions', error: ErrorName, message: string) => ({
+  const refuse = (reason: 'sasl' | 'consumer-protocol' | 'share-groups', error: ErrorName, message: string) => ({
     refusal: { reason },
     reply: errorReply(request, error, message),
   });
@@ -22,16 +19,7 @@ export function unsupportedFeature(
     return refuse('sasl', 'UNSUPPORTED_SASL_MECHANISM', 'inbox-sim has no SASL; use PLAINTEXT');
   if (request.api === 'ConsumerGroupHeartbeat')
     return refuse('consumer-protocol', 'UNSUPPORTED_VERSION', 'inbox-sim has only group.protocol=classic');
-  if (isTransactional(request))
-    return refuse(
-      'transactions',
-      'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
-      'inbox-sim has no transactions; remove transactional.id',
-    );
+  if (request.api === 'ShareGroupHeartbeat')
+    return refuse('share-groups', 'UNSUPPORTED_VERSION', 'inbox-sim has no share groups; use a consumer group');
   return null;
-}
-
-function isTransactional(request: WireRequest): boolean {
-  if (request.api === 'FindCoordinator') return request.body.keyType === transactionCoordinator;
-  return (request.api === 'InitProducerId' || request.api === 'Produce') && Boolean(request.body.transactionalId);
 }

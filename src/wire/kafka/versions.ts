@@ -3,22 +3,33 @@ import { errorNumber } from './codec/error-codes.js';
 import { encodeReply, type RequestHead } from './codec/frames.js';
 import { type ApiName, apiNames, apis, type Draft, type ReplyBody } from './codec/messages.js';
 
-/** The port answers these itself. It offers the last two only to refuse them, or a client would give up without a trace. */
-const ownApis: readonly ApiName[] = ['ApiVersions', 'SaslHandshake', 'ConsumerGroupHeartbeat'];
+/** The port answers these itself. It offers the last three only to refuse them, or a client would give up without a trace. */
+const ownApis: readonly ApiName[] = ['ApiVersions', 'SaslHandshake', 'ConsumerGroupHeartbeat', 'ShareGroupHeartbeat'];
+
+export const transactionFeature = 'transaction.version';
 
 export function offers({ versions }: Pick<Cluster, 'versions'>, { api, version }: RequestHead): boolean {
   const range = versions.get(api);
   return range !== undefined && version >= range.min && version <= range.max;
 }
 
-export function versionsReply({ versions }: Pick<Cluster, 'versions'>): Draft<ReplyBody<'ApiVersions'>> {
+export function versionsReply({
+  versions,
+  transactionVersion: level,
+}: Pick<Cluster, 'versions' | 'transactionVersion'>): Draft<ReplyBody<'ApiVersions'>> {
   const apiKeys = apiNames.flatMap((api) => {
     const { key: apiKey, minVersion, maxVersion, offeredMinVersion } = apis[api];
     const range = ownApis.includes(api) ? { min: minVersion, max: maxVersion } : versions.get(api);
     if (!range) return [];
     return [{ apiKey, minVersion: range.min <= minVersion ? offeredMinVersion : range.min, maxVersion: range.max }];
   });
-  return { apiKeys };
+  if (level === 0) return { apiKeys };
+  return {
+    apiKeys,
+    supportedFeatures: [{ name: transactionFeature, minVersion: 1, maxVersion: level }],
+    finalizedFeaturesEpoch: 1,
+    finalizedFeatures: [{ name: transactionFeature, minVersionLevel: level, maxVersionLevel: level }],
+  };
 }
 
 /** Tells a client that is newer than the port which version of ApiVersions to ask with (KIP-511). */

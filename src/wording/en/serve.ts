@@ -1,3 +1,6 @@
+import type { CompactionCause, TransactionEndCause } from '../../kafka/broker/broker-event.js';
+import type { TransactionOutcome } from '../../kafka/protocol/transactions.js';
+import { type PartitionPlace, type PlaceForm, partitionText, recordText } from '../../model/place-text.js';
 import type { UnavailableReason } from '../../wire/kafka/forward/cluster-unavailable.js';
 import { brokerFacts, sides } from './broker.js';
 import { pluralize } from './pluralize.js';
@@ -12,6 +15,13 @@ const example = '"commit-offset past 1: lost-reply"';
 export const serve = {
   facts: brokerFacts,
   sides,
+  places: {
+    partition: (place: PartitionPlace, form: PlaceForm) => partitionText(place, 'en', form),
+    records: (place: PartitionPlace, first: number, last = first): string =>
+      first === last
+        ? recordText({ ...place, offset: first }, 'en')
+        : `records ${first} to ${last} of ${partitionText(place, 'en', 'inside')}`,
+  },
 
   simulated: 'A simulated Kafka broker listens there, without TLS or SASL.',
   forwarded: (address: string) =>
@@ -32,8 +42,8 @@ export const serve = {
     `topic ${topic} is created${by(client)}, with ${pluralize(partitions, 'partition')}`,
   topicDeleted: (topic: string, client: string | null) => `topic ${topic} is deleted${by(client)}`,
   partitionsAdded: (topic: string, from: number, to: number) => `topic ${topic} grows from ${from} to ${to} partitions`,
-  record: (place: string, client: string | null, content: string) =>
-    `${place}${client === null ? '' : ` from ${client}`}: ${content}`,
+  record: (place: string, client: string | null, content: string, transactionalId: string | null) =>
+    `${place}${client === null ? '' : ` from ${client}`}${transactionalId === null ? '' : `, in the transaction of ${transactionalId}`}: ${content}`,
   content: (key: string | null, value: string | null) =>
     `${key === null ? 'no key' : `key ${key}`}, ${value === null ? 'no value (a tombstone)' : `value ${value}`}`,
   batch: (count: number, first: string) => `${count} records; the first has ${first}`,
@@ -46,6 +56,53 @@ export const serve = {
   rebalanced: (group: string, generation: number, shares: string) =>
     `group ${group} has rebalanced (generation ${generation}): ${shares}`,
   share: (member: string, partitions: string) => `${member} has ${partitions || 'no partition'}`,
+  handedOver: (partitions: string) => `nobody has ${partitions} until the next rebalance`,
+  compacted: (log: string, counts: readonly (readonly [CompactionCause, number])[]) =>
+    `${log}: compaction removes ${counts
+      .map(([cause, count]) =>
+        pluralize(
+          count,
+          {
+            superseded: 'outdated record',
+            tombstone: 'tombstone',
+            aborted: 'aborted record',
+            marker: 'transaction marker',
+          }[cause],
+        ),
+      )
+      .join(', ')}`,
+  transactions: {
+    initialized: (client: string, id: string, epoch: number, fenced: string | null) =>
+      `${client} has the transactional id ${id} (epoch ${epoch})${fenced === null ? '' : `; the earlier producer ${fenced} is fenced`}`,
+    committed: (id: string) => `the transaction of ${id} is committed`,
+    aborted: (id: string, cause: TransactionEndCause) =>
+      `the transaction of ${id} is aborted${{ producer: ' by its producer', timeout: ': transaction.timeout.ms has passed', fenced: ': a producer has initialized this id again' }[cause]}`,
+    marker: (place: string, outcome: TransactionOutcome, id: string) => `${place}: the ${outcome} marker of ${id}`,
+    offsetSent: (group: string, log: string, offset: number, id: string) =>
+      `group ${group}: offset ${offset} of ${log} waits for the transaction of ${id}`,
+    idExpired: (id: string) => `the transactional id ${id} has expired (transactional.id.expiration.ms)`,
+    timingOut: (id: string) => `timing out: the transaction of ${id}`,
+    noneOpen: (wanted: string) => `not timed out: ${wanted} has no open transaction`,
+  },
+  replicas: {
+    node: {
+      running: (node: number) => `running: broker ${node}`,
+      stalled: (node: number) => `stalled: broker ${node} copies no records as a follower`,
+      stopped: (node: number) => `stopped: broker ${node}`,
+    },
+    offline: (log: string) => `${log} has no leader`,
+    elected: (log: string, leader: number, isUnclean: boolean, inSync: string) =>
+      `${log}: broker ${leader} is the new leader${isUnclean ? ' after an unclean election' : ''}; in sync: ${inSync}`,
+    inSync: (log: string, now: string, before: string) => `${log}: in sync: ${now} (before: ${before})`,
+    realCluster: 'The brokers of a real cluster cannot be changed from here.',
+    none: 'No topic has several replicas. Create one with a replication factor of 2 or more.',
+    noSuchNode: (count: number) => `The brokers are numbered from 1 to ${count}.`,
+    wrongState: {
+      running: (node: number) => `Broker ${node} is running. Write "stall ${node}" or "stop ${node}".`,
+      stalled: (node: number) => `Broker ${node} is stalled. Write "catch-up ${node}" or "stop ${node}".`,
+      stopped: (node: number) => `Broker ${node} is stopped. Write "start ${node}".`,
+    },
+  },
   leftOut: ({ records, commits, transactions, other }: LeftOut) =>
     `too many lines; not shown: ${[
       ...(records > 0 ? [pluralize(records, 'stored record')] : []),
@@ -70,7 +127,7 @@ export const serve = {
     tls: 'it speaks TLS, and this port does not. Set security.protocol=PLAINTEXT, or turn TLS off in the client.',
     sasl: 'it logs in with SASL, and this port has no login. Set security.protocol=PLAINTEXT, or turn SASL off in the client.',
     'consumer-protocol': 'it uses the new group protocol (KIP-848). Set group.protocol=classic.',
-    transactions: 'it uses transactions, which this port does not support. Remove transactional.id.',
+    'share-groups': 'it uses a share group (KIP-932), which this port does not support. Use a consumer group.',
     'not-kafka':
       'it speaks another protocol, such as HTTP. Give this address to a Kafka client as its bootstrap server.',
     unsupported: (api: string, version: number) =>
@@ -129,7 +186,7 @@ export const serve = {
   noSuchMember: (wanted: string, known: string) =>
     `not expired: there is no member ${wanted}; the members are ${known}`,
   notUnderstood: (line: string, why: string) => `not understood: "${line}". ${why}`,
-  unknownCommand: `Write a rule such as ${example}, or release, disarm or expire CLIENT.`,
+  unknownCommand: `Write a rule such as ${example}, or release, disarm, expire CLIENT, time-out CLIENT, or stall, catch-up, stop or start with a broker's number.`,
   wrongRule: {
     operation: (all: string) => `A rule begins with an operation: ${all}. For example: ${example}.`,
     colon: (form: string) => `A colon must come before the fault. The form is: ${form}`,

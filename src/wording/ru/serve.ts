@@ -1,3 +1,4 @@
+import { partitionText, recordText } from '../../model/place-text.js';
 import type { ServeWording } from '../en/serve.js';
 import { brokerFacts, sides } from './broker.js';
 import { pluralize } from './pluralize.js';
@@ -9,6 +10,13 @@ const example = '"commit-offset past 1: lost-reply"';
 export const serve = {
   facts: brokerFacts,
   sides,
+  places: {
+    partition: (place, form) => partitionText(place, 'ru', form),
+    records: (place, first, last = first) =>
+      first === last
+        ? recordText({ ...place, offset: first }, 'ru')
+        : `offset с ${first} по ${last} в ${partitionText(place, 'ru', 'inside')}`,
+  },
 
   simulated: 'По этому адресу работает симулятор брокера Kafka, без TLS и SASL.',
   forwarded: (address) =>
@@ -29,7 +37,8 @@ export const serve = {
     `${client === null ? 'создан' : `${client} создал`} топик ${topic}: ${pluralize(partitions, 'партиция', 'партиции', 'партиций')}`,
   topicDeleted: (topic, client) => `${client === null ? 'удалён' : `${client} удалил`} топик ${topic}`,
   partitionsAdded: (topic, before, now) => `партиций в топике ${topic} теперь ${now}, было ${before}`,
-  record: (place, client, content) => `${place}${from(client)}: ${content}`,
+  record: (place, client, content, id) =>
+    `${place}${from(client)}${id === null ? '' : `, в транзакции ${id}`}: ${content}`,
   content: (key, value) =>
     `${key === null ? 'без ключа' : `ключ ${key}`}, ${value === null ? 'без значения (tombstone)' : `значение ${value}`}`,
   batch: (count, first) => `${records(count)}; первая: ${first}`,
@@ -40,6 +49,50 @@ export const serve = {
   joins: (member, group) => `${member} вступает в группу ${group}`,
   rebalanced: (group, generation, shares) => `ребаланс группы ${group} завершён (generation ${generation}): ${shares}`,
   share: (member, partitions) => `у ${member} ${partitions || 'партиций нет'}`,
+  handedOver: (partitions) => `${partitions} до следующего ребаланса никто не читает`,
+  compacted: (log, counts) =>
+    `${log}: compaction удаляет ${counts
+      .map(
+        ([cause, count]) =>
+          ({
+            superseded: pluralize(count, 'устаревшую запись', 'устаревшие записи', 'устаревших записей'),
+            tombstone: `${count} tombstone`,
+            aborted: pluralize(count, 'отменённую запись', 'отменённые записи', 'отменённых записей'),
+            marker: pluralize(count, 'маркер транзакции', 'маркера транзакций', 'маркеров транзакций'),
+          })[cause],
+      )
+      .join(', ')}`,
+  transactions: {
+    initialized: (client, id, epoch, fenced) =>
+      `${client} получил transactional.id ${id} (эпоха ${epoch})${fenced === null ? '' : `; прежний продюсер ${fenced} отстранён (fenced)`}`,
+    committed: (id) => `транзакция ${id} закоммичена`,
+    aborted: (id, cause) =>
+      `транзакция ${id} отменена${{ producer: ' своим продюсером', timeout: ': истёк transaction.timeout.ms', fenced: ': продюсер заново инициализировал этот id' }[cause]}`,
+    marker: (place, outcome, id) => `${place}: маркер ${outcome === 'commit' ? 'коммита' : 'отмены'} транзакции ${id}`,
+    offsetSent: (group, log, offset, id) => `группа ${group}: offset ${offset} в ${log} ждёт конца транзакции ${id}`,
+    idExpired: (id) => `transactional.id ${id} истёк и удалён (transactional.id.expiration.ms)`,
+    timingOut: (id) => `отменяем транзакцию ${id}, как по таймауту`,
+    noneOpen: (wanted) => `отменять нечего: у ${wanted} нет открытой транзакции`,
+  },
+  replicas: {
+    node: {
+      running: (node) => `брокер ${node} работает`,
+      stalled: (node) => `брокер ${node} завис: как фолловер он не копирует записи`,
+      stopped: (node) => `брокер ${node} остановлен`,
+    },
+    offline: (log) => `${log}: лидера нет`,
+    elected: (log, leader, isUnclean, inSync) =>
+      `${log}: новый лидер — брокер ${leader}${isUnclean ? ' (unclean election)' : ''}; в ISR: ${inSync}`,
+    inSync: (log, now, before) => `${log}: в ISR теперь ${now} (было: ${before})`,
+    realCluster: 'Брокерами настоящего кластера отсюда управлять нельзя.',
+    none: 'Нет топика с несколькими репликами. Создайте топик с replication factor от 2.',
+    noSuchNode: (count) => `Номера брокеров: от 1 до ${count}.`,
+    wrongState: {
+      running: (node) => `Брокер ${node} работает. Напишите "stall ${node}" или "stop ${node}".`,
+      stalled: (node) => `Брокер ${node} завис. Напишите "catch-up ${node}" или "stop ${node}".`,
+      stopped: (node) => `Брокер ${node} остановлен. Напишите "start ${node}".`,
+    },
+  },
   leftOut: ({ records: count, commits, transactions, other }) =>
     `слишком много строк; не показано: ${[
       ...(count > 0 ? [records(count)] : []),
@@ -62,7 +115,7 @@ export const serve = {
     tls: 'он подключается по TLS, а здесь TLS нет. Задайте security.protocol=PLAINTEXT или выключите TLS в клиенте.',
     sasl: 'он входит через SASL, а здесь нет аутентификации. Задайте security.protocol=PLAINTEXT или выключите SASL в клиенте.',
     'consumer-protocol': 'у него новый протокол групп (KIP-848). Задайте group.protocol=classic.',
-    transactions: 'ему нужны транзакции, а здесь их нет. Уберите transactional.id.',
+    'share-groups': 'ему нужна share group (KIP-932), а здесь их нет. Используйте группу консьюмеров.',
     'not-kafka': 'у него другой протокол, например HTTP. Этот адрес нужно указать клиенту Kafka как bootstrap server.',
     unsupported: (api, version) =>
       `запрос ${api} v${version} не поддерживается. Выключите функцию, которая его шлёт, или дайте клиенту самому выбрать версии.`,
@@ -117,7 +170,7 @@ export const serve = {
   nothingToExpire: 'исключать некого: участников нет',
   noSuchMember: (wanted, known) => `исключать некого: участника ${wanted} нет; есть ${known}`,
   notUnderstood: (line, why) => `не понимаю "${line}". ${why}`,
-  unknownCommand: `Напишите правило, например ${example}, либо release, disarm или expire КЛИЕНТ.`,
+  unknownCommand: `Напишите правило, например ${example}, либо release, disarm, expire КЛИЕНТ, time-out КЛИЕНТ, либо stall, catch-up, stop или start с номером брокера.`,
   wrongRule: {
     operation: (all) => `Правило начинается с операции: ${all}. Например: ${example}.`,
     colon: (form) => `Перед сбоем нужно двоеточие. Формат: ${form}`,

@@ -6,15 +6,23 @@ import { openKafkaPort } from '../../../src/wire/kafka/port.js';
 import { simulatedCluster } from '../../../src/wire/kafka/simulated/simulated-cluster.js';
 import { rawClient } from '../../wire/kafka/scripted-cluster.js';
 import { differingReplies } from './differs.js';
+import { compaction } from './requests/compaction.js';
 import { groups } from './requests/groups.js';
 import { Interview } from './requests/interview.js';
 import { logs } from './requests/logs.js';
 import { topics } from './requests/topics.js';
+import { transactions } from './requests/transactions.js';
 
 /** `npm run kafka-record` gives the address of the Kafka that it has started, and the test then records it. */
 const realKafka = process.env.INBOX_SIM_RECORDED_KAFKA;
-const interviews = { topics, logs, groups };
+const interviews = { topics, logs, groups, transactions, compaction };
 const fileOf = (name: string) => new URL(`./requests/${name}.txt`, import.meta.url);
+
+const withoutWaits = {
+  'group.initial.rebalance.delay.ms': 0,
+  'log.cleaner.backoff.ms': 5,
+  'transaction.abort.timed.out.transaction.cleanup.interval.ms': 5,
+};
 
 function recordingOf(name: string): Map<string, string> {
   const lines = readFileSync(fileOf(name), 'utf8').trimEnd().split('\n');
@@ -22,7 +30,7 @@ function recordingOf(name: string): Map<string, string> {
 }
 
 async function simulatedKafka(): Promise<Address> {
-  const cluster = simulatedCluster(new Broker({ 'group.initial.rebalance.delay.ms': 0 }, Date.now()));
+  const cluster = simulatedCluster(new Broker(withoutWaits, Date.now()));
   const port = await openKafkaPort({ port: 0, cluster, onEvent: () => {} });
   onTestFinished(async () => void (await port.close()));
   return port.address;

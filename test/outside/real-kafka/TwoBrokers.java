@@ -52,6 +52,9 @@ public class TwoBrokers {
         "group.initial.rebalance.delay.ms", "0",
         "offsets.topic.replication.factor", "1",
         "offsets.topic.num.partitions", "4",
+        "transaction.state.log.replication.factor", "1",
+        "transaction.state.log.min.isr", "1",
+        "transaction.state.log.num.partitions", "2",
         "log.cleaner.dedupe.buffer.size", "2000000"));
     Path file = Files.createDirectories(folder).resolve("server.properties");
     try (OutputStream out = Files.newOutputStream(file)) {

@@ -9,7 +9,10 @@ import { kafkaClassPath, root, runJava } from './kafka-jars.mjs';
 const apiNames = `Produce Fetch ListOffsets Metadata OffsetCommit OffsetFetch FindCoordinator JoinGroup Heartbeat
   LeaveGroup SyncGroup DescribeGroups ListGroups SaslHandshake ApiVersions CreateTopics DeleteTopics DeleteRecords
   InitProducerId OffsetForLeaderEpoch DescribeConfigs CreatePartitions DeleteGroups DescribeCluster
-  ConsumerGroupHeartbeat`.split(/\s+/);
+  ConsumerGroupHeartbeat ShareGroupHeartbeat AddPartitionsToTxn AddOffsetsToTxn EndTxn TxnOffsetCommit`.split(/\s+/);
+
+/** Later versions are only for brokers. */
+const lastForClients = { AddPartitionsToTxn: 3 };
 
 const scalarTypes = {
   bool: 'boolean',
@@ -95,7 +98,7 @@ function apiOf({ name, request, reply }) {
   const table = {
     key: request.apiKey,
     minVersion,
-    maxVersion: (last ?? minVersion) - (request.latestVersionUnstable ? 1 : 0),
+    maxVersion: lastForClients[name] ?? (last ?? minVersion) - (request.latestVersionUnstable ? 1 : 0),
     firstFlexibleVersion: request.flexibleVersions === 'none' ? null : Number.parseInt(request.flexibleVersions, 10),
     request: tableOf(request.fields, '    '),
     reply: tableOf(reply.fields, '    '),

@@ -39,16 +39,45 @@ const committed = (previous: number | null, offset: number) =>
   broker({ kind: 'offset-committed', clientId: 'app', group: 'billing', ...place, previous, offset });
 const member = (memberId: string) => ({ group: 'billing', memberId, clientId: 'app', instanceId: null });
 
-function group(state: 'Stable' | 'PreparingRebalance', shares: Record<string, Record<string, number[]>>): PortEvent {
+function group(
+  state: 'Stable' | 'PreparingRebalance',
+  shares: Record<string, Record<string, number[]>>,
+  protocolName = 'range',
+): PortEvent {
   const members = Object.entries(shares).map(([memberId, share]) => ({
     ...member(memberId),
     assignment: encodeAssignment(new Map(Object.entries(share))),
   }));
-  const view = { group: 'billing', generation: 2, protocolType: 'consumer', protocolName: 'range', leader: null };
+  const view = { group: 'billing', generation: 2, protocolType: 'consumer', protocolName, leader: null };
   return broker({ kind: 'group-changed', ...view, state, members });
 }
 
+const transaction = { transactionalId: 'copier-1', transaction: 1 };
+const producer = { clientId: 'app', producerId: 1, producerEpoch: 0 };
+
+function replicas(leader: number | null, inSync: number[], election: 'clean' | 'unclean' | null = null): PortEvent {
+  const view = (leads: number | null, nodes: number[]) => ({
+    ...{ leader: leads, leaderEpoch: 0, heldAt: null },
+    replicas: [2, 3, 1].map((node) => ({
+      node,
+      end: null,
+      isInSync: nodes.includes(node),
+      isEligible: false,
+      state: 'running' as const,
+    })),
+  });
+  return broker({
+    kind: 'replicas-changed',
+    ...place,
+    ...view(leader, inSync),
+    previous: view(1, [1, 2, 3]),
+    election,
+  });
+}
+
 const requests = {
+  end: { operation: 'commit-transaction', clientId: 'app', group: null, partitions: [] },
+  offsets: { operation: 'send-offsets', clientId: 'app', group: 'billing', partitions: [{ ...place, offset: 2 }] },
   produce: { operation: 'produce', clientId: 'app', group: null, partitions: [{ ...place, offset: null }] },
   commit: { operation: 'commit-offset', clientId: 'app', group: 'billing', partitions: [{ ...place, offset: 2 }] },
   fetch: {
@@ -83,6 +112,49 @@ const everyEvent: readonly PortEvent[] = [
   broker({ kind: 'member-joined', ...member('m2') }),
   group('PreparingRebalance', { m1: {}, m2: {} }),
   group('Stable', { m2: { orders: [] }, m1: { orders: [2, 0, 1], audit: [0] } }),
+  group('Stable', { m1: { orders: [0, 1, 2] } }, 'cooperative-sticky'),
+  group('Stable', { m1: { orders: [0, 1] }, m2: {} }, 'cooperative-sticky'),
+  group('Stable', { m1: { orders: [0, 1] }, m2: { orders: [2] } }, 'cooperative-sticky'),
+  broker({ kind: 'producer-initialized', transactionalId: 'copier-1', ...producer, previousClientId: null }),
+  broker({ kind: 'transaction-began', ...transaction, ...producer }),
+  broker({
+    kind: 'batch-appended',
+    clientId: 'app',
+    ...place,
+    batch: batchOf({ key: 'k', value: 'v', headers: [] }, 0),
+    ...transaction,
+  }),
+  broker({ kind: 'offset-sent', clientId: 'app', group: 'billing', ...place, offset: 1, ...transaction }),
+  broker({ kind: 'transaction-ended', ...transaction, ...producer, outcome: 'commit', cause: 'producer' }),
+  broker({ kind: 'marker-appended', ...place, offset: 1, outcome: 'commit', ...transaction }),
+  ...(['producer', 'timeout', 'fenced'] as const).map((cause) =>
+    broker({ kind: 'transaction-ended', ...transaction, ...producer, outcome: 'abort', cause }),
+  ),
+  broker({ kind: 'marker-appended', ...place, offset: 3, outcome: 'abort', ...transaction }),
+  broker({
+    kind: 'producer-initialized',
+    transactionalId: 'copier-1',
+    ...producer,
+    producerEpoch: 2,
+    previousClientId: 'old',
+  }),
+  broker({ kind: 'transactional-id-expired', transactionalId: 'copier-1' }),
+  broker({
+    kind: 'log-compacted',
+    ...place,
+    removed: (['superseded', 'superseded', 'tombstone', 'aborted', 'marker'] as const).map((cause, offset) => ({
+      offset,
+      cause,
+    })),
+  }),
+  ...(['stalled', 'stopped', 'running'] as const).map((state) => broker({ kind: 'node-changed', node: 2, state })),
+  replicas(1, [1, 2, 3]),
+  replicas(1, [1, 3]),
+  replicas(2, [2, 3], 'clean'),
+  replicas(null, []),
+  replicas(3, [3], 'unclean'),
+  fault(requests.end, { kind: 'lost-reply' }, { did: 'applied' }),
+  fault(requests.offsets, { kind: 'lost-reply' }, { did: 'applied' }),
   committed(null, 5),
   committed(5, 5),
   committed(5, 2),
@@ -103,7 +175,7 @@ const everyEvent: readonly PortEvent[] = [
   fault(requests.fetch, { kind: 'late-reply', milliseconds: 5000 }, { did: 'applied' }, true),
   refused({ reason: 'tls' }, null),
   refused({ reason: 'not-kafka' }, null),
-  ...(['sasl', 'consumer-protocol', 'transactions'] as const).map((reason) => refused({ reason })),
+  ...(['sasl', 'consumer-protocol', 'share-groups'] as const).map((reason) => refused({ reason })),
   refused({ reason: 'unsupported-request', api: 'DescribeAcls', version: 3 }),
   refused({ reason: 'broken-request', detail: 'the message ends too early' }),
   refused({ reason: 'broken-batch', detail: 'the CRC of a batch is wrong' }),
@@ -149,7 +221,7 @@ test('text from clients stays text, and a line has an end', () => {
       broker({ kind: 'member-joined', ...member('m'), group: hostile, clientId: 'c'.repeat(30_000) }),
     ),
   ).toEqual([
-    `12:00:00 + orders-0@0 from ${escaped}: key ${escaped}, value ${escaped}`,
+    `12:00:00 + record 0 of orders partition 0 from ${escaped}: key ${escaped}, value ${escaped}`,
     `12:00:00 · ${'c'.repeat(249)}… joins group ${escaped}`,
   ]);
   const [line] = tell(group('Stable', { m: { orders: Array.from({ length: 1000 }, (_, index) => index) } }));

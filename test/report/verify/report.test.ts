@@ -116,7 +116,7 @@ const obstacles: readonly (readonly [Obstacle, string[]?])[] = [
   [{ kind: 'never-quiet', input: -1, differences: [] }],
   [{ kind: 'never-quiet', input: 0, differences: Array(5).fill(differs.extra('table', 'ticks')) }],
   [{ kind: 'clean-runs-differ', differences: [differs.field('courier', 'bob', 'eve')] }],
-  [{ kind: 'refused', refusal: { reason: 'transactions' } }],
+  [{ kind: 'refused', refusal: { reason: 'share-groups' } }],
   [{ kind: 'too-many-rows', table: 'cities', limit: 50_000 }],
 ];
 const stoppedBy = (obstacle: Obstacle, log?: string[]) =>

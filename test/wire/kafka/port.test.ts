@@ -123,13 +123,7 @@ describe('the port refuses', () => {
   test.each([
     ['SaslHandshake', { mechanism: 'PLAIN' }, 'sasl', 'UNSUPPORTED_SASL_MECHANISM'],
     ['ConsumerGroupHeartbeat', {}, 'consumer-protocol', 'UNSUPPORTED_VERSION'],
-    [
-      'FindCoordinator',
-      { keyType: 1, coordinatorKeys: ['t'] },
-      'transactions',
-      'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
-    ],
-    ['InitProducerId', { transactionalId: 't' }, 'transactions', 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED'],
+    ['ShareGroupHeartbeat', {}, 'share-groups', 'UNSUPPORTED_VERSION'],
   ] as const)('%s with an error that clients do not retry', async (api, body, reason, error) => {
     const { client, events, received } = await scriptedPort();
     const reply = await (await client()).ask(api, body);

@@ -34,6 +34,10 @@ export async function scriptedPort(answer: Answer = () => ({}), limits: Partial<
       };
     },
     topicName: (id) => (id === ordersId ? 'orders' : null),
+    transactionVersion: 0,
+    nodes: null,
+    transactions: () => [],
+    timeOut: async () => {},
     members: () => [],
     expire: async () => {},
     close: async () => null,

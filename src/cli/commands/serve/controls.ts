@@ -1,4 +1,5 @@
 import { UsageError } from '../../../app/errors.js';
+import type { NodeState } from '../../../kafka/broker/replicas/replica-set.js';
 import type { PortNarrator } from '../../../report/serve/port-narrator.js';
 import { ruleText, type ServeRule } from '../../../report/serve/rule-text.js';
 import type { ServeLine, Tone } from '../../../report/serve/serve-line.js';
@@ -9,6 +10,13 @@ import { OPERATIONS, parseRule, unquoted, wordsOf } from './rule-parser.js';
 
 /** Every request is compared with every armed rule. */
 const maxArmedRules = 1000;
+
+const nodeStates = new Map<string, { readonly to: NodeState; readonly from: readonly NodeState[] }>([
+  ['stall', { to: 'stalled', from: ['running'] }],
+  ['catch-up', { to: 'running', from: ['stalled'] }],
+  ['stop', { to: 'stopped', from: ['running', 'stalled'] }],
+  ['start', { to: 'running', from: ['stopped'] }],
+]);
 
 export interface NamedMember extends GroupMember {
   readonly name: string;
@@ -21,7 +29,7 @@ export class Controls {
 
   constructor(
     readonly faults: PortFaults,
-    private readonly cluster: Pick<Cluster, 'members' | 'expire'>,
+    private readonly cluster: Pick<Cluster, 'members' | 'expire' | 'transactions' | 'timeOut' | 'nodes'>,
     private readonly narrator: PortNarrator,
     private readonly feed: Pick<LineFeed, 'add'>,
   ) {}
@@ -36,6 +44,8 @@ export class Controls {
       if (first === 'release' && name === undefined) this.release();
       else if (first === 'disarm' && name === undefined) this.disarm();
       else if (first === 'expire' && name !== undefined && rest.length === 1) this.#expireByName(unquoted(name));
+      else if (first === 'time-out' && name !== undefined && rest.length === 1) this.#timeOut(unquoted(name));
+      else if (nodeStates.has(first) && name !== undefined && rest.length === 1) this.#setNode(first, name);
       else if (OPERATIONS.some((each) => each === first)) this.arm(parseRule(line, words.wrongRule));
       else throw new UsageError(words.unknownCommand);
     } catch (error) {
@@ -97,6 +107,31 @@ export class Controls {
     const found = all.filter(({ name, clientId, memberId }) => [name, clientId, memberId].includes(wanted));
     if (found.length > 0 || all.length === 0) this.expire(found);
     else this.#say(this.narrator.words.noSuchMember(wanted, all.map(({ name }) => name).join(', ')), 'bad');
+  }
+
+  /** `wanted` is a transactional id or a client id. */
+  #timeOut(wanted: string): void {
+    const { transactions: words } = this.narrator.words;
+    const found = this.cluster
+      .transactions()
+      .filter(({ transactionalId, clientId }) => [transactionalId, clientId].includes(wanted));
+    if (found.length === 0) this.#say(words.noneOpen(wanted), 'bad');
+    for (const transaction of found) {
+      this.#say(words.timingOut(transaction.transactionalId));
+      void this.cluster.timeOut(transaction);
+    }
+  }
+
+  /** The broker's own event confirms the change. */
+  #setNode(command: string, name: string): void {
+    const { replicas: words } = this.narrator.words;
+    const { nodes } = this.cluster;
+    const [change, node] = [nodeStates.get(command), /^\d{1,3}$/.test(name) ? Number(name) : 0];
+    if (!nodes || !change) throw new UsageError(words.realCluster);
+    if (nodes.count() === 1) throw new UsageError(words.none);
+    if (node < 1 || node > nodes.count()) throw new UsageError(words.noSuchNode(nodes.count()));
+    if (!change.from.includes(nodes.state(node))) throw new UsageError(words.wrongState[nodes.state(node)](node));
+    nodes.set(node, change.to);
   }
 
   #say(text: string, tone: Tone = 'code'): void {

@@ -22,7 +22,11 @@ const otherNews: Subject = { kind: 'other', count: 1 };
 export function subjectOf(portEvent: PortEvent): Subject {
   const event = portEvent.kind === 'broker' ? portEvent.event : null;
   if (event?.kind === 'batch-appended') return { kind: 'records', count: event.batch.records.length };
-  return event?.kind === 'offset-committed' ? { kind: 'commits', count: 1 } : otherNews;
+  if (event?.kind === 'offset-committed') return { kind: 'commits', count: 1 };
+  if (event?.kind === 'marker-appended' || event?.kind === 'offset-sent') return { kind: 'transactions', count: 0 };
+  return event?.kind === 'transaction-ended' && event.cause === 'producer'
+    ? { kind: 'transactions', count: 1 }
+    : otherNews;
 }
 
 /** Records and commits stop at this backlog, and all other lines at twice as much. */

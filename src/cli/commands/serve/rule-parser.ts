@@ -3,10 +3,10 @@
 import { UsageError } from '../../../app/errors.js';
 import { formatDuration, parseDuration } from '../../../base/time.js';
 import { injectableErrors } from '../../../kafka/errors.js';
-import { KAFKA_OPERATIONS, type KafkaOperation } from '../../../model/names.js';
+import { KAFKA_OPERATIONS, TRANSACTION_OPERATIONS } from '../../../model/names.js';
 import type { ServeRule } from '../../../report/serve/rule-text.js';
 import type { WireFault } from '../../../wire/armed-faults.js';
-import type { FaultRule } from '../../../wire/kafka/faults/fault-rule.js';
+import type { FaultRule, PortOperation } from '../../../wire/kafka/faults/fault-rule.js';
 import type { ServeWording } from '../../../wording/en/serve.js';
 
 type Words = ServeWording['wrongRule'];
@@ -14,7 +14,7 @@ type Condition = Exclude<keyof FaultRule, 'operation' | 'fault' | 'times' | 'pic
 
 export const LINK_FAULTS = ['lost-request', 'lost-reply', 'error', 'delay', 'late-reply'] as const;
 
-export const OPERATIONS = [...KAFKA_OPERATIONS, 'commit'] as const;
+export const OPERATIONS = [...KAFKA_OPERATIONS, ...TRANSACTION_OPERATIONS, 'commit'] as const;
 
 const longestHold = 3_600_000;
 
@@ -29,19 +29,25 @@ const conditionsByWord = new Map<string, Condition>([
   ['client', 'clientId'],
 ]);
 
+const ofOffsets = {
+  topic: 'of TOPIC',
+  partition: 'partition N',
+  pastOffset: 'past OFFSET',
+  group: 'group ID',
+  clientId: 'client ID',
+};
+
 /** The conditions that a request of each operation can meet, and how to write them. */
-const conditionForms: Readonly<Record<KafkaOperation, Partial<Record<Condition, string>>>> = {
+const conditionForms: Readonly<Record<PortOperation, Partial<Record<Condition, string>>>> = {
   produce: { topic: 'to TOPIC', partition: 'partition N', clientId: 'client ID' },
   fetch: { topic: 'from TOPIC', partition: 'partition N', pastOffset: 'past OFFSET', clientId: 'client ID' },
-  'commit-offset': {
-    topic: 'of TOPIC',
-    partition: 'partition N',
-    pastOffset: 'past OFFSET',
-    group: 'group ID',
-    clientId: 'client ID',
-  },
+  'commit-offset': ofOffsets,
   join: { group: 'group ID', clientId: 'client ID' },
   leave: { group: 'group ID', clientId: 'client ID' },
+  'init-transactions': { clientId: 'client ID' },
+  'send-offsets': ofOffsets,
+  'commit-transaction': { clientId: 'client ID' },
+  'abort-transaction': { clientId: 'client ID' },
 };
 
 /** Splits at spaces and round a colon. A name in double quotes stays one word. */
@@ -81,7 +87,7 @@ function formOf(operation: ServeRule['operation']): string {
   return `${operation} ${conditions.join(' ')}: FAULT [N times]`;
 }
 
-function parseConditions(operation: KafkaOperation, given: readonly string[], words: Words) {
+function parseConditions(operation: PortOperation, given: readonly string[], words: Words) {
   const conditions: { -readonly [Name in Condition]?: FaultRule[Name] } = {};
   const form = formOf(operation);
   for (let at = 0; at < given.length; at += 2) {
@@ -114,7 +120,7 @@ function sqlState(code: string | undefined, words: Words): string {
   throw new UsageError(words.sqlState);
 }
 
-function kafkaError(operation: KafkaOperation, name: string | undefined, words: Words) {
+function kafkaError(operation: PortOperation, name: string | undefined, words: Words) {
   const code = injectableErrors[operation].find((each) => each === name);
   if (code) return code;
   throw new UsageError(words.error(operation, injectableErrors[operation].join(', ')));

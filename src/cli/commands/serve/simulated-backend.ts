@@ -16,8 +16,8 @@ export function simulatedBackend(
 ): Backend {
   const now = Date.now();
   const broker = new Broker(settings, now);
-  for (const { name: topic, partitions, config } of topics) {
-    broker.createTopic(topic, partitions, config);
+  for (const { name: topic, partitions, replicas, config } of topics) {
+    broker.createTopic(topic, partitions, config, now, replicas ?? null);
     report({ kind: 'broker', event: { kind: 'topic-created', clientId: '', topic, partitions, at: now } });
   }
   for (const record of records)

@@ -1,3 +1,4 @@
+import { limits } from '../../../base/limits.js';
 import { describeSetup, misleadingSetting, requestedSetup } from '../../config/topic-setup.js';
 import { type ErrorCode, KafkaRefusal } from '../../errors.js';
 import type { Reply, Request } from '../../protocol/api.js';
@@ -10,9 +11,6 @@ import { distinct } from './distinct.js';
 /** `ReplicationControlManager.MAX_PARTITIONS_PER_BATCH`. */
 export const partitionsPerRequest = 10_000;
 export const tooManyPartitions = `one request can create at most ${partitionsPerRequest} partitions`;
-
-/** A topic that asks for more gets this many. */
-const mostReplicas = 9;
 
 /** Creates topics (rules T1, T2, `ReplicationControlManager.createTopics`). */
 export function createTopics(state: BrokerState, request: Request<'CreateTopics'>): Reply<'CreateTopics'> {
@@ -82,8 +80,9 @@ function partitionCountOf({ config }: BrokerState, { numPartitions, assignments 
   return assignments.length || (numPartitions === -1 ? config['num.partitions'] : numPartitions);
 }
 
+/** A topic that asks for more than the limit gets the limit. */
 function replicaCountOf({ replicationFactor, assignments }: NewTopic): number {
-  return Math.min(Math.max(assignments[0]?.brokerIds?.length ?? replicationFactor, 1), mostReplicas);
+  return Math.min(Math.max(assignments[0]?.brokerIds?.length ?? replicationFactor, 1), limits.replicas);
 }
 
 function failure({ name }: NewTopic, errorCode: ErrorCode, errorMessage: string | null): CreatedTopic {

@@ -70,7 +70,7 @@ function append(
     return failure('NOT_ENOUGH_REPLICAS', 'fewer replicas are in sync than min.insync.replicas', log.start);
   try {
     checkRecords(batch, setup, now);
-    checkFirstSequence(request, log, batch);
+    checkFirstSequence(state, request, log, batch);
     const bytes = overhead.batch + overhead.segment + overhead.producer + memoryOfText(clientId) + batchBytes(batch);
     // A retry needs no room, and its producer must learn that the batch is stored.
     if (!log.producers.isRetry(batch) && !memory.take(bytes, 'logs')) return failure('POLICY_VIOLATION', memoryMessage);

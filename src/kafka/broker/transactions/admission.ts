@@ -6,6 +6,7 @@ import type { RecordBatch } from '../../protocol/record-batch.js';
 import { type TransactionalProducer, usesTransactionV2 } from '../../protocol/transactions.js';
 import type { TransactionName } from '../broker-event.js';
 import type { BrokerState } from '../broker-state.js';
+import { overhead } from '../memory.js';
 import type { PartitionLog } from '../partition-log.js';
 import type { Targets } from './transaction-coordinator.js';
 
@@ -32,7 +33,7 @@ export function admit(
   state: BrokerState,
   request: Request<'Produce'>,
   log: PartitionLog,
-  { isTransactional, producerId, producerEpoch }: RecordBatch,
+  { isTransactional, producerId, producerEpoch, baseSequence }: RecordBatch,
 ): { readonly errorCode: BrokerErrorName | null; readonly transaction?: TransactionName | undefined } {
   if (!isTransactional) return { errorCode: null };
   const { transactionalId = null } = request.body;
@@ -42,18 +43,38 @@ export function admit(
   // The partition does not ask again during a transaction.
   const isOngoing = knownEpoch === producerEpoch && log.transactions.isOpen(producerId);
   const sender = { transactionalId, producerId, producerEpoch };
+  const producer = state.transactions.get(transactionalId);
+  if (!isOngoing && producer?.producerId === producerId && producer.epoch === producerEpoch) {
+    const earlier = producer.firstTries.get(log);
+    if (!earlier && !state.memory.take(overhead.setting, 'groups')) return { errorCode: 'POLICY_VIOLATION' };
+    const sequence = earlier?.epoch === producerEpoch ? Math.min(earlier.sequence, baseSequence) : baseSequence;
+    producer.firstTries.set(log, { epoch: producerEpoch, sequence });
+  }
   const error = isOngoing ? null : askCoordinator(state, request, sender, { logs: [log] });
   // An older client retries only the errors that Produce has always had.
   if (error === 'CONCURRENT_TRANSACTIONS' && !usesTransactionV2(request)) return { errorCode: 'NOT_ENOUGH_REPLICAS' };
-  return { errorCode: error, transaction: state.transactions.get(transactionalId)?.name };
+  return { errorCode: error, transaction: producer?.name };
 }
 
 /**
- * In version 2 every transaction has a new epoch, so it starts at 0 even in a partition that does not know its producer.
+ * A partition that does not know a producer would take any sequence number. But no batch may pass one that was turned
+ * away, and in version 2 every transaction starts at 0 (`ProducerAppendInfo.checkSequence`).
  * @throws KafkaRefusal OUT_OF_ORDER_SEQUENCE_NUMBER
  */
-export function checkFirstSequence(request: Request<'Produce'>, log: PartitionLog, batch: RecordBatch): void {
+export function checkFirstSequence(
+  state: BrokerState,
+  request: Request<'Produce'>,
+  log: PartitionLog,
+  batch: RecordBatch,
+): void {
   const { isTransactional, producerId, baseSequence } = batch;
-  if (isTransactional && usesTransactionV2(request) && baseSequence !== 0 && !log.producers.hasBatches(producerId))
-    throw new KafkaRefusal('OUT_OF_ORDER_SEQUENCE_NUMBER', `sequence number ${baseSequence} came where 0 was the next`);
+  if (!isTransactional || log.transactions.isOpen(producerId)) return;
+  const tried =
+    state.transactions.get(request.body.transactionalId ?? '')?.firstTries.get(log)?.sequence ?? baseSequence;
+  const expected = usesTransactionV2(request) && !log.producers.hasBatches(producerId) ? 0 : tried;
+  if (baseSequence > expected)
+    throw new KafkaRefusal(
+      'OUT_OF_ORDER_SEQUENCE_NUMBER',
+      `sequence number ${baseSequence} came where ${expected} was the next`,
+    );
 }

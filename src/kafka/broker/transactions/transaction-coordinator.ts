@@ -141,6 +141,7 @@ export class TransactionCoordinator {
       ...{ producerId, producerEpoch, baseSequence: -1, isTransactional: true },
       marker: { outcome, timestamp: now },
     };
+    producer.firstTries.delete(log);
     const { baseOffset: offset } = log.append(batch, now, clientId, name);
     this.emit({ kind: 'marker-appended', topic: log.topic, partition: log.partition, offset, outcome, ...name }, now);
     return { offset, leaderEpoch: log.epochs.current };

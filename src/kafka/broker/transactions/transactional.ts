@@ -37,6 +37,8 @@ export class Transactional {
   /** The partitions of the transaction, until their markers are replicated. */
   readonly logs = new Map<PartitionLog, WrittenMarker | null>();
   readonly groups = new Set<string>();
+  /** The lowest sequence number that has tried to begin the transaction in a partition, until its marker. */
+  readonly firstTries = new Map<PartitionLog, { readonly epoch: number; readonly sequence: number }>();
 
   constructor(
     readonly transactionalId: string,

@@ -96,7 +96,16 @@ export async function decodeBatches(bytes: Uint8Array, maxUnpackedBytes: number)
     budget.bytes -= body.length;
     const { baseOffset, lastOffsetDelta, timestampType, producerId, producerEpoch, baseSequence } = batch;
     const records = recordsOf(batch, body, budget);
-    batches.push({ baseOffset, lastOffsetDelta, timestampType, producerId, producerEpoch, baseSequence, records });
+    batches.push({
+      baseOffset,
+      lastOffsetDelta,
+      timestampType,
+      producerId,
+      producerEpoch,
+      baseSequence,
+      records,
+      ...((batch.attributes & flags.transactional) !== 0 && { isTransactional: true }),
+    });
   }
   return batches;
 }
@@ -104,8 +113,6 @@ export async function decodeBatches(bytes: Uint8Array, maxUnpackedBytes: number)
 function check({ bytes, crc, attributes }: PackedBatch): void {
   if (crc32c(bytes.subarray(starts.attributes)) !== crc)
     throw new BrokenBatch('CORRUPT_MESSAGE', 'the CRC of a batch is wrong');
-  if (attributes & flags.transactional)
-    throw new BrokenBatch('TRANSACTIONAL_ID_AUTHORIZATION_FAILED', 'the batch belongs to a transaction');
   if (attributes & flags.control) throw new BrokenBatch('INVALID_RECORD', 'a client may not write control records');
 }
 

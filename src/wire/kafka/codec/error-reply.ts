@@ -11,6 +11,13 @@ type Failer<A extends ApiName> = (body: RequestBody<A>, failure: Failure, versio
 
 const noNode = { nodeId: -1, host: '', port: -1 };
 const whole = (_body: unknown, failure: Failure) => failure;
+const eachOffset = ({ topics }: RequestBody<'OffsetCommit' | 'TxnOffsetCommit'>, { errorCode }: Failure) => ({
+  topics: topics.map(({ name, topicId, partitions }) => ({
+    name,
+    topicId,
+    partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
+  })),
+});
 
 // A draft may have more than its reply: the codec drops `errorMessage` where there is no such field.
 const failers: { readonly [A in ApiName]: Failer<A> } = {
@@ -45,13 +52,7 @@ const failers: { readonly [A in ApiName]: Failer<A> } = {
     errorCode,
     topics: (topics ?? []).map(({ name, topicId }) => ({ name: name ?? '', topicId, errorCode })),
   }),
-  OffsetCommit: ({ topics }, { errorCode }) => ({
-    topics: topics.map(({ name, topicId, partitions }) => ({
-      name,
-      topicId,
-      partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
-    })),
-  }),
+  OffsetCommit: eachOffset,
   OffsetFetch: ({ topics, groups }, { errorCode }, version) => ({
     errorCode,
     topics: (version < 2 ? (topics ?? []) : []).map(({ name, partitionIndexes }) => ({
@@ -97,6 +98,16 @@ const failers: { readonly [A in ApiName]: Failer<A> } = {
   DeleteGroups: ({ groupsNames }, failure) => ({ results: groupsNames.map((groupId) => ({ groupId, ...failure })) }),
   DescribeCluster: whole,
   ConsumerGroupHeartbeat: whole,
+  ShareGroupHeartbeat: whole,
+  AddPartitionsToTxn: ({ v3AndBelowTopics }, { errorCode }) => ({
+    resultsByTopicV3AndBelow: v3AndBelowTopics.map(({ name, partitions }) => ({
+      name,
+      resultsByPartition: partitions.map((partitionIndex) => ({ partitionIndex, partitionErrorCode: errorCode })),
+    })),
+  }),
+  AddOffsetsToTxn: whole,
+  EndTxn: whole,
+  TxnOffsetCommit: eachOffset,
 };
 
 /** A reply in which every part of the request fails, as Kafka's `getErrorResponse` makes it. */

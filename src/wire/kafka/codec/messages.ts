@@ -25,6 +25,9 @@ export type Draft<T> = T extends Uint8Array
 /** A uuid is a string as Kafka prints it: 22 characters of URL-safe base64. This one is all zeros. */
 export const noUuid = 'AAAAAAAAAAAAAAAAAAAAAA';
 
+/** The `keyType` of FindCoordinator. */
+export const coordinatorTypes = { group: 0, transaction: 1 } as const;
+
 export interface Api {
   readonly key: number;
   readonly minVersion: number;

@@ -1,17 +1,18 @@
-import type { KafkaOperation } from '../../../model/names.js';
+import type { KafkaOperation, TransactionOperation } from '../../../model/names.js';
 import type { ArmedFaults, WireFault, WireRule } from '../../armed-faults.js';
 import type { ErrorName } from '../codec/error-codes.js';
 
+export type PortOperation = KafkaOperation | TransactionOperation;
 export type LinkFault = WireFault<ErrorName>;
 
 /** Picks the first request that meets every condition given. */
 export interface FaultRule extends WireRule<RequestMeaning> {
-  readonly operation: KafkaOperation;
+  readonly operation: PortOperation;
   readonly fault: LinkFault;
   readonly clientId?: string;
-  /** For `commit-offset`, `join` and `leave`. */
+  /** For `commit-offset`, `send-offsets`, `join` and `leave`. */
   readonly group?: string;
-  /** For `produce`, `fetch` and `commit-offset`, like `partition`. */
+  /** For `produce`, `fetch`, `commit-offset` and `send-offsets`, like `partition`. */
   readonly topic?: string;
   readonly partition?: number;
   /** A commit of a greater offset, or a fetch that brings a record with a greater offset. */
@@ -20,7 +21,7 @@ export interface FaultRule extends WireRule<RequestMeaning> {
 
 /** What a request means, whatever its version. */
 export interface RequestMeaning {
-  readonly operation: KafkaOperation;
+  readonly operation: PortOperation;
   readonly clientId: string;
   readonly group: string | null;
   /** `offset` is the one to commit, or the last one that a fetch brings; null for a produce. */

@@ -1,3 +1,4 @@
+import { flags, packedBatches } from '../codec/batches.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { Draft, ReplyBody } from '../codec/messages.js';
 import type { RequestMeaning } from './fault-rule.js';
@@ -21,7 +22,8 @@ export function meaningOf(request: WireRequest, topicName: TopicNames): RequestM
       );
       return partitions.length > 0 ? { operation: 'produce', clientId, group: null, partitions } : null;
     }
-    case 'OffsetCommit': {
+    case 'OffsetCommit':
+    case 'TxnOffsetCommit': {
       const partitions = request.body.topics.flatMap(({ name, topicId, partitions: commits }) =>
         commits.map(({ partitionIndex: partition, committedOffset: offset }) => ({
           topic: name || (topicName(topicId) ?? ''),
@@ -30,7 +32,8 @@ export function meaningOf(request: WireRequest, topicName: TopicNames): RequestM
         })),
       );
       const group = request.body.groupId;
-      return partitions.length > 0 ? { operation: 'commit-offset', clientId, group, partitions } : null;
+      const operation = request.api === 'OffsetCommit' ? 'commit-offset' : 'send-offsets';
+      return partitions.length > 0 ? { operation, clientId, group, partitions } : null;
     }
     case 'JoinGroup': {
       const { groupId: group, memberId, groupInstanceId } = request.body;
@@ -39,6 +42,13 @@ export function meaningOf(request: WireRequest, topicName: TopicNames): RequestM
     }
     case 'LeaveGroup':
       return { operation: 'leave', clientId, group: request.body.groupId, partitions: [] };
+    case 'InitProducerId':
+      if (request.body.transactionalId === null) return null;
+      return { operation: 'init-transactions', clientId, group: null, partitions: [] };
+    case 'EndTxn': {
+      const operation = request.body.committed ? 'commit-transaction' : 'abort-transaction';
+      return { operation, clientId, group: null, partitions: [] };
+    }
     default:
       return null;
   }
@@ -59,18 +69,8 @@ export function meaningOfFetch(
   return partitions.length > 0 ? { operation: 'fetch', clientId, group: null, partitions } : null;
 }
 
-/** Where a batch has its fields. Its length does not count the bytes up to `counted`. */
-const batchLayout = { length: 8, counted: 12, lastOffsetDelta: 23, header: 61 };
-
-/** Reads only the headers. A real broker may end a reply with a part of a batch, which clients ignore. */
+/** Reads only the headers. A marker is no record, and compaction may have emptied a batch. */
 function lastOffsetIn(records: Uint8Array): number | null {
-  const view = new DataView(records.buffer, records.byteOffset, records.byteLength);
-  let last: number | null = null;
-  for (let at = 0; at + batchLayout.header <= records.length; ) {
-    const size = batchLayout.counted + view.getInt32(at + batchLayout.length);
-    if (size < batchLayout.header || at + size > records.length) break;
-    last = Number(view.getBigInt64(at)) + view.getInt32(at + batchLayout.lastOffsetDelta);
-    at += size;
-  }
-  return last;
+  const last = packedBatches(records).findLast(({ attributes, count }) => count > 0 && !(attributes & flags.control));
+  return last ? last.baseOffset + last.lastOffsetDelta : null;
 }

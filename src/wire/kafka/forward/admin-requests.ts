@@ -1,5 +1,4 @@
 import { type ErrorName, errorName, errorNumber } from '../codec/error-codes.js';
-import { errorReply } from '../codec/error-reply.js';
 import type { WireRequest } from '../codec/frames.js';
 import { noUuid } from '../codec/messages.js';
 import { ownVersions } from './brokers.js';
@@ -14,13 +13,7 @@ const metadataWithIds = 10;
 const isAbsent = ({ error }: Verdict) => error === 'UNKNOWN_TOPIC_OR_PARTITION';
 
 export const adminRequests: Handlers<
-  | 'Metadata'
-  | 'DescribeCluster'
-  | 'CreateTopics'
-  | 'CreatePartitions'
-  | 'DeleteTopics'
-  | 'DescribeConfigs'
-  | 'InitProducerId'
+  'Metadata' | 'DescribeCluster' | 'CreateTopics' | 'CreatePartitions' | 'DeleteTopics' | 'DescribeConfigs'
 > = {
   async Metadata(request, exchange) {
     const { version, body } = request;
@@ -99,13 +92,6 @@ export const adminRequests: Handlers<
     return sendAllowed(request, ['resources', 'results'], reported(exchange, verdicts), (resources) =>
       exchange.send({ resources }),
     );
-  },
-
-  /** With a transactional id, it would fence the producer that has this id. */
-  async InitProducerId(request, exchange) {
-    if (!request.body.transactionalId) return exchange.send();
-    exchange.refuse({ reason: 'transactions' });
-    return errorReply<'InitProducerId'>(request, 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED');
   },
 };
 

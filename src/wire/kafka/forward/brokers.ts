@@ -5,7 +5,8 @@ import { forwardLimits } from './forward-limits.js';
 
 /** The versions that the port's own requests can work with. */
 export const ownVersions = {
-  ApiVersions: { min: 0, max: 0 },
+  ApiVersions: { min: 0, max: 3 },
+  InitProducerId: { min: 0, max: 4 },
   SaslHandshake: { min: 1, max: 1 },
   Metadata: { min: 12, max: 13 },
   CreateTopics: { min: 7, max: 7 },
@@ -73,7 +74,7 @@ export class Brokers {
     const key = addressText(address);
     const socket = this.#own.get(key) ?? this.#open(address, this.#takes !== 'nothing', () => this.#own.delete(key));
     this.#own.set(key, socket);
-    const version = Math.min(ownVersions[api].max, this.versions.get(api)?.max ?? Infinity);
+    const version = Math.min(ownVersions[api].max, this.versions.get(api)?.max ?? ownVersions[api].min);
     return socket.send<A>({ api, version, clientId: 'inbox-sim', body }, forwardLimits.answerMilliseconds);
   }
 

@@ -9,7 +9,7 @@ const attempts = 5;
 
 /** Removes what the run has provably created, and closes all connections. */
 export async function cleanUp(forwarding: Forwarding): Promise<Cleanup> {
-  const { brokers, topics, groups } = forwarding;
+  const { brokers, topics, groups, transactions } = forwarding;
   const removed = { topics: [] as string[], groups: [] as string[] };
   let doubtful = topics.doubtful;
   brokers.closeClients();
@@ -30,6 +30,8 @@ export async function cleanUp(forwarding: Forwarding): Promise<Cleanup> {
     return groups.names.length === 0 || !brokers.versions.has('DeleteGroups');
   };
   try {
+    // An open transaction with offsets would hold back the compaction of the cluster's own topic for them.
+    await repeat(() => transactions.abortAll());
     await Promise.all([repeat(removeTopics), repeat(removeGroups)]);
   } finally {
     clearTimeout(deadline);

@@ -7,6 +7,7 @@ import type { GroupEvents } from './group-events.js';
 import type { LogEvents } from './log-events.js';
 import type { OwnGroups } from './own-groups.js';
 import type { OwnTopics } from './own-topics.js';
+import type { OwnTransactions } from './own-transactions.js';
 import type { Tell, Verdict } from './verdict.js';
 
 /** What all connections to one real cluster share. */
@@ -14,6 +15,7 @@ export interface Forwarding {
   readonly brokers: Brokers;
   readonly topics: OwnTopics;
   readonly groups: OwnGroups;
+  readonly transactions: OwnTransactions;
   readonly logEvents: LogEvents;
   readonly groupEvents: GroupEvents;
   readonly tell: Tell;

@@ -3,6 +3,9 @@ export const forwardLimits = {
   /** In all topics that the run has at one time. */
   partitions: 1000,
   groups: 1000,
+  transactionalIds: 1000,
+  /** With the run's prefix, an id must still fit in a string of the protocol. */
+  transactionalIdCharacters: 10_000,
   replyBytes: 256 * 1024 * 1024,
   /** For a connection, and for the reply to a request of the port's own. */
   answerMilliseconds: 10_000,

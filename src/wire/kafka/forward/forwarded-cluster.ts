@@ -10,6 +10,7 @@ import { GroupEvents } from './group-events.js';
 import { LogEvents } from './log-events.js';
 import { OwnGroups } from './own-groups.js';
 import { OwnTopics } from './own-topics.js';
+import { OwnTransactions } from './own-transactions.js';
 import { survey } from './survey.js';
 import type { Tell } from './verdict.js';
 
@@ -29,7 +30,16 @@ export async function forwardedCluster(bootstrap: Address): Promise<Cluster> {
   const topics = new OwnTopics(brokers, tell, before.topics);
   const groups = new OwnGroups(brokers, topics, before.groups);
   const groupEvents = new GroupEvents(tell);
-  const forwarding: Forwarding = { brokers, topics, groups, groupEvents, logEvents: new LogEvents(tell), tell };
+  const transactions = new OwnTransactions(brokers, tell);
+  const forwarding: Forwarding = {
+    brokers,
+    topics,
+    groups,
+    transactions,
+    groupEvents,
+    logEvents: new LogEvents(tell),
+    tell,
+  };
   brokers.onUnreachable = ({ address, message }) =>
     host?.report({ kind: 'cluster-unreachable', address: addressText(address), detail: message });
   return {
@@ -37,10 +47,14 @@ export async function forwardedCluster(bootstrap: Address): Promise<Cluster> {
       host = given;
     },
     versions: brokers.versions,
+    transactionVersion: before.transactionVersion,
+    nodes: null,
     connect: (nodeId, hangUp) => new ForwardedConnection(forwarding, present(host, 'the port'), nodeId, hangUp),
     topicName: (topicId) => topics.nameOf(topicId),
     members: () => groupEvents.members().filter(({ group }) => groups.has(group)),
     expire: (member) => expire(forwarding, member),
+    transactions: () => transactions.open,
+    timeOut: async ({ transactionalId }) => void (await transactions.abort(transactionalId)),
     close() {
       cleanup ??= cleanUp(forwarding);
       return cleanup;

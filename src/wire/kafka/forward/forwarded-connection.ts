@@ -8,6 +8,7 @@ import type { Forwarding, Handler, Handlers } from './exchange.js';
 import { forwardLimits } from './forward-limits.js';
 import { groupRequests } from './group-requests.js';
 import { recordRequests } from './record-requests.js';
+import { transactionRequests } from './transaction-requests.js';
 
 async function notForwarded<A extends ApiName>(request: WireRequest<A>): Promise<Draft<ReplyBody<A>>> {
   return errorReply(request, 'UNSUPPORTED_VERSION');
@@ -18,9 +19,11 @@ const handlers: Handlers<ApiName> = {
   ...recordRequests,
   ...adminRequests,
   ...groupRequests,
+  ...transactionRequests,
   ApiVersions: notForwarded,
   SaslHandshake: notForwarded,
   ConsumerGroupHeartbeat: notForwarded,
+  ShareGroupHeartbeat: notForwarded,
 };
 
 /** One client's connection, and its own connection to a real broker. */

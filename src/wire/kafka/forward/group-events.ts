@@ -1,4 +1,4 @@
-import type { GroupState, GroupView, RemovalCause } from '../../../kafka/broker/broker-event.js';
+import type { GroupState, GroupView, RemovalCause, TransactionName } from '../../../kafka/broker/broker-event.js';
 import type { GroupMember } from '../cluster.js';
 import { errorName } from '../codec/error-codes.js';
 import type { WireRequest } from '../codec/frames.js';
@@ -100,12 +100,22 @@ export class GroupEvents {
     topic: { name: string; topicId: string },
     partition: number,
     offset: number,
+    transaction?: TransactionName,
   ) {
     const offsets = this.#offsets.get(group) ?? new Map<string, number>();
     const key = `${topic.topicId} ${partition}`;
     const previous = offsets.get(key) ?? null;
     this.#offsets.set(group, offsets.set(key, offset));
-    this.tell({ kind: 'offset-committed', clientId, group, topic: topic.name, partition, previous, offset });
+    this.tell({
+      kind: 'offset-committed',
+      clientId,
+      group,
+      topic: topic.name,
+      partition,
+      previous,
+      offset,
+      ...transaction,
+    });
   }
 
   deleted(groupId: string): void {

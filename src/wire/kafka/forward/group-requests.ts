@@ -1,27 +1,10 @@
-import { type ErrorName, errorNumber } from '../codec/error-codes.js';
+import { errorNumber } from '../codec/error-codes.js';
 import { errorReply } from '../codec/error-reply.js';
-import type { WireRequest } from '../codec/frames.js';
-import { type ApiName, noUuid, type ReplyBody, type RequestBody } from '../codec/messages.js';
-import { atPort, type Exchange, type Handlers, reported } from './exchange.js';
-import type { OwnGroups } from './own-groups.js';
-import { sendAllowed, type Verdict } from './verdict.js';
-
-type Judging = Pick<Exchange<ApiName>, 'groups' | 'topics' | 'refuse'>;
-type Options = Parameters<OwnGroups['judge']>[2];
-
-const groupKey = 0;
-
-/** One after another, so that a long list does not flood the cluster. */
-async function judgeGroups(exchange: Judging, names: readonly string[], ifAbsent: ErrorName | null, options?: Options) {
-  const verdicts: Verdict[] = [];
-  for (const name of names) verdicts.push(await exchange.groups.judge(name, ifAbsent, options));
-  return reported(exchange, verdicts);
-}
-
-async function errorFor(exchange: Judging, group: string, ifAbsent: ErrorName | null, memberId = '') {
-  const [verdict] = await judgeGroups(exchange, [group], ifAbsent, { memberId });
-  return verdict?.error ?? null;
-}
+import { coordinatorTypes, noUuid, type RequestBody } from '../codec/messages.js';
+import { atPort, type Handlers, reported } from './exchange.js';
+import { acceptedOffsets, commitError, errorFor, type Judging, judgeGroups } from './group-guard.js';
+import { findTransactionCoordinator } from './transaction-requests.js';
+import { sendAllowed } from './verdict.js';
 
 export const groupRequests: Handlers<
   | 'FindCoordinator'
@@ -37,10 +20,8 @@ export const groupRequests: Handlers<
 > = {
   async FindCoordinator(request, exchange) {
     const { key, keyType, coordinatorKeys } = request.body;
-    if (keyType !== groupKey) {
-      exchange.refuse({ reason: 'transactions' });
-      return errorReply<'FindCoordinator'>(request, 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED');
-    }
+    if (keyType === coordinatorTypes.transaction) return findTransactionCoordinator(request, exchange);
+    if (keyType !== coordinatorTypes.group) return errorReply<'FindCoordinator'>(request, 'INVALID_REQUEST');
     if (request.version < 4) {
       const error = await errorFor(exchange, key, null);
       return error ? errorReply<'FindCoordinator'>(request, error) : atPort(exchange, await exchange.send());
@@ -86,14 +67,14 @@ export const groupRequests: Handlers<
   },
 
   async OffsetCommit(request, exchange) {
-    const { groupId, memberId, generationIdOrMemberEpoch: generation, topics } = request.body;
+    const { groupId, topics } = request.body;
     const verdicts = reported(exchange, await exchange.topics.judge(topics));
-    // Without a generation, a coordinator does not look at the member id.
-    const error = await errorFor(exchange, groupId, null, generation < 0 ? '' : memberId);
+    const error = await commitError(exchange, request.body);
     if (error) return errorReply<'OffsetCommit'>(request, error);
     return sendAllowed(request, ['topics', 'topics'], verdicts, async (topics) => {
       const reply = await exchange.groups.commit(groupId, () => exchange.send({ topics }));
-      tellCommits(request, exchange, reply);
+      for (const { topic, partition, offset } of acceptedOffsets(exchange, request.body, reply))
+        exchange.groupEvents.committed(request.clientId, groupId, topic, partition, offset);
       return reply;
     });
   },
@@ -144,27 +125,6 @@ export const groupRequests: Handlers<
     });
   },
 };
-
-function tellCommits(
-  { clientId, body }: WireRequest<'OffsetCommit'>,
-  { topics, groupEvents }: Exchange<'OffsetCommit'>,
-  reply: ReplyBody<'OffsetCommit'>,
-): void {
-  const offsets = new Map(
-    body.topics.flatMap(({ name, topicId, partitions }) =>
-      partitions.map((each) => [`${name || topicId} ${each.partitionIndex}`, each.committedOffset] as const),
-    ),
-  );
-  for (const answered of reply.topics) {
-    const topic = topics.find(answered);
-    for (const { partitionIndex, errorCode } of answered.partitions) {
-      const offset = offsets.get(`${answered.name || answered.topicId} ${partitionIndex}`);
-      groupEvents.answered(body, errorCode);
-      if (topic && offset !== undefined && errorCode === 0)
-        groupEvents.committed(clientId, body.groupId, topic, partitionIndex, offset);
-    }
-  }
-}
 
 /** The topics of an OffsetFetch. A broker does not mind one that does not exist, so that one goes to the cluster. */
 async function splitTopics<Topic extends NonNullable<RequestBody<'OffsetFetch'>['topics']>[number]>(

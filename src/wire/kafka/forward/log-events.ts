@@ -1,3 +1,4 @@
+import type { TransactionName } from '../../../kafka/broker/broker-event.js';
 import type { RecordBatch } from '../../../kafka/protocol/record-batch.js';
 import type { ReplyBody } from '../codec/messages.js';
 import type { Tell } from './verdict.js';
@@ -21,7 +22,13 @@ export class LogEvents {
   constructor(readonly tell: Tell) {}
 
   /** A broker answers a repeated batch as it answered the first copy. */
-  produced(clientId: string, topic: Topic, { index, baseOffset, logAppendTimeMs }: Stored, sent: RecordBatch): void {
+  produced(
+    clientId: string,
+    topic: Topic,
+    { index, baseOffset, logAppendTimeMs }: Stored,
+    sent: RecordBatch,
+    transactionOf: () => TransactionName | undefined,
+  ): void {
     const place = { clientId, topic: topic.name, partition: index };
     if (sent.producerId >= 0 && this.#isRepeated(`${topic.topicId} ${index} ${sent.producerId} ${baseOffset}`)) {
       this.tell({ kind: 'batch-repeated', ...place, baseOffset });
@@ -34,7 +41,7 @@ export class LogEvents {
             timestampType: 'LogAppendTime',
             records: sent.records.map((record) => ({ ...record, timestamp: logAppendTimeMs })),
           };
-    this.tell({ kind: 'batch-appended', ...place, batch: { ...sent, baseOffset, ...stamped } });
+    this.tell({ kind: 'batch-appended', ...place, batch: { ...sent, baseOffset, ...stamped }, ...transactionOf() });
   }
 
   #isRepeated(key: string): boolean {

@@ -98,7 +98,7 @@ export class OwnGroups {
     });
   }
 
-  /** Sends an OffsetCommit that `judge` has allowed. */
+  /** Sends a commit of offsets that `judge` has allowed. */
   commit(group: string, send: () => Promise<ReplyBody<'OffsetCommit'>>): Promise<ReplyBody<'OffsetCommit'>> {
     return this.#write(group, async (own) => {
       const reply = await send();

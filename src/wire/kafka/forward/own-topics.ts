@@ -11,7 +11,7 @@ export interface TopicName {
   readonly topicId: string;
 }
 
-interface OwnTopic {
+export interface OwnTopic {
   readonly name: string;
   readonly topicId: string;
   partitions: number;

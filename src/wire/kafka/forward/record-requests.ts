@@ -5,7 +5,7 @@ import { BrokenBatch } from '../codec/codec-errors.js';
 import { errorName, errorNumber } from '../codec/error-codes.js';
 import { errorReply } from '../codec/error-reply.js';
 import type { WireRequest } from '../codec/frames.js';
-import type { ReplyBody, RequestBody } from '../codec/messages.js';
+import type { Draft, ReplyBody, RequestBody } from '../codec/messages.js';
 import { atPort, type Exchange, type Handlers, reported } from './exchange.js';
 import { byName } from './own-topics.js';
 import { sendAllowed } from './verdict.js';
@@ -19,11 +19,7 @@ const produceById = 13;
 export const recordRequests: Handlers<'Produce' | 'Fetch' | 'ListOffsets' | 'OffsetForLeaderEpoch' | 'DeleteRecords'> =
   {
     async Produce(request, exchange) {
-      const { transactionalId, topicData } = request.body;
-      if (transactionalId) {
-        exchange.refuse({ reason: 'transactions' });
-        return errorReply<'Produce'>(request, 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED');
-      }
+      const { topicData } = request.body;
       const verdicts = reported(exchange, await exchange.topics.judge(topicData));
       return sendAllowed(request, ['topicData', 'responses'], verdicts, (allowed) =>
         produce(request, exchange, allowed).catch((error: unknown) => {
@@ -87,27 +83,37 @@ export const recordRequests: Handlers<'Produce' | 'Fetch' | 'ListOffsets' | 'Off
   };
 
 /**
- * Names the topics by id if the cluster can take that, whatever the client's version. Asks for a reply even with
- * acks=0, because only the reply shows the offset.
+ * Names the topics by id if the cluster can take that, whatever the client's version; but a transaction keeps its
+ * version, which chooses its protocol. Asks for a reply even with acks=0, because only the reply shows the offset.
  */
 async function produce(
-  { clientId, version, body }: WireRequest<'Produce'>,
+  request: WireRequest<'Produce'>,
   exchange: Exchange<'Produce'>,
   allowed: ProducedTopics,
-): Promise<ReplyBody<'Produce'>> {
+): Promise<Draft<ReplyBody<'Produce'>>> {
+  const { clientId, version, body } = request;
+  const { transactions } = exchange;
   const topicData = allowed.map((topic) => {
     const { name, topicId } = exchange.topics.find(topic) ?? topic;
     return { name, topicId, partitionData: topic.partitionData };
   });
   const batches = await batchesOf(topicData, exchange.host.limits.unpackedBytes);
-  const sentVersion = exchange.brokers.has('Produce', produceById) ? Math.max(version, produceById) : version;
-  const reply = await exchange.send({ topicData, transactionalId: null, acks: body.acks || 1 }, sentVersion);
+  const id = body.transactionalId ?? '';
+  const inTransaction = [...batches.values()].filter(({ isTransactional }) => isTransactional);
+  const error = inTransaction.map(({ producerId }) => transactions.admit(id, producerId)).find((each) => each !== null);
+  if (error) return errorReply<'Produce'>({ ...request, body: { ...body, topicData: allowed } }, error);
+  const transactionalId = inTransaction.length > 0 ? transactions.inCluster(id) : null;
+  const isById = transactionalId === null && exchange.brokers.has('Produce', produceById);
+  const sentVersion = isById ? Math.max(version, produceById) : version;
+  const reply = await exchange.send({ topicData, transactionalId, acks: body.acks || 1 }, sentVersion);
   const sent = new Map(topicData.map((topic) => [sentVersion < produceById ? topic.name : topic.topicId, topic]));
   const responses = reply.responses.map((response) => {
     const { name, topicId } = sent.get(response.name || response.topicId) ?? response;
     for (const stored of response.partitionResponses) {
       const batch = batches.get(`${topicId} ${stored.index}`);
-      if (batch && stored.errorCode === 0) exchange.logEvents.produced(clientId, { name, topicId }, stored, batch);
+      if (!batch || stored.errorCode !== 0) continue;
+      const transactionOf = () => (batch.isTransactional ? transactions.wrote(id) : undefined);
+      exchange.logEvents.produced(clientId, { name, topicId }, stored, batch, transactionOf);
     }
     const partitionResponses = response.partitionResponses.map((stored) =>
       version < produceById && errorName(stored.errorCode) === 'UNKNOWN_TOPIC_ID'

@@ -2,6 +2,7 @@ import { connect } from 'node:tls';
 import type { Address, Cluster } from '../cluster.js';
 import { errorName } from '../codec/error-codes.js';
 import { type ApiName, apiNames, apis, type ReplyBody } from '../codec/messages.js';
+import { transactionFeature } from '../versions.js';
 import { addressText, SocketFailure } from './broker-socket.js';
 import { type Brokers, type OwnApi, ownVersions } from './brokers.js';
 import { ClusterUnavailable } from './cluster-unavailable.js';
@@ -10,13 +11,17 @@ import { ClusterUnavailable } from './cluster-unavailable.js';
 export interface Survey {
   readonly topics: ReplyBody<'Metadata'>['topics'];
   readonly groups: readonly string[];
+  readonly transactionVersion: number;
 }
 
+const ownSoftware = { clientSoftwareName: 'inbox-sim', clientSoftwareVersion: '1' };
+const newestTransactionVersion = 2;
+
 /** The port itself refuses these. */
-const neverForwarded: readonly ApiName[] = ['SaslHandshake', 'ConsumerGroupHeartbeat'];
+const neverForwarded: readonly ApiName[] = ['SaslHandshake', 'ConsumerGroupHeartbeat', 'ShareGroupHeartbeat'];
 
 /** Without DeleteGroups the run's groups stay, and the cleanup says so. */
-const optional: readonly ApiName[] = ['SaslHandshake', 'DeleteGroups'];
+const optional: readonly ApiName[] = ['SaslHandshake', 'DeleteGroups', 'InitProducerId'];
 
 /** Learns the brokers and their versions, and lists topics and groups. Throws `ClusterUnavailable`. */
 export async function survey(brokers: Brokers): Promise<Survey> {
@@ -26,7 +31,9 @@ export async function survey(brokers: Brokers): Promise<Survey> {
     if (errorCode !== 0 || brokers.addresses.length === 0)
       throw cannotList(brokers.addressOf(null), `Metadata: ${errorName(errorCode) ?? 'no brokers'}`);
     const groups = await Promise.all(brokers.addresses.map((address) => groupsOf(brokers, address)));
-    return { topics, groups: groups.flat() };
+    const { finalizedFeatures } = await brokers.askAny('ApiVersions', ownSoftware);
+    const level = finalizedFeatures.find(({ name }) => name === transactionFeature)?.maxVersionLevel ?? 0;
+    return { topics, groups: groups.flat(), transactionVersion: Math.min(level, newestTransactionVersion) };
   } catch (error) {
     if (!(error instanceof SocketFailure)) throw error;
     throw new ClusterUnavailable(await diagnose(brokers, error), addressText(error.address), error.message);
@@ -46,7 +53,7 @@ function cannotList(address: Address, detail: string): ClusterUnavailable {
 
 /** Narrows the versions to those that this broker has too. */
 async function agreeOnVersions(brokers: Brokers, address: Address): Promise<void> {
-  const { apiKeys } = await brokers.ask(address, 'ApiVersions', {});
+  const { apiKeys } = await brokers.ask(address, 'ApiVersions', ownSoftware);
   const known = brokers.versions.size > 0 ? brokers.versions : codecVersions();
   const common = new Map(
     [...known].flatMap(([api, ours]) => {

@@ -1,20 +1,20 @@
 // The requests that read and trim logs.
 
 import { present } from '../../../base/assert.js';
+import { isolationLevels } from '../../../kafka/protocol/fetch.js';
 import { errorNumber } from '../codec/error-codes.js';
 import { encodeKept } from '../codec/kept-batches.js';
 import { type Converter, errorFor, nameOf, numbered, numberedByTopic } from './exchange.js';
 
-const readCommitted = 1;
-
 /** The session id 0 in the reply declines a fetch session, so each request names all its partitions (KIP-227). */
 export const fetch: Converter<'Fetch'> = async (body, exchange) => {
   if (body.sessionEpoch > 0) return { errorCode: errorNumber('FETCH_SESSION_ID_NOT_FOUND') };
-  const { maxWaitMs, minBytes, maxBytes } = body;
+  const { maxWaitMs, minBytes, maxBytes, isolationLevel } = body;
   const { responses } = await exchange.ask('Fetch', {
     maxWaitMs,
     minBytes,
     maxBytes,
+    isolationLevel,
     topics: body.topics.map(({ topic, topicId, partitions }) => ({
       topic: nameOf(exchange, topic, topicId),
       partitions,
@@ -28,7 +28,9 @@ export const fetch: Converter<'Fetch'> = async (body, exchange) => {
         ...each,
         errorCode: errorFor(exchange, topicId, each.errorCode),
         abortedTransactions:
-          body.isolationLevel === readCommitted || each.errorCode === 'UNKNOWN_TOPIC_OR_PARTITION' ? [] : null,
+          isolationLevel === isolationLevels.read_committed || each.errorCode === 'UNKNOWN_TOPIC_OR_PARTITION'
+            ? (each.abortedTransactions ?? [])
+            : null,
         records: encodeKept(each.records),
       })),
     })),

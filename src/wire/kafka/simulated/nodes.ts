@@ -3,11 +3,10 @@
 
 import { nodeId } from '../../../kafka/protocol/describe-configs.js';
 import { errorNumber } from '../codec/error-codes.js';
-import { noUuid } from '../codec/messages.js';
+import { coordinatorTypes, noUuid } from '../codec/messages.js';
 import { type Converter, type Exchange, numbered } from './exchange.js';
 
 const clusterId = 'inbox-sim-kafka-brokeQ';
-const keyTypes = { group: 0 };
 const endpointTypes = { broker: 1, controller: 2 };
 
 /** What a client may do where there are no ACLs: every operation of the resource, as bits (`AclEntry`). */
@@ -67,11 +66,11 @@ function resolve(asked: readonly { name: string | null; topicId: string }[], { t
 
 export const findCoordinator: Converter<'FindCoordinator'> = async ({ keyType, coordinatorKeys }, { host }) => {
   const found =
-    keyType === keyTypes.group
+    keyType === coordinatorTypes.group || keyType === coordinatorTypes.transaction
       ? { errorCode: 0, errorMessage: null, nodeId, ...host.address }
       : {
           errorCode: errorNumber('INVALID_REQUEST'),
-          errorMessage: 'only groups have a coordinator',
+          errorMessage: 'only groups and transactions have a coordinator',
           nodeId: -1,
           port: -1,
         };

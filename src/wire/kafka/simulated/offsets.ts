@@ -28,14 +28,18 @@ export const offsetCommit: Converter<'OffsetCommit'> = async (body, exchange) =>
 };
 
 export const offsetFetch: Converter<'OffsetFetch'> = async (body, exchange) => {
+  const { requireStable } = body;
   if (exchange.version < fetchesInBatches) {
-    const { groups } = await exchange.ask('OffsetFetch', { groups: [{ groupId: body.groupId, topics: body.topics }] });
+    const { groups } = await exchange.ask('OffsetFetch', {
+      requireStable,
+      groups: [{ groupId: body.groupId, topics: body.topics }],
+    });
     const group = present(groups[0], 'group of a reply');
     return { ...numbered(group), topics: numberedByTopic(group.topics) };
   }
   const asked = body.groups.map(({ groupId, topics }) => ({ groupId, ...byKnownNames(topics, exchange) }));
   const unknownOf = new Map(asked.map(({ groupId, unknown }) => [groupId, unknown]));
-  const { groups } = await exchange.ask('OffsetFetch', { groups: asked });
+  const { groups } = await exchange.ask('OffsetFetch', { requireStable, groups: asked });
   return {
     groups: groups.map((group) => {
       const known = numberedByTopic(group.topics).map((topic) => ({

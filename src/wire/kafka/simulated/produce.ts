@@ -13,7 +13,7 @@ interface Budget {
 }
 
 /** A partition with a broken batch fails alone, and the broker gets the others. */
-export const produce: Converter<'Produce'> = async ({ acks, timeoutMs, topicData }, exchange) => {
+export const produce: Converter<'Produce'> = async ({ transactionalId, acks, timeoutMs, topicData }, exchange) => {
   const budget = { bytes: exchange.host.limits.unpackedBytes, items: maxBatchItems };
   const topics = [];
   for (const { name, topicId, partitionData } of topicData) {
@@ -31,6 +31,7 @@ export const produce: Converter<'Produce'> = async ({ acks, timeoutMs, topicData
     topics.push({ name, topicId, sound, broken });
   }
   const { responses } = await exchange.ask('Produce', {
+    transactionalId,
     acks,
     timeoutMs,
     topicData: topics.map(({ name, topicId, sound }) => ({
@@ -70,6 +71,5 @@ async function decode(bytes: Uint8Array, budget: Budget): Promise<RecordBatch[]>
 
 function report({ errorName, message }: BrokenBatch, { refused }: Exchange): void {
   if (errorName === 'MESSAGE_TOO_LARGE') refused({ reason: 'limit', limit: 'unpackedBytes' });
-  else if (errorName === 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED') refused({ reason: 'transactions' });
   else refused({ reason: 'broken-batch', detail: message });
 }

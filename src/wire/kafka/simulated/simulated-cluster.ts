@@ -7,6 +7,8 @@ import {
   type ClusterConnection,
   ConnectionLost,
   type GroupMember,
+  type Nodes,
+  type OpenTransaction,
   type PortHost,
 } from '../cluster.js';
 import type { WireRequest } from '../codec/frames.js';
@@ -20,8 +22,11 @@ import { offsetCommit, offsetFetch } from './offsets.js';
 import { produce } from './produce.js';
 import { RealTime } from './real-time.js';
 import { createPartitions, createTopics, deleteTopics, describeConfigs } from './topics.js';
+import { addPartitionsToTxn, txnOffsetCommit } from './transactions.js';
 
 const converters: { readonly [A in ApiName]?: Converter<A> } = {
+  AddOffsetsToTxn: async (body, { ask }) => numbered(await ask('AddOffsetsToTxn', body)),
+  AddPartitionsToTxn: addPartitionsToTxn,
   CreatePartitions: createPartitions,
   CreateTopics: createTopics,
   DeleteRecords: deleteRecords,
@@ -29,6 +34,7 @@ const converters: { readonly [A in ApiName]?: Converter<A> } = {
   DescribeCluster: describeCluster,
   DescribeConfigs: describeConfigs,
   DescribeGroups: describeGroups,
+  EndTxn: async (body, { ask }) => numbered(await ask('EndTxn', body)),
   Fetch: fetch,
   FindCoordinator: findCoordinator,
   Heartbeat: async (body, { ask }) => numbered(await ask('Heartbeat', body)),
@@ -43,9 +49,10 @@ const converters: { readonly [A in ApiName]?: Converter<A> } = {
   OffsetForLeaderEpoch: offsetForLeaderEpoch,
   Produce: produce,
   SyncGroup: syncGroup,
+  TxnOffsetCommit: txnOffsetCommit,
 };
 
-/** The broker as a cluster of one node, on the system's clock. Events that it already holds are reported too. */
+/** The broker as a cluster, on the system's clock. Events that it already holds are reported too. */
 export function simulatedCluster(broker: Broker): Cluster {
   return new SimulatedCluster(broker);
 }
@@ -56,6 +63,12 @@ class SimulatedCluster implements Cluster {
       .filter((api) => api in converters)
       .map((api) => [api, { min: apis[api].minVersion, max: apis[api].maxVersion }]),
   );
+  readonly transactionVersion = 2;
+  readonly nodes: Nodes = {
+    count: () => this.#broker.nodeCount,
+    state: (node) => this.#broker.nodeState(node),
+    set: (node, state) => this.#time.run((now) => this.#broker.setNode(node, state, now)),
+  };
   readonly #broker: Broker;
   readonly #time: RealTime;
   #attachedTo: PortHost | undefined;
@@ -119,6 +132,14 @@ class SimulatedCluster implements Cluster {
 
   async expire({ group, memberId }: GroupMember): Promise<void> {
     this.#time.run((now) => this.#broker.expireMember(group, memberId, now));
+  }
+
+  transactions(): readonly OpenTransaction[] {
+    return this.#broker.openTransactions();
+  }
+
+  async timeOut({ transactionalId }: OpenTransaction): Promise<void> {
+    this.#time.run((now) => this.#broker.timeOutTransaction(transactionalId, now));
   }
 
   async close(): Promise<null> {

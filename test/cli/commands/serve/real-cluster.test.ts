@@ -26,9 +26,9 @@ test('a scenario goes into the cluster and is removed again, and what was there 
       'Requests go on to the cluster at 127.0.0.1:PORT. Only new topics and groups are allowed, and they are removed at the end. Ctrl-C stops it.',
       'From small, branch two: 1 topic, 2 records, 1 committed offset. Not applied to the real cluster: group.initial.rebalance.delay.ms=0, t: segment.bytes=100.',
       '+ topic t is created, with 1 partition',
-      '+ t-0@0: key k, value first',
-      '+ t-0@1: no key, value second',
-      '✓ group g: offset 1 of t-0 is committed',
+      '+ record 0 of t partition 0: key k, value first',
+      '+ record 1 of t partition 0: no key, value second',
+      '✓ group g: offset 1 of t partition 0 is committed',
       '✗ app is refused: this run has not created topic theirs in the real cluster. Use a new name.',
       'Removing what this run has created in the cluster. Ctrl-C cuts this short.',
       'Removed from the cluster: topic t.',
@@ -40,11 +40,11 @@ test('a scenario goes into the cluster and is removed again, and what was there 
     err: 'inbox-sim: the cluster already has the topic theirs, and serve touches only what it has created; use another name\n',
   });
   const told = linesOf((await cluster.stop()).out).map((line) => line.replace(/ by \S+?(?=,|$)/, ''));
-  expect(told.filter((line) => /topic|@/.test(line))).toEqual([
+  expect(told.filter((line) => /topic|record \d/.test(line))).toEqual([
     '+ topic theirs is created, with 1 partition',
     '+ topic t is created, with 1 partition',
-    '+ t-0@0: key k, value first',
-    '+ t-0@1: no key, value second',
+    '+ record 0 of t partition 0: key k, value first',
+    '+ record 1 of t partition 0: no key, value second',
     '- topic t is deleted',
     '+ topic ours is created, with 1 partition',
     '- topic ours is deleted',

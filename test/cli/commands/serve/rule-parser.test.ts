@@ -63,7 +63,10 @@ test('any name survives writing and reading', () => {
 const produceForm = 'The form is: produce [to TOPIC] [partition N] [client ID]: FAULT [N times]';
 
 test.each([
-  ['', /^A rule begins with an operation: fetch, commit-offset, produce, join, leave, commit\. For example: /],
+  [
+    '',
+    /^A rule begins with an operation: fetch, commit-offset, produce, join, leave, init-transactions, .*, commit\. For example: /,
+  ],
   ['commit past 1: delay', /^"past" is not a condition of commit\. The form is: commit \[to TABLE\]/],
   ['commit to: delay', /^"to" needs a name/],
   ['commit: error 00000', /write the SQLSTATE of an error/],

@@ -36,7 +36,10 @@ final class Brokers implements AutoCloseable {
   static final Map<String, String> REPLICA_SETTINGS = Map.of("replica.lag.time.max.ms", "16000");
 
   /** For single requests and the calls of Admin, which go to a cluster of one broker. */
-  static final Map<String, String> LONE_SETTINGS = Map.of("group.initial.rebalance.delay.ms", "0");
+  static final Map<String, String> LONE_SETTINGS = Map.of(
+      "group.initial.rebalance.delay.ms", "0",
+      "log.cleaner.backoff.ms", "200",
+      "transaction.abort.timed.out.transaction.cleanup.interval.ms", "500");
 
   /** How long the leader keeps a follower's fetch for which it has nothing. */
   static final long REPLICA_WAIT_MILLISECONDS = 500;

@@ -26,6 +26,8 @@ const ignored = new Set(['errorMessage', 'recordErrors', 'throttleTimeMs', 'clus
 const ofReplicas = new Set(['divergingEpoch', 'currentLeader', 'snapshotId', 'nodeEndpoints']);
 /** A broker learns of these changes a moment after the controller has answered. */
 const changesTopics: readonly ApiName[] = ['CreateTopics', 'CreatePartitions', 'DeleteTopics', 'Metadata'];
+/** The coordinator writes the markers a moment after it has answered. */
+const endsTransactions: readonly ApiName[] = ['EndTxn', 'InitProducerId'];
 
 /** Sends single requests to a broker, and notes each reply as a line that is the same in every run. */
 export class Interview {
@@ -42,6 +44,7 @@ export class Interview {
   async send<A extends ApiName>(api: A, body: Question<A>, version?: number): Promise<ReplyBody<A>> {
     const reply = present(await this.client.ask(api, { timeoutMs: 30_000, ...body }, version), `reply to ${api}`);
     if (this.isReal && changesTopics.includes(api)) await sleep(api === 'Metadata' ? 200 : 400);
+    if (this.isReal && endsTransactions.includes(api)) await sleep(300);
     return reply;
   }
 
@@ -106,7 +109,7 @@ export class Interview {
       const texts = fields.map(async ([name, inner]) => `${name}=${await this.#textOf(inner, name)}`);
       return `{${(await Promise.all(texts)).join(' ')}}`;
     }
-    if (field === 'errorCode') return errorName(Number(value)) ?? 'NONE';
+    if (field === 'errorCode' || field === 'partitionErrorCode') return errorName(Number(value)) ?? 'NONE';
     if (field === 'port' && value === this.address.port) return '<port>';
     if (field === 'topicId' && value === noUuid) return 'none';
     if (typeof value === 'number' && value > Date.UTC(2024, 0) && value < 2 ** 52) return '<now>';

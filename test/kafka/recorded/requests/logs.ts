@@ -5,11 +5,7 @@ import { crc32c } from '../../../../src/wire/kafka/codec/crc32c.js';
 import { rawClient } from '../../../wire/kafka/scripted-cluster.js';
 import { batch } from '../../wire-client.js';
 import { type Interview, strangeId } from './interview.js';
-
-interface Topic {
-  readonly name: string;
-  readonly topicId: string;
-}
+import { create, type Topic } from './writer.js';
 
 const unknown: Topic = { name: 'none', topicId: strangeId };
 const at = (timestamp: number, ...values: string[]) => batch(values, undefined, timestamp);
@@ -39,10 +35,6 @@ function produceTo(topic: Topic, records: Uint8Array | null, index = 0) {
 function fetchFrom({ name, topicId }: Topic, fields: object = {}) {
   const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 100_000, ...fields }];
   return { maxWaitMs: 0, minBytes: 1, maxBytes: 100_000, topics: [{ topic: name, topicId, partitions }] };
-}
-
-async function create(broker: Interview, name: string, settings: Record<string, string> = {}): Promise<Topic> {
-  return { name, topicId: await broker.createTopic(name, 1, settings) };
 }
 
 export async function logs(broker: Interview): Promise<void> {

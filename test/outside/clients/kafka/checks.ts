@@ -1,7 +1,7 @@
 // What every library must be able to do. Each function is one test.
 import { createHash } from 'node:crypto';
 import { expect } from 'vitest';
-import { byPartition, type Client, commit, type Delivery, type Feature, partitionOf, record } from './client.js';
+import { byPartition, type Client, commit, type Delivery, partitionOf, type Refused, record } from './client.js';
 import type { Library } from './libraries.js';
 import { patience } from './running.js';
 import { partitions, type Stage } from './stage.js';
@@ -166,14 +166,13 @@ export async function loseReplies(stage: Stage, { command, isIdempotent }: Subje
   );
 }
 
-const reasons: Record<Feature, RegExp> = {
+const reasons: Record<Refused, RegExp> = {
   tls: /is refused: it speaks TLS/,
   sasl: /is refused: it logs in with SASL/,
   'consumer-protocol': /is refused: it uses the new group protocol/,
-  transactions: /is refused: it uses transactions/,
 };
 
-export async function beRefused(stage: Stage, { command, refusals }: Subject, feature: Feature): Promise<void> {
+export async function beRefused(stage: Stage, { command, refusals }: Subject, feature: Refused): Promise<void> {
   const client = stage.start(command, 'demanding', feature);
   const paid = record(0, 'order-1', 'paid');
   const isMember = feature === 'consumer-protocol';

@@ -2,7 +2,8 @@ import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
 import { Running } from './running.js';
 
-export type Feature = 'tls' | 'sasl' | 'consumer-protocol' | 'transactions';
+export type Refused = 'tls' | 'sasl' | 'consumer-protocol';
+export type Feature = Refused | 'transactions' | 'read-committed' | 'cooperative';
 
 /** The one program that needs no build. */
 export const kafkajsCommand = [process.execPath, fileURLToPath(new URL('programs/node/kafkajs.mjs', import.meta.url))];

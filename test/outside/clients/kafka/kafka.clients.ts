@@ -1,10 +1,18 @@
 // Runs only through ../main.mjs, which builds the programs and starts the real Kafka.
 import { describe, test } from 'vitest';
 import { administer, beRefused, compress, loseReplies, type Subject, shareAndResume } from './checks.js';
-import type { Feature } from './client.js';
+import type { Refused } from './client.js';
 import { type Library, libraries } from './libraries.js';
 import { type Broker, Stage } from './stage.js';
 import { tools } from './tools.js';
+import {
+  commitAbortAndFence,
+  commitOnce,
+  copyExactlyOnce,
+  readCompacted,
+  rebalanceCooperatively,
+  surviveElections,
+} from './transaction-checks.js';
 
 const { brokers, commands } = JSON.parse(process.env.INBOX_SIM_CLIENTS!) as {
   brokers: Broker[];
@@ -16,9 +24,19 @@ function testLibrary(broker: Broker, subject: Subject): void {
   test('members share a topic, commit, are killed and resume', async () => shareAndResume(await open(), subject, true));
   test(`reads back ${subject.compressions.join(', ')}`, async () => compress(await open(), subject));
   test('administers topics and describes a group', async () => administer(await open(), subject));
+  if (!subject.lacksTransactions) test('commits a transaction', async () => commitOnce(await open(), subject));
+  if (subject.fenced) {
+    test('commits, aborts, is fenced, and reads at both isolation levels', async () =>
+      commitAbortAndFence(await open(), subject));
+    test('copies records with their offsets in transactions', async () => copyExactlyOnce(await open(), subject));
+    test('rebalances cooperatively', async () => rebalanceCooperatively(await open(), subject));
+    test('reads compressed batches after compaction', async () => readCompacted(await open(), subject));
+  }
+  if (broker.kind === 'simulated')
+    test('goes on when leaders change', async () => surviveElections(await open(), subject));
   if (broker.kind === 'real') return;
   test('goes on after lost replies to a produce and a commit', async () => loseReplies(await open(), subject));
-  for (const feature of Object.keys(subject.refusals) as Feature[])
+  for (const feature of Object.keys(subject.refusals) as Refused[])
     test(`is refused ${feature}`, async () => beRefused(await open(), subject, feature));
 }
 

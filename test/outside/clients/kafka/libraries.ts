@@ -1,15 +1,18 @@
-import type { Feature } from './client.js';
+import type { Refused } from './client.js';
 
 export interface Library {
   readonly compressions: readonly string[];
   readonly isIdempotent: boolean;
+  readonly lacksTransactions?: true;
+  /** The answer to the commit of a fenced producer. A program with it has all the commands for transactions. */
+  readonly fenced?: RegExp;
   /** From a real broker too. */
   readonly readsEmptyAsNull?: true;
   /**
    * What the program prints when `serve` refuses a feature: the library gives up (`failed`, `stopped`), tries on
    * (`warning`), or does without the feature (`record`). A feature that the library lacks is left out.
    */
-  readonly refusals: { readonly [Name in Feature]?: RegExp };
+  readonly refusals: { readonly [Name in Refused]?: RegExp };
 }
 
 const compressions = ['gzip', 'snappy', 'lz4', 'zstd'];
@@ -17,11 +20,11 @@ const compressions = ['gzip', 'snappy', 'lz4', 'zstd'];
 const java = {
   tls: /^failed .*SSL handshake failed/,
   sasl: /^failed .*SASL mechanism 'PLAIN' not enabled in the server/,
-  transactions: /^failed .*Transactional Id authorization failed/,
 };
 
 export const libraries = {
   'kafka-clients': {
+    fenced: /^failed .*ProducerFencedException/,
     compressions,
     isIdempotent: true,
     refusals: { ...java, 'consumer-protocol': /^stopped .*Set group\.protocol=classic/ },
@@ -32,16 +35,17 @@ export const libraries = {
     refusals: { ...java, 'consumer-protocol': /^warning .*Set group\.protocol=classic/ },
   },
   'franz-go': {
+    fenced: /^failed .*PRODUCER_FENCED/,
     compressions,
     isIdempotent: true,
     refusals: {
       tls: /^warning .*tls: handshake failure/,
       sasl: /^warning .*UNSUPPORTED_SASL_MECHANISM/,
-      transactions: /^failed .*TRANSACTIONAL_ID_AUTHORIZATION_FAILED/,
       'consumer-protocol': /^record 0 /,
     },
   },
   'kafka-go': {
+    lacksTransactions: true,
     compressions,
     isIdempotent: false,
     readsEmptyAsNull: true,
@@ -53,16 +57,15 @@ export const libraries = {
     refusals: {
       tls: /^failed .*tls: handshake failure/,
       sasl: /^failed .*has run out of available brokers/,
-      transactions: /^failed .*Transactional ID authorization failed/,
     },
   },
   'confluent-kafka': {
+    fenced: /^failed .*_FENCED/,
     compressions,
     isIdempotent: true,
     refusals: {
       tls: /^warning .*alert handshake failure/,
       sasl: /^warning .*Unsupported SASL mechanism/,
-      transactions: /^failed .*inbox-sim has no transactions/,
       'consumer-protocol': /^stopped .*ConsumerGroupHeartbeat fatal error/,
     },
   },
@@ -72,7 +75,6 @@ export const libraries = {
     refusals: {
       tls: /^failed .*Unable to bootstrap/,
       sasl: /^failed .*Unable to bootstrap/,
-      transactions: /^failed TransactionalIdAuthorizationFailed/,
     },
   },
   kafkajs: {
@@ -81,7 +83,6 @@ export const libraries = {
     refusals: {
       tls: /^failed .*alert handshake failure/,
       sasl: /^failed The broker does not support the requested SASL mechanism/,
-      transactions: /^failed Failed to find group coordinator/,
     },
   },
   platformatic: {
@@ -91,7 +92,6 @@ export const libraries = {
     refusals: {
       tls: /^failed .*alert handshake failure/,
       sasl: /^failed .*SASL mechanism/,
-      transactions: /^failed .*Transactional Id authorization failed/,
       'consumer-protocol': /^stopped .*ConsumerGroupHeartbeat.*not supported/,
     },
   },

@@ -52,6 +52,9 @@ export async function prepareKafka(folder) {
     'log.dirs': data,
     'offsets.topic.replication.factor': 1,
     'offsets.topic.num.partitions': 1,
+    'transaction.state.log.replication.factor': 1,
+    'transaction.state.log.min.isr': 1,
+    'transaction.state.log.num.partitions': 1,
     'group.initial.rebalance.delay.ms': 0,
   };
   const lines = Object.entries(settings).map(([name, value]) => `${name}=${value}\n`);

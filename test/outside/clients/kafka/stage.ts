@@ -1,7 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import kafkajs, { type Admin } from 'kafkajs';
 import { expect, onTestFinished } from 'vitest';
+import { decodeBatches } from '../../../../src/wire/kafka/codec/batches.js';
 import { bin } from '../../../support/cli.js';
+import { KafkaUser } from '../../../wire/kafka/forward/kafka-user.js';
 import { Client, type Delivery, type Feature, partitionOf } from './client.js';
 import { patience, Running } from './running.js';
 
@@ -77,11 +79,27 @@ export class Stage {
   }
 
   /** -1 stands for no offset. */
-  async committed(): Promise<number[]> {
-    const [topic] = await this.admin.fetchOffsets({ groupId: this.group, topics: [this.topic] });
+  async committed(name = this.topic): Promise<number[]> {
+    const [topic] = await this.admin.fetchOffsets({ groupId: this.group, topics: [name] });
     return topic!.partitions
       .toSorted((one, other) => one.partition - other.partition)
       .map(({ offset }) => Number(offset));
+  }
+
+  /** The offsets that have a record in partition 0. */
+  async offsetsIn(topic: string): Promise<number[]> {
+    const user = new KafkaUser({ host: '127.0.0.1', port: Number(this.brokers.split(':')[1]) });
+    const { topicId, leaders } = await user.topic(topic);
+    const offsets: number[] = [];
+    for (;;) {
+      const partitions = [{ fetchOffset: (offsets.at(-1) ?? -1) + 1, partitionMaxBytes: 2 ** 20 }];
+      const { responses } = await user.askAt(leaders[0]!, 'Fetch', { topics: [{ topicId, partitions }] });
+      const batches = await decodeBatches(responses[0]!.partitions[0]!.records!, 2 ** 20);
+      if (batches.length === 0) return offsets;
+      offsets.push(
+        ...batches.flatMap(({ baseOffset, records }) => records.map((each) => baseOffset + each.offsetDelta)),
+      );
+    }
   }
 
   async described(): Promise<Group> {

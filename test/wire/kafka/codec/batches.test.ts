@@ -101,8 +101,7 @@ describe("batches from Kafka's classes", () => {
   it.each([
     ['format v0', 'INVALID_RECORD'],
     ['format v1', 'INVALID_RECORD'],
-    ['transactional', 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED'],
-    ['control', 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED'],
+    ['control', 'INVALID_RECORD'],
   ])('are refused: %s', async (name, error) => {
     expect(await outcomeOf(recorded[name]!)).toBe(error);
   });
@@ -192,7 +191,6 @@ describe('batches', () => {
       'CORRUPT_MESSAGE',
       'INVALID_RECORD',
       'MESSAGE_TOO_LARGE',
-      'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
       'UNSUPPORTED_COMPRESSION_TYPE',
       'read',
     ]);

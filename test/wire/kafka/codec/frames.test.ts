@@ -44,7 +44,7 @@ describe('every version of every message', () => {
       if (body === undefined) return false;
       const request = decodeRequest(encode({ head, side: 'request', body }));
       const reply = decodeReply(request, encodeReply(request, errorReply(request, 'POLICY_VIOLATION')).subarray(4));
-      return !JSON.stringify(reply).includes('"errorCode":44');
+      return !JSON.stringify(reply).includes('rrorCode":44');
     });
     expect(without).toEqual([]);
   });
@@ -92,7 +92,7 @@ describe('a request', () => {
   it.each([
     ['0000 0002', 'Produce', 0, 2],
     ['0012 0063', 'ApiVersions', 18, 99],
-    ['001a 0001', 'EndTxn', 26, 1],
+    ['001b 0001', 'WriteTxnMarkers', 27, 1],
     ['7fff 0000', 'key 32767', 32767, 0],
   ])('that starts with %s is an unsupported %s', (start, name, apiKey, version) => {
     const error = thrownBy(() => decodeRequest(hex(`${start} 00000007 0001 63`)));

@@ -19,7 +19,7 @@ type Requests = { readonly [A in ApiName]?: Draft<RequestBody<A>> };
 const nothing = { topics: [], groups: [] };
 
 /** Every request that names a topic, in a form that suits all its versions. */
-export function requestsOnTopic(name: string, topicId: string, groupId: string): Requests {
+export function requestsOnTopic(name: string, topicId: string, groupId: string, transaction = {}): Requests {
   const asked = [{ name, topicId, partitionIndexes: [0] }];
   const partitionData = [{ index: 0, records: recordsOf('harm') }];
   return {
@@ -29,6 +29,8 @@ export function requestsOnTopic(name: string, topicId: string, groupId: string):
     ListOffsets: { topics: [{ name, partitions: [{ timestamp: -1 }] }] },
     OffsetForLeaderEpoch: { topics: [{ topic: name, partitions: [{}] }] },
     OffsetCommit: { groupId, topics: [{ name, topicId, partitions: [{}] }] },
+    TxnOffsetCommit: { groupId, ...transaction, topics: [{ name, topicId, partitions: [{}] }] },
+    AddPartitionsToTxn: { v3AndBelowTopics: [{ name, partitions: [0] }] },
     OffsetFetch: { groupId, topics: asked, groups: [{ groupId, topics: asked }] },
     CreateTopics: { topics: [{ name, numPartitions: 1, replicationFactor: 1 }] },
     CreatePartitions: { timeoutMs: 5000, topics: [{ name, count: 5, assignments: null }] },
@@ -48,6 +50,8 @@ function requestsOnGroup(groupId: string, memberId: string, name: string, topicI
     LeaveGroup: { groupId, memberId, members: [{ memberId }] },
     OffsetCommit: { groupId, topics: [{ name, topicId, partitions: [{}] }] },
     OffsetFetch: { groupId, topics: asked, groups: [{ groupId, topics: null }] },
+    AddOffsetsToTxn: { groupId },
+    TxnOffsetCommit: { groupId, topics: [{ name, topicId, partitions: [{}] }] },
     DescribeGroups: { groups: [groupId] },
     DescribeConfigs: { resources: [{ resourceType: 32, resourceName: groupId }] },
     DeleteGroups: { groupsNames: [groupId] },
@@ -107,6 +111,57 @@ export function forwardingSuite(testCluster: () => Promise<TestCluster>): void {
     return { other, topicId, memberId: member.memberId };
   }
 
+  it("runs transactions under ids of its own, tells them, and leaves another party's alone", async () => {
+    const { address } = await testCluster();
+    const other = new KafkaUser(address, 'other');
+    await other.create('their-out');
+    const theirs = await other.initTransactions('copier');
+    await other.produceIn(theirs, 'their-out', 'kept', 0);
+    const { port, user, events, cluster } = await forwardingPort(address);
+    const { topicId } = await user.create('out');
+    const own = await user.initTransactions('copier');
+    const coordinator = await user.coordinatorOf('copier', 1);
+    const stolen = await user.askAt(coordinator, 'EndTxn', { ...theirs, committed: false });
+    expect([cluster.transactionVersion, errorsIn(stolen)]).toEqual([2, ['INVALID_PRODUCER_ID_MAPPING']]);
+
+    await user.produceIn(own, 'out', 'first', 0);
+    const offsets = { ...own, groupId: 'copiers', topics: [{ topicId, partitions: [{ committedOffset: 1 }] }] };
+    await settled(async () => user.askAt(await user.coordinatorOf('copiers'), 'TxnOffsetCommit', offsets));
+    const { producerEpoch } = await user.askAt(coordinator, 'EndTxn', { ...own, committed: true });
+    await user.produceIn({ ...own, producerEpoch }, 'out', 'fenced', 0);
+    await user.produceIn(await user.initTransactions('copier'), 'out', 'left open', 0);
+    expect(cluster.transactions()).toEqual([{ transactionalId: 'copier', clientId: 'app' }]);
+    expect(await port.close()).toEqual({ removed: { topics: ['out'], groups: ['copiers'] }, left: nothing });
+    const told = events.flatMap((each) => (each.kind === 'broker' ? each.event : []));
+    const fields = ['kind', 'transactionalId', 'transaction', 'outcome', 'cause', 'previousClientId', 'offset'];
+    expect(
+      told.flatMap((event) =>
+        'transactionalId' in event
+          ? Object.values(JSON.parse(JSON.stringify(event, fields)))
+              .join(' ')
+              .trim()
+          : [],
+      ),
+    ).toEqual([
+      'producer-initialized copier',
+      ...['transaction-began copier 1', 'batch-appended copier 1', 'offset-sent copier 1 1'],
+      ...['transaction-ended copier 1 commit producer', 'offset-committed copier 1 1'],
+      ...['transaction-began copier 2', 'batch-appended copier 2', 'transaction-ended copier 2 abort fenced'],
+      'producer-initialized copier app',
+      ...['transaction-began copier 3', 'batch-appended copier 3', 'transaction-ended copier 3 abort timeout'],
+    ]);
+    const theirCommit = await other.askAt(await other.coordinatorOf('copier', 1), 'EndTxn', {
+      ...theirs,
+      committed: true,
+    });
+    expect(errorsIn(theirCommit)).toEqual([]);
+    await vi.waitFor(
+      async () =>
+        expect((await other.ask('Metadata', { topics: null })).topics.map(({ name }) => name)).not.toContain('out'),
+      10_000,
+    );
+  });
+
   it('refuses every version of every request on what another party had or has created since', async () => {
     const { address, requestsOf } = await testCluster();
     const old = await neighbour(address, 'old');
@@ -114,9 +169,10 @@ export function forwardingSuite(testCluster: () => Promise<TestCluster>): void {
     const late = await neighbour(address, 'late');
     const before = await old.other.state();
     const own = await user.create('own');
+    const transaction = await user.initTransactions('guarded');
     const found: string[] = [];
     for (const [prefix, { topicId, memberId }] of Object.entries({ old, late })) {
-      const onTopic = requestsOnTopic(`${prefix}.topic`, topicId, 'unused');
+      const onTopic = requestsOnTopic(`${prefix}.topic`, topicId, 'unused', transaction);
       found.push(...(await notRefused(user, onTopic, 'TOPIC_AUTHORIZATION_FAILED')));
       for (const group of [`${prefix}-idle`, `${prefix}-live`]) {
         const onGroup = requestsOnGroup(group, memberId, 'own', own.topicId);

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, vi } from 'vitest';
 import { type BatchIdentity, noProducer } from '../../../../src/kafka/protocol/record-batch.js';
 import { batchOf } from '../../../../src/kafka/protocol/record-text.js';
+import type { TransactionalProducer } from '../../../../src/kafka/protocol/transactions.js';
 import type { Address } from '../../../../src/wire/kafka/cluster.js';
 import { encodeBatches } from '../../../../src/wire/kafka/codec/batches.js';
 import { errorName } from '../../../../src/wire/kafka/codec/error-codes.js';
@@ -28,7 +29,7 @@ export function recordsOf(value: string, producer: BatchIdentity = noProducer): 
 
 /** The names of all errors in a reply, each once. */
 export function errorsIn(reply: unknown): string[] {
-  const codes = [...JSON.stringify(reply).matchAll(/"errorCode":(-?\d+)/g)];
+  const codes = [...JSON.stringify(reply).matchAll(/rrorCode":(-?\d+)/g)];
   return [...new Set(codes.flatMap(([, code]) => errorName(Number(code)) ?? []))];
 }
 
@@ -63,8 +64,8 @@ export class KafkaUser {
     return this.askAt(this.address, api, body, version);
   }
 
-  coordinatorOf(key: string): Promise<Address> {
-    return settled(() => this.ask('FindCoordinator', { key }, 3));
+  coordinatorOf(key: string, keyType = 0): Promise<Address> {
+    return settled(() => this.ask('FindCoordinator', { key, keyType }, 3));
   }
 
   /** Creates the topic on first use only if `create` is set. */
@@ -88,6 +89,26 @@ export class KafkaUser {
     const { topicId, leaders } = await this.topic(name);
     const body = { acks: -1, timeoutMs: 5000, topicData: [{ name, topicId, partitionData: [{ index, records }] }] };
     return settled(() => this.askAt(leaders[index]!, 'Produce', body, version));
+  }
+
+  async initTransactions(transactionalId: string): Promise<TransactionalProducer> {
+    const coordinator = await this.coordinatorOf(transactionalId, 1);
+    const body = { transactionalId, transactionTimeoutMs: 60_000 };
+    const { producerId, producerEpoch } = await settled(() => this.askAt(coordinator, 'InitProducerId', body));
+    return { transactionalId, producerId, producerEpoch };
+  }
+
+  async produceIn(
+    { transactionalId, ...identity }: TransactionalProducer,
+    name: string,
+    value: string,
+    baseSequence: number,
+  ) {
+    const { topicId, leaders } = await this.topic(name);
+    const batch = batchOf({ key: null, value, headers: [] }, Date.now(), { ...identity, baseSequence });
+    const partitionData = [{ index: 0, records: encodeBatches([{ ...batch, isTransactional: true }]) }];
+    const body = { transactionalId, acks: -1, timeoutMs: 5000, topicData: [{ topicId, partitionData }] };
+    return settled(() => this.askAt(leaders[0]!, 'Produce', body));
   }
 
   async commit(groupId: string, name: string, committedOffset: number, member: object = {}) {

@@ -39,6 +39,19 @@ const create = (name, numPartitions) => [
   { topics: [{ name, numPartitions, replicationFactor: 1 }] },
 ];
 
+/** Each of these producers leaves a transaction open, with a partition and twenty offsets. */
+function transactionStep(number, step) {
+  const [transactionalId, producerId] = [`id-${number}`, number + 1];
+  if (step === 0) return ['InitProducerId', 4, { transactionalId, transactionTimeoutMs: 600_000 }];
+  if (step === 1) return ['TxnOffsetCommit', 5, { transactionalId, producerId, ...commit(`group-${number}`, 20)[2] }];
+  const v3AndBelowTopics = [{ name: 't', partitions: [0] }];
+  return [
+    'AddPartitionsToTxn',
+    3,
+    { v3AndBelowTransactionalId: transactionalId, v3AndBelowProducerId: producerId, v3AndBelowTopics },
+  ];
+}
+
 let sent = 0;
 const kinds = {
   'tiny records': () => produce('x'),
@@ -51,6 +64,8 @@ const kinds = {
   members: (n) => join(`group-${n}`, 3),
   'member ids': (n) => join(`group-${n}`, 5),
   groups: (n) => commit(`group-${n}`, 1),
+  'transactional ids': (n) => ['InitProducerId', 4, { transactionalId: `id-${n}`, transactionTimeoutMs: 60_000 }],
+  transactions: (n) => transactionStep(Math.floor(n / 3), n % 3),
   offsets: (n) => commit(`group-${n}`, 100),
 };
 

@@ -219,8 +219,12 @@ describe('a full broker', () => {
 
   slow.test('takes no more real memory than its limit, whatever has filled it', async () => {
     const script = fileURLToPath(new URL('./fill.mjs', import.meta.url));
-    const { stdout } = await promisify(execFile)(process.execPath, ['--expose-gc', script]);
+    const { stdout } = await promisify(execFile)(process.execPath, [
+      '--expose-gc',
+      '--no-concurrent-recompilation',
+      script,
+    ]);
     const shares = Object.entries(JSON.parse(stdout) as Record<string, number>);
-    expect([shares.length, shares.filter(([, share]) => share > 1 || share < 0.2)]).toEqual([11, []]);
+    expect([shares.length, shares.filter(([, share]) => share > 1 || share < 0.2)]).toEqual([13, []]);
   });
 });

@@ -275,6 +275,63 @@ export interface Requests {
         }[]
       | null;
   };
+  readonly ShareGroupHeartbeat: {
+    readonly groupId: string;
+    readonly memberId: string;
+    readonly memberEpoch: number;
+    readonly rackId: string | null;
+    readonly subscribedTopicNames: readonly string[] | null;
+  };
+  readonly AddPartitionsToTxn: {
+    readonly transactions: readonly {
+      readonly transactionalId: string;
+      readonly producerId: number;
+      readonly producerEpoch: number;
+      readonly verifyOnly: boolean;
+      readonly topics: readonly {
+        readonly name: string;
+        readonly partitions: readonly number[];
+      }[];
+    }[];
+    readonly v3AndBelowTransactionalId: string;
+    readonly v3AndBelowProducerId: number;
+    readonly v3AndBelowProducerEpoch: number;
+    readonly v3AndBelowTopics: readonly {
+      readonly name: string;
+      readonly partitions: readonly number[];
+    }[];
+  };
+  readonly AddOffsetsToTxn: {
+    readonly transactionalId: string;
+    readonly producerId: number;
+    readonly producerEpoch: number;
+    readonly groupId: string;
+  };
+  readonly EndTxn: {
+    readonly transactionalId: string;
+    readonly producerId: number;
+    readonly producerEpoch: number;
+    readonly committed: boolean;
+  };
+  readonly TxnOffsetCommit: {
+    readonly transactionalId: string;
+    readonly groupId: string;
+    readonly producerId: number;
+    readonly producerEpoch: number;
+    readonly generationIdOrMemberEpoch: number;
+    readonly memberId: string;
+    readonly groupInstanceId: string | null;
+    readonly topics: readonly {
+      readonly name: string;
+      readonly topicId: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly committedOffset: number;
+        readonly committedLeaderEpoch: number;
+        readonly committedMetadata: string | null;
+      }[];
+    }[];
+  };
 }
 
 export interface Replies {
@@ -666,5 +723,61 @@ export interface Replies {
         readonly partitions: readonly number[];
       }[];
     } | null;
+  };
+  readonly ShareGroupHeartbeat: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly errorMessage: string | null;
+    readonly memberId: string | null;
+    readonly memberEpoch: number;
+    readonly heartbeatIntervalMs: number;
+    readonly assignment: {
+      readonly topicPartitions: readonly {
+        readonly topicId: string;
+        readonly partitions: readonly number[];
+      }[];
+    } | null;
+  };
+  readonly AddPartitionsToTxn: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly resultsByTransaction: readonly {
+      readonly transactionalId: string;
+      readonly topicResults: readonly {
+        readonly name: string;
+        readonly resultsByPartition: readonly {
+          readonly partitionIndex: number;
+          readonly partitionErrorCode: number;
+        }[];
+      }[];
+    }[];
+    readonly resultsByTopicV3AndBelow: readonly {
+      readonly name: string;
+      readonly resultsByPartition: readonly {
+        readonly partitionIndex: number;
+        readonly partitionErrorCode: number;
+      }[];
+    }[];
+  };
+  readonly AddOffsetsToTxn: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+  };
+  readonly EndTxn: {
+    readonly throttleTimeMs: number;
+    readonly errorCode: number;
+    readonly producerId: number;
+    readonly producerEpoch: number;
+  };
+  readonly TxnOffsetCommit: {
+    readonly throttleTimeMs: number;
+    readonly topics: readonly {
+      readonly name: string;
+      readonly topicId: string;
+      readonly partitions: readonly {
+        readonly partitionIndex: number;
+        readonly errorCode: number;
+      }[];
+    }[];
   };
 }

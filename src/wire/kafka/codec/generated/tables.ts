@@ -804,4 +804,147 @@ export const tables: Readonly<Record<keyof Requests, ApiTable>> = {
       ] }],
     ],
   },
+  ShareGroupHeartbeat: {
+    key: 76,
+    minVersion: 1,
+    maxVersion: 1,
+    firstFlexibleVersion: 0,
+    request: [
+      ['groupId', 'string', '0+'],
+      ['memberId', 'string', '0+'],
+      ['memberEpoch', 'int32', '0+'],
+      ['rackId', 'string', '0+', { nullable: '0+', default: null }],
+      ['subscribedTopicNames', 'string[]', '0+', { nullable: '0+', default: null }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+      ['errorMessage', 'string', '0+', { nullable: '0+', default: null }],
+      ['memberId', 'string', '0+', { nullable: '0+', default: null }],
+      ['memberEpoch', 'int32', '0+'],
+      ['heartbeatIntervalMs', 'int32', '0+'],
+      ['assignment', 'struct', '0+', { nullable: '0+', default: null, fields: [
+        ['topicPartitions', 'struct[]', '0+', { fields: [
+          ['topicId', 'uuid', '0+'],
+          ['partitions', 'int32[]', '0+'],
+        ] }],
+      ] }],
+    ],
+  },
+  AddPartitionsToTxn: {
+    key: 24,
+    minVersion: 0,
+    maxVersion: 3,
+    firstFlexibleVersion: 3,
+    request: [
+      ['transactions', 'struct[]', '4+', { fields: [
+        ['transactionalId', 'string', '4+'],
+        ['producerId', 'int64', '4+'],
+        ['producerEpoch', 'int16', '4+'],
+        ['verifyOnly', 'bool', '4+'],
+        ['topics', 'struct[]', '4+', { fields: [
+          ['name', 'string', '0+'],
+          ['partitions', 'int32[]', '0+'],
+        ] }],
+      ] }],
+      ['v3AndBelowTransactionalId', 'string', '0-3'],
+      ['v3AndBelowProducerId', 'int64', '0-3'],
+      ['v3AndBelowProducerEpoch', 'int16', '0-3'],
+      ['v3AndBelowTopics', 'struct[]', '0-3', { fields: [
+        ['name', 'string', '0+'],
+        ['partitions', 'int32[]', '0+'],
+      ] }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '4+'],
+      ['resultsByTransaction', 'struct[]', '4+', { fields: [
+        ['transactionalId', 'string', '4+'],
+        ['topicResults', 'struct[]', '4+', { fields: [
+          ['name', 'string', '0+'],
+          ['resultsByPartition', 'struct[]', '0+', { fields: [
+            ['partitionIndex', 'int32', '0+'],
+            ['partitionErrorCode', 'int16', '0+'],
+          ] }],
+        ] }],
+      ] }],
+      ['resultsByTopicV3AndBelow', 'struct[]', '0-3', { fields: [
+        ['name', 'string', '0+'],
+        ['resultsByPartition', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['partitionErrorCode', 'int16', '0+'],
+        ] }],
+      ] }],
+    ],
+  },
+  AddOffsetsToTxn: {
+    key: 25,
+    minVersion: 0,
+    maxVersion: 4,
+    firstFlexibleVersion: 3,
+    request: [
+      ['transactionalId', 'string', '0+'],
+      ['producerId', 'int64', '0+'],
+      ['producerEpoch', 'int16', '0+'],
+      ['groupId', 'string', '0+'],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+    ],
+  },
+  EndTxn: {
+    key: 26,
+    minVersion: 0,
+    maxVersion: 5,
+    firstFlexibleVersion: 3,
+    request: [
+      ['transactionalId', 'string', '0+'],
+      ['producerId', 'int64', '0+'],
+      ['producerEpoch', 'int16', '0+'],
+      ['committed', 'bool', '0+'],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['errorCode', 'int16', '0+'],
+      ['producerId', 'int64', '5+', { default: -1 }],
+      ['producerEpoch', 'int16', '5+', { default: -1 }],
+    ],
+  },
+  TxnOffsetCommit: {
+    key: 28,
+    minVersion: 0,
+    maxVersion: 6,
+    firstFlexibleVersion: 3,
+    request: [
+      ['transactionalId', 'string', '0+'],
+      ['groupId', 'string', '0+'],
+      ['producerId', 'int64', '0+'],
+      ['producerEpoch', 'int16', '0+'],
+      ['generationIdOrMemberEpoch', 'int32', '3+', { default: -1 }],
+      ['memberId', 'string', '3+'],
+      ['groupInstanceId', 'string', '3+', { nullable: '3+', default: null }],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0-5'],
+        ['topicId', 'uuid', '6+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['committedOffset', 'int64', '0+'],
+          ['committedLeaderEpoch', 'int32', '2+', { default: -1 }],
+          ['committedMetadata', 'string', '0+', { nullable: '0+' }],
+        ] }],
+      ] }],
+    ],
+    reply: [
+      ['throttleTimeMs', 'int32', '0+'],
+      ['topics', 'struct[]', '0+', { fields: [
+        ['name', 'string', '0-5'],
+        ['topicId', 'uuid', '6+'],
+        ['partitions', 'struct[]', '0+', { fields: [
+          ['partitionIndex', 'int32', '0+'],
+          ['errorCode', 'int16', '0+'],
+        ] }],
+      ] }],
+    ],
+  },
 };

@@ -22,7 +22,7 @@ func (warnings) Log(_ kgo.LogLevel, message string, details ...any) {
 	tell("warning", fmt.Errorf("%s %v", message, details))
 }
 
-func (franzGo) open(options ...kgo.Opt) *kgo.Client {
+func (franzGo) options(options ...kgo.Opt) []kgo.Opt {
 	options = append(options, kgo.SeedBrokers(brokers), kgo.ClientID(clientID), kgo.WithLogger(warnings{}))
 	switch feature {
 	case "tls":
@@ -33,8 +33,14 @@ func (franzGo) open(options ...kgo.Opt) *kgo.Client {
 		options = append(options, kgo.ServerSideBalancer())
 	case "transactions":
 		options = append(options, kgo.TransactionalID(clientID))
+	case "read-committed":
+		options = append(options, kgo.FetchIsolationLevel(kgo.ReadCommitted()))
 	}
-	client, err := kgo.NewClient(options...)
+	return options
+}
+
+func (f franzGo) open(options ...kgo.Opt) *kgo.Client {
+	client, err := kgo.NewClient(f.options(options...)...)
 	if err != nil {
 		panic(err)
 	}
@@ -53,7 +59,14 @@ func (f franzGo) produce(topic, compression string, records []record) error {
 			return err
 		}
 	}
-	var messages []*kgo.Record
+	err := client.ProduceSync(background, messagesOf(topic, records)...).FirstErr()
+	if err == nil && feature == "transactions" {
+		return client.EndTransaction(background, kgo.TryCommit)
+	}
+	return err
+}
+
+func messagesOf(topic string, records []record) (messages []*kgo.Record) {
 	for _, r := range records {
 		message := &kgo.Record{Topic: topic, Partition: r.partition, Key: r.key, Value: r.value}
 		for _, h := range r.headers {
@@ -61,12 +74,18 @@ func (f franzGo) produce(topic, compression string, records []record) error {
 		}
 		messages = append(messages, message)
 	}
-	return client.ProduceSync(background, messages...).FirstErr()
+	return messages
+}
+
+// Its default balancer is cooperative-sticky.
+func memberOptions(topic, group string) []kgo.Opt {
+	return []kgo.Opt{kgo.ConsumerGroup(group), kgo.ConsumeTopics(topic), kgo.DisableAutoCommit(),
+		kgo.SessionTimeout(session), kgo.HeartbeatInterval(tick), kgo.FetchMaxWait(tick)}
 }
 
 func (f franzGo) consume(ctx context.Context, topic, group string) error {
-	client := f.open(kgo.ConsumerGroup(group), kgo.ConsumeTopics(topic), kgo.DisableAutoCommit(),
-		kgo.SessionTimeout(session), kgo.HeartbeatInterval(tick), kgo.FetchMaxWait(tick))
+	client := f.open(append(memberOptions(topic, group),
+		kgo.OnPartitionsAssigned(tellMoved("assigned")), kgo.OnPartitionsRevoked(tellMoved("revoked")))...)
 	defer client.Close()
 	for {
 		fetches := client.PollFetches(ctx)

@@ -116,6 +116,12 @@ func main() {
 			err = client.produce(words[1], words[2], parse(words[3:]))
 		case "consume":
 			member.Go(func() { tell("stopped", client.consume(ctx, words[1], words[2])) })
+		case "begin":
+			err = client.(franzGo).begin(words[1], words[2], parse(words[3:]))
+		case "end":
+			err = client.(franzGo).end(words[1] == "commit")
+		case "copy":
+			member.Go(func() { tell("stopped", client.(franzGo).copy(ctx, words[1], words[2], words[3], words[4])) })
 		case "create-topic":
 			err = client.createTopic(words[1], number(words[2]))
 		case "add-partitions":

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 
 	"github.com/IBM/sarama"
 )
@@ -45,7 +46,10 @@ func (s ibmSarama) produce(topic, compression string, records []record) error {
 		}
 		messages = append(messages, message)
 	}
-	return producer.SendMessages(messages)
+	if !producer.IsTransactional() {
+		return producer.SendMessages(messages)
+	}
+	return errors.Join(producer.BeginTxn(), producer.SendMessages(messages), producer.CommitTxn())
 }
 
 func (s ibmSarama) consume(ctx context.Context, topic, group string) error {

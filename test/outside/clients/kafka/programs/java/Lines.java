@@ -28,6 +28,9 @@ abstract class Lines {
       config.putAll(Map.of("security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN", "sasl.jaas.config", login));
     }
     memberConfig.putAll(Map.of("auto.offset.reset", "earliest", "enable.auto.commit", false, "fetch.max.wait.ms", 100));
+    if (feature.equals("read-committed")) memberConfig.put("isolation.level", "read_committed");
+    if (feature.equals("cooperative"))
+      memberConfig.put("partition.assignment.strategy", "org.apache.kafka.clients.consumer.CooperativeStickyAssignor");
     if (feature.equals("consumer-protocol")) memberConfig.put("group.protocol", "consumer");
     else memberConfig.putAll(Map.of("session.timeout.ms", 6000, "heartbeat.interval.ms", 100));
   }
@@ -37,6 +40,11 @@ abstract class Lines {
   abstract void consume(String topic, String group);
 
   abstract void leave() throws Exception;
+
+  /** The commands `begin`, `end` and `copy`. */
+  void transact(String[] words) throws Exception {
+    throw new IllegalArgumentException("unknown command " + words[0]);
+  }
 
   void createTopic(Admin admin, String topic, int partitions) throws Exception {
     admin.createTopics(List.of(new NewTopic(topic, partitions, (short) 1))).all().get();
@@ -54,8 +62,9 @@ abstract class Lines {
       String[] words = line.split(" ");
       try {
         switch (words[0]) {
-          case "produce" -> produce(words[2], List.of(words).stream().skip(3).map(word -> parse(words[1], word)).toList());
+          case "produce" -> produce(words[2], recordsOf(words[1], words));
           case "consume" -> consume(words[1], words[2]);
+          case "begin", "end", "copy" -> transact(words);
           default -> administer(words, results);
         }
         System.out.println(String.join(" ", results));
@@ -83,6 +92,11 @@ abstract class Lines {
         default -> throw new IllegalArgumentException("unknown command " + words[0]);
       }
     }
+  }
+
+  /** The records of a command start at its fourth word. */
+  static List<ProducerRecord<byte[], byte[]>> recordsOf(String topic, String[] words) {
+    return List.of(words).stream().skip(3).map(word -> parse(topic, word)).toList();
   }
 
   private static ProducerRecord<byte[], byte[]> parse(String topic, String word) {

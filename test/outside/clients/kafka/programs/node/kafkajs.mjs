@@ -16,11 +16,13 @@ await answer({
     const transactionalId = feature === 'transactions' ? clientId : undefined;
     const producer = kafka.producer({ idempotent: true, transactionalId, retry: { retries: 5 } });
     await producer.connect();
-    await (transactionalId ? await producer.transaction() : producer).send({
+    const transaction = transactionalId ? await producer.transaction() : null;
+    await (transaction ?? producer).send({
       topic,
       compression: { none: kafkajs.CompressionTypes.None, gzip: kafkajs.CompressionTypes.GZIP }[compression],
       messages: words.map(parse).map((record) => ({ ...record, headers: Object.fromEntries(record.headers) })),
     });
+    await transaction?.commit();
     await producer.disconnect();
   },
   async consume(topic, groupId) {

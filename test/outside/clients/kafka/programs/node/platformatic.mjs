@@ -37,7 +37,9 @@ await answer({
       topic,
       headers: new Map(headers.map(([name, value]) => [Buffer.from(name), value])),
     }));
-    await (feature === 'transactions' ? await producer.beginTransaction() : producer).send({ messages });
+    const transaction = feature === 'transactions' ? await producer.beginTransaction() : null;
+    await (transaction ?? producer).send({ messages });
+    await transaction?.commit();
     await producer.close();
   },
   consume(topic, groupId) {

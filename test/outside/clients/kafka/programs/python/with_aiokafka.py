@@ -52,11 +52,15 @@ class Commands:
     async def produce(self, topic, compression, *words):
         codec = None if compression == "none" else compression
         async with AIOKafkaProducer(**CONFIG, compression_type=codec, enable_idempotence=True) as producer:
+            if FEATURE == "transactions":
+                await producer.begin_transaction()
             acks = [
                 await producer.send(topic, value, key, partition, headers=headers)
                 for partition, key, value, headers in map(parse, words)
             ]
             await asyncio.gather(*acks)
+            if FEATURE == "transactions":
+                await producer.commit_transaction()
 
     async def consume(self, topic, group):
         tasks.append(asyncio.create_task(member(topic, group)))

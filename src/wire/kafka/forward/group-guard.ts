@@ -1,0 +1,54 @@
+// What the requests that name a group share.
+
+import type { ErrorName } from '../codec/error-codes.js';
+import type { ApiName, ReplyBody, RequestBody } from '../codec/messages.js';
+import { type Exchange, reported } from './exchange.js';
+import type { OwnGroups } from './own-groups.js';
+import type { Verdict } from './verdict.js';
+
+export type Judging = Pick<Exchange<ApiName>, 'groups' | 'topics' | 'refuse'>;
+type Options = Parameters<OwnGroups['judge']>[2];
+type Commit = RequestBody<'OffsetCommit' | 'TxnOffsetCommit'>;
+
+/** One after another, so that a long list does not flood the cluster. */
+export async function judgeGroups(
+  exchange: Judging,
+  names: readonly string[],
+  ifAbsent: ErrorName | null,
+  options?: Options,
+) {
+  const verdicts: Verdict[] = [];
+  for (const name of names) verdicts.push(await exchange.groups.judge(name, ifAbsent, options));
+  return reported(exchange, verdicts);
+}
+
+export async function errorFor(exchange: Judging, group: string, ifAbsent: ErrorName | null, memberId = '') {
+  const [verdict] = await judgeGroups(exchange, [group], ifAbsent, { memberId });
+  return verdict?.error ?? null;
+}
+
+/** Without a generation, a coordinator does not look at the member id. */
+export function commitError(exchange: Judging, { groupId, memberId, generationIdOrMemberEpoch }: Commit) {
+  return errorFor(exchange, groupId, null, generationIdOrMemberEpoch < 0 ? '' : memberId);
+}
+
+/** The offsets of a commit that the cluster has taken. The reply may also show that the member is out of its group. */
+export function acceptedOffsets(
+  { topics, groupEvents }: Pick<Exchange<ApiName>, 'topics' | 'groupEvents'>,
+  body: Commit,
+  reply: ReplyBody<'OffsetCommit' | 'TxnOffsetCommit'>,
+) {
+  const offsets = new Map(
+    body.topics.flatMap(({ name, topicId, partitions }) =>
+      partitions.map((each) => [`${name || topicId} ${each.partitionIndex}`, each.committedOffset] as const),
+    ),
+  );
+  return reply.topics.flatMap((answered) => {
+    const topic = topics.find(answered);
+    return answered.partitions.flatMap(({ partitionIndex: partition, errorCode }) => {
+      const offset = offsets.get(`${answered.name || answered.topicId} ${partition}`);
+      groupEvents.answered(body, errorCode);
+      return topic && offset !== undefined && errorCode === 0 ? { topic, partition, offset } : [];
+    });
+  });
+}

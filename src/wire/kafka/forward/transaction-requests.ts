@@ -1,0 +1,103 @@
+import { type ErrorName, errorName } from '../codec/error-codes.js';
+import { errorReply } from '../codec/error-reply.js';
+import type { WireRequest } from '../codec/frames.js';
+import type { Draft, ReplyBody } from '../codec/messages.js';
+import { atPort, type Exchange, type Handlers, reported } from './exchange.js';
+import { acceptedOffsets, commitError, errorFor } from './group-guard.js';
+import { byName } from './own-topics.js';
+import { sendAllowed } from './verdict.js';
+
+/** With the current epoch, these say that the coordinator has aborted the transaction by itself. */
+const timeoutErrors: readonly (ErrorName | null)[] = ['INVALID_PRODUCER_EPOCH', 'INVALID_TXN_STATE', 'PRODUCER_FENCED'];
+
+export const transactionRequests: Handlers<
+  'InitProducerId' | 'AddPartitionsToTxn' | 'AddOffsetsToTxn' | 'TxnOffsetCommit' | 'EndTxn'
+> = {
+  async InitProducerId(request, { transactions, send }) {
+    const { transactionalId, producerId } = request.body;
+    if (transactionalId === null) return send();
+    const error = transactions.register(transactionalId, request.clientId);
+    if (error) return errorReply<'InitProducerId'>(request, error);
+    const reply = await send({ transactionalId: transactions.inCluster(transactionalId) });
+    transactions.initialized(transactionalId, request.clientId, producerId === -1, reply);
+    return reply;
+  },
+
+  /** As in Kafka, one refused topic keeps all from being added. */
+  async AddPartitionsToTxn(request, exchange) {
+    const { transactions, topics, send } = exchange;
+    const { v3AndBelowTransactionalId: id, v3AndBelowProducerId: producerId, v3AndBelowTopics: asked } = request.body;
+    const verdicts = reported(exchange, await topics.judge(asked.map(({ name }) => byName(name))));
+    if (verdicts.some(({ error }) => error !== null)) {
+      const results = asked.flatMap((topic, index) => {
+        const part = { ...request, body: { ...request.body, v3AndBelowTopics: [topic] } };
+        const error = verdicts[index]?.error ?? 'OPERATION_NOT_ATTEMPTED';
+        return errorReply<'AddPartitionsToTxn'>(part, error).resultsByTopicV3AndBelow ?? [];
+      });
+      return { resultsByTopicV3AndBelow: results };
+    }
+    const error = transactions.admit(id, producerId);
+    if (error) return errorReply<'AddPartitionsToTxn'>(request, error);
+    return send({ v3AndBelowTransactionalId: transactions.inCluster(id) });
+  },
+
+  async AddOffsetsToTxn(request, exchange) {
+    const { transactionalId, producerId, groupId } = request.body;
+    const error = (await errorFor(exchange, groupId, null)) ?? exchange.transactions.admit(transactionalId, producerId);
+    if (error) return errorReply<'AddOffsetsToTxn'>(request, error);
+    return exchange.send({ transactionalId: exchange.transactions.inCluster(transactionalId) });
+  },
+
+  async TxnOffsetCommit(request, exchange) {
+    const { transactions, groups, groupEvents, tell } = exchange;
+    const { clientId, body } = request;
+    const { transactionalId: id, groupId: group } = body;
+    const verdicts = reported(exchange, await exchange.topics.judge(body.topics));
+    const error = (await commitError(exchange, body)) ?? transactions.admit(id, body.producerId);
+    if (error) return errorReply<'TxnOffsetCommit'>(request, error);
+    return sendAllowed(request, ['topics', 'topics'], verdicts, async (topics) => {
+      const reply = await groups.commit(group, () =>
+        exchange.send({ topics, transactionalId: transactions.inCluster(id) }),
+      );
+      for (const { topic, partition, offset } of acceptedOffsets(exchange, body, reply)) {
+        const name = transactions.wrote(id, [
+          JSON.stringify([group, topic.topicId, partition]),
+          (transaction) => groupEvents.committed(clientId, group, topic, partition, offset, transaction),
+        ]);
+        if (name) tell({ kind: 'offset-sent', clientId, group, topic: topic.name, partition, offset, ...name });
+      }
+      return reply;
+    });
+  },
+
+  async EndTxn(request, { transactions, send }) {
+    const { body } = request;
+    const { transactionalId: id } = body;
+    const refusal = transactions.admit(id, body.producerId);
+    if (refusal) return errorReply<'EndTxn'>(request, refusal);
+    const reply = await send({ transactionalId: transactions.inCluster(id) });
+    const { errorCode, producerId, producerEpoch } = reply;
+    if (!transactions.isCurrent(id, body)) return reply;
+    if (errorCode === 0) transactions.ended(id, body.committed ? 'commit' : 'abort', 'producer');
+    else if (timeoutErrors.includes(errorName(errorCode))) transactions.ended(id, 'abort', 'timeout');
+    if (errorCode === 0 && producerId >= 0) transactions.renumbered(id, { producerId, producerEpoch });
+    return reply;
+  },
+};
+
+export async function findTransactionCoordinator(
+  request: WireRequest<'FindCoordinator'>,
+  exchange: Exchange<'FindCoordinator'>,
+): Promise<Draft<ReplyBody<'FindCoordinator'>>> {
+  const { transactions } = exchange;
+  const { key, coordinatorKeys } = request.body;
+  const isBatched = request.version >= 4;
+  if (!(isBatched ? coordinatorKeys : [key]).every((id) => transactions.isValid(id)))
+    return errorReply<'FindCoordinator'>(request, 'INVALID_REQUEST');
+  if (!isBatched) return atPort(exchange, await exchange.send({ key: transactions.inCluster(key) }));
+  const reply = await exchange.send({ coordinatorKeys: coordinatorKeys.map((id) => transactions.inCluster(id)) });
+  const nodes = reply.coordinators.map((node) =>
+    atPort(exchange, { ...node, key: transactions.fromCluster(node.key) }),
+  );
+  return { ...reply, coordinators: await Promise.all(nodes) };
+}
