@@ -22,6 +22,7 @@ export const conditionNames: Readonly<Record<string, string>> = {
   '08003': 'connection_does_not_exist',
   '08006': 'connection_failure',
   '08007': 'transaction_resolution_unknown',
+  '22P02': 'invalid_text_representation',
   '23502': 'not_null_violation',
   '23503': 'foreign_key_violation',
   '23505': 'unique_violation',

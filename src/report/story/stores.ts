@@ -14,7 +14,7 @@ import {
 import { packItems } from '../../text/layout.js';
 import { fits, grid } from '../../text/table.js';
 import type { StepEnded, TraceEvent } from '../../trace/event.js';
-import { isRebalancing } from '../../trace/group-event.js';
+import { formerPartitionsOf, isRebalancing, memberPartitions } from '../../trace/group-event.js';
 import { changedPartitions, changesTable, removedRows, unchangedGroups } from '../../trace/step-facts.js';
 import { eventsOf, type StepEvents } from '../../trace/steps.js';
 import type { WorldState } from '../../trace/world-state.js';
@@ -259,7 +259,10 @@ function ledgerLines(world: WorldState, culprits: Culprits, format: Formatter): 
 
 function groupLines(events: readonly TraceEvent[], world: WorldState, format: Formatter): string[] {
   const { wording, paint, columns } = format;
-  const all = groupRows(world, events, ({ partitions, formerPartitions }) => formerPartitions ?? partitions);
+  const all = groupRows(world, events, (member, topic) => [
+    ...formerPartitionsOf(member, topic),
+    ...(member.formerPartitions ? [] : memberPartitions(member, topic)),
+  ]);
   if (all.length === 0) return world.groups.size > 0 ? format.item(wording.nothingCommitted).map(paint.quiet) : [];
   const rows = gridRows(headers.groups, limitRows(all, shownCounts.rows), format);
   const withoutConsumer = rows.map((row) => ({ ...row, cells: row.cells.slice(0, -1) }));
