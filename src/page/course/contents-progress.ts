@@ -16,7 +16,7 @@ const en = {
 
 const ru: typeof en = {
   read: '✓ прочитан',
-  answers: (answered, all, right) => `ответов: ${answered} из ${all}, верных: ${right}`,
+  answers: (answered, all, right) => `ответов:\u00a0${answered}\u00a0из\u00a0${all}, верных:\u00a0${right}`,
   lessons: (read, all) => `Прочитано уроков: ${read} из ${all}`,
   next: 'Продолжить:',
   needsName: 'Введите имя.',
@@ -28,6 +28,7 @@ const course = document.querySelector('main')?.dataset.course ?? '';
 const store = new StoredProgress(course);
 const find = <Found extends HTMLElement>(selector: string) => document.querySelector(selector) as Found;
 const [form, nameField] = [find<HTMLFormElement>('.results form'), find<HTMLInputElement>('.results input')];
+const status = find('.results [role=status]');
 const start = find<HTMLAnchorElement>('.start');
 const firstStart = { href: start.getAttribute('href') ?? '', label: [...start.childNodes] };
 const lessons = [...document.querySelectorAll<HTMLElement>('[data-id]')].map((card) => ({
@@ -62,6 +63,7 @@ export function showProgress(): void {
   for (const note of document.querySelectorAll<HTMLElement>('.no-storage')) note.hidden = canStore;
   find('.nothing-yet').hidden = hasBegun || !canStore;
   form.hidden = !hasBegun;
+  status.textContent = '';
   nameField.value ||= progress.name;
   showStart(hasBegun ? lessons.find((lesson) => !isRead(lesson))?.card.querySelector('a') : null);
 }
@@ -79,7 +81,6 @@ function showStart(next: HTMLAnchorElement | null | undefined): void {
 
 /** `refresh` shows the contents again, after a change here or in another tab. */
 export function watchProgress(refresh: () => void): void {
-  const status = find('.results [role=status]');
   nameField.addEventListener('input', () => nameField.setCustomValidity(''));
   form.addEventListener('submit', (event) => {
     event.preventDefault();
@@ -95,7 +96,6 @@ export function watchProgress(refresh: () => void): void {
     if (!confirm(words().forget)) return;
     store.clear();
     form.reset();
-    status.textContent = '';
     refresh();
   });
   // Each refresh probes the storage, which other tabs must not answer with a refresh of their own.

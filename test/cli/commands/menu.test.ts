@@ -1,7 +1,9 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { courseLessonTexts } from '../../../src/app/lesson-texts.js';
 import { openProgressFile } from '../../../src/cli/progress.js';
+import { searchLessons } from '../../../src/explain/lesson-search.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { ownCourseFiles, ownLesson, writeFiles } from '../../support/course.js';
 import { OnTerminal } from '../../support/pty.js';
@@ -78,6 +80,14 @@ describe('inbox-sim without a command', () => {
       expect(list.raw).toContain('Одно событие приходит дважды');
       expect((await cli(['list'], { env: { XDG_STATE_HOME: cwd } })).out).toContain('The same event arrives twice');
     });
+  });
+
+  test.each([
+    ['poison', 'ядовитая', 'poison-record'],
+    ['dlq', 'DLQ', 'dead-letter-topic'],
+    ['rebalance', 'ребаланс', 'concurrent-duplicate'],
+  ])('its search knows %s and %s', (english, russian, lesson) => {
+    for (const word of [english, russian]) expect(searchLessons(word, courseLessonTexts())).toContain(lesson);
   });
 
   test('searches the texts of an own course, in any form of a word', async () => {

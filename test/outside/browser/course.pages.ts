@@ -3,8 +3,9 @@ import { expect, it } from 'vitest';
 import { cli } from '../../support/cli.js';
 import { ownCourseFiles, writeFiles } from '../../support/course.js';
 import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
-import { serve, tempFolder } from './files.js';
+import { serve, startOpen, tempFolder } from './files.js';
 import { Player } from './player.js';
+import { loseReply } from './small-site.js';
 
 const open = useBrowser();
 
@@ -65,4 +66,13 @@ it('remembers each course apart, leads to the homework, and saves results that m
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
   await player.part('next').waitFor();
   await player.walkTo('end');
+});
+
+it('plays an own lesson with its SQL file in the laboratory', async () => {
+  const cwd = tempFolder();
+  writeFiles(cwd, ownCourseFiles);
+  const { address } = await startOpen(['two-events-901', '--course', cwd, '--port', '0']);
+  const page = await open(`${address}#panel=break&at=1`);
+  expect(await loseReply(page)).not.toBeNull();
+  expect(await page.title()).toBe('Lesson two-events-901');
 });
