@@ -48,7 +48,7 @@ function roleOf(view: View, member: CastMember): string {
     return titleOf(view, member) === member.name ? words.database : `${words.database}: ${member.name}`;
   if (member.kind !== 'participant') return member.kind === 'broker' ? words.broker : words.noRollback;
   const groups = new Set(picture.cast.flatMap((other) => (other.kind === 'participant' && other.group) || []));
-  const group = member.group && groups.size > 1 && words.group(member.group);
+  const group = member.group && member.group !== member.name && groups.size > 1 && words.group(member.group);
   return [words.roles[member.role], group, member.readsCommitted && 'read_committed'].filter(Boolean).join(', ');
 }
 

@@ -1,5 +1,5 @@
 import type { CastMember } from '../../picture/picture.js';
-import { emptyTableRoom, logWidth, type Room } from './room.js';
+import { emptyTableRoom, type Room, topicsIn, topicWidth } from './room.js';
 import { describeColumns, firstColumnWidth, tellingWidth } from './table-columns.js';
 
 /** In pixels. With `enough`, a card shows everything that tells its rows apart. */
@@ -12,7 +12,12 @@ const clamp = (least: number, value: number, most: number) => Math.max(least, Ma
 function widthsOf(member: CastMember, room: Room): Widths {
   if (member.kind === 'participant') return [130, 130, 290];
   if (member.kind === 'outside') return [220, 280, 420];
-  if (member.kind === 'broker') return [192, 192, clamp(460, 1.9 * Math.max(...room.logs.map(logWidth)), 540)];
+  if (member.kind === 'broker') {
+    // Topics side by side halve the height.
+    const widths = topicsIn(room).map((topic) => topicWidth(room, topic));
+    const all = widths.reduce((sum, width) => sum + width + 16, 0);
+    return [192, widths.length > 1 ? 404 : 192, clamp(460, 1.9 * all, widths.length > 1 ? 1000 : 540)];
+  }
   const tables = member.tables.map(({ name, columns }) => {
     const index = room.last.tables.findIndex((each) => each.database === member.name && each.name === name);
     const table = room.tables[index] ?? emptyTableRoom();
@@ -24,7 +29,7 @@ function widthsOf(member: CastMember, room: Room): Widths {
     380,
   );
   const whole = Math.max(...tables.map(({ columns }) => columns.reduce((sum, { width }) => sum + width, 0)));
-  return [Math.min(enough, 230), enough, clamp(460, 1.6 * whole, 680)];
+  return [Math.min(enough, 230), enough, clamp(tables.length > 2 ? 680 : 460, 1.6 * whole, 680)];
 }
 
 /**

@@ -121,6 +121,15 @@ export function logWidth(room: LogRoom): number {
   return room.cells.length * Math.max(room.hasLastStable || room.replicas > 0 ? 92 : 66, 15 + 4 * room.characters);
 }
 
+/** The pixels that a topic needs for its logs and for the texts of their pins. */
+export function topicWidth({ logs }: Room, topic: string): number {
+  return Math.max(180, ...logs.filter((log) => log.topic === topic).map(logWidth));
+}
+
+export function topicsIn({ logs }: Room): string[] {
+  return [...new Set(logs.map(({ topic }) => topic))];
+}
+
 /** The index of the first of `size` cells around the latest change of the log. */
 export function windowStart(log: ScenePartition, room: LogRoom, size: number): number {
   const marks = [

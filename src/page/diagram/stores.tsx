@@ -3,7 +3,7 @@
 import type { CastMember } from '../../picture/picture.js';
 import type { Scene } from '../../picture/scene.js';
 import { Term } from '../popup/terms.js';
-import { emptyTableRoom } from './room.js';
+import { emptyTableRoom, topicsIn } from './room.js';
 import { Table } from './table.js';
 import { heightOf, type Line, linesOf, notesOf } from './table-lines.js';
 import { Topic } from './topic.js';
@@ -13,7 +13,7 @@ export function Broker({ view, member }: { view: View; member: CastMember & { ki
   const groupsOf = (topic: string) => member.groups.filter((group) => group.topic === topic).map(({ name }) => name);
   return (
     <div class="place-topics">
-      {[...new Set(view.room.logs.map(({ topic }) => topic))].map((topic) => (
+      {topicsIn(view.room).map((topic) => (
         <Topic key={topic} view={view} name={topic} groups={groupsOf(topic)} />
       ))}
       {[...view.room.last.kafkaTransactions.keys()].map((id) => {

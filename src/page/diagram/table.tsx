@@ -19,7 +19,7 @@ interface TableProps {
   readonly view: View;
 }
 
-const minWidth = 230;
+const minWidth = 200;
 const isStored = ({ session, sign }: Line) => session === null && sign !== '-';
 
 export function Table({ name, database, columns, lines, room, notes, view }: TableProps) {

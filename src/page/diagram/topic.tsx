@@ -5,7 +5,7 @@ import { breachesIn, Cell } from './cell.js';
 import { Alarm, ShowAll, scrollable } from './parts.js';
 import { briefValues } from './record-value.js';
 import { Replicas } from './replicas.js';
-import { cellOf, type LogRoom, logWidth, windowStart } from './room.js';
+import { cellOf, type LogRoom, logWidth, topicWidth, windowStart } from './room.js';
 import { useWidth } from './use-width.js';
 import type { View } from './view.js';
 import './topic.css';
@@ -31,12 +31,20 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
   const hasMore =
     empty.length > 0 || !groups.every(isActive) || logs.some((each) => ![...each.room.consumers].every(isCast));
   const needed = Math.max(2, ...shown.map((each) => each.room.cells.length));
-  const isList = room.logs.some((each) => logWidth(each) > width);
+  const isList = logs.some((each) => logWidth(each.room) > width);
+  const [only] = logs.length === 1 ? logs : [];
   const limit = isList && !isOpen ? maxListed : needed;
   return (
-    <div class="place-topic" ref={ref} data-list={isList}>
+    <div
+      class="place-topic"
+      ref={ref}
+      data-list={isList}
+      data-single={logs.length === 1}
+      style={{ '--weight': String(topicWidth(room, name) - 120) }}
+    >
       <div class="place-caption">
         <b title={name}>{name}</b>
+        {only?.log && <span class="place-count">{words.records(only.log.records.length)}</span>}
         {settingsOf(view, name)?.compacted && (
           <span class="place-count">
             <Term term="compaction">compact</Term>
@@ -110,7 +118,7 @@ function Log({
   const shown = offsets.filter((offset) => log.at(offset)).length;
   return (
     <>
-      <div class="place-note">
+      <div class="place-note place-partition">
         <Prose text={words.partition(log.partition)} /> ·{' '}
         {shown < count ? words.someRecords(shown, count) : words.records(count)}
       </div>

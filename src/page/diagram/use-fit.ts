@@ -9,7 +9,7 @@ const MARGIN = 9;
 
 /**
  * Where the style sheet sets `--fits`, tells the side where it begins, and shrinks a place that would not end above the
- * window's edge. The cards reserve their room, so one zoom serves the whole run.
+ * window's edge. The zoom never grows again during a run, so that the cards stay still.
  */
 export function useFit(inputs: readonly unknown[]): RefObject<HTMLDivElement | null> {
   const ref = useRef<HTMLDivElement>(null);
@@ -17,7 +17,8 @@ export function useFit(inputs: readonly unknown[]): RefObject<HTMLDivElement | n
     const place = ref.current;
     const side = place?.closest<HTMLElement>('.side');
     const time = side?.querySelector('.time');
-    if (!place || !side || !time) return undefined;
+    const text = side?.querySelector('.narration');
+    if (!place || !side || !time || !text) return undefined;
     let conditions = '';
     let zoom = 1;
     let frame = 0;
@@ -31,7 +32,9 @@ export function useFit(inputs: readonly unknown[]): RefObject<HTMLDivElement | n
       }
       // A table that the reader has unfolded may leave the window.
       if (!getComputedStyle(side).getPropertyValue('--fits') || place.querySelector('[aria-expanded="true"]')) return;
-      const free = innerHeight - top - Math.max(TEXT_HEIGHT, time.clientHeight + 16) - MARGIN;
+      // The text of the end scrolls by itself.
+      const needed = text.querySelector('[data-end]') ? 0 : text.clientHeight;
+      const free = innerHeight - top - Math.max(TEXT_HEIGHT, needed, time.clientHeight + 16) - MARGIN;
       // A smaller place is wider inside and wraps less, so it shrinks in small steps.
       while (zoom > MIN_ZOOM && (place.parentElement?.clientHeight ?? 0) > free) {
         zoom = Math.max(MIN_ZOOM, zoom - 0.02);
@@ -44,7 +47,7 @@ export function useFit(inputs: readonly unknown[]): RefObject<HTMLDivElement | n
       frame = requestAnimationFrame(fit);
     };
     const observer = new ResizeObserver(schedule);
-    for (const element of [place, document.body]) observer.observe(element);
+    for (const element of [place, text, document.body]) observer.observe(element);
     addEventListener('resize', schedule);
     // The tables choose their columns once they know their width, which is after this effect.
     side.style.setProperty('--top', `${Math.round(side.getBoundingClientRect().top + scrollY)}px`);

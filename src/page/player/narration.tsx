@@ -81,9 +81,7 @@ function Breach({ playback: { lang, words }, breach }: { playback: Playback; bre
         <span aria-hidden="true">✗</span> <Prose text={`${words.breach} ${breach.text[lang]}`} />
       </b>
       {breach.evidence.map((fact) => (
-        <p>
-          <Prose text={fact} />
-        </p>
+        <p>{fact[lang]}</p>
       ))}
     </div>
   );

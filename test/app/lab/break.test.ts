@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { LabContext } from '../../../src/app/lab/context.js';
 import { keep } from '../../../src/app/lab/keep.js';
@@ -36,6 +37,25 @@ function withSteps(steps: string) {
 }
 
 describe('an edited run', () => {
+  it('takes a fault on each operation of a Kafka transaction', async () => {
+    const source = { text: readFileSync('test/page/kafka-parts.yaml', 'utf8') };
+    const { targets } = await shown({ source });
+    expect(targets.filter(({ possible }) => possible.includes('lost-reply')).map(({ name }) => name)).toEqual(
+      ['init-transactions', 'fetch', 'produce b1', 'send-offsets', 'commit-transaction', 'produce b1']
+        .map((name) => `C1 · ${name}`)
+        .concat('C2 · init-transactions'),
+    );
+    const edit: Edit = { kind: 'fault', at: point(6, 'commit-transaction', 1, 'C1'), fault: 'lost-reply' };
+    const { picture, notices } = await shown({ source, branch: 'transactions', edits: [edit] });
+    const hit = picture.moments.find(({ message }) => message?.fault);
+    expect([
+      notices,
+      hit?.message?.operation,
+      hit?.message?.differs,
+      hit?.changes.map(({ kind }) => kind).includes('transaction-marker'),
+    ]).toEqual([[], 'commit-transaction', true, true]);
+  });
+
   it("shows the fault and the redelivery, without the author's texts, and can be saved", async () => {
     const edits: Edit[] = [
       crash,

@@ -16,7 +16,7 @@ events:
 processes:
   история: { program: history }
 actors:
-  A: { sessions: { second: shop } }
+  A: { sessions: { second: shop }, producer: { transactional.id: copier-1 } }
 `;
 
 /** `^` is the cursor. The names are declared below it. */
@@ -36,7 +36,12 @@ describe('completion', () => {
     ['define:\n  send: { produce: { topic: ^ } }', ['tickets.v1']],
     ['steps:\n  - A: { do: ^ }\ndefine: { send: COMMIT }', ['send']],
     ['end:\n  tables:\n    ^', ['shop.orders']],
-    ['groups:\n  g:\n    ^\n    topic: t', ['reset', 'committed', 'dead-letter']],
+    ['groups:\n  g:\n    ^\n    topic: t', ['topics', 'reset', 'committed', 'dead-letter']],
+    ['groups:\n  g: { topics: [^', ['tickets.v1']],
+    ['end:\n  last-stable-offset:\n    ^', ['tickets.v1']],
+    ['end:\n  paused:\n    ^', ['история', 'A']],
+    ['groups:\n  g: { topics: [a, b] }\nend:\n  paused: { A: { ^ } }', ['a', 'b']],
+    ['end:\n  transactions:\n    ^', ['copier-1']],
     ['groups:\n  g:\n    dead-letter: ^', ['tickets.v1']],
     ['actors:\n  B: { consumer: { enable.auto.commit: ^ } }', ['true', 'false']],
     ['steps:\n  - crash: A # ^', []],
@@ -79,6 +84,19 @@ describe('completion', () => {
     ['define: { d: { produce: { ^', 'topic', 'Топик записи.'],
   ])('describes what a word means in %j', async (marked, label, description) => {
     expect((await at(marked, 'ru')).suggestions.find((each) => each.label === label)?.description).toBe(description);
+  });
+
+  it("offers the steps of Kafka's transactions, and their faults", async () => {
+    const labels = async (marked: string) => (await at(marked)).suggestions.map(({ label }) => label);
+    const operations = ['init-transactions', 'commit-transaction', 'abort-transaction'];
+    expect(await labels('steps:\n  - A: ^')).toEqual(
+      expect.arrayContaining([...operations, 'begin-transaction', 'pause']),
+    );
+    expect(await labels('steps:\n  - A: { ^')).toEqual(expect.arrayContaining(['send-offsets', 'pause', 'resume']));
+    expect(await labels('steps:\n  - broker: { ^')).toEqual(
+      expect.arrayContaining(['stall', 'catch-up', 'stop', 'start']),
+    );
+    expect(await labels('steps:\n  - A: commit-transaction\n    fault: ^')).toContain('lost-reply');
   });
 
   it('offers each key of the lessons at its place, with a description in both languages', async () => {

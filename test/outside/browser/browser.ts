@@ -7,6 +7,7 @@ import { type Browser, type BrowserContextOptions, chromium, type Page } from 'p
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
 
 export const phone = { width: 360, height: 740 };
+export const laptop = { width: 1366, height: 768 };
 export const wide = { width: 2560, height: 1440 };
 
 function findChromium(): string {

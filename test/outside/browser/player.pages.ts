@@ -59,9 +59,7 @@ it.each(['en', 'ru'])('fits a simple lesson into 1280x800 without a jump, in %s'
   const page = await open(await writePage([...lesson, '--lang', lang]), { viewport: { width: 1280, height: 800 } });
   const bottoms = new Set<number>();
   while ((await new Player(page).part('end').count()) === 0) {
-    bottoms.add(
-      await page.locator('.time [role=slider]').evaluate((timeline) => timeline.getBoundingClientRect().bottom),
-    );
+    bottoms.add(await page.locator('.place').evaluate((place) => place.getBoundingClientRect().bottom));
     await page.keyboard.press('ArrowRight');
   }
   expect([...bottoms]).toHaveLength(1);

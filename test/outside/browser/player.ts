@@ -13,6 +13,8 @@ const selectors = {
   compare: '[data-action=compare]',
   answers: '[data-answer]',
   end: '[data-end]',
+  breach: '.narration-breach',
+  wait: '[data-waiter]',
   difference: '[data-differs=true]',
 };
 

@@ -6,6 +6,7 @@ import { cli } from '../../support/cli.js';
 import { historyWorld } from '../../support/explore.js';
 import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
 import { serveLab } from './files.js';
+import { Player } from './player.js';
 
 const open = useBrowser();
 
@@ -56,7 +57,7 @@ it('stops with a partial result: on Stop, when the panel closes, and for another
     await page.locator('button[data-panel=search]').click();
   };
   const switchVariant = async () => {
-    await page.getByLabel('Variant').first().selectOption('no-rollback');
+    await new Player(page).choose('variant', 'no-rollback');
     await see(page, 'another scenario, variant or branch');
   };
   for (const interrupt of [() => press(page, 'Stop'), closeAndOpen, switchVariant]) {

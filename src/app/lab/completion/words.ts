@@ -48,6 +48,24 @@ const sessions: FindWords = ({ root }) =>
     nodesAt(actor, 'sessions', '*').map(({ key }) => ({ label: `${actor.key}.${key}`, declaredIn: 'sessions' })),
   );
 
+/** A name that only produces needs no declaration. */
+const senders: FindWords = ({ root }) => {
+  const used = [['steps'], ['branches', '*', 'steps']]
+    .flatMap((list) => nodesAt(root, ...list, '*', '*'))
+    .filter((entry) => entry.key !== 'fault' && nodesAt(entry, 'produce').length > 0);
+  return [...new Set(['publisher', ...used.map(({ key }) => key)])].map((label) => ({ label, declaredIn: 'actors' }));
+};
+
+/** Only a group with several topics names them in its offsets and assignments. */
+const topicsOfGroups: FindWords = ({ root }) =>
+  nodesAt(root, 'groups', '*', 'topics', '*').map(({ value }) => ({ label: value, declaredIn: 'topics' }));
+
+const transactionalIds: FindWords = ({ root }) =>
+  nodesAt(root, 'actors', '*', 'producer', 'transactional.id').map(({ value }) => ({
+    label: value,
+    declaredIn: 'actors',
+  }));
+
 const ownInvariants: FindWords = ({ root }) =>
   [...nodesAt(root, 'invariants', '*', 'name'), ...nodesAt(root, 'invariants', '*', '*', 'name')].map(({ value }) => ({
     label: value,
@@ -113,10 +131,12 @@ function settingValues({ known }: Settings): FindWords {
 }
 
 const keyRules: readonly WordRule[] = [
-  [/^\/steps$/, declared('actors', 'processes'), sessions, () => [{ label: 'publisher', declaredIn: 'actors' }]],
+  [/^\/steps$/, declared('actors', 'processes'), sessions, senders],
   [/\/(expect|check|end)\/(offsets|lag|assignment)$|^\/branches\/\*\/groups$/, declared('groups')],
   [/\/(offsets\/\*|lag\/\*|log|last-stable-offset|high-watermark|(expect|check|end)\/replicas)$/, declared('topics')],
+  [/\/(assignment\/\*\/\*|paused\/\*|groups\/\*\/committed)$/, topicsOfGroups],
   [/\/(assignment\/\*|resumed|paused)$/, participants],
+  [/\/(expect|check|end)\/transactions$/, transactionalIds],
   [/\/lsn$/, declared('databases')],
   [/\/tables$/, tables],
   [/\/violates$/, declared('variants'), variants],

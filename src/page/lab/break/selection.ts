@@ -6,7 +6,7 @@ import { type Edit, pointKey } from '../../../stepping/edit.js';
 import type { Screen } from '../../player/screens.js';
 
 /** A failure of these leaves the client in doubt, which makes the best first fault. */
-const suggested = ['commit', 'effect', 'commit-offset', 'produce'];
+const suggested = ['commit', 'commit-transaction', 'effect', 'commit-offset', 'produce'];
 
 /** A program comes before a scripted actor, which does not retry: its failure often leaves nothing to check. */
 function suggestedTarget(targets: readonly Target[], cast: Picture['cast']): Target | undefined {

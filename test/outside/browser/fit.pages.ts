@@ -1,0 +1,78 @@
+// Every lesson on a laptop and on a phone, in both languages.
+
+import type { Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
+import { courseIds } from '../../support/bundled.js';
+import { laptop, phone, useBrowser } from './browser.js';
+import { writePage } from './files.js';
+
+const open = useBrowser();
+const lessons = process.env.INBOX_SIM_LESSONS?.split(',') ?? courseIds();
+const MAX_LANES = 6;
+
+/** Presses Next through all branches, and returns what `inspect` finds. */
+function walk(page: Page, inspect: 'laptop' | 'phone'): Promise<string[]> {
+  return page.locator('html').evaluate(
+    async (html, { inspect, maxLanes }) => {
+      const one = (selector: string) => html.querySelector<HTMLElement>(selector) as HTMLElement;
+      const all = (selector: string) => [...html.querySelectorAll<HTMLElement>(selector)];
+      const box = (element: Element) => element.getBoundingClientRect();
+      const onLaptop = () =>
+        all('.time-names > *').length > maxLanes
+          ? []
+          : ['.side-place', '.side-time']
+              .filter((part) => box(one(part)).bottom + scrollY > innerHeight + 0.5)
+              .map((part) => `${part} ends at ${Math.round(box(one(part)).bottom + scrollY)}`);
+      let order = '';
+      const onPhone = () => {
+        const now = all('[data-member], [data-table], [data-topic]')
+          .sort((first, second) => box(first).top - box(second).top || box(first).left - box(second).left)
+          .map(({ dataset }) => dataset.member ?? dataset.table ?? `${dataset.topic} ${dataset.partition}`);
+        const kept = now.filter((name) => order.split('\n').includes(name)).join('\n');
+        const hasMoved = order !== '' && kept !== order;
+        order = now.join('\n');
+        const last = all('[data-pinned=true] tr[data-row][data-sign]').at(-1);
+        const isSeen = (row: Element) =>
+          [box(row).top + 2, box(row).bottom - 2].every((y) => row.contains(document.elementFromPoint(100, y)));
+        const isFollowed = last && !html.querySelector('[data-alarm=true]');
+        return [hasMoved && 'the cards have changed places', isFollowed && !isSeen(last) && 'a new row is covered'];
+      };
+      const found: string[] = [];
+      for (let branch = '', isNew = true; ; ) {
+        // The place takes a few frames to fit itself in. A render needs none.
+        if (isNew || (inspect === 'laptop' && onLaptop().length > 0))
+          for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
+        const { screen } = one('.player').dataset;
+        const problems = inspect === 'laptop' ? onLaptop() : onPhone();
+        found.push(...problems.flatMap((problem) => (problem ? `${branch} at ${screen}: ${problem}` : [])));
+        const button = all('[data-answer]')[0] ?? one('[data-action=next]');
+        if (button.ariaDisabled === 'true') return found;
+        button.click();
+        for (let turn = 0; turn < 5; turn++) await Promise.resolve();
+        isNew = screen === 'end';
+        if (isNew) [branch, order] = [one('[name=branch]').getAttribute('value') ?? '', ''];
+      }
+    },
+    { inspect, maxLanes: MAX_LANES },
+  );
+}
+
+describe.each(lessons)('%s', (lesson) => {
+  it('fits a laptop in both languages', async () => {
+    const page = await open(await writePage([lesson]), { viewport: laptop });
+    // In a site, every lesson has the row with the laboratory's buttons.
+    await page.evaluate(
+      'document.querySelector(".runs") || (document.querySelector("main").style.paddingTop = "34px")',
+    );
+    for (const lang of ['en', 'ru']) {
+      await page.evaluate(`location.hash = "lang=${lang}"`);
+      await page.locator(`html[lang=${lang}] [data-screen="0"]`).waitFor();
+      expect.soft(await walk(page, 'laptop'), lang).toEqual([]);
+    }
+  });
+
+  it('keeps the order of its cards on a phone, and shows each new row', async () => {
+    const page = await open(await writePage([lesson, '--lang', 'ru']), { viewport: phone });
+    expect(await walk(page, 'phone')).toEqual([]);
+  });
+});

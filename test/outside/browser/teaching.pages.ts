@@ -1,0 +1,103 @@
+import { expect, it } from 'vitest';
+import { axeFindings, laptop, phone, useBrowser } from './browser.js';
+import { traceOf, writePage } from './files.js';
+import { Player } from './player.js';
+
+const open = useBrowser();
+
+it.each([laptop, phone])('shows a duplicate in red on its rows at once, at $width', async (viewport) => {
+  const page = await open(await writePage(['kafka-from-zero']), { viewport });
+  await new Player(page).walkTo('breach');
+  expect(await page.locator('.narration-breach').textContent()).toMatch(/An event is stored more than once.*order-2/);
+  expect(await page.locator('tr[data-breach] td:nth-child(2)').allTextContents()).toEqual(['order-2', 'order-2']);
+  expect(await page.locator('.place-slot[data-volume=now][data-tone=done]').count()).toBe(0);
+  expect(await axeFindings(page)).toEqual([]);
+  await page.keyboard.press('Home');
+  expect(await page.locator('[data-breach], .place-alarm').count()).toBe(0);
+});
+
+it('explains a term by keyboard, gives the focus back, and lists the terms of the run', async () => {
+  const page = await open(`${await writePage(['kafka-from-zero'])}#at=2`, { colorScheme: 'dark' });
+  await page.locator('.narration').getByRole('button', { name: 'offset' }).press('Enter');
+  const dialog = page.getByRole('dialog', { name: 'offset' });
+  expect(await dialog.textContent()).toContain('The number of a record');
+  expect(await axeFindings(page)).toEqual([]);
+  for (const key of ['ArrowRight', 'Escape']) await page.keyboard.press(key);
+  await dialog.waitFor({ state: 'detached' });
+  expect([await page.locator(':focus').textContent(), await new Player(page).at()]).toEqual(['offset', 2]);
+  await page.getByRole('button', { name: 'Glossary' }).click();
+  const { picture } = await traceOf(['kafka-from-zero']);
+  expect(await page.locator('dialog dt').allTextContents()).toEqual(picture?.terms?.map(({ name }) => name.en));
+});
+
+it('explains the two offsets and shows a record by touch', async () => {
+  const address = await writePage(['kafka-from-zero', '--lang', 'ru']);
+  const page = await open(`${address}#at=end`, { viewport: phone, hasTouch: true, isMobile: true });
+  for (const [target, text] of [
+    ['[data-pin=position] .term', /памяти/],
+    ['[data-pin=committed] .term', /Kafka/],
+    ['[data-record="1"] button', /"amount": 300/],
+  ] as const) {
+    await page.locator(target).tap();
+    const box = await page.locator('dialog').boundingBox();
+    expect(await page.locator('dialog').textContent()).toMatch(text);
+    expect(
+      box && box.x >= 0 && box.y >= 0 && box.x + box.width <= phone.width && box.y + box.height <= phone.height,
+    ).toBe(true);
+    await page.touchscreen.tap(3, 3);
+    await page.locator('dialog').waitFor({ state: 'detached' });
+  }
+});
+
+it('leads on through all branches with Next', async () => {
+  const page = await open(await writePage(['dual-write-four-outcomes']));
+  const player = new Player(page);
+  for (const position of [2, 3, 4]) {
+    await page.keyboard.press('End');
+    await page.getByRole('navigation').getByRole('button', { name: 'Next branch' }).click();
+    expect(await page.locator('.narration-fork').textContent()).toContain(`Branch ${position} of 4`);
+  }
+  await page.keyboard.press('End');
+  expect(await player.part('next').getAttribute('aria-disabled')).toBe('true');
+});
+
+it('says in the list of variants what each does', async () => {
+  const page = await open(await writePage(['duplicate-900', '--variant', 'inbox', '--variant', 'no-inbox']));
+  await page.getByRole('button', { name: 'Variant: inbox' }).press('Enter');
+  expect(await page.locator('.runs-list button').allTextContents()).toEqual([
+    expect.stringMatching(/^inbox .{30}/),
+    expect.stringMatching(/^no-inbox wrong on purpose.{30}/),
+  ]);
+  expect(await axeFindings(page)).toEqual([]);
+  for (const key of ['Tab', 'Enter']) await page.keyboard.press(key);
+  await page.waitForURL(/run=no-inbox/);
+});
+
+it('shows who holds a row and who waits for it', async () => {
+  const page = await open(await writePage(['concurrent-duplicate']));
+  await new Player(page).walkTo('wait');
+  expect(await page.locator('[data-table=inbox]').textContent()).toMatch(
+    /history-1 holds it, not committed\+event-ticket-900.*… history-2 waits for history-1/,
+  );
+});
+
+it("draws Kafka's transactions, pauses, compaction and replicas", async () => {
+  const file = 'test/page/kafka-parts.yaml';
+  const page = await open(await writePage([file]), { viewport: laptop });
+  const shown = await new Player(page).playThrough(await traceOf([file]));
+  const expected = [
+    'commit marker',
+    'abort marker',
+    'aborted',
+    'last stable offset: 2',
+    'offset 1 awaits the commit',
+    'fenced',
+    'C1 is paused at 1',
+    'in.retry',
+    'compacted',
+    'in sync: 1 · 2 needed',
+    'broker 3 · stalled · log end 1',
+  ];
+  expect(expected.filter((text) => !shown.includes(text))).toEqual([]);
+  expect(await axeFindings(page)).toEqual([]);
+});

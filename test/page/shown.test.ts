@@ -1,0 +1,167 @@
+// What the place draws from the picture of a real run: red rows, locks, values and Kafka's state.
+
+import { readFileSync } from 'node:fs';
+import { Ajv } from 'ajv';
+import { afterAll, expect, test } from 'vitest';
+import { present } from '../../src/base/assert.js';
+import { traceSchema } from '../../src/document/document-schema.js';
+import { picturesOf } from '../../src/document/pictures.js';
+import { briefValues, spreadValue } from '../../src/page/diagram/record-value.js';
+import { linesOf, notesOf } from '../../src/page/diagram/table-lines.js';
+import { harmfulMoments } from '../../src/picture/harm.js';
+import type { Picture } from '../../src/picture/picture.js';
+import { type Scene, sceneAt } from '../../src/picture/scene.js';
+import { traceDocument } from '../../src/report/json-trace.js';
+import { layOut } from '../../src/report/timeline/layout.js';
+import { playScenario } from '../../src/suite/play.js';
+import { bundledText } from '../support/bundled.js';
+import { expectPicturesToFit } from '../support/picture.js';
+import { scenarioOf } from '../support/play.js';
+import { openServer } from '../support/server.js';
+
+const server = openServer();
+afterAll(() => server.close());
+const validate = new Ajv().compile(traceSchema);
+
+async function picturesFor(text: string): Promise<[Picture, ...Picture[]]> {
+  const scenario = scenarioOf(text);
+  const runs = await playScenario(scenario, server, { withPicture: true });
+  const document = traceDocument({ scenario, runs, options: { target: scenario.id, variant: null, lang: 'en' } });
+  expectPicturesToFit(document);
+  validate(document);
+  expect(validate.errors).toBeNull();
+  const [first, ...others] = picturesOf(document);
+  return [present(first, 'picture'), ...others];
+}
+
+/** A line for each moment that changes what `describe` says. */
+function transcript(picture: Picture, describe: (scene: Scene) => string[]): string[] {
+  const states = [null, ...picture.moments].map((_, at) => describe(sceneAt(picture, at)).join(', '));
+  return picture.moments.flatMap(({ step, label }, index) =>
+    states[index] === states[index + 1] ? [] : `${step} ${label.en}: ${states[index + 1]}`,
+  );
+}
+
+function marksOnRows(scene: Scene): string[] {
+  return scene.tables.flatMap((table) => [
+    ...linesOf(scene, table).flatMap(({ values, holder, breach }) =>
+      holder || breach ? `${values[0]} ${holder ?? breach?.invariant}` : [],
+    ),
+    ...notesOf(scene, table).flatMap((note) =>
+      note.kind === 'wait' ? `${note.waiter} waits for ${note.holders}` : [],
+    ),
+  ]);
+}
+
+test('the moment that stores a duplicate marks both rows, and they stay marked', async () => {
+  const [picture] = await picturesFor(bundledText('kafka-from-zero'));
+  expect(transcript(picture, marksOnRows)).toEqual([
+    expect.stringMatching(/^\d+ INSERT: order-2 one-row-per-event, order-2 one-row-per-event$/),
+  ]);
+  expect([...harmfulMoments(picture.moments)].map(({ breaches }) => breaches?.map(({ text }) => text.en))).toEqual([
+    ['An event is stored more than once.'],
+  ]);
+  const terms = picture.terms?.map(({ term }) => term);
+  expect(terms).toEqual(expect.arrayContaining(['offset', 'position', 'committed offset', 'invariant']));
+  expect(terms).not.toContain('compaction');
+});
+
+test('a locked row names its holder, and its table says who waits', async () => {
+  const [picture] = await picturesFor(`id: locks
+databases:
+  d: { schema: "CREATE TABLE t (id int PRIMARY KEY, kind text); CREATE TABLE u (id int)", rows: { t: [[1, a], [2, a], [3, b]] } }
+actors: { A: { database: d }, B: { database: d } }
+steps:
+  - A: BEGIN
+  - A: INSERT INTO u VALUES (1)
+  - A: SELECT id FROM t ORDER BY id LIMIT 1 FOR UPDATE
+  - B: BEGIN
+  - B: SELECT id, kind FROM t ORDER BY id LIMIT 1 FOR UPDATE
+    expect: { blocked: A }
+  - A: COMMIT
+  # These results do not say which rows are locked.
+  - B: SELECT kind FROM t WHERE id = 2 FOR UPDATE
+  - B: SELECT id + 1 AS id FROM t WHERE id = 2 FOR UPDATE
+  - B: COMMIT
+  - A: SELECT id FROM t WHERE id = 3 FOR UPDATE`);
+  expect(transcript(picture, marksOnRows)).toMatchInlineSnapshot(`
+    [
+      "3 SELECT: 1 A",
+      "5 SELECT: 1 A, B waits for A",
+      "6 commit: ",
+      "6 SELECT: 1 B",
+      "9 commit: ",
+    ]
+  `);
+});
+
+test("the logs show Kafka's transactions, pauses, compaction and replicas", async () => {
+  const pictures = await picturesFor(readFileSync('test/page/kafka-parts.yaml', 'utf8'));
+  const describe = ({ partitions, paused, fenced }: Scene) => [
+    ...partitions.flatMap((log) =>
+      [
+        ...log.records.flatMap((record) =>
+          record.transaction ? `${record.offset} ${log.transactionState(record)}` : [],
+        ),
+        ...[...log.markers.values()].map(({ offset, outcome }) => `${offset} marker ${outcome}`),
+        ...[...log.compacted].map(([offset, { record }]) => `${offset} was ${record?.event}`),
+        ...[...log.pending.values()].map(({ offset }) => `pending ${offset}`),
+        ...(log.lastStable ? [`stable ${log.lastStable.offset}`] : []),
+        ...(log.replicas && log.end > 0
+          ? [log.replicas.replicas.map(({ logEnd, inSync }) => `${logEnd}${inSync ? '' : ' out'}`).join('/')]
+          : []),
+      ].map((fact) => `${log.topic} ${fact}`),
+    ),
+    ...[...paused].flatMap(([name, topics]) =>
+      [...topics].flatMap(([topic, list]) => list.map((each) => `${name} paused ${topic} ${each}`)),
+    ),
+    ...[...fenced].map((name) => `${name} fenced`),
+  ];
+  expect(pictures.map((picture) => transcript(picture, describe))).toMatchInlineSnapshot(`
+    [
+      [
+        "4 produce: out 0 open, out stable 0",
+        "5 send-offsets: in pending 1, out 0 open, out stable 0",
+        "6 commit-transaction: out 0 committed, out 1 marker committed, out stable 2",
+        "8 produce: out 0 committed, out 2 open, out 1 marker committed, out stable 2",
+        "9 init-transactions: out 0 committed, out 2 aborted, out 1 marker committed, out 3 marker aborted, out stable 4, C1 fenced",
+      ],
+      [
+        "2 pause: C1 paused in 0",
+        "4 resume: ",
+      ],
+      [
+        "5 compaction: state 0 was k1",
+      ],
+      [
+        "1 produce: safe 1/1/1",
+        "3 broker: safe 1/1 out/1",
+        "4 produce: safe 2/1 out/1",
+        "5 in-sync replicas: safe 2/1 out/1 out",
+      ],
+    ]
+  `);
+  expect(pictures.slice(0, 2).map((picture) => layOut(picture, 'en').legend.map(({ sign }) => sign))).toEqual([
+    ['request', 'reply', 'done', 'transaction', 'fenced'],
+    ['request', 'reply', 'done', 'paused'],
+  ]);
+});
+
+test('a cell has first what tells its value from the others', () => {
+  const order = (id: string, amount: number) =>
+    JSON.stringify({ id, user: 'u', at: '2026-10-03T08:00:00Z', state: 'new', amount });
+  const values = [order('e1', 1), order('e2', 2), '{"id": ', null];
+  const brief = briefValues(values);
+  expect(values.map((value, index) => brief({ offset: 0, key: 'u', event: `e${index + 1}`, value }))).toEqual([
+    'amount 1, new',
+    'amount 2, new',
+    '{"id": ',
+    'tombstone',
+  ]);
+});
+
+test('a value is spread over lines without losing a digit', () => {
+  expect(spreadValue('{"n":12345678901234567890,"s":"a, {b}: \\"c\\"","o":{"x":[1,2]}}')).toBe(
+    '{\n  "n": 12345678901234567890,\n  "s": "a, {b}: \\"c\\"",\n  "o": {"x": [1, 2]}\n}',
+  );
+});
