@@ -1,6 +1,6 @@
 import { isApplied } from '../model/names.js';
 import { partitionKey, recordName } from '../model/record.js';
-import type { PartitionState } from '../trace/partition-state.js';
+import { isAborted, type PartitionState } from '../trace/partition-state.js';
 import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
 
@@ -35,6 +35,8 @@ export interface State {
   readonly prefixes: Record<string, Prefix>;
   /** By group and partition. A record that one consumer resolves stays resolved for the whole group. */
   readonly resolved: Record<string, Record<number, true>>;
+  /** By process and partition: how far a consumer without a database had read when it sent an offset to a transaction. */
+  readonly copied: Record<string, number>;
 }
 
 /**
@@ -46,10 +48,11 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
   texts,
   needs: ['positions', 'outcomes'],
   isViolationFinal: true,
-  initial: () => ({ findings: newFindings(), prefixes: newDictionary(), resolved: newDictionary() }),
+  initial: () => ({ findings: newFindings(), prefixes: newDictionary(), resolved: newDictionary(), copied: newDictionary() }),
   step: (state, event, world) => {
     switch (event.kind) {
       case 'position-moved': {
+        if (event.cause === 'skipped' || event.cause === 'truncated') break;
         // A start, an offset reset or a seek begins a new prefix.
         const key = partitionKey(event.process, event.topic, event.partition);
         const unknown = event.cause === 'seek' ? (state.prefixes[key]?.unknown ?? {}) : {};
@@ -79,6 +82,12 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
           }
         }
         break;
+      case 'offset-pending': {
+        const { process, topic, partition } = event;
+        if (process !== null && world.processes.get(process)?.database === null)
+          state.copied[partitionKey(process, topic, partition)] = world.position(process, topic, partition) ?? 0;
+        break;
+      }
       case 'offset-committed': {
         const { topic, partition } = event;
         if (event.process === null) return resolveInitial(state, event, world.partition(topic, partition));
@@ -86,8 +95,13 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         const prefix = prefixOf(state, event.process, topic, partition);
         const resolved = resolvedOf(state, event.group, topic, partition);
         const [group, log] = [world.groups.get(event.group), world.partition(topic, partition)];
-        const isResolved = (offset: number) =>
-          Boolean(resolved[offset] || (group && world.deadLetters.copyOf(group, log.at(offset))));
+        // The results of a copier commit with its offset, so it cannot conclude anything earlier.
+        const copied = (event.transactionalId && state.copied[partitionKey(event.process, topic, partition)]) || 0;
+        const isResolved = (offset: number) => {
+          const stored = log.at(offset);
+          if (resolved[offset] || isAborted(stored) || (offset < copied && !prefix.unknown[offset])) return true;
+          return stored === undefined || (group !== undefined && world.deadLetters.copyOf(group, stored) !== undefined);
+        };
         const unresolved = findFirstUnresolved(prefix, isResolved, log, event.offset);
         if (unresolved === null) return;
         addEvidence(state.findings, {
@@ -106,7 +120,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
   },
   verdict: ({ findings }) => verdictOf(findings),
   interest: ({ kind }) => {
-    if (kind === 'offset-committed') return 'logs';
+    if (kind === 'offset-committed' || kind === 'offset-pending') return 'logs';
     return kind === 'position-moved' || kind === 'concluded' || kind === 'log-truncated' ? 'event' : 'nothing';
   },
 };

@@ -1,18 +1,21 @@
 import { isApplied } from '../model/names.js';
 import { recordName } from '../model/record.js';
 import type { GroupInfo } from '../trace/event.js';
+import { isAborted, type PartitionState } from '../trace/partition-state.js';
 import { restartPosition } from '../trace/restart-position.js';
 import type { WorldState } from '../trace/world-state.js';
 import { findBlockingRecord, newRecordErrors, type RecordErrors, trackRecordErrors } from './blocking-record.js';
 import { addEvidence, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type Evidence, type InvariantTexts, newDictionary } from './invariant.js';
 import type { JudgedEvent } from './judged-event.js';
+import { logsOf } from './read-offsets.js';
 import { forgetTruncated, recordKey } from './record-key.js';
+import { openTransactions } from './transactions.js';
 
 const texts = {
   explanation: {
-    en: 'After the faults stop and every process restarts once, no work remains. Every reachable record is processed or parked, no "source" row waits to be published, and the lag is 0. No client is waiting or has an open transaction.',
-    ru: 'Когда сбои закончились и каждый процесс один раз перезапустился, работы не остаётся. Все доступные записи обработаны или отложены в DLQ, строки в таблицах "source" не ждут отправки, лаг равен 0. Зависших запросов и открытых транзакций нет.',
+    en: 'After the faults stop and every process restarts once, no work remains. Every reachable record is processed or parked, no "source" row waits to be published, and only transaction markers and aborted records may lie beyond a committed offset. No client is waiting or has an open transaction.',
+    ru: 'Когда сбои закончились и каждый процесс один раз перезапустился, работы не остаётся. Все доступные записи обработаны или отложены в DLQ, строки в таблицах "source" не ждут отправки, а за закоммиченным offset остались разве что маркеры транзакций и отменённые записи. Зависших запросов и открытых транзакций нет.',
   },
   lesson: 'history-first-refused',
   notExercised: {
@@ -144,7 +147,8 @@ function trackOutcome(state: State, event: JudgedEvent & { kind: 'concluded' }, 
 }
 
 function* findRemainingWork(state: State, world: WorldState): Generator<Evidence<Code>> {
-  for (const actor of state.unfinished) yield { code: 'unfinished', step: world.step, args: { actor } };
+  const unfinished = new Set([...state.unfinished, ...openTransactions(world).map(({ actor }) => actor)]);
+  for (const actor of unfinished) yield { code: 'unfinished', step: world.step, args: { actor } };
   for (const { database, table } of world.tablesOf('source')) {
     for (const row of table.rows()) {
       if (!table.isPending(row)) continue;
@@ -154,9 +158,9 @@ function* findRemainingWork(state: State, world: WorldState): Generator<Evidence
   }
   for (const group of world.groups.values()) {
     if (world.consumersOf(group.name).length === 0) continue;
-    for (const log of world.partitions.get(group.topic) ?? []) {
+    for (const log of logsOf(world, group)) {
       if (log.records.length === 0) continue;
-      const position = restartPosition(world, group, log.partition);
+      const position = restartPosition(world, group, log.partition, log.topic);
       if (position === null) {
         yield {
           code: 'no-position',
@@ -165,9 +169,9 @@ function* findRemainingWork(state: State, world: WorldState): Generator<Evidence
         };
         continue;
       }
-      // A gap may lie between the last record and the end of the log.
-      if (position <= log.highWatermark && !log.skipsRecord(position, log.highWatermark)) continue;
-      yield explainLag(state, world, group, log.partition, position);
+      // Gaps, transaction markers and aborted records may lie between the last event and the end of the log.
+      if (position <= log.highWatermark && log.between(position, log.highWatermark).every(isAborted)) continue;
+      yield explainLag(state, world, group, log, position);
     }
   }
 }
@@ -176,13 +180,14 @@ function explainLag(
   state: State,
   world: WorldState,
   info: GroupInfo,
-  partition: number,
+  log: PartitionState,
   position: number,
 ): Evidence<Code> {
-  const { name: group, topic } = info;
-  const log = world.partition(topic, partition);
+  const { name: group } = info;
+  const { topic, partition } = log;
   const unresolved = log
     .between(position, log.highWatermark)
+    .filter((stored) => !isAborted(stored))
     .filter((stored) => !state.resolved[recordKey(group, stored.record)] && !world.deadLetters.copyOf(info, stored));
   const [first] = unresolved;
   if (first) {

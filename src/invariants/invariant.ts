@@ -59,8 +59,11 @@ export interface Invariant<State, Code extends string> {
    * unit of work, because `explore` compares those too.
    */
   fingerprint?(state: State): unknown;
-  /** Lets `explore` skip the invariant for events that cannot change its fingerprint. Default: `everything`. */
-  interest?(event: JudgedEvent): Interest;
+  /**
+   * Lets `explore` skip the invariant for events that cannot change its fingerprint. It may read only the parts of
+   * `state` that the first event has set. Default: `everything`.
+   */
+  interest?(event: JudgedEvent, state: State): Interest;
 }
 
 export interface BuiltInInvariant<State, Code extends string> extends Invariant<State, Code> {

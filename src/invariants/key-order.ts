@@ -1,6 +1,7 @@
 import { sourceEventOf } from '../model/sql.js';
 import type { WorldState } from '../trace/world-state.js';
 import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import { type HeldRecords, releaseRecords } from './held-records.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
 import type { JudgedEvent } from './judged-event.js';
 import { newRetryOrder, type RetryOrder, trackRetryOrder } from './retry-order.js';
@@ -37,6 +38,7 @@ export interface State {
   readonly last: Record<string, { readonly event: string; readonly rank: number }>;
   readonly seen: Record<string, true>;
   lastRank: number;
+  readonly held: HeldRecords;
   readonly retries: RetryOrder;
 }
 
@@ -51,6 +53,7 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
     last: newDictionary(),
     seen: newDictionary(),
     lastRank: 0,
+    held: newDictionary(),
     retries: newRetryOrder(),
   }),
   step: (state, event, world) => {
@@ -68,16 +71,14 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
         // Even a lost request shows that its event exists by now.
         if (event.name === 'produce' && event.subject !== null) assignRank(state, event.subject);
         break;
-      case 'record-appended': {
-        const { topic, key } = event.record;
-        if (event.event !== null && key !== null) judgeArrival(state, world, event.event, topic, key, null);
-        // The initial records define the order, so they cannot violate it.
-        if (event.initial) state.findings = newFindings();
-        break;
-      }
       case 'concluded':
         if (event.outcome === 'applied') judgeApplied(state, world, event);
         break;
+    }
+    for (const { record, event: id, initial } of releaseRecords(state.held, event)) {
+      if (id !== null && record.key !== null) judgeArrival(state, world, id, record.topic, record.key, null);
+      // The initial records define the order, so they cannot violate it.
+      if (initial) state.findings = newFindings();
     }
     trackRetryOrder(state.retries, state.ranks, event, world);
   },
@@ -87,7 +88,7 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
   interest: (event) => {
     if (event.kind === 'concluded') return 'logs';
     if (event.kind === 'operation') return event.name === 'produce' ? 'event' : 'nothing';
-    return ['rows-committed', 'record-queued', 'record-appended', 'effect-done'].includes(event.kind)
+    return ['rows-committed', 'record-queued', 'record-appended', 'marker-appended', 'log-truncated', 'effect-done'].includes(event.kind)
       ? 'event'
       : 'nothing';
   },
@@ -102,7 +103,7 @@ function assignRank(state: State, event: string): number {
 function judgeApplied(state: State, world: WorldState, { process, record }: JudgedEvent & { kind: 'concluded' }): void {
   const group = world.processes.get(process)?.group;
   const log = world.partitions.get(record.topic)?.[record.partition];
-  const key = log?.at(record.offset)?.record.key;
+  const key = log?.everAt(record.offset)?.record.key;
   if (group == null || key == null || record.event === null) return;
   judgeArrival(state, world, record.event, record.topic, key, group);
 }

@@ -4,6 +4,7 @@ import { defaultEventIdPlace, type EventIdPlaces, guessEventIdPlace } from '../m
 import type { InvariantName } from '../model/names.js';
 import type { NewRecord } from '../model/record.js';
 import type { GroupInfo } from '../trace/event.js';
+import { topicsOf } from '../trace/world-event.js';
 import type { DataInvariantSpec } from './data/spec.js';
 
 /** The invariants that tell records apart by their event ids. */
@@ -52,7 +53,7 @@ export function findMissingIds(
     // A dead-letter topic and the topic of its group may hold only unreadable records. Other topics may be side channels.
     if (groups.some(({ deadLetter }) => deadLetter === name)) return [];
     const guess = guessEventIdPlace(sample);
-    const readers = groups.filter(({ topic }) => topic === name);
+    const readers = groups.filter((group) => topicsOf(group).includes(name));
     const matters = readers.length > 0 ? readers.some(({ deadLetter }) => deadLetter === undefined) : !hasAnyIds;
     if (!matters && guess === null && !eventId) return [];
     return { topic: name, place: eventId?.[0] ?? defaultEventIdPlace, invariant, guess };

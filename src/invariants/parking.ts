@@ -4,6 +4,7 @@ import { isApplied } from '../model/names.js';
 import type { LogRecord } from '../model/record.js';
 import type { GroupInfo } from '../trace/event.js';
 import type { StoredRecord } from '../trace/partition-state.js';
+import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
 import type { JudgedEvent } from './judged-event.js';
 import { forgetTruncated, recordKey } from './record-key.js';
@@ -51,7 +52,7 @@ export function findParked(
   const copies = records.flatMap((record) => world.deadLetters.copyOf(group, { record, event }) ?? []);
   const [copy] = copies;
   if (!copy) return undefined;
-  const isStoredBy = ({ name, topic }: GroupInfo) =>
-    topic === copy.topic && world.effectTablesOf(name).some(({ table }) => table.ofEvent(event ?? '').length > 0);
+  const isStoredBy = (reader: GroupInfo) =>
+    topicsOf(reader).includes(copy.topic) && world.effectTablesOf(reader.name).some(({ table }) => table.ofEvent(event ?? '').length > 0);
   return { copy, isSafe: copies.some((each) => world.holds(each)) || [...world.groups.values()].some(isStoredBy) };
 }

@@ -123,8 +123,8 @@ export class InvariantMonitor {
   /** Each invariant's combined {@link Interest} in the events, in registry order. */
   interests(events: readonly TraceEvent[]): Interest[] {
     const judged = events.filter(isJudged);
-    return this.#folds.map(({ invariant }) => {
-      const all = new Set(judged.map((event) => invariant.interest?.(event) ?? 'everything'));
+    return this.#folds.map(({ invariant, state }) => {
+      const all = new Set(judged.map((event) => invariant.interest?.(event, state) ?? 'everything'));
       if (all.has('everything') || (all.has('rows') && all.has('logs'))) return 'everything';
       return (['rows', 'logs', 'event'] as const).find((interest) => all.has(interest)) ?? 'nothing';
     });

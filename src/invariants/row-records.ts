@@ -10,6 +10,7 @@ import type { WorldState } from '../trace/world-state.js';
 import { type TopicHistory, trackTopic } from './data/topic-events.js';
 import { newDictionary } from './invariant.js';
 import type { JudgedEvent } from './judged-event.js';
+import { isVoid } from './transactions.js';
 
 /** A record that a row owes Kafka. */
 export interface Part {
@@ -85,8 +86,8 @@ function partsOf(row: OutboxRow, publishing: Publishing): Part[] | null {
  * By the row's event: its first missing record, or null if Kafka has got them all. Omits a row of which Kafka has got
  * nothing, because it may have been sent in another form.
  */
-export function judgeRowRecords({ versions, logs }: RowRecords): Map<string, MissingPart | null> {
-  const positions = positionsByContent(logs);
+export function judgeRowRecords({ versions, logs }: RowRecords, world: WorldState): Map<string, MissingPart | null> {
+  const positions = positionsByContent(logs, world);
   const positionsOf = (part: Part) => positions.get(contentKey(part)) ?? [];
   const firstPosition = (all: readonly Part[][]) =>
     Math.min(...all.map(([first]) => (first && positionsOf(first)[0]) ?? Infinity));
@@ -123,10 +124,11 @@ function findMissing(parts: readonly Part[], positionsOf: (part: Part) => number
 }
 
 /** Where in its topic's history each content occurs, in ascending order. */
-function positionsByContent(logs: RowRecords['logs']): Map<string, number[]> {
+function positionsByContent(logs: RowRecords['logs'], world: WorldState): Map<string, number[]> {
   const positions = new Map<string, number[]>();
   for (const { appended } of Object.values(logs)) {
     for (const [position, { id, record }] of appended.entries()) {
+      if (isVoid(world, record)) continue;
       const key = contentKey({ ...record, id });
       const same = positions.get(key);
       if (same) same.push(position);

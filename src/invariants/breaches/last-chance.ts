@@ -14,6 +14,7 @@ const halfDone: readonly EvidenceCode[] = [
   'event-without-fact',
   'fact-without-row',
   'fact-without-call',
+  'fact-without-record',
   'copy-lacks-row',
   'copy-has-extra-row',
 ];

@@ -7,6 +7,7 @@ import { type Fields, fieldsOf, valuesText } from '../data/fields.js';
 import { type DataInvariantSpec, type TableRef, tableName } from '../data/spec.js';
 import type { Evidence, EvidenceArgs } from '../invariant.js';
 import { rowText } from '../matches-built-in.js';
+import { isSettled } from '../transactions.js';
 import { lastAnswerOf, namesTable } from './by-queries.js';
 import type { InvariantQuery, JudgedRun } from './judged-run.js';
 
@@ -32,7 +33,7 @@ export function subjectsOf(dated: readonly Dated[], run: JudgedRun): Subjects[] 
     const { args, shownArgs = args } = piece.evidence;
     const query = run.branch.customInvariants.find(({ name }) => name === piece.invariant);
     const spec = run.branch.dataInvariants.find(({ name }) => name === piece.invariant);
-    const found = query ? ofQuery(query, piece, run, world) : spec ? ofData(spec, args, world) : null;
+    const found = query ? ofQuery(query, piece, run, world) : spec ? ofData(spec, piece.evidence, world) : null;
     return { rows: [], records: [], calls: [], ...(found ?? ofEvent(shownArgs, world)) };
   });
 }
@@ -57,7 +58,7 @@ function ofEvent(args: EvidenceArgs, world: WorldState): Partial<Subjects> {
   return { rows, records: world.recordsOf(event).filter(isThere).slice(0, 1).map(placeOf) };
 }
 
-function ofData(spec: DataInvariantSpec, args: EvidenceArgs, world: WorldState): Partial<Subjects> {
+function ofData(spec: DataInvariantSpec, { code, args }: Evidence, world: WorldState): Partial<Subjects> {
   const has = (names: readonly string[]) => (fields: Fields) => valuesText(fields, names) === (args.fact ?? args.key);
   const recordsIn = (topic: string, names: readonly string[]) =>
     (world.partitions.get(topic) ?? [])
@@ -66,8 +67,9 @@ function ofData(spec: DataInvariantSpec, args: EvidenceArgs, world: WorldState):
       .map(placeOf);
   if (spec.kind === 'once-per-fact') {
     const { target, source, fact } = spec;
-    if (source && args.topic !== undefined) return { records: recordsIn(source.topic, source.fields) };
+    if (source && args.topic !== undefined && code !== 'fact-of-aborted') return { records: recordsIn(source.topic, source.fields) };
     if ('table' in target) return { rows: rowsWhere(target, world, has(fact)) };
+    if ('output' in target) return { records: recordsIn(target.output, fact).filter((each) => isSettled(world, each)) };
     return { calls: callsOf(target.effect, args.events?.split(', ') ?? [], world) };
   }
   const table = spec.kind === 'copy-matches-source' ? spec.copy : spec.counter;

@@ -145,8 +145,8 @@ function merge(older: Version, newer: Version, names: readonly string[]): Versio
 /** A tombstone deletes every earlier state that was sent with its record key. */
 function versionsInTopic(history: TopicHistory, keyNames: readonly string[], world: WorldState): Version[] {
   const byRecordKey = new Map<string | null, Fields[]>();
-  return distinctEvents(history).flatMap(({ record: { topic, partition, offset, key, value } }): Version[] => {
-    const step = world.partition(topic, partition).at(offset)?.step ?? 0;
+  return distinctEvents(history, world).flatMap(({ record: { topic, partition, offset, key, value } }): Version[] => {
+    const step = world.partition(topic, partition).everAt(offset)?.step ?? 0;
     const earlier = byRecordKey.get(key) ?? [];
     byRecordKey.set(key, earlier);
     if (value !== null) {
@@ -214,7 +214,7 @@ function compareRow(copy: Fields, source: Fields, columns: readonly ColumnPair[]
 
 function findInTransit({ copy, source }: CopySpec, state: State, world: WorldState): InTransit | undefined {
   return [
-    unfinishedClient(state.unfinished ?? []),
+    unfinishedClient(state.unfinished ?? [], world),
     replicaLag(world, copy.database),
     'table' in source ? replicaLag(world, source.database) : undefined,
     ...[...world.databases.keys()].map((database) => unpublishedEvent(world, database, state.isDrained)),

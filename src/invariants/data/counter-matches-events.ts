@@ -120,7 +120,7 @@ function judge(spec: CounterSpec, state: State, world: WorldState): Verdict<Code
   // A service that keeps the counter and publishes the events is ahead of the topic until its outbox is empty.
   const isConsumer = [...world.processes.values()].some((each) => each.database === database && each.group !== null);
   const delay =
-    unfinishedClient(state.unfinished) ??
+    unfinishedClient(state.unfinished, world) ??
     replicaLag(world, database) ??
     (isConsumer ? undefined : unpublishedEvent(world, database, state.isDrained));
   const findings = newFindings<Code>();
@@ -159,7 +159,7 @@ function addUp(spec: CounterSpec, state: State, world: WorldState): Tally[] {
   }
   const unread = unreadEvents(world);
   const parked = parkedEvents(world, database);
-  for (const { id, record } of distinctEvents(state)) {
+  for (const { id, record } of distinctEvents(state, world)) {
     if (record.value === null || record.offset < (state.initialOffsets[record.partition] ?? 0)) continue;
     const fields = fieldsOf(record.value);
     const amount = amountOf(spec, fields);

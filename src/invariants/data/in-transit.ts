@@ -1,7 +1,8 @@
 import { recordName } from '../../model/record.js';
-import { restartPosition } from '../../trace/restart-position.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { Evidence, EvidenceTexts } from '../invariant.js';
+import { logsOf, nextReadOffsetOf } from '../read-offsets.js';
+import { isVoid, openTransactions } from '../transactions.js';
 
 /** Why a difference is not a violation yet. */
 export const inTransitTexts = {
@@ -29,16 +30,11 @@ export type InTransit = Evidence<keyof typeof inTransitTexts>;
 export function unreadEvents(world: WorldState): Map<string, InTransit> {
   const unread = new Map<string, InTransit>();
   for (const group of world.groups.values()) {
-    const consumers = world.consumersOf(group.name);
-    if (consumers.length === 0) continue;
-    for (const { topic, partition, records, end } of world.partitions.get(group.topic) ?? []) {
-      // As in no-lost-event, positions in memory count only until an offset is committed.
-      const hasOffset = world.committed(group.name, topic, partition) !== null;
-      const live = hasOffset ? [] : consumers;
-      const positions = live.flatMap(({ name }) => world.position(name, topic, partition) ?? []);
-      const next = Math.min(restartPosition(world, group, partition) ?? end, ...positions);
-      for (const { record, event, step } of records) {
-        if (record.offset < next) continue;
+    if (world.consumersOf(group.name).length === 0) continue;
+    for (const log of logsOf(world, group)) {
+      const next = nextReadOffsetOf(world, group, log);
+      for (const { record, event, step } of log.records) {
+        if (record.offset < next || isVoid(world, record)) continue;
         const args = { group: group.name, record: recordName(record) };
         unread.set(event ?? args.record, { code: 'waits-for-offset', step, args });
       }
@@ -69,6 +65,7 @@ export function replicaLag({ replicas, commitCounts }: WorldState, database: str
   return { code: 'waits-for-replica', step: 0, args: { database } };
 }
 
-export function unfinishedClient([actor]: readonly string[]): InTransit | undefined {
+export function unfinishedClient(unfinished: readonly string[], world: WorldState): InTransit | undefined {
+  const actor = unfinished[0] ?? openTransactions(world).find(({ isAbandoned }) => !isAbandoned)?.actor;
   return actor === undefined ? undefined : { code: 'waits-for-client', step: 0, args: { actor } };
 }

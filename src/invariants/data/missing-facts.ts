@@ -1,14 +1,17 @@
 import { recordName } from '../../model/record.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { JudgedEvent } from '../judged-event.js';
+import { isVoid } from '../transactions.js';
 import { fieldsOf, keyOf, valuesText } from './fields.js';
 import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
 import type { FactSource, FactSpec } from './spec.js';
-import { changesTopic, type TopicEvent, type TopicHistory, trackTopic } from './topic-events.js';
+import { changesTopic, committedEvents, type TopicEvent, type TopicHistory, trackTopic } from './topic-events.js';
 
 export interface FactHistory extends TopicHistory {
   /** By partition: the offset at which the group starts. Earlier facts were handled before the run. */
   readonly initialOffsets: Record<number, number>;
+  /** The topic that must have one record for each fact, if that is the target. */
+  readonly output: TopicHistory;
   isDrained: boolean;
   /** Null until the run ends. */
   unfinished: readonly string[] | null;
@@ -31,20 +34,22 @@ export function trackFacts(
   event: JudgedEvent,
   world: WorldState,
 ): void {
+  if ('output' in target) trackTopic(state.output, target.output, event);
   if (!source) return;
   trackTopic(state, source.topic, event);
   if (event.kind === 'drain-began') state.isDrained = true;
   if (event.kind === 'run-ended') state.unfinished = event.unfinished;
   if (event.kind === 'offset-committed' && event.process === null && event.topic === source.topic) {
-    if (world.consumersOf(event.group).some(({ database }) => 'effect' in target || database === target.database))
+    if (world.consumersOf(event.group).some(({ database }) => !('table' in target) || database === target.database))
       state.initialOffsets[event.partition] = Math.max(event.offset, state.initialOffsets[event.partition] ?? 0);
   }
 }
 
 /** The facts that this run has to handle. */
-export function factsOf({ fields: names }: FactSource, { appended, initialOffsets }: FactHistory): TopicFact[] {
+export function factsOf({ fields: names }: FactSource, state: FactHistory, world: WorldState): TopicFact[] {
+  const { initialOffsets } = state;
   const facts = new Map<string, TopicFact>();
-  for (const event of appended) {
+  for (const event of committedEvents(state, world)) {
     const fields = fieldsOf(event.record.value);
     const key = keyOf(fields, names);
     if (key === null) continue;
@@ -54,6 +59,15 @@ export function factsOf({ fields: names }: FactSource, { appended, initialOffset
   }
   const isNew = ({ record }: TopicEvent) => record.offset >= (initialOffsets[record.partition] ?? 0);
   return [...facts.values()].filter(({ events }) => events.every(isNew));
+}
+
+/** The keys of the facts that the topic has only in aborted transactions. */
+export function abortedFacts({ fields }: FactSource, { appended }: FactHistory, world: WorldState): Set<string | null> {
+  const keysOf = (isAborted: boolean) =>
+    appended.flatMap(({ record }) => (isVoid(world, record) === isAborted ? [keyOf(fieldsOf(record.value), fields)] : []));
+  const aborted = new Set(keysOf(true));
+  if (aborted.size > 0) for (const key of keysOf(false)) aborted.delete(key);
+  return aborted;
 }
 
 /** Whether a call may have been for this fact. `called` holds the event ids of calls, and null for a call without one. */
@@ -72,7 +86,7 @@ export function createDelayLookup(
     group && database ? (unpublishedEvent(world, database, state.isDrained) ?? []) : [],
   );
   const delay =
-    unfinishedClient(state.unfinished ?? []) ??
+    unfinishedClient(state.unfinished ?? [], world) ??
     ('table' in target ? replicaLag(world, target.database) : undefined) ??
     inOutboxes[0];
   const unread = unreadEvents(world);

@@ -4,6 +4,7 @@ import type { DataInvariantTexts, Invariant, Verdict } from '../invariant.js';
 import { fieldsOf, keyOf, type NamedRow, rowsOf, valuesText } from './fields.js';
 import type { InTransit } from './in-transit.js';
 import {
+  abortedFacts,
   changesFacts,
   createDelayLookup,
   type FactHistory,
@@ -12,12 +13,12 @@ import {
   trackFacts,
 } from './missing-facts.js';
 import { type FactSource, type FactSpec, type TableRef, tableName } from './spec.js';
-import { parkedEvents } from './topic-events.js';
+import { committedEvents, parkedEvents } from './topic-events.js';
 
 export const factTexts = {
   explanation: {
-    en: 'A business fact, such as the payment of one order, has at most one row in a "table" or causes at most one outside call ("effect"). An inbox does not ensure this: a sender that retries with a new event id gets past it. With "topic", each fact in that topic must have exactly one by the end of the run.',
-    ru: 'На один бизнес-факт, например оплату заказа, приходится не больше одной строки в таблице ("table") или одного внешнего вызова ("effect"). Inbox этого не гарантирует: повтор с новым event_id он пропустит. Если указан "topic", к концу прогона на каждый факт из топика нужна ровно одна строка или один вызов.',
+    en: 'A business fact, such as the payment of one order, has at most one row in a "table", one outside call ("effect") or one committed record in an "output" topic. An inbox does not ensure this: a sender that retries with a new event id gets past it. With "topic", each fact in that topic must have exactly one by the end of the run.',
+    ru: 'На один бизнес-факт, например оплату заказа, приходится не больше одной строки в таблице ("table"), одного внешнего вызова ("effect") или одной закоммиченной записи в топике ("output"). Inbox этого не гарантирует: повтор с новым event_id он пропустит. Если указан "topic", к концу прогона на каждый факт из топика нужна ровно одна строка, вызов или запись.',
   },
   example: 'invariants:\n  - once-per-fact: { table: shop.payments, fact: order_id }',
   evidence: {
@@ -36,6 +37,22 @@ export const factTexts = {
     'fact-without-call': ({ effect, fact, topic, events }) => ({
       en: `${fact} is in ${topic} (events: ${events}), but the effect ${effect} never happened for it.`,
       ru: `Факт ${fact} есть в ${topic} (события: ${events}), но вызов ${effect} для него не выполнен.`,
+    }),
+    'records-of-one-fact': ({ output, fact, count }) => ({
+      en: `${output} has ${count} committed records for ${fact}.`,
+      ru: `Факт ${fact} попал в ${output} несколько раз (закоммиченных записей: ${count}).`,
+    }),
+    'fact-without-record': ({ output, fact, topic, events }) => ({
+      en: `${fact} is in ${topic} (events: ${events}), but has no committed record in ${output}.`,
+      ru: `Факт ${fact} есть в ${topic} (события: ${events}), но закоммиченной записи для него в ${output} нет.`,
+    }),
+    'fact-of-aborted': ({ fact, topic }) => ({
+      en: `${fact} was handled, but no transaction has committed it to ${topic}.`,
+      ru: `Факт ${fact} обработан, хотя ни одна транзакция с ним в ${topic} не закоммичена.`,
+    }),
+    'no-record-with-fact': ({ output, names }) => ({
+      en: `No committed record in ${output} has a value for ${names}.`,
+      ru: `В ${output} нет закоммиченных записей со значением в ${names}.`,
     }),
     'call-of-unknown-fact': ({ effect, fact }) => ({
       en: `It is unclear whether the effect ${effect} happened for ${fact}: that takes an event in Kafka with an id of its own.`,
@@ -58,7 +75,19 @@ export const factTexts = {
 
 type Code = keyof typeof factTexts.evidence | InTransit['code'];
 
-/** A row or an outside call. */
+/** The evidence for each kind of target. */
+const codes = {
+  table: { none: 'no-row-with-fact', several: 'rows-of-one-fact', missing: 'fact-without-row' },
+  effect: { none: 'no-call-with-fact', several: 'calls-for-one-fact', missing: 'fact-without-call' },
+  output: { none: 'no-record-with-fact', several: 'records-of-one-fact', missing: 'fact-without-record' },
+} as const;
+
+function describeTarget({ target }: FactSpec) {
+  if ('table' in target) return { where: { table: tableName(target) }, ...codes.table };
+  return { where: target, ...('effect' in target ? codes.effect : codes.output) };
+}
+
+/** A row, an outside call or a record. */
 interface Occurrence extends NamedRow {
   readonly event: string | null;
 }
@@ -66,19 +95,18 @@ interface Occurrence extends NamedRow {
 export function oncePerFact(spec: FactSpec): Invariant<FactHistory, Code> {
   return {
     name: spec.name,
-    initial: () => ({ appended: [], initialOffsets: {}, isDrained: false, unfinished: null }),
+    initial: () => ({ appended: [], output: { appended: [] }, initialOffsets: {}, isDrained: false, unfinished: null }),
     step: (state, event, world) => trackFacts(spec, state, event, world),
-    interest: (event) => (spec.source && changesFacts(event) ? 'event' : 'nothing'),
+    interest: (event) => ((spec.source || 'output' in spec.target) && changesFacts(event) ? 'event' : 'nothing'),
     verdict: (state, world) => judge(spec, state, world),
   };
 }
 
 function judge(spec: FactSpec, state: FactHistory, world: WorldState): Verdict<Code> {
-  const { target, fact } = spec;
-  const isTable = 'table' in target;
-  const where = isTable ? { table: tableName(target) } : target;
+  const { fact } = spec;
+  const { where, none, several } = describeTarget(spec);
   const byFact = new Map<string, [Occurrence, ...Occurrence[]]>();
-  for (const each of isTable ? rowsIn(target, world) : callsOf(target.effect, fact, world)) {
+  for (const each of occurrencesOf(spec, state, world)) {
     const key = keyOf(each.fields, fact);
     if (key === null) continue;
     const earlier = byFact.get(key);
@@ -88,10 +116,7 @@ function judge(spec: FactSpec, state: FactHistory, world: WorldState): Verdict<C
   // Between steps, a missing row or call may be the next step.
   const source = state.unfinished === null ? null : spec.source;
   if (byFact.size === 0 && !source)
-    return notJudged({
-      code: isTable ? 'no-row-with-fact' : 'no-call-with-fact',
-      args: { ...where, names: fact.join(', ') },
-    });
+    return notJudged({ code: none, args: { ...where, names: fact.join(', ') } });
   const findings = newFindings<Code>();
   findings.exercised = true;
   for (const all of byFact.values()) {
@@ -99,10 +124,16 @@ function judge(spec: FactSpec, state: FactHistory, world: WorldState): Verdict<C
     if (!second) continue;
     const events = [...new Set(all.flatMap(({ event }) => event ?? []))].join(', ');
     addEvidence(findings, {
-      code: isTable ? 'rows-of-one-fact' : 'calls-for-one-fact',
+      code: several,
       step: Math.max(first.step, second.step),
       args: { ...where, fact: valuesText(first.fields, fact), count: String(all.length), events },
     });
+  }
+  for (const key of source ? abortedFacts(source, state, world) : []) {
+    const [first] = byFact.get(key ?? '') ?? [];
+    if (!first) continue;
+    const args = { ...where, topic: source?.topic ?? '', fact: valuesText(first.fields, fact), events: first.event ?? '' };
+    addEvidence(findings, { code: 'fact-of-aborted', step: first.step, args });
   }
   const undecided = source && addMissing({ ...spec, source }, new Set(byFact.keys()), findings, state, world);
   const verdict = verdictOf(findings);
@@ -119,17 +150,16 @@ function addMissing(
 ): Verdict<Code> | undefined {
   const { target, source } = spec;
   const { topic } = source;
-  const facts = factsOf(source, state);
-  if (facts.length === 0)
+  const facts = factsOf(source, state, world);
+  if (facts.length === 0 && abortedFacts(source, state, world).size === 0)
     return notJudged({ code: 'no-event-with-fact', args: { topic, names: source.fields.join(', ') } });
-  const isTable = 'table' in target;
-  const where = isTable ? { table: tableName(target) } : target;
+  const { where, missing } = describeTarget(spec);
   const called = new Set(
-    world.ledger.flatMap(({ effect, event }) => (!isTable && effect === target.effect ? [event] : [])),
+    world.ledger.flatMap(({ effect, event }) => ('effect' in target && effect === target.effect ? [event] : [])),
   );
   const delayOf = createDelayLookup(spec, state, world);
   let undecided: Verdict<Code> | undefined;
-  const parked = parkedEvents(world, isTable ? target.database : undefined);
+  const parked = parkedEvents(world, 'table' in target ? target.database : undefined);
   for (const fact of facts.filter(({ key }) => !handled.has(key))) {
     if (fact.events.some(({ id }) => parked.has(id))) {
       findings.exercised = true;
@@ -139,9 +169,19 @@ function addMissing(
     const delay = delayOf(fact);
     if (delay) undecided ??= notJudged(delay);
     else if (mayBeCalled(fact, called)) undecided ??= notJudged({ code: 'call-of-unknown-fact', args });
-    else addEvidence(findings, { code: isTable ? 'fact-without-row' : 'fact-without-call', step: 0, args });
+    else addEvidence(findings, { code: missing, step: 0, args });
   }
   return undecided;
+}
+
+function occurrencesOf({ target, fact }: FactSpec, { output }: FactHistory, world: WorldState): Occurrence[] {
+  if ('table' in target) return rowsIn(target, world);
+  if ('effect' in target) return callsOf(target.effect, fact, world);
+  return committedEvents(output, world).map(({ id, record }) => ({
+    fields: fieldsOf(record.value),
+    event: id,
+    step: world.stored(record)?.step ?? 0,
+  }));
 }
 
 function rowsIn(target: TableRef, world: WorldState): Occurrence[] {

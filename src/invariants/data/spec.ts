@@ -30,9 +30,9 @@ export interface CopySpec extends Declaration<'copy-matches-source'> {
 }
 
 export interface FactSpec extends Declaration<'once-per-fact'> {
-  readonly target: TableRef | { readonly effect: string };
+  readonly target: TableRef | { readonly effect: string } | { readonly output: string };
   readonly fact: readonly string[];
-  /** Null allows a fact to have no row or call. */
+  /** Null allows a fact to have no row, call or record. */
   readonly source: FactSource | null;
 }
 

@@ -2,6 +2,7 @@ import { type LogRecord, recordName } from '../../model/record.js';
 import { parkedRecords } from '../../trace/parked-records.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { JudgedEvent } from '../judged-event.js';
+import { isSettled } from '../transactions.js';
 
 export interface TopicEvent {
   /** The event id. A record without one is an event of its own, named after the record. */
@@ -28,10 +29,15 @@ export function changesTopic({ kind }: JudgedEvent): boolean {
   return kind === 'record-appended' || kind === 'log-truncated';
 }
 
-/** Each event with its first record. */
-export function distinctEvents({ appended }: TopicHistory): TopicEvent[] {
+/** Leaves out the records of open and aborted transactions. */
+export function committedEvents({ appended }: TopicHistory, world: WorldState): TopicEvent[] {
+  return appended.filter(({ record }) => isSettled(world, record));
+}
+
+/** Each committed event with its first record. */
+export function distinctEvents(history: TopicHistory, world: WorldState): TopicEvent[] {
   const first = new Map<string, TopicEvent>();
-  for (const event of appended) if (!first.has(event.id)) first.set(event.id, event);
+  for (const event of committedEvents(history, world)) if (!first.has(event.id)) first.set(event.id, event);
   return [...first.values()];
 }
 

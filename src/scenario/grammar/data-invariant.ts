@@ -38,6 +38,9 @@ const copy = mapping({
 const fact = mapping({
   table: optional(described('The table that may have one row for each fact, as database.table.', table)),
   effect: optional(described('Instead of "table": the outside call that may happen once for each fact.', text)),
+  output: optional(
+    described('Instead of "table": the topic that may have one committed record for each fact.', topicName),
+  ),
   fact: required(
     described(
       "The table's columns, or the event's fields, that identify a fact. A mapping pairs columns with fields.",
@@ -45,7 +48,7 @@ const fact = mapping({
     ),
   ),
   topic: optional(
-    described('Demands exactly once: each fact in this topic must have its row or call in the end.', topicName),
+    described('Demands exactly once: each fact in this topic must have its row, call or record in the end.', topicName),
   ),
   name,
 });
@@ -65,7 +68,7 @@ const counter = mapping({
 
 const dataInvariant = mapping({
   'copy-matches-source': optional(described('A copy ends at the newest state of its source.', copy)),
-  'once-per-fact': optional(described('A fact has at most one row or outside call, whatever its event ids.', fact)),
+  'once-per-fact': optional(described('A fact has at most one row, outside call or record, whatever its event ids.', fact)),
   'counter-matches-events': optional(described('A counter equals what the events of a topic add up to.', counter)),
 });
 

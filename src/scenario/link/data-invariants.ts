@@ -44,17 +44,19 @@ function linkCopy(read: Declared<'copy-matches-source'>, symbols: SymbolTable): 
 }
 
 function linkFact(read: Declared<'once-per-fact'>, symbols: SymbolTable): DataInvariantSpec | undefined {
-  const { table, effect, fact, topic, span } = read;
-  if (table && effect) return symbols.reader.wrongValue(effect.span, 'table-or-effect');
-  const target = table ? linkTable(table, symbols) : effect && { effect: effect.value };
-  if (!target) return reportMissing(span, ['table', 'effect'], symbols);
+  const { table, effect, output, fact, topic, span } = read;
+  const [, second] = [table, effect, output].filter((each) => each !== undefined);
+  if (second) return symbols.reader.wrongValue(second.span, 'table-or-effect');
+  if (output) symbols.topic(output);
+  const target = table ? linkTable(table, symbols) : effect ? { effect: effect.value } : output && { output: output.value };
+  if (!target) return reportMissing(span, ['table', 'effect', 'output'], symbols);
   if (fact.length === 0) return reportMissing(span, ['fact'], symbols);
   if (topic) symbols.topic(topic);
   const fields = fact.map(({ from }) => from);
   return {
     ...declaration('once-per-fact', read, symbols),
     target,
-    fact: table ? fact.map(({ column }) => column) : fields,
+    fact: effect ? fields : fact.map(({ column }) => column),
     source: topic ? { topic: topic.value, fields } : null,
   };
 }
