@@ -55,11 +55,13 @@ export function* findAbortedEffects({ reads }: DirtyReads, world: WorldState): G
     const args = { event, record: recordName(read), group };
     for (const { database, table } of world.effectTablesOf(group)) {
       const [row] = table.ofEvent(event);
-      if (row) yield { code: 'row-of-aborted', step: row.step, args: { ...args, table: `${database}.${table.info.name}` } };
+      if (row)
+        yield { code: 'row-of-aborted', step: row.step, args: { ...args, table: `${database}.${table.info.name}` } };
     }
     const call = world.ledger.find((each) => each.event === event && world.groupOf(each.actor)?.name === group);
     if (call) yield { code: 'call-of-aborted', step: call.step, args: { ...args, effect: call.effect } };
     const copy = records.find((each) => sentTo.includes(each.topic) && isSettled(world, each));
-    if (copy) yield { code: 'record-of-aborted', step: world.stored(copy)?.step ?? 0, args: { ...args, topic: copy.topic } };
+    if (copy)
+      yield { code: 'record-of-aborted', step: world.stored(copy)?.step ?? 0, args: { ...args, topic: copy.topic } };
   }
 }

@@ -48,7 +48,12 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
   texts,
   needs: ['positions', 'outcomes'],
   isViolationFinal: true,
-  initial: () => ({ findings: newFindings(), prefixes: newDictionary(), resolved: newDictionary(), copied: newDictionary() }),
+  initial: () => ({
+    findings: newFindings(),
+    prefixes: newDictionary(),
+    resolved: newDictionary(),
+    copied: newDictionary(),
+  }),
   step: (state, event, world) => {
     switch (event.kind) {
       case 'position-moved': {

@@ -35,14 +35,16 @@ export function mayAcknowledge({ topics }: Elections, event: JudgedEvent): boole
 }
 
 export function trackElections(state: Elections, event: JudgedEvent, world: WorldState): void {
-  if (event.kind === 'world-began') state.topics.push(...event.topics.flatMap((each) => (each.replicas ? each.name : [])));
+  if (event.kind === 'world-began')
+    state.topics.push(...event.topics.flatMap((each) => (each.replicas ? each.name : [])));
   if (state.topics.length === 0) return;
   if (event.kind === 'record-appended' && event.initial) acknowledge(state, [{ ...event.record, event: event.event }]);
   if (event.kind === 'transaction-began') state.inTransaction[event.actor] = [];
   if (event.kind === 'operation' && event.client === 'ok') trackReply(state, event, world);
   if (event.kind !== 'log-truncated') return;
   for (const [key, { topic, partition, offset }] of Object.entries(state.acknowledged)) {
-    if (topic === event.topic && partition === event.partition && offset >= event.offset) state.lostAt[key] ??= world.step;
+    if (topic === event.topic && partition === event.partition && offset >= event.offset)
+      state.lostAt[key] ??= world.step;
   }
 }
 
@@ -80,7 +82,8 @@ export function judgeElections<Code extends string>(
   for (const [key, sent] of Object.entries(acknowledged)) {
     const { topic, event } = sent;
     findings.exercised = true;
-    if (pending.has(event) || world.recordsOf(event).some((each) => each.topic === topic && !isVoid(world, each))) continue;
+    if (pending.has(event) || world.recordsOf(event).some((each) => each.topic === topic && !isVoid(world, each)))
+      continue;
     const readers = [...world.groups.values()].filter((group) => topicsOf(group).includes(topic));
     const tables = readers.map(({ name }) => world.effectTablesOf(name)).filter(({ length }) => length > 0);
     if (tables.length > 0 && tables.every((own) => own.some(({ table }) => table.ofEvent(event).length > 0))) continue;

@@ -12,7 +12,8 @@ export function releaseRecords(held: HeldRecords, event: JudgedEvent): RecordApp
   const key = partitionKey('', topic, partition);
   let queue = held[key] ?? [];
   if (event.kind === 'record-appended') queue.push({ appended: event, open: event.transactionalId });
-  else if (event.kind === 'log-truncated') queue = queue.filter(({ appended }) => appended.record.offset < event.offset);
+  else if (event.kind === 'log-truncated')
+    queue = queue.filter(({ appended }) => appended.record.offset < event.offset);
   else {
     queue = queue.flatMap((each) => {
       if (each.open !== event.transactionalId) return each;

@@ -88,7 +88,14 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
   interest: (event) => {
     if (event.kind === 'concluded') return 'logs';
     if (event.kind === 'operation') return event.name === 'produce' ? 'event' : 'nothing';
-    return ['rows-committed', 'record-queued', 'record-appended', 'marker-appended', 'log-truncated', 'effect-done'].includes(event.kind)
+    return [
+      'rows-committed',
+      'record-queued',
+      'record-appended',
+      'marker-appended',
+      'log-truncated',
+      'effect-done',
+    ].includes(event.kind)
       ? 'event'
       : 'nothing';
   },

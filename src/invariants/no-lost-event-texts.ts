@@ -3,7 +3,7 @@ import type { InvariantTexts } from './invariant.js';
 export const texts = {
   explanation: {
     en: 'Every event is processed or still on its way: a relay will publish its row, or the group will read its record. A record that the broker has stored in the dead-letter topic of the group is parked, not lost. If a relay makes several records of a row, Kafka must get them all. An aborted record counts as never sent. A record that compaction or a new leader removes too early is lost. inbox-sim checks each event separately, because one lost and one duplicated event give the right total. A consumer violates this when it commits an offset past an unprocessed record.',
-    ru: 'Каждое событие либо обработано, либо ещё в пути: его опубликует relay или прочитает группа. Запись, которую брокер сохранил в DLQ группы (dead-letter), не потеряна. Если relay делает из строки несколько записей, в Kafka должны попасть все. Запись отменённой транзакции считается неотправленной. Запись, которую раньше времени убрал compaction или новый лидер, потеряна. События проверяются поштучно, потому что одна потеря и один дубль в сумме незаметны. Нарушается, когда консьюмер коммитит offset дальше необработанной записи.',
+    ru: 'Каждое событие либо обработано, либо ещё в пути: его опубликует relay или прочитает группа. Запись, которую брокер сохранил в DLQ группы (dead-letter), не потеряна. Если relay делает из строки несколько записей, в Kafka должны попасть все. Запись отменённой транзакции считается неотправленной. Запись, которую раньше времени убрала компакция или не получил новый лидер, потеряна. События проверяются поштучно, потому что одна потеря и один дубль в сумме незаметны. Нарушается, когда консьюмер коммитит offset дальше необработанной записи.',
   },
   lesson: 'relay-marks-first',
   notExercised: {
@@ -29,7 +29,7 @@ export const texts = {
     }),
     'lost-by-compaction': ({ event, record, group }) => ({
       en: `group ${group} never applied ${event}: compaction removed ${record} first.`,
-      ru: `Группа ${group} не обработала ${event}: compaction удалил его запись (${record}) раньше.`,
+      ru: `Группа ${group} не обработала ${event}: компакция удалила его запись (${record}) раньше.`,
     }),
     'lost-in-election': ({ event, record }) => ({
       en: `Kafka acknowledged ${event}, but the new leader does not have ${record}.`,

@@ -3,9 +3,14 @@ import type { GroupInfo } from '../trace/event.js';
 import { restartPosition } from '../trace/restart-position.js';
 import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
-import { type Elections, isAcknowledged, judgeElections, mayAcknowledge, newElections, trackElections } from './elections.js';
-import { compactionStep, deletionStep, isReachable, newReadOffsets, passingStep, type ReadOffsets, trackReadOffsets, wasReadBeforeRun } from './read-offsets.js';
-import { isSettled, isVoid } from './transactions.js';
+import {
+  type Elections,
+  isAcknowledged,
+  judgeElections,
+  mayAcknowledge,
+  newElections,
+  trackElections,
+} from './elections.js';
 import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type Evidence, newDictionary } from './invariant.js';
 import { texts } from './no-lost-event-texts.js';
@@ -16,8 +21,19 @@ import {
   trackOutcomeWithoutId,
   unreadableRecords,
 } from './parking.js';
+import {
+  compactionStep,
+  deletionStep,
+  isReachable,
+  newReadOffsets,
+  passingStep,
+  type ReadOffsets,
+  trackReadOffsets,
+  wasReadBeforeRun,
+} from './read-offsets.js';
 import { judgeRowRecords, newRowRecords, type RowRecords, trackRowRecords } from './row-records.js';
 import { type SourceRows, trackSourceRows } from './source-rows.js';
+import { isSettled, isVoid } from './transactions.js';
 
 type Code = keyof typeof texts.evidence;
 
@@ -149,7 +165,8 @@ function judgeGroup(
   for (const event of world.eventsInLog()) {
     const allRecords = world.recordsOf(event);
     const records = allRecords.filter((each) => topics.includes(each.topic) && !isVoid(world, each));
-    const record = allRecords.length > 0 ? records.findLast((each) => isSettled(world, each)) : state.lastRecords[event];
+    const record =
+      allRecords.length > 0 ? records.findLast((each) => isSettled(world, each)) : state.lastRecords[event];
     if (!record || !topics.includes(record.topic)) continue;
     if (allRecords.length === 0 && state.elections.topics.includes(record.topic)) continue;
     findings.exercised = true;

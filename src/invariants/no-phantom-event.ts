@@ -1,7 +1,13 @@
 import { recordName } from '../model/record.js';
 import { sourceEventOf } from '../model/sql.js';
 import { isCommitted } from '../trace/partition-state.js';
-import { type DirtyReads, findAbortedEffects, mayReadDirty, newDirtyReads, trackDirtyReads } from './aborted-effects.js';
+import {
+  type DirtyReads,
+  findAbortedEffects,
+  mayReadDirty,
+  newDirtyReads,
+  trackDirtyReads,
+} from './aborted-effects.js';
 import { addEvidence, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
 import { partsOfRows } from './row-records.js';

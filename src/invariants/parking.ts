@@ -53,6 +53,7 @@ export function findParked(
   const [copy] = copies;
   if (!copy) return undefined;
   const isStoredBy = (reader: GroupInfo) =>
-    topicsOf(reader).includes(copy.topic) && world.effectTablesOf(reader.name).some(({ table }) => table.ofEvent(event ?? '').length > 0);
+    topicsOf(reader).includes(copy.topic) &&
+    world.effectTablesOf(reader.name).some(({ table }) => table.ofEvent(event ?? '').length > 0);
   return { copy, isSafe: copies.some((each) => world.holds(each)) || [...world.groups.values()].some(isStoredBy) };
 }

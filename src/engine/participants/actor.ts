@@ -63,6 +63,10 @@ export class Actor extends Participant<ActorLife> {
     return (this.life?.waitingSessions.size ?? 0) > 0;
   }
 
+  get producer(): ProducerSession | null {
+    return this.life?.producer ?? null;
+  }
+
   get openSessions(): string[] {
     return [...this.databases.keys()].filter((name) => this.life?.connections.latest(name)?.sessionEnded === false);
   }

@@ -9,11 +9,11 @@ import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate
 import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.js';
 import { loadScenario } from '../../scenario/load.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { WorldState } from '../../trace/world-state.js';
 import { type RunSetup, runsWrongVariant } from '../free-run/setup.js';
 import type { TimeUse } from '../free-run/time-use.js';
 import { CachingServerPool } from '../reply-cache/caching-server-pool.js';
 import { type Description, describeRun } from './description.js';
+import { finalStateOf } from './final-state.js';
 import { isAdvance, lacksTime, type Played, playGenerated } from './played.js';
 
 /** A schedule as an ordinary scenario, together with its run. */
@@ -227,31 +227,6 @@ function errorsOf({ trace, branch }: Run, number: number): readonly string[] | n
 export function countFaults(step: ScheduledStep): number {
   const count = 'faults' in step ? (step.faults?.length ?? 0) : 0;
   return step.interrupted ? Math.min(count, 1) : count;
-}
-
-/** Tables, offsets, logs and effects, in the form of a scenario's final expectations. */
-function finalStateOf(world: WorldState): Readonly<Record<string, unknown>> {
-  const tables = [...world.databases].flatMap(([database, all]) =>
-    [...all].map(
-      ([table, stored]) => [`${database}.${table}`, [...stored.rows()].map(({ values }) => values)] as const,
-    ),
-  );
-  const logs = [...world.partitions].map(([topic, all]) => {
-    return [topic, Object.fromEntries(all.map(({ records }, number) => [number, records.map(({ event }) => event)]))];
-  });
-  const offsets = [...world.groups.values()].flatMap(({ name, topic }) => {
-    const committed = (world.partitions.get(topic) ?? []).flatMap(({ partition }) => {
-      const offset = world.committed(name, topic, partition);
-      return offset === null ? [] : [[partition, offset] as const];
-    });
-    return committed.length === 0 ? [] : [[name, { [topic]: Object.fromEntries(committed) }] as const];
-  });
-  return {
-    tables: Object.fromEntries(tables),
-    offsets: Object.fromEntries(offsets),
-    log: Object.fromEntries(logs),
-    ledger: world.ledger.map(({ effect, event }) => [effect, event]),
-  };
 }
 
 /** Writes a schedule as a YAML scenario. `end` holds the final expectations. Pass `description` for a file to save. */

@@ -6,12 +6,15 @@ import type { StepExecutor } from '../../engine/steps/step-executor.js';
 import type { ScheduledFault } from '../../scenario/generate/schedule.js';
 import type { OperationDone, TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
+import type { WorldState } from '../../trace/world-state.js';
 import type { ActorPlan, ActorUnit } from './actor-plan.js';
+import { hasSuccessor, isLostConflict, isOldEpoch, isTimeout } from './failures.js';
 import { faultOf, isDelay, type Move } from './move.js';
+import { hasPaused, type Position, positionsOf } from './positions.js';
 import type { RepliesSeen } from './replies-seen.js';
-import { type LocalState, type Position, positionsOf } from './run-state.js';
+import type { LocalState } from './run-state.js';
 import type { ScriptedStep } from './script.js';
-import { namesReadBy, operationOf, verbOf } from './step-facts.js';
+import { commitsOffset, namesReadBy, operationOf, verbOf } from './step-facts.js';
 import { StepFault } from './step-fault.js';
 
 /** The state of one pass through a unit of work. */
@@ -32,14 +35,6 @@ interface SentStep {
   /** The consumer's positions before the step, as JSON. */
   readonly positions: string;
   readonly operations: OperationDone[];
-}
-
-/** A serialization failure and a deadlock, after which PostgreSQL asks the client to retry. */
-const retriedErrors = ['40001', '40P01'];
-
-/** Without a wait, 55P03 is the answer to NOWAIT. */
-function isTimeout({ error, arrived }: OperationDone): boolean {
-  return ['25P03', '25P04', '57014'].includes(error?.code ?? '') || (error?.code === '55P03' && arrived);
 }
 
 /** Takes an actor through its plan in a free run. Add any new field to `fingerprint`. */
@@ -78,7 +73,8 @@ export class ActorLoop {
     const isOver = this.#mustRestart || (this.plan.role !== null && !this.#unit);
     const replies = isOver ? null : this.replies.fingerprint(this.actor.name, 0);
     const position = [this.#unitIndex, queue.length, queue[0]?.index];
-    return [position, round, sent, replies, this.actor.openSessions, this.#mustRestart, this.isIdle, this.#lastBatch];
+    const clients = [this.actor.openSessions, transactionsOf(this.actor)];
+    return [position, round, sent, replies, clients, this.#mustRestart, this.isIdle, this.#lastBatch];
   }
 
   get nextMove(): Pick<LocalState, 'next' | 'sends' | 'fetchPositions' | 'fetchesAnyPartition'> {
@@ -142,12 +138,14 @@ export class ActorLoop {
     const hasFailed = fault && (fault.isNoticed || this.actor.state === 'dead' || operation === 'fetch');
     if (!hasFailed && (this.actor.waiting || this.#hasRequestInFlight)) return;
     this.#sent = null;
-    if (operation === 'commit-offset' && this.#round.queue.every(({ step }) => step.action !== operation)) {
+    const commits = ({ step }: ScriptedStep) => commitsOffset(step, this.#unit?.steps ?? []);
+    if (commits(scripted) && !this.#round.queue.some(commits))
       this.#round.isCommitted = sent.operations.at(-1)?.server === 'done';
-    }
-    const lostConflict = sent.operations.some(({ error }) => retriedErrors.includes(error?.code ?? ''));
+    const lostConflict = sent.operations.some(isLostConflict);
+    const isFenced = !scripted.expectsError && sent.operations.some(isOldEpoch);
     const timedOut = !scripted.expectsError && sent.operations.some(isTimeout);
-    if (hasFailed || timedOut || (lostConflict && this.plan.loops)) this.#recover();
+    if (isFenced && hasSuccessor(this.actor.name, this.#state)) this.#stop();
+    else if (hasFailed || timedOut || isFenced || (lostConflict && this.plan.loops)) this.#recover();
     else {
       const { as } = scripted.step;
       if (as !== null && operation && sent.operations.every(({ client }) => client !== 'ok')) {
@@ -167,8 +165,12 @@ export class ActorLoop {
     return this.#unitIndex === this.plan.units.length - 1;
   }
 
+  get #state(): WorldState {
+    return this.executor.world.recorder.monitor.world;
+  }
+
   get #positions(): readonly Position[] {
-    return positionsOf(this.executor.world.recorder.monitor.world, this.actor.name);
+    return positionsOf(this.#state, this.actor.name);
   }
 
   get #hasRequestInFlight(): boolean {
@@ -179,8 +181,13 @@ export class ActorLoop {
   #awaitedPositions(scripted: ScriptedStep): readonly Position[] | null {
     const unit = this.#unit;
     const poll = scripted === unit?.steps[0] || scripted === unit?.poll ? unit.poll?.step : null;
-    if (poll?.action !== 'fetch') return scripted.step.action === 'fetch' ? this.#positions : null;
-    return this.#positions.filter(({ partition }) => poll.partition === null || poll.partition === partition);
+    const fetch = poll?.action === 'fetch' ? poll : scripted.step;
+    if (fetch.action !== 'fetch') return null;
+    const selects = ({ topic, partition }: Position) =>
+      (fetch.topic ?? topic) === topic && (fetch.partition ?? partition) === partition;
+    const positions = fetch === poll ? this.#positions.filter(selects) : this.#positions;
+    // Only the actor's own next step can end a pause.
+    return positions.length === 0 && hasPaused(this.#state, this.actor.name) ? null : positions;
   }
 
   #canTake(scripted: ScriptedStep): boolean {
@@ -214,7 +221,10 @@ export class ActorLoop {
       // After a wait the result may be out of date.
       this.isIdle = this.#isLastUnit && !lastOperation.arrived;
       const boundary = round.queue.find(({ step }) => ['begin', 'commit', 'rollback'].includes(verbOf(step) ?? ''));
-      round.queue = boundary && verbOf(boundary.step) !== 'begin' ? [boundary] : [];
+      const inKafka = round.queue.find(({ step }) => step.action.endsWith('-transaction'));
+      round.queue = round.queue.filter(
+        (each) => [boundary, inKafka].includes(each) && !(verbOf(each.step) ?? each.step.action).startsWith('begin'),
+      );
     }
   }
 
@@ -242,10 +252,24 @@ export class ActorLoop {
     if (isWorkGone && !(this.#isLastUnit && plan.loops)) this.#unitIndex++;
     this.#round = newRound(this.#unit);
     if (this.#unit?.poll) this.#round.queue = [...plan.startup, ...this.#round.queue];
+    else if (!this.#unit && plan.init) this.#round.queue = [plan.init];
     this.#mustRestart = this.nextStep?.step.action !== 'restart';
     this.isIdle = false;
     this.#lastBatch = '';
   }
+
+  /** The restart only closes the actor's connections. */
+  #stop(): void {
+    this.#unitIndex = this.plan.units.length;
+    this.#round = newRound(undefined);
+    this.#mustRestart = true;
+  }
+}
+
+/** Without the producer id, which the broker's fingerprint leaves out too. */
+function transactionsOf({ producer }: Actor): string | null {
+  if (!producer?.transactionState) return null;
+  return JSON.stringify(producer.client.transactions.fingerprint, (key, value) => (key === 'producerId' ? 0 : value));
 }
 
 function newRound(unit: ActorUnit | undefined): Round {

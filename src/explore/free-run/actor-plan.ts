@@ -1,8 +1,9 @@
 // Reads an actor's steps as a program: its units of work, and which of them it can repeat. See docs/exploring.md.
 
 import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
+import { topicsOf } from '../../trace/world-event.js';
 import type { Script, ScriptedStep } from './script.js';
-import { ignoresConflict, isSend, namesReadBy, tableOf, verbOf, wordsOf } from './step-facts.js';
+import { commitsOffset, ignoresConflict, isSend, namesReadBy, tableOf, verbOf, wordsOf } from './step-facts.js';
 
 /** A consumer and a relay find their work again after a restart. A writer does not: its request is gone. */
 export type ActorRole = 'consumer' | 'relay' | 'writer';
@@ -20,6 +21,8 @@ export interface ActorPlan {
   readonly units: readonly ActorUnit[];
   /** The steps before the first poll that a restarted actor needs again, such as `seek`. */
   readonly startup: readonly ScriptedStep[];
+  /** A restarted producer takes this step even if it has no work left, which aborts its open transaction. */
+  readonly init: ScriptedStep | null;
   /** Whether the last unit repeats while there is work. */
   readonly loops: boolean;
   /** Whether a unit may depend on the replies in an earlier one. */
@@ -27,8 +30,8 @@ export interface ActorPlan {
 }
 
 interface ActorSurroundings {
-  /** The topic that the actor consumes, if any. */
-  readonly topic: string | undefined;
+  /** The topics that the actor consumes. */
+  readonly topics: readonly string[];
   readonly hasProcesses: boolean;
   readonly isOutbox: (table: string) => boolean;
 }
@@ -45,8 +48,8 @@ export function plansOf(
       const emptied = script.flatMap(({ step }) => (verbOf(step) === 'delete' ? tableOf(step) : []));
       const queues = sources.filter(({ table, pendingColumns }) => pendingColumns || emptied.includes(table));
       const isOutbox = (table: string) => /outbox/i.test(table) || queues.some((each) => each.table === table);
-      const topic = groups.find((group) => group.name === consumer?.group)?.topic;
-      return [name, planOf(script, { topic, isOutbox, hasProcesses: processes.length > 0 })];
+      const topics = groups.filter((group) => group.name === consumer?.group).flatMap(topicsOf);
+      return [name, planOf(script, { topics, isOutbox, hasProcesses: processes.length > 0 })];
     }),
   );
 }
@@ -57,7 +60,7 @@ function planOf(script: readonly ScriptedStep[], surroundings: ActorSurroundings
   const role = fetches.length > 0 ? 'consumer' : polls.length > 0 ? 'relay' : 'writer';
   if (!canRecover(script, role, surroundings)) {
     const units = [{ role: 'writer', steps: script, poll: null }] as const;
-    return { role: null, units, startup: [], loops: false, carriesState: true };
+    return { role: null, units, startup: [], init: null, loops: false, carriesState: true };
   }
   const units = splitIntoUnits(script, polls, role);
   // A final fetch only shows that nothing is left. In another order it would take a record and drop it.
@@ -70,6 +73,7 @@ function planOf(script: readonly ScriptedStep[], surroundings: ActorSurroundings
     role,
     units,
     startup: role === 'writer' || !first || first.poll ? [] : first.steps.filter(({ step }) => preparesClient(step)),
+    init: script.find(({ step }) => step.action === 'init-transactions') ?? null,
     loops: canLoop(units.at(-1), surroundings),
     carriesState: units.some(dependsOnEarlierUnit),
   };
@@ -90,7 +94,7 @@ function canRecover(
   if (hasProcesses && isOneTransaction(script)) return false;
   // A relay that never queries its outbox cannot tell what is left to send.
   if (has(isSend) && !has(inserts) && has((step) => isOutbox(tableOf(step) ?? ''))) return false;
-  return has((step) => step.action === 'effect' || mayWrite(step));
+  return has((step) => step.action === 'effect' || step.action === 'commit-transaction' || mayWrite(step));
 }
 
 function isOneTransaction(script: readonly ScriptedStep[]): boolean {
@@ -103,7 +107,9 @@ function isOneTransaction(script: readonly ScriptedStep[]): boolean {
 
 /** A fetch starts a new unit only after an offset commit or a restart: until then, a restart reads everything again. */
 function fetchesOf(script: readonly ScriptedStep[]): ScriptedStep[] {
-  const relevant = script.filter(({ step }) => ['fetch', 'commit-offset', 'restart'].includes(step.action));
+  const relevant = script.filter(
+    ({ step }) => step.action === 'fetch' || step.action === 'restart' || commitsOffset(step, script),
+  );
   return relevant.filter(({ step }, at) => step.action === 'fetch' && relevant[at - 1]?.step.action !== 'fetch');
 }
 
@@ -135,29 +141,37 @@ function splitIntoUnits(script: readonly ScriptedStep[], polls: readonly Scripte
 /** A unit includes the BEGIN around its poll. A relay's also includes what leads up to it, such as a claim of rows. */
 function startOf(script: readonly ScriptedStep[], poll: ScriptedStep): number {
   const before = script.slice(0, script.indexOf(poll));
-  const born = before.findLastIndex(endsLife) + 1;
+  const born = before.findLastIndex((each) => endsLife(each) || each.step.action === 'init-transactions') + 1;
   const isFirstWork = before.slice(born).every(({ step }) => !isSend(step) && !inserts(step));
   if (poll.step.action === 'sql' && isFirstWork) return born;
-  const last = (...verbs: string[]) => before.findLastIndex(({ step }) => verbs.includes(verbOf(step) ?? ''));
-  if (last('begin') >= born && last('begin') > last('commit', 'rollback')) return last('begin');
+  const last = (...words: string[]) => before.findLastIndex(({ step }) => words.includes(verbOf(step) ?? step.action));
+  const openAt = (begin: string, ...ends: string[]) =>
+    last(begin) >= born && last(begin) > last(...ends) ? last(begin) : [];
+  const open = [
+    openAt('begin', 'commit', 'rollback'),
+    openAt('begin-transaction', 'commit-transaction', 'abort-transaction'),
+  ].flat();
+  if (open.length > 0) return Math.min(...open);
   const previous = before.at(-1)?.step;
   const readsCursor = previous?.as && tableOf(previous) && namesReadBy(poll.step).includes(previous.as);
   return readsCursor && !mayWrite(previous) ? before.length - 1 : before.length;
 }
 
 /** Whether the unit fits any batch, and does not make new work for itself. */
-function canLoop(unit: ActorUnit | undefined, { topic, isOutbox }: ActorSurroundings): boolean {
+function canLoop(unit: ActorUnit | undefined, { topics, isOutbox }: ActorSurroundings): boolean {
   if (!unit?.poll) return false;
   const steps = unit.steps.map(({ step }) => step);
   if (!steps.flatMap(namesReadBy).includes(unit.poll.step.as ?? '')) return false;
   return !steps.some((step) => {
     if (unit.role === 'relay') return inserts(step) && isOutbox(tableOf(step) ?? '');
-    return step.action === 'seek' || commitsFixedOffset(step) || ('record' in step && step.record.topic === topic);
+    return (
+      step.action === 'seek' || commitsFixedOffset(step) || ('record' in step && topics.includes(step.record.topic))
+    );
   });
 }
 
 export function commitsFixedOffset(step: Step): boolean {
-  return step.action === 'commit-offset' && namesReadBy(step).length === 0;
+  return (step.action === 'commit-offset' || step.action === 'send-offsets') && namesReadBy(step).length === 0;
 }
 
 function dependsOnEarlierUnit({ steps }: ActorUnit): boolean {
@@ -170,7 +184,8 @@ function dependsOnEarlierUnit({ steps }: ActorUnit): boolean {
 }
 
 function preparesClient(step: Step): boolean {
-  return step.action === 'seek' || wordsOf(step)[0] === 'set' || (verbOf(step) === 'select' && step.as !== null);
+  if (['seek', 'pause', 'resume', 'init-transactions'].includes(step.action)) return true;
+  return wordsOf(step)[0] === 'set' || (verbOf(step) === 'select' && step.as !== null);
 }
 
 function endsLife(scripted: ScriptedStep | undefined): boolean {

@@ -58,15 +58,14 @@ export class ClockLoop {
     this.#hasEnded = true;
   }
 
-  /** The clients that were frozen while time passed, and the records that retention has removed from the logs. */
+  /** The clients that were frozen while time passed, and the records that retention or compaction has removed from the logs. */
   get sharedFingerprint(): unknown {
     if (this.advances.length === 0) return null;
-    if (!this.time.kafkaForgets) return this.#frozen;
-    const { broker, recorder } = this.world;
-    const deleted = recorder.events.flatMap((event) => {
-      if (event.kind !== 'record-appended') return [];
-      const { topic, partition, offset } = event.record;
-      return offset < broker.partition(topic, partition).start ? JSON.stringify(event.record) : [];
+    if (!this.time.kafkaForgets && !this.time.compacts) return this.#frozen;
+    const { events, monitor } = this.world.recorder;
+    const deleted = events.flatMap((event) => {
+      if (event.kind !== 'record-appended' || monitor.world.holds(event.record)) return [];
+      return JSON.stringify([event.record, monitor.world.stored(event.record)?.transaction?.state]);
     });
     return [this.#frozen, deleted.sort()];
   }

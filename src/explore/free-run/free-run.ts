@@ -12,21 +12,21 @@ import { rowCountOf } from '../../model/sql.js';
 import type { Request } from '../../programs/ports.js';
 import type { ScheduledFault } from '../../scenario/generate/schedule.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../trace/event.js';
+import type { WorldState } from '../../trace/world-state.js';
 import { ActorLoop } from './actor-loop.js';
 import type { ActorPlan } from './actor-plan.js';
 import { ClockLoop } from './clock-loop.js';
 import type { KafkaLosses } from './kafka-losses.js';
 import { clockName, type Move } from './move.js';
+import { logEndsOf, mayStartAtOtherOffset, positionsOf } from './positions.js';
 import { ProcessLoop } from './process-loop.js';
 import { RepliesSeen } from './replies-seen.js';
 import {
   brokerScopeOf,
   type LocalState,
   mayBringWork,
-  mayStartAtOtherOffset,
   nextActionOf,
   type ParticipantSessions,
-  positionsOf,
   readsChanges,
   type SharedState,
 } from './run-state.js';
@@ -114,7 +114,6 @@ export class FreeRun {
   get shared(): SharedState {
     const { recorder, inFlight, idCount, slots, processes } = this.world;
     const { world } = recorder.monitor;
-    const logs = [...world.partitions.values()].flat();
     const changes = [...processes.values()].filter(readsChanges).map(({ name }) => slots.backlogOf(name));
     return {
       fingerprint: [
@@ -127,7 +126,7 @@ export class FreeRun {
       ],
       clock:
         this.clock.time.inSql || this.clock.time.timedClients.some((name) => processes.has(name)) ? world.clock : null,
-      logEnds: Object.fromEntries(logs.map((log) => [`${log.topic}-${log.partition}`, [log.afterLastRecord, log.end]])),
+      logEnds: logEndsOf(world),
       senders: inFlight.senders,
       dependsOnNames: inFlight.size > 0 || changes.some((unread) => unread !== null),
     };
@@ -140,9 +139,10 @@ export class FreeRun {
     const actor = this.#actors.get(name);
     const isGroupMember = state.processes.get(name)?.partitions === null;
     const { isIdle } = actor ?? this.#loopOf(name);
-    const { waiting } = this.world.participant(name);
-    const changedBy = isGroupMember ? 'anything' : isIdle ? 'wake-up' : waiting ? 'unblocking' : 'nothing';
-    const common = [state.fingerprintOf(name), clock.fingerprintOf(name)];
+    const { waiting, consumer } = this.world.participant(name);
+    const otherwise = endsWaitsOfMembers(state, name) ? 'anything' : 'nothing';
+    const changedBy = isGroupMember ? 'anything' : isIdle ? 'wake-up' : waiting ? 'unblocking' : otherwise;
+    const common = [state.fingerprintOf(name), clock.fingerprintOf(name), consumer?.client.fingerprint];
     const hasTimer = clock.time.timedClients.includes(name);
     if (actor) {
       const mayStartElsewhere =
@@ -267,6 +267,12 @@ export class FreeRun {
     // The end of a transaction releases row locks only if it touched rows.
     return this.#lastUnitWithRows.get(event.actor) === event.unit;
   }
+}
+
+/** A member that waits in poll gets its position when the transaction with its group's offset ends. */
+function endsWaitsOfMembers({ processes }: WorldState, name: string): boolean {
+  if (processes.get(name)?.transactionalId === undefined) return false;
+  return [...processes.values()].some(({ partitions }) => partitions === null);
 }
 
 function touchedRows({ name, result }: OperationDone): boolean {

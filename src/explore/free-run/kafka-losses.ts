@@ -1,4 +1,5 @@
 import { matchesBuiltIn } from '../../invariants/matches-built-in.js';
+import { logsOf } from '../../invariants/read-offsets.js';
 import type { EvidenceCode, NamedVerdict } from '../../invariants/registry.js';
 import { INVARIANTS } from '../../model/names.js';
 import { partitionKey } from '../../model/record.js';
@@ -12,11 +13,18 @@ const outsideKafka: readonly EvidenceCode[] = [
   'never-published',
   'lost-tombstone',
   'lost-part',
+  'lost-in-transaction',
   'row-pending',
   'unfinished',
 ];
 /** A record that is never read cannot cause these. */
-const duplicates: readonly EvidenceCode[] = ['rows-of-one-fact', 'calls-for-one-fact', 'copy-repeats-row'];
+const duplicates: readonly EvidenceCode[] = [
+  'rows-of-one-fact',
+  'calls-for-one-fact',
+  'records-of-one-fact',
+  'fact-of-aborted',
+  'copy-repeats-row',
+];
 
 export function concernsRecords({ evidence }: NamedVerdict): boolean {
   return evidence.some(({ code }) => !outsideKafka.includes(code));
@@ -116,7 +124,7 @@ export class KafkaLosses {
   #skipsAfterRestart(place: Place & { readonly info: GroupInfo }, world: WorldState): boolean {
     if (!this.#isAffected(place)) return false;
     const { topic, partition, info } = place;
-    const start = restartPosition(world, info, partition) ?? world.partition(topic, partition).end;
+    const start = restartPosition(world, info, partition, topic) ?? world.partition(topic, partition).end;
     return this.#skipsTo(start, place, world);
   }
 
@@ -139,7 +147,7 @@ function keyOf({ group, topic, partition }: Place): string {
 
 function placesOf(world: WorldState): (Place & { readonly info: GroupInfo })[] {
   return [...world.groups.values()].flatMap((info) =>
-    (world.partitions.get(info.topic) ?? []).map(({ topic, partition }) => ({
+    logsOf(world, info).map(({ topic, partition }) => ({
       group: info.name,
       topic,
       partition,

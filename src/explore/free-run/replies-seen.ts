@@ -14,7 +14,7 @@ interface ReplyHistory {
   /** Whether the consumer has polled, which fixes its start offsets. */
   hasPolled: boolean;
   /** The partition read last. The next fetch starts with the one after it. */
-  partition: number | null;
+  partition: string | null;
 }
 
 /**
@@ -37,7 +37,8 @@ export class RepliesSeen {
     // A waiting client cannot see whether the server got its request, but the future depends on it.
     history.replies.push({ name, client, content: [result, error?.code, client === 'waiting' && server] });
     history.hasPolled ||= name === 'fetch' && server === 'done';
-    history.partition = fetchedRecords(event).at(-1)?.partition ?? history.partition;
+    const last = fetchedRecords(event).at(-1);
+    if (last) history.partition = `${last.topic}-${last.partition}`;
   }
 
   /** Call when an actor starts a unit of work that does not depend on earlier replies. */

@@ -3,8 +3,8 @@ import type { Process } from '../../engine/participants/process.js';
 import type { FingerprintScope } from '../../kafka/broker/fingerprint.js';
 import { isSqlOperation } from '../../model/names.js';
 import type { OperationDone, RunNote, TraceEvent } from '../../trace/event.js';
-import type { WorldState } from '../../trace/world-state.js';
 import type { MoveAction, OptionalAction, StepSite } from './move.js';
+import type { LogEnds, Position } from './positions.js';
 import type { Script } from './script.js';
 import type { TimeUse } from './time-use.js';
 
@@ -14,8 +14,7 @@ export interface SharedState {
   readonly fingerprint: unknown;
   /** Null if a move that involves only PostgreSQL has the same result at any time. */
   readonly clock: Instant | null;
-  /** By partition: the positions at which a consumer has read everything. They differ if the log ends with a gap. */
-  readonly logEnds: Readonly<Record<string, readonly [lowest: number, highest: number]>>;
+  readonly logEnds: LogEnds;
   /** The senders of requests in flight, in sending order. */
   readonly senders: readonly string[];
   /** True if participants are not interchangeable, because one owns a request in flight or a replication slot. */
@@ -26,15 +25,6 @@ export interface ParticipantSessions {
   readonly name: string;
   /** Plain session names, not the keys that `sessionKey` builds. */
   readonly sessions: readonly string[];
-}
-
-/** A consumer's position in a partition. */
-export interface Position {
-  /** The key of the partition in {@link SharedState.logEnds}. */
-  readonly log: string;
-  readonly partition: number;
-  /** Null if the consumer has no position yet. */
-  readonly offset: number | null;
 }
 
 /** The state of one participant. */
@@ -55,7 +45,7 @@ export interface LocalState {
   readonly fetchesAnyPartition: boolean;
   /**
    * How other participants' moves can change this state: by unblocking a waiting participant, by waking an idle one, or
-   * in any way if its consumer group assigns its partitions and another member moves.
+   * in any way if its consumer group assigns its partitions and another member or a transactional producer moves.
    */
   readonly changedBy: 'nothing' | 'unblocking' | 'wake-up' | 'anything';
   /** Whether the clock can change this state in any way, as a timeout does. */
@@ -78,30 +68,6 @@ export function brokerScopeOf({ steps }: Script, time: TimeUse): FingerprintScop
 export function nextActionOf({ state, nextCall }: Process): MoveAction | null {
   if (state === 'dead') return 'restart';
   return state === 'ready' ? (nextCall?.name ?? null) : null;
-}
-
-export function isAtLogEnd({ log, offset }: Position, { logEnds }: SharedState): boolean {
-  const end = logEnds[log];
-  return offset !== null && end !== undefined && end[0] <= offset && offset <= end[1];
-}
-
-export function positionsOf(state: WorldState, name: string): readonly Position[] {
-  const topic = state.groups.get(state.processes.get(name)?.group ?? '')?.topic;
-  if (topic === undefined) return [];
-  return state
-    .partitionsOf(name)
-    .map((partition) => ({ log: `${topic}-${partition}`, partition, offset: state.position(name, topic, partition) }));
-}
-
-/**
- * Whether a consumer's start offsets depend on when it first polls. Before that poll another consumer of the group may
- * commit, or a new record may move the end offset that it resets to.
- */
-export function mayStartAtOtherOffset(state: WorldState, name: string): boolean {
-  const group = state.groups.get(state.processes.get(name)?.group ?? '');
-  if (!group) return false;
-  const lacksOffset = state.partitionsOf(name).some((each) => state.committed(group.name, group.topic, each) === null);
-  return state.consumersOf(group.name).length > 1 || (lacksOffset && group.reset !== 'earliest');
 }
 
 /** Whether the process's program may read from a replication slot. */

@@ -1,4 +1,4 @@
-import type { Operation } from '../../model/names.js';
+import { type Operation, TRANSACTION_OPERATIONS } from '../../model/names.js';
 import type { Step } from '../../scenario/scenario.js';
 import { type SqlVerb, summarizeSql, withoutComments } from '../../scenario/sql-summary.js';
 import { eachName } from '../../scenario/template.js';
@@ -23,11 +23,19 @@ export function isSend({ action }: Step): boolean {
   return action === 'produce' || action === 'enqueue' || action === 'effect';
 }
 
+/** Whether the step commits an offset of a consumer whose steps are `all`. */
+export function commitsOffset({ action }: Step, all: readonly { readonly step: Step }[]): boolean {
+  if (action !== 'commit-transaction') return action === 'commit-offset';
+  return all.some(({ step }) => step.action === 'send-offsets');
+}
+
 /** The operation of an actor's step that the search can put a fault on, if any. */
 export function operationOf(step: Step): Operation | null {
   if (step.action === 'sql') return step.operation;
   if (step.action === 'ack') return 'produce';
-  return ['fetch', 'produce', 'commit-offset', 'effect'].includes(step.action) ? step.action : null;
+  return ['fetch', 'produce', 'commit-offset', 'effect', ...TRANSACTION_OPERATIONS].includes(step.action)
+    ? step.action
+    : null;
 }
 
 /** The remembered names that the step uses. An empty name stands for the last fetched record. */

@@ -17,6 +17,8 @@ export interface TimeUse {
   readonly offsetsExpire: boolean;
   /** Whether it may be enough for that, to delete a record or to move a reset. */
   readonly kafkaForgets: boolean;
+  /** Whether compaction may remove a record. The author chose that, so its losses count. */
+  readonly compacts: boolean;
   /** The participants whose Kafka clients act on timers. */
   readonly timedClients: readonly string[];
 }
@@ -49,13 +51,19 @@ export function timeUseOf(
   const recordsAge =
     resetByTime.length > 0 || total >= shortestRetention(scenario) || /\btimestamp["']?\s*:/.test(text);
   const kafkaForgets = passes && (offsetsExpire || recordsAge);
-  const matters = passes && (inSql || kafkaForgets || timedClients.length > 0);
+  const compacts =
+    passes && scenario.topics.some(({ config }) => configure(topicSettings, config)['cleanup.policy'] !== 'delete');
+  const hasTransactions = [...scenario.actors, ...scenario.processes].some(
+    ({ producer }) => producer['transactional.id'],
+  );
+  const matters = passes && (inSql || kafkaForgets || compacts || hasTransactions || timedClients.length > 0);
   return {
     matters,
     inSql,
     inRecords: recordsAge || /\btimestamp\b/.test(text),
     offsetsExpire,
     kafkaForgets,
+    compacts,
     timedClients,
   };
 }

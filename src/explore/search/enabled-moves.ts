@@ -1,6 +1,7 @@
 import type { FreeRun } from '../free-run/free-run.js';
 import type { Move, MoveAction, StepSite } from '../free-run/move.js';
-import { isAtLogEnd, type LocalState, type ParticipantSessions, type SharedState } from '../free-run/run-state.js';
+import { hasNothingToFetch } from '../free-run/positions.js';
+import type { LocalState, ParticipantSessions, SharedState } from '../free-run/run-state.js';
 import { type Bound, type FaultsUsed, withFaults } from './bound.js';
 
 export class EnabledMoves {
@@ -24,13 +25,14 @@ export class EnabledMoves {
   ): Move[] {
     const moves = locals.flatMap(({ state }, index) => {
       const { next, occurrence, sends, fetchPositions, fetchesAnyPartition } = state;
-      const ready = fetchPositions?.filter((position) => !isAtLogEnd(position, shared));
+      const ready = fetchPositions?.filter((position) => !hasNothingToFetch(position, shared.logEnds));
       if (next === null || ready?.length === 0) return [];
       const options = this.#movesWithFaults(participants[index]?.name ?? '', next, faultsUsed, occurrence, sends);
       if (!fetchesAnyPartition || !ready || ready.length === 1) return options;
+      const numbers = [...new Set(ready.map(({ partition }) => partition))];
       // After a fault the consumer sees no record, so the order of partitions does not matter.
       return options.flatMap((move) =>
-        move.fault ? move : ready.map(({ partition }) => ({ ...move, firstPartition: partition })),
+        move.fault ? move : numbers.map((partition) => ({ ...move, firstPartition: partition })),
       );
     });
     for (const actor of new Set(shared.senders)) moves.push(...this.#movesWithFaults(actor, 'arrival', faultsUsed));

@@ -5,7 +5,8 @@ import { isSqlOperation } from '../../model/names.js';
 import type { RunNote, TraceEvent } from '../../trace/event.js';
 import type { FreeRun } from '../free-run/free-run.js';
 import { clockName, isOptional, type Move } from '../free-run/move.js';
-import { isAtLogEnd, type LocalState, type Position } from '../free-run/run-state.js';
+import { hasNothingToFetch, type Position } from '../free-run/positions.js';
+import type { LocalState } from '../free-run/run-state.js';
 
 interface Resources {
   readonly reads: readonly string[];
@@ -56,12 +57,12 @@ export async function measureFootprint(run: FreeRun, move: Move, take: () => Pro
 
 function needsOf(run: FreeRun, { actor }: Move): string[] {
   const { fetchPositions } = run.localStateOf(actor);
-  const [only, other] = fetchPositions?.filter((position) => !isAtLogEnd(position, run.shared)) ?? [];
+  const [only, other] = fetchPositions?.filter((position) => !hasNothingToFetch(position, run.shared.logEnds)) ?? [];
   return [`participant ${actor}`, ...(only && !other ? [recordAt(only, run)] : [])];
 }
 
 /** The record that a fetch gets or waits for. Its offset is not known before the append, but its place in line is. */
-function recordAt({ log, offset }: Omit<Position, 'partition'>, { world }: FreeRun): string {
+function recordAt({ log, offset }: Pick<Position, 'log' | 'offset'>, { world }: FreeRun): string {
   const logs = [...world.recorder.monitor.world.partitions.values()].flat();
   const found = logs.find(({ topic, partition }) => `${topic}-${partition}` === log);
   return `record ${log} ${offset === null ? null : found?.between(0, offset).length}`;
@@ -84,8 +85,11 @@ function footprintBefore(run: FreeRun, move: Move): Footprint {
   const positions = run.localStateOf(actor).fetchPositions ?? [];
   if (positions.some(({ offset }) => offset === null)) return 'everything';
   const starts =
-    action === 'restart' || positions.some(({ partition }) => consumer?.client.position(partition) === null);
+    action === 'restart' ||
+    positions.some(({ topic, partition }) => consumer?.client.position(partition, topic) === null);
   const start = group?.reset === 'earliest' ? reading('offsets') : reading('offsets', 'log');
+  // With several topics, the place of a record also depends on the turns of the topics.
+  if (group?.topics) return 'everything';
   // A fetch looks only at the next record of each partition.
   const records = positions.map((position) => reading(recordAt(position, run)));
   return union([itself, ...records, ...(starts ? [start] : [])]);

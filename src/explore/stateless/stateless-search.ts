@@ -4,6 +4,7 @@ import { ProgramStopped } from '../../engine/own-program/program-stopped.js';
 import type { NamedVerdict } from '../../invariants/registry.js';
 import { type DatabaseServer, EngineRefusal } from '../../postgres/database.js';
 import type { ScheduledStep } from '../../scenario/generate/schedule.js';
+import { topicsOf } from '../../trace/world-event.js';
 import { ScheduleRecorder } from '../counterexample/schedule-recorder.js';
 import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
 import { type Move, moveText } from '../free-run/move.js';
@@ -193,7 +194,9 @@ export class StatelessSearch {
 }
 
 function hasDifferentRecords({ world }: FreeRun): boolean {
-  const topics = [...world.processes.values()].flatMap(({ spec, group }) => (spec.ownProgram && group?.topic) || []);
+  const topics = [...world.processes.values()].flatMap(({ spec, group }) =>
+    spec.ownProgram && group ? topicsOf(group) : [],
+  );
   const records = world.recorder.events.flatMap((event) =>
     event.kind === 'record-appended' && topics.includes(event.record.topic) ? event.record : [],
   );

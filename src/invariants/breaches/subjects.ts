@@ -67,7 +67,8 @@ function ofData(spec: DataInvariantSpec, { code, args }: Evidence, world: WorldS
       .map(placeOf);
   if (spec.kind === 'once-per-fact') {
     const { target, source, fact } = spec;
-    if (source && args.topic !== undefined && code !== 'fact-of-aborted') return { records: recordsIn(source.topic, source.fields) };
+    if (source && args.topic !== undefined && code !== 'fact-of-aborted')
+      return { records: recordsIn(source.topic, source.fields) };
     if ('table' in target) return { rows: rowsWhere(target, world, has(fact)) };
     if ('output' in target) return { records: recordsIn(target.output, fact).filter((each) => isSettled(world, each)) };
     return { calls: callsOf(target.effect, args.events?.split(', ') ?? [], world) };

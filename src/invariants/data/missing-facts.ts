@@ -64,7 +64,9 @@ export function factsOf({ fields: names }: FactSource, state: FactHistory, world
 /** The keys of the facts that the topic has only in aborted transactions. */
 export function abortedFacts({ fields }: FactSource, { appended }: FactHistory, world: WorldState): Set<string | null> {
   const keysOf = (isAborted: boolean) =>
-    appended.flatMap(({ record }) => (isVoid(world, record) === isAborted ? [keyOf(fieldsOf(record.value), fields)] : []));
+    appended.flatMap(({ record }) =>
+      isVoid(world, record) === isAborted ? [keyOf(fieldsOf(record.value), fields)] : [],
+    );
   const aborted = new Set(keysOf(true));
   if (aborted.size > 0) for (const key of keysOf(false)) aborted.delete(key);
   return aborted;

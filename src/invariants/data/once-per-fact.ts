@@ -115,8 +115,7 @@ function judge(spec: FactSpec, state: FactHistory, world: WorldState): Verdict<C
   }
   // Between steps, a missing row or call may be the next step.
   const source = state.unfinished === null ? null : spec.source;
-  if (byFact.size === 0 && !source)
-    return notJudged({ code: none, args: { ...where, names: fact.join(', ') } });
+  if (byFact.size === 0 && !source) return notJudged({ code: none, args: { ...where, names: fact.join(', ') } });
   const findings = newFindings<Code>();
   findings.exercised = true;
   for (const all of byFact.values()) {
@@ -132,7 +131,12 @@ function judge(spec: FactSpec, state: FactHistory, world: WorldState): Verdict<C
   for (const key of source ? abortedFacts(source, state, world) : []) {
     const [first] = byFact.get(key ?? '') ?? [];
     if (!first) continue;
-    const args = { ...where, topic: source?.topic ?? '', fact: valuesText(first.fields, fact), events: first.event ?? '' };
+    const args = {
+      ...where,
+      topic: source?.topic ?? '',
+      fact: valuesText(first.fields, fact),
+      events: first.event ?? '',
+    };
     addEvidence(findings, { code: 'fact-of-aborted', step: first.step, args });
   }
   const undecided = source && addMissing({ ...spec, source }, new Set(byFact.keys()), findings, state, world);

@@ -68,7 +68,9 @@ const counter = mapping({
 
 const dataInvariant = mapping({
   'copy-matches-source': optional(described('A copy ends at the newest state of its source.', copy)),
-  'once-per-fact': optional(described('A fact has at most one row, outside call or record, whatever its event ids.', fact)),
+  'once-per-fact': optional(
+    described('A fact has at most one row, outside call or record, whatever its event ids.', fact),
+  ),
   'counter-matches-events': optional(described('A counter equals what the events of a topic add up to.', counter)),
 });
 

@@ -48,7 +48,11 @@ function linkFact(read: Declared<'once-per-fact'>, symbols: SymbolTable): DataIn
   const [, second] = [table, effect, output].filter((each) => each !== undefined);
   if (second) return symbols.reader.wrongValue(second.span, 'table-or-effect');
   if (output) symbols.topic(output);
-  const target = table ? linkTable(table, symbols) : effect ? { effect: effect.value } : output && { output: output.value };
+  const target = table
+    ? linkTable(table, symbols)
+    : effect
+      ? { effect: effect.value }
+      : output && { output: output.value };
   if (!target) return reportMissing(span, ['table', 'effect', 'output'], symbols);
   if (fact.length === 0) return reportMissing(span, ['fact'], symbols);
   if (topic) symbols.topic(topic);

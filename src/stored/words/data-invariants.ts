@@ -16,7 +16,8 @@ export const dataEvidenceEn: Pick<EvidenceSentences, DataEvidenceCode> = {
   'no-shared-columns': ({ copy, source }) =>
     `${copy} and ${source} share only the key; name what to compare in "columns".`,
   'records-of-one-fact': ({ output, fact, count }) => `${output} has ${count} committed records for ${fact}.`,
-  'fact-without-record': ({ output, fact, topic, events }) => `${fact} is in ${topic} (events: ${events}), but has no committed record in ${output}.`,
+  'fact-without-record': ({ output, fact, topic, events }) =>
+    `${fact} is in ${topic} (events: ${events}), but has no committed record in ${output}.`,
   'fact-of-aborted': ({ fact, topic }) => `${fact} was handled, but no transaction has committed it to ${topic}.`,
   'no-record-with-fact': ({ output, names }) => `No committed record in ${output} has a value for ${names}.`,
   'rows-of-one-fact': ({ table, fact, count, events }) =>
@@ -57,9 +58,12 @@ export const dataEvidenceRu: Pick<EvidenceSentences, DataEvidenceCode> = {
     `В ${source} несколько строк с ${key}; укажите в "version" колонку, которая задаёт их порядок.`,
   'no-shared-columns': ({ copy, source }) =>
     `У ${copy} и ${source} общий только ключ; укажите в "columns", что сравнивать.`,
-  'records-of-one-fact': ({ output, fact, count }) => `Факт ${fact} попал в ${output} несколько раз (закоммиченных записей: ${count}).`,
-  'fact-without-record': ({ output, fact, topic, events }) => `Факт ${fact} есть в ${topic} (события: ${events}), но закоммиченной записи для него в ${output} нет.`,
-  'fact-of-aborted': ({ fact, topic }) => `Факт ${fact} обработан, хотя ни одна транзакция с ним в ${topic} не закоммичена.`,
+  'records-of-one-fact': ({ output, fact, count }) =>
+    `Факт ${fact} попал в ${output} несколько раз (закоммиченных записей: ${count}).`,
+  'fact-without-record': ({ output, fact, topic, events }) =>
+    `Факт ${fact} есть в ${topic} (события: ${events}), но закоммиченной записи для него в ${output} нет.`,
+  'fact-of-aborted': ({ fact, topic }) =>
+    `Факт ${fact} обработан, хотя ни одна транзакция с ним в ${topic} не закоммичена.`,
   'no-record-with-fact': ({ output, names }) => `В ${output} нет закоммиченных записей со значением в ${names}.`,
   'rows-of-one-fact': ({ table, fact, count, events }) =>
     `Факт ${fact} записан в ${table} несколько раз (строк: ${count}${events ? `; события: ${events}` : ''}).`,

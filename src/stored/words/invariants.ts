@@ -50,12 +50,17 @@ export const evidenceEn: EvidenceSentences = {
     `${event} is applied nowhere, and its record ${record} is gone from the log before group ${group} handled it.`,
   'lost-before-publish': ({ event, table }) =>
     `${event} no longer waits in ${table} (marked or deleted), and no record carries it.`,
-  'lost-by-compaction': ({ event, record, group }) => `group ${group} never applied ${event}: compaction removed ${record} first.`,
+  'lost-by-compaction': ({ event, record, group }) =>
+    `group ${group} never applied ${event}: compaction removed ${record} first.`,
   'lost-in-election': ({ event, record }) => `Kafka acknowledged ${event}, but the new leader does not have ${record}.`,
-  'lost-in-transaction': ({ event, table, record }) => `${event} has a row in ${table}, but the transaction of ${record} did not commit.`,
-  'row-of-aborted': ({ event, table, record }) => `${event} has a row in ${table}, but the transaction of ${record} did not commit.`,
-  'call-of-aborted': ({ event, effect, record }) => `the effect ${effect} happened for ${event}, but the transaction of ${record} did not commit.`,
-  'record-of-aborted': ({ event, topic, record }) => `${event} was passed on to ${topic}, but the transaction of ${record} did not commit.`,
+  'lost-in-transaction': ({ event, table, record }) =>
+    `${event} has a row in ${table}, but the transaction of ${record} did not commit.`,
+  'row-of-aborted': ({ event, table, record }) =>
+    `${event} has a row in ${table}, but the transaction of ${record} did not commit.`,
+  'call-of-aborted': ({ event, effect, record }) =>
+    `the effect ${effect} happened for ${event}, but the transaction of ${record} did not commit.`,
+  'record-of-aborted': ({ event, topic, record }) =>
+    `${event} was passed on to ${topic}, but the transaction of ${record} did not commit.`,
   'lost-unparked': ({ record, group, topic }) =>
     `group ${group} will not read ${record} again, but has neither applied it nor parked it in ${topic}.`,
   'lost-after-parking': ({ record, group, topic }) =>
@@ -128,12 +133,18 @@ export const evidenceRu: EvidenceSentences = {
     `${event} нигде не применено, а его запись ${record} исчезла из лога раньше, чем группа ${group} её обработала.`,
   'lost-before-publish': ({ event, table }) =>
     `${event} больше не ждёт в ${table} (отмечено или удалено), но ни одна запись его не несёт.`,
-  'lost-by-compaction': ({ event, record, group }) => `Группа ${group} не обработала ${event}: compaction удалил его запись (${record}) раньше.`,
-  'lost-in-election': ({ event, record }) => `Kafka подтвердила ${event}, но у нового лидера его записи (${record}) нет.`,
-  'lost-in-transaction': ({ event, table, record }) => `${event} сохранено в ${table}, но транзакция Kafka с его записью (${record}) не закоммичена.`,
-  'row-of-aborted': ({ event, table, record }) => `У ${event} есть строка в ${table}, хотя транзакция Kafka с его записью (${record}) не закоммичена.`,
-  'call-of-aborted': ({ event, effect, record }) => `Вызов ${effect} для ${event} выполнен, хотя транзакция Kafka с его записью (${record}) не закоммичена.`,
-  'record-of-aborted': ({ event, topic, record }) => `${event} отправлено дальше в ${topic}, хотя транзакция Kafka с его записью (${record}) не закоммичена.`,
+  'lost-by-compaction': ({ event, record, group }) =>
+    `Группа ${group} не обработала ${event}: компакция удалила его запись (${record}) раньше.`,
+  'lost-in-election': ({ event, record }) =>
+    `Kafka подтвердила ${event}, но у нового лидера его записи (${record}) нет.`,
+  'lost-in-transaction': ({ event, table, record }) =>
+    `${event} сохранено в ${table}, но транзакция Kafka с его записью (${record}) не закоммичена.`,
+  'row-of-aborted': ({ event, table, record }) =>
+    `У ${event} есть строка в ${table}, хотя транзакция Kafka с его записью (${record}) не закоммичена.`,
+  'call-of-aborted': ({ event, effect, record }) =>
+    `Вызов ${effect} для ${event} выполнен, хотя транзакция Kafka с его записью (${record}) не закоммичена.`,
+  'record-of-aborted': ({ event, topic, record }) =>
+    `${event} отправлено дальше в ${topic}, хотя транзакция Kafka с его записью (${record}) не закоммичена.`,
   'lost-unparked': ({ record, group, topic }) =>
     `Группа ${group} больше не прочитает ${record}, хотя не обработала эту запись и не отложила её в ${topic}.`,
   'lost-after-parking': ({ record, group, topic }) =>

@@ -56,7 +56,7 @@ const plain: Readonly<Record<PlainExpectation, string>> = {
   'sql-statement': 'an SQL statement, not an empty string',
   'database-table-column': 'database.table.column',
   'source-or-topic': 'either "source" or "topic", not both',
-  'table-or-effect': 'either "table" or "effect", not both',
+  'table-or-effect': 'only one of "table", "effect" and "output"',
   'invariant-settings': 'settings after the name of this invariant; "inbox-sim explain" with its name shows an example',
   'one-invariant-per-item': 'one invariant in each list item; start the next one with "-"',
   'name-of-second-invariant': 'a different "name" in the settings: another invariant already has this name',

@@ -54,7 +54,7 @@ const plain = {
   'sql-statement': 'SQL-запрос, а не пустая строка',
   'database-table-column': 'база.таблица.колонка',
   'source-or-topic': 'что-то одно: "source" или "topic"',
-  'table-or-effect': 'что-то одно: "table" или "effect"',
+  'table-or-effect': 'что-то одно: "table", "effect" или "output"',
   'invariant-settings': 'имя инварианта вместе с параметрами; пример покажет "inbox-sim explain" с этим именем',
   'one-invariant-per-item': 'один инвариант в элементе списка; начните следующий с "-"',
   'name-of-second-invariant': 'другое имя в параметре "name": инвариант с таким именем уже есть',

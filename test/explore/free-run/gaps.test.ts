@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { KafkaLosses } from '../../../src/explore/free-run/kafka-losses.js';
-import { isAtLogEnd } from '../../../src/explore/free-run/run-state.js';
+import { hasNothingToFetch, logEndsOf } from '../../../src/explore/free-run/positions.js';
 import { WorldState } from '../../../src/trace/world-state.js';
 import { TraceBuilder, topic } from '../../support/trace-builder.js';
 
@@ -10,10 +10,9 @@ const logWithGaps = () => new TraceBuilder().record('e3', { offset: 3 }).record(
 test('a consumer anywhere in the last gap has nothing to fetch', () => {
   const world = new WorldState();
   for (const event of logWithGaps().events) world.apply(event);
-  const { afterLastRecord, end } = world.partition(topic, 1);
-  const shared = { fingerprint: null, clock: null, senders: [], dependsOnNames: false };
+  const place = { log: `${topic}-1`, topic, partition: 1, group: 'g', readsCommitted: false };
   const atEnd = [null, 4, 9, 10, 11, 12, 13].filter((offset) =>
-    isAtLogEnd({ log: 't-1', partition: 1, offset }, { ...shared, logEnds: { 't-1': [afterLastRecord, end] } }),
+    hasNothingToFetch({ ...place, offset }, logEndsOf(world)),
   );
   expect(atEnd).toEqual([10, 11, 12]);
 });

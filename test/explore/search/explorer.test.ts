@@ -8,6 +8,14 @@ import { endsOf, postOrder, unavoidableOf } from '../../../src/explore/search/st
 import { FAULT_KINDS } from '../../../src/model/fault.js';
 import type { DatabaseServer } from '../../../src/postgres/database.js';
 import { consumer, outbox, steps } from '../../support/actor-services.js';
+import {
+  copiedOnce,
+  copySteps,
+  inTransaction,
+  kafkaWorld,
+  produce,
+  rightCopier,
+} from '../../support/kafka-services.js';
 import { scenarioOf, smallWorld } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 import { slow } from '../../support/slow.js';
@@ -239,6 +247,59 @@ describe('an exploration', () => {
   });
 
   const crash: Bound = { faults: ['crash-after'], maxFaults: 1, crashes: 1 };
+
+  const { fetch, save, commitOffset } = copySteps;
+  const reader = ['P: init-transactions', ...inTransaction(1, 'abort'), produce(2), fetch, save, commitOffset];
+  const successor = rightCopier.map((step) => step.replace('C:', 'D:'));
+  const retry = 'publisher: { produce: { topic: retry, value: { event_id: e9 } } }';
+  const inTopic = 'C: { commit-offset: { topic: "${r.topic}", partition: 0, offset: "${r.next}" } }';
+
+  it.each(
+    slow.rows(
+      [
+        ['a copier', kafkaWorld(copiedOnce, [produce(1), ...rightCopier]), { ...crash, faults: FAULT_KINDS }],
+        [
+          'a transaction timeout',
+          kafkaWorld(copiedOnce, [produce(1), ...rightCopier, 'advance: 40s', 'advance: 40s']),
+          noFaults,
+        ],
+        ['fencing', kafkaWorld(copiedOnce, [produce(1), ...rightCopier, ...successor]), noFaults],
+        ['read_committed', kafkaWorld('no-phantom-event, no-lost-event', reader), noFaults],
+        ['read_uncommitted', kafkaWorld('no-phantom-event', reader, { isolation: 'read_uncommitted' }), noFaults],
+        [
+          'a pause',
+          kafkaWorld('no-lost-event', [produce(1), 'C: pause', 'C: resume', fetch, save, commitOffset]),
+          crash,
+        ],
+        [
+          'several topics',
+          kafkaWorld('one-row-per-event', [produce(1), retry, fetch, save, inTopic], { group: 'topics: [in, retry]' }),
+          crash,
+        ],
+        [
+          'compaction',
+          kafkaWorld(
+            'no-lost-event',
+            [produce(1), produce(2), 'advance: 2m', produce(3), 'advance: 1m', fetch, save, 'C: { commit-offset: 3 }'],
+            {
+              topic: 'config: { cleanup.policy: compact, segment.ms: 1m }',
+            },
+          ),
+          noFaults,
+        ],
+      ] as const,
+      { except: ['a transaction timeout'] },
+    ),
+  )(
+    'gives the same result as playing every schedule with %s',
+    async (_, world, bound) => {
+      const naive = await explored(world, bound, naively(new CachingServer(server)));
+      const quick = await explored(world, bound, new CachingServer(server));
+      expect([quick.ends, quick.endless, quick.refused.size]).toEqual([naive.ends, 0, 0]);
+      expect(quick.states).toBeLessThan(naive.states);
+    },
+    300_000,
+  );
 
   it('puts the advances between any two steps, in their order', async () => {
     const { ends } = await explored(timed.clocks, noFaults, new CachingServer(server));
