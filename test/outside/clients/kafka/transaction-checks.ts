@@ -42,7 +42,8 @@ export async function commitAbortAndFence(stage: Stage, { command, fenced }: Sub
   await begin(zombie, aborted);
   await successor.call('produce', stage.topic, 'none', behind);
   const all = [...committed, at(2, aborted), at(3, behind)];
-  await expectState(stage, [4, 2, 0], [careful, committed], [hasty, all]);
+  // The stage sees the ends as a `read_committed` client does.
+  await expectState(stage, [2, 2, 0], [careful, committed], [hasty, all]);
   await zombie.call('end', 'abort');
   committed.push(at(3, behind));
   await expectState(stage, [5, 2, 0], [careful, committed], [hasty, all]);
