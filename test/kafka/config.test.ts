@@ -68,7 +68,7 @@ test("the defaults are Kafka's", () => {
     'enable.auto.commit': true,
     'auto.commit.interval.ms': 5000,
     'metadata.max.age.ms': 300_000,
-    'partition.assignment.strategy': 'range',
+    'partition.assignment.strategy': 'range,cooperative-sticky',
     'group.protocol': 'classic',
     'isolation.level': 'read_uncommitted',
   });
@@ -80,6 +80,8 @@ test("the defaults are Kafka's", () => {
     'metadata.max.age.ms': 300_000,
     retries: 2_147_483_647,
     'partitioner.class': 'murmur2',
+    'transactional.id': null,
+    'transaction.timeout.ms': 60_000,
   });
 });
 
