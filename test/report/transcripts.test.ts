@@ -79,7 +79,18 @@ test('the schema knows all that they show, and they show all that it knows', asy
   const lesson = bundledText('commit-lost-in-network');
   const reports = [await reported(lesson, 'en', { programs: new Map([['history', fakeProgram()]]) })];
   const rare = smallWorld('  [{freeze: p}, {w: {produce: e1}}]', 'actors: {w: {producer: {acks: "0"}}}');
-  const texts = [lesson, rare, ...own.map(({ text }) => text)];
+  const kafka = ['transactions', 'groups', 'logs'].map((id) =>
+    readFileSync(new URL(`kafka/${id}.yaml`, import.meta.url), 'utf8'),
+  );
+  const duringRebalance = (kafka[1] ?? '').replace(/(?<=- C2: join\n)[\s\S]*/, '');
+  const texts = [
+    lesson,
+    rare,
+    ...kafka,
+    duringRebalance,
+    bundledText('two-relays-skip-locked'),
+    ...own.map(({ text }) => text),
+  ];
   for (const text of texts) reports.push(await reported(text, 'en', { withPicture: true }));
   for (const document of reports.map(traceDocument)) {
     validate(document);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../../src/model/text.js';
-import type { PgliteServer } from '../../../src/postgres/pglite/server.js';
+import type { PgliteServer } from '../../../src/postgres/pglite/pglite-server.js';
 import { pictureOf } from '../../../src/report/picture/picture.js';
 import { questionsOf } from '../../../src/report/predict/question.js';
 import { renderText } from '../../../src/report/story/render.js';
