@@ -103,7 +103,7 @@ export function transactionalActors({ actors }: Scenario): Scenario['actors'] {
 
 function defaultActor(verb: Verb, scenario: Scenario): string {
   if (consumerVerbs.includes(verb)) return guestName;
-  return (transactionVerbs.includes(verb) && onlyName(transactionalActors(scenario))) || 'publisher';
+  return (transactionVerbs.includes(verb) && transactionalActors(scenario)[0]?.name) || 'publisher';
 }
 
 function splitActor(line: string, { processes, actors }: Scenario): [actor: string | null, rest: string] {
