@@ -11,7 +11,11 @@ const broker = new Broker(Object.fromEntries(settings), Date.now());
 
 const cluster = simulatedCluster(broker);
 const attach = cluster.attach.bind(cluster);
-cluster.attach = (host) => attach({ ...host, address: { ...host.address, port: Number(advertised) } });
+cluster.attach = (host) => {
+  // The requests for every node must pass the gateway that injects the faults.
+  const address = { ...host.address, port: Number(advertised) };
+  attach({ ...host, address, listenerFor: async () => address });
+};
 
 const port = await openKafkaPort({
   port: Number(own),

@@ -10,7 +10,7 @@ import type { Refusal } from '../port-event.js';
 /** What the conversion of one request has at hand. */
 export interface Exchange {
   readonly version: number;
-  readonly host: Pick<PortHost, 'address' | 'limits'>;
+  readonly host: Pick<PortHost, 'address' | 'limits' | 'listenerFor'>;
   readonly topics: Pick<Broker, 'topicId' | 'topicName' | 'nodeCount'>;
   ask<A extends Api>(api: A, body: Body<A>): Promise<Reply<A>>;
   refused(refusal: Refusal): void;

@@ -1,4 +1,4 @@
-// The first node coordinates everything, and leads the topics with one replica. All nodes have the port's address, and
+// The first node coordinates everything, and leads the topics with one replica. Every node answers every request, and
 // a stopped one is still listed, so a client loses no connection.
 
 import { nodeId } from '../../../kafka/protocol/describe-configs.js';
@@ -25,7 +25,7 @@ export function authorizedOperations(resource: keyof typeof operations, isAsked:
 }
 
 export const metadata: Converter<'Metadata'> = async (body, exchange) => {
-  const { version, host } = exchange;
+  const { version } = exchange;
   const asked = version === 0 && body.topics?.length === 0 ? null : body.topics;
   const { names, unknownIds } = resolve(asked ?? [], exchange);
   const { topics } = await exchange.ask('Metadata', {
@@ -45,7 +45,7 @@ export const metadata: Converter<'Metadata'> = async (body, exchange) => {
   }));
   const unknown = unknownIds.map((topicId) => ({ errorCode: errorNumber('UNKNOWN_TOPIC_ID'), name: null, topicId }));
   return {
-    brokers: nodesOf(exchange).map((id) => ({ nodeId: id, ...host.address })),
+    brokers: await nodesOf(exchange),
     clusterId,
     controllerId: nodeId,
     topics: [...unknown, ...known],
@@ -53,8 +53,12 @@ export const metadata: Converter<'Metadata'> = async (body, exchange) => {
   };
 };
 
-function nodesOf({ topics }: Exchange): number[] {
-  return Array.from({ length: topics.nodeCount }, (_, index) => nodeId + index);
+/** Each further node needs an address of its own: kafkajs takes nodes at one address for one, and drops records. */
+function nodesOf({ topics, host }: Exchange) {
+  const ids = Array.from({ length: topics.nodeCount }, (_, index) => nodeId + index);
+  return Promise.all(
+    ids.map(async (id) => ({ nodeId: id, ...(id === nodeId ? host.address : await host.listenerFor(id)) })),
+  );
 }
 
 /** If a request has any id, Kafka ignores its names (`KafkaApis.handleTopicMetadataRequest`). */
@@ -86,7 +90,7 @@ export const describeCluster: Converter<'DescribeCluster'> = async (body, exchan
   return {
     clusterId,
     controllerId: nodeId,
-    brokers: nodesOf(exchange).map((brokerId) => ({ brokerId, ...exchange.host.address })),
+    brokers: (await nodesOf(exchange)).map(({ nodeId: brokerId, ...address }) => ({ brokerId, ...address })),
     clusterAuthorizedOperations: authorizedOperations('cluster', body.includeClusterAuthorizedOperations),
   };
 };

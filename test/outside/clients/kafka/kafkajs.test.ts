@@ -6,7 +6,7 @@ import { administer, beRefused, compress, loseReplies, shareAndResume } from './
 import { kafkajsCommand } from './client.js';
 import { libraries } from './libraries.js';
 import { Stage } from './stage.js';
-import { commitOnce } from './transaction-checks.js';
+import { commitOnce, surviveElections } from './transaction-checks.js';
 
 const subject = { ...libraries.kafkajs, command: kafkajsCommand };
 const scenario = fileURLToPath(new URL('no-delay.yaml', import.meta.url));
@@ -19,5 +19,6 @@ describe('kafkajs on serve', () => {
   slow.test('reads back gzip', async () => compress(await open(), subject));
   slow.test('administers topics and describes a group', async () => administer(await open(), subject));
   slow.test('commits a transaction', async () => commitOnce(await open(), subject));
+  slow.test('goes on when leaders change', async () => surviveElections(await open(), subject));
   slow.test('is refused sasl', async () => beRefused(await open(), subject, 'sasl'));
 });
