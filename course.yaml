@@ -112,6 +112,19 @@ chapters:
       - processed-events
       - reserved-twice
 
+  - id: kafka-answers
+    title:
+      en: Kafka's own answers
+      ru: Что умеет сама Kafka
+    lessons:
+      - consume-transform-produce
+      - exactly-once-and-a-database
+      - fenced-producer
+      - lag-on-a-quiet-topic
+      - second-consumer-joins
+      - compacted-outbox-topic
+      - acks-all-with-one-replica
+
   - id: reads
     title:
       en: Reading your own writes
@@ -129,6 +142,7 @@ twins:
   - [select-then-insert-race, concurrent-duplicate]
   - [relay-crash-after-ack, relay-marks-first]
   - [processed-events, reserved-twice]
+  - [consume-transform-produce, exactly-once-and-a-database]
   - [stale-dashboard, read-from-write-side]
 
 homework:

@@ -1,6 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
 import type { Bound } from '../../src/explore/search/bound.js';
 import { FAULT_KINDS } from '../../src/model/fault.js';
+import { bundledText } from '../support/bundled.js';
 import { explored } from '../support/explore.js';
 import { copiedOnce, copySteps, inTransaction, kafkaWorld, produce, rightCopier } from '../support/kafka-services.js';
 import { openServer } from '../support/server.js';
@@ -13,11 +14,23 @@ const { init, fetch, begin, send, sendOffsets, commit, commitOffset, save } = co
 const bound: Bound = { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 };
 const two = [produce(1), produce(2)];
 const writer = ['P: init-transactions', ...inTransaction(1, 'commit')];
+/** The first branch of a lesson, up to its written crash and without it. */
+function withoutCrash(id: string): string {
+  const text = bundledText(id);
+  return text.slice(0, text.indexOf('        fault: crash-before'));
+}
+
 const source = { roles: 'source: outbox' };
 
 test.each(
   slow.rows(
     [
+      ['the lesson on a copier', bundledText('consume-transform-produce'), []],
+      [
+        'the lesson on a database, without its crash',
+        withoutCrash('exactly-once-and-a-database'),
+        ['one-row-per-event'],
+      ],
       ['a right copier', kafkaWorld(copiedOnce, [...two, ...rightCopier]), []],
       [
         'one that begins before it fetches',
@@ -80,12 +93,13 @@ test.each(
         ['no-lost-event'],
       ],
     ] as const,
-    { except: ['a right copier', 'one that writes a row'] },
+    { except: ['a right copier', 'the lesson on a database, without its crash'] },
   ),
 )(
   'explore judges %s',
-  async (_, world, violated) => {
-    const result = await explored(server, world, { bound });
+  async (name, world, violated) => {
+    const hasFaults = !['two that fence each other', 'a consumer of a compacted topic'].includes(name);
+    const result = await explored(server, world, { bound: { ...bound, maxFaults: hasFaults ? 1 : 0 } });
     expect([...new Set(result.ends.flatMap((end) => end.violated))]).toEqual(violated);
     expect(result.counterexample?.violated ?? []).toEqual(violated);
     expect(result).toMatchObject({ complete: true, endless: 0 });

@@ -89,6 +89,17 @@ test.each<[string, string, string[], string[]]>([
     ['step 2, rows-committed: cache(1,8)'],
   ],
   [
+    'the write that takes a copy back, before its offset is committed',
+    '{ copy-matches-source: { copy: shop.cache, topic: t, key: id } }',
+    [
+      'publisher: { produce: { topic: t, value: { id: 1, balance: 7 } } }',
+      set('cache', 1, 7),
+      set('cache', 1, 8),
+      commitOffset,
+    ],
+    ['step 3, rows-committed: cache(1,8)'],
+  ],
+  [
     'each row of a query',
     debts,
     [

@@ -192,7 +192,7 @@ test.each([
   ['validate', 'once-per-fact', 'settings after the name'],
   ['validate', rows.replace('fact:', 'fakt:'), 'once-per-fact'],
   ['validate', rows.replace('done', 'don'), 'app.done'],
-  ['validate', 'once-per-fact: { fact: id }', '"table", "effect" or "output" is required'],
+  ['validate', 'once-per-fact: { fact: id }', '"table" or "effect" or "output" is required'],
   ['validate', `${rows}, ${calls}`, 'a different "name"'],
   ['run', rows.replace('id', 'idd'), 'event_id, id'],
 ])('%s rejects %s', async (command, invariants, message) => {

@@ -48,6 +48,12 @@ export class SpreadOffsets {
         const from = this.#stretch({ ...event, offset: event.from }).logEnd;
         return { ...event, from, offset: this.#stretch(event).logEnd };
       }
+      case 'marker-appended':
+        return { ...event, offset: this.#stretch({ ...event, offset: event.offset + 1 }).logEnd - 1 };
+      case 'log-compacted':
+        return { ...event, offsets: event.offsets.map((offset) => this.#stretch({ ...event, offset }).record) };
+      case 'replicas-changed':
+        return { ...event, highWatermark: this.#stretch({ ...event, offset: event.highWatermark }).logEnd };
       case 'offset-committed':
       case 'position-moved': {
         const { logStart, logEnd } = this.#stretch(event);

@@ -28,10 +28,21 @@ export function dateByReplay({ trace, branch }: JudgedRun, name: string, pieces:
   const intervals = pieces.map((piece): Interval => ({ piece, after: -1, upTo: trace.length - 1 }));
   for (let open = intervals; open.length > 0; open = open.filter(({ after, upTo }) => upTo - after > 1))
     narrow(open, new InvariantMonitor(builtIn, [], data), trace);
-  // A copy lags after every write to its source. It is wrong only after the last write to either.
-  return intervals.map(({ piece, upTo }) =>
-    piece.code === 'copy-differs' ? Math.max(upTo, causeInStep(piece, trace)) : upTo,
-  );
+  return intervals.map(({ piece, upTo }) => (piece.code === 'copy-differs' ? dateStaleCopy(piece, upTo, trace) : upTo));
+}
+
+/**
+ * A copy lags after every write to its source, so it is wrong only after the last write to either. A write that
+ * replaces the newest values is wrong at once, even while offsets are uncommitted.
+ */
+function dateStaleCopy(piece: Piece, judgedAt: number, trace: readonly TraceEvent[]): number {
+  const writtenAt = causeInStep(piece, trace);
+  const write = trace[writtenAt];
+  const newest = piece.args.newest?.split(', ').map((pair) => pair.slice(pair.indexOf('=') + 1)) ?? [];
+  const replacesNewest =
+    write?.kind === 'rows-committed' &&
+    write.changes.some(({ before }) => before && newest.every((value) => before.includes(value)));
+  return replacesNewest ? writtenAt : Math.max(writtenAt, judgedAt);
 }
 
 function narrow(intervals: readonly Interval[], monitor: InvariantMonitor, trace: readonly TraceEvent[]): void {

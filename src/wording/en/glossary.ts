@@ -219,7 +219,7 @@ export const glossary = {
     name: 'exactly-once',
     forms: ['exactly-once'],
     text: 'Each event takes effect exactly once: it is neither lost nor counted twice.',
-    more: 'Kafka provides this from topic to topic: one transaction writes the records and commits the offsets. PostgreSQL and Kafka share no transaction, so there you need at-least-once delivery and an idempotent consumer.',
+    more: 'Kafka provides this only from topic to topic, as the lesson consume-transform-produce shows. The next one, exactly-once-and-a-database, shows why a database still needs an inbox.',
   },
   'kafka transaction': {
     name: 'Kafka transaction',

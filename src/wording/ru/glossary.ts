@@ -211,7 +211,7 @@ export const glossary = {
     name: 'exactly-once',
     forms: ['exactly-once'],
     text: 'Каждое событие учитывается ровно один раз: не теряется и не удваивается.',
-    more: 'Между топиками Kafka умеет это сама: пишет записи и коммитит offset в одной транзакции. На PostgreSQL эта транзакция не распространяется, поэтому с базой нужны доставка at-least-once и идемпотентный консьюмер.',
+    more: 'Сама Kafka умеет это только между топиками: см. урок consume-transform-produce. Следующий урок, exactly-once-and-a-database, показывает, почему базе всё равно нужен inbox.',
   },
   'kafka transaction': {
     name: 'транзакция Kafka',

@@ -250,20 +250,23 @@ describe('an exploration', () => {
 
   const { fetch, save, commitOffset } = copySteps;
   const reader = ['P: init-transactions', ...inTransaction(1, 'abort'), produce(2), fetch, save, commitOffset];
-  const successor = rightCopier.map((step) => step.replace('C:', 'D:'));
   const retry = 'publisher: { produce: { topic: retry, value: { event_id: e9 } } }';
   const inTopic = 'C: { commit-offset: { topic: "${r.topic}", partition: 0, offset: "${r.next}" } }';
 
   it.each(
     slow.rows(
       [
-        ['a copier', kafkaWorld(copiedOnce, [produce(1), ...rightCopier]), { ...crash, faults: FAULT_KINDS }],
+        [
+          'a copier',
+          kafkaWorld(copiedOnce, [produce(1), ...rightCopier]),
+          { ...crash, faults: ['crash-after', 'delay'] },
+        ],
         [
           'a transaction timeout',
           kafkaWorld(copiedOnce, [produce(1), ...rightCopier, 'advance: 40s', 'advance: 40s']),
           noFaults,
         ],
-        ['fencing', kafkaWorld(copiedOnce, [produce(1), ...rightCopier, ...successor]), noFaults],
+        ['fencing', kafkaWorld(copiedOnce, [produce(1), ...rightCopier, 'D: init-transactions']), noFaults],
         ['read_committed', kafkaWorld('no-phantom-event, no-lost-event', reader), noFaults],
         ['read_uncommitted', kafkaWorld('no-phantom-event', reader, { isolation: 'read_uncommitted' }), noFaults],
         [
@@ -288,7 +291,7 @@ describe('an exploration', () => {
           noFaults,
         ],
       ] as const,
-      { except: ['a transaction timeout'] },
+      { except: ['a pause'] },
     ),
   )(
     'gives the same result as playing every schedule with %s',

@@ -1,0 +1,104 @@
+id: second-consumer-joins
+title:
+  en: A second consumer joins the group
+  ru: В группу входит второй консьюмер
+teaches:
+  en: >-
+    A rebalance takes a partition away, even a cooperative one, but not the records that the application has already
+    fetched. The new owner starts at the committed offset and gets them too. Drop or finish them on revocation, and keep an inbox.
+  ru: >-
+    Ребалансировка, даже кооперативная, отбирает партицию, но не записи, которые приложение уже получило. Новый владелец начнёт с
+    закоммиченного offset и получит их тоже. При отзыве партиции выбрасывайте или доделывайте их, а inbox всё равно нужен.
+
+databases:
+  billing:
+    schema: CREATE TABLE charges (event_id text NOT NULL, charged_by text NOT NULL)
+    roles: { effect: charges }
+topics:
+  orders: { partitions: 2 }
+events:
+  order-7: { topic: orders, partition: 1, key: "7", value: { event_id: order-7 } }
+groups:
+  billing: { topic: orders, reset: earliest }
+actors:
+  C1: { database: billing, group: billing, subscribe: true, consumer: { partition.assignment.strategy: cooperative-sticky } }
+  C2: { database: billing, group: billing, subscribe: true, consumer: { partition.assignment.strategy: cooperative-sticky } }
+invariants:
+  - one-row-per-event
+  - no-lost-event
+
+steps:
+  - shop: { produce: order-7 }
+  - C1: join
+  - advance: 3s
+    expect: { assignment: { billing: { C1: [0, 1] } } }
+  - C1: fetch
+    as: queued
+    expect: { records: [order-7] }
+    say:
+      en: C1 puts the record into a queue for its worker threads, and goes on polling.
+      ru: C1 кладёт запись в очередь для своих воркеров и продолжает вызывать poll.
+  - C2: join
+  - C1: fetch
+    say:
+      en: The group must share its partitions anew. C1 takes part in that rebalance while it waits in poll.
+      ru: Группе нужно заново поделить партиции. C1 участвует в этой ребалансировке, пока ждёт в poll.
+  - advance: 3s
+    say:
+      en: "The rebalance is cooperative: C1 keeps partition 0 and gives up only partition 1, from which the queued record came."
+      ru: "Ребалансировка кооперативная: партиция 0 остаётся у C1, а отдаёт он только партицию 1. Запись в очереди как раз из неё."
+  - advance: 3s
+    expect: { assignment: { billing: { C1: [0], C2: [1] } } }
+  - C2: fetch
+    as: order
+    expect: { records: [order-7] }
+    say:
+      en: No offset is committed for the record, so its new owner gets it.
+      ru: Offset этой записи не закоммичен, поэтому её получает новый владелец.
+  - C2: INSERT INTO charges VALUES (${order.event}, 'C2')
+  - C2: { commit-offset: { partition: 1, offset: 1 } }
+
+branches:
+  queue-kept:
+    title: { en: C1 keeps its queue, ru: C1 сохраняет очередь }
+    steps:
+      - C1: INSERT INTO charges VALUES (${queued.event}, 'C1')
+        expect: { count: 1 }
+        ask:
+          question:
+            en: A worker of C1 now takes the record from the queue. The partition belongs to C2. What happens?
+            ru: Воркер C1 достаёт запись из очереди. Партиция уже у C2. Что произойдёт?
+          answers:
+            - { en: "Nothing: the rebalance has emptied the queue", ru: "Ничего: ребалансировка очистила очередь" }
+            - { en: The customer is charged again, ru: Деньги спишутся второй раз }
+            - { en: "The INSERT fails: C1 is not the owner", ru: "INSERT упадёт: C1 больше не владелец" }
+          right: 2
+          because:
+            en: The queue belongs to the application. Neither the Kafka client nor PostgreSQL knows of it.
+            ru: Очередь принадлежит приложению. Ни клиент Kafka, ни PostgreSQL о ней не знают.
+    end:
+      tables: { billing.charges: [[order-7, C2], [order-7, C1]] }
+      log: { orders: { 0: [], 1: [order-7] } }
+      offsets: { billing: { orders: { 1: 1 } } }
+      violates: [one-row-per-event]
+  queue-dropped:
+    title: { en: C1 drops the revoked records, ru: C1 выбрасывает отозванные записи }
+    steps:
+      - C1: fetch
+        expect: { records: [] }
+        ask:
+          question:
+            en: This C1 has dropped the queued record in onPartitionsRevoked. Does that rule out duplicates?
+            ru: Этот C1 выбросил запись из очереди в onPartitionsRevoked. Значит, дублей больше не будет?
+          answers:
+            - { en: "Yes, each record now has one owner", ru: "Да, теперь у записи один владелец" }
+            - { en: "No, a worker may have begun it already", ru: "Нет, воркер мог уже взять её в работу" }
+          right: 2
+          because:
+            en: Dropping makes duplicates rare. Work that has begun, or that has no committed offset yet, still needs an inbox.
+            ru: Дубли станут реже. Но если работа уже начата или её offset ещё не закоммичен, спасёт только inbox.
+    end:
+      tables: { billing.charges: [[order-7, C2]] }
+      log: { orders: { 0: [], 1: [order-7] } }
+      offsets: { billing: { orders: { 1: 1 } } }
+      violates: []
