@@ -41,6 +41,7 @@ test.each(pages)('%s states every limit of the port', (path) => {
     maxBatchItems,
     forwardLimits.partitions,
     forwardLimits.groups,
+    forwardLimits.transactionalIds,
   ]);
 });
 
