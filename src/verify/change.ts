@@ -12,6 +12,10 @@ export function keyOf(change: Change): string {
       return JSON.stringify([2, change.topic]);
     case 'offset-commit':
       return JSON.stringify([3, change.group, change.topic]);
+    case 'send-offsets':
+      return '[4]';
+    case 'commit-transaction':
+      return '[5]';
   }
 }
 

@@ -138,7 +138,7 @@ async function comeToRest(bed: TestBed, input: number, pace: number, lagging: re
   let previous = await bed.state();
   for (let state = previous; ; state = await bed.state()) {
     const lags = journal.kafka.lags();
-    const awaitsCommit = lags.some((lag) => !lag.isFetched || !lagging.some((other) => isSameReader(lag, other)));
+    const awaitsCommit = journal.kafka.hasOpenTransaction || lags.some((lag) => !lag.isFetched || !lagging.some((other) => isSameReader(lag, other)));
     const exit = bed.crashLoop();
     if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
     if (journal.idleFor >= (awaitsCommit ? Math.max(pace, timing.tail) : pace) && !(await bed.lack())) {

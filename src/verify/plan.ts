@@ -47,7 +47,7 @@ export function planOf(service: Service, reference: Reference): { clean: CleanRu
     ),
     ...(service.input.some(mayRepeat) ? [{ id: 'twice', kind: 'twice' } as const] : []),
     ...numbered('hold', mayHandleRecord),
-    ...numbered('outage', ({ site }) => site.change.kind !== 'offset-commit'),
+    ...numbered('outage', ({ site }) => site.change.kind !== 'offset-commit' && site.change.kind !== 'send-offsets'),
     ...numbered('two-copies', mayHandleRecord),
   ];
   const { readers } = reference.habits;

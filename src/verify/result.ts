@@ -9,6 +9,9 @@ export type Change =
   | { readonly kind: 'commit'; readonly writes: readonly Write[] }
   | { readonly kind: 'produce'; readonly topic: string }
   | { readonly kind: 'offset-commit'; readonly group: string; readonly topic: string }
+  /** A step of a Kafka transaction. What the transaction has produced lasts only once it commits. */
+  | { readonly kind: 'send-offsets' }
+  | { readonly kind: 'commit-transaction' }
   | { readonly kind: 'call'; readonly stub: string; readonly method: string };
 
 export interface Write {
@@ -86,6 +89,8 @@ export interface Finding {
   readonly differences: readonly Difference[];
   /** The consumer had no committed offset, and after its restart it began at the end of the log. */
   readonly startsAtLatest: boolean;
+  /** A consumer has got a record of a Kafka transaction that was aborted. */
+  readonly hasReadAborted: boolean;
   /** The last lines of the service's output. */
   readonly log: readonly string[];
 }

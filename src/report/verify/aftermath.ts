@@ -1,3 +1,4 @@
+import { recordText } from '../../model/place-text.js';
 import { recordName } from '../../model/record.js';
 import type { Happening, Played } from '../../verify/result.js';
 import { aroundFault, changeOf, changeText } from './phrases.js';
@@ -25,6 +26,8 @@ function linkOf(happening: Happening, read: Set<string>, view: View): string | n
   const { brief } = view.words.story;
   if (happening.kind === 'broker' && happening.event.kind === 'offset-committed')
     return brief.offset(happening.event.offset);
+  if (happening.kind === 'broker' && happening.event.kind === 'transaction-ended' && happening.event.outcome === 'abort')
+    return brief.aborted;
   const change = changeOf(happening);
   if (change) return changeText(change, view);
   switch (happening.kind) {
@@ -34,7 +37,7 @@ function linkOf(happening: Happening, read: Set<string>, view: View): string | n
       return brief.response(happening.status);
     case 'fetched': {
       const record = recordName(happening);
-      const link = brief.fetched(record, read.has(record));
+      const link = brief.fetched(recordText(happening, view.lang), read.has(record));
       read.add(record);
       return link;
     }

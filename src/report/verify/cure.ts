@@ -10,6 +10,8 @@ export type Cure = keyof typeof cures;
 
 export const lessonByCure: Readonly<Record<Cure, string>> = {
   'no-inbox': 'processed-events',
+  'kafka-transaction': 'exactly-once-and-a-database',
+  'read-uncommitted': 'consume-transform-produce',
   'marker-last': 'reserved-twice',
   'select-then-insert': 'select-then-insert-race',
   'repeated-request': 'commit-without-answer',
@@ -74,6 +76,7 @@ export function cureOf(
       return ofLost(found);
     case 'half-done':
       if (diagnosis.event === 'lost') return ofLostEvent(found);
+      if (finding.hasReadAborted) return 'read-uncommitted';
       return isDownstream ? ofLost({ ...found, lasted: [] }) : 'dual-write';
     case 'parked':
       return 'parked';
@@ -116,6 +119,7 @@ function ofDoubled({ finding: { differences }, schedule, isRequest, usual }: Cas
   if (schedule.kind !== 'twice' && !differsIn('table')) return differsIn('stub') ? 'idempotency-key' : 'new-id';
   if (schedule.kind === 'two-copies') return 'select-then-insert';
   if (isRequest) return 'repeated-request';
+  if (usual.some(({ kind }) => kind === 'commit-transaction')) return 'kafka-transaction';
   const commits = usual.filter(isCommit);
   const marksAlone = commits.slice(1).some(({ writes }) => writes.every(({ table }) => isMarkerName(table)));
   return marksAlone && schedule.kind !== 'twice' ? 'marker-last' : 'no-inbox';

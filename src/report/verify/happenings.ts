@@ -1,6 +1,7 @@
 // The whole story of one schedule.
 
 import { faultTexts } from '../../model/fault.js';
+import { recordText } from '../../model/place-text.js';
 import { recordName } from '../../model/record.js';
 import type { RowChange } from '../../model/sql.js';
 import { wrapValue } from '../../text/layout.js';
@@ -48,7 +49,7 @@ export class HappeningNarrator {
         const record = recordName(happening);
         const isRepeat = this.#read.has(record);
         this.#read.add(record);
-        return [['·', story.fetched(record, isRepeat), 'plain']];
+        return [['·', story.fetched(recordText(happening, view.lang), isRepeat), 'plain']];
       }
       case 'commit': {
         const { rows } = happening;

@@ -17,8 +17,7 @@ export const actors = { client: 'client', first: 'service', second: 'service-2' 
 export const database = { id: databaseId('PostgreSQL'), name: 'PostgreSQL' };
 
 const most = { moments: 300, rows: 50, value: 200 };
-const operations = { commit: 'commit', produce: 'produce', 'offset-commit': 'commit-offset', call: 'call' };
-const servers = { commit: database.id, produce: brokerId, 'offset-commit': brokerId, call: outsideId };
+const servers: Partial<Record<Change['kind'], string>> = { commit: database.id, call: outsideId };
 
 type Client = Exclude<Message['client'], 'not-sent'>;
 type Server = Exclude<Message['server'], 'blocked'>;
@@ -193,7 +192,8 @@ class Drawer {
 
   #messageOf(change: Change, client: Client, server: Server): Message {
     const { en: request } = this.local((view) => changeText(change, view));
-    return this.#message(operations[change.kind], servers[change.kind], request, client, server);
+    const operation = change.kind === 'offset-commit' ? 'commit-offset' : change.kind;
+    return this.#message(operation, servers[change.kind] ?? brokerId, request, client, server);
   }
 
   #message(operation: string, to: string, request: string, client: Client = 'ok', server: Server = 'done'): Message {

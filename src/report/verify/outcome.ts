@@ -87,9 +87,10 @@ export function outcomeDetails(played: Played, clean: CleanRun, view: View): str
 }
 
 /** What the name alone does not say. */
-export function meaningOf({ diagnosis }: Finding, { words }: View): string | null {
+export function meaningOf({ diagnosis, hasReadAborted }: Finding, { words }: View): string | null {
   const { meanings } = words;
-  if (diagnosis.name === 'half-done') return diagnosis.event === 'lost' ? meanings.lostEvent : meanings.phantom;
+  if (diagnosis.name === 'half-done')
+    return diagnosis.event === 'lost' ? meanings.lostEvent : hasReadAborted ? meanings.aborted : meanings.phantom;
   if (diagnosis.name === 'parked') return meanings.parked(words.place(diagnosis.place));
   if (diagnosis.name !== 'stuck') return null;
   if (diagnosis.how === 'crash-loop') return meanings.crashLoop(diagnosis.process);

@@ -12,6 +12,7 @@ export function changeText(change: Change, view: View): string {
   const { story } = view.words;
   if (change.kind === 'produce') return story.produce(change.topic);
   if (change.kind === 'offset-commit') return story.offsetCommit(change.topic);
+  if (change.kind === 'send-offsets' || change.kind === 'commit-transaction') return story[change.kind];
   if (change.kind === 'call') return story.call(cut(change.method, shown.key), change.stub);
   const writes = (['insert', 'update', 'delete', 'truncate'] as const).flatMap((kind) => {
     const tables = change.writes.flatMap((write) => (write.kind === kind ? write.table : []));
@@ -42,6 +43,8 @@ export function changeOf(happening: Happening): Change | null {
   if (happening.kind !== 'broker') return null;
   const { event } = happening;
   if (event.kind === 'offset-committed') return { kind: 'offset-commit', group: event.group, topic: event.topic };
+  if (event.kind === 'offset-sent') return { kind: 'send-offsets' };
+  if (event.kind === 'transaction-ended' && event.outcome === 'commit') return { kind: 'commit-transaction' };
   return event.kind === 'batch-appended' && !isInput(event) ? { kind: 'produce', topic: event.topic } : null;
 }
 

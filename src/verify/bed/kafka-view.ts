@@ -19,7 +19,11 @@ export interface Lag extends Reader {
 }
 
 interface Log {
+  /** After the last record that must be handled. A marker or an aborted record need not be. */
   end: number;
+  /** The last offset that a `read_uncommitted` consumer has got, and the first one of an aborted record. */
+  lastDirtyRead: number;
+  firstAborted: number;
   readonly committed: Map<string, number>;
   /** The offsets that fetches have asked for since the service last started; null before the first. */
   asked: { lowest: number; highest: number } | null;
@@ -27,14 +31,18 @@ interface Log {
   resumed: ReadonlySet<string>;
 }
 
+type Appended = Extract<BrokerEvent, { kind: 'batch-appended' }>;
+
 /** What the events of the port tell about topics and groups. It is the same for the simulated and a real cluster. */
 export class KafkaView {
-  /** The service's own records. */
+  /** The service's own records. Those of a transaction come when it commits. */
   readonly records: LogRecord[] = [];
   readonly #topics = new Map<string, Log[]>();
   readonly #readers = new Map<string, Reader>();
   readonly #stableGroups = new Set<string>();
   readonly #wanted = new Set<string>();
+  /** The batches of each open transaction. */
+  readonly #open = new Map<number, Appended[]>();
   #hasSkipped = false;
 
   /** Returns whether the event is progress: a committed offset has moved forward. */
@@ -49,13 +57,18 @@ export class KafkaView {
       case 'topic-deleted':
         this.#topics.delete(event.topic);
         break;
-      case 'batch-appended': {
-        const { topic, partition, batch } = event;
-        this.#log(topic, partition).end = lastOffsetOf(batch) + 1;
-        if (event.clientId === ownClientId) break;
-        for (const record of batch.records) this.records.push(logRecordOf(topic, partition, batch, record));
+      case 'batch-appended':
+        if (event.transaction === undefined) this.#store(event);
+        else this.#open.set(event.transaction, [...(this.#open.get(event.transaction) ?? []), event]);
         break;
-      }
+      case 'transaction-ended':
+        for (const each of this.#open.get(event.transaction) ?? []) {
+          const log = this.#log(each.topic, each.partition);
+          if (event.outcome === 'commit') this.#store(each);
+          else log.firstAborted = Math.min(log.firstAborted, each.batch.baseOffset);
+        }
+        this.#open.delete(event.transaction);
+        break;
       case 'offset-committed': {
         const advances = this.advances(event.group, event);
         this.#log(event.topic, event.partition).committed.set(event.group, event.offset);
@@ -80,6 +93,20 @@ export class KafkaView {
     if (!log) return;
     const { lowest = offset, highest = offset } = log.asked ?? {};
     log.asked = { lowest: Math.min(lowest, offset), highest: Math.max(highest, offset) };
+  }
+
+  gotUncommitted(last: { readonly topic: string; readonly partition: number; readonly offset: number | null }): void {
+    const log = this.#logs(last.topic)[last.partition];
+    if (log) log.lastDirtyRead = Math.max(log.lastDirtyRead, last.offset ?? -1);
+  }
+
+  get hasReadAborted(): boolean {
+    return [...this.#topics.values()].flat().some((log) => log.lastDirtyRead >= log.firstAborted);
+  }
+
+  /** Whether a transaction has records that may still commit. */
+  get hasOpenTransaction(): boolean {
+    return this.#open.size > 0;
   }
 
   wanted(topic: string): void {
@@ -140,6 +167,13 @@ export class KafkaView {
     );
   }
 
+  #store({ topic, partition, batch, clientId }: Appended): void {
+    const log = this.#log(topic, partition);
+    log.end = Math.max(log.end, lastOffsetOf(batch) + 1);
+    if (clientId === ownClientId) return;
+    for (const record of batch.records) this.records.push(logRecordOf(topic, partition, batch, record));
+  }
+
   #logs(topic: string): readonly Log[] {
     return this.#topics.get(topic) ?? [];
   }
@@ -150,7 +184,7 @@ export class KafkaView {
     for (;;) {
       const log = logs[partition];
       if (log) return log;
-      logs.push({ end: 0, committed: new Map(), asked: null, resumed: new Set() });
+      logs.push({ end: 0, lastDirtyRead: -1, firstAborted: Number.POSITIVE_INFINITY, committed: new Map(), asked: null, resumed: new Set() });
     }
   }
 }

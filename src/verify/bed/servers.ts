@@ -94,6 +94,11 @@ export class Servers {
     await Promise.all(this.#cluster.members().map((member) => this.#cluster.expire(member)));
   }
 
+  /** A dead producer's transaction would otherwise hold readers back until its timeout. */
+  async timeOutTransactions(): Promise<void> {
+    await Promise.all(this.#cluster.transactions().map((each) => this.#cluster.timeOut(each)));
+  }
+
   async close(): Promise<void> {
     this.#permit();
     const failures: unknown[] = [];

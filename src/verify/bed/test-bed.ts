@@ -185,6 +185,7 @@ export class TestBed {
 
   async #beforeStart(): Promise<void> {
     await this.servers.expireMembers();
+    await this.servers.timeOutTransactions();
     await this.pause(0);
     this.journal.serviceStarts();
   }

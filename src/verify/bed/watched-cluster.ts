@@ -10,6 +10,8 @@ import type { Change } from '../result.js';
 import { timing } from '../timing.js';
 import type { KafkaView } from './kafka-view.js';
 
+const readUncommitted = 0;
+
 export interface ClusterWatcher {
   readonly view: KafkaView;
   /** Resolves when the service may produce and fetch. */
@@ -26,6 +28,7 @@ export function changesOf({ operation, clientId, group, partitions }: RequestMea
   if (clientId === ownClientId) return [];
   const topicsOf = (some: typeof partitions) => [...new Set(some.map(({ topic }) => topic))];
   if (operation === 'produce') return topicsOf(partitions).map((topic) => ({ kind: 'produce', topic }));
+  if (operation === 'send-offsets' || operation === 'commit-transaction') return [{ kind: operation }];
   if (operation !== 'commit-offset' || group === null) return [];
   return topicsOf(partitions.filter((each) => view.advances(group, each))).map((topic) => ({
     kind: 'offset-commit',
@@ -47,6 +50,8 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     const reply = await connection.send({ ...request, body: { ...request.body, maxWaitMs } });
     const meaning = meaningOfFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName);
     if (meaning) watcher.fetched(meaning.partitions);
+    if (request.body.isolationLevel === readUncommitted)
+      for (const each of meaning?.partitions ?? []) watcher.view.gotUncommitted(each);
     return reply;
   }
 

@@ -63,7 +63,7 @@ export class Goal {
       if (isBusy()) begun = now;
       if (lack || isBusy()) upSince = now;
       const idle = Math.min(journal.idleFor, now - upSince);
-      const isCommitted = this.lags().length === 0;
+      const isCommitted = this.lags().length === 0 && !journal.kafka.hasOpenTransaction;
       // Without a commit, only time shows that a record has been handled.
       const needed = journal.kafka.lags().length > 0 ? Math.max(quiet, this.reference.pace) : quiet;
       if (isBusy()) continue;

@@ -57,7 +57,7 @@ export class Injection {
         break;
       default:
         servers.port.faults.arm({
-          operation: schedule.site.change.kind === 'produce' ? 'produce' : 'commit-offset',
+          operation: schedule.site.change.kind === 'offset-commit' ? 'commit-offset' : schedule.site.change.kind,
           fault: this.#linkFault(errors.kafka),
           times,
           picks: (request) => changesOf(request, journal.kafka).some((change) => this.#picks(change)),

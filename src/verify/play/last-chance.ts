@@ -88,6 +88,9 @@ function findingOf(goal: Goal, before: State, found: State, isDown: boolean): Fi
   else if (isDown) stuck = { name: 'stuck', how: 'no-start' };
   else if (lag) stuck = { name: 'stuck', how: 'lag', group: lag.group, topic: lag.topic, records: lag.records };
   // What is missing may be missing because the service is stuck. What is doubled stays doubled.
-  const diagnosis = (named?.name === 'doubled' ? named : (stuck ?? named)) ?? { name: 'different' };
-  return { diagnosis, input, differences, startsAtLatest: bed.journal.kafka.startsAtLatest, log: bed.log() };
+  const plain = (named?.name === 'doubled' ? named : (stuck ?? named)) ?? { name: 'different' };
+  const { startsAtLatest, hasReadAborted } = bed.journal.kafka;
+  const isPhantom = hasReadAborted && (plain.name === 'doubled' || plain.name === 'different');
+  const diagnosis: Finding['diagnosis'] = isPhantom ? { name: 'half-done', event: 'phantom' } : plain;
+  return { diagnosis, input, differences, startsAtLatest, hasReadAborted, log: bed.log() };
 }

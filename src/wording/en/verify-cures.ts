@@ -2,6 +2,10 @@
 export const cures = {
   'no-inbox':
     'Usually the handler has no inbox. Insert the id of the event into a table with a unique key, in the transaction that does the work, and skip the work if the id is there.',
+  'kafka-transaction':
+    'A Kafka transaction covers only records and offsets: after an abort the input comes again, and the rows are still there. The usual cure is an inbox: insert the id of the event under a unique key, in the database transaction that does the work.',
+  'read-uncommitted':
+    "The usual cure is isolation.level=read_committed. The Java client's default, read_uncommitted, also hands out the records of aborted transactions.",
   'marker-last':
     'Usually the work and its marker are in two transactions. Write both between one BEGIN and one COMMIT.',
   'select-then-insert':

@@ -2,6 +2,8 @@
 export const story = {
   produce: (topic: string) => `produce to ${topic}`,
   offsetCommit: (topic: string) => `offset commit (${topic})`,
+  'send-offsets': 'send offsets to the Kafka transaction',
+  'commit-transaction': 'commit of the Kafka transaction',
   call: (method: string, stub: string) => `${method} to ${stub}`,
   input: (numbers: string, count: number, what: string) => `${count === 1 ? 'input' : 'inputs'} ${numbers} (${what})`,
   record: (topic: string, key: string | null) => `record in ${topic}${key === null ? '' : `, key ${key}`}`,
@@ -27,6 +29,7 @@ export const story = {
     offset: (offset: number) => `commits offset ${offset}`,
     fails: (change: string) => `${change} fails`,
     exits: (process: string) => `${process} exits`,
+    aborted: 'the Kafka transaction is aborted',
     killed: 'kill',
     restarted: 'restart',
     'second-copy': 'second copy',

@@ -40,6 +40,7 @@ export const verify = {
   meanings: {
     lostEvent: 'One part of the work is done, but an event or a call is missing.',
     phantom: 'An event or a call is out, but the tables do not have its work.',
+    aborted: 'A consumer has handled a record of a Kafka transaction that was aborted.',
     parked: (place: string) => `The service has given up, and has kept the work in ${place}. This is a warning.`,
     crashLoop: (process: string) => `The process ${process} exits again and again.`,
     noStart: 'The service does not come up again.',

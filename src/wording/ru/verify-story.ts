@@ -5,6 +5,8 @@ const withCode = (code: string | null) => (code === null ? '' : ` ${code}`);
 export const story = {
   produce: (topic) => `produce в ${topic}`,
   offsetCommit: (topic) => `commit offset (${topic})`,
+  'send-offsets': 'send offsets в транзакцию Kafka',
+  'commit-transaction': 'commit транзакции Kafka',
   call: (method, stub) => `${method} в ${stub}`,
   input: (numbers, count, what) => `${count === 1 ? 'вход' : 'входы'} ${numbers} (${what})`,
   record: (topic, key) => `запись в ${topic}${key === null ? '' : `, ключ ${key}`}`,
@@ -25,6 +27,7 @@ export const story = {
     fetched: (record, isRepeat) => `${isRepeat ? 'снова ' : ''}читает ${record}`,
     offset: (offset) => `коммитит offset ${offset}`,
     fails: (change) => `ошибка на ${change}`,
+    aborted: 'транзакция Kafka отменена',
     exits: (process) => `${process} завершается`,
     killed: 'kill',
     restarted: 'перезапуск',

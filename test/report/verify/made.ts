@@ -93,6 +93,7 @@ export const changes = {
   mark: commitOf(rows.mark),
   offset: { kind: 'offset-commit', group: 'stock', topic: 'orders' },
   produce: { kind: 'produce', topic: 'order-events' },
+  commitTransaction: { kind: 'commit-transaction' },
   call: { kind: 'call', stub: 'payments', method: 'POST' },
 } satisfies Record<string, Change>;
 
@@ -127,6 +128,13 @@ export const does = {
       at: 0,
     },
   }),
+  abort: {
+    kind: 'broker',
+    event: {
+      ...{ kind: 'transaction-ended', outcome: 'abort', cause: 'timeout', transactionalId: 'copier', transaction: 1 },
+      ...{ clientId: 'shop', producerId: 1, producerEpoch: 0, at: 0 },
+    },
+  } as Step,
   produce: (offset = 0) => appended('order-events', 'shop', offset),
   call: { kind: 'call', call: { stub: 'payments', method: 'POST', path: '/charges', headers: {}, body: '{}' } } as Step,
   fault: (change: Change, fault: 'lost-request' | 'lost-reply' | 'held' | 'released'): Step => ({
@@ -179,7 +187,7 @@ export function made({ id, kind, usual, at = 0, steps, diagnosis, differences, m
   const input = happenings[0]?.kind === 'input' ? happenings[0].index : 0;
   const sites = sitesOf(usual, input);
   const schedule: Schedule = kind === 'twice' ? { id, kind } : { id, kind, site: sites[at] as Site };
-  const finding: Finding = { diagnosis, input, differences, startsAtLatest: false, log: [], ...more };
+  const finding: Finding = { diagnosis, input, differences, startsAtLatest: false, hasReadAborted: false, log: [], ...more };
   const played: Played = { schedule, outcome: { kind: 'finding', finding }, start, happenings, milliseconds: 1500 };
   const clean: CleanRun = { sites, groups: [{ group: 'stock', topics: ['orders'] }], hints: [] };
   return { played, finding, clean };
