@@ -33,6 +33,8 @@ export interface CleanPlay {
   /** By topic and partition. */
   readonly recordCounts: ReadonlyMap<string, readonly number[]>;
   readonly sessions: number;
+  /** The last lines of the service's output. */
+  readonly log: readonly string[];
 }
 
 /** The service keeps changing these tables without any input. */
@@ -101,6 +103,7 @@ async function playInputs(bed: TestBed, { pace, tail, restarts, onInput }: Clean
     idleWrites: tablesWritten(journal.takeChanges(), 2),
     recordCounts: new Map(late.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
     sessions: bed.servers.proxy?.sessions() ?? 0,
+    log: bed.log(),
   };
   return { ...play, startWrites: restarts ? await tablesOfStart(bed, checkpoints, pace) : [] };
 }
@@ -138,7 +141,9 @@ async function comeToRest(bed: TestBed, input: number, pace: number, lagging: re
   let previous = await bed.state();
   for (let state = previous; ; state = await bed.state()) {
     const lags = journal.kafka.lags();
-    const awaitsCommit = journal.kafka.hasOpenTransaction || lags.some((lag) => !lag.isFetched || !lagging.some((other) => isSameReader(lag, other)));
+    const awaitsCommit =
+      journal.kafka.hasOpenTransaction ||
+      lags.some((lag) => !lag.isFetched || !lagging.some((other) => isSameReader(lag, other)));
     const exit = bed.crashLoop();
     if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
     if (journal.idleFor >= (awaitsCommit ? Math.max(pace, timing.tail) : pace) && !(await bed.lack())) {

@@ -103,13 +103,16 @@ function unbroken(sites: readonly Site[], { plays: [{ checkpoints }], judge, idl
     .map((table) => ({ kind: 'commit-without-fault', table }));
 }
 
-function hintsOf({ input }: Service, { plays: [{ checkpoints, recordCounts }], judge }: Reference): Hint[] {
+function hintsOf({ input }: Service, { plays: [{ checkpoints, recordCounts, log }], judge }: Reference): Hint[] {
   const idle = checkpoints.slice(1).flatMap(({ state, status }, index): Hint[] => {
     const changedNothing = judge.compare(checkpoints[index]?.state ?? state, state).length === 0;
     return changedNothing ? [{ kind: 'input-changed-nothing', input: index, status }] : [];
   });
   if (idle.length === input.length)
-    throw new CannotVerify({ kind: 'nothing-changed', statuses: checkpoints.flatMap(({ status }) => status ?? []) });
+    throw new CannotVerify(
+      { kind: 'nothing-changed', statuses: checkpoints.flatMap(({ status }) => status ?? []) },
+      log,
+    );
   const topics = [...recordCounts].flatMap(([topic, counts]): Hint[] => {
     const most = Math.max(0, ...counts);
     return most > 1 ? [] : [{ kind: most === 0 ? 'topic-without-input' : 'no-second-record', topic }];

@@ -107,7 +107,7 @@ export type Outcome =
   | { readonly kind: 'not-fired' }
   /** Two copies cannot share a port that is written into the code. */
   | { readonly kind: 'impossible'; readonly why: 'fixed-port' }
-  /** `unconfirmed` has lasted once, and the budget has ended before it could show again. */
+  /** `unconfirmed` has lasted once, and the run has ended before it could show again. */
   | { readonly kind: 'out-of-time'; readonly unconfirmed?: Finding };
 
 export interface Played {
@@ -177,6 +177,8 @@ export type Progress =
       readonly phase: 'schedules';
       readonly done: number;
       readonly total: number;
+      /** They have differed once, and are yet to be played alone. */
+      readonly differing: number;
       readonly waiting: number;
       readonly secondsLeft: number;
     };

@@ -18,7 +18,7 @@ function playedOf(schedule: Schedule, { start, happenings, milliseconds }: Timed
 export class ScheduleRunner {
   /** When each long wait will end. */
   readonly waits = new Set<() => number>();
-  /** By id: how a schedule that has differed once ends if the budget ends before it is played again. */
+  /** By id: how a schedule that has differed once ends if the run ends before it is played again. */
   readonly unconfirmed = new Map<string, Played>();
   readonly #silent = new Set<string>();
   readonly #controls = new Map<string, Promise<State[]>>();
@@ -107,6 +107,7 @@ export class ScheduleRunner {
   }
 
   #report(schedule: Schedule, play: TimedPlay, outcome: Outcome): void {
+    this.unconfirmed.delete(schedule.id);
     this.onPlayed(playedOf(schedule, play, outcome));
   }
 

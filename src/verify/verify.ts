@@ -61,6 +61,7 @@ export async function verify(
     await runner.end();
     signal.throwIfAborted();
   } catch (error) {
+    if (options.signal.aborted) for (const each of unconfirmed.values()) options.onPlayed(each);
     options.signal.throwIfAborted();
     const reason = ended.signal.aborted ? ended.signal.reason : error;
     if (reason !== outOfTime && reason !== finished) throw reason;
@@ -119,7 +120,14 @@ function chosen(schedules: readonly Schedule[], { replay, shard }: VerifyOptions
   return [schedule];
 }
 
-function progressOf({ waits }: ScheduleRunner, done: number, total: number) {
+function progressOf({ waits, unconfirmed }: ScheduleRunner, done: number, total: number) {
   const left = Math.max(0, ...[...waits].map((end) => end() - performance.now()));
-  return { phase: 'schedules', done, total, waiting: waits.size, secondsLeft: Math.ceil(left / 1000) } as const;
+  return {
+    phase: 'schedules',
+    done,
+    total,
+    differing: unconfirmed.size,
+    waiting: waits.size,
+    secondsLeft: Math.ceil(left / 1000),
+  } as const;
 }

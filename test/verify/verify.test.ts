@@ -1,10 +1,11 @@
 // Whole verifications of a small service. They mostly wait, so they run side by side.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { Input } from '../../src/service/service.js';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
 import { sharedServer } from '../support/embedded-server.js';
 import { slow } from '../support/slow.js';
-import { shop, verdictsOf, verified } from './shop.js';
+import { record, shop, verdictsOf, verified } from './shop.js';
 
 let databases: Databases;
 beforeAll(async () => {
@@ -51,6 +52,14 @@ describe.concurrent('a schedule', { timeout }, () => {
       { kind: 'produce', topic: 'order-events' },
       { kind: 'commit', writes: [{ table: 'outbox', kind: 'update' }] },
     ]);
+  });
+
+  slow.test('is not played if the input changes nothing, and the obstacle has the log', async () => {
+    const service = shop('swallow', { input: [{ ...record('e1', 2), value: '{"id":"e1"}' } as Input] });
+    await expect(verified(service, databases)).rejects.toMatchObject({
+      obstacle: { kind: 'nothing-changed' },
+      log: expect.arrayContaining([expect.stringContaining('violates not-null constraint')]),
+    });
   });
 
   slow.test('meets the produce to a topic that the client does not create', async () => {

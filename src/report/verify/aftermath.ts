@@ -26,7 +26,11 @@ function linkOf(happening: Happening, read: Set<string>, view: View): string | n
   const { brief } = view.words.story;
   if (happening.kind === 'broker' && happening.event.kind === 'offset-committed')
     return brief.offset(happening.event.offset);
-  if (happening.kind === 'broker' && happening.event.kind === 'transaction-ended' && happening.event.outcome === 'abort')
+  if (
+    happening.kind === 'broker' &&
+    happening.event.kind === 'transaction-ended' &&
+    happening.event.outcome === 'abort'
+  )
     return brief.aborted;
   const change = changeOf(happening);
   if (change) return changeText(change, view);

@@ -26,8 +26,17 @@ const missingTable = /(?:relation|table) \S+ does not exist|42P01|UndefinedTable
 const missingCode = /MODULE_NOT_FOUND|No module named|Unable to access jarfile|find or load main class|can't open file/;
 const shown = { text: 300, ignores: 6 };
 
-const postgresVariable = variableAddition('DB_DSN', 'DATABASE_URL', `\${postgres.url}`);
-const kafkaVariable = variableAddition('BOOTSTRAP_SERVERS', 'KAFKA_BROKERS', `\${kafka.brokers}`);
+const postgresName = /\b(?!DATABASE_URL\b)[A-Z_]{0,40}(?:DB|DATABASE|POSTGRES|PG)_(?:URL|URI|DSN)\b/;
+const kafkaName = /\b(?!KAFKA_BROKERS\b)[A-Z_]{0,40}(?:BROKERS?|BROKER_LIST|BOOTSTRAP_SERVERS?)\b/;
+
+/** A service that misses a variable usually names it. */
+function variablesFor(log: readonly string[]) {
+  const nameOf = (pattern: RegExp, usual: string) => pattern.exec(log.join('\n'))?.[0] ?? usual;
+  return {
+    postgresVariable: variableAddition(nameOf(postgresName, 'DB_DSN'), 'DATABASE_URL', `\${postgres.url}`),
+    kafkaVariable: variableAddition(nameOf(kafkaName, 'BOOTSTRAP_SERVERS'), 'KAFKA_BROKERS', `\${kafka.brokers}`),
+  };
+}
 
 export function obstacleSentence({ obstacle, log }: CannotVerify, view: View): string {
   return view.words.advice.cannotVerify(explain(obstacle, log, view).what);
@@ -71,6 +80,7 @@ function isOfStart(obstacle: Obstacle): obstacle is OfStart {
 function explainStart(obstacle: OfStart, log: readonly string[], tables: Advice[], view: View): Explanation {
   const { service, lang } = view;
   const words = view.words.advice;
+  const { postgresVariable, kafkaVariable } = variablesFor(log);
   const longer = { lines: [`start-timeout: ${Math.ceil((3 * service.startTimeout) / 1000)}s`] };
   const slowStart = [words.slowStart(durationText(service.startTimeout, lang)), longer] as const;
   switch (obstacle.kind) {

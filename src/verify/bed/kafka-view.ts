@@ -184,7 +184,14 @@ export class KafkaView {
     for (;;) {
       const log = logs[partition];
       if (log) return log;
-      logs.push({ end: 0, lastDirtyRead: -1, firstAborted: Number.POSITIVE_INFINITY, committed: new Map(), asked: null, resumed: new Set() });
+      logs.push({
+        end: 0,
+        lastDirtyRead: -1,
+        firstAborted: Number.POSITIVE_INFINITY,
+        committed: new Map(),
+        asked: null,
+        resumed: new Set(),
+      });
     }
   }
 }

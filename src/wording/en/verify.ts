@@ -50,7 +50,7 @@ export const verify = {
   warnings: {
     'not-confirmed': 'It differed once, but not when it was played again alone. This may be a race in the service.',
     'not-fired': 'The change did not come this time, so the schedule has shown nothing.',
-    'out-of-time': 'It differed once, but the budget ran out before it was played again. So it does not count yet.',
+    'out-of-time': 'It differed once, but the run ended before it was played again. So it does not count yet.',
     impossible: 'Two copies cannot share a fixed port. Let the service take its port from PORT.',
   },
 
@@ -115,6 +115,7 @@ export const verify = {
     cleanRun: (input: number, inputs: number) => `Without faults: input ${input} of ${inputs}`,
     tail: 'Without faults: watching for late changes',
     schedules: (done: number, total: number) => `Schedules: ${done} of ${total} done`,
+    differing: (count: number) => `${count} to confirm`,
     waiting: (count: number, seconds: number) => `${count} waiting, up to ${seconds} s more`,
     cleaningUp: 'Cleaning up',
     elapsed: (seconds: number) => `${seconds} s`,
@@ -127,7 +128,7 @@ export const verify = {
     envFile: (path: string) => `${path} may hold the addresses of real servers`,
     listener: (port: number, server: string) => `a program listens on port ${port}, the default of ${server}`,
     why: 'verify gives the service its own addresses in DATABASE_URL, PG* and KAFKA_BROKERS. A service that prefers others would write there, and be killed halfway.',
-    question: 'Does it take its addresses only from verify? Start it? (yes/no)',
+    question: 'Start it, trusting that it takes its addresses only from verify? (yes/no)',
     needsYes: 'nothing was started; if the service takes its addresses only from verify, add --yes',
     declined: 'nothing was started',
   },

@@ -187,7 +187,15 @@ export function made({ id, kind, usual, at = 0, steps, diagnosis, differences, m
   const input = happenings[0]?.kind === 'input' ? happenings[0].index : 0;
   const sites = sitesOf(usual, input);
   const schedule: Schedule = kind === 'twice' ? { id, kind } : { id, kind, site: sites[at] as Site };
-  const finding: Finding = { diagnosis, input, differences, startsAtLatest: false, hasReadAborted: false, log: [], ...more };
+  const finding: Finding = {
+    diagnosis,
+    input,
+    differences,
+    startsAtLatest: false,
+    hasReadAborted: false,
+    log: [],
+    ...more,
+  };
   const played: Played = { schedule, outcome: { kind: 'finding', finding }, start, happenings, milliseconds: 1500 };
   const clean: CleanRun = { sites, groups: [{ group: 'stock', topics: ['orders'] }], hints: [] };
   return { played, finding, clean };

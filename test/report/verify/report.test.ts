@@ -104,6 +104,7 @@ const obstacles: readonly (readonly [Obstacle, string[]?])[] = [
   [{ kind: 'exits', process: 'api', status: 'exit 1' }, ["No module named 'psycopg'"]],
   [{ kind: 'exits', process: 'api', status: 'exit 1' }, noStock],
   [{ kind: 'exits', process: 'api', status: 'exit 1' }, ['no brokers available']],
+  [{ kind: 'exits', process: 'api', status: 'exit 1' }, ['Error: SHOP_DB_URL is required']],
   [{ kind: 'exits', process: 'api', status: 'exit 0' }],
   [{ kind: 'no-postgres' }, ['connecting to db:5432']],
   [{ kind: 'no-kafka' }],

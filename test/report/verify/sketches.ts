@@ -156,7 +156,15 @@ export const sketches: Readonly<Record<Cure, Sketch>> = {
     at: 1,
     diagnosis: { name: 'doubled' },
     differences: [differs.field('reserved', '4', '2')],
-    steps: [does.record(), does.commit(rows.work), does.produce(), kill, does.abort, does.fetch(), does.commit(rows.again)],
+    steps: [
+      does.record(),
+      does.commit(rows.work),
+      does.produce(),
+      kill,
+      does.abort,
+      does.fetch(),
+      does.commit(rows.again),
+    ],
   },
   'read-uncommitted': {
     id: '2a',
@@ -165,7 +173,15 @@ export const sketches: Readonly<Record<Cure, Sketch>> = {
     diagnosis: { name: 'half-done', event: 'phantom' },
     differences: [differs.field('reserved', '4', '2')],
     more: { hasReadAborted: true },
-    steps: [does.record(), does.produce(), kill, does.abort, does.commit(rows.work), does.produce(2), does.commit(rows.again)],
+    steps: [
+      does.record(),
+      does.produce(),
+      kill,
+      does.abort,
+      does.commit(rows.work),
+      does.produce(2),
+      does.commit(rows.again),
+    ],
   },
   'dual-write': {
     id: '2a',

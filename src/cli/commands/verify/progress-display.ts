@@ -63,6 +63,10 @@ function progressText(progress: Progress, view: View): string {
   if (progress.phase === 'clean-run')
     return progress.input < progress.inputs ? words.cleanRun(progress.input + 1, progress.inputs) : words.tail;
   if (progress.phase !== 'schedules') return words[progress.phase];
-  const { done, total, waiting, secondsLeft } = progress;
-  return words.schedules(done, total) + (waiting > 0 ? `; ${words.waiting(waiting, secondsLeft)}` : '');
+  const { done, total, differing, waiting, secondsLeft } = progress;
+  return [
+    words.schedules(done, total),
+    ...(differing > 0 ? [words.differing(differing)] : []),
+    ...(waiting > 0 ? [words.waiting(waiting, secondsLeft)] : []),
+  ].join('; ');
 }

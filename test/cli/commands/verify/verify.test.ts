@@ -120,15 +120,15 @@ describe('a danger', () => {
 });
 
 test.each([
-  [true, 250, '[0 s] Schedules: 3 of 9 done; 2 waiting, up to 64 s more'],
-  [false, 30_000, '[30 s] Schedules: 3 of 9 done; 2 waiting, up to 64 s more\n'],
+  [true, 250, '[0 s] Schedules: 3 of 9 done; 1 to confirm; 2 waiting, up to 64 s more'],
+  [false, 30_000, '[30 s] Schedules: 3 of 9 done; 1 to confirm; 2 waiting, up to 64 s more\n'],
 ])('progress explains the long wait once (on a terminal: %s)', (isTTY, milliseconds, line) => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
   vi.stubEnv('TERM', 'xterm');
   const stderr = replaceStream('stderr', isTTY);
   const progress = new ProgressDisplay(view);
   for (const secondsLeft of [65, 64])
-    progress.update({ phase: 'schedules', done: 3, total: 9, waiting: 2, secondsLeft });
+    progress.update({ phase: 'schedules', done: 3, total: 9, differing: 1, waiting: 2, secondsLeft });
   vi.advanceTimersByTime(milliseconds);
   const text: string = stderr.read();
   progress.end();
