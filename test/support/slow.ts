@@ -1,7 +1,7 @@
 import { describe, test } from 'vitest';
 
-/** `npm test` passes `--mode quick`. With `INBOX_SIM_SLOW_TESTS=1`, or without that mode, the slow tests run too. */
-const isQuick = process.env.MODE === 'quick' && !process.env.INBOX_SIM_SLOW_TESTS;
+/** `npm test` passes `--mode quick`. Without that mode, the slow tests run too. */
+const isQuick = process.env.MODE === 'quick';
 
 const leaveOut = () => {};
 
