@@ -22,7 +22,7 @@ export function drawChanges(
       if (y !== undefined) drawState(canvas, change, middle + shift, y);
     } else if (change.kind === 'eviction') {
       const [key, y] = [`eviction ${change.consumer}`, heights.get(change.consumer)];
-      if (change.isEvicted && y !== undefined) canvas.open(key, 'evicted', [middle, y + 6]);
+      if (change.isEvicted && y !== undefined) canvas.open(key, 'evicted', [middle, y + 4]);
       else canvas.close(key, middle);
     } else if (change.kind === 'broker') {
       const y = heights.get(':kafka');
@@ -39,7 +39,7 @@ export function drawChanges(
       if (fencedY !== undefined) canvas.open(`of ${change.fenced} fenced`, 'fenced', [middle, fencedY - 5]);
     } else if (change.kind === 'paused') {
       const [key, y] = [`of ${change.consumer} paused ${change.topic}`, heights.get(change.consumer)];
-      if (change.partitions.length > 0 && y !== undefined) canvas.open(key, 'paused', [middle, y + 6]);
+      if (change.partitions.length > 0 && y !== undefined) canvas.open(key, 'paused', [middle, y + 4]);
       else canvas.close(key, middle);
     }
   }
