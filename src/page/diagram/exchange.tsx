@@ -3,12 +3,14 @@ import { replicationOf } from '../../picture/cast.js';
 import { Arrows, ReplicationArrow } from './arrows.js';
 import { Badge } from './card.js';
 import type { Point } from './route.js';
+import { shortenIds } from './short-id.js';
 import { clientFact, Slot, serverFact } from './slot.js';
 import { nameOf, type View } from './view.js';
 
 const gap = 64;
 const replicationGap = 88;
 const port = 58;
+const maxBrokenRows = 3;
 const across = (width: number, y: number): Point[] => [
   [0, y],
   [width, y],
@@ -46,6 +48,21 @@ export function Exchange({ view }: { view: View }) {
       <Side view={view} id={message.to}>
         <Slot label={words.has} fact={serverFact(view, moment)} facts={[]} volume={volume} />
       </Side>
+      <BrokenRows view={view} />
+    </div>
+  );
+}
+
+/** Their table may be a screen further down. */
+function BrokenRows({ view: { moment } }: { view: View }) {
+  const [breach] = moment?.breaches ?? [];
+  const rows = (breach?.subjects ?? []).filter((subject) => subject.kind === 'row').slice(0, maxBrokenRows);
+  if (rows.length === 0) return null;
+  return (
+    <div class="place-broken" aria-hidden="true">
+      {rows.map(({ table, row }) => (
+        <div class="place-note">{`✗ ${table}: ${shortenIds(row.map((value) => value ?? 'NULL').join(', '))}`}</div>
+      ))}
     </div>
   );
 }

@@ -16,13 +16,17 @@ export function useFollow({ run, other, screen, isAtFork }: Playback): boolean {
   useLayoutEffect(() => {
     const text = document.querySelector('.side-text');
     // The timeline must stay under the reader's finger.
-    if (!text || (moment && document.activeElement?.closest('.time'))) return;
-    const isPhone = matchMedia('(width < 760px)').matches;
-    if (getComputedStyle(text).position === 'sticky') revealChanges(text.getBoundingClientRect().height);
-    else if (!moment || isPhone) {
-      const hidden = Math.max(0, boxOf('.header')?.bottom ?? 0) - text.getBoundingClientRect().top;
-      if (hidden > 0) scrollBy(0, -hidden);
+    if (!text || (moment && document.activeElement?.closest('.time'))) return undefined;
+    if (getComputedStyle(text).position === 'sticky') {
+      const reveal = () => revealChanges(text.getBoundingClientRect().height);
+      reveal();
+      // A new picture gets its final height only when its tables and logs know their widths.
+      const frame = requestAnimationFrame(reveal);
+      return () => cancelAnimationFrame(frame);
     }
+    const hidden = Math.max(0, boxOf('.header')?.bottom ?? 0) - text.getBoundingClientRect().top;
+    if (hidden > 0 && (!moment || matchMedia('(width < 760px)').matches)) scrollBy(0, -hidden);
+    return undefined;
   }, [screen.id, run.id]);
   return isPinned;
 }

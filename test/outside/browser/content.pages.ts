@@ -23,6 +23,15 @@ it.each([
   expect(await axeFindings(page)).toEqual([]);
 });
 
+it('shows a picture of release 077754c, which has no terms and no values', async () => {
+  const trace = JSON.parse(readFileSync('test/releases/077754c/traces/pay-once.no-claim.en.json', 'utf8'));
+  const file = join(tempFolder(), 'old.html');
+  writeFileSync(file, renderHtml({ traces: [trace], lang: 'en' }));
+  const page = await open(pathToFileURL(file).href);
+  expect(await new Player(page).playThrough(trace)).not.toMatch(/Glossary|dotted line|tombstone/);
+  expect(await axeFindings(page)).toEqual([]);
+});
+
 it('shows markup in the texts of a scenario as text', async () => {
   const texts: string[] = [];
   const marked = (name: string, rest = '"></script><!--<script>&amp;$&') => {

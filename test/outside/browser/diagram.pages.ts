@@ -1,13 +1,11 @@
 import { expect, it } from 'vitest';
-import { axeFindings, useBrowser } from './browser.js';
+import { axeFindings, laptop, useBrowser } from './browser.js';
 import { writePage } from './files.js';
 
 const open = useBrowser();
 
 it('shows every record and the columns that tell rows apart on a laptop', async () => {
-  const page = await open(`${await writePage(['two-relays-skip-locked'])}#at=end`, {
-    viewport: { width: 1280, height: 800 },
-  });
+  const page = await open(`${await writePage(['two-relays-skip-locked'])}#at=end`, { viewport: laptop });
   expect(await page.locator('[data-record] span').allTextContents()).toEqual([
     'event-3',
     'event-4',
