@@ -67,7 +67,7 @@ export function readStep(typed: string, scenario: Scenario, partitionOf: Default
   const line = typed.replace(/^-\s+/, '');
   const [actor, rest] = splitActor(line, scenario);
   const [written, text] = splitVerb(rest, actor !== null && onlyProduces(actor, scenario));
-  const verb = meansProcess(written, actor, text) ? (written === 'pause' ? 'freeze' : 'thaw') : written;
+  const verb = meansProcess(written, actor, text, scenario) ? (written === 'pause' ? 'freeze' : 'thaw') : written;
   if (verb === null && actor === null) return { yaml: line, verb };
   if (verb === 'say') return { yaml: splitModifiers(`say: ${text}`, false).join('\n'), verb };
   const [action, ...modifiers] = splitModifiers(` ${text}`, verb === 'sql' || (verb === null && !text.startsWith('{')));
@@ -86,9 +86,10 @@ export function readStep(typed: string, scenario: Scenario, partitionOf: Default
   return step(`${name}: { ${verb}: ${operandYaml(verb, object, scenario, partitionOf(name))} }`);
 }
 
-/** `pause history` freezes the process, while `history: pause` and `pause partition 0` stop only its fetches. */
-function meansProcess(verb: Verb | null, actor: string | null, object: string): boolean {
-  return (verb === 'pause' || verb === 'resume') && actor === null && !/^(?:\{|partition\b|topic\b)/.test(object);
+/** `pause history` and `history: pause` freeze the process. An actor's `pause`, and that of a partition, is Kafka's. */
+function meansProcess(verb: Verb | null, actor: string | null, object: string, { processes }: Scenario): boolean {
+  const isActor = actor !== null && !processes.some(({ name }) => name === actor);
+  return (verb === 'pause' || verb === 'resume') && !isActor && !/^(?:\{|partition\b|topic\b)/.test(object);
 }
 
 /** Whether `commit transaction` can only mean Kafka's transaction. */
