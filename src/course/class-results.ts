@@ -54,6 +54,15 @@ export function classResults(course: Course, files: readonly HandedIn[]): Studen
   return [...byName].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, own]) => studentResult(course, own));
 }
 
+/** The ids of the lessons with answers that no longer count, in alphabetical order. Removed lessons are among them. */
+export function outdatedLessons(course: Course, files: readonly HandedIn[]): string[] {
+  const current = new Set(lessonsOf(course).flatMap(({ questions }) => questions.map(({ key }) => key)));
+  const outdated = files
+    .flatMap(({ results }) => Object.keys(results.answers ?? {}))
+    .filter((key) => !current.has(key));
+  return [...new Set(outdated.map((key) => key.slice(0, key.indexOf('/'))))].sort();
+}
+
 /** People type their own name in different ways. */
 function nameKey(name: string): string {
   return name.normalize('NFKC').toLowerCase().replaceAll('ё', 'е');

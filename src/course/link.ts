@@ -2,6 +2,7 @@ import { platform } from '#platform';
 import type { FileProblem } from '../model/diagnostic.js';
 import type { LocalText } from '../model/text.js';
 import { toLocalText } from '../scenario/yaml/collections.js';
+import { nearest } from '../scenario/yaml/nearest.js';
 import type { Located, Reader } from '../scenario/yaml/reader.js';
 import type { CatalogueEntry, Chapter, Course } from './course.js';
 import type { ReadChapter, ReadCourse } from './grammar.js';
@@ -75,8 +76,9 @@ export class CourseLinker {
     const { bundled } = this.sources;
     const entry = bundled.find(({ id }) => id === name.value);
     if (entry) return entry;
+    if (this.#suggestPath(name)) return undefined;
     const ids = bundled.map(({ id }) => id);
-    return this.#suggestPath(name) ? undefined : this.reader.unknownName('lesson', name, ids);
+    return this.reader.wrongValue(name.span, expected.knownLesson(nearest(name.value, ids)[0]), name.value);
   }
 
   #ownLesson(name: Located<string>): CatalogueEntry | undefined {

@@ -12,6 +12,11 @@ export const expected = {
     'the id of a bundled lesson, or the path of a file such as lessons/my-lesson.yaml',
     'id встроенного урока или путь к файлу, например lessons/my-lesson.yaml',
   ),
+  knownLesson: (similar: string | undefined) =>
+    expect(
+      `the id of a bundled lesson (${similar ? `did you mean ${similar}?` : 'see "inbox-sim list --all"'}) or, for your own lesson, the path of its file, such as lessons/my-lesson.yaml`,
+      `id встроенного урока (${similar ? `может быть, ${similar}?` : 'см. "inbox-sim list --all"'}), а для своего урока — путь к его файлу, например lessons/my-lesson.yaml`,
+    ),
   someChapter: expect('at least one chapter', 'хотя бы одна глава'),
   someLesson: expect('at least one lesson', 'хотя бы один урок'),
   fewerLessons: expect(

@@ -3,7 +3,7 @@ import { courseLessonTexts } from '../../app/lesson-texts.js';
 import { setLanguage, words } from '../../app/words.js';
 import { type CatalogueEntry, lessonsOf } from '../../course/course.js';
 import { currentCourse } from '../../course/current-course.js';
-import { withDone } from '../../course/progress.js';
+import { scoreOf, withDone } from '../../course/progress.js';
 import { resultsFileName } from '../../course/results-file.js';
 import { searchLessons } from '../../explain/lesson-search.js';
 import type { Language } from '../../model/text.js';
@@ -153,10 +153,13 @@ class Menu {
     const { id } = entry;
     const { whichMode, modes, back } = words().menu;
     const all = (Object.keys(modes) as LessonMode[]).map((mode) => ({ value: mode, name: modes[mode] }));
-    const mode = await this.prompter.choose<LessonMode | null>(whichMode(this.#titleOf(entry)), [
-      ...all,
-      { value: null, name: back },
-    ]);
+    const { answered, questions } = scoreOf(this.#progress(), entry.questions);
+    const mode = await this.prompter.choose<LessonMode | null>(
+      whichMode(this.#titleOf(entry)),
+      [...all, { value: null, name: back }],
+      // Watching prints the answers without asking.
+      answered < questions ? 'predict' : 'run',
+    );
     if (mode === null) return;
     changeProgress(this.progress, this.#course.id, (progress) => ({ ...progress, last: id }));
     const code = await this.#spawnCommand(

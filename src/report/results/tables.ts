@@ -16,7 +16,7 @@ export function percent(part: number, whole: number): number | null {
   return whole === 0 ? null : Math.floor((100 * part) / whole);
 }
 
-/** The students, and then the lessons that any of them has begun. */
+/** The students, and then every lesson of the course. */
 export function renderClassTable(
   course: Course,
   students: readonly StudentResult[],
@@ -32,12 +32,12 @@ export function renderClassTable(
     right,
     percent(right, questions),
   ]);
-  const byLesson = lessons.flatMap(({ id }, index) => {
+  const byLesson = lessons.map(({ id }, index) => {
     const results = students.flatMap((student) => student.lessons[index] ?? []);
     const readBy = results.filter(({ isRead }) => isRead).length;
     const answered = results.reduce((sum, each) => sum + each.answered, 0);
     const right = results.reduce((sum, each) => sum + each.right, 0);
-    return readBy + answered > 0 ? [[id, readBy, answered, right]] : [];
+    return [id, readBy, answered, right];
   });
   return paragraphs([
     [

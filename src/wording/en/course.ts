@@ -70,6 +70,10 @@ export const en = {
     saveWithFolder: '--save writes your own results and takes no folder; to write the table of a class, use --out',
     needsFolder: (flag: string) => `${flag} is for the table of a class; name the folder with the students' files`,
     separatorNeedsCsv: '--separator needs --format csv',
+    noSuchFormat: (ending: string, csv: string) =>
+      `results cannot write .${ending} files; use --out ${csv}, which Excel and other spreadsheets open`,
+    otherFormat: (path: string, format: string) =>
+      `the ending of ${path} does not match --format ${format}; change one of them`,
     saved: (path: string) => `Saved to ${path}. Send this file to your teacher.`,
     written: (path: string) => `Wrote ${path}.`,
     separators: {
@@ -90,8 +94,8 @@ export const en = {
       `it belongs to the course "${found}", not to "${wanted}"; name that course's file with --course`,
     conflicts: (name: string, count: number, files: string) =>
       `warning: the files of ${name} differ in ${pluralize(count, 'answer')}, counted as wrong: ${files}. If these are two students, change "name" in one file.`,
-    outdated: (count: number, students: number) =>
-      `warning: not counted: ${pluralize(count, 'answer')} of ${pluralize(students, 'student')} to questions that were changed or removed since`,
+    outdated: (count: number, students: number, lessons: string) =>
+      `warning: not counted: ${pluralize(count, 'answer')} of ${pluralize(students, 'student')} to questions that were changed or removed since, in: ${lessons}`,
   },
 
   template: {

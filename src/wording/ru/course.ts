@@ -73,6 +73,9 @@ export const ru: CourseWording = {
     saveWithFolder: '--save сохраняет ваши результаты, папка ему не нужна; таблицу группы записывает --out',
     needsFolder: (flag) => `${flag} относится к таблице группы; укажите папку с файлами студентов`,
     separatorNeedsCsv: '--separator работает только вместе с --format csv',
+    noSuchFormat: (ending, csv) =>
+      `results не записывает файлы .${ending}; укажите --out ${csv}: такой файл откроют Excel и другие редакторы таблиц`,
+    otherFormat: (path, format) => `расширение файла ${path} не совпадает с --format ${format}; измените одно из двух`,
     saved: (path) => `Сохранено в ${path}. Отправьте этот файл преподавателю.`,
     written: (path) => `Таблица записана в ${path}.`,
     separators: {
@@ -92,8 +95,8 @@ export const ru: CourseWording = {
     otherCourse: (found, wanted) => `он от курса «${found}», а не «${wanted}»; укажите файл того курса в --course`,
     conflicts: (name, count, files) =>
       `предупреждение: в файлах с именем ${name} расходятся ответы (${count}), они засчитаны как неверные: ${files}. Если это два разных студента, измените "name" в одном из файлов.`,
-    outdated: (count, students) =>
-      `предупреждение: не засчитаны ответы на вопросы, которые с тех пор изменены или удалены (ответов: ${count}, студентов: ${students})`,
+    outdated: (count, students, lessons) =>
+      `предупреждение: не засчитаны ответы на вопросы, которые с тех пор изменены или удалены (ответов: ${count}, студентов: ${students}); уроки: ${lessons}`,
   },
 
   template: {

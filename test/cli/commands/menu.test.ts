@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { courseLessonTexts } from '../../../src/app/lesson-texts.js';
 import { openProgressFile } from '../../../src/cli/progress.js';
+import { lessonsOf } from '../../../src/course/course.js';
+import { bundledCourse } from '../../../src/course/current-course.js';
 import { searchLessons } from '../../../src/explain/lesson-search.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { ownCourseFiles, ownLesson, writeFiles } from '../../support/course.js';
@@ -35,7 +37,8 @@ describe('inbox-sim without a command', () => {
       await terminal.shown(/\(0 of \d+ lessons done\)[\s\S]*next lesson: Kafka from zero[\s\S]*↑ ↓/);
       terminal.choose(entries.next);
       await terminal.shown(/Kafka from zero.*\. How do you want to take it\?[\s\S]*↑ ↓/);
-      terminal.choose(0);
+      // Up from the quiz, to watch it.
+      terminal.press('\u001b[A\r');
       await terminal.shown(/\$ inbox-sim run kafka-from-zero[\s\S]*q quit/);
       terminal.press('a');
       await terminal.shown(/\(1 of \d+ lessons done\)[\s\S]*The same event arrives twice[\s\S]*↑ ↓/);
@@ -131,7 +134,7 @@ describe('inbox-sim without a command', () => {
       const terminal = new OnTerminal(['--course', 'course.yaml', '--plain'], { cwd });
       for (const [question, line] of [
         [/\(0 of 5 lessons done\)\n1 next lesson: Lesson first[\s\S]*\[1\]: /, '1'],
-        [/How do you want to take it\?[\s\S]*\[1\]: /, '2'],
+        [/How do you want to take it\?[\s\S]*\[2\]: /, ''],
         [/How many rows\?[\s\S]*\[1\]: /, '2'],
         [/\(1 of 5 lessons done\)[\s\S]*\[1\]: /, String(entries.results + 1)],
         [/Your name.*: /, 'Анна П.'],
@@ -141,6 +144,24 @@ describe('inbox-sim without a command', () => {
         terminal.press(`${line}\r`);
       }
       expect(await terminal.ended).toBe(0);
+    });
+  });
+
+  test.each([
+    ['take the quiz', false],
+    ['watch it', true],
+  ])('offers "%s" by default if it is %s that the questions are answered', async (mode, isAnswered) => {
+    await inFolder(async (cwd) => {
+      const questions = lessonsOf(bundledCourse())[0]?.questions.slice(isAnswered ? 0 : 1) ?? [];
+      const answers = Object.fromEntries(questions.map(({ key }) => [key, 1]));
+      writeFiles(cwd, { 'inbox-sim/progress.json': JSON.stringify({ version: 1, done: [], answers }) });
+      const terminal = new SimulatedTerminal([], { cwd, env: { NO_COLOR: '1' } });
+      await terminal.shown(/quit[\s\S]*↑ ↓/);
+      terminal.choose(entries.next);
+      await terminal.shown(/How do you want to take it\?[\s\S]*↑ ↓/);
+      expect(terminal.raw).toContain(`❯ ${mode}`);
+      terminal.press('\u0004');
+      await terminal.ended;
     });
   });
 
@@ -173,7 +194,7 @@ describe('inbox-sim without a command', () => {
         );
         terminal.press('\r');
         await terminal.shown(
-          /How do you want to take it\?\n1 watch it[\s\S]*5 see it in the browser[\s\S]*A number from 1 to 6 \[1\]: /,
+          /How do you want to take it\?\n1 watch it[\s\S]*5 see it in the browser[\s\S]*A number from 1 to 6 \[2\]: /,
         );
         terminal.press('2\r');
         for (const question of [/What happens to that record[\s\S]*\[1\]: /, /Both orders are paid[\s\S]*\[1\]: /]) {

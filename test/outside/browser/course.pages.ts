@@ -68,6 +68,17 @@ it('remembers each course apart, leads to the homework, and saves results that m
   await player.walkTo('end');
 });
 
+it('has room for a chapter number of two digits in the sidebar', async () => {
+  const { address } = await twoCourses();
+  const page = await open(`${address}spring/`, { viewport: { width: 1920, height: 1080 } });
+  const spare = await page.evaluate(`{
+    const { paddingLeft, font } = getComputedStyle(document.querySelector('nav ol'));
+    const canvas = Object.assign(document.createElement('canvas').getContext('2d'), { font });
+    parseFloat(paddingLeft) - canvas.measureText('10. ').width;
+  }`);
+  expect(spare).toBeGreaterThanOrEqual(0);
+});
+
 it('plays an own lesson with its SQL file in the laboratory', async () => {
   const cwd = tempFolder();
   writeFiles(cwd, ownCourseFiles);

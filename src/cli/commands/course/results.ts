@@ -1,11 +1,12 @@
+import { extname } from 'node:path';
 import { courseWords } from '../../../app/course-words.js';
 import { UsageError } from '../../../app/errors.js';
 import { currentLanguage } from '../../../app/words.js';
-import { classResults, type StudentResult } from '../../../course/class-results.js';
+import { classResults, outdatedLessons, type StudentResult } from '../../../course/class-results.js';
 import { currentCourse } from '../../../course/current-course.js';
 import { renderResultsCsv } from '../../../report/results/csv.js';
 import { renderClassTable, renderResultsJson } from '../../../report/results/tables.js';
-import { visible } from '../../../text/visible.js';
+import { shellWord, visible } from '../../../text/visible.js';
 import { exitCodes } from '../../exit-codes.js';
 import { namedOutput } from '../../files/named-output.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
@@ -25,11 +26,13 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
   if (flags.save !== undefined) throw new UsageError(texts.saveWithFolder);
   const { out } = flags;
   const format = flags.format ?? /\.(csv|json)$/i.exec(out ?? '')?.[1]?.toLowerCase() ?? 'text';
+  if (out !== undefined) refuseMisleadingEnding(out, format);
   if (flags.separator && format !== 'csv') throw new UsageError(texts.separatorNeedsCsv);
   const [course, lang] = [currentCourse(), currentLanguage()];
   const { handedIn, inputs, warnings } = await withoutSignalHandlers(() => readResultsFolder(paths, course.id));
   const students = classResults(course, handedIn);
-  for (const line of [...warnings, ...warningsAbout(students)]) writeStderr(`${line}\n`);
+  const changed = outdatedLessons(course, handedIn);
+  for (const line of [...warnings, ...warningsAbout(students, changed)]) writeStderr(`${line}\n`);
   if (students.length === 0) throw new UsageError(texts.noFiles(visible(paths.join(', '))));
   const separator = flags.separator ?? (lang === 'ru' ? 'semicolon' : 'comma');
   const output =
@@ -50,7 +53,19 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
   return exitCodes.success;
 }
 
-function warningsAbout(students: readonly StudentResult[]): string[] {
+/** The endings that promise a format: spreadsheets, documents and data. */
+const formatEndings =
+  /^(?:csv|json|tsv|xl[st][xmb]?|f?od[st]|numbers|gsheet|doc[xm]?|pages|rtf|pdf|html?|md|xml|ya?ml|zip)$/;
+
+function refuseMisleadingEnding(path: string, format: string): void {
+  const ending = extname(path).slice(1).toLowerCase();
+  if (ending === format || !formatEndings.test(ending)) return;
+  const texts = courseWords().results;
+  if (ending === 'csv' || ending === 'json') throw new UsageError(texts.otherFormat(visible(path), format));
+  throw new UsageError(texts.noSuchFormat(ending, shellWord(`${path.slice(0, -ending.length)}csv`)));
+}
+
+function warningsAbout(students: readonly StudentResult[], changed: readonly string[]): string[] {
   const texts = courseWords().results;
   const behind = students.filter(({ outdated }) => outdated > 0);
   const outdated = behind.reduce((sum, student) => sum + student.outdated, 0);
@@ -58,6 +73,6 @@ function warningsAbout(students: readonly StudentResult[]): string[] {
     ...students.flatMap(({ name, conflicts, files }) =>
       conflicts > 0 ? texts.conflicts(visible(name), conflicts, visible(files.join(', '))) : [],
     ),
-    ...(outdated > 0 ? [texts.outdated(outdated, behind.length)] : []),
+    ...(outdated > 0 ? [texts.outdated(outdated, behind.length, visible(changed.join(', ')))] : []),
   ];
 }

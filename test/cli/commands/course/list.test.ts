@@ -52,6 +52,14 @@ test('a pipe gets a line for every lesson, and a chapter can be chosen', async (
   expect(await cli(['list', '0'])).toMatchObject({ code: 2, err: expect.stringContaining('no chapter "0"') });
 });
 
+test('the bundled course fits a terminal without a flag', () =>
+  inFolder(async (cwd) => {
+    const terminal = new SimulatedTerminal(['list'], { cwd });
+    await terminal.ended;
+    expect(terminal.raw).toContain('inbox-sim list --all');
+    expect(terminal.raw.split('\n').length).toBeLessThanOrEqual(24);
+  }));
+
 test('a short course is listed whole on a terminal, with its own progress', () =>
   inFolder(async (cwd) => {
     const progress = { version: 1, done: ['duplicate-900'], courses: { spring: { done: ['first'] } } };

@@ -1,4 +1,4 @@
-import { copyFileSync, readFileSync } from 'node:fs';
+import { copyFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { courseQuestions } from '../../../../src/course/questions.js';
@@ -98,12 +98,32 @@ test('a class: two files of one student, other files, and an edited question', (
         warning: skipped r/other.json: it belongs to the course "autumn", not to "spring"; name that course's file with --course
         warning: skipped r/quiz.json: it comes from --answers; ask for a file from "results --save" or from the page
         warning: the files of Boris differ in 1 answer, counted as wrong: r/boris/a.json, r/boris/b.json. If these are two students, change "name" in one file.
-        warning: not counted: 1 answer of 1 student to questions that were changed or removed since
+        warning: not counted: 1 answer of 1 student to questions that were changed or removed since, in: first
         "
       `);
       expect((await run('results r/other.json')).code).toBe(2);
     },
   ));
+
+test('a lesson that nobody has read has a row, and the warning names a removed lesson', () =>
+  withFiles({ 'r/a.json': fileOf('A', { 'gone/1': 1, 'first/0': 1, 'first/1': 1 }) }, async (run) => {
+    const { out, err } = await run('results r --lang ru');
+    expect(out).toMatch(/\nfirst +1 +0 +0\nlast +0 +0 +0\n$/);
+    expect(err).toContain('(ответов: 3, студентов: 1); уроки: first, gone\n');
+  }));
+
+test('--out refuses an ending that promises another format, and writes nothing', () =>
+  withFiles({ 'r/a.json': fileOf('A') }, async (run, cwd) => {
+    const before = readdirSync(cwd);
+    for (const [flags, message] of [
+      ['class.xlsx', 'results cannot write .xlsx files; use --out class.csv'],
+      ['class.ODS --format csv --force --lang ru', 'не записывает файлы .ods; укажите --out class.csv'],
+      ['class.csv --format json', 'the ending of class.csv does not match --format json'],
+    ] as const)
+      expect(await run(`results r --out ${flags}`)).toMatchObject({ code: 2, err: expect.stringContaining(message) });
+    expect(readdirSync(cwd)).toEqual(before);
+    expect((await run('results r --out class.txt --format csv')).code).toBe(0);
+  }));
 
 test('a corrected right answer regrades the files, and other edits of a lesson change nothing', () =>
   withFiles(

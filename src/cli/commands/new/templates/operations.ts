@@ -53,7 +53,9 @@ steps:
     # ${t('A question to show before the step.', 'Вопрос, который выводится перед шагом.')}
     ask:
       question: ${t('The relay sends it again. How many records will the log hold?', 'Паблишер отправляет его ещё раз. Сколько записей будет в логе?')}
-      answers: [${t('One, Two', 'Одна, Две')}]
+      answers:
+        - ${t('One', 'Одна')}
+        - ${t('Two', 'Две')}
       right: 2
       because: ${t('The broker has stored the first record too.', 'Первую запись брокер тоже сохранил.')}
     say: ${t('It sends the same event again.', 'Он отправляет то же событие ещё раз.')}
