@@ -88,7 +88,7 @@ describe('inbox-sim without a command', () => {
   test.each([
     ['poison', 'ядовитая', 'poison-record'],
     ['dlq', 'DLQ', 'dead-letter-topic'],
-    ['rebalance', 'ребаланс', 'concurrent-duplicate'],
+    ['rebalance', 'ребаланс', 'second-consumer-joins'],
   ])('its search knows %s and %s', (english, russian, lesson) => {
     for (const word of [english, russian]) expect(searchLessons(word, courseLessonTexts())).toContain(lesson);
   });

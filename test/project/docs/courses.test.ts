@@ -1,10 +1,14 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { cli, inFolder } from '../../support/cli.js';
 import { writeFiles } from '../../support/course.js';
 import { slow } from '../../support/slow.js';
 import { codeBlocks, readText } from './pages.js';
+
+test.each(['docs/courses.md', 'docs/ru/courses.md'])('%s lists answers so that a comma cannot split one', (page) => {
+  expect(codeBlocks(readText(page), 'yaml')[0]).toMatch(/answers:\n +- /);
+});
 
 slow.test('the manual leads from an empty folder to a site and a table of results', () =>
   inFolder(async (folder) => {
