@@ -3,8 +3,12 @@ title:
   en: The same event arrives twice
   ru: Одно событие приходит дважды
 teaches:
-  en: "Two deliveries, one row: History remembers the event_id in its inbox."
-  ru: "Доставок две, строка одна: History помнит event_id в таблице inbox."
+  en: >-
+    Two deliveries, one row. Here the sender crashed, but the same inbox cures a consumer's crash too: see the lesson
+    crash-before-offset-commit.
+  ru: >-
+    Доставок две, строка одна. Здесь упал отправитель, но тот же inbox спасает и при падении консьюмера: см. урок
+    crash-before-offset-commit.
 
 databases:
   history: { schema: history }
@@ -36,37 +40,36 @@ invariants:
 steps:
   - publisher: { produce: event-ticket-900 }
     say:
-      en: "The event: ticket 42 is resolved. The service History stores such changes."
-      ru: "Событие: тикет 42 решён. Сервис History ведёт историю таких изменений."
+      en: The sender, publisher, reports that support ticket 42 is resolved.
+      ru: Отправитель (publisher) сообщает, что тикет 42 — заявка в поддержку — решён.
   - crash: publisher
     say:
       en: It has not yet noted that the event is sent, so it will send it again.
       ru: Он не успел отметить, что событие отправлено, и поэтому отправит его снова.
   - restart: publisher
   - publisher: { produce: event-ticket-900 }
+    say:
+      en: To spot repeats, the service history notes each id (a marker) in its inbox.
+      ru: Против повторов сервис history пишет id события (маркер) в таблицу inbox.
   - run: history
     expect: { outcome: applied }
     say:
-      en: >-
-        One transaction stores the change and a marker: the id of the event, in the
-        table inbox. Then History commits offset 1, the next record to read.
-      ru: >-
-        Одна транзакция сохраняет изменение и маркер — id события в таблице inbox.
-        Потом History коммитит offset 1 — номер записи, с которой читать дальше.
+      en: commit stores marker and row at once; commit-offset moves Kafka's bookmark.
+      ru: commit разом сохраняет маркер и строку, а commit-offset — закладку в Kafka.
   - run: history
     expect: { outcome: already-applied }
     ask:
       question:
-        en: The second copy is next, at offset 1. What will History do?
-        ru: На очереди вторая копия, offset 1. Что сделает History?
+        en: What will history do with the second copy, at offset 1?
+        ru: Что сделает history со второй копией (offset 1)?
       answers:
         - { en: Store a second row and commit the offset, ru: Запишет вторую строку и закоммитит offset }
         - { en: Store nothing and commit the offset, ru: Ничего не запишет и закоммитит offset }
         - { en: Fail on the primary key and retry, ru: Упадёт на первичном ключе и пойдёт в retry }
       right: 2
       because:
-        en: The offset is new, but the marker in inbox says that this event is already processed.
-        ru: Offset новый, но по маркеру в inbox видно, что это событие уже обработано.
+        en: The marker is already in inbox.
+        ru: Маркер уже есть в inbox.
 
 end:
   tables:

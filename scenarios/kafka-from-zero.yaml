@@ -5,10 +5,14 @@ title:
 teaches:
   en: >-
     An offset is the number of a record in the log. A consumer first does its work and then commits the offset. If it
-    crashes in between, it gets the same record again, and Boris pays twice. The next lesson cures this in another service.
+    crashes in between, it gets the same record again, and Boris pays twice. A sender that crashes causes repeats too.
+    Both causes have one cure, the inbox. The next lesson shows it for the sender's crash, and the lesson
+    crash-before-offset-commit for the consumer's.
   ru: >-
     Offset — это номер записи в логе. Консьюмер сначала делает работу, а потом коммитит offset. Если он упадёт между
-    этими шагами, то получит ту же запись снова, и Борис заплатит дважды. Решение — в следующем уроке, на другом сервисе.
+    этими шагами, то получит ту же запись снова, и Борис заплатит дважды. Повторы бывают и из-за падения отправителя.
+    Причины две, а решение одно — inbox. В следующем уроке он поможет при падении отправителя, а в уроке
+    crash-before-offset-commit — при падении консьюмера.
 
 databases:
   billing:
@@ -38,8 +42,12 @@ steps:
         Kafka — сервер, который хранит сообщения.
   - shop: { produce: order-1 }
     say:
-      en: Anna places an order, and shop reports it. Such a message is called an event. Its id is order-1.
-      ru: Анна оформила заказ, и shop об этом сообщает. Такое сообщение называется событием. Его id — order-1.
+      en: >-
+        Anna places an order, and shop reports it. Such a message is called an event. Its id is order-1. Kafka gives it
+        a number, its offset, counting from 0.
+      ru: >-
+        Анна оформила заказ, и shop об этом сообщает. Такое сообщение называется событием. Его id — order-1. Kafka даёт
+        ему порядковый номер — offset. Счёт идёт с нуля.
   - shop: { produce: order-2 }
     say:
       en: >-
@@ -49,8 +57,12 @@ steps:
         Борис тоже сделал заказ. Сообщения о заказах идут в топик orders. Там Kafka дописывает их в конец списка,
         который называют логом.
   - say:
-      en: "An entry of the log is a record. Its number there is its offset: 0 for Anna's order, 1 for Boris's."
-      ru: "Элемент лога — это запись, а её порядковый номер — offset: у заказа Анны он 0, у заказа Бориса — 1."
+      en: >-
+        An entry of the log is a record: Anna's is at offset 0, Boris's at offset 1. A topic can have several logs,
+        called partitions. This topic has one.
+      ru: >-
+        Элемент лога — это запись: у записи Анны offset 0, у записи Бориса — 1. Логов в топике может быть несколько, их
+        называют партициями. Здесь партиция одна.
   - billing: { fetch: 1 }
     as: order
     expect: { records: [order-1], log: { orders: { 0: [order-1, order-2] } } }
@@ -117,6 +129,15 @@ steps:
         Для billing заказ выглядит новым, и Борис платит второй раз. Нарушено правило «один заказ — один платёж».
         Правило, которое должно выполняться всегда, называют инвариантом.
   - billing: { commit-offset: 2 }
+    say:
+      en: >-
+        What would have saved Boris? With each payment, billing could note the id of the event in a table, the inbox.
+        Such a note is a marker. One transaction stores the marker and the payment: both or neither. The second time,
+        billing would find the marker order-2 and charge nothing.
+      ru: >-
+        Что спасло бы Бориса? Вместе с платежом billing мог бы записывать id события в отдельную таблицу — inbox. Такую
+        отметку называют маркером. Маркер и платёж сохраняет одна транзакция: либо оба, либо ничего. Во второй раз
+        billing нашёл бы маркер order-2 и не стал бы списывать деньги.
 
 end:
   tables:

@@ -52,12 +52,7 @@ export const pictureDefinitions = {
       end: ref('pictureEnd'),
     },
     {
-      terms: list(
-        object(
-          { term: text, name: local, text: local, forms: object({ en: list(text), ru: list(text) }) },
-          { more: local },
-        ),
-      ),
+      terms: list(object({ term: text, name: local, text: local, forms: object({ en: list(text), ru: list(text) }) })),
       variants: list(object({ name: text, correct: flag, summary: local })),
     },
   ),

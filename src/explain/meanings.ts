@@ -21,18 +21,20 @@ export function allMeanings(language: Language): readonly Term[] {
   return mergePlaces(terms).sort((first, second) => TERM_KINDS.indexOf(first.kind) - TERM_KINDS.indexOf(second.kind));
 }
 
-/** All meanings of a word. Terms that have it only as an alias come last. */
+export function isKey({ kind }: Term): boolean {
+  return kind === 'key' || kind === 'service-key' || kind === 'course-key';
+}
+
+/** All meanings of a word. Terms that have it only as an alias come last, unless it is otherwise only a key. */
 export function findMeanings(input: string, language: Language): readonly Term[] {
   // A key that is copied from a file may come with its colon.
   const wanted = normalizeName(input).replace(/:$/, '');
   const all = allMeanings(language);
   const inGlossary = findTerms(wanted, language);
-  return [
-    ...new Set([
-      ...all.filter(({ name }) => normalizeName(name) === wanted),
-      ...all.filter((term) => inGlossary.some(({ kind, name }) => kind === term.kind && name === term.name)),
-    ]),
-  ];
+  const named = all.filter(({ name }) => normalizeName(name) === wanted);
+  const aliased = all.filter((term) => inGlossary.some(({ kind, name }) => kind === term.kind && name === term.name));
+  const isAliasFirst = named.every(isKey) && !input.endsWith(':');
+  return [...new Set(isAliasFirst ? [...aliased, ...named] : [...named, ...aliased])];
 }
 
 /** The names to suggest for a mistyped word. */

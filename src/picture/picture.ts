@@ -31,7 +31,6 @@ export interface PictureTerm {
   readonly term: string;
   readonly name: LocalText;
   readonly text: LocalText;
-  readonly more?: LocalText;
   /** How a sentence may write the term. `*` stands for an ending. */
   readonly forms: Readonly<Record<Language, readonly string[]>>;
 }

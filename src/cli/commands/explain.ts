@@ -3,7 +3,7 @@ import { UsageError } from '../../app/errors.js';
 import { bundledLessonTexts } from '../../app/lesson-texts.js';
 import { renderFoundLessons, renderTermList, renderTerms } from '../../explain/explain.js';
 import { searchLessons } from '../../explain/lesson-search.js';
-import { findMeanings, suggestedNames } from '../../explain/meanings.js';
+import { findMeanings, isKey, suggestedNames } from '../../explain/meanings.js';
 import { explainWordings } from '../../explain/terms.js';
 import type { Language } from '../../model/text.js';
 import { nearest } from '../../scenario/yaml/nearest.js';
@@ -41,7 +41,10 @@ function explanationOf(name: string, lang: Language, columns: number): string {
     .filter((id) => !terms.some(({ shownBy }) => shownBy === id))
     .flatMap((id) => catalogue().filter((entry) => entry.id === id));
   if (terms.length > 0) {
-    const text = withLauncher(renderTerms(terms, lang, columns));
+    // The many places of a key such as "partition" would push the term off the screen.
+    const key = terms[0]?.kind === 'word' && !name.endsWith(':') ? terms.find(isKey) : undefined;
+    const shown = renderTerms(key ? terms.filter((term) => !isKey(term)) : terms, lang, columns);
+    const text = withLauncher(key ? `${shown}\n${wording.asKey(key.name)}\n` : shown);
     // A key such as "from" is an ordinary word in the lessons.
     const isInLessons = lessons.length > 0 && terms.some(({ kind }) => kind === 'word' || kind === 'identifier');
     return isInLessons ? `${text}\n${renderFoundLessons(wording.mentionedIn, lessons, lang, columns)}` : text;

@@ -45,7 +45,7 @@ export function Term({ term, children }: { term: string; children: ComponentChil
   if (!entry) return <>{children}</>;
   const open = (event: Event) => {
     event.preventDefault();
-    const content = () => <Meaning entry={entry} lang={lang} />;
+    const content = () => <p>{entry.text[lang]}</p>;
     openPopup({ anchor: event.currentTarget as Element, title: entry.name[lang], content });
   };
   return (
@@ -64,15 +64,6 @@ export function Term({ term, children }: { term: string; children: ComponentChil
   );
 }
 
-function Meaning({ entry: { text, more }, lang }: { entry: PictureTerm; lang: Language }) {
-  return (
-    <>
-      <p>{text[lang]}</p>
-      {more && <p class="popup-more">{more[lang]}</p>}
-    </>
-  );
-}
-
 /** Opens all terms of the run. The glossary's order lets each one build on those before it. */
 export function GlossaryButton({ label }: { label: string }) {
   const { terms, lang } = useContext(Terms);
@@ -83,7 +74,7 @@ export function GlossaryButton({ label }: { label: string }) {
       {terms.flatMap((entry) => [
         <dt>{entry.name[lang]}</dt>,
         <dd>
-          <Meaning entry={entry} lang={lang} />
+          <p>{entry.text[lang]}</p>
         </dd>,
       ])}
     </dl>

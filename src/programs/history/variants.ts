@@ -23,8 +23,8 @@ export const historyVariants: readonly HistoryVariant[] = [
     name: 'inbox',
     correct: true,
     summary: {
-      en: 'commits the marker and the history row together, then the offset',
-      ru: 'пишет маркер и историю в одной транзакции, потом коммитит offset',
+      en: 'saves the event id with the row to spot repeats, then commits the offset',
+      ru: 'сохраняет строку вместе с id события, чтобы узнать повтор, потом коммитит offset',
     },
     design: correctDesign,
     claims: contract,

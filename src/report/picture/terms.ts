@@ -47,7 +47,6 @@ export function termsOf({ variantSummary, cast, initial, moments, end }: Picture
 
 function entryOf(term: GlossaryTerm): PictureTerm {
   const [en, ru] = [glossaries.en[term], glossaries.ru[term]];
-  const both = (key: 'name' | 'text' | 'more'): LocalText => ({ en: en[key] ?? '', ru: ru[key] ?? '' });
-  const more = en.more && ru.more ? { more: both('more') } : {};
-  return { term, name: both('name'), text: both('text'), ...more, forms: { en: en.forms, ru: ru.forms } };
+  const both = (key: 'name' | 'text'): LocalText => ({ en: en[key], ru: ru[key] });
+  return { term, name: both('name'), text: both('text'), forms: { en: en.forms, ru: ru.forms } };
 }

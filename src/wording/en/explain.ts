@@ -40,6 +40,7 @@ export const en = {
   /** Follows an example that is not a complete scenario. */
   restLeftOut: '(The rest of the scenario is left out.)',
   /** Points to the scenario that demonstrates the term. */
+  asKey: (name: string) => `As a key in a file: inbox-sim explain ${name}:`,
   shownBy: (scenario: string) => `Watch it: inbox-sim run ${scenario}`,
   mentionedIn: 'It also comes up in these lessons:',
   onlyInLessons: (words: string) => `There is no term "${words}", but these lessons mention it:`,

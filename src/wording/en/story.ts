@@ -17,7 +17,7 @@ export const story = {
   inTopic: (topic: string) => `in topic ${topic}`,
   inLog: (log: string) => `in ${log}`,
   repeats: (offset: number, isSame: boolean) =>
-    `the same event_id as at offset ${offset}, ${isSame ? 'and the same' : 'but another'} payload`,
+    `the same event_id as at offset ${offset}, ${isSame ? 'and the same' : 'but different'} content`,
   rows: (count: number) => (count === 0 ? 'no rows' : pluralize(count, 'row')),
   nothingChanged: 'no rows changed',
   markerNew: 'true: new event',

@@ -34,6 +34,7 @@ export const ru = {
   right: 'Правильно:',
   example: 'Пример:',
   restLeftOut: '(Остальная часть сценария не показана.)',
+  asKey: (name) => `Как ключ в файле: inbox-sim explain ${name}:`,
   shownBy: (scenario) => `Урок об этом: inbox-sim run ${scenario}`,
   mentionedIn: 'Ещё встречается в уроках:',
   onlyInLessons: (words) => `Термина «${words}» нет, но это встречается в уроках:`,

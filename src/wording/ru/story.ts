@@ -20,7 +20,7 @@ export const story = {
   inTopic: (topic) => `в топике ${topic}`,
   inLog: (log) => `в ${log}`,
   repeats: (offset, isSame) =>
-    `event_id тот же, что на offset ${offset}, ${isSame ? 'и payload тот же' : 'но payload другой'}`,
+    `event_id тот же, что на offset ${offset}, ${isSame ? 'и содержимое то же' : 'но содержимое другое'}`,
   rows: (count) => (count === 0 ? 'строк нет' : rows(count)),
   nothingChanged: 'строки не изменились',
   markerNew: 'true: событие новое',

@@ -267,8 +267,8 @@ describe('list and show', () => {
       'row without a marker. No bad data is stored, but every delivery fails, and the',
       'committed offset never moves.',
       '',
-      '   inbox                   commits the marker and the history row together, then',
-      '                           the offset',
+      '   inbox                   saves the event id with the row to spot repeats, then',
+      '                           commits the offset',
       '   split-inbox-first       commits the marker first, then the history row in a',
     ]);
     expect(out).toContain('   invariants: no-lost-event, drained (expected to be violated)\n');

@@ -25,6 +25,14 @@ describe('explain', () => {
     expect(out).toContain('run poison-record\n\nIt also comes up in these lessons:\n  dead-letter-topic · ');
   });
 
+  test('a term that is also a key comes first, and a colon asks for the key', async () => {
+    const [term, key] = await Promise.all([cli(['explain', 'group']), cli(['explain', 'group:'])]);
+    expect(term.out).toMatch(/^consumer group · word\n/);
+    expect(term.out).toContain('explain group:\n');
+    expect(term.out).not.toContain('Where to write it');
+    expect(key.out).toMatch(/^group · key of a scenario\n/);
+  });
+
   test('words that only the lessons have', async () => {
     expect(await cli(['explain', 'ноутбуком', '--lang', 'ru'])).toEqual({
       code: 0,

@@ -105,7 +105,7 @@ describe('a comparison', () => {
     const text = renderComparison(await compared(idle, ['inbox', 'no-inbox']), { columns: 120, color: 0 });
     expect(text).toMatchInlineSnapshot(`
       "small
-      p: variant inbox: commits the marker and the history row together, then the offset
+      p: variant inbox: saves the event id with the row to spot repeats, then commits the offset
       p: variant no-inbox, wrong on purpose: has no inbox, so every delivery adds a row
 
       1  publisher sends e1                                                   offset 0
