@@ -28,8 +28,8 @@ steps:
       ru: У брокеров 1, 2 и 3 есть по копии партиции — реплике. Брокер 1 — лидер, остальные копируют записи у него.
   - broker: { stop: 3 }
     say:
-      en: Only the leader is left. The first branch uses the topic orders, and the second the stricter payments.
-      ru: Остался один лидер. В первой ветке мы пишем в топик orders, во второй — в более строгий payments.
+      en: Only the leader is left.
+      ru: Остался только лидер.
 
 branches:
   min-one:
@@ -48,7 +48,7 @@ branches:
           right: 2
           because:
             en: '"All" means all in-sync replicas, and the default min.insync.replicas=1 lets that be one.'
-            ru: «Все» — это все синхронные реплики, а при min.insync.replicas=1 по умолчанию хватает и одной.
+            ru: all — это все синхронные реплики. По умолчанию min.insync.replicas=1, так что хватает и одной.
       - broker: { stop: 1 }
         say:
           en: The disk of broker 1 fails. It had the only copy of the order.
@@ -57,14 +57,14 @@ branches:
         ask:
           question:
             en: orders allows an unclean election, so broker 2 may lead although it is behind. What happens to the order?
-            ru: В orders разрешены unclean-выборы, и отставший брокер 2 может стать лидером. Что будет с заказом?
+            ru: В orders разрешён unclean election, и отставший брокер 2 может стать лидером. Что будет с заказом?
           answers:
             - { en: It is lost, ru: Он потеряется }
             - { en: The producer sends it again, ru: Продюсер отправит его ещё раз }
           right: 1
           because:
             en: The producer has its ack. Without such an election, which is off by default, the partition would stay offline.
-            ru: Ack продюсер уже получил. Без таких выборов (по умолчанию они выключены) партиция осталась бы недоступной.
+            ru: Ack продюсер уже получил. Без unclean election (по умолчанию он выключен) партиция осталась бы недоступной.
     end:
       log: { orders: { 0: [] }, payments: { 0: [] } }
       violates: [no-lost-event]
@@ -75,12 +75,12 @@ branches:
         expect: { error: NOT_ENOUGH_REPLICAS }
         ask:
           question:
-            en: The topic payments has min.insync.replicas=2. What does the same send get there?
-            ru: У топика payments стоит min.insync.replicas=2. Чем кончится такая же отправка туда?
+            en: The topic payments has min.insync.replicas=2, so this send fails. Is its record in the log then?
+            ru: У топика payments стоит min.insync.replicas=2, и эта отправка не пройдёт. Попадёт ли запись в лог?
           answers:
-            - { en: An ack at once, ru: Сразу придёт ack }
-            - { en: "An error, and the record is stored", ru: "Ошибкой, но запись сохранится" }
-            - { en: "An error, and nothing is stored", ru: "Ошибкой, и запись не сохранится" }
+            - { en: "Yes, and consumers can read it", ru: "Да, и консьюмеры её прочитают" }
+            - { en: "Yes, hidden until the followers copy it", ru: "Да, но будет скрыта, пока её не скопируют" }
+            - { en: "No, nothing is stored", ru: "Нет, ничего не сохранится" }
           right: 3
           because:
             en: The leader counts the in-sync replicas before it writes. The price of safety is that writes stop for a while.

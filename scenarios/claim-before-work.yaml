@@ -86,23 +86,23 @@ branches:
         expect: { rows: [[order-placed-7]] }
       - C1: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
         fault: { error: 57014 }
-        say:
-          en: The statement times out. For such errors C1 has code that deletes the marker.
-          ru: Запрос прерван по таймауту. При ошибке C1 должен удалить свой маркер.
-      - C1: DELETE FROM inbox WHERE event_id = ${record.event}
-        fault: crash-before
         ask:
           question:
-            en: The process is killed just before it sends the DELETE. What happens to the marker?
-            ru: Процесс убьют прямо перед отправкой DELETE. Что будет с маркером?
+            en: This INSERT will time out. For such errors C1 has code that deletes the marker. Is the order safe?
+            ru: Этот INSERT прервётся по таймауту. На такой случай у C1 есть код, который удаляет маркер. Заказ в безопасности?
           answers:
-            - { en: PostgreSQL rolls it back, ru: Его откатит PostgreSQL }
-            - { en: A defer or finally block deletes it, ru: Его удалит defer или finally }
-            - { en: It stays in the inbox table, ru: Он останется в таблице inbox }
+            - { en: "Yes, PostgreSQL rolls the marker back", ru: "Да, маркер откатит PostgreSQL" }
+            - { en: "Yes, a defer or finally block always runs", ru: "Да, defer или finally выполняется всегда" }
+            - { en: "No, the marker may stay", ru: "Нет, маркер может остаться" }
           right: 3
           because:
-            en: The marker is committed, and a killed process runs no clean-up code.
-            ru: Маркер закоммичен, а убитый процесс никакой код уже не выполнит.
+            en: It is committed, and C1 may die before it deletes it.
+            ru: Он закоммичен, а C1 может упасть раньше, чем удалит его.
+      - C1: DELETE FROM inbox WHERE event_id = ${record.event}
+        fault: crash-before
+        say:
+          en: The process is killed just before it sends the DELETE, and a killed process runs no clean-up code.
+          ru: Процесс убивают прямо перед отправкой DELETE, а убитый процесс никакой код уже не выполнит.
       - restart: C1
       - C1: fetch
         as: record

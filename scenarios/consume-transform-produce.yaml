@@ -134,7 +134,7 @@ branches:
     title: { en: the offset is committed separately, ru: offset коммитится отдельно }
     steps:
       - billing: commit-transaction
-      - billing: { commit-offset: "${order.next}" }
+      - billing: { commit-offset: 1 }
         fault: crash-before
       - restart: billing
       - billing: init-transactions
@@ -143,7 +143,7 @@ branches:
         ask:
           question:
             en: The invoice is committed, but billing crashed before it committed the offset. What does it read now?
-            ru: Счёт закоммичен, а offset billing закоммитить не успел. Что он прочитает теперь?
+            ru: Счёт закоммичен, но billing упал, не успев закоммитить offset. Что он прочитает теперь?
           answers:
             - { en: "Nothing: the transaction has moved the offset", ru: "Ничего: транзакция сдвинула offset" }
             - { en: The same order again, ru: Тот же заказ ещё раз }

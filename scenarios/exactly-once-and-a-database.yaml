@@ -64,8 +64,8 @@ branches:
         expect: { tables: { billing.charges: [[order-7, 100]] }, transactions: { billing-1: ready } }
         ask:
           question:
-            en: On its restart, billing has Kafka abort the transaction that is still open. What does the abort undo?
-            ru: После рестарта billing отменит транзакцию, которая осталась открытой. Что именно отменится?
+            en: The transaction from before the crash is still open, and init-transactions aborts it. What does the abort undo?
+            ru: Транзакция, начатая до падения, ещё открыта, и init-transactions её отменит. Что именно откатится?
           answers:
             - { en: "The receipt, the offset and the charge", ru: "Чек, offset и списание" }
             - { en: The receipt and the offset, ru: Чек и offset }

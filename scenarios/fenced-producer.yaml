@@ -55,8 +55,8 @@ steps:
       ru: old завис прямо перед списанием. Его считают упавшим и запускают вместо него инстанс new.
   - new: init-transactions
     say:
-      en: Both have the same transactional.id. Kafka raises its epoch, a counter, and now refuses requests with the old epoch.
-      ru: transactional.id у них один. Kafka увеличивает его счётчик — эпоху — и запросы со старой эпохой больше не принимает.
+      en: Both have the same transactional.id. Kafka raises its epoch, a counter, once for the abort and once for new. It now refuses requests with an older epoch.
+      ru: transactional.id у них один. Kafka дважды увеличивает его счётчик (эпоху) — при отмене транзакции и для new. Запросы со старой эпохой она больше не принимает.
   - new: { do: read }
     expect: { records: [order-7] }
   - new: { do: receipt }
@@ -100,6 +100,9 @@ branches:
     title: { en: the fence and an inbox, ru: fencing и inbox }
     steps:
       - new: { do: charge-once }
+        say:
+          en: One statement stores the event id in the inbox, and charges only if that id is new.
+          ru: Один запрос сохраняет id события в inbox и списывает деньги, только если этот id новый.
       - new: commit-transaction
       - thaw: old
       - old: { do: charge-once }

@@ -7,7 +7,7 @@ teaches:
     A rebalance takes a partition away, even a cooperative one, but not the records that the application has already
     fetched. The new owner starts at the committed offset and gets them too. Drop or finish them on revocation, and keep an inbox.
   ru: >-
-    Ребалансировка, даже кооперативная, отбирает партицию, но не записи, которые приложение уже получило. Новый владелец начнёт с
+    Ребаланс, даже кооперативный, отбирает партицию, но не записи, которые приложение уже получило. Новый владелец начнёт с
     закоммиченного offset и получит их тоже. При отзыве партиции выбрасывайте или доделывайте их, а inbox всё равно нужен.
 
 databases:
@@ -32,6 +32,9 @@ steps:
   - C1: join
   - advance: 3s
     expect: { assignment: { billing: { C1: [0, 1] } } }
+    say:
+      en: A new group waits a little for more members, and then shares out the partitions. The generation counts these rebalances.
+      ru: Новая группа немного ждёт других участников, а потом делит партиции. Generation — порядковый номер ребаланса.
   - C1: fetch
     as: queued
     expect: { records: [order-7] }
@@ -42,11 +45,11 @@ steps:
   - C1: fetch
     say:
       en: The group must share its partitions anew. C1 takes part in that rebalance while it waits in poll.
-      ru: Группе нужно заново поделить партиции. C1 участвует в этой ребалансировке, пока ждёт в poll.
+      ru: Группе нужно заново поделить партиции. C1 участвует в этом ребалансе, пока ждёт в poll.
   - advance: 3s
     say:
       en: "The rebalance is cooperative: C1 keeps partition 0 and gives up only partition 1, from which the queued record came."
-      ru: "Ребалансировка кооперативная: партиция 0 остаётся у C1, а отдаёт он только партицию 1. Запись в очереди как раз из неё."
+      ru: "Ребаланс кооперативный: партиция 0 остаётся у C1, а отдаёт он только партицию 1. Запись в очереди как раз из неё."
   - advance: 3s
     expect: { assignment: { billing: { C1: [0], C2: [1] } } }
   - C2: fetch
@@ -54,7 +57,7 @@ steps:
     expect: { records: [order-7] }
     say:
       en: No offset is committed for the record, so its new owner gets it.
-      ru: Offset этой записи не закоммичен, поэтому её получает новый владелец.
+      ru: Offset за эту запись никто не закоммитил, поэтому её получает новый владелец.
   - C2: INSERT INTO charges VALUES (${order.event}, 'C2')
   - C2: { commit-offset: { partition: 1, offset: 1 } }
 
@@ -69,7 +72,7 @@ branches:
             en: A worker of C1 now takes the record from the queue. The partition belongs to C2. What happens?
             ru: Воркер C1 достаёт запись из очереди. Партиция уже у C2. Что произойдёт?
           answers:
-            - { en: "Nothing: the rebalance has emptied the queue", ru: "Ничего: ребалансировка очистила очередь" }
+            - { en: "Nothing: the rebalance has emptied the queue", ru: "Ничего: ребаланс очистил очередь" }
             - { en: The customer is charged again, ru: Деньги спишутся второй раз }
             - { en: "The INSERT fails: C1 is not the owner", ru: "INSERT упадёт: C1 больше не владелец" }
           right: 2

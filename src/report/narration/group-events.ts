@@ -16,27 +16,27 @@ import { partitionNote } from './places.js';
 
 export function groupMoment(event: GroupChanged): Moment {
   const { group, state, generation, members } = event;
-  const moment = background(
-    event,
-    brokerId,
-    members.length === 0 ? 'emptyGroup' : 'rebalance',
-    (words, { wording }) => {
-      const share = (member: GroupMember) => topicShares(member, wording) ?? member.partitions.join(', ');
-      const names = members.map((each) => memberName(each, event) + (state === 'Stable' ? ` [${share(each)}]` : ''));
-      return words.group(group, state, generation, names.join(', ') || words.noMembers);
-    },
-  );
+  const shares = (wording: Wording) =>
+    members
+      .map((each) => {
+        const [name, topics] = [memberName(each, event), topicShares(each, wording)];
+        return topics ? wording.kafka.hasPartitions(name, topics) : wording.moments.group.share(name, each.partitions);
+      })
+      .join('; ');
+  const label = members.length === 0 ? 'emptyGroup' : 'rebalance';
+  const moment = background(event, brokerId, label, (words, { wording }) => {
+    if (isRebalancing(event))
+      return words.groupRebalancing(group, members.map((each) => memberName(each, event)).join(', '));
+    if (members.length === 0) return state === 'Dead' ? words.groupDeleted(group) : words.groupEmpty(group);
+    return words.groupStable(group, generation, shares(wording));
+  });
   return {
     ...moment,
     sentences: ({ wording }) => {
       const words = wording.moments.group;
       if (isRebalancing(event)) return [words.rebalancing(group)];
       if (members.length === 0) return [state === 'Dead' ? words.deleted(group) : words.empty(group)];
-      const shares = members.map((each) => {
-        const [name, topics] = [memberName(each, event), topicShares(each, wording)];
-        return topics ? wording.kafka.hasPartitions(name, topics) : words.share(name, each.partitions);
-      });
-      return [words.stable(group, generation, shares.join('; '))];
+      return [words.stable(group, generation, shares(wording))];
     },
   };
 }

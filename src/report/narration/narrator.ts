@@ -36,6 +36,7 @@ export class Narrator {
   readonly #executed = new Set<number>();
   readonly #positions = new ReadPositions();
   #violations: ViolationQueue | undefined;
+  #unusedTopics: ReadonlySet<string> = new Set();
 
   /** With `sessions`, a sentence names the session that sends a statement instead of its owner. */
   constructor(
@@ -53,6 +54,7 @@ export class Narrator {
   foresee(foresight: Foresight | undefined): void {
     this.#violations = foresight && new ViolationQueue(foresight);
     this.#asksAlways = foresight?.isQuiz === true;
+    this.#unusedTopics = new Set(foresight?.unusedTopics);
   }
 
   narrate(step: StepEvents, world: WorldState): NarratedStep {
@@ -77,6 +79,7 @@ export class Narrator {
     return withElectionsFirst(step.events).flatMap((event) => {
       this.#positions.add(event);
       if (toldByCall.has(event)) return [];
+      if (event.kind === 'replicas-changed' && this.#unusedTopics.has(event.topic)) return [];
       if (event.kind === 'record-appended') appended = event;
       if (event.kind === 'clock-advanced') {
         const elapsed = event.clock - this.#clock;

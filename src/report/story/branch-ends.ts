@@ -72,13 +72,18 @@ function tableFacts(
 function kafkaFacts({ world }: Run, format: Formatter): Facts {
   const { words } = format;
   const logs = [...world.partitions.values()].flat();
-  const records = logs.reduce((sum, log) => sum + log.records.length, 0);
   const offsets = [...world.groups.values()].flatMap((group) =>
     logs.flatMap(({ topic, partition }) =>
       topicsOf(group).includes(topic) ? (world.committed(group.name, topic, partition) ?? []) : [],
     ),
   );
-  const facts = new Map([['records', words.inKafka(records) + uncommittedNote(logs, format)]]);
+  const facts = new Map(
+    [...world.partitions].map(([topic, partitions]): [string, string] => {
+      const records = partitions.reduce((sum, log) => sum + log.records.length, 0);
+      const size = world.partitions.size > 1 ? words.logSize(topic, records) : words.inKafka(records);
+      return [`records ${topic}`, size + uncommittedNote(partitions, format)];
+    }),
+  );
   // Omit the offsets if there are several: the cell has no room for their groups and partitions.
   return offsets.length > 1 ? facts : facts.set('offset', words.committed(offsets[0] ?? null));
 }

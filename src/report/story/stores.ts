@@ -37,7 +37,7 @@ function tableName({ databases }: WorldState, database: string, table: string): 
 
 /**
  * The state after a step: the rows of each changed table, and the row counts of the other tables in `databases`.
- * `remarks` stand right below the rows.
+ * `remarks` stand right below the rows. Only a `check` counts an empty table whose name is in `unused`.
  */
 export function storeLines(
   step: NarratedStep,
@@ -45,8 +45,10 @@ export function storeLines(
   databases: ReadonlySet<string> | null,
   format: Formatter,
   remarks: readonly string[],
+  unused: ReadonlySet<string> = new Set(),
 ): string[] {
   const { began, events } = step;
+  const isCheck = began.action === 'check';
   const culprits = new Culprits(step.violations);
   if (format.options.tables === 'none') return [...remarks];
   if (format.options.tables === 'all') return [...allStoreLines(events, world, format, culprits), ...remarks];
@@ -57,9 +59,9 @@ export function storeLines(
     .flatMap(({ database, table }) => tableLines(database, table.info.name, events, culprits, world, format));
   const sizes = namedTables(world, databases)
     .filter((table) => !isChanged(table))
+    .filter(({ table }) => isCheck || table.size > 0 || !unused.has(table.info.name))
     .map(({ name, table }) => format.words.size(name, table.size));
   if (eventsOf(events, 'effect-done').length > 0) lines.push(...ledgerLines(world, culprits, format));
-  const isCheck = began.action === 'check';
   const logs = isCheck ? [...world.partitions.values()].flat().filter(needsTable).slice(0, shownCounts.partitions) : [];
   lines.push(...logs.flatMap((log) => logLines(log, world, culprits, format)));
   const summaries = [

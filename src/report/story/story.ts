@@ -24,7 +24,7 @@ import { SharedSteps } from './shared-steps.js';
 import { headingLines, statementLines, stepLines } from './step.js';
 import { initialKafkaLines, storeLines } from './stores.js';
 import { suggestionsFor } from './suggestions.js';
-import { databasesOf } from './tables.js';
+import { databasesOf, namesOfOtherBranches } from './tables.js';
 import { TermOffers } from './term-offers.js';
 import { invariantLines, reasonLines, violationLines } from './verdicts.js';
 
@@ -51,6 +51,7 @@ export class Story {
   readonly #shared = new SharedSteps();
   /** The databases that the current branch uses; null in a scenario without branches. */
   #databases: ReadonlySet<string> | null = null;
+  #unusedNames: ReadonlySet<string> = new Set();
 
   constructor(
     readonly scenario: Scenario,
@@ -111,6 +112,7 @@ export class Story {
     const { format, scenario } = this;
     if (branch.name === null) return '';
     this.#databases = databasesOf(scenario, branch);
+    this.#unusedNames = namesOfOtherBranches(scenario, branch);
     return this.#plain(block(branchHeading(scenario, branch, format)));
   }
 
@@ -138,7 +140,8 @@ export class Story {
     const question = ask ? format.prose(wording.question(ask[language])).map(paint.question) : [];
     const answer = quiz ? format.prose(words.answer(answerText(quiz, language))).map(paint.question) : [];
     const broken = violationLines(step.violations, format);
-    const lines = [...heading, ...body, ...storeLines(step, world, this.#databases, format, broken), ...answer];
+    const stores = storeLines(step, world, this.#databases, format, broken, this.#unusedNames);
+    const lines = [...heading, ...body, ...stores, ...answer];
     const folds = format.options.branch === 'all' && format.options.tables !== 'all';
     const folded = folds ? this.#shared.foldedBefore(step.began, [...heading, ...body, ...broken].join('\n')) : 0;
     if (folded === null) return emptyStep;

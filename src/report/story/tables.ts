@@ -1,3 +1,4 @@
+import { tokensOf } from '../../postgres/sql/lexer.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import type { TableRows } from '../../trace/table-rows.js';
 import type { WorldState } from '../../trace/world-state.js';
@@ -16,6 +17,18 @@ export function databasesOf({ processes, actors }: Scenario, { steps }: BranchSp
     ...processes.flatMap(({ name, database }) => (acting.has(name) && database !== null ? [database] : [])),
     ...actors.flatMap(({ name, sessions }) => (acting.has(name) ? Object.values(sessions) : [])),
   ]);
+}
+
+/** The names in the SQL of other branches that this branch never uses, such as the inbox that only the cure has. */
+export function namesOfOtherBranches({ processes, branches }: Scenario, branch: BranchSpec): ReadonlySet<string> {
+  // The SQL of a process is not in the steps.
+  if (processes.length > 0) return new Set();
+  const namesIn = ({ steps }: BranchSpec) =>
+    steps
+      .flatMap((step) => (step.action === 'sql' ? tokensOf(step.statement.source) : []))
+      .flatMap((token) => (token.kind === 'word' || token.kind === 'identifier' ? token.value : []));
+  const own = new Set(namesIn(branch));
+  return new Set(branches.flatMap(namesIn).filter((name) => !own.has(name)));
 }
 
 /** The tables of the given databases, or of all databases for null. */

@@ -5,9 +5,12 @@ import type { LogStartMoved } from '../../trace/store-event.js';
 
 /** What the broker does by itself. */
 export const brokerFacts = {
-  group: (group: string, state: string, generation: number, members: string) =>
-    `group ${group}: ${state}, generation ${generation}, ${members}`,
-  noMembers: 'no members',
+  groupRebalancing: (group: string, members: string) =>
+    `group ${group} is rebalancing${members && ` (members: ${members})`}`,
+  groupStable: (group: string, generation: number, shares: string) =>
+    `group ${group} is stable (generation ${generation}): ${shares}`,
+  groupEmpty: (group: string) => `group ${group} has no members`,
+  groupDeleted: (group: string) => `the empty group ${group} is deleted`,
   removed: (member: string, group: string, why: MemberRemoved['why']) =>
     `${member} is out of group ${group}: ${
       {

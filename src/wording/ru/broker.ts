@@ -1,8 +1,10 @@
 import type * as en from '../en/broker.js';
 
 export const brokerFacts = {
-  group: (group, state, generation, members) => `группа ${group}: ${state}, generation ${generation}, ${members}`,
-  noMembers: 'участников нет',
+  groupRebalancing: (group, members) => `в группе ${group} идёт ребаланс${members && ` (участники: ${members})`}`,
+  groupStable: (group, generation, shares) => `группа ${group} стабильна (generation ${generation}): ${shares}`,
+  groupEmpty: (group) => `в группе ${group} нет участников`,
+  groupDeleted: (group) => `пустая группа ${group} удалена`,
   removed: (member, group, why) =>
     `${member} больше не в группе ${group}: ${
       {

@@ -132,11 +132,11 @@ test('only the last state that a group has at one instant is printed', async () 
   const run = await play(server, text);
   const options = { target: 'members', variant: null, lang: 'en' } as const;
   const printed = renderText({ scenario, runs: [run], options }, { columns: 80, color: 0, tables: 'none' });
-  expect(printed.match(/group g: .*/g)).toEqual([
-    'group g: PreparingRebalance, generation 0, C1',
-    'group g: Stable, generation 1, C1 [0]',
-    'group g: PreparingRebalance, generation 1, C1, C2',
-    'group g: Stable, generation 2, C1 [0], C2 []',
+  expect(printed.match(/group g is (?:rebalancing \(|stable).*/g)).toEqual([
+    'group g is rebalancing (members: C1)',
+    'group g is stable (generation 1): C1 has partition 0',
+    'group g is rebalancing (members: C1, C2)',
+    'group g is stable (generation 2): C1 has partition 0; C2 has no partition',
   ]);
 });
 

@@ -112,7 +112,7 @@ class QuizSession {
     const { format } = story;
     const { branches } = story.scenario;
     // An `ask` without answers is printed too.
-    const { breaches, questions: askedSteps } = foresightOf(run);
+    const { questions: askedSteps, ...foresight } = foresightOf(run);
     if (story.beginBranch(run.branch) !== '') {
       const heading = format.wording.prediction.branch(
         branches.findIndex(({ name }) => name === run.branch.name) + 1,
@@ -120,7 +120,7 @@ class QuizSession {
       );
       this.#pager.add(block(format.prose(heading, 0).map(format.paint.heading)));
     }
-    story.foresee({ breaches, questions: [...askedSteps, ...questions.map(({ step }) => step)], isQuiz: true });
+    story.foresee({ ...foresight, questions: [...askedSteps, ...questions.map(({ step }) => step)], isQuiz: true });
     const byStep = new Map(questions.map((question) => [question.step, question]));
     const world = new WorldState();
     for (const event of run.trace) {
