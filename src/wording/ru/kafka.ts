@@ -15,7 +15,7 @@ export const kafka = {
     compaction: 'компакция',
     'in-sync': 'синхронные реплики',
     election: 'новый лидер',
-    'unclean-election': 'unclean election',
+    'unclean-election': 'unclean-выборы',
     offline: 'лидера нет',
   },
 
@@ -107,8 +107,8 @@ export const kafka = {
   markerCell: (outcome) => `(${marker(outcome)})`,
   tombstoneCell: '(tombstone)',
   transactionCell: { open: 'открыта', committed: 'закоммичена', aborted: 'отменена' },
-  lastStableOffset: (offset) => `last stable offset ${offset}`,
-  highWatermark: (offset) => `high watermark ${offset}`,
+  lastStableOffset: (offset) => `last stable offset на ${offset}`,
+  highWatermark: (offset) => `high watermark на ${offset}`,
   ofThem: (open, aborted) =>
     [open > 0 && `без коммита: ${open}`, aborted > 0 && `отменено: ${aborted}`].filter(Boolean).join(', '),
   markers: (count) => pluralize(count, 'маркер транзакции', 'маркера транзакций', 'маркеров транзакций'),
