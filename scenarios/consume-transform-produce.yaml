@@ -19,6 +19,7 @@ groups:
   billing: { topic: orders, reset: earliest }
   mail: { topic: invoices, reset: earliest }
 actors:
+  shop: {}
   billing: { group: billing, producer: { transactional.id: billing-1 } }
   mailer: { group: mail, consumer: { isolation.level: read_committed } }
   old-mailer: { group: mail }

@@ -33,6 +33,7 @@ export type {
   StepDocument,
   TraceDocument,
 } from './document/document.js';
+export type { KafkaChangesDocument, KafkaFinalDocument } from './document/kafka-document.js';
 export type { InvariantVerdict, Outcome } from './model/names.js';
 export type { Picture } from './picture/picture.js';
 export type { ClientView, ServerView } from './trace/event.js';

@@ -21,6 +21,11 @@ async function left(server = embedded): Promise<string[][]> {
     UNION ALL SELECT 'session', application_name FROM pg_stat_activity WHERE application_name LIKE 'inbox_sim%'`);
 }
 
+function untilCounting(server: EmbeddedServer): Promise<void> {
+  const counting = `SELECT 1 FROM pg_stat_activity WHERE application_name LIKE 'inbox_sim%' AND query LIKE '%count(*) FROM generate_series%'`;
+  return expect.poll(() => server.ask(counting), { timeout: 30_000 }).toHaveLength(1);
+}
+
 /** Two transactions on one table; a third session then waits forever. */
 const waiting = `id: waiting
 title: waiting
@@ -145,10 +150,9 @@ slow.test('Ctrl-C leaves nothing on the server', async () => {
     const args = [bin, 'run', 'waiting.yaml', '--statement-timeout', '60s', '--postgres', embedded.url];
     const child = spawn(process.execPath, args, { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'] });
     const end = ended(child);
-    child.stdout.on('data', (text: Buffer) => {
-      if (String(text).includes('waits for A')) child.kill('SIGINT');
-    });
-    expect(await end).toMatchObject({ code: 130, err: '' });
+    await untilCounting(embedded);
+    child.kill('SIGINT');
+    expect(await end).toMatchObject({ code: 130, out: expect.stringContaining('waits for A'), err: '' });
     expect(await left()).toEqual([]);
   });
 });
@@ -161,9 +165,8 @@ slow.test('a server that stops during a run: names the step, exits with 3 and sh
     const args = [bin, 'run', 'waiting.yaml', '--statement-timeout', '60s', '--postgres', lost.url];
     const child = spawn(process.execPath, args, { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'] });
     const end = ended(child);
-    child.stdout.on('data', (text: Buffer) => {
-      if (String(text).includes('waits for A')) void lost.stop();
-    });
+    await untilCounting(lost);
+    await lost.stop();
     const { code, out, err } = await end;
     expect([code, err]).toEqual([3, '']);
     expect(out).toContain('INSERT INTO t waits for A');

@@ -201,7 +201,7 @@ export const parts = {
     chapter: 'главы',
     'topic-of-group': 'у группы топика',
     broker: 'брокера',
-    'transactional-id': 'transactional.id',
+    'transactional-id': 'продюсера с transactional.id',
   },
   ...yamlParts,
   impossible: {
