@@ -79,8 +79,14 @@ branches:
               History не будет работать 8 дней. Топик хранит записи 30 дней, настройки брокера стандартные. Что будет с
               закоммиченным offset?
           answers:
-            - { en: It stays as long as the topic keeps the records, ru: "Он будет храниться, пока в топике лежат записи" }
-            - { en: It stays until an operator deletes the group, ru: "Он будет храниться, пока группу не удалят вручную" }
+            - {
+                en: It stays as long as the topic keeps the records,
+                ru: "Он будет храниться, пока в топике лежат записи",
+              }
+            - {
+                en: It stays until an operator deletes the group,
+                ru: "Он будет храниться, пока группу не удалят вручную",
+              }
             - { en: "It expires, although the records are still there", ru: "Он истечёт, хотя записи ещё на месте" }
           right: 3
           because:

@@ -21,8 +21,20 @@ events:
 groups:
   billing: { topic: orders, reset: earliest }
 actors:
-  C1: { database: billing, group: billing, subscribe: true, consumer: { partition.assignment.strategy: cooperative-sticky } }
-  C2: { database: billing, group: billing, subscribe: true, consumer: { partition.assignment.strategy: cooperative-sticky } }
+  C1:
+    {
+      database: billing,
+      group: billing,
+      subscribe: true,
+      consumer: { partition.assignment.strategy: cooperative-sticky },
+    }
+  C2:
+    {
+      database: billing,
+      group: billing,
+      subscribe: true,
+      consumer: { partition.assignment.strategy: cooperative-sticky },
+    }
 invariants:
   - one-row-per-event
   - no-lost-event

@@ -19,6 +19,12 @@ export async function report({ source, variant, allBranches }: ReportRequest, co
   const runs = await playLoaded(loaded, server, { variant: variant ?? undefined });
   return renderText(
     { scenario, runs, options: { target: file.target, variant, lang, server: about } },
-    { columns: 80, color: 0, tables: 'changed', branch: allBranches ? 'all' : undefined },
+    {
+      columns: 80,
+      color: 0,
+      tables: 'changed',
+      branch: allBranches ? 'all' : undefined,
+      offersTerms: file.target === scenario.id,
+    },
   );
 }

@@ -54,6 +54,8 @@ export function renderCourseIndex(
       `<li><a href="#${chapter.id}">${inBoth(chapter.title)} <small data-chapter="${chapter.id}"></small></a></li>`,
   );
   const first = chapters[0]?.lessons[0]?.id ?? '';
+  // A fault or a search shows little in a lesson that has only written steps.
+  const withProgram = chapters.flatMap(({ lessons }) => lessons).find(({ variants }) => variants.length > 0)?.id;
   // The page's own ids have an underscore, which the id of a chapter cannot have.
   const body = `<header><b>inbox-sim</b>${buttons.join('')}</header>
 <main data-course="${id}">
@@ -63,7 +65,7 @@ ${about ? `<p>${inBoth(about)}</p>` : ''}
 <p class="no-storage" role="note" hidden>${inBoth(labels.noStorage)}</p>
 <a class="start" data-lesson href="${lessonAddress(first)}">${inBoth(labels.start)}</a>
 <a class="totals" href="#your_results"></a>
-${invitation(first)}
+${invitation(withProgram ?? first)}
 </div>
 <nav aria-labelledby="all_chapters">
 <h2 id="all_chapters">${inBoth(labels.chapters)}</h2>

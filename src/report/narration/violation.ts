@@ -49,7 +49,10 @@ function unusedTopicsOf({ trace, world }: Run): string[] {
   const sends = eventsOf(trace, 'operation').filter(({ name }) => name === 'produce');
   if (appended.length === 0 || sends.some(({ server, subject }) => server !== 'done' && !stored.has(subject)))
     return [];
-  const used = new Set([...appended.map(({ record }) => record.topic), ...[...world.groups.values()].flatMap(topicsOf)]);
+  const used = new Set([
+    ...appended.map(({ record }) => record.topic),
+    ...[...world.groups.values()].flatMap(topicsOf),
+  ]);
   return [...world.partitions.keys()].filter((topic) => !used.has(topic));
 }
 

@@ -313,12 +313,12 @@ describe('usage errors', () => {
       expect([code, out]).toEqual([2, '']);
       expect(err).toBe(`inbox-sim: bad.yaml is not a valid scenario (2 errors):
 
-bad.yaml:12:36 error wrong-value: expected a whole number from 1 to 1024; found "x"
- 12 |   tickets.status.v1: { partitions: x }
+bad.yaml:16:36 error wrong-value: expected a whole number from 1 to 1024; found "x"
+ 16 |   tickets.status.v1: { partitions: x }
     |                                    ^
 
-bad.yaml:25:1 error unknown-key: unknown key "procesess"; did you mean processes?
- 25 | procesess:
+bad.yaml:29:1 error unknown-key: unknown key "procesess"; did you mean processes?
+ 29 | procesess:
     | ^^^^^^^^^
 
 More about it, with examples: inbox-sim explain wrong-value

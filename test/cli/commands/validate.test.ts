@@ -45,7 +45,7 @@ describe('validate', () => {
       const paths = ['bad.yaml', 'good.yaml', 'utf16.yaml', 'missing.yaml', 'duplicat-900'];
       const { code, out, err } = await cli(['validate', ...paths], { cwd: folder });
       expect([code, err]).toEqual([2, '']);
-      expect(out).toMatch(/^bad\.yaml:25:1 [\s\S]*\n 25 \| procesess:\n/);
+      expect(out).toMatch(/^bad\.yaml:29:1 [\s\S]*\n 29 \| procesess:\n/);
       expect(out).toContain('\nutf16.yaml is not UTF-8 text; save it as UTF-8\n');
       expect(out).toContain('\nmissing.yaml cannot be read: there is no such file or folder\n');
       expect(out).toContain('\nthere is no scenario "duplicat-900"; did you mean duplicate-900?\n');
@@ -67,9 +67,9 @@ describe('validate', () => {
             {
               code: 'unknown-key',
               severity: 'error',
-              line: 25,
+              line: 29,
               column: 1,
-              endLine: 25,
+              endLine: 29,
               endColumn: 10,
               message: expect.stringContaining('procesess'),
             },

@@ -1,6 +1,10 @@
 id: logs
 topics:
-  state: { partitions: 1, config: { cleanup.policy: compact, segment.ms: 1m, delete.retention.ms: 5m, min.cleanable.dirty.ratio: 0.01 } }
+  state:
+    {
+      partitions: 1,
+      config: { cleanup.policy: compact, segment.ms: 1m, delete.retention.ms: 5m, min.cleanable.dirty.ratio: 0.01 },
+    }
   orders: { partitions: 1, replicas: 3, config: { min.insync.replicas: 2 } }
   risky: { partitions: 1, replicas: 2, config: { unclean.leader.election.enable: true } }
 events:
