@@ -5,8 +5,8 @@ const memory = (name, limit) => ({ name, unit: 'MiB', limit });
 
 /**
  * `file` exports the function `run`, which returns a list of pairs. Each pair maps the name of a figure to
- * `[measured, floor]`. A measurement starts no further pair that would take it beyond `seconds`, which keeps the whole
- * bench within ten minutes. `limit` is the highest acceptable ratio; a figure without one has no floor.
+ * `[measured, floor]`. A measurement starts no further pair that would take it beyond `seconds`.
+ * `limit` is the highest acceptable ratio; a figure without one has no floor.
  */
 export const measurements = [
   { file: 'commands.mjs', run: 'run', seconds: 25, figures: [time('run', 1.25), memory('run-memory', 1.15)] },
