@@ -2,7 +2,7 @@ import type { Instant } from '../../base/time.js';
 
 type ReplyHandler<Reply> = (reply: Reply, now: Instant) => void;
 
-/** Tracks a client's one request in flight. While nobody reads the connection, the reply is held back. */
+/** Tracks a client's one request in flight. While the client does not read the connection, the reply is held back. */
 export class PendingReply {
   /** The number of the request in flight, if any. */
   #request: number | null = null;

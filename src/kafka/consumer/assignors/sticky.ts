@@ -7,7 +7,7 @@ import { type Assignor, allPartitions, type Subscriber } from './assignor.js';
 
 export const sticky: Assignor = (members, counts) => balance(members, counts).assignment;
 
-/** A partition that changes hands goes to nobody, until its owner has given it up and joined again. */
+/** A partition that changes hands stays unassigned until its owner has given it up and joined again. */
 export const cooperativeSticky: Assignor = (members, counts) => {
   const { assignment, owners } = balance(members, counts);
   const isFree = (partition: TopicPartition, memberId: string) => {
