@@ -262,6 +262,8 @@ export class Instance {
   /** Ends all sessions and removes all databases. Returns false if the thread must be replaced instead. */
   reset(): boolean {
     if (this.#restartPolicy.needsRestart) return false;
+    // A scenario without a database moves the clock too.
+    this.#clock = scenarioStart;
     // An unused server has nothing to remove, and the first catalogue query is slow.
     if (!this.#used) return true;
     this.#scheduler.reset();
@@ -276,7 +278,6 @@ export class Instance {
     this.#captureReader.reset();
     this.#replicas.reset();
     this.#ids.reset();
-    this.#clock = scenarioStart;
     this.#restartPolicy.recordReset();
     this.#used = false;
     return true;

@@ -157,6 +157,15 @@ export function describeReset(server: ServerOf, { ownSessions }: EngineTraits): 
       );
     });
 
+    it('sets the clock back after a scenario without a database', async () => {
+      server().setClock(0);
+      await server().reset();
+      const after = (await server().createDatabase('history', anySchema)).session('after');
+      expect(await after.execute('SELECT now()')).toEqual(
+        done('SELECT 1', { columns: ['now'], rows: [['2026-10-03 09:00:00+00']] }),
+      );
+    });
+
     it('rolls back open transactions and ends every session', async () => {
       const before = (await server().createDatabase('history', historySchema)).session('before');
       await before.begin();
