@@ -77,7 +77,7 @@ export class ScheduleRunner {
       if (error instanceof CannotVerify && this.turns.limits.live > 1) return this.#play(schedule, 'alone');
       throw error;
     });
-    if (typeof play.end === 'string') this.#report(schedule, play, { kind: play.end });
+    if (play.end === 'same') this.#report(schedule, play, { kind: play.hasFired ? 'same' : 'not-fired' });
     else
       this.unconfirmed.set(
         schedule.id,
@@ -132,11 +132,15 @@ export class ScheduleRunner {
         for (const end of waits) this.waits.delete(end);
       }
     });
-    const { end } = play;
-    if (typeof end === 'string' || end.finding.diagnosis.name === 'stuck') return play;
-    const states = await this.#control(end.finding.input, end.hasWaited);
+    const { end, hasFired } = play;
+    if (end === 'same') return play;
+    const { diagnosis, differences, input, log } = end.finding;
+    const isStuck = diagnosis.name === 'stuck';
+    const states = isStuck ? [] : await this.#control(input, end.hasWaited);
     const needsNoFault = states.some((state) => reference.judge.compare(state, end.state).length === 0);
-    return needsNoFault ? { ...play, end: 'same' } : play;
+    if (needsNoFault || (isStuck && !hasFired)) return { ...play, end: 'same' };
+    if (!hasFired) throw new CannotVerify({ kind: 'clean-runs-differ', differences }, log);
+    return play;
   }
 
   #control(input: number, isLong: boolean): Promise<State[]> {

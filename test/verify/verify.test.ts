@@ -1,5 +1,8 @@
 // Whole verifications of a small service. They mostly wait, so they run side by side.
 
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Input } from '../../src/service/service.js';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
@@ -11,7 +14,11 @@ let databases: Databases;
 beforeAll(async () => {
   databases = await openDatabases((await sharedServer()).url);
 });
-afterAll(() => databases.close());
+const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-verify-'));
+afterAll(async () => {
+  rmSync(folder, { recursive: true });
+  await databases.close();
+});
 
 const timeout = 180_000;
 /** A shard without any schedule. */
@@ -23,6 +30,7 @@ describe.concurrent('a schedule', { timeout }, () => {
       [
         ['right', '1a', 'same'],
         ['notes-starts', '1a', 'same'],
+        ['migrates', 'two-copies-1', 'same'],
         ['two-transactions', '1a', 'lost'],
         ['skip', '1d', 'lost'],
         ['commit-first', 'hold-1', 'lost'],
@@ -51,6 +59,20 @@ describe.concurrent('a schedule', { timeout }, () => {
       { kind: 'commit', writes: ['orders', 'outbox'].map((table) => ({ table, kind: 'insert' })) },
       { kind: 'produce', topic: 'order-events' },
       { kind: 'commit', writes: [{ table: 'outbox', kind: 'update' }] },
+    ]);
+  });
+
+  slow.test('meets its fault although the service is slow before it', async () => {
+    const file = join(folder, 'slow');
+    const service = shop('slows-down', { env: { SLOW_FILE: file, SLOW_MILLISECONDS: '4500' }, patience: 6000 });
+    const verification = await verified(service, databases, {
+      replay: '3a',
+      onCleanRun: () => writeFileSync(file, ''),
+    });
+    expect(verdictsOf(verification)).toEqual({ same: '3a' });
+    expect(verification.played[0]?.happenings.flatMap((each) => (each.kind === 'service' ? each.what : []))).toEqual([
+      'killed',
+      'restarted',
     ]);
   });
 

@@ -32,6 +32,7 @@ export class TestBed {
   readonly #listening = new Set<string>();
   #seen = { state: { tables: [], records: [], calls: [] } as State, fingerprint: '', version: -1, at: 0 };
   #isWatching = false;
+  #isFrozen = false;
   #isClosed = false;
 
   private constructor(
@@ -80,6 +81,10 @@ export class TestBed {
   /** Every wait goes through this, so that Ctrl-C, the budget and a failure end it. */
   async pause(milliseconds: number = timing.tick): Promise<void> {
     await sleep(milliseconds);
+    this.#throwIfEnded();
+  }
+
+  #throwIfEnded(): void {
     this.ground.signal.throwIfAborted();
     this.#failed.signal.throwIfAborted();
     if (this.#isClosed) throw new Error('the schedule has ended');
@@ -95,7 +100,12 @@ export class TestBed {
     const { version } = journal;
     if (version === this.#seen.version && performance.now() - this.#seen.at < timing.reread) return this.#seen.state;
     if (this.#isWatching && servers.hasNewTables) await this.watchTables();
-    const tables = (await servers.database?.tables()) ?? [];
+    // A migration that waits for the frozen copy keeps every reader of its table waiting too.
+    const mayBeLocked = () => {
+      this.#throwIfEnded();
+      return this.#isFrozen;
+    };
+    const tables = (await servers.database?.tables(mayBeLocked)) ?? [];
     const state = { tables, records: [...journal.kafka.records], calls: [...journal.calls] };
     const fingerprint = this.judge.fingerprint(state);
     if (fingerprint !== this.#seen.fingerprint) journal.active();
@@ -174,6 +184,18 @@ export class TestBed {
     this.#listening.clear();
     this.first.startAll();
     this.journal.add({ kind: 'service', what: 'restarted' });
+  }
+
+  freeze(): void {
+    this.first.copy.freeze();
+    this.#isFrozen = true;
+    this.journal.add({ kind: 'service', what: 'frozen' });
+  }
+
+  thaw(): void {
+    this.journal.add({ kind: 'service', what: 'thawed' });
+    this.#isFrozen = false;
+    this.first.copy.thaw();
   }
 
   async startSecondCopy(): Promise<void> {

@@ -72,10 +72,11 @@ export class Database {
     await this.#whileLocked(async () => (await this.#watchOnce()) || null);
   }
 
-  /** One consistent snapshot. @throws CannotVerify 'too-many-rows' */
-  async tables(): Promise<Table[]> {
+  /** One consistent snapshot. It waits for a lock as long as `mayBeLocked`. @throws CannotVerify 'too-many-rows' */
+  async tables(mayBeLocked?: () => boolean): Promise<Table[]> {
     if (this.#isBehind) await this.#watchOnce();
-    return this.#whileLocked(() => this.#use((connection) => this.#reader.read(connection, this.upstream.address)));
+    const read = () => this.#use((connection) => this.#reader.read(connection, this.upstream.address));
+    return this.#whileLocked(read, mayBeLocked);
   }
 
   /** Closes our own session, which opens again when it is needed. */
@@ -116,11 +117,12 @@ export class Database {
   }
 
   /** Repeats `attempt` while it gives null. */
-  async #whileLocked<Result>(attempt: () => Promise<Result | null>): Promise<Result> {
-    const deadline = performance.now() + lockedMilliseconds;
-    while (performance.now() < deadline) {
+  async #whileLocked<Result>(attempt: () => Promise<Result | null>, mayBeLocked?: () => boolean): Promise<Result> {
+    let since = performance.now();
+    while (performance.now() - since < lockedMilliseconds) {
       const result = await attempt();
       if (result !== null) return result;
+      if (mayBeLocked?.()) since = performance.now();
       await sleep(5);
     }
     throw new ServerUnavailable('locked', this.upstream.address.place);

@@ -155,19 +155,17 @@ export class Injection {
   async #takeOver(): Promise<void> {
     const { bed } = this;
     const { journal } = bed;
-    bed.first.copy.freeze();
-    journal.add({ kind: 'service', what: 'frozen' });
+    bed.freeze();
     await bed.startSecondCopy();
     // A start may wait for a lock of the frozen copy, as a migration does.
     const mayStart = () => journal.idleFor < (journal.logins === 0 ? bed.service.startTimeout : 3 * this.stall);
     await bed.waitWhile(async () => (await bed.lack()) !== null && mayStart(), bed.service.startTimeout);
     journal.active();
-    // The second copy may never rest while the first holds its lock.
+    // The goal reads the tables meanwhile, which shows progress. The second copy may never rest while the first holds its lock.
     const quiet = 2 * this.reference.pace;
-    await bed.waitWhile(() => bed.state().then(() => journal.idleFor < quiet), quiet + this.stall + timing.tail);
-    journal.add({ kind: 'service', what: 'thawed' });
+    await bed.waitWhile(() => journal.idleFor < quiet, quiet + this.stall + timing.tail);
+    bed.thaw();
     journal.add({ kind: 'fault', change: this.#picked, fault: 'released' });
     bed.servers.proxy?.faults.release();
-    bed.first.copy.thaw();
   }
 }

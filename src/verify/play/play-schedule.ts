@@ -13,7 +13,9 @@ import { Injection } from './inject.js';
 import { lastChance, type Suspicion, type Waiting } from './last-chance.js';
 
 export interface Play {
-  readonly end: 'same' | 'not-fired' | Suspicion;
+  readonly end: 'same' | Suspicion;
+  /** False if the play has ended before its fault. */
+  readonly hasFired: boolean;
   readonly start: State;
   readonly happenings: readonly Happening[];
 }
@@ -43,15 +45,22 @@ export async function reachWithoutFault(goal: Goal): Promise<void> {
   // A second group on a topic may get its position a moment after the first.
   const topics = reference.habits.readers.map(({ topic }) => topic);
   const quiet = goal.input < 0 && new Set(topics).size < topics.length ? reference.pace : 0;
+  if ((await reachPatiently(goal, () => goal.reach(quiet))) !== 'stalled') return;
+  throw new CannotVerify({
+    kind: 'clean-runs-differ',
+    differences: reference.judge.compare(after.state, await bed.state()),
+  });
+}
+
+/** Until a fault has fired, a service that stalls is only slow, as on a busy machine. So it gets the patience at once. */
+async function reachPatiently(goal: Goal, reach: () => Promise<Arrival>, hasFired = () => false): Promise<Arrival> {
+  const { bed } = goal;
   const mayIdle = bed.service.patience + goal.stall;
   const end = performance.now() + bed.service.startTimeout + 2 * mayIdle;
-  while ((await goal.reach(quiet)) === 'stalled') {
-    if (bed.journal.idleFor < mayIdle && performance.now() < end && !bed.crashLoop()) continue;
-    if ((await goal.match()) !== 'stalled') return;
-    throw new CannotVerify({
-      kind: 'clean-runs-differ',
-      differences: reference.judge.compare(after.state, await bed.state()),
-    });
+  for (; ; await bed.pause()) {
+    const arrival = await reach();
+    if (arrival !== 'stalled' || hasFired()) return arrival;
+    if (bed.journal.idleFor >= mayIdle || performance.now() >= end || bed.crashLoop()) return goal.match();
   }
 }
 
@@ -61,8 +70,9 @@ export async function playSchedule(schedule: Schedule, context: PlayContext, fee
   try {
     return await TestBed.with(ground, reference.judge, reference.habits, async (bed) => {
       const start = await startLikeCleanRun(bed, reference, turn);
-      const end = await new SchedulePlayer(bed, schedule, context, feedsAhead).play();
-      return { end, start, happenings: [...bed.journal.happenings] };
+      const player = new SchedulePlayer(bed, schedule, context, feedsAhead);
+      const end = await player.play();
+      return { end, hasFired: player.hasFired, start, happenings: [...bed.journal.happenings] };
     });
   } catch (error) {
     if (error instanceof FedTooEarly) return playSchedule(schedule, context, false);
@@ -72,6 +82,7 @@ export async function playSchedule(schedule: Schedule, context: PlayContext, fee
 
 class SchedulePlayer {
   #injection: Injection | null = null;
+  #hasRepeated = false;
 
   constructor(
     readonly bed: TestBed,
@@ -79,6 +90,10 @@ class SchedulePlayer {
     readonly context: PlayContext,
     readonly feedsAhead: boolean,
   ) {}
+
+  get hasFired(): boolean {
+    return this.#injection?.hasFired ?? this.#hasRepeated;
+  }
 
   async play(): Promise<Play['end']> {
     const { bed, schedule } = this;
@@ -93,26 +108,28 @@ class SchedulePlayer {
       const isLast = index === bed.service.input.length - 1;
       let arrival = await this.#reach(goal, (isFaulted && schedule.kind !== 'twice') || isLast);
       if (isFaulted && schedule.kind === 'twice' && arrival === 'handled') {
+        this.#hasRepeated = true;
         await bed.feed(index, true);
         arrival = await this.#reach(goal, true);
       }
       const { before } = goal;
-      if (arrival === 'stalled' && this.#mayFeedAhead(goal)) {
+      if (arrival === 'stalled' && this.hasFired && this.#mayFeedAhead(goal)) {
         goal = new Goal(bed, reference, ++index);
         if (!succeeded(await bed.feed(index), goal)) throw new FedTooEarly();
         arrival = await this.#reach(goal, true);
       }
       const end = arrival === 'stalled' ? await lastChance(goal, before.state, this.context.waitingAt(index)) : arrival;
       if (typeof end === 'object') return end;
-      if (this.#injection && !this.#injection.hasFired) return 'not-fired';
+      if (this.#injection && !this.hasFired) break;
       // The later inputs may build on a request that has not happened.
       if (end === 'undone') break;
     }
-    return schedule.kind === 'twice' || this.#injection ? 'same' : 'not-fired';
+    return 'same';
   }
 
   #reach(goal: Goal, isCareful: boolean): Promise<Arrival> {
-    return goal.reach(isCareful ? goal.reference.pace : 0, () => this.#injection?.isBusy ?? false);
+    const reach = () => goal.reach(isCareful ? goal.reference.pace : 0, () => this.#injection?.isBusy ?? false);
+    return reachPatiently(goal, reach, () => this.hasFired);
   }
 
   /** A client sends an idempotent request until it succeeds, and any other only once. */

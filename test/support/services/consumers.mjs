@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createTables, pool, transaction } from './database.mjs';
 import { connectProducer, kafka, publish, retry } from './kafka.mjs';
 import { enqueue, queueTable, startWorkers } from './lease.mjs';
@@ -32,6 +34,15 @@ export const consumers = {
     handle: commitAfter(reserveOnce),
     tables: [stockTable, inboxTable, 'nodes (started_at timestamptz DEFAULT now())'],
     start: () => pool.query('INSERT INTO nodes DEFAULT VALUES'),
+  },
+  // Its start waits for the transactions of any other copy, as a migration does.
+  migrates: { handle: commitAfter(reserveOnce), start: () => transaction((db) => db.query('LOCK stock')) },
+  // Once the file SLOW_FILE exists, the event e1 takes SLOW_MILLISECONDS.
+  'slows-down': {
+    handle: commitAfter(async (event) => {
+      if (event.id === 'e1' && existsSync(process.env.SLOW_FILE)) await sleep(Number(process.env.SLOW_MILLISECONDS));
+      await reserveOnce(event);
+    }),
   },
   // Calls PAYMENTS_URL.
   'call-with-key': { handle: commitAfter((event) => chargeAndReserve(event, { 'idempotency-key': event.id })) },

@@ -1,0 +1,89 @@
+// What the runner makes of its plays. No service runs: the turns hand out prepared plays.
+
+import { expect, test } from 'vitest';
+import type { Ground } from '../../src/verify/bed/servers.js';
+import { Judge } from '../../src/verify/judge/judge.js';
+import type { Play } from '../../src/verify/play/play-schedule.js';
+import type { Reference } from '../../src/verify/reference.js';
+import { CannotVerify, type Finding, type Schedule } from '../../src/verify/result.js';
+import { ScheduleRunner } from '../../src/verify/schedule-runner.js';
+import type { State } from '../../src/verify/state.js';
+import type { Priority, Turns } from '../../src/verify/turns.js';
+import { state, table } from './judge/states.js';
+import { shop } from './shop.js';
+
+const stock = (reserved: number) => state(table('stock: product key, reserved int4', ['tea', reserved]));
+const [start, clean] = [stock(0), stock(2)];
+const judge = new Judge({ runs: [[start, clean]], given: [], ignore: [], background: [] });
+
+const same: Play = { end: 'same', hasFired: true, start, happenings: [] };
+
+function endingIn(found: State, diagnosis?: Finding['diagnosis']): Play {
+  const finding: Finding = {
+    diagnosis: diagnosis ?? judge.diagnose({ before: start, expected: clean, found }),
+    input: 0,
+    differences: judge.compare(clean, found),
+    startsAtLatest: false,
+    hasReadAborted: false,
+    log: [],
+  };
+  return { ...same, end: { finding, state: found, hasWaited: true } };
+}
+
+const doubled = endingIn(stock(4));
+const noStart = endingIn(clean, { name: 'stuck', how: 'no-start' });
+const early = (play: Play): Play => ({ ...play, hasFired: false });
+
+interface Plays {
+  /** The first play of each schedule; their ids are 1, 2 and so on. */
+  readonly usual: readonly Play[];
+  readonly alone?: readonly Play[];
+  /** The states of the control run, which has no fault. */
+  readonly control?: readonly State[];
+}
+
+async function outcomesOf({ usual, alone = [], control = [clean] }: Plays): Promise<string[]> {
+  const queues = { usual: [...usual], alone: [...alone] };
+  const take = async (priority: Priority) => (priority === 'first' ? control : queues[priority].shift());
+  const outcomes: string[] = [];
+  const runner = new ScheduleRunner(
+    { service: shop('right') } as Ground,
+    { judge } as Reference,
+    { limits: { live: 2 }, take } as Turns,
+    ({ schedule, outcome }) => {
+      const like = 'like' in outcome ? [outcome.like] : [];
+      const name = 'finding' in outcome ? [outcome.finding.diagnosis.name] : [];
+      outcomes.push([`${schedule.id}:`, outcome.kind, ...like, ...name].join(' '));
+    },
+    (error) => outcomes.push(error instanceof CannotVerify ? error.obstacle.kind : String(error)),
+  );
+  await runner.run(usual.map((_, at): Schedule => ({ id: `${at + 1}`, kind: 'twice' })));
+  expect(queues).toEqual({ usual: [], alone: [] });
+  return outcomes.sort();
+}
+
+test.each<[string, Plays, string[]]>([
+  ['a difference counts once it has shown again', { usual: [doubled], alone: [doubled] }, ['1: finding doubled']],
+  ['one that does not show again is a warning', { usual: [doubled], alone: [same] }, ['1: not-confirmed doubled']],
+  ['one that comes without a fault too is none', { usual: [doubled], control: [clean, stock(4)] }, ['1: same']],
+  [
+    'an equal difference is not played again',
+    { usual: [doubled, doubled], alone: [doubled] },
+    ['1: finding doubled', '2: like 1 doubled'],
+  ],
+  [
+    'a second play that ends in another way confirms nothing for the others',
+    { usual: [noStart, noStart], alone: [doubled, same] },
+    ['1: finding doubled', '2: not-confirmed stuck'],
+  ],
+  [
+    'a schedule that ends before its fault has not passed',
+    { usual: [early(doubled)], control: [clean, stock(4)] },
+    ['1: not-fired'],
+  ],
+  ['nor has one that is stuck before its fault', { usual: [early(noStart)] }, ['1: not-fired']],
+  ['a difference before the fault gets a second try', { usual: [early(doubled)], alone: [same] }, ['1: same']],
+  ['and is never put down to the fault', { usual: [early(doubled)], alone: [early(doubled)] }, ['clean-runs-differ']],
+])('%s', async (_, plays, outcomes) => {
+  expect(await outcomesOf(plays)).toEqual(outcomes);
+});
