@@ -4,10 +4,10 @@ title:
   ru: Ответ на COMMIT потерялся
 teaches:
   en: >-
-    PostgreSQL stored the event, but its reply was lost, so History could not know that and did not commit the offset.
-    When the record came again, History found the event_id in its inbox and wrote no second row.
+    PostgreSQL stored the event, but its reply was lost, so history could not know that and did not commit the offset.
+    When the record came again, history found the event_id in its inbox and wrote no second row.
   ru: >-
-    PostgreSQL сохранил событие, но ответ потерялся: History не знал результата и не стал коммитить offset. Когда запись
+    PostgreSQL сохранил событие, но ответ потерялся: history не знал результата и не стал коммитить offset. Когда запись
     пришла снова, он нашёл event_id в inbox и вторую строку не записал.
 
 databases:
@@ -45,11 +45,11 @@ steps:
     ask:
       question:
         en: >-
-          History will write the event to PostgreSQL, but the connection will break before the reply to COMMIT arrives.
-          What will History know?
+          history will write the event to PostgreSQL, but the connection will break before the reply to COMMIT arrives.
+          What will history know?
         ru: >-
-          History запишет событие в PostgreSQL, но соединение оборвётся раньше, чем придёт ответ на COMMIT. Что будет
-          знать History?
+          history запишет событие в PostgreSQL, но соединение оборвётся раньше, чем придёт ответ на COMMIT. Что будет
+          знать history?
       answers:
         - { en: "That the event is stored, since COMMIT was sent", ru: "Что событие сохранено, раз COMMIT отправлен" }
         - { en: "That the event is not stored, since COMMIT failed", ru: "Что событие не сохранено, раз пришла ошибка" }
@@ -67,10 +67,10 @@ steps:
         history: { tickets.status.v1: { 1: 0 } }
     say:
       en: >-
-        We see the rows, but History saw only an error. It leaves the offset at 0: if the rows were missing, moving on
+        We see the rows, but history saw only an error. It leaves the offset at 0: if the rows were missing, moving on
         would lose the event.
       ru: >-
-        Нам видно, что строки на месте, но History получил только ошибку. Offset он не двигает: если бы строк не оказалось, событие бы
+        Нам видно, что строки на месте, но history получил только ошибку. Offset он не двигает: если бы строк не оказалось, событие бы
         потерялось.
   - restart: history
     say:
@@ -80,8 +80,8 @@ steps:
     expect: { outcome: already-applied }
     ask:
       question:
-        en: The same record comes again. What will History do?
-        ru: Та же запись приходит снова. Что сделает History?
+        en: The same record comes again. What will history do?
+        ru: Та же запись приходит снова. Что сделает history?
       answers:
         - { en: Store nothing and commit the offset, ru: Ничего не запишет и закоммитит offset }
         - { en: Store a second row and commit the offset, ru: Запишет вторую строку и закоммитит offset }

@@ -4,10 +4,10 @@ title:
   ru: COMMIT не дошёл до сервера
 teaches:
   en: >-
-    COMMIT was lost and nothing was stored, but History saw the same error as after a lost reply. It did not commit the
+    COMMIT was lost and nothing was stored, but history saw the same error as after a lost reply. It did not commit the
     offset, so the record came again, and this time the event was stored.
   ru: >-
-    COMMIT не дошёл, и ничего не сохранилось, но History получил ту же ошибку, что и при потере ответа. Offset он не
+    COMMIT не дошёл, и ничего не сохранилось, но history получил ту же ошибку, что и при потере ответа. Offset он не
     закоммитил, поэтому запись пришла снова, и со второй попытки событие сохранилось.
 
 databases:
@@ -50,7 +50,7 @@ steps:
         history: { tickets.status.v1: { 1: 0 } }
     say:
       en: >-
-        History got error 08006, just as in commit-lost-in-network. The error does not say whether the request or the
+        history got error 08006, just as in commit-lost-in-network. The error does not say whether the request or the
         reply was lost.
       ru: "Ошибка 08006 та же, что в уроке commit-lost-in-network. По ней не понять, что потерялось: запрос или ответ."
   - restart: history
@@ -58,8 +58,8 @@ steps:
     expect: { outcome: applied }
     ask:
       question:
-        en: In the first attempt tryInbox returned true. Now the record comes again. What will History do?
-        ru: В первой попытке tryInbox вернул true. Теперь запись приходит снова. Что сделает History?
+        en: In the first attempt tryInbox returned true. Now the record comes again. What will history do?
+        ru: В первой попытке tryInbox вернул true. Теперь запись приходит снова. Что сделает history?
       answers:
         - { en: Skip the event as already applied, ru: Пропустит событие как обработанное }
         - { en: Store the event as a new one, ru: Сохранит событие как новое }

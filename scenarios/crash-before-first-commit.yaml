@@ -4,10 +4,10 @@ title:
   ru: Падение до первого коммита offset
 teaches:
   en: >-
-    The group had no committed offset, so auto.offset.reset decided where to restart. With earliest History read the
+    The group had no committed offset, so auto.offset.reset decided where to restart. With earliest history read the
     record again. With latest it skips the record, and even a correct inbox cannot save the event.
   ru: >-
-    Закоммиченного offset у группы не было, и всё решил auto.offset.reset. С earliest History прочитал запись снова. С
+    Закоммиченного offset у группы не было, и всё решил auto.offset.reset. С earliest history прочитал запись снова. С
     latest он её пропустит, и даже правильный inbox событие не спасёт.
 
 databases:
@@ -36,8 +36,8 @@ invariants:
 steps:
   - publisher: { produce: event-ticket-900 }
     say:
-      en: History is already polling, so it gets this record whether auto.offset.reset is earliest or latest.
-      ru: History уже читает топик, поэтому получит эту запись и с auto.offset.reset=earliest, и с latest.
+      en: history is already polling, so it gets this record whether auto.offset.reset is earliest or latest.
+      ru: history уже читает топик, поэтому получит эту запись и с auto.offset.reset=earliest, и с latest.
   - run: history
     fault: { commit: crash-before }
     say:
@@ -53,8 +53,8 @@ branches:
       - restart: history
         ask:
           question:
-            en: History restarts with auto.offset.reset=earliest. Where will it begin?
-            ru: History перезапускается с auto.offset.reset=earliest. Откуда он начнёт читать?
+            en: history restarts with auto.offset.reset=earliest. Where will it begin?
+            ru: history перезапускается с auto.offset.reset=earliest. Откуда он начнёт читать?
           answers:
             - { en: "At offset 0: the log starts there", ru: "С offset 0: там начинается лог" }
             - en: "At offset 1: Kafka has already delivered offset 0"
@@ -83,8 +83,8 @@ branches:
       - restart: history
         ask:
           question:
-            en: History restarts with auto.offset.reset=latest. The record is still in Kafka. Where will History begin?
-            ru: History перезапускается с auto.offset.reset=latest. Запись всё ещё в Kafka. Откуда он начнёт читать?
+            en: history restarts with auto.offset.reset=latest. The record is still in Kafka. Where will history begin?
+            ru: history перезапускается с auto.offset.reset=latest. Запись всё ещё в Kafka. Откуда он начнёт читать?
           answers:
             - en: "At offset 0: a record comes again until it is committed"
               ru: "С offset 0: запись приходит снова, пока нет коммита"

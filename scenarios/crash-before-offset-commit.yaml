@@ -4,10 +4,10 @@ title:
   ru: Падение перед коммитом offset
 teaches:
   en: >-
-    History stored the event and crashed before it committed the offset, so it read the record again. The marker in
+    history stored the event and crashed before it committed the offset, so it read the record again. The marker in
     inbox prevented a second row.
   ru: >-
-    History сохранил событие, но упал до коммита offset и поэтому прочитал запись снова. Маркер в inbox не дал создать
+    history сохранил событие, но упал до коммита offset и поэтому прочитал запись снова. Маркер в inbox не дал создать
     дубль.
 
 databases:
@@ -50,8 +50,8 @@ steps:
     expect: { outcome: already-applied }
     ask:
       question:
-        en: The crash has wiped History's memory, and the same record comes again. What will History do?
-        ru: После падения в памяти у History пусто, а запись приходит снова. Что он сделает?
+        en: The crash has wiped history's memory, and the same record comes again. What will history do?
+        ru: После падения в памяти у history пусто, а запись приходит снова. Что он сделает?
       answers:
         - { en: Store nothing and commit the offset, ru: Ничего не запишет и закоммитит offset }
         - { en: Store a second row and commit the offset, ru: Запишет вторую строку и закоммитит offset }

@@ -112,7 +112,7 @@ branches:
         expect: { outcome: applied, ledger: [[charge, order-7]] }
         ask:
           question:
-            en: PostgreSQL has rolled the order back. Billing, which has an inbox, now polls Kafka. What will it do?
+            en: PostgreSQL has rolled the order back. billing, which has an inbox, now polls Kafka. What will it do?
             ru: PostgreSQL откатил заказ. Теперь биллинг читает топик; inbox у него есть. Что он сделает?
           answers:
             - { en: Read the event and charge the customer, ru: Прочитает событие и спишет деньги }

@@ -4,11 +4,11 @@ title:
   ru: Одно событие приходит дважды
 teaches:
   en: >-
-    Two deliveries, one row. Here the sender crashed, but the same inbox cures a consumer's crash too: see the lesson
-    crash-before-offset-commit.
+    Two deliveries, one row. The inbox remembers the id of each handled event, so the consumer skips a repeat, whether
+    it or the sender has crashed.
   ru: >-
-    Доставок две, строка одна. Здесь упал отправитель, но тот же inbox спасает и при падении консьюмера: см. урок
-    crash-before-offset-commit.
+    Доставок две, строка одна. Inbox помнит id обработанных событий, поэтому консьюмер пропускает повтор, кто бы ни
+    упал: отправитель или он сам.
 
 databases:
   history: { schema: history }
@@ -40,22 +40,22 @@ invariants:
 steps:
   - publisher: { produce: event-ticket-900 }
     say:
-      en: The sender, publisher, reports that support ticket 42 is resolved.
-      ru: Отправитель (publisher) сообщает, что тикет 42 — заявка в поддержку — решён.
+      en: Support ticket 42 is resolved. The service history must store that once.
+      ru: Заявка в поддержку (тикет 42) решена. Сервис history запишет это в свою базу.
   - crash: publisher
     say:
-      en: It has not yet noted that the event is sent, so it will send it again.
-      ru: Он не успел отметить, что событие отправлено, и поэтому отправит его снова.
+      en: The sender has not yet noted that the event is sent, so it sends it again.
+      ru: Отправитель не успел отметить, что событие ушло, и поэтому пошлёт его снова.
   - restart: publisher
   - publisher: { produce: event-ticket-900 }
     say:
-      en: To spot repeats, the service history notes each id (a marker) in its inbox.
-      ru: Против повторов сервис history пишет id события (маркер) в таблицу inbox.
+      en: "To spot repeats, history keeps the ids of handled events in a table: inbox."
+      ru: Чтобы узнать повтор, history хранит id обработанных событий в таблице inbox.
   - run: history
     expect: { outcome: applied }
     say:
-      en: commit stores marker and row at once; commit-offset moves Kafka's bookmark.
-      ru: commit разом сохраняет маркер и строку, а commit-offset — закладку в Kafka.
+      en: tryInbox puts the id (a marker) in inbox; one commit stores it with the row.
+      ru: tryInbox кладёт id (маркер) в inbox; commit сохраняет его вместе со строкой.
   - run: history
     expect: { outcome: already-applied }
     ask:
@@ -68,8 +68,8 @@ steps:
         - { en: Fail on the primary key and retry, ru: Упадёт на первичном ключе и пойдёт в retry }
       right: 2
       because:
-        en: The marker is already in inbox.
-        ru: Маркер уже есть в inbox.
+        en: The inbox already has this id.
+        ru: Этот id уже есть в inbox.
 
 end:
   tables:

@@ -57,8 +57,8 @@ steps:
     expect: { outcome: applied }
     ask:
       question:
-        en: The second record has the same key, statuses and changed_at as the first. History has an inbox. What will it do?
-        ru: У второй записи те же ключ, статусы и changed_at, что у первой. History проверяет inbox. Что он сделает?
+        en: The second record has the same key, statuses and changed_at as the first. history has an inbox. What will it do?
+        ru: У второй записи те же ключ, статусы и changed_at, что у первой. history проверяет inbox. Что он сделает?
       answers:
         - { en: Skip the record as a duplicate, ru: Пропустит запись как дубль }
         - { en: Store a second row for the same change, ru: Запишет ту же смену статуса второй раз }

@@ -56,8 +56,8 @@ steps:
     expect: { outcome: applied, offsets: { history: { tickets.status.v1: { 1: 1 } } } }
   - crash: history
     say:
-      en: History picks its partition itself (assign, not subscribe). It commits offsets for the group but never joins it.
-      ru: History сам выбирает партицию (assign, а не subscribe). Offset группы он коммитит, но в саму группу не входит.
+      en: history picks its partition itself (assign, not subscribe). It commits offsets for the group but never joins it.
+      ru: history сам выбирает партицию (assign, а не subscribe). Offset группы он коммитит, но в саму группу не входит.
   - publisher: { produce: event-ticket-901 }
 
 branches:
@@ -73,10 +73,10 @@ branches:
         ask:
           question:
             en: >-
-              History stays down for 8 days. The topic keeps records for 30, and the broker has default settings. What
+              history stays down for 8 days. The topic keeps records for 30, and the broker has default settings. What
               happens to the committed offset?
             ru: >-
-              History не будет работать 8 дней. Топик хранит записи 30 дней, настройки брокера стандартные. Что будет с
+              history не будет работать 8 дней. Топик хранит записи 30 дней, настройки брокера стандартные. Что будет с
               закоммиченным offset?
           answers:
             - {
@@ -97,8 +97,8 @@ branches:
       - restart: history
       - run: { process: history, until: idle }
         say:
-          en: History rereads the whole log. The inbox makes that harmless.
-          ru: History перечитывает весь лог. С inbox это безопасно.
+          en: history rereads the whole log. The inbox makes that harmless.
+          ru: history перечитывает весь лог. С inbox это безопасно.
     end:
       tables:
         history.inbox: [[event-ticket-900], [event-ticket-901]]
@@ -126,15 +126,15 @@ branches:
       - restart: history
         ask:
           question:
-            en: History restarts with auto.offset.reset=latest. Event 901 is still in Kafka. Where will History begin?
-            ru: History перезапускается с auto.offset.reset=latest. Событие 901 всё ещё в Kafka. Откуда он начнёт читать?
+            en: history restarts with auto.offset.reset=latest. Event 901 is still in Kafka. Where will history begin?
+            ru: history перезапускается с auto.offset.reset=latest. Событие 901 всё ещё в Kafka. Откуда он начнёт читать?
           answers:
             - { en: "At offset 2, after event 901", ru: "С offset 2, уже после события 901" }
             - { en: "At offset 1, the latest record in the log", ru: "С offset 1, самой свежей записи в логе" }
             - { en: "At offset 0, because the group counts as new", ru: "С offset 0: группа теперь считается новой" }
           right: 1
           because:
-            en: Without a committed offset, latest skips everything that arrived while History was down.
+            en: Without a committed offset, latest skips everything that arrived while history was down.
             ru: Закоммиченного offset нет, и latest пропускает всё, что пришло за время простоя.
       - run: { process: history, until: idle }
     end:
@@ -163,8 +163,8 @@ branches:
       - run: { process: history, until: idle }
         ask:
           question:
-            en: The offset has expired, and auto.offset.reset=none. What will History do?
-            ru: Offset истёк, в настройках auto.offset.reset=none. Что сделает History?
+            en: The offset has expired, and auto.offset.reset=none. What will history do?
+            ru: Offset истёк, в настройках auto.offset.reset=none. Что сделает history?
           answers:
             - { en: Continue after the last event in its inbox, ru: Продолжит после последнего события из inbox }
             - { en: Get an exception and read nothing, ru: Получит исключение и ничего не прочитает }
@@ -202,8 +202,8 @@ branches:
       - run: { process: history, until: idle }
         ask:
           question:
-            en: After the operator's reset, event 900 comes again. What will History do with it?
-            ru: После ручного сброса offset событие 900 придёт снова. Что с ним сделает History?
+            en: After the operator's reset, event 900 comes again. What will history do with it?
+            ru: После ручного сброса offset событие 900 придёт снова. Что с ним сделает history?
           answers:
             - { en: Skip it as a duplicate and go on to 901, ru: Пропустит как дубль и перейдёт к 901 }
             - { en: Store it again and go on to 901, ru: Сохранит ещё раз и перейдёт к 901 }
@@ -235,8 +235,8 @@ branches:
       - restart: history
         ask:
           question:
-            en: History restarts with auto.offset.reset=earliest and has not handled event 901. Where will it begin?
-            ru: History перезапускается с auto.offset.reset=earliest, событие 901 не обработано. Откуда он начнёт читать?
+            en: history restarts with auto.offset.reset=earliest and has not handled event 901. Where will it begin?
+            ru: history перезапускается с auto.offset.reset=earliest, событие 901 не обработано. Откуда он начнёт читать?
           answers:
             - { en: "At offset 0, as earliest says", ru: "С offset 0, как требует earliest" }
             - { en: "At offset 1, which it committed itself", ru: "С offset 1, который закоммитил сам" }

@@ -39,10 +39,10 @@ steps:
     ask:
       question:
         en: >-
-          This version of History writes the row first, and the marker in a second transaction. history_events.event_id
+          This version of history writes the row first, and the marker in a second transaction. history_events.event_id
           references inbox. What will be stored?
         ru: >-
-          Эта версия History сначала пишет строку истории, а второй транзакцией маркер. history_events.event_id
+          Эта версия history сначала пишет строку истории, а второй транзакцией маркер. history_events.event_id
           ссылается на inbox. Что сохранится?
       answers:
         - { en: Both the row and the marker, ru: "И строка, и маркер" }
@@ -50,7 +50,7 @@ steps:
         - { en: "The row, but not the marker", ru: Строка без маркера }
       right: 2
       because:
-        en: The foreign key needs the marker first, so the INSERT fails and History stops there.
+        en: The foreign key needs the marker first, so the INSERT fails and history stops there.
         ru: Внешний ключ отклоняет строку без маркера, и до второй транзакции дело не доходит.
   - restart: history
   - run: history

@@ -54,8 +54,8 @@ steps:
   - cleaner.history: DELETE FROM inbox WHERE event_id = 'event-ticket-900'
     expect: { error: "23503", constraint: history_events_event_id_fkey }
     say:
-      en: A cleanup job deletes old markers. In History it cannot, because a history row refers to the marker.
-      ru: cleaner чистит inbox от старых маркеров. В History маркер не удалить, пока на него ссылается строка истории.
+      en: A cleanup job deletes old markers. In history's database it cannot, because a history row refers to the marker.
+      ru: cleaner чистит inbox от старых маркеров. В базе history маркер не удалить, пока на него ссылается строка истории.
   - publisher: { produce: order-placed-7 }
   - C1: fetch
     as: record

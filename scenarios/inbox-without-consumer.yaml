@@ -46,7 +46,7 @@ steps:
     as: record
     expect: { records: [order-placed-7] }
     say:
-      en: Billing and shipping share a database. Each has its own consumer group, because both must handle every order.
+      en: billing and shipping share a database. Each has its own consumer group, because both must handle every order.
       ru: "База у модулей billing и shipping общая, а группы разные: каждый заказ должны обработать оба."
 
 branches:

@@ -6,13 +6,13 @@ teaches:
   en: >-
     An offset is the number of a record in the log. A consumer first does its work and then commits the offset. If it
     crashes in between, it gets the same record again, and Boris pays twice. A sender that crashes causes repeats too.
-    Both causes have one cure, the inbox. The next lesson shows it for the sender's crash, and the lesson
-    crash-before-offset-commit for the consumer's.
+    Both causes have one cure, the inbox: a table of handled event ids, with which the consumer skips a repeat. The
+    next lesson shows it at work.
   ru: >-
     Offset — это номер записи в логе. Консьюмер сначала делает работу, а потом коммитит offset. Если он упадёт между
     этими шагами, то получит ту же запись снова, и Борис заплатит дважды. Повторы бывают и из-за падения отправителя.
-    Причины две, а решение одно — inbox. В следующем уроке он поможет при падении отправителя, а в уроке
-    crash-before-offset-commit — при падении консьюмера.
+    Причины две, а решение одно — inbox: таблица с id обработанных событий, по которой консьюмер узнаёт и пропускает
+    повтор. В следующем уроке вы увидите её в деле.
 
 databases:
   billing:
@@ -131,13 +131,25 @@ steps:
   - billing: { commit-offset: 2 }
     say:
       en: >-
-        What would have saved Boris? With each payment, billing could note the id of the event in a table, the inbox.
-        Such a note is a marker. One transaction stores the marker and the payment: both or neither. The second time,
-        billing would find the marker order-2 and charge nothing.
+        What would have saved Boris? The repeat cannot be prevented, so billing has to recognize it. It needs a list of
+        the events that it has already handled.
       ru: >-
-        Что спасло бы Бориса? Вместе с платежом billing мог бы записывать id события в отдельную таблицу — inbox. Такую
-        отметку называют маркером. Маркер и платёж сохраняет одна транзакция: либо оба, либо ничего. Во второй раз
-        billing нашёл бы маркер order-2 и не стал бы списывать деньги.
+        Что спасло бы Бориса? Повтора не избежать, значит, billing должен его узнать. Для этого нужен список событий,
+        которые он уже обработал.
+  - say:
+      en: >-
+        That list is the inbox: a second table in billing's database. Each row holds the id of one handled event, such
+        as order-2, and is called a marker.
+      ru: >-
+        Этот список и есть inbox — вторая таблица в базе billing. В каждой её строке лежит id одного обработанного
+        события, например order-2. Такую строку называют маркером.
+  - say:
+      en: >-
+        With an inbox, billing stores the marker and the payment in one transaction, so a crash leaves both or neither.
+        In step 13 it would have found order-2 in the inbox and skipped the record. Boris would have paid once.
+      ru: >-
+        С inbox маркер и платёж сохраняет одна транзакция: после падения останутся либо оба, либо ничего. На шаге 13
+        billing нашёл бы order-2 в inbox и пропустил бы запись. Борис заплатил бы один раз.
 
 end:
   tables:

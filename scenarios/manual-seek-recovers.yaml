@@ -65,10 +65,10 @@ branches:
         ask:
           question:
             en: The seek was to offset 0, but the committed offset is 1. What will the next fetch return?
-            ru: History сделал seek на offset 0, а закоммичен offset 1. Что вернёт следующий fetch?
+            ru: history сделал seek на offset 0, а закоммичен offset 1. Что вернёт следующий fetch?
           answers:
-            - en: "The record at offset 0, and History stores the event"
-              ru: "Запись с offset 0, и History сохранит событие"
+            - en: "The record at offset 0, and history stores the event"
+              ru: "Запись с offset 0, и history сохранит событие"
             - en: "Nothing: a fetch starts at the committed offset"
               ru: "Ничего: fetch читает с закоммиченного offset"
             - en: "An error: a consumer cannot go below the committed offset"
@@ -107,8 +107,8 @@ branches:
       - run: history
         ask:
           question:
-            en: History now fetches from offset 0, with auto.offset.reset=earliest. What will it get?
-            ru: History делает fetch с offset 0, в настройках auto.offset.reset=earliest. Что он получит?
+            en: history now fetches from offset 0, with auto.offset.reset=earliest. What will it get?
+            ru: history делает fetch с offset 0, в настройках auto.offset.reset=earliest. Что он получит?
           answers:
             - en: "The skipped event: earliest means offset 0"
               ru: "Пропущенное событие: earliest означает offset 0"

@@ -75,8 +75,8 @@ branches:
     steps:
       - restart: again
         say:
-          en: The consumer "again" is a second History, without the bug. It has a new group.id and the same database.
-          ru: again — второй History, уже без бага. У него новый group.id, а база та же.
+          en: The consumer "again" is a copy of history without the bug. It has a new group.id and the same database.
+          ru: again — копия сервиса history, уже без бага. У неё новый group.id, а база та же.
       - run: { process: again, until: idle }
         ask:
           question:

@@ -4,7 +4,7 @@ title:
   ru: Два коммита и четыре точки падения
 teaches:
   en: >-
-    PostgreSQL and Kafka share no transaction: a crash can come before, between or after the two commits. History
+    PostgreSQL and Kafka share no transaction: a crash can come before, between or after the two commits. history
     commits the offset last, so the event is not lost, and its inbox prevents a second row.
   ru: >-
     Общей транзакции у PostgreSQL и Kafka нет: процесс может упасть до обоих коммитов, между ними или после. Событие не
@@ -40,8 +40,8 @@ invariants:
 steps:
   - publisher: { produce: event-ticket-900 }
     say:
-      en: "History needs two commits: the rows in PostgreSQL, then the offset in Kafka."
-      ru: "History должен закоммитить сначала строки в PostgreSQL, потом offset в Kafka."
+      en: "history needs two commits: the rows in PostgreSQL, then the offset in Kafka."
+      ru: "history должен закоммитить сначала строки в PostgreSQL, потом offset в Kafka."
 
 branches:
   before-sql-commit:
@@ -54,8 +54,8 @@ branches:
           offsets: { history: { tickets.status.v1: { 1: 0 } } }
         ask:
           question:
-            en: History will insert the marker and the row, then crash just before COMMIT. What will the tables hold?
-            ru: History вставит маркер и строку, но упадёт прямо перед COMMIT. Что останется в таблицах?
+            en: history will insert the marker and the row, then crash just before COMMIT. What will the tables hold?
+            ru: history вставит маркер и строку, но упадёт прямо перед COMMIT. Что останется в таблицах?
           answers:
             - { en: Neither the marker nor the row, ru: "Ни маркера, ни строки" }
             - { en: "The marker, but not the row", ru: Маркер без строки }
@@ -68,8 +68,8 @@ branches:
       - run: history
         expect: { outcome: applied }
         say:
-          en: Neither commit happened, so History simply starts over.
-          ru: Ни один коммит не прошёл, и History просто начинает заново.
+          en: Neither commit happened, so history simply starts over.
+          ru: Ни один коммит не прошёл, и history просто начинает заново.
     end:
       tables:
         history.inbox: [[event-ticket-900]]
@@ -95,8 +95,8 @@ branches:
       - restart: history
         ask:
           question:
-            en: PostgreSQL has committed the event. Where will History continue after a restart?
-            ru: В PostgreSQL событие закоммичено. Откуда History продолжит после рестарта?
+            en: PostgreSQL has committed the event. Where will history continue after a restart?
+            ru: В PostgreSQL событие закоммичено. Откуда history продолжит после рестарта?
           answers:
             - { en: "From offset 1: the event is stored", ru: "С offset 1: событие уже сохранено" }
             - { en: "From offset 1: Kafka has delivered offset 0", ru: "С offset 1: запись 0 Kafka уже отдала" }
@@ -131,15 +131,15 @@ branches:
             history.history_events: [[event-ticket-900, ticket-42, open, resolved, "2026-10-03 08:00:00+00"]]
           offsets: { history: { tickets.status.v1: { 1: 0 } } }
         say:
-          en: History gets the reply to COMMIT, but still crashes between the two commits.
-          ru: History получает ответ на COMMIT, но всё равно падает между двумя коммитами.
+          en: history gets the reply to COMMIT, but still crashes between the two commits.
+          ru: history получает ответ на COMMIT, но всё равно падает между двумя коммитами.
       - restart: history
       - run: history
         expect: { outcome: already-applied }
         ask:
           question:
-            en: History returned applied before the crash. The record comes again. How will History know that it is handled?
-            ru: До падения History успел вернуть applied. Запись приходит снова. Как он поймёт, что она уже обработана?
+            en: history returned applied before the crash. The record comes again. How will history know that it is handled?
+            ru: До падения history успел вернуть applied. Запись приходит снова. Как он поймёт, что она уже обработана?
           answers:
             - { en: From the group's committed offset, ru: По закоммиченному offset группы }
             - { en: From the marker in the inbox table, ru: По маркеру в таблице inbox }
@@ -174,8 +174,8 @@ branches:
       - restart: history
         ask:
           question:
-            en: History crashed before Kafka's reply to the offset commit arrived. Where will it continue after a restart?
-            ru: History упал, не дождавшись ответа Kafka на коммит offset. Откуда он продолжит после рестарта?
+            en: history crashed before Kafka's reply to the offset commit arrived. Where will it continue after a restart?
+            ru: history упал, не дождавшись ответа Kafka на коммит offset. Откуда он продолжит после рестарта?
           answers:
             - { en: "From offset 1: the commit counts anyway", ru: "С offset 1: коммит всё равно в силе" }
             - { en: "From offset 0: the commit was not confirmed", ru: "С offset 0: коммит без ответа не считается" }

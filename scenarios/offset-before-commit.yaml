@@ -4,10 +4,10 @@ title:
   ru: Offset закоммичен раньше транзакции
 teaches:
   en: >-
-    History committed the offset and crashed before COMMIT. The record is still in Kafka, but the group has moved past it,
+    history committed the offset and crashed before COMMIT. The record is still in Kafka, but the group has moved past it,
     so the event is lost. Commit the transaction first and the offset second.
   ru: >-
-    History закоммитил offset и упал до COMMIT. Запись осталась в Kafka, но группа её уже прошла: событие потеряно.
+    history закоммитил offset и упал до COMMIT. Запись осталась в Kafka, но группа её уже прошла: событие потеряно.
     Коммитить нужно сначала транзакцию, потом offset.
 
 databases:
@@ -44,8 +44,8 @@ steps:
   - restart: history
     ask:
       question:
-        en: The event is not in the database, and its record is still in Kafka. Where will History continue after a restart?
-        ru: В базе события нет, а запись всё ещё лежит в Kafka. Откуда History продолжит после рестарта?
+        en: The event is not in the database, and its record is still in Kafka. Where will history continue after a restart?
+        ru: В базе события нет, а запись всё ещё лежит в Kafka. Откуда history продолжит после рестарта?
       answers:
         - en: "At offset 0: the rollback has undone the offset commit"
           ru: "С offset 0: rollback отменил и коммит offset"

@@ -112,7 +112,7 @@ branches:
             - { en: 'Only the old order, as "shipped"', ru: Только старый заказ в статусе shipped }
           right: 3
           because:
-            en: Shipping learns about orders from events, so its table is just another projection.
+            en: shipping learns about orders from events, so its table is just another projection.
             ru: Сервис доставки узнаёт о заказах из событий, так что его таблица — тоже проекция.
       - anna.orders: SELECT id, status FROM orders WHERE id = 'order-42'
         reads: { item: order-42, key: id, value: status }

@@ -5,10 +5,10 @@ title:
 teaches:
   en: >-
     Kafka stored the event, but the outbox row stayed unmarked, so the relay sent it again. Marking after the ack loses
-    nothing but allows duplicates. Both copies carry the row's event_id, so History skips the second.
+    nothing but allows duplicates. Both copies carry the row's event_id, so history skips the second.
   ru: >-
     Kafka приняла событие, а строка outbox осталась без отметки, и relay отправил её снова. Отметка после ack исключает
-    потери, но не дубли. У обеих копий один event_id, поэтому вторую History пропускает.
+    потери, но не дубли. У обеих копий один event_id, поэтому вторую history пропускает.
 
 databases:
   tickets:
@@ -63,8 +63,8 @@ steps:
       ru: Оба раза уходит payload из шага 3. Целиком его покажет --payloads.
     ask:
       question:
-        en: History has already handled the event. The restarted relay now polls the outbox. What will happen?
-        ru: History уже обработал событие. Relay после рестарта опрашивает outbox. Что произойдёт?
+        en: history has already handled the event. The restarted relay now polls the outbox. What will happen?
+        ru: history уже обработал событие. Relay после рестарта опрашивает outbox. Что произойдёт?
       answers:
         - en: The relay finds the event in Kafka and only marks the row
           ru: Relay найдёт событие в Kafka и только отметит строку
@@ -80,8 +80,8 @@ steps:
     expect: { outcome: already-applied }
     ask:
       question:
-        en: History reads the new record at offset 1. What will it do?
-        ru: History читает новую запись с offset 1. Что он сделает?
+        en: history reads the new record at offset 1. What will it do?
+        ru: history читает новую запись с offset 1. Что он сделает?
       answers:
         - { en: Store nothing and commit the offset, ru: Ничего не запишет и закоммитит offset }
         - { en: "Store a second row, because the offset is new", ru: "Запишет вторую строку, ведь offset новый" }

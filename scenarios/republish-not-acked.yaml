@@ -70,8 +70,8 @@ branches:
       - run: { process: history, until: idle }
         expect: { outcome: applied }
         say:
-          en: The outbox still counts the event as unpublished, yet History receives it.
-          ru: В outbox событие числится неотправленным, но до History оно доходит.
+          en: The outbox still counts the event as unpublished, yet history receives it.
+          ru: В outbox событие числится неотправленным, но до history оно доходит.
     end:
       tables:
         tickets.tickets: []
@@ -139,8 +139,8 @@ branches:
             ru: Отметки так и не было, а каждый новый вызов produce добавляет запись, даже если продюсер идемпотентный.
       - run: { process: history, until: idle }
         say:
-          en: All three records have the same event_id, so History stores one row.
-          ru: У всех трёх записей один event_id, поэтому строка в History одна.
+          en: All three records have the same event_id, so history stores one row.
+          ru: У всех трёх записей один event_id, поэтому history сохранит одну строку.
     end:
       tables:
         tickets.tickets: []

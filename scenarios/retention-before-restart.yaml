@@ -5,10 +5,10 @@ title:
 teaches:
   en: >-
     After one day Kafka delivered the record again. After three it is gone: retention does not wait for the group, and an
-    inbox cannot replay an event. With auto.offset.reset=latest History also skips the records that are still in the log.
+    inbox cannot replay an event. With auto.offset.reset=latest history also skips the records that are still in the log.
   ru: >-
     Через день Kafka доставила запись снова. Через три дня её уже нет: retention не ждёт группу, а inbox событие не вернёт. С
-    auto.offset.reset=latest History пропустит ещё и уцелевшие записи.
+    auto.offset.reset=latest history пропустит ещё и уцелевшие записи.
 
 databases:
   history: { schema: history }
@@ -47,8 +47,8 @@ steps:
   - run: history
     fault: { commit: crash-before }
     say:
-      en: "The offset has not moved: History relies on getting the record again."
-      ru: "Offset не сдвинут: History рассчитывает на повторную доставку."
+      en: "The offset has not moved: history relies on getting the record again."
+      ru: "Offset не сдвинут: history рассчитывает на повторную доставку."
 
 branches:
   in-time:
@@ -61,8 +61,8 @@ branches:
       - run: { process: history, until: idle }
         ask:
           question:
-            en: The topic keeps records for two days, and History was down for one. Which events will it store?
-            ru: Топик хранит записи два дня, History не работал один день. Какие события он сохранит?
+            en: The topic keeps records for two days, and history was down for one. Which events will it store?
+            ru: Топик хранит записи два дня, history не работал один день. Какие события он сохранит?
           answers:
             - en: "Only 901: Kafka deleted 900 after delivering it"
               ru: "Только 901: запись 900 Kafka удалила после доставки"
@@ -97,8 +97,8 @@ branches:
           offsets: { history: { tickets.status.v1: { 0: 0 } } }
         ask:
           question:
-            en: The topic keeps records for two days, and History stays down for three. What happens to the unhandled record?
-            ru: Топик хранит записи два дня, а History не будет работать три. Что будет с необработанной записью?
+            en: The topic keeps records for two days, and history stays down for three. What happens to the unhandled record?
+            ru: Топик хранит записи два дня, а history не будет работать три. Что будет с необработанной записью?
           answers:
             - en: Kafka keeps it until the group commits past it
               ru: "Kafka будет хранить её, пока группа не сдвинет offset"
@@ -112,8 +112,8 @@ branches:
       - restart: history
       - run: { process: history, until: idle }
         say:
-          en: Offset 0 is gone. History moves on without an error and never sees event 900.
-          ru: Записи с offset 0 больше нет. History без ошибки читает дальше и события 900 уже не увидит.
+          en: Offset 0 is gone. history moves on without an error and never sees event 900.
+          ru: Записи с offset 0 больше нет. history без ошибки читает дальше и события 900 уже не увидит.
     end:
       tables:
         history.inbox: [[event-ticket-901]]
@@ -141,8 +141,8 @@ branches:
       - run: { process: history, until: idle }
         ask:
           question:
-            en: Offset 0 is gone, and event 901 waits at offset 1. What will History do with auto.offset.reset=latest?
-            ru: Записи с offset 0 уже нет, на offset 1 ждёт событие 901. Что сделает History с auto.offset.reset=latest?
+            en: Offset 0 is gone, and event 901 waits at offset 1. What will history do with auto.offset.reset=latest?
+            ru: Записи с offset 0 уже нет, на offset 1 ждёт событие 901. Что сделает history с auto.offset.reset=latest?
           answers:
             - { en: Jump to offset 2 and lose event 901 as well, ru: Перейдёт на offset 2 и потеряет ещё и 901 }
             - { en: Move to offset 1 and store event 901, ru: Перейдёт на offset 1 и сохранит 901 }
@@ -180,8 +180,8 @@ branches:
       - run: { process: history, until: idle }
         ask:
           question:
-            en: Offset 0 is gone, and event 901 waits at offset 1. What will History do with auto.offset.reset=none?
-            ru: Записи с offset 0 уже нет, на offset 1 ждёт событие 901. Что сделает History с auto.offset.reset=none?
+            en: Offset 0 is gone, and event 901 waits at offset 1. What will history do with auto.offset.reset=none?
+            ru: Записи с offset 0 уже нет, на offset 1 ждёт событие 901. Что сделает history с auto.offset.reset=none?
           answers:
             - { en: "Read event 901, the next record that exists", ru: "Прочитает 901, ближайшую уцелевшую запись" }
             - { en: Get an exception and read nothing, ru: Получит исключение и ничего не прочитает }

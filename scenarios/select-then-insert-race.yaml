@@ -76,9 +76,9 @@ steps:
         keyless: { keyless-1: [0], keyless-2: [] }
     say:
       en: >-
-        Two instances of History share each database. The tables in the database "history" have primary keys; those in
+        Two instances of history share each database. The tables in the database "history" have primary keys; those in
         "keyless" have none.
-      ru: На каждую базу по два инстанса History. В базе history у таблиц есть первичные ключи, в keyless их нет.
+      ru: На каждую базу по два инстанса history. В базе history у таблиц есть первичные ключи, в keyless их нет.
 
 branches:
   without-key:

@@ -4,10 +4,10 @@ title:
   ru: Маркер коммитится отдельно
 teaches:
   en: >-
-    A crash between two commits left a marker without a history row. On redelivery History trusted the marker and
+    A crash between two commits left a marker without a history row. On redelivery history trusted the marker and
     skipped the event for good. Write the marker and the row in one transaction.
   ru: >-
-    После падения между двумя коммитами остался маркер без строки истории. При повторной доставке History поверил
+    После падения между двумя коммитами остался маркер без строки истории. При повторной доставке history поверил
     маркеру, и событие потерялось. Маркер и строку нужно писать в одной транзакции.
 
 databases:
@@ -47,16 +47,16 @@ steps:
     expect: { outcome: already-applied }
     ask:
       question:
-        en: The record comes again. Its marker is in inbox, but history_events is empty. What will History do?
-        ru: Запись приходит снова. Маркер в inbox есть, а в history_events пусто. Что сделает History?
+        en: The record comes again. Its marker is in inbox, but history_events is empty. What will history do?
+        ru: Запись приходит снова. Маркер в inbox есть, а в history_events пусто. Что сделает history?
       answers:
         - { en: Add the missing row and commit the offset, ru: Допишет строку и закоммитит offset }
         - { en: Return an error and leave the offset alone, ru: Вернёт ошибку и не тронет offset }
         - { en: Skip the event and commit the offset, ru: Пропустит событие и закоммитит offset }
       right: 3
       because:
-        en: History checks only the marker, so the event looks like a duplicate.
-        ru: History проверяет только маркер и принимает событие за дубль.
+        en: history checks only the marker, so the event looks like a duplicate.
+        ru: history проверяет только маркер и принимает событие за дубль.
 
 end:
   tables:

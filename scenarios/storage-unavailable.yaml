@@ -4,10 +4,10 @@ title:
   ru: Запрос к базе завершается ошибкой
 teaches:
   en: >-
-    After any database error History returns unknown and leaves the offset alone. An error before COMMIT stores nothing;
+    After any database error history returns unknown and leaves the offset alone. An error before COMMIT stores nothing;
     after a COMMIT timeout the rows may be there despite the rollback. Either way, redelivery ends with one row.
   ru: >-
-    При любой ошибке базы History возвращает unknown и не коммитит offset. При ошибке до COMMIT ничего не сохранится, а
+    При любой ошибке базы history возвращает unknown и не коммитит offset. При ошибке до COMMIT ничего не сохранится, а
     после таймаута COMMIT строки могут остаться, несмотря на rollback. В обоих случаях после повторной доставки в
     истории будет одна строка.
 
@@ -41,8 +41,8 @@ invariants:
 steps:
   - publisher: { produce: event-ticket-900 }
     say:
-      en: "History returns one of three results for a record: applied, already-applied or unknown (success is not confirmed)."
-      ru: Для каждой записи History возвращает applied (обработано), already-applied (уже обработано) или unknown (успех не подтверждён).
+      en: "history returns one of three results for a record: applied, already-applied or unknown (success is not confirmed)."
+      ru: Для каждой записи history возвращает applied (обработано), already-applied (уже обработано) или unknown (успех не подтверждён).
 
 branches:
   begin:
@@ -56,8 +56,8 @@ branches:
           offsets: { history: { tickets.status.v1: { 1: 0 } } }
         ask:
           question:
-            en: PostgreSQL has no free connections, so begin will fail. What will History do?
-            ru: У PostgreSQL кончились соединения, и begin вернёт ошибку. Что сделает History?
+            en: PostgreSQL has no free connections, so begin will fail. What will history do?
+            ru: У PostgreSQL кончились соединения, и begin вернёт ошибку. Что сделает history?
           answers:
             - { en: Return unknown and commit the offset, ru: Вернёт unknown и закоммитит offset }
             - { en: Return applied and store the event later, ru: "Вернёт applied, а событие сохранит позже" }
@@ -94,16 +94,16 @@ branches:
           offsets: { history: { tickets.status.v1: { 1: 0 } } }
         ask:
           question:
-            en: PostgreSQL will cancel the INSERT of tryInbox after a statement timeout. What will History do?
-            ru: PostgreSQL прервёт INSERT в tryInbox по таймауту. Что сделает History?
+            en: PostgreSQL will cancel the INSERT of tryInbox after a statement timeout. What will history do?
+            ru: PostgreSQL прервёт INSERT в tryInbox по таймауту. Что сделает history?
           answers:
             - { en: Roll back and return unknown, ru: Сделает rollback и вернёт unknown }
             - { en: Roll back and return already-applied, ru: Сделает rollback и вернёт already-applied }
             - { en: Store the row without a marker, ru: Запишет строку без маркера }
           right: 1
           because:
-            en: "An error is not the same as false: History has not learned whether the event is new."
-            ru: "Ошибка и false — разные ответы: History так и не узнал, новое ли это событие."
+            en: "An error is not the same as false: history has not learned whether the event is new."
+            ru: "Ошибка и false — разные ответы: history так и не узнал, новое ли это событие."
       - restart: history
       - run: history
         expect: { outcome: applied }
@@ -165,10 +165,10 @@ branches:
         ask:
           question:
             en: >-
-              PostgreSQL will commit, but History will time out waiting for the reply and send a rollback on the same
+              PostgreSQL will commit, but history will time out waiting for the reply and send a rollback on the same
               connection. What will the tables hold?
             ru: >-
-              PostgreSQL выполнит COMMIT, но History не дождётся ответа и отправит rollback по тому же соединению. Что
+              PostgreSQL выполнит COMMIT, но history не дождётся ответа и отправит rollback по тому же соединению. Что
               останется в таблицах?
           answers:
             - { en: Neither the marker nor the row, ru: "Ни маркера, ни строки" }

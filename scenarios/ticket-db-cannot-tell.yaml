@@ -1,13 +1,13 @@
 id: ticket-db-cannot-tell
 title:
-  en: History asks the ticket database
-  ru: History ищет ответ в базе тикетов
+  en: The consumer asks the ticket database
+  ru: Консьюмер ищет ответ в базе тикетов
 teaches:
   en: >-
-    Only History's own database knows whether History has handled an event. A check of published_at or of the ticket's
+    Only history's own database knows whether history has handled an event. A check of published_at or of the ticket's
     status loses the event in one case and duplicates it in another.
   ru: >-
-    Обработал ли History событие, знает только его собственная база. Проверка по published_at или по статусу тикета в
+    Обработал ли history событие, знает только его собственная база. Проверка по published_at или по статусу тикета в
     одном случае теряет событие, а в другом создаёт дубль.
 
 databases:
@@ -53,8 +53,8 @@ invariants:
 steps:
   - W1: BEGIN
     say:
-      en: W1 is the ticket service, R1 its publisher, and C1 is History's consumer.
-      ru: W1 — сервис тикетов, R1 — его паблишер, C1 — консьюмер сервиса History.
+      en: W1 is the ticket service, R1 its publisher, and C1 is history's consumer.
+      ru: W1 — сервис тикетов, R1 — его паблишер, C1 — консьюмер сервиса history.
   - W1: UPDATE tickets SET status = 'resolved' WHERE ticket_id = 'ticket-42'
     expect: { count: 1 }
   - W1: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-900', 'ticket-42')
@@ -93,8 +93,8 @@ branches:
             - { en: Skip the event as already applied, ru: Пропустит событие как обработанное }
           right: 2
           because:
-            en: A value in published_at means that Kafka has the event, not that History has it.
-            ru: По published_at видно только, что событие дошло до Kafka. Обработал ли его History, там не записано.
+            en: A value in published_at means that Kafka has the event, not that history has it.
+            ru: По published_at видно только, что событие дошло до Kafka. Обработал ли его history, там не записано.
       - C1: { commit-offset: 1 }
       - check:
           tables: { history.history_events: [] }
@@ -139,10 +139,10 @@ branches:
         expect: { rows: [[f]] }
         ask:
           question:
-            en: History has stored this event. C1 now checks published_at for the second copy. What will the query say?
-            ru: History уже сохранил это событие. Для второй копии C1 снова проверяет published_at. Что покажет запрос?
+            en: history has stored this event. C1 now checks published_at for the second copy. What will the query say?
+            ru: history уже сохранил это событие. Для второй копии C1 снова проверяет published_at. Что покажет запрос?
           answers:
-            - { en: "Handled: History has stored the row", ru: "Обработано: строка в History уже есть" }
+            - { en: "Handled: history has stored the row", ru: "Обработано: строка в базе history уже есть" }
             - { en: "Handled: Kafka has acknowledged the event", ru: "Обработано: Kafka уже ответила ack" }
             - { en: "Not handled: published_at is NULL", ru: "Не обработано: в published_at пока NULL" }
           right: 3
@@ -185,8 +185,8 @@ branches:
             - { en: Store the event as a new one, ru: Сохранит событие как новое }
           right: 1
           because:
-            en: The ticket was resolved before the event was even sent. Its status says nothing about History.
-            ru: Тикет стал resolved ещё до отправки события, и History тут ни при чём.
+            en: The ticket was resolved before the event was even sent. Its status says nothing about history.
+            ru: Тикет стал resolved ещё до отправки события, и history тут ни при чём.
       - C1: { commit-offset: 1 }
       - check:
           tables: { history.history_events: [] }
@@ -213,8 +213,8 @@ branches:
       - W1: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-901', 'ticket-42')
       - W1: COMMIT
         say:
-          en: The ticket is closed before History reads the first event.
-          ru: Тикет закрыли раньше, чем History прочитал первое событие.
+          en: The ticket is closed before history reads the first event.
+          ru: Тикет закрыли раньше, чем history прочитал первое событие.
       - C1: fetch
         as: record
         expect: { records: [event-ticket-900] }
@@ -235,16 +235,16 @@ branches:
         expect: { rows: [[f]] }
         ask:
           question:
-            en: History stored this event before the crash. C1 checks the ticket's status again. What will the query say?
-            ru: History сохранил это событие до падения. C1 снова проверяет статус тикета. Что покажет запрос?
+            en: history stored this event before the crash. C1 checks the ticket's status again. What will the query say?
+            ru: history сохранил это событие до падения. C1 снова проверяет статус тикета. Что покажет запрос?
           answers:
             - { en: "Handled: the ticket has been through resolved", ru: "Обработано: тикет уже побывал в resolved" }
             - { en: "Not handled: the ticket is closed now", ru: "Не обработано: тикет сейчас в closed" }
-            - { en: "Handled: History has stored the row", ru: "Обработано: строка в History уже есть" }
+            - { en: "Handled: history has stored the row", ru: "Обработано: строка в базе history уже есть" }
           right: 2
           because:
-            en: History stored the event in its own database, and the ticket database does not show that.
-            ru: History сохранил событие в своей базе, а в базе тикетов этого не видно.
+            en: history stored the event in its own database, and the ticket database does not show that.
+            ru: history сохранил событие в своей базе, а в базе тикетов этого не видно.
       - C1.history: INSERT INTO history_events VALUES (${record.event}, ${record.value.from_status}, ${record.value.to_status})
         concludes: applied
       - C1: { commit-offset: 1 }
@@ -260,7 +260,7 @@ branches:
       offsets: { history: { tickets.status.v1: { 0: 1 } } }
       violates: [one-row-per-event]
   own-inbox:
-    title: { en: History checks its own inbox, ru: History проверяет свой inbox }
+    title: { en: The consumer checks its own inbox, ru: Консьюмер проверяет свой inbox }
     invariants: [one-row-per-event]
     steps:
       - R1: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
@@ -269,8 +269,8 @@ branches:
       - W1: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-901', 'ticket-42')
       - W1: COMMIT
         say:
-          en: The ticket is closed before History reads the first event.
-          ru: Тикет закрыли раньше, чем History прочитал первое событие.
+          en: The ticket is closed before history reads the first event.
+          ru: Тикет закрыли раньше, чем history прочитал первое событие.
       - C1: fetch
         as: record
         expect: { records: [event-ticket-900] }

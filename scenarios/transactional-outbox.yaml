@@ -329,7 +329,7 @@ branches:
       - run: { process: billing, until: idle }
         expect: { outcome: already-applied, ledger: [[charge, c4ca4238-a0b9-4382-8dcc-509a6f75849b]] }
         say:
-          en: Billing has stored the event_id, so it does not charge for the second copy.
+          en: billing has stored the event_id, so it does not charge for the second copy.
           ru: Биллинг сохранил event_id, поэтому по второй копии денег не списывает.
     invariants: [no-lost-event, no-phantom-event, effect-once]
     end:

@@ -4,9 +4,9 @@ title:
   ru: Два события одного тикета
 teaches:
   en: >-
-    Two events share a ticket, a key and a partition, and History stores both. Only the event_id tells a duplicate from
+    Two events share a ticket, a key and a partition, and history stores both. Only the event_id tells a duplicate from
     a new event.
-  ru: У двух событий общие тикет, ключ и партиция, но History сохранил оба. Дубли он ищет только по event_id.
+  ru: У двух событий общие тикет, ключ и партиция, но history сохранил оба. Дубли он ищет только по event_id.
 
 databases:
   history: { schema: history }
@@ -59,8 +59,8 @@ steps:
     expect: { outcome: applied }
     ask:
       question:
-        en: Event 901 has the same key and ticket_id as event 900. What will History do with it?
-        ru: У события 901 те же ключ и ticket_id, что у 900. Что с ним сделает History?
+        en: Event 901 has the same key and ticket_id as event 900. What will history do with it?
+        ru: У события 901 те же ключ и ticket_id, что у 900. Что с ним сделает history?
       answers:
         - { en: Skip it as a duplicate, ru: Пропустит как дубль }
         - { en: Overwrite the row of ticket-42, ru: Перезапишет строку ticket-42 }

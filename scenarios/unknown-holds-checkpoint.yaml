@@ -4,7 +4,7 @@ title:
   ru: Сначала unknown, потом успех
 teaches:
   en: >-
-    A committed offset means "everything before me is handled". History does not move it past a record with an unknown
+    A committed offset means "everything before me is handled". history does not move it past a record with an unknown
     outcome, even if a later record is applied or is a duplicate. The offset moves after a successful retry.
   ru: >-
     Закоммиченный offset значит «всё до меня обработано». Запись с неизвестным результатом не даёт его сдвинуть, даже
@@ -62,9 +62,9 @@ branches:
         ask:
           question:
             en: >-
-              History does not know whether event 900 is stored, but it will go on and store event 901. Which offset
+              history does not know whether event 900 is stored, but it will go on and store event 901. Which offset
               will it commit?
-            ru: History не знает, сохранилось ли событие 900, но пойдёт дальше и сохранит 901. Какой offset он закоммитит?
+            ru: history не знает, сохранилось ли событие 900, но пойдёт дальше и сохранит 901. Какой offset он закоммитит?
           answers:
             - { en: "Offset 2, the next one to read", ru: "Offset 2: с него читать дальше" }
             - { en: "Offset 1, the one it has just applied", ru: "Offset 1: его он только что обработал" }
@@ -77,8 +77,8 @@ branches:
           offsets:
             history: { tickets.status.v1: { 1: 0 } }
         say:
-          en: Both events are stored, but History can be sure only of the second.
-          ru: В базе оба события, но History уверен только во втором.
+          en: Both events are stored, but history can be sure only of the second.
+          ru: В базе оба события, но history уверен только во втором.
       - restart: history
       - run: history
         expect: { outcome: already-applied }
@@ -119,8 +119,8 @@ branches:
         expect: { outcome: applied }
         ask:
           question:
-            en: Event 900 comes again, after History has stored the later event 901. What will History do?
-            ru: Событие 900 приходит снова, а более позднее 901 уже сохранено. Что сделает History?
+            en: Event 900 comes again, after history has stored the later event 901. What will history do?
+            ru: Событие 900 приходит снова, а более позднее 901 уже сохранено. Что сделает history?
           answers:
             - { en: Store it and commit offset 1, ru: Сохранит его и закоммитит offset 1 }
             - { en: Skip it as outdated and commit offset 1, ru: Пропустит как устаревшее и закоммитит offset 1 }
@@ -157,8 +157,8 @@ branches:
         expect: { outcome: already-applied }
         ask:
           question:
-            en: The outcome of offset 1 is unknown. Offset 2 is a duplicate and needs no work. Which offset will History commit?
-            ru: History не знает, сохранилось ли событие 901. Дальше, на offset 2, лежит дубль. Какой offset закоммитит History?
+            en: The outcome of offset 1 is unknown. Offset 2 is a duplicate and needs no work. Which offset will history commit?
+            ru: history не знает, сохранилось ли событие 901. Дальше, на offset 2, лежит дубль. Какой offset закоммитит history?
           answers:
             - { en: "Offset 3: a duplicate is safe to skip", ru: "Offset 3: дубль можно смело пропустить" }
             - { en: "None: the group stays at offset 1", ru: "Никакой: группа останется на offset 1" }

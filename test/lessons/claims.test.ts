@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { bundledScenarios } from '../support/bundled.js';
+import { bundledScenarios, bundledText } from '../support/bundled.js';
 
 const scenarios = bundledScenarios();
 const page = readFileSync(new URL('../../scenarios/CLAIMS.md', import.meta.url), 'utf8');
@@ -27,4 +27,18 @@ describe('each claim has a scenario and a step', () => {
   test('the list of claims is long', () => {
     expect(rows.length).toBeGreaterThan(100);
   });
+});
+
+/** People, and names that are also common nouns. */
+const mayBeCapitalized = ['anna', 'boris', 'relay', 'publisher', 'consumer', 'producer'];
+
+test('a lesson writes a name as its steps do, even at the start of a sentence', () => {
+  const capitalized = scenarios.flatMap(({ id, processes, actors, databases }) =>
+    [...new Set(['history', ...[...processes, ...actors, ...databases].map(({ name }) => name)])]
+      .filter((name) => /^[a-z]+$/.test(name) && !mayBeCapitalized.includes(name))
+      .map((name) => name.charAt(0).toUpperCase() + name.slice(1))
+      .filter((name) => new RegExp(`\\b${name}\\b`).test(bundledText(id)))
+      .map((name) => `${id}: ${name}`),
+  );
+  expect(capitalized).toEqual([]);
 });

@@ -1,7 +1,7 @@
 /** Names from the Go and SQL code that students read with the lessons. */
 export const identifiers = {
   ProcessHistoryOnce:
-    'The handler of the History service. For one delivery it calls Begin and TryInbox and, if the event is new, SaveHistory and Commit. It returns applied, already-applied or unknown and leaves the offset commit to the consumer. In inbox-sim it is the variant inbox of the program history.',
+    'The handler of the service history. For one delivery it calls Begin and TryInbox and, if the event is new, SaveHistory and Commit. It returns applied, already-applied or unknown and leaves the offset commit to the consumer. In inbox-sim it is the variant inbox of the program history.',
   TryInbox:
     'The repository method that tries to insert the marker. It returns true for a new event, whose marker still needs a commit, and false for a duplicate. After an error the outcome is unknown.',
   SaveHistory:
@@ -19,7 +19,7 @@ export const identifiers = {
   published_at:
     'The outbox column that a relay sets after the ack. NULL means that the row is still to be sent, although Kafka may already have a copy if the relay crashed. The column says nothing about consumers.',
   history_events:
-    'The table where the History service stores status changes of tickets: from_status, to_status and changed_at. Each event must add exactly one row.',
+    'The table where the service history stores status changes of tickets: from_status, to_status and changed_at. Each event must add exactly one row.',
   processed_events:
     'The inbox table of the inventory and billing services. Each row is a marker: an event_id and the time of processing (processed_at).',
 };

@@ -2,7 +2,7 @@ import type * as en from '../en/explain-identifiers.js';
 
 export const identifiers = {
   ProcessHistoryOnce:
-    'Обработчик сервиса History. На каждую доставку вызывает Begin и TryInbox, а для нового события ещё SaveHistory и Commit. Возвращает applied, already-applied или unknown; offset потом коммитит консьюмер. В inbox-sim это программа history в варианте inbox.',
+    'Обработчик сервиса history. На каждую доставку вызывает Begin и TryInbox, а для нового события ещё SaveHistory и Commit. Возвращает applied, already-applied или unknown; offset потом коммитит консьюмер. В inbox-sim это программа history в варианте inbox.',
   TryInbox:
     'Метод репозитория, который пробует вставить маркер. Вернул true — событие новое, и маркер ещё предстоит закоммитить. Вернул false — это дубль. Вернул ошибку — результат неизвестен.',
   SaveHistory:
@@ -20,7 +20,7 @@ export const identifiers = {
   published_at:
     'Столбец outbox, который relay заполняет после ack. Пока там NULL, строка ждёт отправки, хотя после падения relay её копия может уже лежать в Kafka. Обработал ли событие консьюмер, по этому столбцу не узнать.',
   history_events:
-    'Таблица, где сервис History хранит смены статусов тикетов: from_status, to_status и changed_at. Каждое событие должно добавить ровно одну строку.',
+    'Таблица, где сервис history хранит смены статусов тикетов: from_status, to_status и changed_at. Каждое событие должно добавить ровно одну строку.',
   processed_events:
     'Так называется inbox у сервисов inventory и billing. Каждая строка — маркер: event_id и время обработки (processed_at).',
 } satisfies typeof en.identifiers;

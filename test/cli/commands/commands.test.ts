@@ -237,7 +237,7 @@ describe('list and show', () => {
       id: 'split-transaction-bug',
       title: 'The marker is committed alone',
       teaches:
-        'A crash between two commits left a marker without a history row. On redelivery History trusted the marker and skipped the event for good. Write the marker and the row in one transaction.',
+        'A crash between two commits left a marker without a history row. On redelivery history trusted the marker and skipped the event for good. Write the marker and the row in one transaction.',
       theme: 'one-transaction',
       variants: [
         'split-inbox-first',

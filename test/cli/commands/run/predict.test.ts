@@ -48,7 +48,7 @@ describe('run --predict', () => {
     await inFolder(async (cwd) => {
       const args = ['run', 'commit-lost-in-network', '--predict', '--tables', 'none'];
       const terminal = new SimulatedTerminal(args, { cwd });
-      await terminal.shown(/What will History know\?[\s\S]*↑ ↓/);
+      await terminal.shown(/What will history know\?[\s\S]*↑ ↓/);
       terminal.press('\u001b[B\u001b[B\r');
       await terminal.shown(/✓ Right\. A COMMIT that never[\s\S]*q quit/);
       terminal.press('a');
