@@ -1,6 +1,3 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-
 /** A lesson with one question, whose second answer is right. Its schema is in a file beside the folder `lessons`. */
 export function ownLesson(id: string, question = 'How many rows?'): string {
   return `id: ${id}
@@ -35,10 +32,3 @@ homework:
   'lessons/copy.yaml': ownLesson('two-events-901'),
   'lessons/last.yaml': ownLesson('last'),
 };
-
-export function writeFiles(folder: string, files: Readonly<Record<string, string | Uint8Array>>): void {
-  for (const [name, content] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), content);
-  }
-}

@@ -7,10 +7,11 @@ import { lessonsOf } from '../../../src/course/course.js';
 import { bundledCourse } from '../../../src/course/current-course.js';
 import { searchLessons } from '../../../src/explain/lesson-search.js';
 import { cli, inFolder } from '../../support/cli.js';
-import { ownCourseFiles, ownLesson, writeFiles } from '../../support/course.js';
+import { ownCourseFiles, ownLesson } from '../../support/course.js';
 import { OnTerminal } from '../../support/pty.js';
 import { slow } from '../../support/slow.js';
 import { SimulatedTerminal } from '../../support/terminal.js';
+import { writeFiles } from '../../support/write-files.js';
 
 const entries = {
   next: 0,

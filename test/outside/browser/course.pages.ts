@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { cli } from '../../support/cli.js';
-import { ownCourseFiles, writeFiles } from '../../support/course.js';
+import { ownCourseFiles } from '../../support/course.js';
+import { writeFiles } from '../../support/write-files.js';
 import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
 import { serve, startOpen, tempFolder } from './files.js';
 import { Player } from './player.js';

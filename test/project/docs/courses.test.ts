@@ -2,8 +2,8 @@ import { mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, inFolder } from '../../support/cli.js';
-import { writeFiles } from '../../support/course.js';
 import { slow } from '../../support/slow.js';
+import { writeFiles } from '../../support/write-files.js';
 import { codeBlocks, readText } from './pages.js';
 
 test.each(['docs/courses.md', 'docs/ru/courses.md'])('%s lists answers so that a comma cannot split one', (page) => {

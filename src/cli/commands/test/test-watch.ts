@@ -1,6 +1,7 @@
+import { once } from 'node:events';
 import { existsSync, statSync } from 'node:fs';
 import { dirname, relative, resolve, sep } from 'node:path';
-import { watch } from 'chokidar';
+import { type FSWatcher, watch } from 'chokidar';
 import { platform } from '#platform';
 import { catalogue } from '../../../app/catalogue.js';
 import type { PostgresEngine } from '../../../app/engine.js';
@@ -19,6 +20,8 @@ import { openOutputs, runEntries } from './test-suite.js';
 
 /** Several files are often saved at once. */
 const debounceMilliseconds = 80;
+/** The keys work after this time even if a large folder is still being read. */
+const scanMilliseconds = 5000;
 
 /** A command from the keyboard, or a set of changed files. */
 type Trigger = 'all' | 'not-passed' | 'update' | 'quit' | { readonly changed: ReadonlySet<string> };
@@ -60,6 +63,7 @@ export async function watchSuite(
         ]);
         code = exitCodeByStatus[worstStatus(results)];
       }
+      await triggers.ready();
       writeStderr(`\n${words().watching}\n`);
     }
     return signal.aborted ? (signal.reason as number) : code;
@@ -114,18 +118,24 @@ function isWatchedIn(folder: string, path: string): boolean {
 class TriggerQueue {
   readonly #quit = new AbortController();
   readonly #changed = new Set<string>();
-  readonly #parents = new Set<string>();
-  readonly #watcher: ReturnType<typeof watch>;
+  readonly #watchers: { readonly watcher: FSWatcher; readonly ready: Promise<unknown> }[] = [];
   #pendingCommand: Exclude<Trigger, object> | null = null;
   #wake: (() => void) | null = null;
   #debounceTimer: NodeJS.Timeout | null = null;
 
   constructor(readonly folders: string[]) {
-    this.#watcher = watch([...folders], {
+    this.#watch([...folders], []);
+  }
+
+  /** Only a new watcher tells when it has read its folders. A file that appears before then causes no event. */
+  #watch(paths: readonly string[], parents: readonly string[]): void {
+    const watcher = watch([...paths, ...parents], {
       ignoreInitial: true,
-      ignored: (path) => !this.#parents.has(resolve(path)) && !folders.some((folder) => isWatchedIn(folder, path)),
+      ignored: (path) => !parents.includes(resolve(path)) && !paths.some((each) => isWatchedIn(each, path)),
     });
-    this.#watcher.on('all', (_, path) => {
+    const ready = once(watcher, 'ready', { signal: AbortSignal.timeout(scanMilliseconds) }).catch(() => {});
+    this.#watchers.push({ watcher, ready });
+    watcher.on('all', (_, path) => {
       if (!isYaml(path) && !/\.sql$/i.test(path)) return;
       this.#changed.add(resolve(path));
       if (this.#debounceTimer) clearTimeout(this.#debounceTimer);
@@ -135,13 +145,17 @@ class TriggerQueue {
 
   /** Also watches the files and folders that scenarios name elsewhere in the project. */
   follow(inputs: readonly string[]): void {
-    for (const path of inputs.map((input) => resolve(input)).sort()) {
-      if (this.folders.some((folder) => isWatchedIn(folder, path))) continue;
-      this.folders.push(path);
-      this.#parents.add(dirname(path));
-      // Watching the parent also catches a file that is created later, or deleted and written again.
-      this.#watcher.add([path, dirname(path)]);
-    }
+    const known = this.folders.length;
+    for (const path of inputs.map((input) => resolve(input)).sort())
+      if (!this.folders.some((folder) => isWatchedIn(folder, path))) this.folders.push(path);
+    const added = this.folders.slice(known);
+    // Watching the parent also catches a file that is created later, or deleted and written again.
+    if (added.length > 0) this.#watch(added, [...new Set(added.map((path) => dirname(path)))]);
+  }
+
+  /** Resolves when no later change can be missed. */
+  async ready(): Promise<void> {
+    await Promise.all(this.#watchers.map(({ ready }) => ready));
   }
 
   /** Aborted as soon as the user quits. */
@@ -178,8 +192,8 @@ class TriggerQueue {
     return { changed };
   }
 
-  close(): Promise<void> {
+  async close(): Promise<void> {
     if (this.#debounceTimer) clearTimeout(this.#debounceTimer);
-    return this.#watcher.close();
+    await Promise.all(this.#watchers.map(({ watcher }) => watcher.close()));
   }
 }

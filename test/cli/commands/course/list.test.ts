@@ -6,8 +6,9 @@ import { renderCourseIndex } from '../../../../src/report/html/course-index.js';
 import { renderCatalogue, renderOverview } from '../../../../src/report/listing/lesson-list.js';
 import { courseIds } from '../../../support/bundled.js';
 import { cli, inFolder } from '../../../support/cli.js';
-import { ownCourseFiles, writeFiles } from '../../../support/course.js';
+import { ownCourseFiles } from '../../../support/course.js';
 import { SimulatedTerminal } from '../../../support/terminal.js';
+import { writeFiles } from '../../../support/write-files.js';
 
 const course = bundledCourse();
 const toCommand = (args: string) => `npx inbox-sim ${args}`;

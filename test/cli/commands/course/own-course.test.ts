@@ -4,8 +4,9 @@ import { expect, test } from 'vitest';
 import { unpackJson } from '../../../../src/document/packed-json.js';
 import type { PageData } from '../../../../src/document/page-data.js';
 import { cli, inFolder } from '../../../support/cli.js';
-import { ownCourseFiles, ownLesson, writeFiles } from '../../../support/course.js';
+import { ownCourseFiles, ownLesson } from '../../../support/course.js';
 import { slow } from '../../../support/slow.js';
+import { writeFiles } from '../../../support/write-files.js';
 
 type Run = (line: string) => ReturnType<typeof cli>;
 

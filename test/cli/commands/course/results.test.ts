@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { courseQuestions } from '../../../../src/course/questions.js';
 import { renderResultsFile } from '../../../../src/course/results-file.js';
 import { cli, inFolder } from '../../../support/cli.js';
-import { ownCourseFiles, ownLesson, writeFiles } from '../../../support/course.js';
+import { ownCourseFiles, ownLesson } from '../../../support/course.js';
+import { writeFiles } from '../../../support/write-files.js';
 
 const both = (text: string) => ({ en: text, ru: text });
 const question = { text: both('How many rows?'), answers: ['None', 'One'].map(both), right: 2, because: null };

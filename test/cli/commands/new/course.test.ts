@@ -7,8 +7,8 @@ import { courseTemplate, workflowTemplate } from '../../../../src/cli/commands/n
 import { programTemplate } from '../../../../src/cli/commands/new/templates/program.js';
 import { LANGUAGES } from '../../../../src/model/text.js';
 import { cli, inFolder } from '../../../support/cli.js';
-import { writeFiles } from '../../../support/course.js';
 import { slow } from '../../../support/slow.js';
+import { writeFiles } from '../../../support/write-files.js';
 
 test.each(LANGUAGES)('the template of a course in %s is valid', (language) =>
   inFolder(async (cwd) => {
