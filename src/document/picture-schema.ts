@@ -74,7 +74,10 @@ export const pictureDefinitions = {
     },
     {
       participant: { readsCommitted: flag },
-      broker: { topics: list(object({ name: text, compacted: flag, minInSync: countOrNull })) },
+      broker: {
+        topics: list(object({ name: text, compacted: flag, minInSync: countOrNull })),
+        unusedTopics: list(text),
+      },
     },
   ),
   moment: object(
@@ -90,13 +93,16 @@ export const pictureDefinitions = {
       outcome: { enum: OUTCOMES },
       stopped: flag,
       breaches: list(
-        object({
-          invariant: text,
-          step: count,
-          text: local,
-          evidence: list(local),
-          subjects: list(ref('breachSubject')),
-        }),
+        object(
+          {
+            invariant: text,
+            step: count,
+            text: local,
+            evidence: list(local),
+            subjects: list(ref('breachSubject')),
+          },
+          { earlier: object({ at: count, evidence: list(local) }) },
+        ),
       ),
     },
   ),

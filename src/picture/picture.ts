@@ -54,6 +54,8 @@ export type CastMember = { readonly id: string; readonly name: string } & (
         readonly compacted: boolean;
         readonly minInSync: number | null;
       }[];
+      /** The topics that this branch leaves alone while it uses others. */
+      readonly unusedTopics?: readonly string[];
     }
   | { readonly kind: 'database'; readonly replicaOf: string | null; readonly tables: readonly PictureTable[] }
   | { readonly kind: 'outside' }
@@ -97,6 +99,8 @@ export interface PictureBreach {
   readonly text: LocalText;
   readonly evidence: readonly LocalText[];
   readonly subjects: readonly BreachSubject[];
+  /** Present if the breach has waited for a question: the moment that caused it, from 1, and what to say there. */
+  readonly earlier?: { readonly at: number; readonly evidence: readonly LocalText[] };
 }
 
 export type BreachSubject =

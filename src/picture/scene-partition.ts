@@ -21,6 +21,8 @@ export class ScenePartition extends OffsetLog<SceneRecord> {
   readonly markers = new Map<number, PictureMarker & { readonly at: number }>();
   /** By offset. A removed transaction marker has no record. */
   readonly compacted = new Map<number, { readonly record: SceneRecord | undefined; readonly at: number }>();
+  /** By offset: the records that a new leader did not have, until their offsets are used again. */
+  readonly lost = new Map<number, SceneRecord>();
   lastStable: Pin | undefined;
   replicas: (PictureReplicas & { readonly at: number }) | undefined;
 
@@ -49,17 +51,19 @@ export class ScenePartition extends OffsetLog<SceneRecord> {
         // An old trace may show a truncation only as an offset that is used again.
         if (change.offset < this.end) this.truncate(change.offset);
         this.append({ ...change, at });
+        this.lost.delete(change.offset);
         break;
       case 'transaction-marker':
         this.markers.set(change.offset, { ...change, at });
         this.extendTo(change.offset + 1);
+        this.lost.delete(change.offset);
         break;
       case 'log-start':
         this.deleteBefore(change.offset);
         this.#forget((offset) => offset < change.offset);
         break;
       case 'log-end':
-        this.truncate(change.offset);
+        for (const record of this.truncate(change.offset)) this.lost.set(record.offset, { ...record, at });
         this.#forget((offset) => offset >= change.offset);
         break;
       case 'compacted':

@@ -58,6 +58,8 @@ export interface Scene {
   /** The statements that wait for a lock, by message id. */
   readonly waits: Map<number, { readonly actor: string; readonly message: Message }>;
   readonly breaches: PictureBreach[];
+  /** The moment that caused each breach. */
+  readonly brokenAt: Map<PictureBreach, number>;
 }
 
 /** The state after the first `at` moments. */
@@ -80,6 +82,7 @@ export function sceneAt(picture: Picture, at: number): Scene {
     memory: new Map(),
     waits: new Map(),
     breaches: [],
+    brokenAt: new Map(),
   };
   for (const member of picture.cast) {
     if (member.kind === 'database') for (const { name } of member.tables) tableOf(scene, member.name, name);
@@ -113,6 +116,7 @@ export function advance(scene: Scene, moment: Moment): void {
 /** A row stays marked through its later updates. */
 function addBreach(scene: Scene, breach: PictureBreach): void {
   scene.breaches.push(breach);
+  scene.brokenAt.set(breach, breach.earlier?.at ?? scene.at);
   for (const subject of breach.subjects) {
     if (subject.kind !== 'row') continue;
     const { rows, breaches } = tableOf(scene, subject.database, subject.table);

@@ -2,16 +2,20 @@
 
 import { readFileSync } from 'node:fs';
 import { Ajv } from 'ajv';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { present } from '../../src/base/assert.js';
 import { traceSchema } from '../../src/document/document-schema.js';
 import { picturesOf } from '../../src/document/pictures.js';
 import { briefValues, spreadValue } from '../../src/page/diagram/record-value.js';
+import { roomOf, topicsIn } from '../../src/page/diagram/room.js';
 import { linesOf, notesOf } from '../../src/page/diagram/table-lines.js';
 import { harmfulMoments } from '../../src/picture/harm.js';
+import { inHindsight, lastLateBreach } from '../../src/picture/hindsight.js';
 import type { Picture } from '../../src/picture/picture.js';
 import { type Scene, sceneAt } from '../../src/picture/scene.js';
 import { traceDocument } from '../../src/report/json-trace.js';
+import { formats } from '../../src/report/picture/local-text.js';
+import { differingEnds } from '../../src/report/story/branch-ends.js';
 import { layOut } from '../../src/report/timeline/layout.js';
 import { playScenario } from '../../src/suite/play.js';
 import { bundledText } from '../support/bundled.js';
@@ -66,6 +70,58 @@ test('the moment that stores a duplicate marks both rows, and they stay marked',
   expect(terms).not.toContain('compaction');
 });
 
+describe('a lost event', () => {
+  const told = ({ moments }: Picture) =>
+    moments.flatMap(({ label, breaches = [] }) => breaches.map(({ evidence }) => `${label.en}: ${evidence[0]?.en}`));
+  const lesson = (ask: string) => `id: loss
+topics: { t: { partitions: 1 } }
+events: { e1: { topic: t, key: k, value: { event_id: e1 } } }
+databases: { d: { schema: "CREATE TABLE charges (event_id text)", roles: { effect: charges } } }
+groups: { g: { topic: t, reset: earliest } }
+actors: { C: { group: g, database: d } }
+invariants: [no-lost-event]
+steps:
+  - publisher: { produce: e1 }
+  - C: fetch
+  - C: { commit-offset: { partition: 0, offset: 1 } }
+  - crash: C
+  - restart: C
+  - { C: fetch${ask} }`;
+
+  test('is told at once if no question follows', async () => {
+    const [picture] = await picturesFor(lesson(''));
+    expect([told(picture), lastLateBreach(picture)]).toEqual([['crash: e1 is lost.'], 0]);
+  });
+
+  test('waits for a question, and in hindsight is on the moment that loses it', async () => {
+    const [picture] = await picturesFor(lesson(', ask: What comes?'));
+    expect([told(picture), lastLateBreach(picture)]).toEqual([['fetch: Step 4: e1 is lost.'], picture.moments.length]);
+    expect(told(inHindsight(picture))).toEqual(['crash: e1 is lost.']);
+  });
+});
+
+test('a branch shows neither the topics of other branches nor their size', async () => {
+  const text = `id: topics
+topics: { a: { partitions: 1 }, b: { partitions: 1 }, b.dlq: { partitions: 1 } }
+events: { a1: { topic: a, value: { event_id: a1 } }, b1: { topic: b, value: { event_id: b1 } }, dead: { topic: b.dlq, value: { event_id: dead } } }
+groups: { ga: { topic: a, reset: earliest }, gb: { topic: b, reset: earliest } }
+actors: { A: { group: ga }, B: { group: gb } }
+branches:
+  one: { steps: [publisher: { produce: a1 }, A: fetch] }
+  two: { steps: [publisher: { produce: b1 }, B: fetch] }
+  parked: { steps: [publisher: { produce: b1 }, publisher: { produce: dead }] }
+  waiting: { steps: [publisher: { produce: a1 }, B: fetch] }`;
+  const pictures = await picturesFor(text);
+  expect(pictures.map((picture) => topicsIn(roomOf(picture)))).toEqual([['a'], ['b'], ['b', 'b.dlq'], ['a', 'b']]);
+  const scenario = scenarioOf(text);
+  const runs = await playScenario(scenario, server, {});
+  expect(differingEnds(scenario, runs.slice(0, 3), formats.en)).toEqual([
+    ['a 1 record'],
+    ['b 1 record', 'b.dlq empty'],
+    ['b 1 record', 'b.dlq 1 record'],
+  ]);
+});
+
 test('a locked row names its holder, and its table says who waits', async () => {
   const [picture] = await picturesFor(`id: locks
 databases:
@@ -97,7 +153,7 @@ steps:
 
 test("the logs show Kafka's transactions, pauses, compaction and replicas", async () => {
   const pictures = await picturesFor(readFileSync('test/page/kafka-parts.yaml', 'utf8'));
-  const describe = ({ partitions, paused, fenced }: Scene) => [
+  const facts = ({ partitions, paused, fenced }: Scene) => [
     ...partitions.flatMap((log) =>
       [
         ...log.records.flatMap((record) =>
@@ -117,7 +173,7 @@ test("the logs show Kafka's transactions, pauses, compaction and replicas", asyn
     ),
     ...[...fenced].map((name) => `${name} fenced`),
   ];
-  expect(pictures.map((picture) => transcript(picture, describe))).toMatchInlineSnapshot(`
+  expect(pictures.map((picture) => transcript(picture, facts))).toMatchInlineSnapshot(`
     [
       [
         "4 produce: out 0 open, out stable 0",

@@ -54,7 +54,8 @@ export function Cell({ view, log, offset, last, order, brief }: CellProps) {
   const openPopup = useOpenPopup();
   const [record, marker, compacted] = [log.at(offset), log.markers.get(offset), log.compacted.get(offset)];
   const status = record && statusOf(log, record);
-  const [breach] = breachesIn(scene, log, offset);
+  // After an election, another record may have the offset of a lost one.
+  const breach = breachesIn(scene, log, offset).find((each) => !record || record.at <= (scene.brokenAt.get(each) ?? 0));
   const head = (
     <div class="place-offset">
       <b>{last > offset ? `${offset}–${last}` : offset}</b>
@@ -75,6 +76,7 @@ export function Cell({ view, log, offset, last, order, brief }: CellProps) {
       data-event={record?.event}
       data-status={status}
       data-marker={marker?.outcome}
+      data-lost={log.lost.get(offset)?.offset}
       data-compacted={compacted && offset}
       data-new={scene.at > 0 && (record ?? marker ?? compacted)?.at === scene.at}
       data-deleted={offset < log.start}
@@ -97,23 +99,22 @@ export function Cell({ view, log, offset, last, order, brief }: CellProps) {
 }
 
 function withoutRecord({ view: { words }, log }: Place, offset: number): ComponentChildren {
-  const [marker, compacted] = [log.markers.get(offset), log.compacted.get(offset)];
+  const [marker, compacted, lost] = [log.markers.get(offset), log.compacted.get(offset), log.lost.get(offset)];
   if (marker)
     return (
       <span>
         <Term term="transaction marker">{words.markers[marker.outcome]}</Term>
       </span>
     );
-  if (!compacted)
-    return <span>{offset < log.start ? words.deletedRecord : offset < log.end ? words.gap : words.noRecord}</span>;
+  if (!compacted && !lost)
+    return <span>{offset < log.start ? words.deletedRecord : offset < log.end ? words.gap : words.endOfLog}</span>;
+  const record = lost ?? compacted?.record;
   return (
     <>
       <span>
-        <s>{compacted.record && nameOf(compacted.record)}</s>
+        <s>{record && nameOf(record)}</s>
       </span>
-      <small>
-        <Term term="compaction">{words.compacted}</Term>
-      </small>
+      <small>{lost ? words.lostRecord : <Term term="compaction">{words.compacted}</Term>}</small>
     </>
   );
 }

@@ -39,6 +39,7 @@ export interface Room {
   /** In the order of the scene's tables and partitions, which only grow. */
   readonly tables: TableRoom[];
   readonly logs: LogRoom[];
+  readonly unusedTopics: readonly string[];
   readonly last: Scene;
   /** The consumers that ever pause a partition. */
   readonly pausing: Set<string>;
@@ -54,6 +55,7 @@ export function roomOf(picture: Picture): Room {
   const room: Room = {
     tables: [],
     logs: [],
+    unusedTopics: picture.cast.find((member) => member.kind === 'broker')?.unusedTopics ?? [],
     last: scene,
     pausing: new Set(),
     harmful: harmfulMoments(picture.moments),
@@ -126,8 +128,9 @@ export function topicWidth({ logs }: Room, topic: string): number {
   return Math.max(180, ...logs.filter((log) => log.topic === topic).map(logWidth));
 }
 
-export function topicsIn({ logs }: Room): string[] {
-  return [...new Set(logs.map(({ topic }) => topic))];
+/** The topics that are drawn. */
+export function topicsIn({ logs, unusedTopics }: Room): string[] {
+  return [...new Set(logs.map(({ topic }) => topic))].filter((topic) => !unusedTopics.includes(topic));
 }
 
 /** The index of the first of `size` cells around the latest change of the log. */

@@ -114,7 +114,7 @@ function Log({
   const count = log.records.length;
   const isPaused = (consumer: string) => scene.paused.get(consumer)?.get(log.topic)?.includes(log.partition) ?? false;
   const brief = useMemo(() => briefValues(room.values), [room]);
-  const offsets = room.cells.slice(from, from + size).filter((offset) => offset <= log.end);
+  const offsets = room.cells.slice(from, from + size).filter((offset) => offset <= log.end || log.lost.has(offset));
   const shown = offsets.filter((offset) => log.at(offset)).length;
   return (
     <>

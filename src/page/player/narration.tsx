@@ -1,6 +1,6 @@
 import './narration.css';
 import type { ComponentChildren } from 'preact';
-import type { PictureBreach } from '../../picture/picture.js';
+import type { Moment, PictureBreach } from '../../picture/picture.js';
 import { Prose } from '../popup/terms.js';
 import { End } from './end.js';
 import { Answer, Question } from './quiz.js';
@@ -11,6 +11,8 @@ interface Props {
   readonly playback: Playback;
   readonly run: Run;
   readonly side: number;
+  /** The latest moment, with the breaches that the reader may know of. */
+  readonly moment?: Moment | undefined;
   /** The moment's request. */
   readonly children?: ComponentChildren;
 }
@@ -25,11 +27,10 @@ export function Narration(props: Props) {
   );
 }
 
-function Content({ playback, run, side, children }: Props) {
+function Content({ playback, run, side, moment, children }: Props) {
   const { lang, words, screen, question } = playback;
   const { moments, steps } = run.picture;
   const at = screen.at[side] ?? 0;
-  const moment = moments[at - 1];
   if (screen.kind === 'start') return <Start {...{ playback, run, side }} />;
   if (screen.kind === 'end') return <End {...{ playback, run, side }} />;
   if (question?.side === side) return <Question playback={playback} question={question} />;

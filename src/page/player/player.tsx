@@ -2,6 +2,7 @@ import './player.css';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { PageData } from '../../document/page-data.js';
+import { inHindsight, lastLateBreach } from '../../picture/hindsight.js';
 import { Diagram } from '../diagram/diagram.js';
 import { Request } from '../diagram/request.js';
 import { useView } from '../diagram/view.js';
@@ -84,15 +85,19 @@ function termsOf(sides: readonly Run[]) {
 
 function Side({ playback, run, side }: { playback: Playback; run: Run; side: number }) {
   const { lang, words, runs, other, screen, screens, reached, jump } = playback;
-  const shown = { picture: run.picture, at: screen.at[side] ?? 0, lang };
-  const view = useView(shown);
+  const [at, seen] = [screen.at[side] ?? 0, reached[side] ?? 0];
+  const hindsight = useMemo(() => inHindsight(run.picture), [run]);
+  const told = lastLateBreach(run.picture);
+  // Once the reader has passed the question, the moment that causes a loss need not keep quiet about it.
+  const known = seen >= told ? hindsight : run.picture;
+  const view = useView({ picture: at < told ? known : run.picture, at, lang });
   const name = words.side('AB'.charAt(side));
-  const onSelect = (at: number) => jump(screens.findIndex((each) => each.at[side] === at));
+  const onSelect = (target: number) => jump(screens.findIndex((each) => each.at[side] === target));
   return (
     <section class="side" aria-label={other && name}>
       <div class="side-text">
         {other && <SideChoice {...{ playback, side, name }} />}
-        <Narration {...{ playback, run, side }}>
+        <Narration {...{ playback, run, side }} moment={view.moment}>
           <Request view={view} />
         </Narration>
       </div>
@@ -101,7 +106,7 @@ function Side({ playback, run, side }: { playback: Playback; run: Run; side: num
         <Diagram key={run.id} view={view} />
       </div>
       <div class="side-time">
-        <Timeline key={run.id} {...shown} reached={reached[side] ?? 0} onSelect={onSelect} />
+        <Timeline key={run.id} {...{ at, lang }} picture={known} reached={seen} onSelect={onSelect} />
       </div>
     </section>
   );

@@ -1,4 +1,5 @@
 import { type Language, toOneLine } from '../../model/text.js';
+import { inHindsight } from '../../picture/hindsight.js';
 import type { Picture } from '../../picture/picture.js';
 import { escapeXml } from '../../text/xml.js';
 import { type Layout, layOut } from '../timeline/layout.js';
@@ -35,7 +36,7 @@ interface Block {
 /** The timelines of all branches as one image. The light colours are attributes, for viewers without CSS. */
 export function renderSvg(pictures: readonly Picture[], lang: Language): string {
   const branches = pictures.map((picture) => {
-    const layout = layOut(picture, lang);
+    const layout = layOut(inHindsight(picture), lang);
     return { picture, layout, rows: rowsOf(layout) };
   });
   const layouts = branches.map(({ layout }) => layout);

@@ -5,9 +5,9 @@ import type { Run } from '../../engine/run.js';
 import { type Breach, breachesOf } from '../../invariants/breaches/breaches.js';
 import { placeText } from '../../model/place-text.js';
 import { eventsOf } from '../../trace/steps.js';
-import { topicsOf } from '../../trace/world-event.js';
 import type { Formatter } from '../formatter.js';
 import type { Write } from './moment.js';
+import { unusedTopicsOf } from './unused-topics.js';
 
 /** An invariant that one step has broken. */
 export interface Violation {
@@ -40,20 +40,6 @@ export function foresightOf(run: Run): Foresight {
     questions: eventsOf(run.trace, 'step-began').flatMap(({ ask, step }) => (ask ? step : [])),
     unusedTopics: unusedTopicsOf(run),
   };
-}
-
-function unusedTopicsOf({ trace, world }: Run): string[] {
-  const appended = eventsOf(trace, 'record-appended');
-  const stored = new Set(appended.map(({ event }) => event));
-  // A send that never succeeds does not say which topic it was for.
-  const sends = eventsOf(trace, 'operation').filter(({ name }) => name === 'produce');
-  if (appended.length === 0 || sends.some(({ server, subject }) => server !== 'done' && !stored.has(subject)))
-    return [];
-  const used = new Set([
-    ...appended.map(({ record }) => record.topic),
-    ...[...world.groups.values()].flatMap(topicsOf),
-  ]);
-  return [...world.partitions.keys()].filter((topic) => !used.has(topic));
 }
 
 /** That an event is lost says that no later step will save it, which is what a later question tends to ask. */

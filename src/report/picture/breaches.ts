@@ -1,4 +1,5 @@
 import type { Breach } from '../../invariants/breaches/breaches.js';
+import type { LocalText } from '../../model/text.js';
 import type { BreachSubject, Moment, PictureBreach } from '../../picture/picture.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { NarratedStep } from '../narration/narrator.js';
@@ -17,43 +18,62 @@ const early: readonly TraceEvent['kind'][] = [
   'effect-done',
 ];
 
-/** Puts each violation that the step tells on the moment that causes it. `origins` has the event that began each moment. */
-export function withBreaches(
-  moments: readonly Moment[],
-  origins: readonly TraceEvent[],
-  { began, violations }: NarratedStep,
-  trace: readonly TraceEvent[],
-): readonly Moment[] {
-  if (violations.length === 0) return moments;
-  const starts = origins.map((event) => trace.indexOf(event));
-  const asked = moments.findIndex(({ question }) => question);
-  const momentOf = ({ at, step }: Breach) => {
-    if (step !== began.step) return moments.length - 1;
-    const next = early.some((kind) => kind === trace[at]?.kind) ? starts.findIndex((start) => start >= at) : -1;
-    // Before the step's question, it would give the answer away.
-    return Math.max(0, asked, next >= 0 ? next : starts.findLastIndex((start) => start <= at));
-  };
+export interface DrawnStep {
+  readonly step: NarratedStep;
+  readonly moments: readonly Moment[];
+  /** The event that began each moment. */
+  readonly origins: readonly TraceEvent[];
+}
+
+/** The moments of all steps. Each violation is on the moment that causes it, or on the question that it waits for. */
+export function withBreaches(steps: readonly DrawnStep[], trace: readonly TraceEvent[]): Moment[] {
+  const moments = steps.flatMap((each) => each.moments);
+  const firstOf = (drawn: DrawnStep) => moments.findIndex(({ step }) => step === drawn.step.began.step);
+  const byMoment = new Map<number, PictureBreach[]>();
+  for (const told of steps) {
+    for (const violation of told.step.violations) {
+      const cause = steps.find(({ step }) => step.began.step === violation.step) ?? told;
+      const [first, starts] = [firstOf(cause), cause.origins.map((event) => trace.indexOf(event))];
+      const causes = violation.breaches.map((breach) => first + momentOf(breach, starts, trace));
+      const asked = moments.findLastIndex(({ step, question }) => question && step <= told.step.began.step);
+      for (const at of new Set(causes)) {
+        const pieces = { ...violation, breaches: violation.breaches.filter((_, index) => causes[index] === at) };
+        const index = Math.max(at, asked);
+        const breach = breachOf(pieces, moments[index]?.step);
+        const earlier = index > at && { at: at + 1, evidence: evidenceOf(pieces, violation.step) };
+        byMoment.set(index, [...(byMoment.get(index) ?? []), earlier ? { ...breach, earlier } : breach]);
+      }
+    }
+  }
   return moments.map((moment, index) => {
-    const breaches = violations.flatMap((violation) => {
-      const pieces = violation.breaches.filter((each) => momentOf(each) === index);
-      return pieces.length > 0 ? breachOf({ ...violation, breaches: pieces }, began.step) : [];
-    });
-    return breaches.length > 0 ? { ...moment, breaches } : moment;
+    const breaches = byMoment.get(index);
+    return breaches ? { ...moment, breaches } : moment;
   });
 }
 
-function breachOf({ invariant, step, breaches }: Violation, toldAt: number): PictureBreach {
+/** The index of the moment within its step. `starts` has the place of each moment in the trace. */
+function momentOf({ at }: Breach, starts: readonly number[], trace: readonly TraceEvent[]): number {
+  const next = early.some((kind) => kind === trace[at]?.kind) ? starts.findIndex((start) => start >= at) : -1;
+  return Math.max(0, next >= 0 ? next : starts.findLastIndex((start) => start <= at));
+}
+
+function evidenceOf({ step, breaches }: Violation, toldAt: number | undefined): LocalText[] {
   const shown = breaches.slice(0, shownPieces);
+  return sentences((format) => [
+    ...shown
+      .map((each) => breachText(each, format))
+      .map((text) => (step === toldAt ? text : format.wording.step.ofStep(step, text))),
+    breaches.length > shown.length && format.wording.furtherItems(breaches.length - shown.length),
+  ]);
+}
+
+function breachOf(violation: Violation, toldAt: number | undefined): PictureBreach {
+  const { invariant, step, breaches } = violation;
   return {
     invariant,
     step,
     text: violatedText(invariant),
-    evidence: sentences((format) => [
-      ...shown
-        .map((each) => breachText(each, format))
-        .map((text) => (step === toldAt ? text : format.wording.step.ofStep(step, text))),
-      breaches.length > shown.length && format.wording.furtherItems(breaches.length - shown.length),
-    ]),
+    evidence: evidenceOf(violation, toldAt),
     subjects: breaches.flatMap(({ rows, records, calls }): BreachSubject[] => [
       ...rows.map(({ database, table, values }) => ({ kind: 'row', database, table, row: values }) as const),
       ...records.map(({ topic, partition, offset }) => ({ kind: 'record', topic, partition, offset }) as const),

@@ -4,6 +4,7 @@ import type { CastMember, Moment } from '../../picture/picture.js';
 import { eventsOf } from '../../trace/steps.js';
 import { topicsOf } from '../../trace/world-event.js';
 import type { WorldState } from '../../trace/world-state.js';
+import { unusedTopicsOf } from '../narration/unused-topics.js';
 
 /** Omits the participants that do nothing in this branch. */
 export function castOf({ world, trace }: Pick<Run, 'world' | 'trace'>, moments: readonly Moment[]): CastMember[] {
@@ -44,12 +45,14 @@ export function castOf({ world, trace }: Pick<Run, 'world' | 'trace'>, moments: 
     .flatMap((began) => began.topics)
     .filter(({ compacted, replicas }) => compacted || replicas)
     .map(({ name, compacted = false, minInSync = null }) => ({ name, compacted, minInSync }));
+  const unusedTopics = unusedTopicsOf({ world, trace });
+  const broker = { id: brokerId, name: 'Kafka', kind: 'broker', groups } as const;
   const ordered: CastMember[] = [
     ...clients.filter((client) => sources.some(({ id }) => uses([client], id))),
     ...sources,
     ...senders,
     ...(world.partitions.size > 0 || servers.has(brokerId)
-      ? [{ id: brokerId, name: 'Kafka', kind: 'broker', groups, ...(topics.length > 0 && { topics }) } as const]
+      ? [{ ...broker, ...(topics.length > 0 && { topics }), ...(unusedTopics.length > 0 && { unusedTopics }) }]
       : []),
     ...consumers,
     ...databases,

@@ -38,9 +38,9 @@ export function pictureOf(report: Report, run: Run, sessions: SessionHistory): P
     const isIdle = isIdleDrain(step) && step.began.subject.count !== 0;
     const moments = isIdle ? [idleMoment(step, all)] : withAuthor(all, step.began);
     const origins = isIdle ? [step.began] : built.map(({ event }) => event);
-    return { index: step.began.step, heading, moments: withBreaches(moments, origins, step, run.trace) };
+    return { step, heading, moments, origins };
   });
-  const moments = steps.flatMap((step) => step.moments);
+  const moments = withBreaches(steps, run.trace);
   const cast = castOf(run, moments);
   const picture = {
     title: report.scenario.title,
@@ -48,7 +48,7 @@ export function pictureOf(report: Report, run: Run, sessions: SessionHistory): P
     variantSummary: variantSummary(report, new Set(cast.map(({ id }) => id))),
     cast,
     initial,
-    steps: steps.map(({ index, heading }) => ({ index, heading })),
+    steps: steps.map(({ step, heading }) => ({ index: step.began.step, heading })),
     moments,
     end: endOf(report, run),
   };

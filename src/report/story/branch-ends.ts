@@ -3,13 +3,14 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { eventsOf } from '../../trace/steps.js';
 import { topicsOf } from '../../trace/world-event.js';
 import type { Formatter } from '../formatter.js';
+import { unusedTopicsOf } from '../narration/unused-topics.js';
 import { uncommittedNote } from './store-counts.js';
 import { databasesOf, namedTables } from './tables.js';
 
 const maxFacts = 4;
 const maxValueLength = 16;
 
-/** Short descriptions of a run's final state, keyed by subject. */
+/** Short descriptions of a run's final state, keyed by subject. An empty one differs from others, but is not shown. */
 type Facts = ReadonlyMap<string, string>;
 
 /** For each run, the facts that distinguish its final state. If no fact differs, compares the last outcomes. */
@@ -20,8 +21,24 @@ export function differingEnds(scenario: Scenario, runs: readonly Run[], format: 
 
 export function differingStores(scenario: Scenario, runs: readonly Run[], format: Formatter): string[][] {
   const updated = updatedColumns(runs);
+  const foreign = foreignTopics(runs);
   return differences(
-    runs.map((run) => new Map([...tableFacts(scenario, run, updated, format), ...kafkaFacts(run, format)])),
+    runs.map(
+      (run, index) =>
+        new Map([...tableFacts(scenario, run, updated, format), ...kafkaFacts(run, foreign[index] ?? [], format)]),
+    ),
+  );
+}
+
+/**
+ * For each run, the topics that other runs use instead of its own. A topic that they use as well, such as a dead-letter
+ * topic, is worth naming when it stays empty.
+ */
+function foreignTopics(runs: readonly Run[]): string[][] {
+  const unused = runs.map(unusedTopicsOf);
+  const usesMore = (other: string[], own: string[]) => other.every((topic) => own.includes(topic));
+  return unused.map((own) =>
+    own.filter((topic) => !unused.some((other) => !other.includes(topic) && usesMore(other, own))),
   );
 }
 
@@ -29,7 +46,7 @@ function differences(ends: readonly Facts[]): string[][] {
   const differs = (key: string) => new Set(ends.flatMap((end) => end.get(key) ?? [])).size > 1;
   const keys = new Set([...new Set(ends.flatMap((end) => [...end.keys()]))].filter(differs));
   return ends.map((end) => {
-    const facts = [...end].filter(([key]) => keys.has(key)).map(([, fact]) => fact);
+    const facts = [...end].filter(([key, fact]) => keys.has(key) && fact !== '').map(([, fact]) => fact);
     return facts.length > maxFacts + 1 ? [...facts.slice(0, maxFacts), '…'] : facts;
   });
 }
@@ -69,7 +86,7 @@ function tableFacts(
   return facts;
 }
 
-function kafkaFacts({ world }: Run, format: Formatter): Facts {
+function kafkaFacts({ world }: Run, foreign: readonly string[], format: Formatter): Facts {
   const { words } = format;
   const logs = [...world.partitions.values()].flat();
   const offsets = [...world.groups.values()].flatMap((group) =>
@@ -81,7 +98,7 @@ function kafkaFacts({ world }: Run, format: Formatter): Facts {
     [...world.partitions].map(([topic, partitions]): [string, string] => {
       const records = partitions.reduce((sum, log) => sum + log.records.length, 0);
       const size = world.partitions.size > 1 ? words.logSize(topic, records) : words.inKafka(records);
-      return [`records ${topic}`, size + uncommittedNote(partitions, format)];
+      return [`records ${topic}`, foreign.includes(topic) ? '' : size + uncommittedNote(partitions, format)];
     }),
   );
   // Omit the offsets if there are several: the cell has no room for their groups and partitions.

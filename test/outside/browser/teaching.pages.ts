@@ -1,6 +1,8 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { axeFindings, laptop, phone, useBrowser } from './browser.js';
-import { traceOf, writePage } from './files.js';
+import { tempFolder, traceOf, writePage } from './files.js';
 import { Player } from './player.js';
 
 const open = useBrowser();
@@ -14,6 +16,52 @@ it.each([laptop, phone])('shows a duplicate in red on its rows at once, at $widt
   expect(await axeFindings(page)).toEqual([]);
   await page.keyboard.press('Home');
   expect(await page.locator('[data-breach], .place-alarm').count()).toBe(0);
+});
+
+it('shows a loss at its own moment once the reader has answered the question about it', async () => {
+  const page = await open(`${await writePage(['compacted-outbox-topic'])}#at=6`, { viewport: laptop });
+  const player = new Player(page);
+  const red = async () => [
+    await player.part('breach').locator('p').allTextContents(),
+    await page.locator('li[data-breach]').count(),
+  ];
+  expect(await red()).toEqual([[], 0]);
+  await player.walkTo('breach');
+  expect(await red()).toEqual([['Step 5: anna-100 is lost.'], 1]);
+  await player.moment(6).click();
+  expect(await red()).toEqual([['anna-100 is lost.'], 1]);
+  await player.moment(5).click();
+  expect(await red()).toEqual([[], 0]);
+});
+
+it('shows the record that an election has lost, and only the topic of the branch', async () => {
+  const page = await open(`${await writePage(['acks-all-with-one-replica'])}#at=end`);
+  expect(await page.locator('.place-topic .place-caption b').allTextContents()).toEqual(['orders']);
+  expect(await page.locator('.place-log li').allTextContents()).toEqual(['0✗order-7lost']);
+});
+
+it('does not blame the record that takes the offset of a lost one', async () => {
+  const file = join(tempFolder(), 'reused.yaml');
+  writeFileSync(
+    file,
+    `id: reused
+topics: { t: { partitions: 1, replicas: 2, config: { unclean.leader.election.enable: true } } }
+events: { e1: { topic: t, value: { event_id: e1 } }, e2: { topic: t, value: { event_id: e2 } } }
+invariants: [no-lost-event]
+steps:
+  - broker: { stop: 2 }
+  - publisher: { produce: e1 }
+  - broker: { stop: 1 }
+  - broker: { start: 2 }
+  - publisher: { produce: e2 }
+end: { violates: [no-lost-event] }`,
+  );
+  const page = await open(`${await writePage([file])}#at=end`);
+  expect(await page.locator('.place-log :is(li, .place-alarm)').allTextContents()).toEqual([
+    '0e2',
+    '1log end',
+    '✗ An event is lost.',
+  ]);
 });
 
 it('explains a term by keyboard, gives the focus back, and lists the terms of the run', async () => {
