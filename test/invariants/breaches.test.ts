@@ -118,6 +118,12 @@ test.each<[string, string, string[], string[]]>([
     ['step 2, step-ended: accounts(1,5)'],
   ],
   [
+    'the end, with the record of an event that has no row',
+    `{ name: paid, sql: "SELECT 'e1' AS waiting WHERE NOT EXISTS (SELECT FROM charges)", message: unpaid }`,
+    [produce],
+    ['step 1, step-ended: t-0@0'],
+  ],
+  [
     'the second row in a trace that is sampled',
     'one-row-per-event',
     [charge(1), ...Array(200).fill('advance: 1s'), charge(2), ...Array(200).fill('advance: 1s'), charge(3)],

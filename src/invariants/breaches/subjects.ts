@@ -99,7 +99,11 @@ function ofQuery(query: InvariantQuery, { number, at }: Dated, run: JudgedRun, w
     return shared.length === 0 ? [] : rowsWhere(ref, world, agrees);
   });
   const inWritten = matching.filter(({ table }) => written.some((row) => row.table === table));
-  return { rows: [inWritten, matching].find(({ length }) => length > 0) ?? written };
+  const found = [inWritten, matching].find(({ length }) => length > 0) ?? written;
+  if (found.length > 0) return { rows: found };
+  // The query may name an event that has no row yet.
+  const values = (rows[number] ?? []).filter((value) => value !== null);
+  return { records: values.flatMap((value) => world.recordsOf(value).slice(0, 1).map(placeOf)) };
 }
 
 function tablesOf(world: WorldState): (TableRef & { readonly rows: TableRows })[] {
