@@ -127,10 +127,14 @@ export class StepPlayer {
 
   #subjectOf(step: Step): StepSubject {
     const subject = subjectOf(step);
-    if (step.each === null || !isActorStep(step)) return subject;
+    if (!isActorStep(step)) return subject;
     const actor = this.world.participant(step.actor);
-    const isEmpty = actor instanceof Actor && actor.countRequests(step) === 0;
-    return isEmpty ? Object.defineProperty({ ...subject }, 'emptyEach', { value: step.each }) : subject;
+    if (!(actor instanceof Actor)) return subject;
+    if (step.each !== null && actor.countRequests(step) === 0)
+      return Object.defineProperty({ ...subject }, 'emptyEach', { value: step.each });
+    const text = subject.text ?? subject.event ?? '';
+    if (step.action === 'sql' || !text.includes('${')) return subject;
+    return Object.defineProperty({ ...subject }, 'values', { value: actor.valuesIn(text, step.each) });
   }
 
   /** Whether the step's process or session still waits for a reply. */

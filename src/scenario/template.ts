@@ -64,3 +64,11 @@ export function templateText(template: ValueTemplate): string {
   if (template === null) return 'null';
   return template.map((part) => (typeof part === 'string' ? part : referenceText(part))).join('');
 }
+
+/** Puts `values` in place of the references in the text of a template. Null if one of them has no value. */
+export function withValues(text: string, values: Readonly<Record<string, string>> = {}): string | null {
+  const parsed = parseTemplate(text);
+  if (parsed.kind === 'wrong') return text;
+  const parts = parsed.template.map((part) => (typeof part === 'string' ? part : values[referenceText(part)]));
+  return parts.includes(undefined) ? null : parts.join('');
+}

@@ -112,6 +112,8 @@ export interface StepBegan {
 export interface StepSubject {
   /** The variable in `each`, if it is empty. Not enumerable, so that stored traces do not change. */
   readonly emptyEach?: string;
+  /** The value of each `${…}` in `text` and `event` that has one when the step begins. Not enumerable either. */
+  readonly values?: Readonly<Record<string, string>>;
   readonly event?: string;
   readonly count?: number;
   readonly topic?: string;

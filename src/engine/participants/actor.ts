@@ -6,6 +6,7 @@ import type { Database } from '../../postgres/database.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { ActorSpec, GroupSpec } from '../../scenario/setup.js';
 import type { ActorAction } from '../../scenario/steps/registry.js';
+import { parseTemplate, referencesOf, referenceText } from '../../scenario/template.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
 import { ProducerSession } from '../clients/producer-session.js';
 import { expectsErrors } from '../expectations/step-expectations.js';
@@ -15,7 +16,15 @@ import { type ClientResult, sendWithFault } from '../operations/send-with-fault.
 import { type ActorRequest, runActorStep } from '../steps/actor-steps.js';
 import { originOf, type StepOrigin, skipStep } from '../steps/skip-step.js';
 import type { ActorLife } from './actor-life.js';
-import { ActorMemory, evaluateQueued, evaluateRecords, type MemoryValue, NoValue, type Scope } from './memory.js';
+import {
+  ActorMemory,
+  evaluate,
+  evaluateQueued,
+  evaluateRecords,
+  type MemoryValue,
+  NoValue,
+  type Scope,
+} from './memory.js';
 import { type Life, type LifeState, Participant, type ParticipantWorld } from './participant.js';
 
 interface StepInProgress {
@@ -104,6 +113,27 @@ export class Actor extends Participant<ActorLife> {
       if (error instanceof NoValue) return 1;
       throw error;
     }
+  }
+
+  /** The value of each reference in `text` that has one. With `each`, the values for the first and the last item. */
+  valuesIn(text: string, each: string | null): Record<string, string> {
+    const { life } = this;
+    const parsed = parseTemplate(text);
+    const values: Record<string, string> = {};
+    if (!life || parsed.kind === 'wrong') return values;
+    for (const reference of referencesOf(parsed.template)) {
+      try {
+        const items = each === null ? [null] : life.memory.itemsOf(each);
+        const [first, last] = [items[0], items.at(-1)].map(
+          (item) => evaluate([reference], scopeOf(this.world, life, item ?? null)) ?? 'null',
+        );
+        values[referenceText(reference)] =
+          first === last ? `${first}` : [first, last].join(items.length > 2 ? ' … ' : ', ');
+      } catch (error) {
+        if (!(error instanceof NoValue)) throw error;
+      }
+    }
+    return values;
   }
 
   /**

@@ -1,8 +1,9 @@
+import type { StepEvents } from '../../trace/steps.js';
 import { partitionKey } from '../grammar/names.js';
 import { template } from '../grammar/values.js';
 import { canBeNumber, checkPartition } from '../link/record.js';
 import type { ConsumerSpec } from '../setup.js';
-import { type Template, templateText } from '../template.js';
+import { type Template, templateText, withValues } from '../template.js';
 import { entries, type FieldValues, optional } from '../yaml/collections.js';
 import { type Read, signedInteger, text } from '../yaml/rules.js';
 import { findConsumer, linkTopic, onlyPartitionOf, topicsReadBy } from './consuming.js';
@@ -65,9 +66,9 @@ export function offsetsSubject({ topic, offsets }: Offsets): { readonly text: st
   };
 }
 
-/** Prefers the numbers that the broker got, because the scenario may have written expressions. */
-export function offsetsText(received: readonly number[], subject: string): string {
-  return received.join(', ') || subject.replace(/ \(partition [^)]*\)/g, '');
+/** Prefers the numbers that the broker got. Null if the step has got no value for its expression. */
+export function offsetsText(received: readonly number[], { began: { subject } }: StepEvents): string | null {
+  return received.join(', ') || withValues((subject.text ?? '').replace(/ \(partition [^)]*\)/g, ''), subject.values);
 }
 
 /** The topic that a literal partition must be in. For an expression, that is the topic with the most partitions. */

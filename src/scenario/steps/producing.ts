@@ -3,7 +3,7 @@ import type { sentRecord } from '../grammar/record.js';
 import { linkRecord, type RecordTemplate } from '../link/record.js';
 import { recordText } from '../record-text.js';
 import type { EventSpec } from '../setup.js';
-import { templateText } from '../template.js';
+import { templateText, withValues } from '../template.js';
 import type { Located } from '../yaml/reader.js';
 import type { Read } from '../yaml/rules.js';
 import type { ActorContext } from './word.js';
@@ -37,9 +37,9 @@ export function sendSubject({ record: { event, topic, key }, count }: Send) {
 
 /** The event ids that a step sent or queued. They come from the trace, because the step may contain expressions. */
 export function sentEventsText(step: StepEvents): string {
-  const { event = '', count } = step.began.subject;
+  const { event = '', count, values } = step.began.subject;
   const queued = eventsOf(step.events, 'record-queued').map((record) => record.event);
   const ids = [...queued, ...ownOperations(step).map(({ subject }) => subject)].filter((id) => id !== null);
-  if (count !== undefined || ids.length === 0) return event;
+  if (count !== undefined || ids.length === 0) return withValues(event, values) ?? event.replace(/ .*/s, '');
   return ids.length > 3 ? `${ids[0]} … ${ids.at(-1)}` : ids.join(', ');
 }

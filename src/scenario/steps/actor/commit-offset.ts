@@ -18,9 +18,10 @@ export const commitOffset = defineActorWord({
   operations: () => ['commit-offset'],
   script: (commit) => `${commit.actor}: commit-offset ${offsetsScript(commit)}${commit.async ? ', async' : ''}`,
   subject: (commit) => offsetsSubject(commit),
-  heading({ text }, step) {
+  heading(_, step) {
     const committed = ownOperations(step).flatMap(({ result }) => (result?.kind === 'offset' ? [result.offset] : []));
-    const offsets = offsetsText(committed, text);
+    const offsets = offsetsText(committed, step);
+    if (offsets === null) return { en: 'commits an offset', ru: 'коммитит offset' };
     return { en: `commits offset ${offsets}`, ru: `коммитит offset ${offsets}` };
   },
 });

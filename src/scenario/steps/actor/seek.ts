@@ -1,7 +1,7 @@
 import { eventsOf } from '../../../trace/steps.js';
 import { template } from '../../grammar/values.js';
 import { canBeNumber } from '../../link/record.js';
-import { templateText } from '../../template.js';
+import { templateText, withValues } from '../../template.js';
 import { mapping, required } from '../../yaml/collections.js';
 import { described } from '../../yaml/rules.js';
 import { checkAssigned, findConsumer, linkTopic, onlyPartitionOf, selectionFields } from '../consuming.js';
@@ -34,11 +34,12 @@ export const seek = defineActorWord({
     text: templateText(offset),
     ...(topic !== null && { topic }),
   }),
-  heading({ topic, partition, text }, { events }) {
-    const offset = eventsOf(events, 'position-moved')[0]?.offset ?? text;
+  heading({ topic, partition, text }, { began, events }) {
+    const offset = eventsOf(events, 'position-moved')[0]?.offset ?? withValues(text, began.subject.values);
+    const [en, ru] = offset === null ? ['', ''] : [` to offset ${offset}`, ` на offset ${offset}`];
     return {
-      en: `seeks to offset ${offset} in partition ${partition}${topic === undefined ? '' : ` of ${topic}`}`,
-      ru: `делает seek на offset ${offset} в партиции ${partition}${topic === undefined ? '' : ` топика ${topic}`}`,
+      en: `seeks${en} in partition ${partition}${topic === undefined ? '' : ` of ${topic}`}`,
+      ru: `делает seek${ru} в партиции ${partition}${topic === undefined ? '' : ` топика ${topic}`}`,
     };
   },
 });

@@ -13,14 +13,13 @@ function findTransactional({ symbols, reader, key, actor, word }: ActorContext):
 }
 
 function bareWord(word: TransactionOperation | 'begin-transaction', description: string, heading: LocalText) {
-  const isLocal = word === 'begin-transaction';
   return defineActorWord({
     grammar: described(description, nothing),
     canStandAlone: true,
     link: (_, context) => findTransactional(context),
-    modifiers: isLocal ? ['concludes'] : ['fault', 'concludes'],
+    modifiers: ['fault', 'concludes'],
     expects: REQUEST_KEYS,
-    operations: () => (isLocal ? [] : [word]),
+    operations: () => [word],
     script: ({ actor }) => `${actor}: ${word}`,
     heading: () => heading,
   });
@@ -34,7 +33,7 @@ export const initTransactions = bareWord(
 
 export const beginTransaction = bareWord(
   'begin-transaction',
-  'Begins a Kafka transaction in the producer. It sends nothing, so it takes no fault.',
+  'Begins a Kafka transaction in the producer. It sends nothing, so only a crash can hit it.',
   { en: 'begins a Kafka transaction', ru: 'открывает транзакцию Kafka' },
 );
 
@@ -61,12 +60,13 @@ export const sendOffsets = defineActorWord({
   operations: () => ['send-offsets'],
   script: (send) => `${send.actor}: send-offsets ${offsetsScript(send)}`,
   subject: offsetsSubject,
-  heading({ text }, step) {
+  heading(_, step) {
     const sent = ownOperations(step).flatMap(({ result }) => (result?.kind === 'offsets' ? result.offsets : []));
     const offsets = offsetsText(
       sent.map(({ offset }) => offset),
-      text,
+      step,
     );
+    if (offsets === null) return { en: 'adds an offset to the transaction', ru: 'добавляет offset в транзакцию' };
     return { en: `adds offset ${offsets} to the transaction`, ru: `добавляет offset ${offsets} в транзакцию` };
   },
 });
