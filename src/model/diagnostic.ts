@@ -63,6 +63,7 @@ export type ImpossibleFault =
   | 'effect-error'
   | 'fetch-delay'
   | 'member-delay'
+  | 'no-request'
   | 'noticed';
 
 /** Why a file that a scenario refers to cannot be used. */

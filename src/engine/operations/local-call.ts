@@ -2,6 +2,7 @@ import { Bug } from '../../base/assert.js';
 import { KafkaRefusal } from '../../kafka/errors.js';
 import type { LocalCall } from '../../model/names.js';
 import type { ProducerState } from '../../trace/transaction-event.js';
+import type { ProducerSession } from '../clients/producer-session.js';
 import { preparing } from './kafka-call.js';
 import type { ServerCall } from './server-call.js';
 
@@ -12,21 +13,35 @@ export function refusedLocalCall(name: LocalCall, call: () => void, producerStat
     return null;
   } catch (error) {
     if (!(error instanceof KafkaRefusal)) throw error;
-    const neverSent = () => {
-      throw new Bug(`${name} reaches no server`);
+    const refuse = () => {
+      throw error;
     };
-    return {
-      name,
-      subject: null,
-      producerState,
-      client: preparing(() => {
-        throw error;
-      }),
-      isServerDown: neverSent,
-      apply: neverSent,
-      refuse: neverSent,
-      loseConnection: neverSent,
-      setInFlight: neverSent,
-    };
+    return { ...localCall(name, refuse, call), producerState };
   }
+}
+
+/** `begin-transaction` as an operation, so that a crash can hit it. */
+export function beginCall(producer: ProducerSession): ServerCall {
+  const check = () => producer.client.transactions.checkReady();
+  const call = localCall('begin-transaction', check, () => producer.beginTransaction());
+  return { ...call, producerState: producer.transactionState };
+}
+
+function localCall(name: LocalCall, check: () => void, act: () => void): ServerCall {
+  const neverSent = () => {
+    throw new Bug(`${name} reaches no server`);
+  };
+  return {
+    name,
+    subject: null,
+    client: preparing(check),
+    isServerDown: () => false,
+    async apply() {
+      act();
+      return { failure: null, summary: null, isLocal: true };
+    },
+    refuse: neverSent,
+    loseConnection: neverSent,
+    setInFlight: neverSent,
+  };
 }

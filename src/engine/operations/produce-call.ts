@@ -92,6 +92,11 @@ export class ProduceCall extends KafkaCall {
 
   override async loseConnection(): Promise<void> {
     if (!this.staysQueued) this.producer.client.nack(this.#record());
+    else if (!this.isServerDown()) this.producer.client.markSent(this.#record());
+  }
+
+  override async setInFlight(): Promise<void> {
+    this.producer.client.markSent(this.#record());
   }
 
   #record(): EnqueuedRecord {

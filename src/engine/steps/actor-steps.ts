@@ -8,7 +8,7 @@ import type { ActorAction } from '../../scenario/steps/registry.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
 import { CommitOffsetCall, FetchCall, JoinCall, LeaveCall } from '../operations/consumer-calls.js';
 import { EffectCall } from '../operations/effect-call.js';
-import { refusedLocalCall } from '../operations/local-call.js';
+import { beginCall, refusedLocalCall } from '../operations/local-call.js';
 import { ProduceCall } from '../operations/produce-call.js';
 import type { ServerCall } from '../operations/server-call.js';
 import { SqlCall, type SqlRequest } from '../operations/sql-call.js';
@@ -121,10 +121,10 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
 
   'init-transactions': transactionRequest,
 
-  'begin-transaction': (_step, { life: { producer } }) =>
-    requestIfRefused(
-      refusedLocalCall('begin-transaction', () => producer.beginTransaction(), producer.transactionState),
-    ),
+  'begin-transaction': ({ action, faults }, { life: { producer } }) =>
+    faults.length > 0
+      ? [{ call: beginCall(producer) }]
+      : requestIfRefused(refusedLocalCall(action, () => producer.beginTransaction(), producer.transactionState)),
 
   *'send-offsets'(step, { life, scope }) {
     const consumer = consumerOf(life);

@@ -13,6 +13,7 @@ import { batchOf } from '../protocol/record-text.js';
 import { KeylessPartitioner } from './keyless-partitioner.js';
 import { partitionOfKey } from './partitioner.js';
 import { Sequences } from './sequences.js';
+import { TransactionRecords } from './transaction-records.js';
 import { Transactions } from './transactions.js';
 
 /** A record that the producer has accepted and given a partition. It may never reach the broker. */
@@ -53,10 +54,8 @@ export class Producer {
   readonly #metadata = new Map<string, TopicMetadata>();
   /** By partition, the numbers of the sends that have no reply yet, oldest first. */
   readonly #inFlight = new Map<string, number[]>();
-  /** By send number, the records of the open transaction that have no reply yet. */
-  readonly #unanswered = new Map<number, EnqueuedRecord>();
-  /** By send number, what became of the records of transactions. None is sent again once it has a reply. */
-  readonly #outcomes = new Map<number, Acknowledgement | KafkaRefusal>();
+  /** Empty without a transactional id. */
+  readonly #records = new TransactionRecords<EnqueuedRecord, Acknowledgement>();
   #lastSend = 0;
   #firstOfTransaction = 0;
   #hasFatalError = false;
@@ -72,7 +71,7 @@ export class Producer {
         this.#firstOfTransaction = this.#lastSend + 1;
       },
       flush: (now) => this.#flush(now),
-      drop: () => this.#drop(),
+      dropUnsent: () => this.#dropUnsent(),
     });
   }
 
@@ -91,8 +90,8 @@ export class Producer {
       state: 'pending',
       send: ++this.#lastSend,
     };
-    this.#identityOf(enqueued);
-    if (this.transactions.id !== null) this.#unanswered.set(enqueued.send, enqueued);
+    const identity = this.#identityOf(enqueued);
+    if (this.transactions.id !== null) this.#records.add(enqueued, identity);
     this.#inFlightOf(enqueued.record).push(enqueued.send);
     return enqueued;
   }
@@ -117,19 +116,21 @@ export class Producer {
    * record, to retry it after the earlier one.
    */
   ack(enqueued: EnqueuedRecord, now: Instant): Acknowledgement {
-    const outcome = this.#outcomes.get(enqueued.send);
+    const outcome = this.#records.outcomeOf(enqueued.send);
     if (outcome instanceof KafkaRefusal) throw outcome;
     if (outcome) return outcome;
-    this.transactions.beforeRecord(now);
+    if (!this.#records.isSent(enqueued.send)) this.transactions.beforeRecord(now);
     const timestamp = enqueued.createTime ?? now;
     const { errorCode, errorMessage, baseOffset, logAppendTimeMs } = this.#deliver(enqueued, timestamp, now);
     const acked: EnqueuedRecord = { ...enqueued, state: 'acked' };
     // Without a leader the real client sends nothing, so neither `retries` nor `acks` matters (rule N3).
     if (errorCode === 'NOT_LEADER_OR_FOLLOWER' && errorMessage !== injectedMessage)
       throw new KafkaRefusal(errorCode, errorMessage ?? '', 'TimeoutException');
+    this.markSent(enqueued);
     if (errorCode !== null && errorCode !== 'REQUEST_TIMED_OUT') {
       const refusal = new KafkaRefusal(errorCode, errorMessage ?? '', produceException(errorCode, this.config.retries));
-      if (this.#unanswered.has(enqueued.send) && !isRetriedSend(errorCode)) this.handleSendError(enqueued, errorCode);
+      if (this.#records.isUnanswered(enqueued.send) && !isRetriedSend(errorCode))
+        this.handleSendError(enqueued, errorCode);
       if (this.config.acks !== '0') throw refusal;
       this.#removeFromInFlight(enqueued);
       return { enqueued: acked, appended: null, offset: -1, refusal };
@@ -141,7 +142,7 @@ export class Producer {
     if (errorCode) return { enqueued, appended, offset: null, refusal: null };
     this.#removeFromInFlight(enqueued);
     const answer = { enqueued: acked, appended, offset: this.config.acks === '0' ? -1 : baseOffset, refusal: null };
-    if (this.transactions.id !== null) this.#outcomes.set(enqueued.send, answer);
+    this.#records.setOutcome(enqueued.send, answer);
     return answer;
   }
 
@@ -174,24 +175,36 @@ export class Producer {
       throw new KafkaRefusal('ClusterAuthorizationException', 'the producer has dropped its queue');
   }
 
-  /** Delivers the transaction's records before its commit. Returns false if one has to wait for a retry. */
+  /** The record is on the network, and so are the earlier ones of its partition. Nothing can call them back (rule X2). */
+  markSent({ record, send }: EnqueuedRecord): void {
+    if (this.transactions.id === null) return;
+    for (const each of this.#inFlightOf(record)) {
+      if (each > send) break;
+      this.#records.markSent(each);
+    }
+  }
+
+  /** Delivers the transaction's records before its end. Returns false if one has to wait for a retry. */
   #flush(now: Instant): boolean {
-    for (const enqueued of [...this.#unanswered.values()]) {
+    for (const enqueued of this.#records.unanswered()) {
       try {
         if (this.ack(enqueued, now).offset === null) return false;
       } catch (error) {
         if (!(error instanceof KafkaRefusal)) throw error;
-        if (!this.#unanswered.has(enqueued.send)) this.#outcomes.set(enqueued.send, error);
-        return false;
+        // The earlier records have their replies, so no retry can close the gap.
+        if (error.code === 'OUT_OF_ORDER_SEQUENCE_NUMBER') this.nack(enqueued, error.code);
+        if (this.#records.isUnanswered(enqueued.send)) return false;
+        this.#records.setOutcome(enqueued.send, error);
+        if (this.transactions.state !== 'aborting') return false;
       }
     }
     return true;
   }
 
-  #drop(): void {
+  #dropUnsent(): void {
     const aborted = new KafkaRefusal('TransactionAbortedException', 'the transaction was aborted before it was sent');
-    for (const enqueued of [...this.#unanswered.values()]) {
-      this.#outcomes.set(enqueued.send, aborted);
+    for (const enqueued of this.#records.unanswered().filter(({ send }) => !this.#records.isSent(send))) {
+      this.#records.setOutcome(enqueued.send, aborted);
       this.#removeFromInFlight(enqueued);
     }
   }
@@ -205,7 +218,7 @@ export class Producer {
 
   #removeFromInFlight({ record, send }: EnqueuedRecord): void {
     const sends = this.#inFlightOf(record);
-    this.#unanswered.delete(send);
+    this.#records.settle(send);
     if (sends.includes(send)) sends.splice(sends.indexOf(send), 1);
   }
 
@@ -222,7 +235,7 @@ export class Producer {
   #produce(enqueued: EnqueuedRecord, timestamp: Instant, now: Instant): ProducedPartition {
     const { record } = enqueued;
     const transactionalId = this.transactions.id;
-    const plain = batchOf(record, timestamp, this.#identityOf(enqueued));
+    const plain = batchOf(record, timestamp, this.#records.identityOf(enqueued.send) ?? this.#identityOf(enqueued));
     const batch = transactionalId === null ? plain : { ...plain, isTransactional: true };
     const topicData = [{ name: record.topic, partitionData: [{ index: record.partition, records: [batch] }] }];
     const acks = this.config.acks === 'all' ? -1 : Number(this.config.acks);

@@ -38,7 +38,8 @@ export interface RecordQueue {
   begin(): void;
   /** Delivers them. Returns false if one fails or has to wait. */
   flush(now: Instant): boolean;
-  drop(): void;
+  /** Fails those that have not left the buffer. */
+  dropUnsent(): void;
 }
 
 /** The state during each call that Java makes the application repeat after a timeout. */
@@ -95,8 +96,13 @@ export class Transactions {
   }
 
   /** @throws KafkaRefusal IllegalStateException, or the exception of an error state. */
-  begin(): void {
+  checkReady(): void {
     this.#require('ready', 'begin a transaction');
+  }
+
+  /** Throws like `checkReady`. */
+  begin(): void {
+    this.checkReady();
     this.#update({ state: 'in-transaction' });
     this.records.begin();
   }
@@ -122,7 +128,7 @@ export class Transactions {
       return failure?.exception ?? 'TimeoutException';
     };
     const send = (now: Instant) => {
-      const isClear = this.#sendLateOffsets(now) && (call.name !== 'commit-transaction' || this.records.flush(now));
+      const isClear = this.#sendLateOffsets(now) && (!isEnd || this.records.flush(now));
       this.#throwError();
       unanswered = this.#memory;
       const code = isClear ? this.#ask(call, isLocal, now) : 'REQUEST_TIMED_OUT';
@@ -173,7 +179,7 @@ export class Transactions {
     if (call.name === 'init-transactions') this.#require('uninitialized', 'initialize transactions');
     else if (!isAbort || this.state !== 'abortable-error')
       this.#require('in-transaction', isAbort ? 'abort' : 'commit');
-    if (isAbort) this.records.drop();
+    if (isAbort) this.records.dropUnsent();
     this.#update({ state, error: null });
   }
 

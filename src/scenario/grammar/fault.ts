@@ -219,6 +219,8 @@ function checkPossible(planned: PlannedFault, span: Span, reader: Reader): Plann
 /** Null if the fault can hit the operation. */
 export function whyImpossible(operation: Operation, fault: Fault): { why: ImpossibleFault; detail: string } | null {
   const kafka = isKafkaOperation(operation);
+  if (operation === 'begin-transaction')
+    return fault.kind === 'crash-before' || fault.kind === 'crash-after' ? null : { why: 'no-request', detail: '' };
   if (operation === 'effect') {
     if ('noticed' in fault && fault.noticed) return { why: 'noticed', detail: '' };
     return fault.kind === 'error' && !/^[A-Za-z0-9_]{1,60}$/.test(fault.code)

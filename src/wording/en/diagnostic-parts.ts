@@ -162,6 +162,8 @@ const impossible: Readonly<Record<ImpossibleFault, (detail: string) => string>> 
   'fetch-delay': () => 'a delayed fetch is the same as an empty poll; remove the step or use lost-request',
   'member-delay': () =>
     'a group member blocks until it gets this reply; move the step to the point where the reply should arrive',
+  'no-request': () =>
+    'it sends no request, so only crash-before and crash-after can hit it; put this fault on the first produce or send-offsets of the transaction',
   noticed: () => '"noticed" applies only to a PostgreSQL session, and this operation has none; remove "noticed"',
 };
 

@@ -71,6 +71,49 @@ test.each(calls)('every fault hits %s', async (name, before, call, without, done
   expect(calls.map(([each]) => each)).toEqual(TRANSACTION_OPERATIONS);
 });
 
+test.each([
+  ['crash-before', 0],
+  ['crash-after', 1],
+])('%s hits begin-transaction, of which the broker learns nothing', async (fault, begun) => {
+  expect(possibleFaults('begin-transaction')).toEqual(['crash-before', 'crash-after']);
+  const { trace, world } = await passes(['T: init-transactions', `{T: begin-transaction, fault: ${fault}}`]);
+  expect(operationLines(trace).at(-1)).toBe('begin-transaction crashed/nothing');
+  expect(eventsOf(trace, 'transaction-began')).toHaveLength(begun);
+  expect([world.transactions.get('x')?.state, world.processes.get('T')?.alive]).toEqual(['ready', false]);
+});
+
+const started = opened.slice(0, 2);
+const delayed = '{T: {produce: b}, fault: {delay: 1s}}';
+const queued = '{T: {enqueue: b}, as: q}';
+const abortedB = '[{event: b, transaction: aborted}, {marker: abort}]';
+
+test.each([
+  ['an abort waits for a delayed record', [delayed, 'T: abort-transaction'], abortedB],
+  [
+    'and for one that the client retries',
+    [queued, '{T: {ack: q}, fault: lost-request}', 'T: abort-transaction'],
+    abortedB,
+  ],
+  ['it drops a record that has not left the buffer', [queued, 'T: abort-transaction'], '[]'],
+  ['a commit waits too', [delayed, 'T: commit-transaction'], '[{event: b, transaction: committed}, {marker: commit}]'],
+  [
+    'a delayed record arrives although its transaction has failed',
+    [delayed, '{T: {produce: {event: c, topic: wide}}, fault: lost-request}'],
+    '[{event: b, transaction: open}]',
+  ],
+])('%s', async (_, steps, log) => {
+  await passes([...started, ...steps, 'advance: 1s', `check: {log: {out: {0: ${log}}}}`]);
+});
+
+test('a record that the producer has given up cannot slip into the next transaction', async () => {
+  const { trace } = await passes([
+    ...[...started, queued, '{T: {ack: q}, fault: {delay: 1s}}', 'T: {nack: q}', 'T: abort-transaction'],
+    ...['T: begin-transaction', 'advance: 1s', 'T: {produce: c}'],
+    '{T: commit-transaction, expect: {log: {out: {0: [c, {marker: commit}]}}}}',
+  ]);
+  expect(operationLines(trace).at(-3)).toBe('produce error/refused INVALID_PRODUCER_EPOCH late');
+});
+
 test('a late commit holds up the producer, and its expectation waits for the reply', async () => {
   const commit = '{T: commit-transaction, fault: {delay: 1s}, expect: {client: ok, transactions: {x: committed}}}';
   const run = await play(

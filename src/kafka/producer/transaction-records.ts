@@ -1,0 +1,57 @@
+import type { KafkaRefusal } from '../errors.js';
+import type { BatchIdentity } from '../protocol/record-batch.js';
+
+interface Entry<Answer> {
+  readonly identity: BatchIdentity;
+  isSent: boolean;
+  outcome?: Answer | KafkaRefusal;
+}
+
+/** What a transactional producer remembers of its records, by send number. */
+export class TransactionRecords<Queued extends { readonly send: number }, Answer> {
+  readonly #entries = new Map<number, Entry<Answer>>();
+  readonly #unanswered = new Map<number, Queued>();
+
+  add(queued: Queued, identity: BatchIdentity): void {
+    this.#entries.set(queued.send, { identity, isSent: false });
+    this.#unanswered.set(queued.send, queued);
+  }
+
+  /** A record keeps the epoch of its transaction, so the broker can tell that it comes too late (rule X3). */
+  identityOf(send: number): BatchIdentity | undefined {
+    return this.#entries.get(send)?.identity;
+  }
+
+  /** The records that the end of the open transaction waits for, oldest first. */
+  unanswered(): Queued[] {
+    return [...this.#unanswered.values()];
+  }
+
+  isUnanswered(send: number): boolean {
+    return this.#unanswered.has(send);
+  }
+
+  /** The record has its reply, or the producer has given up on it. */
+  settle(send: number): void {
+    this.#unanswered.delete(send);
+  }
+
+  isSent(send: number): boolean {
+    return this.#entries.get(send)?.isSent ?? false;
+  }
+
+  markSent(send: number): void {
+    const entry = this.#entries.get(send);
+    if (entry) entry.isSent = true;
+  }
+
+  /** A record that has an outcome is not sent again. */
+  outcomeOf(send: number): Answer | KafkaRefusal | undefined {
+    return this.#entries.get(send)?.outcome;
+  }
+
+  setOutcome(send: number, outcome: Answer | KafkaRefusal): void {
+    const entry = this.#entries.get(send);
+    if (entry) entry.outcome = outcome;
+  }
+}
