@@ -69,6 +69,8 @@ export interface ConsumedRecord {
   readonly headers: Headers;
   /** The first offset that the partition still holds. Every fetch reply includes it. */
   readonly logStart: number;
+  /** The position before the fetch. The log has no record to read from there up to this one. */
+  readonly gapStart?: number | undefined;
 }
 
 /** A process's Kafka consumer. Requests to the broker reject with {@link KafkaError}. */

@@ -28,9 +28,10 @@ export class FetchCall extends KafkaCall {
     ...kafkaClient,
     receive: (fetched: readonly RecordRef[]) => {
       const { client } = this.consumer;
+      const gapStart = fetched[0] && client.gapStart(fetched[0].partition, fetched[0].topic);
       const records = fetched.flatMap(({ topic, partition }) => client.read(partition, topic) ?? []);
       if (records.length > 0 && records.length < this.max) client.skipUnreadable();
-      return this.shape === 'many' ? records : this.#toConsumedRecord(records[0]);
+      return this.shape === 'many' ? records : this.#toConsumedRecord(records[0], gapStart);
     },
     afterReply: () => this.consumer.recordEvents(),
     // A fetch without a reply is an empty poll. The next poll retries.
@@ -96,11 +97,11 @@ export class FetchCall extends KafkaCall {
     return successResult({ kind: 'record', record: records[0] ?? null, ...why }, records);
   }
 
-  #toConsumedRecord(record: LogRecord | undefined): ConsumedRecord | null {
+  #toConsumedRecord(record: LogRecord | undefined, gapStart: number | undefined): ConsumedRecord | null {
     if (!record) return null;
     const { topic, partition, offset, key, value, headers } = record;
     const logStart = this.consumer.client.logStart(partition, topic);
-    return { topic, partition, offset, key, value, headers, logStart };
+    return { topic, partition, offset, key, value, headers, logStart, gapStart };
   }
 }
 

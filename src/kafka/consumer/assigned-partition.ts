@@ -29,6 +29,8 @@ export class AssignedPartition implements TopicPartition {
   isProvisional = false;
   /** What the lookup of the position waits for. */
   waitsFor: 'pending-offset' | 'no-leader' | null = null;
+  /** The log has no record for this consumer from here to the next one that it reads. */
+  gapStart = 0;
   #position: Position | null = null;
   /** The leader epoch under which the position is known to be right. */
   #leaderEpoch = 0;
@@ -103,8 +105,10 @@ export class AssignedPartition implements TopicPartition {
 
   read(): LogRecord | null {
     const { records: [record] = [], next = null } = this.#fetch(1) ?? {};
-    if (record) this.#position = next;
-    return record ?? null;
+    if (!record) return null;
+    this.#position = next;
+    this.gapStart = record.offset + 1;
+    return record;
   }
 
   /** Moves past markers and aborted records, if nothing else follows. */
@@ -226,5 +230,6 @@ export class AssignedPartition implements TopicPartition {
     const { offset } = position;
     if (this.#position?.offset !== offset) this.emit({ kind: 'position-moved', topic, partition, offset, cause });
     this.#position = position;
+    if (cause !== 'skipped') this.gapStart = offset;
   }
 }

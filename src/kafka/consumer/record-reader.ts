@@ -57,6 +57,11 @@ export abstract class RecordReader {
     return this.partitions.find({ topic, partition })?.position?.offset ?? null;
   }
 
+  /** Where the consumer began to look for its next record. The position may have passed a gap since. */
+  gapStart(partition: number, topic = this.firstTopic): number | undefined {
+    return this.partitions.find({ topic, partition })?.gapStart;
+  }
+
   /** The group's committed offset; null if there is none. */
   committed(partition: number, topic = this.firstTopic): number | null {
     return this.#fetcherOf(topic).committed(partition);

@@ -28,12 +28,13 @@ export function newCheckpoint(offset: number): Checkpoint {
 }
 
 /**
- * Call for each fetched record. Handles three kinds of jump:
+ * Call for each fetched record. Handles four kinds of jump:
  * - Forward (a gap, a seek or a reset): skipped offsets do not block the checkpoint, but earlier unresolved records do.
  * - Back to before `from`: the checkpoint starts again at `offset`.
  * - A higher `logStart`: the records below it are deleted and no longer block the checkpoint.
+ * - A gap from `gapStart` over records that were fetched before: compaction has removed them, so the same holds.
  */
-export function markFetched(checkpoint: Checkpoint, offset: number, logStart: number): void {
+export function markFetched(checkpoint: Checkpoint, offset: number, logStart: number, gapStart = offset): void {
   if (offset > checkpoint.last + 1) {
     const isBlocked = checkpoint.next <= checkpoint.last;
     const firstSkipped = Math.max(checkpoint.last + 1, checkpoint.next);
@@ -46,6 +47,11 @@ export function markFetched(checkpoint: Checkpoint, offset: number, logStart: nu
     checkpoint.next = offset;
   }
   if (logStart > checkpoint.next) forgetBelow(checkpoint, logStart);
+  const firstGone = Math.max(gapStart, checkpoint.next);
+  if (firstGone < offset && firstGone <= checkpoint.last) {
+    checkpoint.leaps[firstGone] = Math.max(offset, checkpoint.leaps[firstGone] ?? 0);
+    advance(checkpoint);
+  }
   checkpoint.last = offset;
 }
 

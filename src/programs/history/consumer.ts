@@ -66,7 +66,7 @@ export async function consume(
   const topicPartition = `${topic}-${partition}`;
   const checkpoint = memory.checkpoints[topicPartition] ?? newCheckpoint(offset);
   memory.checkpoints[topicPartition] = checkpoint;
-  markFetched(checkpoint, offset, record.logStart);
+  markFetched(checkpoint, offset, record.logStart, record.gapStart);
   if (design.commitOffset === 'before') await tryCommitOffset(ports, record, offset + 1);
 
   const result = await handleRecord(record);
