@@ -3,6 +3,7 @@ import { partitionKey, recordName } from '../model/record.js';
 import { isAborted, type PartitionState } from '../trace/partition-state.js';
 import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
+import { type Copies, changesCopies, isSentToRetry, trackCopies } from './passed-on.js';
 
 const texts = {
   explanation: {
@@ -35,8 +36,7 @@ export interface State {
   readonly prefixes: Record<string, Prefix>;
   /** By group and partition. A record that one consumer resolves stays resolved for the whole group. */
   readonly resolved: Record<string, Record<number, true>>;
-  /** By process and partition: how far a consumer without a database had read when it sent an offset to a transaction. */
-  readonly copied: Record<string, number>;
+  readonly copied: Copies;
 }
 
 /**
@@ -52,9 +52,10 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
     findings: newFindings(),
     prefixes: newDictionary(),
     resolved: newDictionary(),
-    copied: newDictionary(),
+    copied: { hasCopiers: false, ranges: newDictionary() },
   }),
   step: (state, event, world) => {
+    trackCopies(state.copied, event, world);
     switch (event.kind) {
       case 'position-moved': {
         if (event.cause === 'skipped' || event.cause === 'truncated') break;
@@ -62,6 +63,8 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         const key = partitionKey(event.process, event.topic, event.partition);
         const unknown = event.cause === 'seek' ? (state.prefixes[key]?.unknown ?? {}) : {};
         state.prefixes[key] = { next: event.offset, unknown };
+        const copied = state.copied.ranges[key];
+        if (copied) state.copied.ranges[key] = { ...copied, from: 0, abortedAt: null };
         break;
       }
       case 'concluded': {
@@ -87,12 +90,6 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
           }
         }
         break;
-      case 'offset-pending': {
-        const { process, topic, partition } = event;
-        if (process !== null && world.processes.get(process)?.database === null)
-          state.copied[partitionKey(process, topic, partition)] = world.position(process, topic, partition) ?? 0;
-        break;
-      }
       case 'offset-committed': {
         const { topic, partition } = event;
         if (event.process === null) return resolveInitial(state, event, world.partition(topic, partition));
@@ -101,11 +98,16 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         const resolved = resolvedOf(state, event.group, topic, partition);
         const [group, log] = [world.groups.get(event.group), world.partition(topic, partition)];
         // The results of a copier commit with its offset, so it cannot conclude anything earlier.
-        const copied = (event.transactionalId && state.copied[partitionKey(event.process, topic, partition)]) || 0;
+        const copied = event.transactionalId
+          ? state.copied.ranges[partitionKey(event.process, topic, partition)]
+          : undefined;
+        const { from = 0, to = 0 } = copied ?? {};
         const isResolved = (offset: number) => {
           const stored = log.at(offset);
-          if (resolved[offset] || isAborted(stored) || (offset < copied && !prefix.unknown[offset])) return true;
-          return stored === undefined || (group !== undefined && world.deadLetters.copyOf(group, stored) !== undefined);
+          if (!stored || resolved[offset] || isAborted(stored)) return true;
+          if (from <= offset && offset < to && !prefix.unknown[offset]) return true;
+          if (!group) return false;
+          return world.deadLetters.copyOf(group, stored) !== undefined || isSentToRetry(world, group, stored);
         };
         const unresolved = findFirstUnresolved(prefix, isResolved, log, event.offset);
         if (unresolved === null) return;
@@ -124,8 +126,9 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
     }
   },
   verdict: ({ findings }) => verdictOf(findings),
-  interest: ({ kind }) => {
-    if (kind === 'offset-committed' || kind === 'offset-pending') return 'logs';
+  interest: (event, { copied }) => {
+    const { kind } = event;
+    if (kind === 'offset-committed' || changesCopies(copied, event)) return 'logs';
     return kind === 'position-moved' || kind === 'concluded' || kind === 'log-truncated' ? 'event' : 'nothing';
   },
 };

@@ -3,6 +3,7 @@
 
 import { type PartitionOffset, recordName } from '../model/record.js';
 import type { OperationDone, RecordRef } from '../trace/event.js';
+import type { RecordAppended } from '../trace/store-event.js';
 import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
 import { addEvidence, type Findings } from './findings.js';
@@ -31,6 +32,7 @@ export function newElections(): Elections {
 export function mayAcknowledge({ topics }: Elections, event: JudgedEvent): boolean {
   if (topics.length === 0) return false;
   if (event.kind === 'transaction-began') return true;
+  if (event.kind === 'record-appended') return event.transactionalId !== undefined;
   return event.kind === 'operation' && (event.name === 'produce' || event.name === 'commit-transaction');
 }
 
@@ -39,6 +41,7 @@ export function trackElections(state: Elections, event: JudgedEvent, world: Worl
     state.topics.push(...event.topics.flatMap((each) => (each.replicas ? each.name : [])));
   if (state.topics.length === 0) return;
   if (event.kind === 'record-appended' && event.initial) acknowledge(state, [{ ...event.record, event: event.event }]);
+  if (event.kind === 'record-appended') trackRecord(state, event, world);
   if (event.kind === 'transaction-began') state.inTransaction[event.actor] = [];
   if (event.kind === 'operation' && event.client === 'ok') trackReply(state, event, world);
   if (event.kind !== 'log-truncated') return;
@@ -48,16 +51,21 @@ export function trackElections(state: Elections, event: JudgedEvent, world: Worl
   }
 }
 
+/** Replies cannot tell what a transaction has: a commit sends queued records itself, and a reply may come after an abort. */
+function trackRecord(state: Elections, { record, event, transactionalId }: RecordAppended, world: WorldState): void {
+  const transaction = transactionalId === undefined ? undefined : world.transactions.get(transactionalId);
+  if (event === null || transaction?.state !== 'open') return;
+  const { topic, partition, offset } = record;
+  state.inTransaction[transaction.process ?? '']?.push({ topic, partition, offset, event });
+}
+
 function trackReply(state: Elections, { actor, name, subject, result }: OperationDone, world: WorldState): void {
   const open = state.inTransaction[actor];
   if (name === 'commit-transaction') acknowledge(state, open?.splice(0) ?? []);
-  if (name !== 'produce' || subject === null) return;
+  if (name !== 'produce' || subject === null || open) return;
   // With acks=0 the reply has no offset.
   const record = (result?.kind === 'record' && result.record) || world.recordsOf(subject).at(-1);
-  if (!record) return;
-  const sent = { topic: record.topic, partition: record.partition, offset: record.offset, event: subject };
-  if (open) open.push(sent);
-  else acknowledge(state, [sent]);
+  if (record) acknowledge(state, [{ ...record, event: subject }]);
 }
 
 function acknowledge({ topics, acknowledged, lostAt }: Elections, records: readonly RecordRef[]): void {

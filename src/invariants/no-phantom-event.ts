@@ -1,6 +1,5 @@
 import { recordName } from '../model/record.js';
 import { sourceEventOf } from '../model/sql.js';
-import { isCommitted } from '../trace/partition-state.js';
 import {
   type DirtyReads,
   findAbortedEffects,
@@ -11,6 +10,7 @@ import {
 import { addEvidence, newFindings, verdictOf } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
 import { partsOfRows } from './row-records.js';
+import { isSettled } from './transactions.js';
 
 const texts = {
   explanation: {
@@ -86,7 +86,7 @@ export const noPhantomEvent: BuiltInInvariant<State, Code> = {
         const { record, event, step, transaction } = stored;
         if (event === null || initialEvents[event]) continue;
         findings.exercised ||= sources.length > 0 || transaction !== undefined;
-        if (sources.length === 0 || sourceEvents[event] || !isCommitted(stored)) continue;
+        if (sources.length === 0 || sourceEvents[event] || !isSettled(world, record)) continue;
         addEvidence(findings, {
           code: 'event-without-fact',
           step,

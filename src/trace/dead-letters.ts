@@ -1,6 +1,7 @@
 import type { LogRecord } from '../model/record.js';
 import type { GroupInfo } from './event.js';
-import { isCommitted, type StoredRecord } from './partition-state.js';
+import type { StoredRecord } from './partition-state.js';
+import type { TransactionStates } from './transaction-states.js';
 import { topicsOf } from './world-event.js';
 
 type Identified = Pick<StoredRecord, 'record' | 'event'>;
@@ -21,6 +22,8 @@ export class DeadLetters {
   /** The copy whose `produce` operation is the next one in the trace. */
   #unclaimed: Copy | null = null;
   readonly #senders: (string | null)[] = [];
+
+  constructor(readonly transactions: TransactionStates) {}
 
   watch(group: GroupInfo): void {
     const { deadLetter } = group;
@@ -75,7 +78,8 @@ export class DeadLetters {
     const index = deadLetter === undefined ? undefined : this.#copies.get(deadLetter);
     if (!index || !original) return undefined;
     const { topic } = original.record;
-    const counts = (copy: Copy) => (copy.group === null || copy.group === name) && isCommitted(copy);
+    const counts = (copy: Copy) =>
+      (copy.group === null || copy.group === name) && this.transactions.outcomeOf(copy) === 'committed';
     const hasId = original.event !== null;
     const byId = hasId ? index.get(idKey(original))?.findLast(counts) : undefined;
     const fits = (copy: Copy) => counts(copy) && (!hasId || !this.#ids.has(JSON.stringify([topic, copy.event])));

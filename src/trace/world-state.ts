@@ -12,7 +12,8 @@ import { type LogChange, PartitionState, type StoredRecord } from './partition-s
 import { RecordsByEvent } from './records-by-event.js';
 import type { BrokerChanged, EffectDone, LogTruncated, PartitionsAdded, RecordAppended } from './store-event.js';
 import { TableRows } from './table-rows.js';
-import { type OffsetPending, replaces, type TransactionChanged } from './transaction-event.js';
+import type { OffsetPending } from './transaction-event.js';
+import { TransactionStates } from './transaction-states.js';
 
 /** The state of tables, logs, groups and participants, rebuilt from trace events for invariants and reports. */
 export class WorldState {
@@ -32,14 +33,17 @@ export class WorldState {
   readonly commitCounts = new Map<string, number>();
   /** The calls to outside systems, in order. */
   readonly ledger: (EffectDone & { readonly step: number })[] = [];
-  readonly deadLetters = new DeadLetters();
+  readonly coordinator = new TransactionStates();
+  readonly deadLetters = new DeadLetters(this.coordinator);
   /** The coordinator's latest state of each `transactional.id`. */
-  readonly transactions = new Map<string, TransactionChanged>();
-  /** The offsets that wait for their transactions to end. */
-  pendingOffsets: readonly OffsetPending[] = [];
+  readonly transactions = this.coordinator.latest;
   readonly #consumers = new ConsumerStates();
   readonly #committed = new Map<string, number>();
   readonly #recordsByEvent = new RecordsByEvent();
+
+  get pendingOffsets(): readonly OffsetPending[] {
+    return this.coordinator.pendingOffsets;
+  }
 
   apply(event: TraceEvent): void {
     switch (event.kind) {
@@ -55,7 +59,9 @@ export class WorldState {
       case 'process': {
         const process = this.processes.get(event.name);
         if (process) process.alive = event.state === 'started';
-        if (event.state !== 'started') this.#consumers.clear(event.name);
+        if (event.state === 'started') break;
+        this.#consumers.clear(event.name);
+        this.coordinator.endProducer(event.name);
         break;
       }
       case 'rows-committed':
@@ -74,10 +80,8 @@ export class WorldState {
         this.#consumers.pause(event);
         break;
       case 'transaction-changed':
-        this.#changeTransaction(event);
-        break;
       case 'offset-pending':
-        this.pendingOffsets = [...this.pendingOffsets.filter((each) => !replaces(event, each)), event];
+        this.coordinator.apply(event);
         break;
       case 'group-changed':
         this.memberships.set(event.group, event);
@@ -290,12 +294,5 @@ export class WorldState {
     partition.extendTo(logEnd);
     this.deadLetters.append(stored, initial === true);
     this.#recordsByEvent.add(stored);
-  }
-
-  #changeTransaction(event: TransactionChanged): void {
-    const { transactionalId, state } = event;
-    this.transactions.set(transactionalId, event);
-    if (state !== 'open')
-      this.pendingOffsets = this.pendingOffsets.filter((each) => each.transactionalId !== transactionalId);
   }
 }

@@ -26,6 +26,7 @@ const dirty = { isolation: 'read_uncommitted' } as const;
 const consumed = 'no-lost-event, no-phantom-event, contiguous-checkpoint, drained';
 const allHold = ['holds', 'holds', 'holds', 'holds'];
 const history = (keys = '') => ({ processes: `h: { program: history, group: g, database: history, ${keys} }` });
+const twoInSync = 'replicas: 2, config: { min.insync.replicas: 2 }';
 const ofHistory = 'one-row-per-event, no-lost-event, contiguous-checkpoint, drained';
 
 describe('a consumer of transactions', () => {
@@ -64,6 +65,20 @@ describe('a consumer of transactions', () => {
       [initP, ...inTransaction(1), ...handle, 'crash: P'],
       ['row-of-aborted'],
       dirty,
+    ],
+    [
+      'also if the producer has restarted since',
+      'no-phantom-event',
+      [initP, ...inTransaction(1), ...handle, 'crash: P', 'restart: P'],
+      ['row-of-aborted'],
+      dirty,
+    ],
+    [
+      'also if the partition cannot take the abort marker yet',
+      'no-phantom-event',
+      [initP, ...inTransaction(1), ...handle, 'broker: { stop: 2 }', 'P: abort-transaction'],
+      ['row-of-aborted'],
+      { ...dirty, topic: twoInSync },
     ],
     [
       'makes none while the transaction may commit',
@@ -128,6 +143,13 @@ describe('a transactional producer', () => {
       source,
     ],
     ['or by a crash', both, [initP, row(1), ...inTransaction(1), 'crash: P'], ['lost-in-transaction', 'holds'], source],
+    [
+      'has published before the partition takes the commit marker',
+      '{ once-per-fact: { output: in, fact: n } }',
+      [initP, produce(1), ...inTransaction(1), 'broker: { stop: 2 }', 'P: commit-transaction'],
+      ['records-of-one-fact'],
+      { topic: twoInSync },
+    ],
     ['loses no pending row', both, [initP, row(1, 'NULL'), ...inTransaction(1, 'abort')], ['holds', 'holds'], source],
     [
       'needs a row only for a committed record',
@@ -161,6 +183,9 @@ describe('a transactional producer', () => {
 describe('a copier', () => {
   const judged = `contiguous-checkpoint, ${copiedOnce}`;
   const plain = { database: '' };
+  const copy = rightCopier.slice(1);
+  const aborted = [produce(1), produce(2), init, fetch, begin, send, 'C: abort-transaction'];
+  const seekBack = 'C: { seek: { offset: 0 } }';
   const crash = ['crash: C', 'restart: C'];
   test.each<Row>([
     [
@@ -185,23 +210,14 @@ describe('a copier', () => {
     ],
     [
       'loses the input of an aborted transaction unless it reads it again',
-      copiedOnce,
-      [
-        produce(1),
-        produce(2),
-        init,
-        fetch,
-        begin,
-        send,
-        'C: abort-transaction',
-        fetch,
-        begin,
-        send,
-        sendOffsets,
-        commit,
-      ],
-      ['fact-without-record'],
+      judged,
+      [...aborted, ...copy],
+      ['offset-over-unresolved', 'fact-without-record'],
+      plain,
     ],
+    ['may seek back after an abort', judged, [...aborted, seekBack, ...copy, ...copy], ['holds', 'holds'], plain],
+    ['even after another fetch', judged, [...aborted, fetch, seekBack, ...copy, ...copy], ['holds', 'holds'], plain],
+    ['or send again from its memory', judged, [...aborted, ...copy.slice(1), ...copy], ['holds', 'holds'], plain],
     [
       'must not send the offset of a record that it has not read',
       judged,
@@ -244,6 +260,13 @@ describe('compaction', () => {
       allHold,
       { topic, ...history() },
     ],
+    [
+      'does not block a consumer that seeks back to a removed record',
+      'contiguous-checkpoint',
+      [produce(1), '{ run: h, fault: { begin: { error: "53300" } } }', ...compact.slice(1), 'run: h'],
+      ['holds'],
+      { topic, ...history('on-unknown: seek-back') },
+    ],
     ['loses no state', state, [...compact, fetch, upsert, fetch, upsert, commitOffset], ['holds'], { topic }],
     ['excuses no stale state', state, [...compact, fetch, upsert, fetch, commitOffset], ['copy-differs'], { topic }],
   ])('%s', check);
@@ -259,6 +282,30 @@ describe('an unclean election', () => {
       'no-lost-event',
       [...alone, ...elect, 'C: fetch'],
       ['lost-in-election'],
+      { topic },
+    ],
+    [
+      'also one that a commit took from the queue',
+      'no-lost-event',
+      [
+        'broker: { stop: 2 }',
+        initP,
+        'P: begin-transaction',
+        '{ P: { enqueue: e1 }, as: q }',
+        'P: commit-transaction',
+        ...elect,
+      ],
+      ['lost-in-election'],
+      { topic },
+    ],
+    [
+      'loses no aborted record whose reply comes in the next transaction',
+      'no-lost-event',
+      [
+        ...[initP, 'P: begin-transaction', '{ P: { produce: e1 }, fault: { late-reply: 1s } }', 'P: abort-transaction'],
+        ...[...inTransaction(2), 'advance: 1s', 'P: commit-transaction'],
+      ],
+      ['holds'],
       { topic },
     ],
     ['also without a reader', 'no-lost-event', [...alone, ...elect], ['lost-in-election'], { topic }],
@@ -278,6 +325,7 @@ describe('a group with several topics', () => {
   const group = 'topics: [in, retry]';
   const retry =
     'publisher: { produce: { topic: retry, key: k, value: { event_id: e1, ticket_id: k, from_status: a, to_status: b, changed_at: "2026-10-03T08:00:00Z" } } }';
+  const [checkpoint, unresolved] = ['contiguous-checkpoint', 'offset-over-unresolved'];
   const pass = (topic: string) => `C: { commit-offset: { topic: ${topic}, partition: 0, offset: 1 } }`;
   test.each<Row>([
     [
@@ -292,6 +340,17 @@ describe('a group with several topics', () => {
       'no-lost-event',
       [produce(1), retry, pass('in'), pass('retry')],
       ['lost-behind-offset'],
+      { group },
+    ],
+    ['resolves a record by its copy in the second', checkpoint, [produce(1), retry, pass('in')], ['holds'], { group }],
+    ['but not before it is stored', checkpoint, [produce(1), pass('in'), retry], [unresolved], { group }],
+    ['nor the copy by the record', checkpoint, [produce(1), retry, pass('retry')], [unresolved], { group }],
+    ['nor by a duplicate in the first', checkpoint, [produce(1), produce(1), pass('in')], [unresolved], { group }],
+    [
+      'nor by an aborted copy',
+      checkpoint,
+      [produce(1), initP, 'P: begin-transaction', retry.replace('publisher', 'P'), 'P: abort-transaction', pass('in')],
+      [unresolved],
       { group },
     ],
     ['is served by the built-in program', ofHistory, [produce(1), retry, produce(2)], allHold, { group, ...history() }],

@@ -1,0 +1,41 @@
+import type { RecordTransaction, StoredRecord } from './partition-state.js';
+import { type OffsetPending, replaces, type TransactionChanged } from './transaction-event.js';
+
+/** The transactions as their coordinator knows them. */
+export class TransactionStates {
+  /** By `transactional.id`. */
+  readonly latest = new Map<string, TransactionChanged>();
+  /** The offsets that wait for their transactions to end. */
+  pendingOffsets: readonly OffsetPending[] = [];
+  readonly #orphaned = new Set<string>();
+
+  apply(event: TransactionChanged | OffsetPending): void {
+    if (event.kind === 'offset-pending') {
+      this.pendingOffsets = [...this.pendingOffsets.filter((each) => !replaces(event, each)), event];
+      return;
+    }
+    const { transactionalId, state } = event;
+    this.latest.set(transactionalId, event);
+    if (state === 'ready') this.#orphaned.delete(transactionalId);
+    if (state !== 'open')
+      this.pendingOffsets = this.pendingOffsets.filter((each) => each.transactionalId !== transactionalId);
+  }
+
+  /** The participant has crashed or stopped. */
+  endProducer(name: string): void {
+    for (const { transactionalId, process } of this.latest.values())
+      if (process === name) this.#orphaned.add(transactionalId);
+  }
+
+  /** Whether the id has an open transaction whose producer is gone. A restarted participant has a new producer. */
+  isAbandoned(transactionalId: string): boolean {
+    return this.latest.get(transactionalId)?.state === 'open' && this.#orphaned.has(transactionalId);
+  }
+
+  /** The coordinator's decision counts, even while the partition cannot take the marker (rule X2). */
+  outcomeOf({ transaction }: StoredRecord): RecordTransaction['state'] {
+    if (transaction?.state !== 'open') return transaction?.state ?? 'committed';
+    const state = this.latest.get(transaction.id)?.state;
+    return state === 'committed' || state === 'aborted' ? state : 'open';
+  }
+}
