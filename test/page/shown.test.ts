@@ -191,7 +191,7 @@ test("the logs show Kafka's transactions, pauses, compaction and replicas", asyn
       ],
       [
         "1 produce: safe 1/1/1",
-        "3 broker: safe 1/1 out/1",
+        "3 broker 2 stops: safe 1/1 out/1",
         "4 produce: safe 2/1 out/1",
         "5 in-sync replicas: safe 2/1 out/1 out",
       ],

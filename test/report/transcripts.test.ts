@@ -89,6 +89,7 @@ test('the schema knows all that they show, and they show all that it knows', asy
     ...kafka,
     duringRebalance,
     bundledText('two-relays-skip-locked'),
+    bundledText('offset-before-commit'),
     ...own.map(({ text }) => text),
   ];
   for (const text of texts) reports.push(await reported(text, 'en', { withPicture: true }));

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { replicationOf } from '../../picture/cast.js';
+import type { BreachSubject } from '../../picture/picture.js';
 import { Arrows, ReplicationArrow } from './arrows.js';
 import { Badge } from './card.js';
 import type { Point } from './route.js';
@@ -53,18 +54,26 @@ export function Exchange({ view }: { view: View }) {
   );
 }
 
-/** Their table may be a screen further down. */
-function BrokenRows({ view: { moment } }: { view: View }) {
-  const [breach] = moment?.breaches ?? [];
-  const rows = (breach?.subjects ?? []).filter((subject) => subject.kind === 'row').slice(0, maxBrokenRows);
-  if (rows.length === 0) return null;
+/** Their table or log may be a screen further down. */
+function BrokenRows({ view }: { view: View }) {
+  const [breach] = view.moment?.breaches ?? [];
+  const lines = (breach?.subjects ?? []).flatMap((subject) => lineOf(view, subject)).slice(0, maxBrokenRows);
+  if (lines.length === 0) return null;
   return (
     <div class="place-broken" aria-hidden="true">
-      {rows.map(({ table, row }) => (
-        <div class="place-note">{`✗ ${table}: ${shortenIds(row.map((value) => value ?? 'NULL').join(', '))}`}</div>
+      {lines.map((line) => (
+        <div class="place-note">{`✗ ${shortenIds(line)}`}</div>
       ))}
     </div>
   );
+}
+
+function lineOf({ scene }: View, subject: BreachSubject): string[] {
+  if (subject.kind === 'call') return [];
+  if (subject.kind === 'row') return [`${subject.table}: ${subject.row.map((value) => value ?? 'NULL').join(', ')}`];
+  const { topic, partition, offset } = subject;
+  const event = scene.partitions.find((log) => log.topic === topic && log.partition === partition)?.at(offset)?.event;
+  return event ? [`${topic}, offset ${offset}: ${event}`] : [];
 }
 
 function Side({ view, id, children }: { view: View; id: string | null; children: ComponentChildren }) {

@@ -36,11 +36,7 @@ export function ShowAll(props: { name: string; isOpen: boolean; words: Labels; o
 /** Says what the red rows or records above it break. */
 export function Alarm({ view: { moment, lang }, breach }: { view: View; breach: PictureBreach }) {
   return (
-    <div
-      class="place-note place-alarm"
-      title={breach.text[lang]}
-      data-alarm={moment?.breaches?.includes(breach) ?? false}
-    >
+    <div class="place-note place-alarm" data-alarm={moment?.breaches?.includes(breach) ?? false}>
       <span aria-hidden="true">✗</span> {breach.text[lang]}
     </div>
   );

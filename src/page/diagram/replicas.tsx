@@ -17,7 +17,7 @@ export function Replicas({
   return (
     <div class="place-replicas">
       <div class="place-note" data-short={state.leader === null || inSync.length < minInSync}>
-        <Term term="in-sync replicas">{words.inSync}</Term>: {inSync.join(', ') || '—'}
+        <Term term="in-sync replicas">{words.inSync}</Term>: {words.outOf(inSync.length, state.replicas.length)}
         {state.leader === null ? ` · ${words.noLeader}` : minInSync > 1 && ` · ${words.minInSync(minInSync)}`}
       </div>
       {state.replicas.map(({ broker, logEnd, inSync, state: health }) => {

@@ -1,5 +1,6 @@
 import { PlayerView } from '../player/player.js';
 import { addressUrl } from '../player/use-address.js';
+import { EngineStatus } from './client/status.js';
 import { Entries } from './entries.js';
 import { Notices } from './notices.js';
 import { Opening } from './opening.js';
@@ -24,7 +25,12 @@ export function Laboratory(data: LabData) {
       <PlayerView
         playback={lab.playback}
         home={lab.isEmbedded ? <FullPageLink lab={lab} /> : undefined}
-        tools={<Entries lab={lab} />}
+        tools={
+          <>
+            {!lab.panel && <EngineStatus client={lab.client} lang={lab.lang} />}
+            <Entries lab={lab} />
+          </>
+        }
       >
         <PanelSlot lab={lab} />
         <Notices lab={lab} />

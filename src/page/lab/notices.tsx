@@ -1,6 +1,6 @@
 import type { Run } from '../player/runs.js';
 import { partingOf } from '../player/screens.js';
-import { EngineStatus, useLabStatus } from './client/status.js';
+import { useLabStatus } from './client/status.js';
 import type { Lab } from './use-lab.js';
 
 /** What the reader must know about the run in the picture. Nothing is drawn for the lesson as it is. */
@@ -20,7 +20,6 @@ export function Notices({ lab }: { lab: Lab }) {
           {text}
         </p>
       ))}
-      {!panel && <EngineStatus client={lab.client} lang={lab.lang} />}
       {!panel && <PlayError lab={lab} />}
     </div>
   );

@@ -76,10 +76,13 @@ function Content({ playback, run, side, moment, children }: Props) {
 }
 
 function Breach({ playback: { lang, words }, breach }: { playback: Playback; breach: PictureBreach }) {
+  const text = breach.text[lang];
+  // The sentence about an author's invariant says only that it is violated.
+  const title = text.includes(breach.invariant) ? text : `${words.breach} ${text}`;
   return (
     <div class="narration-breach" title={breach.invariant}>
       <b>
-        <span aria-hidden="true">✗</span> <Prose text={`${words.breach} ${breach.text[lang]}`} />
+        <span aria-hidden="true">✗</span> <Prose text={title} />
       </b>
       {breach.evidence.map((fact) => (
         <p>{fact[lang]}</p>

@@ -19,7 +19,11 @@ export function useScroller(current: Column | undefined) {
       heldTop.current = undefined;
     });
   };
-  const onScroll = () => setTile(Math.floor((scroller.current?.scrollLeft ?? 0) / TILE));
+  const onScroll = () => {
+    const scrolled = scroller.current?.scrollLeft ?? 0;
+    scroller.current?.toggleAttribute('data-scrolled', scrolled > 0);
+    setTile(Math.floor(scrolled / TILE));
+  };
 
   useLayoutEffect(() => {
     const observer = new ResizeObserver(() => setWidth(scroller.current?.clientWidth ?? 0));

@@ -6,6 +6,7 @@ import type { SessionHistory, TransactionChange } from '../../trace/session-hist
 import type { WorldState } from '../../trace/world-state.js';
 import { processMoment, rollbackMoment, timeMoment } from '../narration/events.js';
 import { headingMoment, needsHeading } from '../narration/heading.js';
+import { withElectionsFirst } from '../narration/kafka-events.js';
 import type { Moment, Request } from '../narration/moment.js';
 import type { NarratedStep } from '../narration/narrator.js';
 import { lagTexts } from '../story/stores.js';
@@ -52,7 +53,7 @@ export class StepMoments {
     const byEvent = new Map(moments.map((moment) => [moment.event, moment]));
     this.#addEvent(began);
     if (needsHeading(began)) this.#addHeading();
-    for (const event of events) this.#addEvent(event, byEvent.get(event));
+    for (const event of withElectionsFirst(events)) this.#addEvent(event, byEvent.get(event));
     const last = this.#drafts.at(-1) ?? this.#addHeading();
     const showsLag = began.action === 'check' || events.some(({ kind }) => kind === 'rows-committed');
     this.#extend(last, [
@@ -79,7 +80,10 @@ export class StepMoments {
     const { action, actor } = this.step.began;
     if (actor !== null && (action === 'freeze' || action === 'thaw') && this.step.events[0]?.kind !== 'step-skipped')
       this.#pending.push({ kind: 'participant', name: actor, state: action === 'freeze' ? 'frozen' : 'running' });
-    return this.#add(headingMoment(this.step, this.heading));
+    const moment = headingMoment(this.step, this.heading);
+    // The word `broker` alone does not say which one stops or starts.
+    const isVague = action === 'broker' && localText(moment.label).en === action;
+    return this.#add(isVague ? { ...moment, label: ({ language }) => this.heading[language] } : moment);
   }
 
   #addEvent(event: TraceEvent, moment?: Moment): void {

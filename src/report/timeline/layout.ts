@@ -1,7 +1,7 @@
 // The geometry of a timeline, for the page and for `--format svg`. Time runs to the right.
 
 import type { Language } from '../../model/text.js';
-import { activeCast, replicationOf } from '../../picture/cast.js';
+import { activeCast, brokerId, databaseId, outsideId, replicationOf } from '../../picture/cast.js';
 import { harmfulMoments } from '../../picture/harm.js';
 import type { Message, Moment, Picture } from '../../picture/picture.js';
 import { Canvas, type Column, type Span } from './canvas.js';
@@ -65,7 +65,8 @@ export function layOut(picture: Picture, lang: Language, depth = Infinity): Layo
     const { column } = canvas;
     const actorY = heights.get(actor ?? '');
     const serverY = heights.get(message?.to ?? '');
-    let labelY = (actorY ?? HEADER + 28) - 13;
+    const eventY = actorY ?? heights.get(brokenServerOf(moment)) ?? HEADER + 28;
+    let labelY = eventY - 13;
     if (message && actorY !== undefined && serverY !== undefined) {
       drawMessage(canvas, message, earlier.get(message.id), [actorY, serverY]);
       earlier.set(message.id, message);
@@ -80,7 +81,7 @@ export function layOut(picture: Picture, lang: Language, depth = Infinity): Layo
     drawChanges(canvas, moment.changes, heights, message !== undefined);
     const isHarmful = harmful.has(moment);
     if (!message && !(isHarmful && moment.outcome)) drawEvent(canvas, moment, actorY, height);
-    if (moment.breaches) canvas.mark('breach', [column.middle, serverY ?? actorY ?? HEADER + 28]);
+    if (moment.breaches) canvas.mark('breach', [column.middle, serverY ?? eventY]);
     else if (isHarmful && actorY !== undefined) canvas.mark('event', [column.middle, actorY]);
     column.shapes.push(
       label(text, [column.middle, labelY], isHarmful ? 'lost' : toneOf(moment), { 'text-anchor': 'middle' }),
@@ -99,6 +100,13 @@ export function layOut(picture: Picture, lang: Language, depth = Infinity): Layo
     return at === undefined ? [] : [{ sign, at }];
   });
   return { width: canvas.column.right, height, lanes, columns: canvas.columns, spans: canvas.spans, brackets, legend };
+}
+
+/** The id of the server that has the first row, record or call that the moment breaks. */
+function brokenServerOf({ breaches }: Moment): string {
+  const subject = breaches?.[0]?.subjects[0];
+  if (subject?.kind === 'row') return databaseId(subject.database);
+  return subject ? { record: brokerId, call: outsideId }[subject.kind] : '';
 }
 
 /** The blocked statements that never get a result, by the moment in which their client gives up or dies. */

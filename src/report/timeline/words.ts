@@ -22,7 +22,7 @@ export const signWords = {
   restart: { en: 'restart', ru: 'перезапуск' },
   frozen: { en: 'frozen', ru: 'процесс завис' },
   evicted: { en: 'evicted from its group', ru: 'исключён из группы' },
-  fenced: { en: 'producer is fenced', ru: 'продюсер отсечён (fenced)' },
+  fenced: { en: 'producer is fenced', ru: 'продюсер отстранён (fenced)' },
   paused: { en: 'partition is paused', ru: 'партиция на паузе' },
   replication: { en: 'replication', ru: 'репликация' },
   outage: { en: 'broker is down', ru: 'брокер недоступен' },

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
+import { axeFindings, laptop, phone, sidewaysScroll, useBrowser } from './browser.js';
 import { serveLab, traceOf, writePage } from './files.js';
 import { Player } from './player.js';
 
@@ -16,6 +16,24 @@ it('puts the picture where the plain player has it, and plays a variant that is 
   await new Player(page).choose('variant', 'check-then-insert');
   await page.waitForURL(/run=check-then-insert/);
   await new Player(page).playThrough(await traceOf(['duplicate-900', '--variant', 'check-then-insert']));
+});
+
+it.each([
+  ['kafka-from-zero', true],
+  ['dual-write-four-outcomes', false],
+])("shows PostgreSQL's status in %s only if it covers no control", async (lesson, isShown) => {
+  const page = await open(`${await serveLab(lesson)}#lang=ru`, { viewport: laptop });
+  const status = page.locator('[data-status=ready] [role=status]');
+  await status.waitFor({ state: 'attached', timeout: 120_000 });
+  const { x = 0, width = 0 } = (await status.boundingBox()) ?? {};
+  const covered = await page
+    .locator('.runs button')
+    .evaluateAll(
+      (buttons, [from = 0, to = 0]) =>
+        buttons.map((button) => button.getBoundingClientRect()).filter(({ left, right }) => left < to && right > from),
+      [x, x + width],
+    );
+  expect({ isShown: width > 20, covered }).toEqual({ isShown, covered: [] });
 });
 
 it('shows a fault above the panel of a phone, compares it, and returns to the lesson and back', async () => {

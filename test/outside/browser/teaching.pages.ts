@@ -34,6 +34,14 @@ it('shows a loss at its own moment once the reader has answered the question abo
   expect(await red()).toEqual([[], 0]);
 });
 
+it("says once that an author's invariant is violated, and cuts no red sentence", async () => {
+  const page = await open(`${await writePage(['poison-record'])}#at=14`, { viewport: laptop });
+  expect(await page.locator('.narration-breach b').textContent()).toBe('✗ Invariant good-orders-are-paid is violated.');
+  const narrow = await open(`${await writePage(['dual-write-four-outcomes'])}#run=dual-db-first.phantom&at=5`, { viewport: laptop });
+  const cut = (alarm: Element) => alarm.scrollWidth > alarm.clientWidth || alarm.scrollHeight > alarm.clientHeight;
+  expect(await narrow.locator('.place-alarm').evaluate(cut)).toBe(false);
+});
+
 it('shows the record that an election has lost, and only the topic of the branch', async () => {
   const page = await open(`${await writePage(['acks-all-with-one-replica'])}#at=end`);
   expect(await page.locator('.place-topic .place-caption b').allTextContents()).toEqual(['orders']);
@@ -66,7 +74,7 @@ end: { violates: [no-lost-event] }`,
 
 it('explains a term by keyboard, gives the focus back, and lists the terms of the run', async () => {
   const page = await open(`${await writePage(['kafka-from-zero'])}#at=2`, { colorScheme: 'dark' });
-  await page.locator('.narration').getByRole('button', { name: 'offset' }).press('Enter');
+  await page.locator('.narration h2').getByRole('button', { name: 'offset' }).press('Enter');
   const dialog = page.getByRole('dialog', { name: 'offset' });
   expect(await dialog.textContent()).toContain('The number of a record');
   expect(await axeFindings(page)).toEqual([]);
@@ -143,7 +151,7 @@ it("draws Kafka's transactions, pauses, compaction and replicas", async () => {
     'C1 is paused at 1',
     'in.retry',
     'compacted',
-    'in sync: 1 · 2 needed',
+    'in sync: 1 of 3 · 2 needed',
     'broker 3 · stalled · log end 1',
   ];
   expect(expected.filter((text) => !shown.includes(text))).toEqual([]);
