@@ -39,11 +39,15 @@ const isLeaseName = madeOf(
 const isHandlerName = named(
   /^((worker|instance|node|host|pod|thread|owner|batch|relay|processor)(_?(id|name))?|pid|(processed|handled|published|sent)_by|audit_log)$/,
 );
+/** Only in an inbox or outbox too. */
+const isDeliveriesName = madeOf('deliveries|occurrences|times_(received|delivered|sent)', FILLERS);
 const isVersionName = named(/^((lock|row|opt_lock|optimistic_lock)_)?version$|^opt_?lock$/);
 const isCoordinateName = madeOf(
   'offset|partition',
   'kafka|source|src|record|message|msg|topic|last|next|id|no|number|original',
 );
+/** Only in a table with a row for each partition. */
+const isPositionName = madeOf('position|checkpoint|cursor|next|last', 'committed|consumed|processed|read');
 const isTraceName = withWord(
   'trace(parent|state|id)?|tracing(spancontext)?|span_?id|b3|baggage|datadog|otel|sw8|newrelic|dlt_(original|exception)',
 );
@@ -138,6 +142,7 @@ export class Bookkeeping {
     ) {
       return 'bookkeeping';
     }
+    if (table !== null && leaf.type === 'number' && isPositionName(name) && isByPartition(table)) return 'bookkeeping';
     if (table !== null && leaf.field === column?.name && isVersionName(name)) {
       const hasContent = table.columns.some((other) => other !== column && !other.isKey && !isTimeType(other.type));
       return hasContent && !column.isKey && !this.updatedAlone.has(key) ? 'bookkeeping' : null;
@@ -147,9 +152,9 @@ export class Bookkeeping {
       leaf.field === column?.name &&
       !column.isKey &&
       isBoxName(table.name) &&
-      isHandlerName(name)
+      (isHandlerName(name) || isDeliveriesName(name))
     ) {
-      return 'bookkeeping';
+      return isHandlerName(name) ? 'bookkeeping' : 'retry-counter';
     }
     if (!isRetryName(name) && !isLeaseName(name) && !/^headers\.retry_topic/.test(leaf.field)) return null;
     if (column?.isKey) return null;
@@ -225,6 +230,10 @@ export const isOffsetLeaf = (leaf: Leaf): boolean =>
 const hasCoordinates = ({ columns }: Table): boolean =>
   columns.filter(({ name }) => isCoordinateName(name) || /topic|kafka/i.test(name)).length > 1 ||
   columns.some(({ name }) => isCoordinateName(name) && /kafka/i.test(name));
+
+const isByPartition = ({ columns }: Table): boolean =>
+  columns.some(({ name, isKey }) => isKey && isCoordinateName(name) && /partition/i.test(name)) &&
+  !columns.some(({ name, isKey }) => isKey && isPositionName(name));
 
 export const holdsMessages = (table: Table): boolean =>
   isMessagesName(withoutSchema(table.name)) || table.columns.some(({ name }) => /payload/i.test(name));

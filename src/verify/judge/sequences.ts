@@ -1,6 +1,6 @@
 import type { Table } from '../state.js';
 import { holdsMessages } from './bookkeeping.js';
-import { placeKey } from './entries.js';
+import { type Leaf, placeKey } from './entries.js';
 import type { Given } from './given.js';
 import { addTo, isSameBag } from './groups.js';
 import { isAmountName, isIdName, isKindName, withoutSchema, wordsOf } from './names.js';
@@ -32,6 +32,13 @@ const stemOf = (name: string): string =>
     .filter((word) => !isIdName(word))
     .map(singular)
     .join('_');
+
+/** Whether `name` is one row of the table with this stem, as `order` and `last_order` are. A number in `orders` is a count. */
+function namesRow({ name, path }: Leaf, table: string): boolean {
+  const isCount = /[^su]s$/i.test(name) && !path.endsWith(']');
+  const stem = stemOf(name);
+  return !isCount && [stem, stem.replace(/^(first|last|latest|current|previous|prev|parent)_/, '')].includes(table);
+}
 
 /** What the integers of a slot may be; null for what they say. */
 type Reading = Source | null;
@@ -211,7 +218,7 @@ function readingsOf(key: string, slot: Slot, sources: readonly Source[], given: 
     isIdName(leaf.name) ||
     leaf.field === 'value' ||
     Boolean(column?.references) ||
-    named.some((each) => stemOfTable(each) === stem);
+    named.some((each) => namesRow(leaf, stemOfTable(each)));
   const isOwnId =
     place.kind !== 'table' && isId && /^(|x|ce|event|message|msg|outbox)$/.test(stem) && leaf.field !== 'key';
   // The row that gave the value may be gone, as in an outbox that deletes what it has sent.

@@ -5,6 +5,16 @@ import { call, emptied, event, judgeOf, NOW, stamp, state, table, uuid } from '.
 
 const work = table('payments: id key, amount int8', ['p1', 30]);
 
+it.each([
+  ['checkpoints: topic key, partition int4 key, position int8', []],
+  ['progress: name key, partition_id int4 key, next int8', []],
+  ['shelves: name key, row int4 key, position int8', ['shelves position 2, not 1']],
+  ['totals: topic key, partition int4 key, handled int8', ['totals handled 2, not 1']],
+])('a stored position is set aside only beside its partition: %s', (declaration, differences) => {
+  const holding = (position: number) => state(work, table(declaration, ['orders', 0, position]));
+  expect(judgeOf(() => holding(1)).lines(holding(2))).toEqual(differences);
+});
+
 describe('a column', () => {
   type Value = string | number | object | null;
   const change = (declaration: string, clean: Value, found: Value, seed?: Value) => {
@@ -22,6 +32,8 @@ describe('a column', () => {
     ['outbox.intentos int4', 0, 1],
     ['outbox.retries_left int4', 3, 1],
     ['inbox_state.receive_count int4', 1, 2],
+    ['inbox.deliveries int4', 1, 2],
+    ['inbox.times_received int4', 1, 2],
     ['outbox.last_error', null, 'broken pipe'],
     ['outbox.error', '', 'broken pipe'],
     ['OutboxMessages.NextRetryAtUtc timestamptz', null, stamp(5)],
@@ -47,6 +59,7 @@ describe('a column', () => {
       'count',
       'quantity',
       'login_attempts',
+      'deliveries',
       'locked',
       'failed_payments',
       'retry_fee',

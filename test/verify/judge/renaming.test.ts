@@ -158,6 +158,28 @@ describe('a sequence value', () => {
     expect(judgeOf(() => sent(30)).lines(sent(60))).toHaveLength(1);
   });
 
+  describe('in a column without a foreign key', () => {
+    const summary = (column: string) => {
+      const holding = (id: number, value: number) =>
+        state(table('orders: id serial key', [id]), table(`customers: name key, ${column} int8`, ['anna', value]));
+      const { lines } = judgeOf(() => holding(1, 1));
+      return { follows: lines(holding(2, 2)), stays: lines(holding(2, 1)) };
+    };
+
+    it.each(['orders', 'total_orders', 'order_count', 'items_per_order'])('is not the count in %s', (column) => {
+      expect(summary(column)).toEqual({ follows: [`customers ${column} 2, not 1`], stays: [] });
+    });
+
+    it.each(['order', 'last_order', 'firstOrder', 'last_order_id'])('is the reference in %s', (column) => {
+      expect(summary(column)).toEqual({ follows: [], stays: [`customers ${column} 1, not 2`] });
+    });
+  });
+
+  it('is renamed in a list with the name of its table', () => {
+    const sent = (id: number) => state(table('orders: id serial key', [id]), event('out', 'anna', { orders: [id] }));
+    expect(judgeOf(() => sent(1)).lines(sent(2))).toEqual([]);
+  });
+
   it('is not a key that the input gave', () => {
     const marks = (id: number) => state(table('processed: id int8 key', [id]));
     expect(judgeOf(() => marks(17), { given: ['{"id":17}'] }).lines(marks(18))).toEqual([
