@@ -39,8 +39,6 @@ const isLeaseName = madeOf(
 const isHandlerName = named(
   /^((worker|instance|node|host|pod|thread|owner|batch|relay|processor)(_?(id|name))?|pid|(processed|handled|published|sent)_by|audit_log)$/,
 );
-/** Only in an inbox or outbox too. */
-const isDeliveriesName = madeOf('deliveries|occurrences|times_(received|delivered|sent)', FILLERS);
 const isVersionName = named(/^((lock|row|opt_lock|optimistic_lock)_)?version$|^opt_?lock$/);
 const isCoordinateName = madeOf(
   'offset|partition',
@@ -152,9 +150,9 @@ export class Bookkeeping {
       leaf.field === column?.name &&
       !column.isKey &&
       isBoxName(table.name) &&
-      (isHandlerName(name) || isDeliveriesName(name))
+      isHandlerName(name)
     ) {
-      return isHandlerName(name) ? 'bookkeeping' : 'retry-counter';
+      return 'bookkeeping';
     }
     if (!isRetryName(name) && !isLeaseName(name) && !/^headers\.retry_topic/.test(leaf.field)) return null;
     if (column?.isKey) return null;
