@@ -146,11 +146,13 @@ async function comeToRest(bed: TestBed, input: number, pace: number, lagging: re
       lags.some((lag) => !lag.isFetched || !lagging.some((other) => isSameReader(lag, other)));
     const exit = bed.crashLoop();
     if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
-    if (journal.idleFor >= (awaitsCommit ? Math.max(pace, timing.tail) : pace) && !(await bed.lack())) {
+    const isSilent = journal.idleFor >= (awaitsCommit ? Math.max(pace, timing.tail) : pace);
+    if (isSilent && !(await bed.lack())) {
       const milliseconds = Math.max(0, journal.activeAt - begun);
       return { state, changes: journal.takeChanges(), status: null, milliseconds, lagging: lags };
     }
-    if (performance.now() - begun > limit + (awaitsCommit ? service.startTimeout : 0)) {
+    // On a busy machine the silence itself may outlast the limit.
+    if ((isSilent ? performance.now() : journal.activeAt) - begun > limit + (awaitsCommit ? service.startTimeout : 0)) {
       const tables = input < 0 ? tablesWritten(journal.takeChanges(), 3) : [];
       if (tables.length > 0) throw new Restless(tables);
       throw new CannotVerify({ kind: 'never-quiet', input, differences: bed.judge.compare(previous, state) });

@@ -2,6 +2,8 @@
 export const timing = {
   /** Between two looks at the service. */
   tick: 25,
+  /** A look that is later than this shows a busy machine, where the service may be waiting for us or for the processor. */
+  lateLook: 75,
   /** A table without our trigger changes unnoticed, so the tables are read at least this often. */
   reread: 1000,
   /** The silence after an input in the two clean runs, until they show that the service needs more. */

@@ -22,8 +22,15 @@ export class Turns {
   readonly #queue: { readonly priority: Priority; readonly admit: () => void }[] = [];
   readonly #counts = { live: 0, working: 0, starting: 0 };
   #isAlone = false;
+  #isBusy = false;
 
-  constructor(public limits: TurnLimits) {}
+  constructor(readonly limits: TurnLimits) {}
+
+  /** All traffic of all services passes this process. While it cannot keep up, a further schedule would slow them all. */
+  setBusy(isBusy: boolean): void {
+    this.#isBusy = isBusy;
+    this.#admit();
+  }
 
   async take<Result>(priority: Priority, use: (turn: Turn) => Promise<Result>): Promise<Result> {
     await new Promise<void>((admit) => {
@@ -53,7 +60,7 @@ export class Turns {
     const [counts, names] = [this.#counts, ['live', 'working', 'starting'] as const];
     for (let next = this.#queue[0]; next && !this.#isAlone; next = this.#queue[0]) {
       if (names.some((name) => counts[name] >= this.limits[name])) return;
-      if (next.priority === 'alone' && counts.working > 0) return;
+      if ((next.priority === 'alone' || this.#isBusy) && counts.working > 0) return;
       for (const name of names) counts[name]++;
       this.#isAlone = next.priority === 'alone';
       this.#queue.shift()?.admit();

@@ -21,6 +21,8 @@ const finished = new Error('the verification has ended');
 /** What a process is taken to need. */
 const processBytes = 400 * 1024 * 1024;
 const mostLive = 32;
+/** Of our own time, the share of work beyond which the services wait for us. */
+const busyShare = 0.7;
 
 /**
  * Plays the service without faults, and then once for each fault at each lasting change.
@@ -54,8 +56,12 @@ export async function verify(
     };
     const runner = new ScheduleRunner(reference.ground, reference, turns, onPlayed, (error) => ended.abort(error));
     unconfirmed = runner.unconfirmed;
-    const showProgress = () => options.onProgress(progressOf(runner, played.size, schedules.length));
-    const progress = setInterval(showProgress, 250);
+    let used = performance.eventLoopUtilization();
+    const progress = setInterval(() => {
+      if (options.workers === null) turns.setBusy(performance.eventLoopUtilization(used).utilization > busyShare);
+      used = performance.eventLoopUtilization();
+      options.onProgress(progressOf(runner, played.size, schedules.length));
+    }, 250);
     await runner.run(schedules).finally(() => clearInterval(progress));
     ended.abort(finished);
     await runner.end();

@@ -10,6 +10,7 @@ function turnsWith(limits: Partial<TurnLimits>) {
       .take(priority, (turn) => new Promise<void>((end) => running.set(name, { turn, end })))
       .then(() => running.delete(name));
   return {
+    turns,
     take,
     of: (name: string) => running.get(name)!,
     now: () => tick().then(() => [...running.keys()].join(' ')),
@@ -26,6 +27,17 @@ test('a schedule that rests makes room for another, as long as few enough are al
   expect(await now()).toBe('a b');
   of('a').end();
   expect(await now()).toBe('b c');
+});
+
+test('while this process is busy, a schedule begins only if no other works', async () => {
+  const { take, of, now, turns } = turnsWith({});
+  turns.setBusy(true);
+  for (const name of 'abcd') take(name);
+  expect(await now()).toBe('a');
+  of('a').turn.rest();
+  expect(await now()).toBe('a b');
+  turns.setBusy(false);
+  expect(await now()).toBe('a b c d');
 });
 
 test('services start a few at a time', async () => {

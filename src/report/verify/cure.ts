@@ -1,6 +1,6 @@
 // Guesses the usual mistake behind a finding, from its diagnosis, its schedule and what the servers have seen.
 
-import { isIdName, isOutboxName, isStatusName, withWord } from '../../verify/judge/names.js';
+import { isAmountName, isBoxName, isIdName, isOutboxName, isStatusName, withWord } from '../../verify/judge/names.js';
 import type { Change, CleanRun, Finding, Happening, Played, Schedule } from '../../verify/result.js';
 import type { cures } from '../../wording/en/verify-cures.js';
 import { aroundFault, changeOf, commitsOffsetInHold } from './phrases.js';
@@ -93,11 +93,14 @@ export function isDoubtful({ diagnosis, differences }: Finding, { sites }: Clean
   if (differences.length === 0 || diagnosis.name === 'stuck' || diagnosis.name === 'parked') return false;
   const written = sites.flatMap(({ change }) => (isCommit(change) ? change.writes.map(({ table }) => table) : []));
   const isAmount = (text: string | null) => /^-?[\d.]+$/.test(text ?? '');
+  const isCounter = (place: string, field: string) => isBoxName(place) && !field.includes('.') && !isAmountName(field);
   const mayBeHarmless = differences.every((each) =>
     each.kind === 'changed'
       ? each.fields.every(
           ({ field, found, expected }) =>
-            !isIdName(field) && !isStatusName(field) && !isAmount(found) && !isAmount(expected),
+            !isIdName(field) &&
+            !isStatusName(field) &&
+            (isCounter(each.place.name, field) || !(isAmount(found) || isAmount(expected))),
         )
       : each.kind === 'extra' && each.place.kind === 'table' && !written.includes(each.place.name),
   );

@@ -1,5 +1,6 @@
 import type { Change, Happening } from '../result.js';
 import type { Call } from '../state.js';
+import { timing } from '../timing.js';
 import { KafkaView } from './kafka-view.js';
 import type { Exit } from './supervisor.js';
 
@@ -35,6 +36,10 @@ export class Journal {
   newStatementAt = 0;
   /** The last progress, input, fault or start. */
   activeAt = performance.now();
+  /** The time for which the service has been watched closely. On a busy machine it passes more slowly than real time. */
+  watched = 0;
+  #watchedWhenActive = 0;
+  #lookedAt = performance.now();
   #firstInputAt: number | null = null;
 
   add(happening: Untimed<Happening>): void {
@@ -54,12 +59,21 @@ export class Journal {
     return this.#changes.splice(0);
   }
 
-  active(): void {
-    this.activeAt = performance.now();
+  /** Call it after each pause, with the length that it should have had. */
+  look(pause: number): void {
+    const now = performance.now();
+    this.watched += Math.min(now - this.#lookedAt, pause + timing.lateLook);
+    this.#lookedAt = now;
   }
 
+  active(): void {
+    this.look(timing.tick);
+    [this.activeAt, this.#watchedWhenActive] = [performance.now(), this.watched];
+  }
+
+  /** In watched time. */
   get idleFor(): number {
-    return performance.now() - this.activeAt;
+    return this.watched - this.#watchedWhenActive;
   }
 
   /** Values in the text do not make it another statement. */

@@ -81,6 +81,7 @@ export class TestBed {
   /** Every wait goes through this, so that Ctrl-C, the budget and a failure end it. */
   async pause(milliseconds: number = timing.tick): Promise<void> {
     await sleep(milliseconds);
+    this.journal.look(milliseconds);
     this.#throwIfEnded();
   }
 

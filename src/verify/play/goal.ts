@@ -57,9 +57,9 @@ export class Goal {
   async reach(quiet: number, isBusy: () => boolean = () => false): Promise<Arrival> {
     const { bed } = this;
     const { journal, service } = bed;
-    let [begun, upSince] = [performance.now(), performance.now()];
+    let [begun, upSince] = [journal.watched, journal.watched];
     for (; ; await bed.pause()) {
-      const [match, lack, now] = [await this.match(), await bed.lack(), performance.now()];
+      const [match, lack, now] = [await this.match(), await bed.lack(), journal.watched];
       if (isBusy()) begun = now;
       if (lack || isBusy()) upSince = now;
       const idle = Math.min(journal.idleFor, now - upSince);

@@ -10,7 +10,7 @@ import { junitReporter } from '../../../src/report/reporters/junit.js';
 import { tapReporter } from '../../../src/report/reporters/tap.js';
 import { additionLines, ignoreAddition } from '../../../src/report/verify/addition.js';
 import { summaryOf } from '../../../src/report/verify/cases.js';
-import { cureOf, lessonByCure } from '../../../src/report/verify/cure.js';
+import { cureOf, isDoubtful, lessonByCure } from '../../../src/report/verify/cure.js';
 import { schedulePicture } from '../../../src/report/verify/page.js';
 import { TextReport } from '../../../src/report/verify/text-report.js';
 import { type Ending, statusOf } from '../../../src/report/verify/verdict.js';
@@ -275,6 +275,15 @@ test('the service file that is offered in place of a command describes the same 
       setup: command.setup,
     });
   }));
+
+test.each([
+  ['inbox', 'deliveries', true],
+  ['inbox', 'amount', false],
+  ['outbox', 'payload.n', false],
+  ['stock', 'deliveries', false],
+])('ignore is offered for a number in %s.%s: %s', (table, field, isOffered) => {
+  expect(isDoubtful({ ...finding, differences: [differs.field(field, '2', '1', table)] }, clean)).toBe(isOffered);
+});
 
 describe('the picture', () => {
   const pictureOf = (cure: keyof typeof sketches) =>

@@ -1,0 +1,19 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { Journal } from '../../src/verify/bed/journal.js';
+
+afterEach(() => vi.restoreAllMocks());
+
+test('a silence counts only while the looks come in time', () => {
+  let now = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => now);
+  const journal = new Journal();
+  const idleAfter = (planned: number, real: number) => {
+    now += real;
+    journal.look(planned);
+    return journal.idleFor;
+  };
+  expect([idleAfter(25, 30), idleAfter(250, 260), idleAfter(25, 2000)]).toEqual([30, 290, 390]);
+  now += 10;
+  journal.active();
+  expect([journal.idleFor, idleAfter(25, 15)]).toEqual([0, 15]);
+});
