@@ -83,6 +83,39 @@ test("omits the author's texts for another variant", async () => {
   ).toEqual([['The committed offset passes a record that is not known to be processed.', true]]);
 });
 
+test('a data invariant says in words what it checks, whatever its name', async () => {
+  const { moments, end } = await pictureOf(`id: data
+databases:
+  d: { schema: "CREATE TABLE a (id int, n int); CREATE TABLE b (id int, n int); CREATE TABLE c (id int, n int)" }
+topics: { t: { partitions: 1 } }
+actors: { A: { database: d } }
+invariants:
+  - copy-matches-source: { name: same, copy: d.b, source: d.a, key: id }
+  - once-per-fact: { table: d.c, fact: [id, n] }
+  - counter-matches-events: { counter: d.a.n, topic: t, key: id }
+groups: { g: { topic: t, reset: earliest } }
+steps:
+  - A: INSERT INTO a VALUES (1, 0)
+  - publisher: { produce: { topic: t, value: { event_id: e, id: 1 } } }
+  - A: UPDATE a SET n = 1
+  - A: INSERT INTO b SELECT * FROM a
+  - A: INSERT INTO c VALUES (1, 1), (1, 1)
+`);
+  const twice = 'A value of (id, n) occurs in the table d.c more than once.';
+  expect(end.invariants.map(({ text }) => text)).toEqual([
+    {
+      en: 'At the end, the copy d.b matches the newest data in the table d.a.',
+      ru: 'В конце копия d.b совпадает с последними данными в таблице d.a.',
+    },
+    { en: twice, ru: 'Одно из значений (id, n) встречается в таблице d.c несколько раз.' },
+    {
+      en: 'The counter d.a.n agrees with the events in the topic t.',
+      ru: 'Счётчик d.a.n сходится с событиями в топике t.',
+    },
+  ]);
+  expect(moments.flatMap(({ breaches = [] }) => breaches.map(({ text }) => text.en))).toEqual([twice]);
+});
+
 test('a run records sessions only on request, and its trace stays the same', async () => {
   const text = bundledText('concurrent-duplicate');
   const plain = await play(server, text);

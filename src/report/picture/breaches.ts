@@ -1,11 +1,12 @@
+import type { Run } from '../../engine/run.js';
 import type { Breach } from '../../invariants/breaches/breaches.js';
 import type { LocalText } from '../../model/text.js';
 import type { BreachSubject, Moment, PictureBreach } from '../../picture/picture.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { NarratedStep } from '../narration/narrator.js';
 import { breachText, type Violation } from '../narration/violation.js';
-import { violatedText } from './end.js';
 import { sentences } from './local-text.js';
+import { verdictText } from './verdict-text.js';
 
 const shownPieces = 2;
 
@@ -26,7 +27,8 @@ export interface DrawnStep {
 }
 
 /** The moments of all steps. Each violation is on the moment that causes it, or on the question that it waits for. */
-export function withBreaches(steps: readonly DrawnStep[], trace: readonly TraceEvent[]): Moment[] {
+export function withBreaches(steps: readonly DrawnStep[], run: Run): Moment[] {
+  const { trace } = run;
   const moments = steps.flatMap((each) => each.moments);
   const firstOf = (drawn: DrawnStep) => moments.findIndex(({ step }) => step === drawn.step.began.step);
   const byMoment = new Map<number, PictureBreach[]>();
@@ -39,7 +41,7 @@ export function withBreaches(steps: readonly DrawnStep[], trace: readonly TraceE
       for (const at of new Set(causes)) {
         const pieces = { ...violation, breaches: violation.breaches.filter((_, index) => causes[index] === at) };
         const index = Math.max(at, asked);
-        const breach = breachOf(pieces, moments[index]?.step);
+        const breach = breachOf(pieces, moments[index]?.step, run);
         const earlier = index > at && { at: at + 1, evidence: evidenceOf(pieces, violation.step) };
         byMoment.set(index, [...(byMoment.get(index) ?? []), earlier ? { ...breach, earlier } : breach]);
       }
@@ -67,12 +69,12 @@ function evidenceOf({ step, breaches }: Violation, toldAt: number | undefined): 
   ]);
 }
 
-function breachOf(violation: Violation, toldAt: number | undefined): PictureBreach {
+function breachOf(violation: Violation, toldAt: number | undefined, run: Run): PictureBreach {
   const { invariant, step, breaches } = violation;
   return {
     invariant,
     step,
-    text: violatedText(invariant),
+    text: verdictText(invariant, 'violated', run),
     evidence: evidenceOf(violation, toldAt),
     subjects: breaches.flatMap(({ rows, records, calls }): BreachSubject[] => [
       ...rows.map(({ database, table, values }) => ({ kind: 'row', database, table, row: values }) as const),

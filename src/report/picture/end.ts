@@ -1,8 +1,6 @@
 import { limits } from '../../base/limits.js';
 import { runsAsWritten } from '../../engine/participants/running-variants.js';
 import type { CheckedInvariant, Run } from '../../engine/run.js';
-import { INVARIANTS } from '../../model/names.js';
-import type { LocalText } from '../../model/text.js';
 import type { PictureEnd } from '../../picture/picture.js';
 import { ownProgramsOf } from '../../scenario/own-programs.js';
 import { problemsOf } from '../../stored/problems/problems.js';
@@ -15,6 +13,7 @@ import { parkedTexts } from '../story/parked.js';
 import { suggestionsFor } from '../story/suggestions.js';
 import { evidenceTexts, invariantReasons } from '../story/verdicts.js';
 import { formats, sentence, sentences } from './local-text.js';
+import { verdictText } from './verdict-text.js';
 
 export function endOf(report: Report, run: Run): PictureEnd {
   const { scenario, options } = report;
@@ -39,22 +38,10 @@ export function endOf(report: Report, run: Run): PictureEnd {
   };
 }
 
-export function violatedText(name: string): LocalText {
-  const builtIn = INVARIANTS.find((each) => each === name);
-  return sentence(({ wording: { moments } }) =>
-    builtIn ? moments.invariants[builtIn].violated : moments.world.violated(name),
-  );
-}
-
 function verdictOf(invariant: CheckedInvariant, run: Run, hasOwnProgram: boolean): PictureEnd['invariants'][number] {
   const { name, verdict, announced } = invariant;
-  const builtIn = INVARIANTS.find((each) => each === name);
-  const text = sentence(({ words, wording }) => {
-    const { invariants, world } = wording.moments;
-    if (verdict === 'not-exercised') return words.notExercised(name);
-    if (builtIn) return invariants[builtIn][verdict];
-    return verdict === 'holds' ? words.holdingNames(name, 1) : world.violated(name);
-  });
+  const text =
+    verdict === 'not-exercised' ? sentence(({ words }) => words.notExercised(name)) : verdictText(name, verdict, run);
   const skipped = invariant.columns?.skipped.join(', ') ?? '';
   const evidence = sentences((format) => [
     ...evidenceTexts(invariant, format, run),

@@ -40,7 +40,7 @@ export function pictureOf(report: Report, run: Run, sessions: SessionHistory): P
     const origins = isIdle ? [step.began] : built.map(({ event }) => event);
     return { step, heading, moments, origins };
   });
-  const moments = withBreaches(steps, run.trace);
+  const moments = withBreaches(steps, run);
   const cast = castOf(run, moments);
   const picture = {
     title: report.scenario.title,

@@ -166,4 +166,22 @@ export const moments = {
     },
     drained: { holds: 'No work is left at the end', violated: 'Some work is still undone at the end' },
   } satisfies Record<InvariantName, object>,
+  dataInvariants: {
+    /** These three are places, and follow "in". */
+    table: (name: string) => `the table ${name}`,
+    topic: (name: string) => `the topic ${name}`,
+    calls: (effect: string) => `the calls of ${effect}`,
+    copy: (copy: string, place: string) => ({
+      holds: `At the end, the copy ${copy} matches the newest data in ${place}`,
+      violated: `At the end, the copy ${copy} differs from the newest data in ${place}`,
+    }),
+    fact: (fact: string, place: string, isRequired: boolean) => ({
+      holds: `Each value of ${fact} occurs in ${place} ${isRequired ? 'exactly' : 'at most'} once`,
+      violated: `A value of ${fact} occurs in ${place} more than once${isRequired ? ', or not at all' : ''}`,
+    }),
+    counter: (counter: string, place: string) => ({
+      holds: `The counter ${counter} agrees with the events in ${place}`,
+      violated: `The counter ${counter} does not agree with the events in ${place}`,
+    }),
+  },
 };

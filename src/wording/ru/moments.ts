@@ -161,4 +161,21 @@ export const moments = {
     },
     drained: { holds: 'В конце вся работа сделана', violated: 'В конце часть работы так и не сделана' },
   },
+  dataInvariants: {
+    table: (name) => `таблице ${name}`,
+    topic: (name) => `топике ${name}`,
+    calls: (effect) => `вызовах ${effect}`,
+    copy: (copy, place) => ({
+      holds: `В конце копия ${copy} совпадает с последними данными в ${place}`,
+      violated: `В конце копия ${copy} расходится с последними данными в ${place}`,
+    }),
+    fact: (fact, place, isRequired) => ({
+      holds: `Каждое значение ${fact} встречается в ${place} ${isRequired ? 'ровно один раз' : 'не больше одного раза'}`,
+      violated: `Одно из значений ${fact} встречается в ${place} несколько раз${isRequired ? ' или ни разу' : ''}`,
+    }),
+    counter: (counter, place) => ({
+      holds: `Счётчик ${counter} сходится с событиями в ${place}`,
+      violated: `Счётчик ${counter} не сходится с событиями в ${place}`,
+    }),
+  },
 } satisfies typeof en.moments;
