@@ -2,6 +2,11 @@ import { clearLine } from './pager.js';
 
 const refreshMilliseconds = 200;
 
+/** Whether stderr can erase a line. */
+export function hasStatusLine(): boolean {
+  return process.stderr.isTTY && process.env.TERM !== 'dumb';
+}
+
 /** Shows progress on a terminal once a command has printed nothing for a while. */
 export class StatusLine {
   #nextUpdateAt: number;
@@ -12,7 +17,7 @@ export class StatusLine {
   }
 
   update(text: () => string): void {
-    if (!process.stderr.isTTY || process.env.TERM === 'dumb' || performance.now() < this.#nextUpdateAt) return;
+    if (!hasStatusLine() || performance.now() < this.#nextUpdateAt) return;
     process.stderr.write(clearLine + text());
     this.#isShown = true;
     this.#nextUpdateAt = performance.now() + refreshMilliseconds;

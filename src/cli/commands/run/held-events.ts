@@ -1,6 +1,8 @@
 import type { Run } from '../../../engine/run.js';
 import { foresightOf } from '../../../report/narration/violation.js';
 import type { Story } from '../../../report/story/story.js';
+import { ownProgramsOf } from '../../../scenario/own-programs.js';
+import type { Scenario } from '../../../scenario/scenario.js';
 import type { TraceEvent } from '../../../trace/event.js';
 import { WorldState } from '../../../trace/world-state.js';
 
@@ -12,15 +14,18 @@ export class HeldEvents {
   /** A list for each step, the unfinished one last. */
   #steps: TraceEvent[][] = [[]];
   #world = new WorldState();
+  readonly #limit: number;
 
   constructor(
     readonly story: Story,
     readonly print: (text: string) => void,
-  ) {}
+  ) {
+    this.#limit = needsForesight(story.scenario) ? maxHeldSteps : 0;
+  }
 
   add(event: TraceEvent): void {
     this.#steps.at(-1)?.push(event);
-    if (event.kind === 'step-ended' && this.#steps.push([]) > maxHeldSteps + 1) this.#tell(this.#steps.shift() ?? []);
+    if (event.kind === 'step-ended' && this.#steps.push([]) > this.#limit + 1) this.#tell(this.#steps.shift() ?? []);
   }
 
   /** Prints what is held. `run` is absent if the branch has stopped without verdicts. */
@@ -39,4 +44,16 @@ export class HeldEvents {
       for (const part of this.story.addEvent(event, this.#world)) this.print(part);
     }
   }
+}
+
+/** Whether the end of a run can change what its steps say: by a verdict, or by a topic whose replicas go unused. */
+function needsForesight(scenario: Scenario): boolean {
+  return (
+    ownProgramsOf(scenario).size > 0 ||
+    scenario.topics.some(({ replicas }) => replicas !== undefined) ||
+    scenario.branches.some(
+      ({ invariants, dataInvariants, customInvariants }) =>
+        invariants.length + dataInvariants.length + customInvariants.length > 0,
+    )
+  );
 }

@@ -13,6 +13,7 @@ import { refusalSentence } from '../../../report/errors/failures.js';
 import type { TextOptions } from '../../../report/formatter.js';
 import type { ReportOptions } from '../../../report/report.js';
 import { Story } from '../../../report/story/story.js';
+import { ownProgramsOf } from '../../../scenario/own-programs.js';
 import type { BranchSpec, Scenario } from '../../../scenario/scenario.js';
 import { BranchesRefused } from '../../../suite/play.js';
 import { playBranch } from '../../../suite/play-branch.js';
@@ -28,7 +29,6 @@ import { inputPathsOf } from '../../scenario-inputs.js';
 import { writeStderr } from '../../stderr.js';
 import { Pager, pagerPrompt } from '../../terminal/pager.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
-import { StatusLine } from '../../terminal/status-line.js';
 import { displayOf } from '../../terminal/terminal.js';
 import { lessonRecordOf } from '../course/lesson-record.js';
 import { loadAndWarn } from '../load.js';
@@ -36,6 +36,7 @@ import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
 import { HeldEvents } from './held-events.js';
 import type { RunFlags } from './run-flags.js';
+import { RunProgress } from './run-progress.js';
 import type { Stepper } from './stepper.js';
 
 /** The inputs that all modes of `run` share. */
@@ -199,20 +200,23 @@ async function runQuiz({ loaded, server, flags, options, textOptions, output }: 
   }
 }
 
-/** Plays every branch, and prints each of the selected ones as soon as it ends. */
+/** Plays every branch, and prints the steps of the selected ones as early as it can. */
 async function streamReport(context: RunContext): Promise<PlayedBranches & { readonly wasReadToEnd: boolean }> {
   const { loaded, server, flags, options, textOptions, output } = context;
   const { scenario, file, lang } = loaded;
   const story = new Story(scenario, options, textOptions);
-  const status = new StatusLine();
+  const progress = new RunProgress(ownProgramsOf(scenario).size > 0);
   const write = (text: string) => {
-    status.clear();
+    progress.clear();
     output.write(text);
   };
   const pager = new Pager(write, pagerPrompt(flags, lang));
   const held = new HeldEvents(story, (text) => pager.add(text));
   // An interrupted run still shows how far it has come. A file is written whole or not at all.
-  if (flags.out === undefined) onInterrupt(() => held.release());
+  onInterrupt(() => {
+    progress.end();
+    if (flags.out === undefined) held.release();
+  });
   let branch: BranchSpec | undefined;
   // The heading waits for the first event, so that no report starts if PostgreSQL rejects the setup.
   let hasBegun = false;
@@ -230,7 +234,7 @@ async function streamReport(context: RunContext): Promise<PlayedBranches & { rea
       onEvent: (event, world) => {
         if (!hasBegun) pager.add(story.header(world));
         hasBegun = true;
-        status.update(() => story.format.words.pager.playing(world.step));
+        progress.update(() => story.format.words.pager.playing(world.step));
         if (!branch || !story.shows(branch)) return story.skipEvent(event);
         if (event.kind === 'world-began') pager.add(story.beginBranch(branch));
         held.add(event);
@@ -248,11 +252,12 @@ async function streamReport(context: RunContext): Promise<PlayedBranches & { rea
         told.add(key);
       },
     });
+    progress.end();
     pager.add(story.comparison(runs));
     pager.add(story.closing(runs));
     return { runs, refusal, wasReadToEnd: await pager.finish() };
   } catch (error) {
-    status.clear();
+    progress.end();
     held.release();
     const reason = abortReasonOf(error, file.name, lang);
     if (reason === null || !hasBegun) throw error;

@@ -1,0 +1,76 @@
+import { spawn } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, expect, test, vi } from 'vitest';
+import { RunProgress } from '../../../../src/cli/commands/run/run-progress.js';
+import { bin, ended, inFolder } from '../../../support/cli.js';
+import { slow } from '../../../support/slow.js';
+
+const { stderr } = Object.getOwnPropertyDescriptors(process);
+
+afterEach(() => {
+  Object.defineProperty(process, 'stderr', stderr);
+  vi.useRealTimers();
+  vi.unstubAllEnvs();
+});
+
+/** What stderr has after a step that sends no event for this long. */
+function writtenDuring(milliseconds: number, { isTTY = false, hasOwnProgram = false } = {}): string[] {
+  const written: string[] = [];
+  const write = (text: string) => written.push(text);
+  Object.defineProperty(process, 'stderr', { value: { isTTY, write }, configurable: true });
+  vi.stubEnv('TERM', 'xterm');
+  vi.useFakeTimers();
+  const progress = new RunProgress(hasOwnProgram);
+  progress.update(() => 'step 3');
+  vi.advanceTimersByTime(milliseconds);
+  progress.end();
+  vi.advanceTimersByTime(60_000);
+  return written;
+}
+
+test('a long step shows a status line on a terminal, and erases it', () => {
+  expect(writtenDuring(1900, { isTTY: true })).toEqual([]);
+  expect(writtenDuring(2100, { isTTY: true })).toEqual(['\r\u001b[Kstep 3', '\r\u001b[K']);
+  expect(writtenDuring(25_000, { isTTY: true, hasOwnProgram: true })).toEqual([]);
+});
+
+test('a long step writes a line to a log every ten seconds', () => {
+  expect(writtenDuring(9900)).toEqual([]);
+  expect(writtenDuring(25_000, { hasOwnProgram: true })).toEqual(['step 3\n', 'step 3\n']);
+});
+
+const endless = (judge: string) => `id: endless
+databases: { d: { schema: CREATE TABLE t (n int) } }
+actors: { a: { database: d } }
+steps:
+  - a: INSERT INTO t VALUES (1)
+  - a: SELECT count(*) FROM generate_series(1, 100000) x, generate_series(1, 100000) y
+${judge}
+`;
+
+for (const [name, judge, stream, sign] of [
+  ['without invariants prints a step at once', 'end: { tables: { d.t: [[1]] } }', 'stdout', 'INSERT INTO t'],
+  [
+    'with an invariant prints its steps on Ctrl-C',
+    'invariants: [once-per-fact: { table: d.t, fact: n }]',
+    'stderr',
+    'playing step 2',
+  ],
+] as const)
+  slow.test(
+    `a run ${name}`,
+    () =>
+      inFolder(async (cwd) => {
+        writeFileSync(join(cwd, 'endless.yaml'), endless(judge));
+        const child = spawn(process.execPath, [bin, 'run', 'endless.yaml', '--statement-timeout', '60s'], {
+          cwd,
+          env: {},
+        });
+        const end = ended(child);
+        child[stream].on('data', (text: string) => text.includes(sign) && child.kill('SIGINT'));
+        const { code, out } = await end;
+        expect([code, out]).toEqual([130, expect.stringMatching(/\n1 {2}a inserts into t[\s\S]*\+ 1\n$/)]);
+      }),
+    90_000,
+  );
