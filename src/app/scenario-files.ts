@@ -67,7 +67,7 @@ function readText(path: string, name: string): string {
     if (error instanceof UsageError) throw error;
     throw new UsageError(words().cannotRead(shown, fileErrorText(error)));
   }
-  const text = encodingOf(bytes) === 'utf-8' ? decodeText(bytes) : null;
+  const text = decodeText(bytes);
   if (text === null || text.includes('\0')) throw new UsageError(words().notUtf8(shown));
   return text;
 }

@@ -328,7 +328,7 @@ More about it, with examples: inbox-sim explain wrong-value
 
   test.each([
     ['not-yaml.yaml', 'a: [1', 'yaml-syntax'],
-    ['utf16.yaml', Buffer.from('id: x', 'utf16le'), 'is not UTF-8 text; save it as UTF-8'],
+    ['latin1.yaml', Buffer.from('id: é', 'latin1'), 'is not UTF-8 text; save it as UTF-8'],
     ['binary.yaml', Buffer.from([0xff, 0xfe, 0x00]), 'is not UTF-8 text; save it as UTF-8'],
     ['large.yaml', '#'.repeat(2 * 1024 * 1024 + 1), 'is 2.0 MiB; the limit for a scenario is 2 MiB'],
     ['empty.yaml', '', 'the file contains no scenario'],

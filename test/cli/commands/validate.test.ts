@@ -41,12 +41,12 @@ describe('validate', () => {
     await inFolder(async (folder) => {
       writeFileSync(join(folder, 'bad.yaml'), bad);
       writeFileSync(join(folder, 'good.yaml'), good);
-      writeFileSync(join(folder, 'utf16.yaml'), Buffer.from('id: x', 'utf16le'));
-      const paths = ['bad.yaml', 'good.yaml', 'utf16.yaml', 'missing.yaml', 'duplicat-900'];
+      writeFileSync(join(folder, 'latin1.yaml'), Buffer.from('id: é', 'latin1'));
+      const paths = ['bad.yaml', 'good.yaml', 'latin1.yaml', 'missing.yaml', 'duplicat-900'];
       const { code, out, err } = await cli(['validate', ...paths], { cwd: folder });
       expect([code, err]).toEqual([2, '']);
       expect(out).toMatch(/^bad\.yaml:29:1 [\s\S]*\n 29 \| procesess:\n/);
-      expect(out).toContain('\nutf16.yaml is not UTF-8 text; save it as UTF-8\n');
+      expect(out).toContain('\nlatin1.yaml is not UTF-8 text; save it as UTF-8\n');
       expect(out).toContain('\nmissing.yaml cannot be read: there is no such file or folder\n');
       expect(out).toContain('\nthere is no scenario "duplicat-900"; did you mean duplicate-900?\n');
       expect(out).toMatch(/\n5 scenarios, 4 with errors, 0 warnings\n$/);

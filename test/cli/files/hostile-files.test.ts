@@ -84,9 +84,16 @@ describe('SQL files next to a scenario', () => {
 
 describe('scenario files', () => {
   const utf16 = Buffer.from('\ufeffid: x\n', 'utf16le');
+  test.each([
+    ['le.yaml', utf16],
+    ['be.yaml', Buffer.from(utf16).swap16()],
+  ])('%s is read like UTF-8', (name, content) => {
+    writeFileSync(join(inside, name), content);
+    expect(readScenario(join(inside, name)).text).toBe('\ufeffid: x\n');
+  });
+
   test.each<[name: string, content: Buffer | string, message: string]>([
-    ['le.yaml', utf16, 'le.yaml is not UTF-8 text; save it as UTF-8'],
-    ['be.yaml', Buffer.from(utf16).swap16(), 'be.yaml is not UTF-8 text; save it as UTF-8'],
+    ['cut.yaml', utf16.subarray(0, -1), 'cut.yaml is not UTF-8 text; save it as UTF-8'],
     ['latin1.yaml', Buffer.from('id: é', 'latin1'), 'latin1.yaml is not UTF-8 text; save it as UTF-8'],
     ['zip.yaml', Buffer.from('504b03040a000000', 'hex'), 'zip.yaml is not UTF-8 text; save it as UTF-8'],
     ['half.yaml', Buffer.from('6964c3', 'hex'), 'half.yaml is not UTF-8 text; save it as UTF-8'],

@@ -143,7 +143,7 @@ async function onTerminal(folder: string, args: string, typed: readonly [prompt:
 test.each([
   [['new'], 'новому сценарию нужен id'],
   [['new', 'one', '--template', 'program', '--dir', 'missing'], 'папки missing нет; создайте её'],
-  [['run', 'utf16.yaml'], 'utf16.yaml — не текст в UTF-8'],
+  [['run', 'latin1.yaml'], 'latin1.yaml — не текст в UTF-8'],
   [['run', 'missing.yaml'], 'не удалось прочитать missing.yaml: нет такого файла'],
   [['show', 'missing'], 'сценария "missing" нет'],
   [['run', 'duplicate-900', '--variant', 'none-such'], 'варианта "none-such" нет'],
@@ -152,7 +152,7 @@ test.each([
 ])('%j is answered in the requested language', async (args, message) => {
   await inFolder(async (folder) => {
     mkdirSync(join(folder, 'empty'));
-    writeFileSync(join(folder, 'utf16.yaml'), Buffer.from('id: one', 'utf16le'));
+    writeFileSync(join(folder, 'latin1.yaml'), Buffer.from('id: é', 'latin1'));
     const { code, err } = await cli([...args, '--lang', 'ru'], { cwd: folder });
     expect([code, err]).toEqual([2, expect.stringContaining(`inbox-sim: ${message}`)]);
   });
