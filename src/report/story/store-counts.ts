@@ -77,7 +77,7 @@ export function uncommittedNote(logs: readonly PartitionState[], { wording }: Fo
   return note && ` (${note})`;
 }
 
-/** Adds the earlier value to each count that has changed. A log that `before` lacks was empty. */
+/** Adds the earlier value to each count that has changed. A log that `before` lacks was empty, with unknown offsets. */
 export function withChanges(
   now: readonly StoreCount[],
   before: readonly StoreCount[],
@@ -85,8 +85,8 @@ export function withChanges(
 ): StoreCount[] {
   const earlier = new Map(before.map(({ key, value }) => [key, value]));
   return now.map((count) => {
-    const was = earlier.get(count.key) ?? (count.key.startsWith('group ') ? null : 0);
-    return before.length === 0 || count.value === undefined || was === count.value
+    const was = earlier.has(count.key) || count.key.startsWith('group ') ? earlier.get(count.key) : 0;
+    return before.length === 0 || count.value === undefined || was === undefined || was === count.value
       ? count
       : { ...count, text: `${count.text} (${words.was(was)})` };
   });

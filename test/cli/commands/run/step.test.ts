@@ -10,7 +10,7 @@ import { SimulatedTerminal, type Terminal } from '../../../support/terminal.js';
 const actions = { on: 0, step: 1, end: 2, fault: 3, other: 4, look: 5 } as const;
 const afterAll = { look: 0, back: 1, save: 2 } as const;
 
-/** Steps through duplicate-900 until History is about to commit its first transaction. */
+/** Steps through duplicate-900 until history is about to commit its first transaction. */
 async function beforeTheCommit(terminal: Terminal): Promise<void> {
   const steps = ['publisher: produce', 'crash publisher', 'restart publisher', 'publisher: produce', 'run history'];
   const operations = ['history · begin', 'history · tryInbox', 'history · saveHistory'];
@@ -53,6 +53,17 @@ describe('run --step', () => {
       const again = await cli(['run', 'duplicate-900-by-hand.yaml'], { cwd });
       expect([again.code, again.out]).toEqual([0, expect.stringContaining('✓ All 7 invariants hold')]);
       expect((await cli(['test', 'duplicate-900-by-hand.yaml'], { cwd })).code).toBe(0);
+    });
+  });
+
+  test('does not call the initial offset of a group new', async () => {
+    await inFolder(async (cwd) => {
+      const terminal = new SimulatedTerminal(['run', 'commit-lost-in-network', '--step'], { cwd });
+      await terminal.shown(/Next: publisher[\s\S]*↑ ↓/);
+      terminal.choose(actions.on);
+      expect((await terminal.shown(/Next: run history[\s\S]*↑ ↓/)).replace(/\s+/g, ' ')).toContain(
+        '1 record (was 0), group history at offset 0 Question:',
+      );
     });
   });
 
@@ -118,7 +129,7 @@ describe('run --step', () => {
       await terminal.shown(/SQL \(its changes/);
       terminal.press('SELECT count(*) FROM inbox\r');
       const found = await terminal.shown(/Next: history · commit[\s\S]*↑ ↓/);
-      // History has not committed its marker yet.
+      // history has not committed its marker yet.
       expect(found).toMatch(/→ count\n +0\n/);
       terminal.press('\u0003');
       expect(await terminal.ended).toBe(130);
