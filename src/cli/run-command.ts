@@ -38,7 +38,19 @@ function withDefaultCommand(args: readonly string[]): readonly string[] {
     : args;
   const startsWithLanguage = first === '--lang' && LANGUAGES.some((known) => known === language);
   if (startsWithLanguage && (rest[0] === 'help' || rest.includes('--help') || rest.includes('-h'))) return rest;
-  return first === undefined || /^--(?:no-progress|plain|lang|course(?:=.*)?)$/.test(first) ? ['menu', ...args] : args;
+  const count = menuOptionCount(args);
+  const command = args[count];
+  if (count === 0 && command !== undefined) return args;
+  if (command === undefined || command.startsWith('-')) return ['menu', ...args];
+  return [command, ...args.slice(0, count), ...args.slice(count + 1)];
+}
+
+/** How many arguments at the start are options of the menu. A command that follows them gets them instead. */
+function menuOptionCount(args: readonly string[]): number {
+  let count = 0;
+  for (let arg = args[0] ?? ''; /^--(?:no-progress|plain|(?:lang|course)(?:=.*)?)$/.test(arg); arg = args[count] ?? '')
+    count += arg === '--lang' || arg === '--course' ? 2 : 1;
+  return count;
 }
 
 /** Returns the exit code. Commander has already printed its own errors. */

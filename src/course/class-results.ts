@@ -1,6 +1,6 @@
 import { type Course, lessonsOf } from './course.js';
 import { type CourseProgress, type Score, scoreOf } from './progress.js';
-import type { Results } from './results-file.js';
+import { cleanName, type Results } from './results-file.js';
 
 export interface LessonResult extends Score {
   readonly id: string;
@@ -63,9 +63,12 @@ export function outdatedLessons(course: Course, files: readonly HandedIn[]): str
   return [...new Set(outdated.map((key) => key.slice(0, key.indexOf('/'))))].sort();
 }
 
-/** People type their own name in different ways. */
+/** People type their own name in different ways, and a pasted one may bring invisible marks along. */
 function nameKey(name: string): string {
-  return name.normalize('NFKC').toLowerCase().replaceAll('ё', 'е');
+  return cleanName(name.replace(/\p{Cf}/gu, ''))
+    .normalize('NFKC')
+    .toLowerCase()
+    .replaceAll('ё', 'е');
 }
 
 /** No question has an answer with this number. */

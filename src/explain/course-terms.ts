@@ -6,9 +6,11 @@ import { plainTerm, type Term } from './term.js';
 import { explainWordings } from './terms.js';
 
 const about = {
-  en: 'A YAML file with the title and the chapters of your own course. Give it to list, menu, run, show, open, site, test, check or results as --course FILE. "inbox-sim new --template course" writes one.',
-  ru: 'Файл YAML с названием и главами вашего курса. Его указывают как --course ФАЙЛ в list, menu, run, show, open, site, test, check и results. Создать такой файл: "inbox-sim new --template course".',
+  en: 'Lessons in reading order. Your own course is a YAML file, usually course.yaml, with a title and chapters. Give it to list, menu, run, show, open, site, test, check or results as --course FILE. "inbox-sim new --template course" writes one.',
+  ru: 'Курс — это уроки по порядку. Свой курс описывают в файле YAML, обычно course.yaml: в нём название и главы. Его указывают как --course ФАЙЛ в list, menu, run, show, open, site, test, check и results. Создать такой файл: "inbox-sim new --template course".',
 };
+
+const otherNames = ['courses', 'course file', 'course.yaml', 'курс', 'курсы', 'свой курс', 'файл курса'];
 
 /** The terms for a course file and its keys. */
 export function courseTerms(language: Language): Term[] {
@@ -25,6 +27,6 @@ export function courseTerms(language: Language): Term[] {
       places,
     );
   });
-  const file = plainTerm('word', 'course-file', [about[language], listKeys(Object.keys(courseFile.fields).join(', '))]);
-  return [file, ...keys];
+  const file = plainTerm('word', 'course', [about[language], listKeys(Object.keys(courseFile.fields).join(', '))]);
+  return [{ ...file, otherNames }, ...keys];
 }

@@ -32,7 +32,11 @@ export function findMeanings(input: string, language: Language): readonly Term[]
   const all = allMeanings(language);
   const inGlossary = findTerms(wanted, language);
   const named = all.filter(({ name }) => normalizeName(name) === wanted);
-  const aliased = all.filter((term) => inGlossary.some(({ kind, name }) => kind === term.kind && name === term.name));
+  const aliased = all.filter(
+    (term) =>
+      term.otherNames.some((name) => normalizeName(name) === wanted) ||
+      inGlossary.some(({ kind, name }) => kind === term.kind && name === term.name),
+  );
   const isAliasFirst = named.every(isKey) && !input.endsWith(':');
   return [...new Set(isAliasFirst ? [...aliased, ...named] : [...named, ...aliased])];
 }

@@ -80,6 +80,9 @@ test.each([
   ['tickets', ['value tickets']],
   ['billing', ['program billing', 'value billing']],
   ['linger.ms', ['setting linger.ms']],
+  ['course', ['word course']],
+  ['course.yaml', ['word course']],
+  ['Курс', ['word course']],
   ['constructor', []],
 ])('%s shows all its meanings, aliases last', (word, meanings) => {
   expect(findMeanings(word, 'en').map(({ kind, name }) => `${kind} ${name}`)).toEqual(meanings);

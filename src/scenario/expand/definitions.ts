@@ -98,7 +98,7 @@ export function locateInFile(diagnostic: Diagnostic, reader: Reader): Diagnostic
 export function kindOfFile(source: string): 'scenario' | 'definitions' | 'service' | 'course' | 'unknown' {
   const text = normalizeSource(source);
   // Saves parsing each scenario twice.
-  if (/^id:/m.test(text) && !/^(?:input|chapters?|lessons):/m.test(text)) return 'scenario';
+  if (/^id:/m.test(text) && !/^["']?(?:input|chapters?|lessons)["']? *:/m.test(text)) return 'scenario';
   const root = parseYaml(text).document?.contents;
   const pairs = root ? pairsOf(root) : [];
   const keys = root ? pairs.map(({ key }) => textOf(key)) : (text.match(/^[a-z-]+(?=:)/gm) ?? []);

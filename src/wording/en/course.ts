@@ -101,7 +101,8 @@ export const en = {
   template: {
     choice: 'course: a course of your own, with a workflow that publishes its site',
     next: 'Test the course and look at it:',
-    start: (file: string) => `The chapters are in ${file}. The manual explains the rest: docs/courses.md.`,
+    start: (file: string) => `The chapters are in ${file}. The manual explains the rest:`,
+    manual: 'docs/courses.md',
   },
 };
 

@@ -102,6 +102,7 @@ export const ru: CourseWording = {
   template: {
     choice: 'course: свой курс и workflow, который публикует его сайт',
     next: 'Проверьте курс и откройте его в браузере:',
-    start: (file) => `Главы перечислены в ${file}. Остальное описано в документации: docs/ru/courses.md.`,
+    start: (file) => `Главы перечислены в ${file}. Остальное описано в документации:`,
+    manual: 'docs/ru/courses.md',
   },
 };

@@ -40,7 +40,9 @@ export async function ownResults(flags: ResultsFlags): Promise<number> {
     }
     text += `${texts.saved(visible(flags.save))}\n`;
   } else if (!isEmpty) {
-    text += `${texts.howToSave}\n  ${advisedCommand(`results --save results.json --name "${texts.yourName}"`, flags)}\n`;
+    // If every student saved results.json, the files would overwrite each other in the teacher's folder.
+    const args = `results --save ${texts.yourName.replaceAll(' ', '-')}.json --name "${texts.yourName}"`;
+    text += `${texts.howToSave}\n  ${advisedCommand(args, flags)}\n`;
   }
   const output = standardOutput(process.stdout);
   output.write(text);

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { platform } from '#platform';
 import { courseWords } from '../../../app/course-words.js';
 import { UsageError } from '../../../app/errors.js';
 import { currentLanguage, words } from '../../../app/words.js';
@@ -42,5 +43,6 @@ export async function newCourse(id: string, { dir, lang }: ExampleFlags): Promis
     ...['test --no-snapshots', 'open'].map((args) => `  ${advisedCommand(args, { course, lang }, env)}`),
     '',
     texts.start(visible(course)),
+    `  ${visible(platform.files.packagePath(texts.manual))}`,
   ].join('\n');
 }

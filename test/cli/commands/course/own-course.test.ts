@@ -56,6 +56,31 @@ test('validate checks a course with its lessons, each once', () =>
       expect(await run(`validate ${path}`)).toMatchObject({ code: 0, out: '4 files, 0 with errors, 0 warnings\n' });
   }));
 
+const windows = (text = '') => `\ufeff${text.replaceAll('\n', '\r\n')}`;
+
+test.each([
+  ['a BOM and CRLF', windows],
+  ['UTF-16', (text?: string) => Buffer.from(windows(text), 'utf16le')],
+  ['quoted keys', (text = '') => text.replace('chapters:', '"chapters" :')],
+])('a course and its lessons may have %s', (_, saved) =>
+  withCourse(
+    async (run) => {
+      expect((await run('validate c')).out).toBe('4 files, 0 with errors, 0 warnings\n');
+      expect((await run('show first --course c')).out).toContain('first · Lesson first\n');
+      expect((await run('test c --list')).out).not.toContain('course.yaml');
+    },
+    Object.fromEntries(['course.yaml', 'lessons/first.yaml'].map((name) => [name, saved(ownCourseFiles[name])])),
+  ),
+);
+
+test('the options of the menu may stand before another command', () =>
+  withCourse(async (run) => {
+    const listed = await run('list 1 --course c --lang ru');
+    for (const line of ['--course c list 1 --lang ru', '--lang=ru --course=c list 1'])
+      expect(await run(line)).toEqual(listed);
+    expect((await run('--course c lsit')).err).toContain("unknown command 'lsit'");
+  }));
+
 test('a mistake in a lesson is shown in the course and in the lesson', () =>
   withCourse(
     async (run) => {

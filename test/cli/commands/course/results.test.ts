@@ -41,6 +41,7 @@ test('the first answer on the terminal reaches the file, and an old progress fil
       ...JSON.parse(readFileSync(old, 'utf8')),
       courses: { spring: { ...own, last: null } },
     });
+    expect((await run('results')).out).toContain('results --save YOUR-NAME.json --name "YOUR NAME" --course');
     expect((await run('results --save a.json')).err).toContain('add --name');
     expect((await run('results --save a.json --name Анна')).out).toMatchInlineSnapshot(`
       "Spring
@@ -64,7 +65,7 @@ test('a class: two files of one student, other files, and an edited question', (
       'r/anna.json': fileOf('Алёна Орлова'),
       'r/anna (1).json.txt': Buffer.from(`\ufeff${fileOf(' алена  орлова', { [first]: 2, [last]: 2 })}`, 'utf16le'),
       'r/boris/a.json': `\ufeff${fileOf('Boris')}`,
-      'r/boris/b.json': fileOf('Boris', { [first]: 1 }),
+      'r/boris/b.json': fileOf('\u202aBoris \u202c', { [first]: 1 }),
       'r/carl.json': fileOf('Carl', { 'first/00000000': 2, [last]: 1 }),
       'r/other.json': fileOf('Dora', undefined, 'autumn'),
       'r/cut.json': fileOf('Eve').slice(0, 60),

@@ -23,7 +23,9 @@ test.each(LANGUAGES)('the template of a course in %s is valid', (language) =>
 
 slow.test('the commands of the workflow test a new course and write the folder that it uploads', () =>
   inFolder(async (folder) => {
-    expect((await cli(['new', '--template', 'course'], { cwd: folder })).code).toBe(0);
+    const created = await cli(['new', '--template', 'course'], { cwd: folder });
+    const manual = created.out.trimEnd().split('\n').at(-1)?.trim() ?? '';
+    expect([created.code, readFileSync(manual, 'utf8')]).toEqual([0, expect.stringMatching(/^# Your own course/)]);
     expect((await cli(['new', '--template', 'course'], { cwd: folder })).err).toContain('my-course already exists');
     const cwd = join(folder, 'my-course');
     const read = (name: string) => readFileSync(join(cwd, name), 'utf8');
