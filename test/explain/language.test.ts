@@ -88,6 +88,10 @@ test.each([
   expect(findMeanings(word, 'en').map(({ kind, name }) => `${kind} ${name}`)).toEqual(meanings);
 });
 
+test('a course is explained without the lessons on cursors', async () => {
+  expect((await cli(['explain', 'курс', '--lang', 'ru'])).out).toMatch(/^course · [\s\S]*homework\.\n$/);
+});
+
 test('the command explains a step, and suggests one for a slip', async () => {
   expect((await cli(['explain', 'advance'])).out).toContain(
     'advance · step\n\nAdvances the simulated clock.\n\nWhere to write it:\n    steps.advance\n',

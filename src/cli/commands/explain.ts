@@ -4,7 +4,7 @@ import { bundledLessonTexts } from '../../app/lesson-texts.js';
 import { renderFoundLessons, renderTermList, renderTerms } from '../../explain/explain.js';
 import { searchLessons } from '../../explain/lesson-search.js';
 import { findMeanings, isKey, suggestedNames } from '../../explain/meanings.js';
-import { explainWordings } from '../../explain/terms.js';
+import { explainWordings, findTerms } from '../../explain/terms.js';
 import type { Language } from '../../model/text.js';
 import { nearest } from '../../scenario/yaml/nearest.js';
 import { visible } from '../../text/visible.js';
@@ -45,8 +45,10 @@ function explanationOf(name: string, lang: Language, columns: number): string {
     const key = terms[0]?.kind === 'word' && !name.endsWith(':') ? terms.find(isKey) : undefined;
     const shown = renderTerms(key ? terms.filter((term) => !isKey(term)) : terms, lang, columns);
     const text = withLauncher(key ? `${shown}\n${wording.asKey(key.name)}\n` : shown);
-    // A key such as "from" is an ordinary word in the lessons.
-    const isInLessons = lessons.length > 0 && terms.some(({ kind }) => kind === 'word' || kind === 'identifier');
+    // A word of the files, such as "from" or "course", means something else in the lessons.
+    const isInLessons =
+      lessons.length > 0 &&
+      findTerms(name.replace(/:$/, ''), lang).some(({ kind }) => kind === 'word' || kind === 'identifier');
     return isInLessons ? `${text}\n${renderFoundLessons(wording.mentionedIn, lessons, lang, columns)}` : text;
   }
   const suggestions = nearest(name.replace(/\s+/g, '-'), suggestedNames(lang));
