@@ -63,6 +63,16 @@ export function outdatedLessons(course: Course, files: readonly HandedIn[]): str
   return [...new Set(outdated.map((key) => key.slice(0, key.indexOf('/'))))].sort();
 }
 
+/** Whether `newer` is from the same student and course, and has everything that `older` has. */
+export function supersedes(newer: Results, older: Results): boolean {
+  return (
+    newer.course === older.course &&
+    nameKey(newer.name) === nameKey(older.name) &&
+    older.done.every((id) => newer.done.includes(id)) &&
+    Object.entries(older.answers ?? {}).every(([key, given]) => newer.answers?.[key] === given)
+  );
+}
+
 /** People type their own name in different ways, and a pasted one may bring invisible marks along. */
 function nameKey(name: string): string {
   return cleanName(name.replace(/\p{Cf}/gu, ''))

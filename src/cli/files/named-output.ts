@@ -4,7 +4,7 @@ import { UsageError } from '../../app/errors.js';
 import { words } from '../../app/words.js';
 import { visible } from '../../text/visible.js';
 import { destinationOf, fileOutput, type Output, withWriteError } from '../output.js';
-import { protectionOf } from './protection.js';
+import { type Protection, protectionOf } from './protection.js';
 
 export interface ForceFlag {
   readonly force?: boolean | undefined;
@@ -13,6 +13,8 @@ export interface ForceFlag {
 export interface OutputRules extends ForceFlag {
   /** The files that the command reads. Not even `force` replaces them. */
   readonly inputs: readonly string[];
+  /** The caller has checked that such a file loses nothing. */
+  readonly replaces?: Protection | undefined;
 }
 
 /**
@@ -22,7 +24,7 @@ export interface OutputRules extends ForceFlag {
 export function namedOutput(
   flag: '--out' | '--save' | '--answers' | '--reporter',
   path: string,
-  { inputs, force }: OutputRules,
+  { inputs, force, replaces }: OutputRules,
 ): Output {
   const name = visible(path);
   withWriteError(path, () => {
@@ -30,9 +32,10 @@ export function namedOutput(
     if (stats?.isDirectory() || /(?:^|[/\\])$/.test(path)) throw new UsageError(words().outIsFolder(name || '.', flag));
     const { names, file } = destinationOf(path);
     if (file === null) return;
-    if (stats && inputs.some((input) => isSameFile(input, stats))) throw new UsageError(words().outIsScenario(name));
+    if (stats && inputs.some((input) => isSameFile(input, stats))) throw new UsageError(words().outIsInput(name));
     const protection = force ? null : protectionOf(names, file);
-    if (protection) throw new UsageError(words().needsForce(name, words().protections[protection]));
+    if (protection && protection !== replaces)
+      throw new UsageError(words().needsForce(name, words().protections[protection]));
     if (flag === '--reporter') mkdirSync(dirname(path), { recursive: true });
   });
   return fileOutput(path);

@@ -3,6 +3,7 @@
 import { accessSync, closeSync, constants, openSync, readSync, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { limits } from '../../base/limits.js';
+import { parseResultsFile } from '../../course/results-file.js';
 import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
 import { storedWords } from '../../stored/words/en.js';
 import { isUneditedSave } from './saved-mark.js';
@@ -11,7 +12,7 @@ import { scenarioIdIn } from './scenario-id.js';
 export const snapshotFolder = '__snapshots__';
 
 /** Why a file needs `--force`. */
-export type Protection = 'read-only' | 'snapshot' | 'scenario' | 'sql' | 'project';
+export type Protection = 'read-only' | 'snapshot' | 'scenario' | 'sql' | 'project' | 'results';
 
 /** How reports, traces, pages and diagrams begin. */
 const outputStart =
@@ -40,6 +41,7 @@ export function protectionOf(names: readonly string[], file: string): Protection
   if (stats.size === 0) return null;
   const text = startOf(file, stats.size);
   if (isSnapshot(basename(file), text)) return 'snapshot';
+  if (typeof parseResultsFile(text) !== 'string') return 'results';
   if (outputStart.test(text) || isUneditedSave(text)) return null;
   if (isScenario(text)) return 'scenario';
   if (names.some((name) => /\.(?:p?sql|pgsql|ddl)$/i.test(name))) return 'sql';

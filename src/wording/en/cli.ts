@@ -38,8 +38,8 @@ export const en = {
   cannotRead: (name: string, reason: string) => `${name} cannot be read: ${reason}`,
   cannotWrite: (name: string, reason: string) => `${name} cannot be written: ${reason}`,
   cannotWriteStdout: (reason: string) => `cannot write to standard output: ${reason}`,
-  outIsScenario: (name: string) =>
-    `${name} is part of the scenario and would be overwritten; choose another output file`,
+  outIsInput: (name: string) =>
+    `${name} is an input of this command and would be overwritten; choose another output file`,
   outIsFolder: (name: string, flag: string) => `${name} is a folder; ${flag} needs the name of a file`,
   /** `reason` is one of `protections`. */
   needsForce: (name: string, reason: string) =>
@@ -50,6 +50,7 @@ export const en = {
     scenario: 'is a scenario that was written or edited by hand',
     sql: 'is an SQL file',
     project: 'looks like a source file of your project',
+    results: "holds a student's results that would be lost",
   },
   /** These two follow "the snapshot cannot be written:". */
   snapshotIsReadOnly: 'it is read-only; add --force to overwrite it',

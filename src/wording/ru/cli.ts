@@ -24,7 +24,7 @@ export const ru = {
   cannotRead: (name, reason) => `не удалось прочитать ${name}: ${reason}`,
   cannotWrite: (name, reason) => `не удалось записать ${name}: ${reason}`,
   cannotWriteStdout: (reason) => `не удалось записать результат в stdout: ${reason}`,
-  outIsScenario: (name) => `${name} входит в сценарий и был бы перезаписан; укажите другой файл для отчёта`,
+  outIsInput: (name) => `эта команда читает ${name}, поэтому перезаписывать его нельзя; укажите другой файл`,
   outIsFolder: (name, flag) => `${name} — папка; для ${flag} нужно имя файла`,
   needsForce: (name, reason) => `${name} ${reason}; укажите другой файл или добавьте --force, чтобы перезаписать`,
   protections: {
@@ -33,6 +33,7 @@ export const ru = {
     scenario: '— сценарий, написанный или изменённый вручную',
     sql: '— SQL-файл',
     project: 'похож на исходный файл вашего проекта',
+    results: 'содержит результаты студента, и они пропали бы',
   },
   snapshotIsReadOnly: 'файл доступен только для чтения; чтобы перезаписать, добавьте --force',
   snapshotHasTwin: (other) => `у ${other} тот же id, а снимок называется по id; поменяйте id в одном из файлов`,

@@ -173,7 +173,7 @@ describe('--out', () => {
       const { code, err } = await cli(['run', './own.yaml', '--out', 'own.yaml'], { cwd: folder });
       expect([code, err]).toEqual([
         2,
-        'inbox-sim: own.yaml is part of the scenario and would be overwritten; choose another output file\n',
+        'inbox-sim: own.yaml is an input of this command and would be overwritten; choose another output file\n',
       ]);
       expect(readFileSync(join(folder, 'own.yaml'), 'utf8')).toBe(bundledText('duplicate-900'));
     });

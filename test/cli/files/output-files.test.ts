@@ -65,7 +65,7 @@ describe.each(['a.yaml', 'a.sql', 'common.yaml'])('%s, which the command reads, 
   test.each([...commands, 'test . --filter duplicate-900 --reporter json:FILE'])('by "%s --force"', (line) =>
     inProject(files, async ({ run, state }) => {
       const { code, err } = await run(`${line.replace('FILE', name)} --force`);
-      expect([code, err, state()]).toEqual([2, expect.stringContaining(`${name} is part of the scenario`), files]);
+      expect([code, err, state()]).toEqual([2, expect.stringContaining(`${name} is an input of this command`), files]);
     }),
   );
 });

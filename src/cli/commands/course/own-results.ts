@@ -1,7 +1,7 @@
 import { courseWords } from '../../../app/course-words.js';
 import { UsageError } from '../../../app/errors.js';
 import { currentLanguage } from '../../../app/words.js';
-import { courseResult } from '../../../course/class-results.js';
+import { courseResult, supersedes } from '../../../course/class-results.js';
 import { currentCourse } from '../../../course/current-course.js';
 import { cleanName, renderResultsFile } from '../../../course/results-file.js';
 import { renderOwnResults } from '../../../report/results/tables.js';
@@ -16,6 +16,7 @@ import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import type { Prompter } from '../../terminal/prompter.js';
 import { displayOf, isInCi } from '../../terminal/terminal.js';
 import type { ResultsFlags } from './course-flags.js';
+import { readResults } from './results-folder.js';
 
 /** Shows what the user has done on the terminal, and with `--save` writes it to a file. Returns the exit code. */
 export async function ownResults(flags: ResultsFlags): Promise<number> {
@@ -31,9 +32,12 @@ export async function ownResults(flags: ResultsFlags): Promise<number> {
     if (isEmpty) throw new UsageError(texts.nothingYet);
     const name = await nameOf(flags);
     if (name === null) return exitCodes.interrupted;
-    const file = namedOutput('--save', flags.save, { ...flags, inputs: courseInputPaths() });
+    const results = { ...progress, course: course.id, name };
+    const earlier = readResults(flags.save);
+    const replaces = earlier && typeof earlier !== 'string' && supersedes(results, earlier) ? 'results' : undefined;
+    const file = namedOutput('--save', flags.save, { ...flags, inputs: courseInputPaths(), replaces });
     try {
-      file.write(renderResultsFile({ ...progress, course: course.id, name }));
+      file.write(renderResultsFile(results));
       await file.finish();
     } finally {
       file.abandon();

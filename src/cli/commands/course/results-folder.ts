@@ -33,7 +33,7 @@ export function readResultsFolder(paths: readonly string[], course: string): Res
 }
 
 /** The reason if the file is skipped; null if it is plainly something else, such as a picture or our own table. */
-function readResults(file: string): Results | string | null {
+export function readResults(file: string): Results | string | null {
   const { problems } = courseWords().results;
   if (/\.(?:zip|rar|7z|tgz|gz|tar)$/i.test(file)) return problems.archive;
   try {

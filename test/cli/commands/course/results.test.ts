@@ -59,6 +59,27 @@ test('the first answer on the terminal reaches the file, and an old progress fil
     });
   }));
 
+test('--save replaces a file of results only if nothing in it is lost', () => {
+  const kept = {
+    'boris.json': fileOf('Boris'),
+    'autumn.json': fileOf('Anna', undefined, 'autumn'),
+    'page.json': fileOf('Anna', { [first]: 2, [last]: 2 }),
+  };
+  return withFiles({ ...kept, 'earlier.json': fileOf('anna', {}) }, async (run, cwd) => {
+    await run('run first --predict', '2\n');
+    for (const [name, text] of Object.entries(kept))
+      for (const line of [`results --name Anna --save ${name}`, `run first --out ${name}`]) {
+        const { code, err } = await run(line);
+        const refusal = expect.stringContaining(`${name} holds a student's results`);
+        expect([code, err, readFileSync(join(cwd, name), 'utf8')]).toEqual([2, refusal, text]);
+      }
+    await run('results --name Anna --save earlier.json');
+    await run('results --name Anna --save boris.json --force');
+    for (const name of ['earlier.json', 'boris.json'])
+      expect(readFileSync(join(cwd, name), 'utf8')).toBe(fileOf('Anna'));
+  });
+});
+
 test('a class: two files of one student, other files, and an edited question', () =>
   withFiles(
     {

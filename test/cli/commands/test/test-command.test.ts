@@ -382,7 +382,7 @@ describe('reporters', () => {
     [['--watch'], '--watch needs a terminal'],
     [
       ['--reporter', 'tap:./a.yaml'],
-      './a.yaml is part of the scenario and would be overwritten; choose another output file',
+      './a.yaml is an input of this command and would be overwritten; choose another output file',
     ],
     [['--reporter', 'junit:a.yaml/x.xml'], 'a.yaml/x.xml cannot be written: a part of the path is not a folder'],
     [['--reporter', 'junit:reports/'], 'reports/ is a folder; --reporter needs the name of a file'],
