@@ -9,3 +9,12 @@ test.each([
   const rows = [{ cells: ['operation', 'crash-before'] }, { cells: ['INSERT orders', 'ok'] }];
   expect(grid(fitMatrix(rows, 0, columns), 0, columns)).toEqual(lines);
 });
+
+test('the faults wrap beside an operation that cannot', () => {
+  const rows = [{ cells: ['operation', 'crash-before'] }, { cells: ['commit-transaction', 'ok'] }];
+  expect(grid(fitMatrix(rows, 0, 28), 0, 28)).toEqual([
+    '  operation           crash-',
+    '                      before',
+    '  commit-transaction  ok',
+  ]);
+});

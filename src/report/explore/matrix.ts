@@ -92,14 +92,16 @@ export function footnotesOf({ invariants, notes }: Matrix, { exploration }: Word
 }
 
 /**
- * A wrapped name such as `INSERT orders` looks like two rows, so the names of the faults wrap first. If that is not
- * enough, a dot marks the start of each row.
+ * The names of the faults wrap first. If that is not enough, a dot marks the start of each row, because a wrapped name
+ * such as `INSERT orders` looks like two rows.
  */
 export function fitMatrix(rows: readonly GridRow[], indent: number, columns: number): readonly GridRow[] {
   const [heading, ...body] = rows;
-  if (!heading || fits(rows, indent, columns) || !body.some(({ cells }) => cells[0]?.includes(' '))) return rows;
+  if (!heading || fits(rows, indent, columns)) return rows;
   const narrow = { ...heading, cells: heading.cells.map((cell) => cell.replace('-', '-\n')) };
-  return [narrow, ...(fits([narrow, ...body], indent, columns) ? body : body.map((row) => ({ ...row, sign: '·' })))];
+  if (fits([narrow, ...body], indent, columns)) return [narrow, ...body];
+  const wraps = body.some(({ cells }) => cells[0]?.includes(' '));
+  return wraps ? [narrow, ...body.map((row) => ({ ...row, sign: '·' }))] : rows;
 }
 
 /** `begin 1` if the program repeats that operation in a unit of work, otherwise `begin`. */
