@@ -5,7 +5,7 @@ import { brokerId } from '../../picture/cast.js';
 import type { ClockAdvanced, OperationDone, TraceEvent } from '../../trace/event.js';
 import type { PauseChanged } from '../../trace/group-event.js';
 import { inSyncBrokers, type LogCompacted, type ReplicasChanged } from '../../trace/log-event.js';
-import type { OffsetCommitted } from '../../trace/store-event.js';
+import type { OffsetCommitted, RecordAppended } from '../../trace/store-event.js';
 import type { MarkerAppended, OffsetPending, TransactionChanged } from '../../trace/transaction-event.js';
 import type { Wording } from '../../wording/wordings.js';
 import type { Formatter } from '../formatter.js';
@@ -47,6 +47,13 @@ export function transactionMoment(event: TransactionChanged): Moment | null {
 export function markerMoment(event: MarkerAppended, { world }: StepContext): Moment {
   return told(event, brokerId, 'marker', 'plain', (words, format) =>
     words.markerTakes(event.outcome, event.offset, partitionNote(event, world, format)),
+  );
+}
+
+/** The end of a transaction delivers its remaining records, which then have no operation of their own in the step. */
+export function flushMoment(event: RecordAppended, { world }: StepContext): Moment {
+  return told(event, brokerId, 'offset', 'plain', (words, format) =>
+    words.flushed(event.event, event.record.offset, partitionNote(event.record, world, format)),
   );
 }
 

@@ -9,7 +9,7 @@ import { eventsOf, ownOperations, type StepEvents } from '../../trace/steps.js';
 import type { RecordAppended } from '../../trace/store-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { eventMoment, timeMoment } from './events.js';
-import { reactionsOf, withElectionsFirst } from './kafka-events.js';
+import { flushMoment, reactionsOf, withElectionsFirst } from './kafka-events.js';
 import type { Moment, StepContext } from './moment.js';
 import { operationMoment } from './operation.js';
 import { ReadPositions } from './read-positions.js';
@@ -92,7 +92,9 @@ export class Narrator {
       const request = { operation: event, world, session, wasExecuted: this.#executed.has(event.id), appended };
       if (event.client === 'waiting' && event.server === 'done') this.#executed.add(event.id);
       appended = null;
-      const caused = (reactions.get(event) ?? []).flatMap((each) => eventMoment(each, context) ?? []);
+      const caused = (reactions.get(event) ?? []).flatMap((each) =>
+        each.kind === 'record-appended' ? flushMoment(each, context) : (eventMoment(each, context) ?? []),
+      );
       return operationMoment(request, context, caused);
     });
   }

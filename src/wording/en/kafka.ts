@@ -32,6 +32,8 @@ export const kafka = {
     timeout: (owner: string) => `the broker aborts the transaction of ${owner}: transaction.timeout.ms has run out`,
     fenced: (owner: string) => `the broker aborts the transaction that ${owner} left open`,
   },
+  flushed: (event: string | null, offset: number, note: string) =>
+    `first, ${event ?? 'a record'}, which was still on its way, takes offset ${offset}${note}`,
   markerTakes: (outcome: TransactionOutcome, offset: number, note: string) =>
     `the ${marker(outcome)} takes offset ${offset}${note}`,
   offsetPending: (group: string, offset: number, note: string) =>

@@ -27,6 +27,8 @@ export const kafka = {
     timeout: (owner) => `брокер отменяет транзакцию ${owner}: истёк transaction.timeout.ms`,
     fenced: (owner) => `брокер отменяет транзакцию, которую ${owner} не завершил`,
   },
+  flushed: (event, offset, note) =>
+    `сначала доходит отправленная ранее запись${event === null ? '' : ` ${event}`}: offset ${offset}${note}`,
   markerTakes: (outcome, offset, note) => `${marker(outcome)} занимает offset ${offset}${note}`,
   offsetPending: (group, offset, note) =>
     `группа ${group} получит offset ${offset}${note} только после коммита транзакции`,
