@@ -106,3 +106,13 @@ test.each(
   },
   120_000,
 );
+
+slow.test('explore lets a member poll for a rebalance, and so finds the record that it has kept', async () => {
+  const source = bundledText('second-consumer-joins');
+  const duplicates = async (branch: string) => {
+    const { ends, complete } = await explored(server, source, { branch, bound });
+    return [ends.some(({ violated }) => violated.includes('one-row-per-event')), complete];
+  };
+  expect(await duplicates('queue-kept')).toEqual([true, true]);
+  expect(await duplicates('queue-dropped')).toEqual([false, true]);
+});

@@ -179,6 +179,7 @@ export class ActorLoop {
 
   /** A consumer starts a unit only when there is a record for it, so it does not wait inside a transaction. */
   #awaitedPositions(scripted: ScriptedStep): readonly Position[] | null {
+    if (scripted.onlyPolls) return null;
     const unit = this.#unit;
     const poll = scripted === unit?.steps[0] || scripted === unit?.poll ? unit.poll?.step : null;
     const fetch = poll?.action === 'fetch' ? poll : scripted.step;

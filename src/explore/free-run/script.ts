@@ -10,6 +10,8 @@ export interface ScriptedStep {
   readonly step: Step;
   /** Whether the author lets the step fail, so that the next steps say what the actor does then. */
   readonly expectsError: boolean;
+  /** A member's fetch that is not there for records. It does not wait for one, since a rebalance needs the poll. */
+  readonly onlyPolls: boolean;
 }
 
 /** An `advance` step. */
@@ -40,15 +42,28 @@ export function scriptOf({ actors }: Scenario, { steps }: BranchSpec): Script {
   const requests = new Map<string, Request[]>();
   const advances: Advance[] = [];
   const omitted: Step[] = [];
+  const members = membersOf(steps);
   for (const [index, step] of steps.entries()) {
     const script = 'actor' in step ? scripts.get(step.actor) : undefined;
     if (script) {
       const bare = { ...step, faults: [], expect: null, ask: null, say: null };
-      script.push({ index, step: bare, expectsError: expectsErrors(step) });
+      script.push({ index, step: bare, expectsError: expectsErrors(step), onlyPolls: onlyPolls(step, members) });
     } else if (step.action === 'advance') advances.push({ index, milliseconds: step.milliseconds });
     else if (step.action === 'run' && step.request) {
       requests.set(step.actor, [...(requests.get(step.actor) ?? []), step.request]);
     } else if (!redundantSteps.some((action) => action === step.action)) omitted.push(step);
   }
   return { steps: scripts, requests, advances, omitted };
+}
+
+/** The actors that join a group, and whether each saves the records of some fetch. */
+function membersOf(steps: readonly Step[]): ReadonlyMap<string, boolean> {
+  const saving = new Set(steps.flatMap((step) => (step.action === 'fetch' && step.as !== null ? step.actor : [])));
+  return new Map(steps.flatMap((step) => (step.action === 'join' ? [[step.actor, saving.has(step.actor)]] : [])));
+}
+
+function onlyPolls(step: Step, members: ReadonlyMap<string, boolean>): boolean {
+  if (step.action !== 'fetch' || !members.has(step.actor)) return false;
+  if (step.expect?.records) return step.expect.records.value.length === 0;
+  return step.as === null && members.get(step.actor) === true;
 }
