@@ -17,9 +17,13 @@ export const TRANSACTION_OPERATIONS = [
 ] as const;
 export type TransactionOperation = (typeof TRANSACTION_OPERATIONS)[number];
 
-/** These calls send nothing, so no fault can hit them. A trace has such an operation only if the client refuses it. */
+/** These calls send nothing. A trace has such an operation only if the client refuses it, or its step has a fault. */
 export const LOCAL_CALLS = ['begin-transaction', 'pause', 'resume'] as const;
 export type LocalCall = (typeof LOCAL_CALLS)[number];
+
+export function isLocalCall(operation: Operation): boolean {
+  return (LOCAL_CALLS as readonly string[]).includes(operation);
+}
 
 const KAFKA_CLIENT_CALLS = [...KAFKA_OPERATIONS, ...TRANSACTION_OPERATIONS, ...LOCAL_CALLS] as const;
 export type KafkaClientCall = (typeof KAFKA_CLIENT_CALLS)[number];

@@ -1,5 +1,5 @@
 import { present } from '../base/assert.js';
-import { BUILT_IN_OPERATIONS, LOCAL_CALLS, type Operation } from '../model/names.js';
+import { BUILT_IN_OPERATIONS, type Operation } from '../model/names.js';
 import {
   builtInOperations,
   type OperationDescription,
@@ -23,7 +23,7 @@ function withStatements(names: readonly Operation[]): Operation[] {
 
 /** Every operation that a scenario can name. */
 export const allOperations: readonly Operation[] = withStatements([...statements.keys()]).filter(
-  (name) => !LOCAL_CALLS.some((call) => call === name),
+  (name) => name !== 'pause' && name !== 'resume',
 );
 
 /** The operations that some variant of the program sends. A consumer also joins its group. */

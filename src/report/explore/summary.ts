@@ -33,6 +33,7 @@ export function verdictText(exploration: Exploration, { exploration: wording, ev
   const holds = violated.length === 0;
   const excused = unavoidable.violated.filter((name) => !violated.includes(name));
   const unfaulted = actorsMissingFaults(exploration);
+  const replicated = replicatedTopics(exploration);
   const branches = base.scenario.branches.flatMap(({ name }) => (name === null || name === base.branch ? [] : name));
   return [
     ...(ownProgramTexts(exploration, wording) ?? resultTexts(exploration, wording)),
@@ -40,6 +41,7 @@ export function verdictText(exploration: Exploration, { exploration: wording, ev
     ...skippedTexts,
     ...(stateless?.notCompared ? [visible(evidence[stateless.notCompared.code](stateless.notCompared.args))] : []),
     ...(holds && unfaulted.length > 0 ? [wording.withoutFaults(unfaulted.join(', '))] : []),
+    ...(holds && replicated.length > 0 ? [wording.withoutElections(replicated.join(', '))] : []),
     ...(holds && stateless?.onlyOneEvent ? [wording.stateless.onlyOneEvent] : []),
     ...(holds && branches.length > 0 ? [wording.otherBranches(branches.join(', '))] : []),
   ].join(' ');
@@ -48,7 +50,12 @@ export function verdictText(exploration: Exploration, { exploration: wording, ev
 /** Whether even a complete search covers less than the scenario asks for. */
 export function leavesOutPart(exploration: Exploration): boolean {
   const { omittedSteps, stateless } = exploration;
-  return omittedSteps.length + actorsMissingFaults(exploration).length > 0 || stateless?.onlyOneEvent === true;
+  const parts = [omittedSteps, actorsMissingFaults(exploration), replicatedTopics(exploration)];
+  return parts.some(({ length }) => length > 0) || stateless?.onlyOneEvent === true;
+}
+
+function replicatedTopics({ scenario }: Exploration): string[] {
+  return scenario.topics.flatMap(({ name, replicas }) => (replicas ? name : []));
 }
 
 function actorsMissingFaults({ actors, bound }: Exploration): string[] {

@@ -1,5 +1,5 @@
 import { faultTexts } from '../../model/fault.js';
-import { isSqlOperation, LOCAL_CALLS, TRANSACTION_OPERATIONS } from '../../model/names.js';
+import { isLocalCall, isSqlOperation, TRANSACTION_OPERATIONS } from '../../model/names.js';
 import { statementKindOf } from '../../programs/operations.js';
 import { statementFrame } from '../../text/statement-frame.js';
 import type { OperationDone } from '../../trace/event.js';
@@ -60,10 +60,6 @@ export function operationBrief(operation: OperationDone, world: WorldState, form
   return [{ text, tone: 'done', lacksActor: true }];
 }
 
-export function isLocalCall({ name }: OperationDone): boolean {
-  return LOCAL_CALLS.some((call) => call === name);
-}
-
 function successBrief(operation: OperationDone, world: WorldState, format: Formatter): string {
   const { name, result } = operation;
   if (result?.kind === 'offset') return `${name} ${result.offset}${partitionNote(result, world, format)}`;
@@ -83,7 +79,7 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
     const why = isSqlOperation(operation.name) ? words.connectionGone : clientRefusalText(operation, format);
     return [
       {
-        text: (isLocalCall(operation) ? words.refusedByClient : words.notSent)(name, why),
+        text: (isLocalCall(operation.name) ? words.refusedByClient : words.notSent)(name, why),
         tone: 'warning',
         sign,
         lacksActor,
@@ -144,7 +140,9 @@ function failureSentence(request: Request, format: Formatter): string {
   const name = operationName(operation);
   if (client === 'waiting' && blockedBy) return does.wait(session, name, blockedBy.join(', '));
   if (client === 'not-sent' && operation.name === 'rollback') return does.cannotRollBack(session);
-  if (isLocalCall(operation)) return `${session}: ${words.refusedByClient(name, clientRefusalText(operation, format))}`;
+  if (isLocalCall(operation.name) && client === 'crashed') return `${session}: ${name}: ${causeOf(operation, format)}`;
+  if (isLocalCall(operation.name))
+    return `${session}: ${words.refusedByClient(name, clientRefusalText(operation, format))}`;
   if (client === 'not-sent')
     return does.cannotSend(session, name, sql ? words.connectionGone : clientRefusalText(operation, format));
   if (arrived) {

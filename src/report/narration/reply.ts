@@ -1,4 +1,5 @@
 import { faultTexts } from '../../model/fault.js';
+import { isLocalCall } from '../../model/names.js';
 import { type Row, rowCountOf } from '../../model/sql.js';
 import { statementKindOf } from '../../programs/operations.js';
 import { summarizeSql } from '../../scenario/sql-summary.js';
@@ -149,6 +150,8 @@ export function clientRefusalText(operation: OperationDone, { wording: { kafka }
 export function causeOf(operation: OperationDone, { words, wording, language }: Formatter): string {
   const { fault, server, client, arrived } = operation;
   if (fault && 'connection' in fault) return words.timedOut;
+  if (fault && isLocalCall(operation.name))
+    return fault.kind === 'crash-before' ? words.crashesBeforeCall : words.crashesAfterCall;
   const note = fault && faultTexts[fault.kind].note;
   if (note && !arrived) return note[language];
   if (client === 'error' && operation.error?.code === 'REQUEST_TIMED_OUT') return words.deliveryTimedOut;

@@ -1,6 +1,6 @@
 // What the client knows about an operation, and what the server has.
 
-import { isKafkaOperation, TRANSACTION_OPERATIONS } from '../../model/names.js';
+import { isKafkaOperation, isLocalCall, TRANSACTION_OPERATIONS } from '../../model/names.js';
 import { rowCountOf } from '../../model/sql.js';
 import { statementKindOf } from '../../programs/operations.js';
 import type { OperationDone, ServerView } from '../../trace/event.js';
@@ -47,7 +47,7 @@ function serverSide({ name, server, result }: OperationDone, { words }: Formatte
   const serverName = isKafkaOperation(name) ? words.broker : words.server.name;
   if (name === 'commit' && (server === 'refused' || (result?.kind === 'sql' && result.tag === 'ROLLBACK')))
     return words.server.done(serverName, 'rollback');
-  if (server !== 'done') return words.server[server](serverName);
+  if (server !== 'done' && !isLocalCall(name)) return words.server[server](serverName);
   return result?.kind === 'offset'
     ? words.server.offset(serverName, result.offset)
     : words.server.done(serverName, name);
@@ -56,7 +56,7 @@ function serverSide({ name, server, result }: OperationDone, { words }: Formatte
 /** A client that has not sent a request, or has the server's reply, is in no doubt. */
 export function viewsDiffer(operation: OperationDone): boolean {
   const { client, server, fault, error } = operation;
-  if (client === 'not-sent' || isEmptyTransaction(operation)) return false;
+  if (client === 'not-sent' || isLocalCall(operation.name) || isEmptyTransaction(operation)) return false;
   if (client === 'ok') return server !== 'done';
   if (client === 'error') return error?.exception === 'TimeoutException';
   if (client === 'waiting') return server === 'done' || server === 'refused';

@@ -1,4 +1,4 @@
-import { isApplied } from '../../model/names.js';
+import { isApplied, isLocalCall } from '../../model/names.js';
 import { summarizeSql } from '../../scenario/sql-summary.js';
 import { headingFetch } from '../../scenario/steps/world/run.js';
 import { widthOf } from '../../text/layout.js';
@@ -11,7 +11,6 @@ import type { WorldState } from '../../trace/world-state.js';
 import { type Formatter, indent } from '../formatter.js';
 import { stepHeading } from '../narration/heading.js';
 import type { NarratedStep } from '../narration/narrator.js';
-import { isLocalCall } from '../narration/operation.js';
 import { partitionNote, transactionNote } from '../narration/places.js';
 import { isImmediateSuccess, replyText } from '../narration/reply.js';
 import { sqlText } from '../narration/sql.js';
@@ -98,7 +97,9 @@ function resultOf(step: NarratedStep, world: WorldState, format: Formatter): Hea
     parts.push(
       isImmediateSuccess(operation)
         ? replyText(operation, world, format)
-        : format.words.failed[isLocalCall(operation) ? 'error' : operation.client],
+        : format.words.failed[
+            isLocalCall(operation.name) && operation.client === 'not-sent' ? 'error' : operation.client
+          ],
     );
   }
   const outcomes = eventsOf(step.events, 'concluded').filter(({ process }) => process === actor);

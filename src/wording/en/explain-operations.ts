@@ -17,6 +17,7 @@ export const operations: Readonly<Record<string, string>> = {
   join: 'Asks the coordinator to add the consumer to its group.',
   leave: 'Tells the coordinator that the consumer leaves its group.',
   'init-transactions': 'Asks the transaction coordinator for a new epoch, which fences earlier producers with this id.',
+  'begin-transaction': 'Begins a Kafka transaction. It sends no request, so only a crash can hit it.',
   'send-offsets': 'Adds offsets of the group to the open Kafka transaction.',
   'commit-transaction':
     'Asks the coordinator to commit the Kafka transaction. Without a reply, the outcome is unknown.',

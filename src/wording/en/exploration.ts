@@ -20,6 +20,8 @@ export const exploration = {
     `The search gave up on ${pluralize(count, 'schedule')} in which a process keeps repeating the same work.`,
   skippedSteps: (steps: string) => `The search cannot take these steps and skipped them: ${steps}.`,
   withoutFaults: (names: string) => `No faults were tried in the steps of ${names}.`,
+  withoutElections: (topics: string) =>
+    `No leader elections were tried: all replicas of ${topics} stayed running and in sync.`,
   otherBranches: (names: string) => `Branches not explored: ${names}.`,
   time: {
     explored: 'Each "advance" happens once, in its order, between any two operations.',

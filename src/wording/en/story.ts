@@ -53,6 +53,8 @@ export const story = {
   rolledBackInstead: 'the answer was ROLLBACK: the transaction had been aborted',
   connectionGone: 'the connection is gone',
   refusedByClient: (call: string, why: string) => `${call} fails: ${why}`,
+  crashesBeforeCall: 'the process crashes just before this call',
+  crashesAfterCall: 'the process crashes just after this call',
   notSent: (operation: string, why: string) => `${operation} is not sent: ${why}`,
   waitsFor: (operation: string, sessions: string) => `${operation} waits for ${sessions}`,
   resumes: (operation: string) => `${operation} stops waiting`,

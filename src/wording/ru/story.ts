@@ -53,6 +53,8 @@ export const story = {
   rolledBackInstead: 'в ответ пришёл ROLLBACK, потому что транзакция уже прервана',
   connectionGone: 'соединения уже нет',
   refusedByClient: (call, why) => `${call} завершается ошибкой ${why}`,
+  crashesBeforeCall: 'процесс падает прямо перед этим вызовом',
+  crashesAfterCall: 'процесс падает сразу после этого вызова',
   notSent: (operation, why) => `${operation} не отправлен: ${why}`,
   waitsFor: (operation, sessions) => `${operation} ждёт ${sessions}`,
   resumes: (operation) => `${operation} больше не ждёт`,

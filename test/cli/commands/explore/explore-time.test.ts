@@ -56,6 +56,11 @@ test.each([
     'Nothing is violated in the schedules that were tried. No faults were tried in the steps of A, B.',
   ],
   [
+    'replicas',
+    retention('inbox', '1s').replace(/partitions: 1/, 'partitions: 1, replicas: 2'),
+    'Nothing is violated in the schedules that were tried. No leader elections were tried: all replicas of t stayed running and in sync.',
+  ],
+  [
     'other branches',
     `${retention('inbox', '1s')}branches: {one: {steps: [run: p]}, two: {steps: [run: p]}}`,
     'It holds: no schedule within the limits below violates an invariant. Branches not explored: two.',
