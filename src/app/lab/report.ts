@@ -16,7 +16,7 @@ export async function report({ source, variant, allBranches }: ReportRequest, co
   const { scenario, file, lang } = loaded;
   checkVariant(scenario, variant ?? undefined);
   const { server, about } = await context.engine();
-  const runs = await playLoaded(loaded, server, { variant: variant ?? undefined });
+  const runs = await playLoaded(loaded, server, { variant: variant ?? undefined, withBreaches: true });
   return renderText(
     { scenario, runs, options: { target: file.target, variant, lang, server: about } },
     {
