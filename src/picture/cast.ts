@@ -1,5 +1,5 @@
 import { isKafkaOperation, type Operation } from '../model/names.js';
-import type { CastMember, Moment, Picture } from './picture.js';
+import type { CastMember, Message, Moment, Picture } from './picture.js';
 
 export const brokerId = ':kafka';
 export const outsideId = ':outside';
@@ -11,6 +11,11 @@ export function databaseId(name: string): string {
 export function serverOf(operation: Operation, database: string): string {
   if (operation === 'effect') return outsideId;
   return isKafkaOperation(operation) ? brokerId : databaseId(database);
+}
+
+/** A producer begins a Kafka transaction in its own memory. Only a crash gives that call a message. */
+export function isLocalCall({ operation }: Message): boolean {
+  return operation === 'begin-transaction';
 }
 
 /** The cast without the databases that the run neither queries nor changes. A replica stays with its primary. */

@@ -6,6 +6,7 @@ import { describeColumns, fitColumns } from '../../src/page/diagram/table-column
 import { linesOf, windowOf } from '../../src/page/diagram/table-lines.js';
 import type { Change, Message, Picture, PictureRowChange } from '../../src/picture/picture.js';
 import { sceneAt, tableOf } from '../../src/picture/scene.js';
+import { legsOf as timelineLegsOf } from '../../src/report/timeline/legs.js';
 
 const text = { en: '', ru: '' };
 const log = { topic: 'orders', partition: 0 };
@@ -127,6 +128,16 @@ test.each([
   ['waiting', 'blocked', null, 'arrived', 'hanging'],
 ])('client %s, server %s, fault %s: request %s, reply %s', (client, server, fault, request, reply) => {
   expect(legsOf({ client, server, fault } as Message)).toEqual({ request, reply });
+});
+
+test('a crash after begin-transaction loses no request, because none is sent', () => {
+  const message = {
+    operation: 'begin-transaction',
+    client: 'crashed',
+    server: 'nothing',
+    fault: 'crash-after',
+  } as Message;
+  expect([legsOf(message).request, timelineLegsOf(message, undefined).request]).toEqual(['none', 'unsent']);
 });
 
 test('an arrow to a far column passes above the cards, and a lost one stops half way', () => {

@@ -1,11 +1,14 @@
+import { isLocalCall } from '../../picture/cast.js';
 import type { Message } from '../../picture/picture.js';
 import type { Labels } from './labels.js';
 
 /** How far a request or a reply has come. */
 export type Leg = 'arrived' | 'lost' | 'hanging' | 'none';
 
-export function legsOf({ client, server, fault, oneWay }: Message): { request: Leg; reply: Leg } {
-  if (client === 'not-sent' || fault === 'crash-before') return { request: 'none', reply: 'none' };
+export function legsOf(message: Message): { request: Leg; reply: Leg } {
+  const { client, server, fault, oneWay } = message;
+  if (client === 'not-sent' || fault === 'crash-before' || isLocalCall(message))
+    return { request: 'none', reply: 'none' };
   if (server === 'pending') return { request: 'hanging', reply: 'none' };
   if (client === 'ok' && (oneWay || server !== 'done'))
     return { request: server === 'nothing' ? 'lost' : 'arrived', reply: 'none' };
