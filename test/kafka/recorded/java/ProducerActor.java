@@ -56,6 +56,8 @@ final class ProducerActor {
     try {
       return call.answer();
     } catch (ExecutionException refused) {
+      // The client's sender thread fails the record first and the transaction next. The next call must see both.
+      if (transactionalId != null) Thread.sleep(200);
       return refused.getCause().getClass().getSimpleName();
     } catch (RuntimeException refused) {
       if (refused instanceof TimeoutException && !operation.equals("produce")) unanswered = operation;
