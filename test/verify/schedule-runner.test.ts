@@ -49,7 +49,7 @@ async function outcomesOf({ usual, alone = [], control = [clean] }: Plays): Prom
   const runner = new ScheduleRunner(
     { service: shop('right') } as Ground,
     { judge } as Reference,
-    { limits: { live: 2 }, take } as Turns,
+    { limits: { live: 2 }, take } as unknown as Turns,
     ({ schedule, outcome }) => {
       const like = 'like' in outcome ? [outcome.like] : [];
       const name = 'finding' in outcome ? [outcome.finding.diagnosis.name] : [];
