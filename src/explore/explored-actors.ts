@@ -12,6 +12,8 @@ export interface ExploredActor {
   readonly role: ActorRole | null;
   /** It got no faults, although it is a group member or the scenario gives it some. */
   readonly missesFaults: boolean;
+  /** It joins a group by hand, so the records that it leaves unhandled do not count. */
+  readonly joins: boolean;
   /** The first step of each kind that fits only the author's own schedule, and so may explain a violation. */
   readonly hints: readonly { readonly kind: 'fixedOffset' | 'ignoredConflict'; readonly line: number }[];
 }
@@ -19,7 +21,7 @@ export interface ExploredActor {
 /** Leaves out actors that only feed records in. */
 export function exploredActors({ base, script, plans }: RunSetup): ExploredActor[] {
   const written = branchOf(base).steps;
-  return [...plans].flatMap(([name, { role }]) => {
+  return [...plans].flatMap(([name, { role, joins }]) => {
     const steps = (script.steps.get(name) ?? []).map(({ index }) => present(written[index], 'step'));
     const found = [
       ['fixedOffset', steps.find(commitsFixedOffset)],
@@ -27,10 +29,10 @@ export function exploredActors({ base, script, plans }: RunSetup): ExploredActor
     ] as const;
     const consumes = steps.some(({ action }) => action === 'fetch');
     const hints = found.flatMap(([kind, step]) => (step && consumes ? { kind, line: step.line } : []));
-    const missesFaults = role === null && steps.some(({ action, faults }) => action === 'join' || faults.length > 0);
+    const missesFaults = joins || (role === null && steps.some(({ faults }) => faults.length > 0));
     return steps.every((step) => (operationOf(step) ?? 'produce') === 'produce')
       ? []
-      : { name, role, missesFaults, hints };
+      : { name, role, missesFaults, joins, hints };
   });
 }
 

@@ -109,10 +109,11 @@ test.each(
 
 slow.test('explore lets a member poll for a rebalance, and so finds the record that it has kept', async () => {
   const source = bundledText('second-consumer-joins');
-  const duplicates = async (branch: string) => {
+  const violations = async (branch: string) => {
     const { ends, complete } = await explored(server, source, { branch, bound });
-    return [ends.some(({ violated }) => violated.includes('one-row-per-event')), complete];
+    return [[...new Set(ends.flatMap(({ violated }) => violated))], complete];
   };
-  expect(await duplicates('queue-kept')).toEqual([true, true]);
-  expect(await duplicates('queue-dropped')).toEqual([false, true]);
+  // In some orders the script has too few polls for the record, which is no fault of the design.
+  expect(await violations('queue-kept')).toEqual([['one-row-per-event'], true]);
+  expect(await violations('queue-dropped')).toEqual([[], true]);
 });

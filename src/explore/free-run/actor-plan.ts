@@ -27,6 +27,8 @@ export interface ActorPlan {
   readonly loops: boolean;
   /** Whether a unit may depend on the replies in an earlier one. */
   readonly carriesState: boolean;
+  /** Whether it has a `join` step. */
+  readonly joins: boolean;
 }
 
 interface ActorSurroundings {
@@ -58,9 +60,11 @@ function planOf(script: readonly ScriptedStep[], surroundings: ActorSurroundings
   const fetches = fetchesOf(script);
   const polls = fetches.length > 0 ? fetches : outboxQueriesOf(script, surroundings);
   const role = fetches.length > 0 ? 'consumer' : polls.length > 0 ? 'relay' : 'writer';
-  if (!canRecover(script, role, surroundings)) {
+  const joins = script.some(({ step }) => step.action === 'join');
+  // A group waits for the session timeout of a crashed member, and the script has no time for that.
+  if (joins || !canRecover(script, role, surroundings)) {
     const units = [{ role: 'writer', steps: script, poll: null }] as const;
-    return { role: null, units, startup: [], init: null, loops: false, carriesState: true };
+    return { role: null, units, startup: [], init: null, loops: false, carriesState: true, joins };
   }
   const units = splitIntoUnits(script, polls, role);
   // A final fetch only shows that nothing is left. In another order it would take a record and drop it.
@@ -76,6 +80,7 @@ function planOf(script: readonly ScriptedStep[], surroundings: ActorSurroundings
     init: script.find(({ step }) => step.action === 'init-transactions') ?? null,
     loops: canLoop(units.at(-1), surroundings),
     carriesState: units.some(dependsOnEarlierUnit),
+    joins,
   };
 }
 
@@ -85,8 +90,6 @@ function canRecover(
   { isOutbox, hasProcesses }: ActorSurroundings,
 ): boolean {
   const has = (test: (step: Step) => boolean) => script.some(({ step }) => test(step));
-  // A group waits for the session timeout of a crashed member, and the script has no time for that.
-  if (has(({ action }) => action === 'join')) return false;
   // The author has chosen which pass meets the duplicate, so neither pass fits another crash.
   if (script.some(endsLife) && script.some(({ step }, at) => ignoresConflict(step, script[at + 1]?.step))) return false;
   if (role !== 'writer') return true;

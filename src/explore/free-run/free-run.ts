@@ -229,6 +229,11 @@ export class FreeRun {
     return [...this.#loops.keys()];
   }
 
+  /** The actors that join a group by hand. */
+  get scriptedMembers(): readonly string[] {
+    return [...this.#actors].flatMap(([name, { plan }]) => (plan.joins ? name : []));
+  }
+
   statusOf(name: string): ProcessStatus {
     const { process, currentRequest, failedRecord } = this.#loopOf(name);
     return {

@@ -21,8 +21,18 @@ export async function finishAndJudge(run: FreeRun): Promise<Judgement> {
   const all = await drainAndFindViolations(run);
   const unavoidable = all.filter((verdict) => run.losses.explains(verdict, run.world.recorder.monitor.world));
   const avoidable = all.filter((verdict) => !unavoidable.includes(verdict));
-  const verdicts = await withoutWaitsForTime(run, avoidable);
+  const verdicts = await withoutWaitsForTime(
+    run,
+    avoidable.filter((verdict) => !needsMorePolls(run, verdict)),
+  );
   return { violated: verdicts.map(({ name }) => name), unavoidable: unavoidable.map(({ name }) => name), verdicts };
+}
+
+/** Whether all that remains is the lag of groups with a member that takes each step once. A real one keeps polling. */
+function needsMorePolls(run: FreeRun, { name, evidence, furtherEvidence }: NamedVerdict): boolean {
+  if (name !== 'drained' || furtherEvidence > 0) return false;
+  const groups = run.scriptedMembers.flatMap((member) => run.world.recorder.monitor.world.groupOf(member)?.name ?? []);
+  return evidence.every(({ code, args }) => code !== 'no-position' && groups.some((group) => group === args.group));
 }
 
 async function drainAndFindViolations(run: FreeRun): Promise<NamedVerdict[]> {

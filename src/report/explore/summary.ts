@@ -33,6 +33,7 @@ export function verdictText(exploration: Exploration, { exploration: wording, ev
   const holds = violated.length === 0;
   const excused = unavoidable.violated.filter((name) => !violated.includes(name));
   const unfaulted = actorsMissingFaults(exploration);
+  const members = membersOf(exploration);
   const replicated = replicatedTopics(exploration);
   const branches = base.scenario.branches.flatMap(({ name }) => (name === null || name === base.branch ? [] : name));
   return [
@@ -41,6 +42,7 @@ export function verdictText(exploration: Exploration, { exploration: wording, ev
     ...skippedTexts,
     ...(stateless?.notCompared ? [visible(evidence[stateless.notCompared.code](stateless.notCompared.args))] : []),
     ...(holds && unfaulted.length > 0 ? [wording.withoutFaults(unfaulted.join(', '))] : []),
+    ...(holds && members.length > 0 ? [wording.lagNotJudged(members.join(', '))] : []),
     ...(holds && replicated.length > 0 ? [wording.withoutElections(replicated.join(', '))] : []),
     ...(holds && stateless?.onlyOneEvent ? [wording.stateless.onlyOneEvent] : []),
     ...(holds && branches.length > 0 ? [wording.otherBranches(branches.join(', '))] : []),
@@ -50,8 +52,12 @@ export function verdictText(exploration: Exploration, { exploration: wording, ev
 /** Whether even a complete search covers less than the scenario asks for. */
 export function leavesOutPart(exploration: Exploration): boolean {
   const { omittedSteps, stateless } = exploration;
-  const parts = [omittedSteps, actorsMissingFaults(exploration), replicatedTopics(exploration)];
+  const parts = [omittedSteps, actorsMissingFaults(exploration), membersOf(exploration), replicatedTopics(exploration)];
   return parts.some(({ length }) => length > 0) || stateless?.onlyOneEvent === true;
+}
+
+function membersOf({ actors }: Exploration): string[] {
+  return actors.flatMap(({ name, joins }) => (joins ? name : []));
 }
 
 function replicatedTopics({ scenario }: Exploration): string[] {

@@ -20,6 +20,8 @@ export const exploration = {
     `The search gave up on ${pluralize(count, 'schedule')} in which a process keeps repeating the same work.`,
   skippedSteps: (steps: string) => `The search cannot take these steps and skipped them: ${steps}.`,
   withoutFaults: (names: string) => `No faults were tried in the steps of ${names}.`,
+  lagNotJudged: (names: string) =>
+    `A group with scripted members (${names}) may keep a lag: drained does not count it.`,
   withoutElections: (topics: string) =>
     `No leader elections were tried: all replicas of ${topics} stayed running and in sync.`,
   otherBranches: (names: string) => `Branches not explored: ${names}.`,

@@ -19,6 +19,7 @@ export const exploration = {
   endless: (count) => `Прервано прогонов, в которых процесс зациклился: ${count}. Их результат неизвестен.`,
   skippedSteps: (steps) => `Эти шаги перебор выполнять не умеет, они пропущены: ${steps}.`,
   withoutFaults: (names) => `В шаги ${names} сбои не подставлялись.`,
+  lagNotJudged: (names) => `Лаг группы, участники которой расписаны по шагам (${names}), для drained не учитывается.`,
   withoutElections: (topics) => `Выборы лидера не проверялись: все реплики ${topics} работали и не отставали.`,
   otherBranches: (names) => `Не проверены ветки: ${names}.`,
   time: {

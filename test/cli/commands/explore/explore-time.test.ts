@@ -53,7 +53,7 @@ test.each([
   [
     'members without faults',
     zombie(true, '1m'),
-    'Nothing is violated in the schedules that were tried. No faults were tried in the steps of A, B.',
+    'Nothing is violated in the schedules that were tried. No faults were tried in the steps of A, B. A group with scripted members (A, B) may keep a lag: drained does not count it.',
   ],
   [
     'replicas',
