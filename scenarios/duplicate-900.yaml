@@ -40,12 +40,12 @@ invariants:
 steps:
   - publisher: { produce: event-ticket-900 }
     say:
-      en: Support ticket 42 is resolved. The service history must store that once.
-      ru: Заявка в поддержку (тикет 42) решена. Сервис history запишет это в свою базу.
+      en: Support ticket 42 is resolved. A program named history must store that once.
+      ru: Заявка в поддержку (тикет 42) решена. Программа history запишет это в базу.
   - crash: publisher
     say:
-      en: The sender has not yet noted that the event is sent, so it sends it again.
-      ru: Отправитель не успел отметить, что событие ушло, и поэтому пошлёт его снова.
+      en: The event is still in the sender's saved to-do list, so it is sent again.
+      ru: Отправитель не успел вычеркнуть событие из своего списка и пошлёт его снова.
   - restart: publisher
   - publisher: { produce: event-ticket-900 }
     say:
@@ -54,8 +54,8 @@ steps:
   - run: history
     expect: { outcome: applied }
     say:
-      en: tryInbox puts the id (a marker) in inbox; one commit stores it with the row.
-      ru: tryInbox кладёт id (маркер) в inbox; commit сохраняет его вместе со строкой.
+      en: One SQL commit stored the id (a marker) and the data. Then the offset moved.
+      ru: Один SQL-коммит сохранил и id (маркер), и данные. Потом сдвинулся offset.
   - run: history
     expect: { outcome: already-applied }
     ask:

@@ -118,8 +118,8 @@ steps:
         - { en: Boris's order again, ru: Снова заказ Бориса }
       right: 3
       because:
-        en: The bookmark still says 1. Getting a record again is called a redelivery.
-        ru: Закладка всё ещё стоит на 1. Это называется повторной доставкой.
+        en: The bookmark, or committed offset, still says 1. Getting a record again is called a redelivery.
+        ru: Закладка (закоммиченный offset) всё ещё стоит на 1. Это называется повторной доставкой.
   - billing: { do: charge }
     say:
       en: >-
@@ -148,7 +148,7 @@ steps:
         With an inbox, billing stores the marker and the payment in one transaction, so a crash leaves both or neither.
         In step 13 it would have found order-2 in the inbox and skipped the record. Boris would have paid once.
       ru: >-
-        С inbox маркер и платёж сохраняет одна транзакция: после падения останутся либо оба, либо ничего. На шаге 13
+        С inbox маркер и платёж пишутся в одной транзакции: после падения останутся либо оба, либо ничего. На шаге 13
         billing нашёл бы order-2 в inbox и пропустил бы запись. Борис заплатил бы один раз.
 
 end:

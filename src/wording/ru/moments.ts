@@ -33,7 +33,7 @@ export const moments = {
   variant: (processes, name, isCorrect, summary) => {
     const version = `вариант «${name}»${isCorrect ? '' : ' с намеренной ошибкой'}`;
     if (processes.length === 0) return `В этом прогоне работает ${version}: ${summary}`;
-    return `В ${processes.length === 1 ? 'процессе' : 'процессах'} ${processes.join(', ')} работает ${version}. Он ${summary}`;
+    return `У ${processes.length === 1 ? 'процесса' : 'процессов'} ${processes.join(', ')} выбран ${version}. Он ${summary}`;
   },
   group: {
     rebalancing: (group) => `В группе ${group} идёт ребаланс: партиции распределят заново`,
