@@ -19,10 +19,10 @@ it('puts the picture where the plain player has it, and plays a variant that is 
 });
 
 it.each([
-  ['kafka-from-zero', true],
-  ['dual-write-four-outcomes', false],
-])("shows PostgreSQL's status in %s only if it covers no control", async (lesson, isShown) => {
-  const page = await open(`${await serveLab(lesson)}#lang=ru`, { viewport: laptop });
+  ['kafka-from-zero', 'main', true],
+  ['dual-write-four-outcomes', 'dual-db-first.phantom', false],
+])("shows PostgreSQL's status in %s only if it covers no control", async (lesson, run, isShown) => {
+  const page = await open(`${await serveLab(lesson)}#run=${run}&lang=ru`, { viewport: laptop });
   const status = page.locator('[data-status=ready] [role=status]');
   await status.waitFor({ state: 'attached', timeout: 120_000 });
   const { x = 0, width = 0 } = (await status.boundingBox()) ?? {};
