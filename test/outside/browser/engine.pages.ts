@@ -127,9 +127,8 @@ it('does not count the time in which the tab slept', async () => {
   const page = await open(host.address);
   await page.clock.install();
   await expectPlays(page);
-  const slow = sqlRun([
-    "DO $$ DECLARE stop timestamptz := pg_catalog.timeofday()::timestamptz + '2s'; BEGIN WHILE pg_catalog.timeofday()::timestamptz < stop LOOP END LOOP; END $$",
-  ]);
+  // Every clock of SQL is virtual, so only work can take real time.
+  const slow = sqlRun(['DO $$ DECLARE n int := 0; BEGIN WHILE n < 10000000 LOOP n := n + 1; END LOOP; END $$']);
   const { simulator, result } = await begin(page, slow);
   await simulator.evaluate(
     '{ const now = performance.now.bind(performance); performance.now = () => now() + 3.6e6; 0 }',
