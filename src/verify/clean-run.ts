@@ -15,6 +15,8 @@ export interface Checkpoint {
   readonly status: number | null;
   /** From the input to its last progress. */
   readonly milliseconds: number;
+  /** The longest silence that further progress has followed, apart from a wait for an offset commit. */
+  readonly longestPause: number;
   /** The readers that have left records uncommitted even without a fault. */
   readonly lagging: readonly Reader[];
 }
@@ -56,6 +58,8 @@ export interface CleanOptions {
   readonly habits: Habits;
   /** The silence after which an input counts as handled. */
   readonly pace: number;
+  /** The same for the first input. */
+  readonly coldPace: number;
   /** How long to go on watching after the last input. */
   readonly tail: number;
   /** Whether to restart the service at the end, to see what a start writes. */
@@ -75,7 +79,8 @@ export function playClean(ground: Ground, options: CleanOptions): Promise<CleanP
   );
 }
 
-async function playInputs(bed: TestBed, { pace, tail, restarts, onInput }: CleanOptions): Promise<CleanPlay> {
+async function playInputs(bed: TestBed, options: CleanOptions): Promise<CleanPlay> {
+  const { pace, coldPace, tail, restarts, onInput } = options;
   const { journal, ground } = bed;
   await startService(bed);
   await bed.watchTables();
@@ -87,7 +92,7 @@ async function playInputs(bed: TestBed, { pace, tail, restarts, onInput }: Clean
     const response = await bed.feed(index);
     if (response && (response.status === null || response.status >= 500))
       throw new CannotVerify({ kind: 'request-failed', input: index, ...response });
-    const checkpoint = await comeToRest(bed, index, pace, checkpoints.at(-1)?.lagging ?? []);
+    const checkpoint = await comeToRest(bed, index, index === 0 ? coldPace : pace, checkpoints.at(-1)?.lagging ?? []);
     checkpoints.push({ ...checkpoint, status: response?.status ?? null });
   }
   onInput(ground.service.input.length);
@@ -139,6 +144,7 @@ async function comeToRest(bed: TestBed, input: number, pace: number, lagging: re
   const begun = performance.now();
   const limit = 3 * pace + (input < 0 ? timing.tail : timing.tail + service.patience);
   let previous = await bed.state();
+  let [silence, longestPause] = [0, 0];
   for (let state = previous; ; state = await bed.state()) {
     const lags = journal.kafka.lags();
     const awaitsCommit =
@@ -146,10 +152,12 @@ async function comeToRest(bed: TestBed, input: number, pace: number, lagging: re
       lags.some((lag) => !lag.isFetched || !lagging.some((other) => isSameReader(lag, other)));
     const exit = bed.crashLoop();
     if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
+    if (journal.idleFor < silence) longestPause = Math.max(longestPause, silence);
+    silence = awaitsCommit ? 0 : journal.idleFor;
     const isSilent = journal.idleFor >= (awaitsCommit ? Math.max(pace, timing.tail) : pace);
     if (isSilent && !(await bed.lack())) {
       const milliseconds = Math.max(0, journal.activeAt - begun);
-      return { state, changes: journal.takeChanges(), status: null, milliseconds, lagging: lags };
+      return { state, changes: journal.takeChanges(), status: null, milliseconds, longestPause, lagging: lags };
     }
     // On a busy machine the silence itself may outlast the limit.
     if ((isSilent ? performance.now() : journal.activeAt) - begun > limit + (awaitsCommit ? service.startTimeout : 0)) {

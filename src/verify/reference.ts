@@ -40,12 +40,13 @@ export async function learnReference(given: Ground, isParallel: boolean, onProgr
       return new Judge({ runs, given: givenTexts(service), ignore: service.ignore, background });
     };
     const [pace = 0, slower = 0] = paces;
+    const coldPace = Math.max(slower, Math.min(timing.coldPace, fullTail / 2));
     const onInput = (input: number) => onProgress({ phase: 'clean-run', input, inputs: service.input.length });
     const playing = (options: Omit<CleanOptions, 'judge' | 'habits'>) => (signal: AbortSignal) =>
       playClean({ ...ground, signal }, { judge: judgeOf([]), habits, ...options });
     const plays = await both(
-      playing({ pace, tail, restarts: false, onInput }),
-      playing({ pace: slower, tail: 0, restarts: true, onInput() {} }),
+      playing({ pace, coldPace: pace, tail, restarts: false, onInput }),
+      playing({ pace: slower, coldPace, tail: 0, restarts: true, onInput() {} }),
       isParallel,
       ground.signal,
     ).catch((error: unknown) => {
@@ -61,7 +62,8 @@ export async function learnReference(given: Ground, isParallel: boolean, onProgr
     const differences = first.checkpoints
       .map(({ state }, index) => judge.compare(state, present(second.checkpoints[index], 'checkpoint').state))
       .find((found) => found.length > 0);
-    const needed = Math.round(1.25 * first.longestPause);
+    const pauses = differences ? second.checkpoints.map(({ longestPause }) => longestPause) : [];
+    const needed = Math.round(1.25 * Math.max(first.longestPause, ...pauses));
     const hasLateReader = plays.some((play) => play.hasLateReader);
     habits = second.habits.topics.length > first.habits.topics.length ? second.habits : first.habits;
     idleWrites = [...new Set([...idleWrites, ...background, ...first.idleWrites])];

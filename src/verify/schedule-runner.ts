@@ -134,13 +134,17 @@ export class ScheduleRunner {
     });
     const { end, hasFired } = play;
     if (end === 'same') return play;
-    const { diagnosis, differences, input, log } = end.finding;
+    const { diagnosis, differences, log } = end.finding;
     const isStuck = diagnosis.name === 'stuck';
-    const states = isStuck ? [] : await this.#control(input, end.hasWaited);
-    const needsNoFault = states.some((state) => reference.judge.compare(state, end.state).length === 0);
-    if (needsNoFault || (isStuck && !hasFired)) return { ...play, end: 'same' };
+    if (isStuck ? !hasFired : await this.#needsNoFault(end)) return { ...play, end: 'same' };
     if (!hasFired) throw new CannotVerify({ kind: 'clean-runs-differ', differences }, log);
     return play;
+  }
+
+  /** A request that has done nothing leaves the service where the input before it leads, in time. */
+  async #needsNoFault({ finding: { input }, state, hasWaited, mayBeUndone }: Suspicion): Promise<boolean> {
+    const controls = [this.#control(input, hasWaited), ...(mayBeUndone ? [this.#control(input - 1, false)] : [])];
+    return (await Promise.all(controls)).flat().some((each) => this.reference.judge.compare(each, state).length === 0);
   }
 
   #control(input: number, isLong: boolean): Promise<State[]> {

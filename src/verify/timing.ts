@@ -8,6 +8,8 @@ export const timing = {
   reread: 1000,
   /** The silence after an input in the two clean runs, until they show that the service needs more. */
   firstPaces: [400, 1000],
+  /** The least silence after the first input of the slower clean run. A service is slowest at its first work. */
+  coldPace: 4000,
   /** How long the clean run goes on watching after its last input. Relays poll more often than this. */
   tail: 8000,
   /** The least time without progress before a service that differs is restarted. */

@@ -1,4 +1,5 @@
 import { availableParallelism, freemem } from 'node:os';
+import { performance } from 'node:perf_hooks';
 import type { Service } from '../service/service.js';
 import type { Ground } from './bed/servers.js';
 import type { Databases } from './database/databases.js';

@@ -18,7 +18,7 @@ const judge = new Judge({ runs: [[start, clean]], given: [], ignore: [], backgro
 
 const same: Play = { end: 'same', hasFired: true, start, happenings: [] };
 
-function endingIn(found: State, diagnosis?: Finding['diagnosis']): Play {
+function endingIn(found: State, diagnosis?: Finding['diagnosis'], mayBeUndone = false): Play {
   const finding: Finding = {
     diagnosis: diagnosis ?? judge.diagnose({ before: start, expected: clean, found }),
     input: 0,
@@ -27,7 +27,7 @@ function endingIn(found: State, diagnosis?: Finding['diagnosis']): Play {
     hasReadAborted: false,
     log: [],
   };
-  return { ...same, end: { finding, state: found, hasWaited: true } };
+  return { ...same, end: { finding, state: found, hasWaited: true, mayBeUndone } };
 }
 
 const doubled = endingIn(stock(4));
@@ -38,13 +38,15 @@ interface Plays {
   /** The first play of each schedule; their ids are 1, 2 and so on. */
   readonly usual: readonly Play[];
   readonly alone?: readonly Play[];
-  /** The states of the control run, which has no fault. */
+  /** The states of the control run, which has no fault, and of the one that stops an input earlier. */
   readonly control?: readonly State[];
+  readonly earlier?: readonly State[];
 }
 
-async function outcomesOf({ usual, alone = [], control = [clean] }: Plays): Promise<string[]> {
+async function outcomesOf({ usual, alone = [], control = [clean], earlier = [] }: Plays): Promise<string[]> {
   const queues = { usual: [...usual], alone: [...alone] };
-  const take = async (priority: Priority) => (priority === 'first' ? control : queues[priority].shift());
+  const controls = [control, earlier];
+  const take = async (priority: Priority) => (priority === 'first' ? controls : queues[priority]).shift();
   const outcomes: string[] = [];
   const runner = new ScheduleRunner(
     { service: shop('right') } as Ground,
@@ -66,6 +68,16 @@ test.each<[string, Plays, string[]]>([
   ['a difference counts once it has shown again', { usual: [doubled], alone: [doubled] }, ['1: finding doubled']],
   ['one that does not show again is a warning', { usual: [doubled], alone: [same] }, ['1: not-confirmed doubled']],
   ['one that comes without a fault too is none', { usual: [doubled], control: [clean, stock(4)] }, ['1: same']],
+  [
+    'a failed request may leave the late work of the input before it',
+    { usual: [endingIn(stock(1), undefined, true)], earlier: [start, stock(1)] },
+    ['1: same'],
+  ],
+  [
+    'any other input may not',
+    { usual: [endingIn(stock(1))], earlier: [start, stock(1)], alone: [endingIn(stock(1))] },
+    ['1: finding lost'],
+  ],
   [
     'an equal difference is not played again',
     { usual: [doubled, doubled], alone: [doubled] },

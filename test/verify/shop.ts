@@ -24,7 +24,7 @@ export const request = (customer: string, path = '/orders'): Input => {
   };
 };
 
-const apiModes = ['outbox', 'db-first', 'marks-first', 'kafka-first', 'new-id'];
+const apiModes = ['outbox', 'cold-outbox', 'db-first', 'marks-first', 'kafka-first', 'new-id'];
 
 /** test/support/services/shop.mjs in one of its modes. */
 export function shop(mode: string, changed: Partial<Service> = {}): Service {

@@ -53,14 +53,18 @@ describe.concurrent('a schedule', { timeout }, () => {
     expect(verdictsOf(await verified(service, databases, { replay }))).toEqual({ [verdict]: replay });
   });
 
-  slow.test('meets the commits of a relay that polls rarely, which are no idle writes', async () => {
-    const { clean } = await verified(shop('outbox 2500', { patience: 8000 }), databases, { shard: nothing });
-    expect(clean?.sites.filter(({ input }) => input === 0).map(({ change }) => change)).toEqual([
-      { kind: 'commit', writes: ['orders', 'outbox'].map((table) => ({ table, kind: 'insert' })) },
-      { kind: 'produce', topic: 'order-events' },
-      { kind: 'commit', writes: [{ table: 'outbox', kind: 'update' }] },
-    ]);
-  });
+  for (const [what, mode] of [
+    ['polls rarely, which are no idle writes', 'outbox 2500'],
+    ['is slow only at first', 'cold-outbox'],
+  ] as const)
+    slow.test(`meets the commits of a relay that ${what}`, async () => {
+      const { clean } = await verified(shop(mode, { patience: 8000 }), databases, { shard: nothing });
+      expect(clean?.sites.filter(({ input }) => input === 0).map(({ change }) => change)).toEqual([
+        { kind: 'commit', writes: ['orders', 'outbox'].map((table) => ({ table, kind: 'insert' })) },
+        { kind: 'produce', topic: 'order-events' },
+        { kind: 'commit', writes: [{ table: 'outbox', kind: 'update' }] },
+      ]);
+    });
 
   slow.test('meets its fault although the service is slow before it', async () => {
     const file = join(folder, 'slow');

@@ -9,6 +9,8 @@ export interface Suspicion {
   readonly state: State;
   /** Whether the whole patience has passed. Otherwise the service has shown that nothing is pending. */
   readonly hasWaited: boolean;
+  /** The input is a request without a success. */
+  readonly mayBeUndone: boolean;
 }
 
 export interface Waiting {
@@ -37,7 +39,7 @@ export async function lastChance(
   before: State,
   waiting: Waiting,
 ): Promise<Exclude<Arrival, 'stalled'> | Suspicion> {
-  const { bed, reference } = goal;
+  const { bed, reference, mayBeUndone } = goal;
   const { journal, service } = bed;
   await bed.restart('stopped');
   const restartedAt = performance.now();
@@ -57,11 +59,11 @@ export async function lastChance(
     if (match !== 'stalled' && isCalm && journal.sqlErrors < (isOver ? repeatedErrors : 1)) return match;
     const finding = findingOf(goal, before, state, lack !== null);
     const isKnown = () => waiting.silent.has(signatureOf(finding)) || holdsNoWork(goal, before, state);
-    if (isCalm && goal.lags().length === 0 && isKnown()) return { finding, state, hasWaited: false };
+    if (isCalm && goal.lags().length === 0 && isKnown()) return { finding, state, hasWaited: false, mayBeUndone };
     if (isOver) {
       const isSilent = journal.statementsAbout(state.tables).every(({ last }) => last < (restingSince ?? 0));
       if (isSilent) waiting.silent.add(signatureOf(finding));
-      return { finding, state, hasWaited: true };
+      return { finding, state, hasWaited: true, mayBeUndone };
     }
     if (restingSince === null) waiting.rests(end);
     restingSince ??= performance.now();

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createTables, pool, transaction } from './database.mjs';
 import { connectProducer, publish } from './kafka.mjs';
 import { every, logError, retrying } from './loops.mjs';
@@ -18,6 +19,7 @@ const outboxTable = `outbox (
 export const apis = {
   // Right.
   outbox: { place: placeWithOutbox, relay: () => sendThenMark(send) },
+  'cold-outbox': { place: placeWithOutbox, relay: () => sendThenMark(sendAfterWarmUp) },
 
   // Loses an event.
   'db-first': {
@@ -75,6 +77,13 @@ function eventOf(orderId, customer) {
 
 function send(event) {
   return publish('order-events', event.customer, event);
+}
+
+/** The first send ends with the second order, or after two seconds. Two hasty runs would agree on where it belongs. */
+async function sendAfterWarmUp(event) {
+  const isAlone = async () => (await pool.query('SELECT FROM orders')).rowCount === 1;
+  for (const end = Date.now() + 2000; Date.now() < end && (await isAlone()); ) await sleep(50);
+  return send(event);
 }
 
 function placeWithOutbox(customer) {
