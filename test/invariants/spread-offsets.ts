@@ -54,6 +54,7 @@ export class SpreadOffsets {
         return { ...event, offsets: event.offsets.map((offset) => this.#stretch({ ...event, offset }).record) };
       case 'replicas-changed':
         return { ...event, highWatermark: this.#stretch({ ...event, offset: event.highWatermark }).logEnd };
+      case 'offset-pending':
       case 'offset-committed':
       case 'position-moved': {
         const { logStart, logEnd } = this.#stretch(event);
