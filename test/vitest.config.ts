@@ -41,8 +41,8 @@ export default defineConfig({
     // Loading all modules for each file would take longer than most tests, so the files of a worker share its process.
     isolate: false,
     setupFiles: ['test/support/own-memory.ts'],
-    // By default vitest leaves one core free, but its main process has little to do.
-    maxWorkers: availableParallelism(),
+    // Many tests wait for a process or a timer, so one more worker keeps the cores busy.
+    maxWorkers: availableParallelism() + 1,
     // On a slow machine, starting PostgreSQL takes a long time.
     testTimeout: 60_000,
     hookTimeout: 60_000,
