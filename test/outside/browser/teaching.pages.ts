@@ -37,7 +37,9 @@ it('shows a loss at its own moment once the reader has answered the question abo
 it("says once that an author's invariant is violated, and cuts no red sentence", async () => {
   const page = await open(`${await writePage(['poison-record'])}#at=14`, { viewport: laptop });
   expect(await page.locator('.narration-breach b').textContent()).toBe('✗ Invariant good-orders-are-paid is violated.');
-  const narrow = await open(`${await writePage(['dual-write-four-outcomes'])}#run=dual-db-first.phantom&at=5`, { viewport: laptop });
+  const narrow = await open(`${await writePage(['dual-write-four-outcomes'])}#run=dual-db-first.phantom&at=5`, {
+    viewport: laptop,
+  });
   const cut = (alarm: Element) => alarm.scrollWidth > alarm.clientWidth || alarm.scrollHeight > alarm.clientHeight;
   expect(await narrow.locator('.place-alarm').evaluate(cut)).toBe(false);
 });
