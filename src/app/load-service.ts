@@ -27,6 +27,7 @@ export interface ServiceArguments {
   readonly setup?: readonly string[] | undefined;
   /** As it was typed, or in milliseconds. It replaces that of the file. */
   readonly patience?: string | number | undefined;
+  readonly isolate?: boolean | undefined;
 }
 
 export interface ServiceMessages {
@@ -68,7 +69,8 @@ export function loadServiceOrFail(given: ServiceArguments, { layout, onWarnings 
     );
   }
   if (loaded.warnings.length > 0) onWarnings?.(`${render(loaded.warnings)}\n`);
-  return { ...loaded.service, patience: patience ?? loaded.service.patience };
+  const { service } = loaded;
+  return { ...service, patience: patience ?? service.patience, isolate: given.isolate ?? service.isolate };
 }
 
 /** `./api --config app.yaml` is a command, unless a file has that name. */

@@ -118,7 +118,12 @@ const input = mapping({
   http: key('Sends an HTTP request to a process.', http),
 });
 
-const topic = mapping({ partitions: requiredKey('The number of partitions.', integer(1, limits.partitions)) });
+const topic = mapping({
+  partitions: key('The number of partitions. The default is 1.', integer(1, limits.partitions)),
+  ordered: key('With "true", events of one key that change places are a failure, and not a warning.', trueOrFalse),
+});
+
+const elsewhere = oneOf('knob-value', ['elsewhere']);
 
 export const serviceFile = mapping({
   setup: key(
@@ -146,6 +151,16 @@ export const serviceFile = mapping({
   kafka: key('How the service finds Kafka.', mapping({ port: fixedPort })),
   input: requiredKey('The records and requests that the service gets, one after another.', located(list(input))),
   ignore: key('Tables, columns, topics and fields that are not compared, such as outbox.note.', oneOrMore(text)),
+  compare: key(
+    'Tables, columns, topics and fields that are compared, whatever their names suggest, such as contracts.version.',
+    oneOrMore(text),
+  ),
+  relay: key('Write "elsewhere" if no process of this file sends the outbox.', elsewhere),
+  offsets: key('Write "elsewhere" if the consumers keep their offsets outside Kafka, as in a table.', elsewhere),
+  isolate: key(
+    'With "true", each copy of the service runs in a network of its own, and reaches only the servers of verify. Needs Linux.',
+    trueOrFalse,
+  ),
   patience: key(
     'How long a difference must last before it counts. The default is 70s; it must outlast your leases and back-offs.',
     wait,

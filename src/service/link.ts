@@ -39,7 +39,7 @@ export class ServiceLinker {
       reader.wrongValue(read.processes.span, expected.processes);
     const topics = (read.topics ?? []).map(({ name, value }) => ({
       name: name.value,
-      partitions: value.partitions.value,
+      partitions: value.partitions?.value ?? serviceDefaults.partitions,
     }));
     const postgres = read.postgres && !('value' in read.postgres) ? read.postgres : undefined;
     return {
@@ -57,6 +57,10 @@ export class ServiceLinker {
       stubs: (read.stubs?.value ?? []).map(({ name, value }) => this.#stub(name.value, value)),
       input: linkInput(read.input, { topics, processes, files: this.#files, reader }),
       ignore: (read.ignore ?? []).map(({ value }) => value),
+      compare: (read.compare ?? []).map(({ value }) => value),
+      ordered: (read.topics ?? []).flatMap(({ name, value }) => (value.ordered?.value ? name.value : [])),
+      elsewhere: { relay: read.relay !== undefined, offsets: read.offsets !== undefined },
+      isolate: read.isolate?.value ?? false,
       postgres: {
         port: this.#port(postgres?.port),
         connects: hasPostgres ? (postgres?.connects?.value ?? 'at-start') : 'never',

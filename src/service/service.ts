@@ -22,6 +22,14 @@ export interface Service {
   readonly input: readonly Input[];
   /** Tables, columns, topics and fields that are not compared, as written: `outbox.note`. */
   readonly ignore: readonly string[];
+  /** Written like `ignore`. They are compared even if a rule would leave them out. */
+  readonly compare: readonly string[];
+  /** The topics on which events of one key must keep their order. */
+  readonly ordered: readonly string[];
+  /** What the user says happens outside the processes and Kafka: sending the outbox, and keeping offsets. */
+  readonly elsewhere: { readonly relay: boolean; readonly offsets: boolean };
+  /** Each copy runs in a network namespace of its own. */
+  readonly isolate: boolean;
   /** `port` is set if the service has it written into its code. */
   readonly postgres: { readonly port: number | null; readonly connects: 'at-start' | 'later' | 'never' };
   readonly kafka: { readonly port: number | null };

@@ -10,7 +10,7 @@ import { exampleFiles } from '../support/example.js';
 import { loadAmong, serviceAround } from './support.js';
 
 const everyKey = `setup: [../migrations, seed.sql, {run: ./api migrate, cwd: .., env: {A: 1}}]
-topics: {orders: {partitions: 3}}
+topics: {orders: {partitions: 3}, paid: {ordered: true}}
 env: {DSN: "\${postgres.url}", EMPTY: , CODE: 007}
 files:
   ./config/app.yaml: "dsn: \${postgres.dsn}"
@@ -36,6 +36,10 @@ input:
   - http: {to: api, put: /a, form: {name: Anna & Co}}
   - http: {to: relay, patch: /a, body: <a/>, headers: {Content-Type: text/xml}}
 ignore: outbox.note
+compare: [orders.version]
+relay: elsewhere
+offsets: elsewhere
+isolate: true
 patience: 5s
 start-timeout: 2min
 parallel: false
@@ -71,7 +75,10 @@ test('a file with every key, as Windows saves it', async () => {
         { kind: 'sql', files: [{ path: '/root/shop/seed.sql', text: 'SELECT 1' }] },
         { kind: 'run', run: './api migrate', cwd: '..', env: { A: '1' } },
       ],
-      topics: [{ name: 'orders', partitions: 3 }],
+      topics: [
+        { name: 'orders', partitions: 3 },
+        { name: 'paid', partitions: 1 },
+      ],
       env: { DSN: '${postgres.url}', EMPTY: '', CODE: '007' },
       files: [
         { path: 'config/app.yaml', text: 'dsn: ${postgres.dsn}' },
@@ -116,6 +123,10 @@ test('a file with every key, as Windows saves it', async () => {
         { ...request, to: 'relay', method: 'PATCH', headers: { 'Content-Type': 'text/xml' }, body: '<a/>' },
       ],
       ignore: ['outbox.note'],
+      compare: ['orders.version'],
+      ordered: ['paid'],
+      elsewhere: { relay: true, offsets: true },
+      isolate: true,
       postgres: { port: 5432, connects: 'later' },
       kafka: { port: 9092 },
       patience: 5000,

@@ -42,6 +42,10 @@ export function shop(mode: string, changed: Partial<Service> = {}): Service {
       ? [request('anna'), request('boris')]
       : [record('e1', 2), record('e2', 3)],
     ignore: [],
+    compare: [],
+    ordered: [],
+    elsewhere: { relay: false, offsets: false },
+    isolate: false,
     postgres: { port: null, connects: 'at-start' },
     kafka: { port: null },
     patience: 1000,

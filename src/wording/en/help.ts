@@ -100,6 +100,8 @@ export const help = {
     workers: 'maximum number of schedules at a time (default: by cores and memory)',
     shard: 'play only this part of the schedules, such as 1/4',
     replay: 'play one schedule, and tell all that happens in it',
+    strict: 'let warnings and questions fail too',
+    isolate: 'give each copy of the service a network of its own, with only the servers of verify (Linux)',
     yes: 'do not ask about .env files and local servers that could lead the service to real data',
     format: 'html shows the schedule of --replay as a page',
     examples: 'Examples:',

@@ -21,6 +21,8 @@ export interface VerifyFlags extends Pick<TestFlags, 'reporter' | 'force' | 'lan
   readonly workers?: number;
   readonly shard?: { readonly index: number; readonly count: number };
   readonly replay?: string;
+  readonly strict?: boolean;
+  readonly isolate?: boolean;
   readonly yes?: boolean;
   readonly format: 'text' | 'html';
   readonly out?: string;
@@ -49,6 +51,8 @@ export function defineVerify(program: Command): Command {
     .option('--workers <n>', own.workers, (text) => parseInteger(text, [1, most.workers]))
     .option('--shard <i/n>', own.shard, parseShard)
     .addOption(new Option('--replay <id>', own.replay).conflicts('shard'))
+    .option('--strict', own.strict)
+    .option('--isolate', own.isolate)
     .option('--yes', own.yes)
     .addOption(
       new Option('--format <format>', own.format).choices(['text', 'html']).default('text').conflicts('reporter'),

@@ -32,7 +32,7 @@ export async function verify(args: readonly string[], flags: VerifyFlags): Promi
   const given = invocationOf(present(args[0], 'service'), flags);
   const messages = { layout: diagnosticLayoutOf(process.stderr, process.env), onWarnings: writeStderr };
   const service = await withoutSignalHandlers(() =>
-    loadServiceOrFail({ ...given, patience: flags.patience }, messages),
+    loadServiceOrFail({ ...given, patience: flags.patience, isolate: flags.isolate }, messages),
   );
   const subject = subjectOf(service, given, flags);
   const onStderr = new View(subject, lang, { ...displayOf(process.stderr, process.env, false), color: 0 });
