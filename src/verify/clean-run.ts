@@ -1,55 +1,24 @@
+import type { RowChange } from '../model/sql.js';
 import type { Reader } from './bed/kafka-view.js';
 import type { Ground } from './bed/servers.js';
 import { startService } from './bed/start-service.js';
 import { type Habits, TestBed } from './bed/test-bed.js';
+import { type Checkpoint, type CleanPlay, commitsOf, isSameReader } from './checkpoint.js';
+import { unhandledRecord } from './clean-verdict.js';
+import { shiftSequences } from './database/shift-sequences.js';
 import type { Judge } from './judge/judge.js';
-import { CannotVerify, type Change } from './result.js';
-import type { State } from './state.js';
-import { timing } from './timing.js';
-
-/** The service at rest: before the first input, or after one. */
-export interface Checkpoint {
-  readonly state: State;
-  readonly changes: readonly { readonly change: Change; readonly followsFetch: boolean }[];
-  /** Of the response, if the input is a request. */
-  readonly status: number | null;
-  /** From the input to its last progress. */
-  readonly milliseconds: number;
-  /** The longest silence that further progress has followed, apart from a wait for an offset commit. */
-  readonly longestPause: number;
-  /** The readers that have left records uncommitted even without a fault. */
-  readonly lagging: readonly Reader[];
-}
-
-export interface CleanPlay {
-  readonly checkpoints: readonly Checkpoint[];
-  readonly habits: Habits;
-  /** Whether a consumer has come only after the first input, which it may have missed. */
-  readonly hasLateReader: boolean;
-  /** The longest silence that a change or a poll has followed, as far as the tail has shown. */
-  readonly longestPause: number;
-  /** The tables that the idle service keeps writing. */
-  readonly idleWrites: readonly string[];
-  /** The tables that each start of the service writes, and no input does. */
-  readonly startWrites: readonly string[];
-  /** By topic and partition. */
-  readonly recordCounts: ReadonlyMap<string, readonly number[]>;
-  readonly sessions: number;
-  /** The last lines of the service's output. */
-  readonly log: readonly string[];
-}
+import { guessTopics, MissingTopics, tellsOfUnknownTopic, UnnamedTopic } from './missing-topics.js';
+import { CannotVerify } from './result.js';
+import type { Shift, State } from './state.js';
+import { repeatedErrors, timing } from './timing.js';
 
 /** The service keeps changing these tables without any input. */
 export class Restless extends Error {
-  constructor(readonly tables: readonly string[]) {
+  constructor(
+    readonly tables: readonly string[],
+    readonly commits: readonly (readonly RowChange[])[],
+  ) {
     super('restless tables');
-  }
-}
-
-/** The service needs these topics, and its client does not create a topic at its first use. */
-export class MissingTopics extends Error {
-  constructor(readonly topics: readonly string[]) {
-    super('missing topics');
   }
 }
 
@@ -62,30 +31,50 @@ export interface CleanOptions {
   readonly coldPace: number;
   /** How long to go on watching after the last input. */
   readonly tail: number;
-  /** Whether to restart the service at the end, to see what a start writes. */
-  readonly restarts: boolean;
+  /** The second run begins its input later, and ends with a restart that shows what a start writes. */
+  readonly isSecond: boolean;
+  /** Whether its sequences and offsets begin higher, which shows the values that derive from them. */
+  readonly shifts: boolean;
   onInput(index: number): void;
 }
 
+/** No multiple of it is near a step of a sequence. */
+const shiftedOffset = 37;
+
 /** Plays the input without faults, and notes the state whenever the service has come to rest. */
 export function playClean(ground: Ground, options: CleanOptions): Promise<CleanPlay> {
-  return TestBed.with(ground, options.judge, options.habits, (bed) =>
-    playInputs(bed, options).finally(() => {
-      const isNew = (topic: string) => !ground.service.topics.some(({ name }) => name === topic);
-      const missing = bed.journal.kafka.missingTopics().filter(isNew);
+  const firstOffset = options.shifts ? shiftedOffset : 0;
+  const checkpoints: Checkpoint[] = [];
+  return TestBed.with({ ...ground, firstOffset }, options.judge, options.habits, (bed) =>
+    playInputs(bed, options, checkpoints).finally(async () => {
+      const { kafka } = bed.journal;
+      if (ground.signal.aborted) return;
       // This may be the cause of any obstacle, or of a run in which the relay has done nothing.
-      if (missing.length > 0 && !ground.signal.aborted) throw new MissingTopics(missing);
+      const missing = kafka
+        .missingTopics()
+        .filter((topic) => !ground.service.topics.some(({ name }) => name === topic));
+      if (missing.length > 0) throw new MissingTopics(missing);
+      if (kafka.records.length === 0 && tellsOfUnknownTopic(bed.log()) && kafka.listsTopics)
+        throw new UnnamedTopic(await topicGuesses(bed, checkpoints), bed.log());
     }),
   );
 }
 
-async function playInputs(bed: TestBed, options: CleanOptions): Promise<CleanPlay> {
-  const { pace, coldPace, tail, restarts, onInput } = options;
+async function topicGuesses(bed: TestBed, [first]: readonly Checkpoint[]): Promise<string[]> {
+  if (!bed.journal.kafka.listsTopics) return [];
+  const { input } = bed.service;
+  const guesses = guessTopics(bed.service, first ? [first.state, await bed.state()] : [], bed.log());
+  return guesses.filter((name) => !input.some((each) => each.kind === 'send' && each.topic === name));
+}
+
+async function playInputs(bed: TestBed, options: CleanOptions, checkpoints: Checkpoint[]): Promise<CleanPlay> {
+  const { pace, coldPace, tail, isSecond, onInput } = options;
   const { journal, ground } = bed;
   await startService(bed);
   await bed.watchTables();
   journal.active();
-  const checkpoints = [await comeToRest(bed, -1, pace, [])];
+  checkpoints.push(await comeToRest(bed, -1, pace + (isSecond ? timing.secondRunLater : 0), []));
+  const shift = options.shifts ? await shiftOf(bed) : null;
   const [early, exitsAtStart] = [habitsOf(bed), journal.exits.length];
   for (const index of ground.service.input.keys()) {
     onInput(index);
@@ -96,21 +85,50 @@ async function playInputs(bed: TestBed, options: CleanOptions): Promise<CleanPla
     checkpoints.push({ ...checkpoint, status: response?.status ?? null });
   }
   onInput(ground.service.input.length);
-  const longestPause = await watchTail(bed, tail);
+  const readsSnapshots = [...journal.statements.keys()].some((text) => /snapshot_xmin/i.test(text));
+  const longestPause = Math.max(isSecond ? 0 : await awaitLastRecords(bed, checkpoints), await watchTail(bed, tail));
   const exit = journal.exits[exitsAtStart];
   if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
-  const late = habitsOf(bed);
+  const [late, end, idle] = [habitsOf(bed), await bed.state(), journal.takeChanges()];
   const play = {
-    checkpoints,
+    ...{ checkpoints, end, shift, longestPause, readsSnapshots },
+    lags: journal.kafka.lags(),
     habits: late,
     hasLateReader: late.topics.length > early.topics.length || late.readers.length > early.readers.length,
-    longestPause,
-    idleWrites: tablesWritten(journal.takeChanges(), 2),
+    idleWrites: tablesWritten(idle, 2),
+    idleCommits: commitsOf(idle),
+    polled: journal.tablesAsked(end.tables),
+    topicGuesses: await topicGuesses(bed, checkpoints),
     recordCounts: new Map(late.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
     sessions: bed.servers.proxy?.sessions() ?? 0,
     log: bed.log(),
   };
-  return { ...play, startWrites: restarts ? await tablesOfStart(bed, checkpoints, pace) : [] };
+  return { ...play, startWrites: isSecond ? await tablesOfStart(bed, checkpoints, pace) : [] };
+}
+
+async function shiftOf({ servers: { database } }: TestBed): Promise<Shift> {
+  return { offsets: shiftedOffset, sequences: database ? await shiftSequences(database.upstream.address) : [] };
+}
+
+/**
+ * A record that has changed nothing and is uncommitted gets the patience. Returns the pause after which it was handled.
+ * @throws CannotVerify if it stays so.
+ */
+async function awaitLastRecords(bed: TestBed, checkpoints: readonly Checkpoint[]): Promise<number> {
+  const { journal, service } = bed;
+  const unhandled = unhandledRecord(checkpoints, service);
+  const hasWorked = checkpoints.slice(1).some(({ changes }) => changes.length > 0);
+  if (!unhandled || !hasWorked) return 0;
+  const { lag, input } = unhandled;
+  // A group that keeps its offsets elsewhere may have found nothing to do.
+  if (!lag.hasCommitted && lag.isFetched && journal.sqlErrors < repeatedErrors) return 0;
+  const [since, fingerprint] = [journal.activeAt, bed.judge.fingerprint(await bed.state())];
+  const hasChanged = async () => bed.judge.fingerprint(await bed.state()) !== fingerprint;
+  const isBehind = () => journal.kafka.lags().some((each) => isSameReader(each, lag));
+  await bed.waitWhile(async () => isBehind() && !(await hasChanged()), service.patience);
+  if (await hasChanged()) return performance.now() - since;
+  if (!isBehind()) return 0;
+  throw new CannotVerify({ kind: 'unhandled', input, group: lag.group, topic: lag.topic });
 }
 
 /** What a restart changes may be work that is done again. It is not if the first start has written there too. */
@@ -161,17 +179,14 @@ async function comeToRest(bed: TestBed, input: number, pace: number, lagging: re
     }
     // On a busy machine the silence itself may outlast the limit.
     if ((isSilent ? performance.now() : journal.activeAt) - begun > limit + (awaitsCommit ? service.startTimeout : 0)) {
-      const tables = input < 0 ? tablesWritten(journal.takeChanges(), 3) : [];
-      if (tables.length > 0) throw new Restless(tables);
+      const changes = input < 0 ? journal.takeChanges() : [];
+      const tables = tablesWritten(changes, 3);
+      if (tables.length > 0) throw new Restless(tables, commitsOf(changes));
       throw new CannotVerify({ kind: 'never-quiet', input, differences: bed.judge.compare(previous, state) });
     }
     if (performance.now() - begun < limit / 2) previous = state;
     await bed.pause();
   }
-}
-
-export function isSameReader(one: Reader, other: Reader): boolean {
-  return one.group === other.group && one.topic === other.topic;
 }
 
 async function watchTail(bed: TestBed, tail: number): Promise<number> {

@@ -1,6 +1,8 @@
 import type { Input, Service } from '../service/service.js';
 import { keyOf } from './change.js';
-import { type Checkpoint, changedTables } from './clean-run.js';
+import type { Checkpoint } from './checkpoint.js';
+import { changedTables } from './clean-run.js';
+import { cleanWarningsOf } from './clean-verdict.js';
 import type { Reference } from './reference.js';
 import { CannotVerify, type Change, type CleanRun, type Hint, type Schedule, type Site } from './result.js';
 
@@ -56,10 +58,22 @@ export function planOf(service: Service, reference: Reference): { clean: CleanRu
     topics: readers.flatMap((reader) => (reader.group === group ? [reader.topic] : [])).sort(),
   }));
   const sites = byInput.flat().map(({ site }) => site);
-  return {
-    clean: { sites, groups, hints: [...hintsOf(service, reference), ...unbroken(sites, reference)] },
-    schedules,
+  const { roles } = reference.judge;
+  const created = reference.ground.service.topics.filter(
+    ({ name }) => !service.topics.some((own) => own.name === name),
+  );
+  const clean: CleanRun = {
+    ...{ sites, groups, numbered: chosen.map(({ site }) => site) },
+    inboxes: roles.tablesOf('inbox'),
+    outboxes: roles.tablesOf('outbox', 'unsent-outbox'),
+    hints: [
+      ...hintsOf(service, reference),
+      ...created.map(({ name }) => ({ kind: 'topic-created', topic: name }) as const),
+      ...unbroken(sites, reference),
+    ],
+    warnings: cleanWarningsOf(service, first, reference.judge),
   };
+  return { clean, schedules };
 }
 
 export function mayRepeat(input: Input): boolean {

@@ -1,9 +1,11 @@
 import { present } from '../base/assert.js';
-import type { Service } from '../service/service.js';
 import type { Ground } from './bed/servers.js';
 import type { Habits } from './bed/test-bed.js';
-import { type CleanOptions, type CleanPlay, MissingTopics, playClean, Restless } from './clean-run.js';
-import { Judge } from './judge/judge.js';
+import { type CleanPlay, commitsOf } from './checkpoint.js';
+import { type CleanOptions, playClean, Restless } from './clean-run.js';
+import { disagreement } from './clean-verdict.js';
+import { Judge, type JudgeOptions } from './judge/judge.js';
+import { MissingTopics, tellsOfUnknownTopic, UnnamedTopic } from './missing-topics.js';
 import { CannotVerify, type Progress } from './result.js';
 import { timing } from './timing.js';
 
@@ -17,79 +19,211 @@ export interface Reference {
   /** The silence after which the service has nothing more to do. */
   readonly pace: number;
   readonly idleWrites: readonly string[];
+  /** The entries of questions that the clean runs raise between themselves, so that no fault is to blame. */
+  readonly unsteady: readonly string[];
 }
 
-const attempts = 6;
+const attempts = 8;
+
+const union = <Value>(...lists: (readonly Value[])[]): Value[] => [...new Set(lists.flat())];
 
 /**
  * Plays the clean runs, at two different paces. It starts in a hurry, and plays them again more slowly if the service
  * turns out to pause for longer: a relay that polls rarely, a consumer that starts late.
  * @throws CannotVerify
  */
-export async function learnReference(given: Ground, isParallel: boolean, onProgress: (progress: Progress) => void) {
-  const { service } = given;
-  let ground = given;
-  const fullTail = Math.min(timing.tail, service.patience);
-  let habits: Habits = { readers: [], topics: [] };
-  let [paces, tail]: [readonly number[], number] = [timing.firstPaces, fullTail];
-  let [background, idleWrites]: [string[], string[]] = [[], []];
-  for (let attempt = 1; ; attempt++) {
+export async function learnReference(ground: Ground, isParallel: boolean, onProgress: (progress: Progress) => void) {
+  const runs = new CleanRuns(ground, isParallel, onProgress);
+  for (let attempt = 1; attempt <= attempts; attempt++) {
     onProgress({ phase: 'starting' });
-    const judgeOf = (plays: readonly CleanPlay[]) => {
-      const runs = plays.map(({ checkpoints }) => checkpoints.map(({ state }) => state));
-      return new Judge({ runs, given: givenTexts(service), ignore: service.ignore, background });
-    };
-    const [pace = 0, slower = 0] = paces;
-    const coldPace = Math.max(slower, Math.min(timing.coldPace, fullTail / 2));
-    const onInput = (input: number) => onProgress({ phase: 'clean-run', input, inputs: service.input.length });
+    const plays = await runs.play();
+    const reference = plays && runs.judge(plays, attempt === attempts);
+    if (reference) return reference;
+  }
+  throw new CannotVerify({ kind: 'never-quiet', input: -1, differences: [] });
+}
+
+/** What one attempt at the clean runs hands on to the next. */
+class CleanRuns {
+  #habits: Habits = { readers: [], topics: [] };
+  #paces: readonly number[] = timing.firstPaces;
+  readonly #fullTail: number;
+  #tails: readonly [first: number, second: number];
+  /** Off once the second run has not ended like the first: the input may name the order 1. */
+  #shifts = true;
+  #seen: Pick<JudgeOptions, 'background' | 'idleCommits' | 'polled' | 'shifted'> = {
+    background: [],
+    idleCommits: [],
+    polled: [],
+    shifted: null,
+  };
+  #idleWrites: readonly string[] = [];
+  #guesses: readonly string[] | null = null;
+
+  constructor(
+    private ground: Ground,
+    private readonly isParallel: boolean,
+    private readonly onProgress: (progress: Progress) => void,
+  ) {
+    this.#fullTail = Math.min(timing.tail, ground.service.patience);
+    this.#tails = [this.#fullTail, 0];
+  }
+
+  /** Null if the attempt has only taught us how to make the next one. */
+  async play(): Promise<[CleanPlay, CleanPlay] | null> {
+    const [[pace = 0, slower = 0], [tail, secondTail], shifts] = [this.#paces, this.#tails, this.#shifts];
+    const coldPace = Math.max(slower, Math.min(timing.coldPace, this.#fullTail / 2));
+    const inputs = this.ground.service.input.length;
+    const onInput = (input: number) => this.onProgress({ phase: 'clean-run', input, inputs });
     const playing = (options: Omit<CleanOptions, 'judge' | 'habits'>) => (signal: AbortSignal) =>
-      playClean({ ...ground, signal }, { judge: judgeOf([]), habits, ...options });
-    const plays = await both(
-      playing({ pace, coldPace: pace, tail, restarts: false, onInput }),
-      playing({ pace: slower, coldPace, tail: 0, restarts: true, onInput() {} }),
-      isParallel,
-      ground.signal,
-    ).catch((error: unknown) => {
-      if (!(error instanceof Restless || error instanceof MissingTopics)) throw error;
-      if (attempt >= attempts) throw new CannotVerify({ kind: 'never-quiet', input: -1, differences: [] });
-      if (error instanceof Restless) background = [...background, ...error.tables];
-      else ground = withTopics(ground, error.topics);
-    });
-    if (!plays) continue;
+      playClean({ ...this.ground, signal }, { judge: this.#judgeOf([]), habits: this.#habits, ...options });
+    const second = playing({ pace: slower, coldPace, tail: secondTail, isSecond: true, shifts, onInput() {} });
+    try {
+      const [one, other] = await both(
+        playing({ pace, coldPace: pace, tail, isSecond: false, shifts: false, onInput }),
+        (signal) =>
+          second(signal).catch((error: unknown) =>
+            shifts && error instanceof CannotVerify ? null : Promise.reject(error),
+          ),
+        this.isParallel,
+        this.ground.signal,
+      );
+      if (other) return [one, other];
+      this.#shifts = false;
+    } catch (error) {
+      if (error instanceof Restless) {
+        const { background, idleCommits } = this.#seen;
+        this.#seen = {
+          ...this.#seen,
+          background: union(background, error.tables),
+          idleCommits: [...idleCommits, ...error.commits],
+        };
+      } else if (error instanceof MissingTopics) this.#addTopics(error.topics);
+      else if (!(error instanceof UnnamedTopic)) throw error;
+      else if (!this.#guess(error.guesses)) throw new CannotVerify({ kind: 'unknown-topic' }, error.log);
+    }
+    return null;
+  }
+
+  /** Null if the runs must be played again. @throws CannotVerify */
+  judge(plays: readonly [CleanPlay, CleanPlay], isLast: boolean): Reference | null {
     const [first, second] = plays;
-    background = [...new Set([...background, ...second.startWrites])];
-    const judge = judgeOf(plays);
-    const differences = first.checkpoints
-      .map(({ state }, index) => judge.compare(state, present(second.checkpoints[index], 'checkpoint').state))
-      .find((found) => found.length > 0);
-    const pauses = differences ? second.checkpoints.map(({ longestPause }) => longestPause) : [];
+    const [[pace = 0], fullTail, { patience }] = [this.#paces, this.#fullTail, this.ground.service];
+    this.#learn(plays);
+    const judge = this.#judgeOf(plays);
+    const pairs = first.checkpoints.map(({ state }, index) => ({
+      before: first.checkpoints[index - 1]?.state,
+      expected: state,
+      found: present(second.checkpoints[index], 'checkpoint').state,
+    }));
+    const differing = pairs.find(({ expected, found }) => judge.compare(expected, found).length > 0);
+    const pauses = differing ? second.checkpoints.map(({ longestPause }) => longestPause) : [];
     const needed = Math.round(1.25 * Math.max(first.longestPause, ...pauses));
     const hasLateReader = plays.some((play) => play.hasLateReader);
-    habits = second.habits.topics.length > first.habits.topics.length ? second.habits : first.habits;
-    idleWrites = [...new Set([...idleWrites, ...background, ...first.idleWrites])];
     const isExplained = hasLateReader || needed > pace;
-    if (!differences && (!isExplained || attempt >= attempts))
-      return { ground, plays, judge, habits, pace, idleWrites } satisfies Reference;
-    if (differences && (attempt >= attempts || (!isExplained && pace >= fullTail)))
-      throw new CannotVerify({ kind: 'clean-runs-differ', differences });
+    if (!differing && (!isExplained || isLast)) {
+      const unsteady = union(
+        pairs.flatMap(({ expected, found }) => judge.questions(expected, found).map(({ entry }) => entry)),
+      );
+      return this.#lacksTopic(first, judge) && !isLast ? null : this.#referenceOf(plays, judge, unsteady);
+    }
+    if (differing && !isExplained && this.#shifts && !isLast) {
+      [this.#shifts, this.#tails] = [false, [0, 0]];
+      return null;
+    }
+    const atEnd =
+      differing &&
+      disagreement(judge, { before: differing.before, expected: first.end, found: second.end }, second.log);
+    const lacksWork = atEnd?.obstacle.kind === 'work-varies';
+    const hasWaited = this.#tails[1] >= patience;
+    if (atEnd && lacksWork && hasWaited) throw atEnd;
+    if (differing && (isLast || (!isExplained && pace >= fullTail && !lacksWork)))
+      throw new CannotVerify({
+        kind: 'clean-runs-differ',
+        differences: judge.compare(differing.expected, differing.found),
+      });
     const next = isExplained ? Math.max(pace, needed + 200) : fullTail;
-    // A tail that was long enough has shown the pauses.
-    [paces, tail] = [[next, next + 600], hasLateReader || needed > fullTail ? fullTail : 0];
+    this.#paces = [next, next + 600];
+    // A tail that was long enough has shown the pauses. Work counts as missing only after the patience.
+    this.#tails =
+      lacksWork && !isExplained ? [patience, patience] : [hasLateReader || needed > fullTail ? fullTail : 0, 0];
+    return null;
+  }
+
+  #learn([first, second]: readonly [CleanPlay, CleanPlay]): void {
+    const seen = this.#seen;
+    const background = union(seen.background, second.startWrites);
+    const run = second.checkpoints.map(({ state }) => state);
+    this.#seen = {
+      background,
+      idleCommits: [...seen.idleCommits, ...first.idleCommits],
+      polled: union(seen.polled, first.polled),
+      shifted: second.shift ? { run, shift: second.shift } : seen.shifted,
+    };
+    this.#habits = second.habits.topics.length > first.habits.topics.length ? second.habits : first.habits;
+    this.#idleWrites = union(this.#idleWrites, background, first.idleWrites);
+  }
+
+  #judgeOf(plays: readonly CleanPlay[]): Judge {
+    const { input, stubs, ignore, compare } = this.ground.service;
+    return new Judge({
+      ...this.#seen,
+      ...{ input, ignore, compare, answers: stubs.map(({ body }) => body), readTopics: this.#habits.topics },
+      runs: plays.map(({ checkpoints }) => checkpoints.map(({ state }) => state)),
+      commits: commitsOf(plays[0]?.checkpoints.slice(1).flatMap(({ changes }) => changes) ?? []),
+      shifted: plays.length > 0 ? this.#seen.shifted : null,
+    });
+  }
+
+  /** Whether a relay may be waiting for a topic that a further attempt will have. */
+  #lacksTopic({ topicGuesses, log }: CleanPlay, judge: Judge): boolean {
+    if (this.ground.service.elsewhere.relay || judge.roles.tablesOf('unsent-outbox').length === 0) return false;
+    if (this.#guess(topicGuesses)) return true;
+    if (tellsOfUnknownTopic(log)) throw new CannotVerify({ kind: 'unknown-topic' }, log);
+    return false;
+  }
+
+  /** Only once, and never in a real cluster. Returns whether it has added a topic. */
+  #guess(names: readonly string[]): boolean {
+    const { service, realKafka } = this.ground;
+    if (this.#guesses !== null || realKafka) return false;
+    const spelling = (name: string) => name.replaceAll('.', '_');
+    const taken = new Set([...service.topics.map(({ name }) => name), ...this.#habits.topics].map(spelling));
+    this.#guesses = names.filter((name) => !taken.has(spelling(name)));
+    this.#addTopics(this.#guesses);
+    return this.#guesses.length > 0;
+  }
+
+  #addTopics(names: readonly string[]): void {
+    const { service } = this.ground;
+    const topics = [...service.topics, ...names.map((name) => ({ name, partitions: 1 }))];
+    [this.ground, this.#tails] = [{ ...this.ground, service: { ...service, topics } }, [this.#fullTail, 0]];
+  }
+
+  #referenceOf(plays: readonly [CleanPlay, CleanPlay], judge: Judge, unsteady: readonly string[]): Reference {
+    const { service } = this.ground;
+    const isUsed = (topic: string) => plays[0].end.records.some((record) => record.topic === topic);
+    const topics = service.topics.filter(({ name }) => !this.#guesses?.includes(name) || isUsed(name));
+    const ground = { ...this.ground, service: { ...service, topics } };
+    return {
+      ground,
+      plays,
+      judge,
+      habits: this.#habits,
+      pace: this.#paces[0] ?? 0,
+      idleWrites: this.#idleWrites,
+      unsteady,
+    };
   }
 }
 
-function withTopics(ground: Ground, names: readonly string[]): Ground {
-  const topics = [...ground.service.topics, ...names.map((name) => ({ name, partitions: 1 }))];
-  return { ...ground, service: { ...ground.service, topics } };
-}
-
 /** If one run fails, the other ends before this rejects. */
-async function both<Result>(
-  one: (signal: AbortSignal) => Promise<Result>,
-  other: (signal: AbortSignal) => Promise<Result>,
+async function both<One, Other>(
+  one: (signal: AbortSignal) => Promise<One>,
+  other: (signal: AbortSignal) => Promise<Other>,
   isParallel: boolean,
   outer: AbortSignal,
-): Promise<[Result, Result]> {
+): Promise<[One, Other]> {
   if (!isParallel) return [await one(outer), await other(outer)];
   const failed = new AbortController();
   const signal = AbortSignal.any([outer, failed.signal]);
@@ -97,14 +231,4 @@ async function both<Result>(
   await Promise.all(runs.map((run) => run.catch((error: unknown) => failed.abort(error))));
   failed.signal.throwIfAborted();
   return Promise.all(runs);
-}
-
-/** The texts that the service has not made up. */
-function givenTexts({ input, stubs }: Service): string[] {
-  const texts = input.flatMap((each) =>
-    each.kind === 'send'
-      ? [each.key, each.value, ...each.headers.map(([, value]) => value)]
-      : [each.path, each.body, ...Object.values(each.headers)],
-  );
-  return [...texts, ...stubs.map(({ body }) => body)].filter((text) => text !== null);
 }

@@ -1,7 +1,8 @@
 import type { BrokerEvent } from '../kafka/broker/broker-event.js';
 import type { RowChange } from '../model/sql.js';
 import type { Refusal } from '../wire/kafka/port-event.js';
-import type { Diagnosis, Difference, SetAside } from './judge/difference.js';
+import type { ProxyRefusal } from '../wire/postgres-proxy/proxy-event.js';
+import type { Diagnosis, Difference, Question, SetAside } from './judge/difference.js';
 import type { Call, State } from './state.js';
 
 /** A lasting change, by its meaning. */
@@ -91,16 +92,18 @@ export interface Finding {
   readonly startsAtLatest: boolean;
   /** A consumer has got a record of a Kafka transaction that was aborted. */
   readonly hasReadAborted: boolean;
+  /** The entries of `ignore` that would hide the differences, if these are in no work of the input. */
+  readonly mayIgnore: readonly string[];
   /** The last lines of the service's output. */
   readonly log: readonly string[];
 }
 
 export type Outcome =
   | { readonly kind: 'same' }
-  /** `parked` is a warning, and any other finding a failure. */
+  /** It has shown twice. `parked`, and `reordered` where order is not demanded, are warnings; the others are failures. */
   | { readonly kind: 'finding'; readonly finding: Finding }
-  /** It ends as the schedule `like` does, whose finding is confirmed. */
-  | { readonly kind: 'like'; readonly like: string; readonly finding: Finding }
+  /** The difference has outlasted the patience, and has gone only after we restarted the service. */
+  | { readonly kind: 'needs-restart'; readonly finding: Finding }
   /** It differed once, and not when it was played alone. */
   | { readonly kind: 'not-confirmed'; readonly finding: Finding }
   /** The change did not come, so the schedule has shown nothing. */
@@ -113,6 +116,8 @@ export type Outcome =
 export interface Played {
   readonly schedule: Schedule;
   readonly outcome: Outcome;
+  /** They make a warning of an outcome that would be a pass. */
+  readonly questions: readonly Question[];
   /** The state before the first input; null if the schedule was not played. */
   readonly start: State | null;
   readonly happenings: readonly Happening[];
@@ -124,8 +129,24 @@ export interface CleanRun {
   /** In order, with the sites that get no schedule because equal ones have them. */
   readonly sites: readonly Site[];
   readonly groups: readonly { readonly group: string; readonly topics: readonly string[] }[];
+  /** The sites that get schedules. The ids of the first begin with 1. */
+  readonly numbered: readonly Site[];
+  /** The tables with one row for each message. */
+  readonly inboxes: readonly string[];
+  readonly outboxes: readonly string[];
   readonly hints: readonly Hint[];
+  readonly warnings: readonly CleanWarning[];
 }
+
+/** Something in the clean run that is wrong, unless it happens elsewhere. */
+export type CleanWarning =
+  | { readonly kind: 'unsent-outbox'; readonly table: string }
+  /** The group has handled records of the topic, and has not committed them. */
+  | { readonly kind: 'uncommitted'; readonly group: string; readonly topic: string; readonly hasCommitted: boolean };
+
+export type Refused =
+  | { readonly server: 'kafka'; readonly refusal: Refusal }
+  | { readonly server: 'postgres'; readonly refusal: ProxyRefusal };
 
 /** Something that limits what the verdict is worth. */
 export type Hint =
@@ -134,10 +155,12 @@ export type Hint =
   | { readonly kind: 'input-changed-nothing'; readonly input: number; readonly status: number | null }
   /** No record has another behind it in its partition, so a skipped record cannot show. */
   | { readonly kind: 'no-second-record'; readonly topic: string }
+  /** The service needs the topic and does not create it, so we do. */
+  | { readonly kind: 'topic-created'; readonly topic: string }
   /** The input changes this table in a commit that no schedule can single out. */
   | { readonly kind: 'commit-without-fault'; readonly table: string };
 
-/** Why the run without faults gives nothing to compare with. */
+/** Why the run without faults gives nothing to compare with. `unhandled` and `work-varies` are failures of the service. */
 export type Obstacle =
   | { readonly kind: 'setup-failed'; readonly step: string; readonly detail: string }
   | { readonly kind: 'port-taken'; readonly port: number }
@@ -154,9 +177,14 @@ export type Obstacle =
       readonly input: number;
       readonly differences: readonly Difference[];
     }
-  | { readonly kind: 'clean-runs-differ'; readonly differences: readonly Difference[] }
-  /** The service has asked for something that the Kafka port lacks. */
-  | { readonly kind: 'refused'; readonly refusal: Refusal }
+  /** With `work-varies`, one run has only lacked work of the other, even after the patience. */
+  | { readonly kind: 'clean-runs-differ' | 'work-varies'; readonly differences: readonly Difference[] }
+  /** The record of this input has changed nothing, and is still uncommitted after the patience. */
+  | { readonly kind: 'unhandled'; readonly input: number; readonly group: string; readonly topic: string }
+  /** The service complains of a missing topic, whose name it has told no server. */
+  | { readonly kind: 'unknown-topic' }
+  /** The service has asked for something that our servers lack. */
+  | ({ readonly kind: 'refused' } & Refused)
   | { readonly kind: 'too-many-rows'; readonly table: string; readonly limit: number };
 
 export class CannotVerify extends Error {
@@ -199,7 +227,7 @@ export interface VerifyOptions {
   onProgress(progress: Progress): void;
   /** With the schedules that will be played. */
   onCleanRun(clean: CleanRun, schedules: readonly Schedule[]): void;
-  /** Just before the verification ends, in whatever way, if the clean run has ended. */
+  /** Just before the verification ends, in whatever way. */
   onCompared(compared: Compared): void;
   /** Once for each schedule, when its outcome is final. */
   onPlayed(played: Played): void;
@@ -213,9 +241,13 @@ export class UnknownSchedule extends Error {
 
 export interface Compared {
   readonly setAside: readonly SetAside[];
-  /** The entries of `ignore` that have matched nothing. */
-  readonly unusedIgnores: readonly string[];
+  /** The entries of `ignore` and `compare` that have matched nothing. */
+  readonly unusedEntries: readonly { readonly list: 'ignore' | 'compare'; readonly entry: string }[];
+  /** What our servers have turned away, each reason once. */
+  readonly refused: readonly Refused[];
 }
+
+export const nothingCompared: Compared = { setAside: [], unusedEntries: [], refused: [] };
 
 export interface Verification {
   /** Null if the budget has ended before it. */

@@ -1,4 +1,5 @@
 import type { Ground } from './bed/servers.js';
+import { disagreement } from './clean-verdict.js';
 import { playControl } from './play/control-run.js';
 import { type Suspicion, signatureOf } from './play/last-chance.js';
 import { type Play, playSchedule } from './play/play-schedule.js';
@@ -10,8 +11,13 @@ import type { Priority, Turns } from './turns.js';
 
 type TimedPlay = Play & { readonly milliseconds: number };
 
-function playedOf(schedule: Schedule, { start, happenings, milliseconds }: TimedPlay, outcome: Outcome): Played {
-  return { schedule, outcome, start, happenings, milliseconds };
+function playedOf(schedule: Schedule, play: TimedPlay, outcome: Outcome): Played {
+  const { start, happenings, milliseconds, questions } = play;
+  return { schedule, outcome, questions, start, happenings, milliseconds };
+}
+
+export function unplayed(schedule: Schedule, outcome: Outcome): Played {
+  return { schedule, outcome, questions: [], start: null, happenings: [], milliseconds: 0 };
 }
 
 /** Plays schedules side by side, and lets a difference count only when it has passed every doubt. */
@@ -22,8 +28,8 @@ export class ScheduleRunner {
   readonly unconfirmed = new Map<string, Played>();
   readonly #silent = new Set<string>();
   readonly #controls = new Map<string, Promise<State[]>>();
-  /** By signature: the id of the first schedule in which it is confirmed, once the earlier ones are decided. */
-  readonly #confirmed = new Map<string, Promise<string | null>>();
+  /** By signature: whether it has shown again with no other schedule at work, once the earlier ones are decided. */
+  readonly #confirmed = new Map<string, Promise<boolean>>();
 
   constructor(
     readonly ground: Ground,
@@ -34,23 +40,35 @@ export class ScheduleRunner {
     readonly fail: (error: unknown) => void,
   ) {}
 
-  /** Resolves when nothing runs any more, also after a failure. Of equal findings, the first in the plan is confirmed. */
+  /** Resolves when nothing runs any more, also after a failure. */
   async run(schedules: readonly Schedule[]): Promise<void> {
+    // A held COMMIT holds back `pg_snapshot_xmin` in every database of the server, and so the relay of every schedule.
+    const isApart = ({ kind }: Schedule) =>
+      this.reference.plays[0].readsSnapshots && (kind === 'hold' || kind === 'two-copies');
+    await this.#runTogether(schedules.filter((each) => !isApart(each)));
+    for (const schedule of schedules.filter(isApart)) await this.#runTogether([schedule]);
+  }
+
+  /** Each difference must show again. Of those that look alike, only the first in the plan must do so alone. */
+  async #runTogether(schedules: readonly Schedule[]): Promise<void> {
     const plays = schedules.map((schedule) => ({ schedule, play: this.#playFirst(schedule).catch(this.fail) }));
     const confirmations: Promise<unknown>[] = [];
     for (const { schedule, play } of plays) {
       const first = await play;
-      if (!first || typeof first.end !== 'object') continue;
+      if (!first) continue;
+      if (first.end === 'same') {
+        confirmations.push(this.#playWithoutRestart(schedule, first).catch(this.fail));
+        continue;
+      }
       const { end } = first;
       const signature = signatureOf(end.finding);
-      const earlier = this.#confirmed.get(signature) ?? Promise.resolve(null);
-      const confirmed = earlier
-        .then((like) => this.#confirm(schedule, first, end, like))
-        .catch((error: unknown) => {
-          this.fail(error);
-          return null;
-        });
-      this.#confirmed.set(signature, confirmed);
+      const earlier = this.#confirmed.get(signature) ?? Promise.resolve(false);
+      const own = earlier.then((isKnown) => this.#confirm(schedule, first, end, isKnown ? 'first' : 'alone'));
+      const confirmed = own.catch((error: unknown) => void this.fail(error));
+      this.#confirmed.set(
+        signature,
+        earlier.then(async (isKnown) => isKnown || Boolean(await confirmed)),
+      );
       confirmations.push(confirmed);
     }
     await Promise.all(confirmations);
@@ -61,49 +79,62 @@ export class ScheduleRunner {
     await Promise.allSettled(this.#controls.values());
   }
 
+  /** Null if the outcome is final. */
   async #playFirst(schedule: Schedule): Promise<TimedPlay | null> {
     if (schedule.kind === 'two-copies' && this.ground.service.processes.some(({ port }) => port !== null)) {
-      this.onPlayed({
-        schedule,
-        outcome: { kind: 'impossible', why: 'fixed-port' },
-        start: null,
-        happenings: [],
-        milliseconds: 0,
-      });
+      this.onPlayed(unplayed(schedule, { kind: 'impossible', why: 'fixed-port' }));
       return null;
     }
     // A service that fails beside others, perhaps for a port that we do not know of, gets a second try alone.
-    const play = await this.#play(schedule, 'usual').catch((error: unknown) => {
-      if (error instanceof CannotVerify && this.turns.limits.live > 1) return this.#play(schedule, 'alone');
+    const first = await this.#play(schedule, 'usual').catch((error: unknown) => {
+      if (error instanceof CannotVerify && this.turns.limits.live > 1) return null;
       throw error;
     });
-    if (play.end === 'same') this.#report(schedule, play, { kind: play.hasFired ? 'same' : 'not-fired' });
-    else
+    const early = first && this.#earlyDisagreement(first);
+    const play = first && !early ? first : await this.#play(schedule, 'alone');
+    const again = this.#earlyDisagreement(play);
+    if (again) throw again;
+    if (play.end !== 'same') {
       this.unconfirmed.set(
         schedule.id,
         playedOf(schedule, play, { kind: 'out-of-time', unconfirmed: play.end.finding }),
       );
-    return play;
+      return play;
+    }
+    if (first && first.end !== 'same' && early?.obstacle.kind === 'work-varies')
+      this.#report(schedule, first, { kind: 'not-confirmed', finding: first.end.finding });
+    else if (play.revived) return play;
+    else this.#report(schedule, play, { kind: play.hasFired ? 'same' : 'not-fired' });
+    return null;
   }
 
-  /** Returns the id of the schedule in which the finding is confirmed. */
-  async #confirm(
-    schedule: Schedule,
-    first: TimedPlay,
-    { finding }: Suspicion,
-    like: string | null,
-  ): Promise<string | null> {
-    if (like !== null) {
-      this.#report(schedule, first, { kind: 'like', like, finding });
-      return like;
-    }
-    const again = await this.#play(schedule, 'alone');
-    if (typeof again.end === 'object') this.#report(schedule, again, { kind: 'finding', finding: again.end.finding });
+  /** A difference that has come before the fault is never put down to it. */
+  #earlyDisagreement({ end, hasFired }: Play): CannotVerify | null {
+    if (end === 'same' || hasFired) return null;
+    const { judge, plays } = this.reference;
+    const [before, after] = plays[0].checkpoints.slice(end.finding.input);
+    return disagreement(
+      judge,
+      { before: before?.state, expected: after?.state ?? end.state, found: end.state },
+      end.finding.log,
+    );
+  }
+
+  /** Returns whether it has ended in the same way again. */
+  async #confirm(schedule: Schedule, first: TimedPlay, { finding }: Suspicion, priority: Priority): Promise<boolean> {
+    const again = await this.#play(schedule, priority);
+    const found = again.end !== 'same' && again.hasFired ? again.end.finding : null;
+    if (found) this.#report(schedule, again, { kind: 'finding', finding: found });
     else this.#report(schedule, first, { kind: 'not-confirmed', finding });
-    // Another finding confirms nothing for the schedules that ended as this one first did.
-    return typeof again.end === 'object' && signatureOf(again.end.finding) === signatureOf(finding)
-      ? schedule.id
-      : null;
+    return found !== null && signatureOf(found) === signatureOf(finding);
+  }
+
+  /** The service has come right after our restart. A lease or a back-off would have ended without it too. */
+  async #playWithoutRestart(schedule: Schedule, first: TimedPlay): Promise<void> {
+    const again = await this.#play(schedule, 'first', true);
+    if (again.end !== 'same') this.#report(schedule, again, { kind: 'not-confirmed', finding: again.end.finding });
+    else if (again.revived) this.#report(schedule, again, { kind: 'needs-restart', finding: again.revived });
+    else this.#report(schedule, again.hasFired ? again : first, { kind: 'same' });
   }
 
   #report(schedule: Schedule, play: TimedPlay, outcome: Outcome): void {
@@ -111,7 +142,7 @@ export class ScheduleRunner {
     this.onPlayed(playedOf(schedule, play, outcome));
   }
 
-  async #play(schedule: Schedule, priority: Priority): Promise<TimedPlay> {
+  async #play(schedule: Schedule, priority: Priority, restartsLate = false): Promise<TimedPlay> {
     const { ground, reference } = this;
     const play = await this.turns.take(priority, async (turn) => {
       const begun = performance.now();
@@ -126,22 +157,19 @@ export class ScheduleRunner {
         },
       });
       try {
-        const played = await playSchedule(schedule, { ground, reference, turn, waitingAt });
+        const played = await playSchedule(schedule, { ground, reference, turn, restartsLate, waitingAt });
         return { ...played, milliseconds: performance.now() - begun };
       } finally {
         for (const end of waits) this.waits.delete(end);
       }
     });
     const { end, hasFired } = play;
-    if (end === 'same') return play;
-    const { diagnosis, differences, log } = end.finding;
-    const isStuck = diagnosis.name === 'stuck';
-    if (isStuck ? !hasFired : await this.#needsNoFault(end)) return { ...play, end: 'same' };
-    if (!hasFired) throw new CannotVerify({ kind: 'clean-runs-differ', differences }, log);
-    return play;
+    if (end === 'same' || end.finding.diagnosis.name === 'reordered') return play;
+    const isHarmless = end.finding.diagnosis.name === 'stuck' ? !hasFired : await this.#needsNoFault(end);
+    return isHarmless ? { ...play, end: 'same' } : play;
   }
 
-  /** A request that has done nothing leaves the service where the input before it leads, in time. */
+  /** Whether a run without faults that waits as long comes to this state. A failed request may count as never sent. */
   async #needsNoFault({ finding: { input }, state, hasWaited, mayBeUndone }: Suspicion): Promise<boolean> {
     const controls = [this.#control(input, hasWaited), ...(mayBeUndone ? [this.#control(input - 1, false)] : [])];
     return (await Promise.all(controls)).flat().some((each) => this.reference.judge.compare(each, state).length === 0);

@@ -8,6 +8,22 @@ export interface State {
   readonly records: readonly LogRecord[];
   /** The calls that a stub has executed, in order. One that met a lost request or an error is not among them. */
   readonly calls: readonly Call[];
+  /** The rows that the service has deleted since the first input, as they last were. */
+  readonly deleted: readonly { readonly table: string; readonly row: readonly (string | null)[] }[];
+  readonly period: Period;
+}
+
+/** From the start of a run to its last change, in milliseconds since 1970. */
+export interface Period {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** By how much a run has begun higher than the others. */
+export interface Shift {
+  readonly offsets: number;
+  /** `last` is the last value before the input. A value is higher by one of `steps`, which no other sequence has. */
+  readonly sequences: readonly { readonly name: string; readonly last: bigint; readonly steps: readonly number[] }[];
 }
 
 export interface Table {

@@ -10,6 +10,8 @@ export const timing = {
   firstPaces: [400, 1000],
   /** The least silence after the first input of the slower clean run. A service is slowest at its first work. */
   coldPace: 4000,
+  /** The second clean run begins its input so much later, so that the two read other seconds from the clock. */
+  secondRunLater: 1500,
   /** How long the clean run goes on watching after its last input. Relays poll more often than this. */
   tail: 8000,
   /** The least time without progress before a service that differs is restarted. */
@@ -29,6 +31,9 @@ export const timing = {
 
 /** How many attempts an outage lasts. Spring's default error handler gives up after ten. */
 export const outageAttempts = 12;
+
+/** So many errors of PostgreSQL mean that the service tries the same thing again and again. */
+export const repeatedErrors = 3;
 
 /** A process that exits this often without progress is in a crash loop. */
 export const crashLoopExits = 4;

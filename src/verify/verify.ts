@@ -9,12 +9,13 @@ import { learnReference, type Reference } from './reference.js';
 import {
   type CleanRun,
   type Played,
+  type Refused,
   type Schedule,
   UnknownSchedule,
   type Verification,
   type VerifyOptions,
 } from './result.js';
-import { ScheduleRunner } from './schedule-runner.js';
+import { ScheduleRunner, unplayed } from './schedule-runner.js';
 import { type TurnLimits, Turns } from './turns.js';
 
 const outOfTime = new Error('the budget has ended');
@@ -22,6 +23,7 @@ const finished = new Error('the verification has ended');
 /** What a process is taken to need. */
 const processBytes = 400 * 1024 * 1024;
 const mostLive = 32;
+const mostRefusals = 20;
 /** Of our own time, the share of work beyond which the services wait for us. */
 const busyShare = 0.7;
 
@@ -39,12 +41,18 @@ export async function verify(
   const budget = setTimeout(() => ended.abort(outOfTime), Math.min(options.budget, 2 ** 31 - 1));
   const launcher = await openLauncher();
   const played = new Map<string, Played>();
+  const refused = new Map<string, Refused>();
+  const onRefused = (each: Refused) => {
+    // The details of a broken request may change from retry to retry.
+    const key = 'detail' in each.refusal ? each.refusal.reason : JSON.stringify(each.refusal);
+    if (refused.size < mostRefusals) refused.set(`${each.server} ${key}`, each);
+  };
   let unconfirmed: ReadonlyMap<string, Played> = new Map();
   let [reference, clean, schedules]: [Reference | null, CleanRun | null, readonly Schedule[]] = [null, null, []];
   try {
     options.onProgress({ phase: 'setup' });
     const postgres = databases && { databases, template: await templateFor(service, databases) };
-    const ground: Ground = { service, launcher, postgres, realKafka: options.kafka, signal };
+    const ground: Ground = { service, launcher, postgres, realKafka: options.kafka, signal, onRefused };
     const isParallel = runsSideBySide(service, options);
     reference = await learnReference(ground, isParallel, options.onProgress);
     const plan = planOf(service, reference);
@@ -75,21 +83,19 @@ export async function verify(
   } finally {
     clearTimeout(budget);
     const judge = reference?.judge;
-    if (judge) options.onCompared({ setAside: judge.setAside(), unusedIgnores: judge.unusedIgnores() });
+    options.onCompared({
+      setAside: judge?.setAside() ?? [],
+      unusedEntries: judge?.roles.unusedEntries() ?? [],
+      refused: [...refused.values()],
+    });
     await launcher.close();
   }
-  const unplayed = (schedule: Schedule): Played => {
-    const each: Played = unconfirmed.get(schedule.id) ?? {
-      schedule,
-      outcome: { kind: 'out-of-time' },
-      start: null,
-      happenings: [],
-      milliseconds: 0,
-    };
+  const cutShort = (schedule: Schedule): Played => {
+    const each = unconfirmed.get(schedule.id) ?? unplayed(schedule, { kind: 'out-of-time' });
     options.onPlayed(each);
     return each;
   };
-  const all = schedules.map((schedule) => played.get(schedule.id) ?? unplayed(schedule));
+  const all = schedules.map((schedule) => played.get(schedule.id) ?? cutShort(schedule));
   return { clean, played: all };
 }
 

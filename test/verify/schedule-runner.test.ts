@@ -2,21 +2,21 @@
 
 import { expect, test } from 'vitest';
 import type { Ground } from '../../src/verify/bed/servers.js';
-import { Judge } from '../../src/verify/judge/judge.js';
+import type { Suspicion } from '../../src/verify/play/last-chance.js';
 import type { Play } from '../../src/verify/play/play-schedule.js';
 import type { Reference } from '../../src/verify/reference.js';
 import { CannotVerify, type Finding, type Schedule } from '../../src/verify/result.js';
 import { ScheduleRunner } from '../../src/verify/schedule-runner.js';
 import type { State } from '../../src/verify/state.js';
 import type { Priority, Turns } from '../../src/verify/turns.js';
-import { state, table } from './judge/states.js';
+import { judgeWith, state, table } from './judge/states.js';
 import { shop } from './shop.js';
 
 const stock = (reserved: number) => state(table('stock: product key, reserved int4', ['tea', reserved]));
 const [start, clean] = [stock(0), stock(2)];
-const judge = new Judge({ runs: [[start, clean]], given: [], ignore: [], background: [] });
+const judge = judgeWith({ runs: [[start, clean]] });
 
-const same: Play = { end: 'same', hasFired: true, start, happenings: [] };
+const same: Play = { end: 'same', hasFired: true, revived: null, questions: [], start, happenings: [] };
 
 function endingIn(found: State, diagnosis?: Finding['diagnosis'], mayBeUndone = false): Play {
   const finding: Finding = {
@@ -25,6 +25,7 @@ function endingIn(found: State, diagnosis?: Finding['diagnosis'], mayBeUndone = 
     differences: judge.compare(clean, found),
     startsAtLatest: false,
     hasReadAborted: false,
+    mayIgnore: [],
     log: [],
   };
   return { ...same, end: { finding, state: found, hasWaited: true, mayBeUndone } };
@@ -32,35 +33,44 @@ function endingIn(found: State, diagnosis?: Finding['diagnosis'], mayBeUndone = 
 
 const doubled = endingIn(stock(4));
 const noStart = endingIn(clean, { name: 'stuck', how: 'no-start' });
+const revived: Play = { ...same, revived: (endingIn(start).end as Suspicion).finding };
 const early = (play: Play): Play => ({ ...play, hasFired: false });
 
 interface Plays {
   /** The first play of each schedule; their ids are 1, 2 and so on. */
   readonly usual: readonly Play[];
   readonly alone?: readonly Play[];
+  /** The second plays that need not be alone. */
+  readonly again?: readonly Play[];
   /** The states of the control run, which has no fault, and of the one that stops an input earlier. */
   readonly control?: readonly State[];
   readonly earlier?: readonly State[];
 }
 
-async function outcomesOf({ usual, alone = [], control = [clean], earlier = [] }: Plays): Promise<string[]> {
-  const queues = { usual: [...usual], alone: [...alone] };
+async function outcomesOf({
+  usual,
+  alone = [],
+  again = [],
+  control = [clean],
+  earlier = [],
+}: Plays): Promise<string[]> {
+  const queues = { usual: [...usual], alone: [...alone], first: [...again] };
   const controls = [control, earlier];
-  const take = async (priority: Priority) => (priority === 'first' ? controls : queues[priority]).shift();
+  const take = async (priority: Priority, use: () => unknown) =>
+    (String(use).includes('playControl') ? controls : queues[priority]).shift();
   const outcomes: string[] = [];
   const runner = new ScheduleRunner(
     { service: shop('right') } as Ground,
-    { judge } as Reference,
+    { judge, plays: [{ checkpoints: [{ state: start }, { state: clean }] }] } as unknown as Reference,
     { limits: { live: 2 }, take } as unknown as Turns,
     ({ schedule, outcome }) => {
-      const like = 'like' in outcome ? [outcome.like] : [];
       const name = 'finding' in outcome ? [outcome.finding.diagnosis.name] : [];
-      outcomes.push([`${schedule.id}:`, outcome.kind, ...like, ...name].join(' '));
+      outcomes.push([`${schedule.id}:`, outcome.kind, ...name].join(' '));
     },
-    (error) => outcomes.push(error instanceof CannotVerify ? error.obstacle.kind : String(error)),
+    (error) => void outcomes.push(error instanceof CannotVerify ? error.obstacle.kind : String(error)),
   );
   await runner.run(usual.map((_, at): Schedule => ({ id: `${at + 1}`, kind: 'twice' })));
-  expect(queues).toEqual({ usual: [], alone: [] });
+  expect(queues).toEqual({ usual: [], alone: [], first: [] });
   return outcomes.sort();
 }
 
@@ -79,10 +89,16 @@ test.each<[string, Plays, string[]]>([
     ['1: finding lost'],
   ],
   [
-    'an equal difference is not played again',
-    { usual: [doubled, doubled], alone: [doubled] },
-    ['1: finding doubled', '2: like 1 doubled'],
+    'an equal difference is played again too, beside others',
+    { usual: [doubled, doubled, doubled], alone: [doubled], again: [doubled, same] },
+    ['1: finding doubled', '2: finding doubled', '3: not-confirmed doubled'],
   ],
+  [
+    'a service that needs our restart again gets a warning',
+    { usual: [revived], again: [revived] },
+    ['1: needs-restart lost'],
+  ],
+  ['one that comes right without it passes', { usual: [revived], again: [same] }, ['1: same']],
   [
     'a second play that ends in another way confirms nothing for the others',
     { usual: [noStart, noStart], alone: [doubled, same] },
@@ -94,8 +110,12 @@ test.each<[string, Plays, string[]]>([
     ['1: not-fired'],
   ],
   ['nor has one that is stuck before its fault', { usual: [early(noStart)] }, ['1: not-fired']],
-  ['a difference before the fault gets a second try', { usual: [early(doubled)], alone: [same] }, ['1: same']],
-  ['and is never put down to the fault', { usual: [early(doubled)], alone: [early(doubled)] }, ['clean-runs-differ']],
+  [
+    'work that varies before the fault is a warning if it does so once',
+    { usual: [early(doubled)], alone: [same] },
+    ['1: not-confirmed doubled'],
+  ],
+  ['and is never put down to the fault', { usual: [early(doubled)], alone: [early(doubled)] }, ['work-varies']],
 ])('%s', async (_, plays, outcomes) => {
   expect(await outcomesOf(plays)).toEqual(outcomes);
 });

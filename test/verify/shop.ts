@@ -64,14 +64,16 @@ export function verified(service: Service, databases: Databases, changed: Partia
 /** The ids of the schedules by their outcome, or by the name of their finding. */
 export function verdictsOf({ played }: Verification): Record<string, string> {
   const verdicts: Record<string, string> = {};
-  for (const { schedule, outcome } of played) {
-    const isFinding = outcome.kind === 'finding' || outcome.kind === 'like';
+  for (const { schedule, outcome, questions } of played) {
+    const isFinding = outcome.kind === 'finding';
     const name = isFinding
       ? Object.values(outcome.finding.diagnosis)
           .filter((each) => typeof each === 'string')
           .slice(0, 2)
           .join(' ')
-      : outcome.kind;
+      : outcome.kind === 'same' && questions.length > 0
+        ? `question ${questions.map(({ entry }) => entry)}`
+        : outcome.kind;
     verdicts[name] = `${verdicts[name] ?? ''} ${schedule.id}`.trim();
   }
   return verdicts;

@@ -46,6 +46,10 @@ export type FindingCode =
   | 'mistake'
   | 'note'
   | keyof VerifyWording['names']
+  | 'without-fault'
+  | 'unsent-outbox'
+  | 'uncommitted'
+  | 'unused-entry'
   | 'cannot-verify'
   | 'bug';
 

@@ -25,12 +25,17 @@ export function variableAddition(name: string, ours: string, template: string): 
   };
 }
 
-export function ignoreAddition(entries: readonly string[], { service }: View): Addition {
-  return { lines: [`ignore: [${[...new Set([...service.ignore, ...entries])].map(yamlText).join(', ')}]`] };
+/** The whole line, with the entries that the list has already. */
+export function listLine(list: 'ignore' | 'compare', entries: readonly string[], { service }: View): string {
+  return `${list}: [${[...new Set([...service[list], ...entries])].map(yamlText).join(', ')}]`;
+}
+
+export function ignoreAddition(entries: readonly string[], view: View): Addition {
+  return { lines: [listLine('ignore', entries, view)] };
 }
 
 export function yamlText(text: string): string {
-  const isPlain = /^(?:\.{0,2}\/)?[a-z_][\w./-]*$/i.test(text) && !/^(?:null|true|false)$/i.test(text);
+  const isPlain = /^(?:\.{0,2}\/)?[\p{L}_][\p{L}\w./-]*$/u.test(text) && !/^(?:null|true|false)$/i.test(text);
   return isPlain ? text : JSON.stringify(text);
 }
 

@@ -5,10 +5,11 @@ import type { Schedule } from '../../verify/result.js';
 import type { SkippedCase, SuiteSummary } from '../reporters/reporter.js';
 import type { CaseResult, FindingCode } from '../reporters/result.js';
 import { obstacleDetails, obstacleSentence } from './obstacle.js';
-import { nameOf, outcomeDetails, outcomeSentence, weights } from './outcome.js';
+import { causeOf, nameOf, outcomeDetails, outcomeSentence, weightOf } from './outcome.js';
 import { scheduleText } from './phrases.js';
 import { type Ending, shortfallOf, statusOf } from './verdict.js';
 import type { View } from './view.js';
+import { cleanWarning, lateWarnings, questionDetails } from './warnings.js';
 
 /** One case for each schedule, and one for the whole run if it has failed outside them. `view` has no colours. */
 export function summaryOf(ending: Ending, view: View): SuiteSummary {
@@ -24,22 +25,46 @@ export function summaryOf(ending: Ending, view: View): SuiteSummary {
     causeKey,
   });
   const [results, skipped]: [CaseResult[], SkippedCase[]] = [[], []];
+  const { isStrict } = view.subject;
+  const firsts = new Map<string | null, string>();
   for (const each of played) {
-    const { schedule, outcome, milliseconds } = each;
-    const code = nameOf(each);
-    const status = weights[code];
-    const text = textOf(outcomeSentence(each, view), clean ? outcomeDetails(each, clean, view) : []);
-    const cause = outcome.kind === 'like' ? outcome.like : outcome.kind === 'out-of-time' ? code : schedule.id;
-    const findings = code === 'same' ? [] : [{ ...findingOf(code, text, cause), brief: schedule.id }];
-    if (status === 'warning') skipped.push({ ...caseOf(schedule), code, text });
+    const { schedule, milliseconds } = each;
+    const [code, weight] = [nameOf(each), weightOf(each)];
+    const questions = each.questions.flatMap((question) => questionDetails(question, view));
+    const text = textOf(outcomeSentence(each, view), [
+      ...(clean ? outcomeDetails(each, clean, view) : []),
+      ...questions,
+    ]);
+    const cause =
+      code === 'question'
+        ? each.questions.map(({ entry }) => entry).join()
+        : clean && causeOf(each, clean, view.subject);
+    if (cause && !firsts.has(cause)) firsts.set(cause, schedule.id);
+    const causeKey = code === 'out-of-time' ? code : (firsts.get(cause) ?? schedule.id);
+    const findings = code === 'same' ? [] : [{ ...findingOf(code, text, causeKey), brief: schedule.id }];
+    const status = weight === 'warning' ? 'failed' : weight;
+    if (weight === 'warning' && !isStrict) skipped.push({ ...caseOf(schedule), code, text });
     else results.push({ ...caseOf(schedule), status, snapshot: null, findings, durationMs: Math.round(milliseconds) });
   }
-  const status = statusOf(ending);
-  if (stoppedBy !== 'interrupt' && status !== 'passed' && !results.some((each) => each.status === status)) {
+  for (const { code, sentence, details } of [
+    ...(clean?.warnings.map((each) => cleanWarning(each, view)) ?? []),
+    ...lateWarnings(ending, view),
+  ]) {
+    const [name, text] = [visible(sentence), textOf(sentence, details)];
+    if (isStrict)
+      results.push({ name, file, status: 'failed', snapshot: null, findings: [findingOf(code, text, name)] });
+    else skipped.push({ name, file, code, text });
+  }
+  const status = statusOf(ending, view.subject);
+  if (
+    stoppedBy !== 'interrupt' &&
+    status !== 'passed' &&
+    (stoppedBy || !results.some((each) => each.status === status))
+  ) {
     const text = stoppedBy
       ? textOf(obstacleSentence(stoppedBy, view), obstacleDetails(stoppedBy, view))
       : textOf(shortfallOf(ending, view) ?? '');
-    const code = status === 'inconclusive' ? 'out-of-time' : 'cannot-verify';
+    const code = status === 'inconclusive' ? 'out-of-time' : status === 'failed' ? 'without-fault' : 'cannot-verify';
     results.push({ name: view.words.wholeRun, file, status, snapshot: null, findings: [findingOf(code, text, code)] });
   }
   const ended = new Set(played.map(({ schedule }) => schedule.id));

@@ -3,31 +3,52 @@
 import type { SetAside } from '../../verify/judge/difference.js';
 import { groupBy } from '../../verify/judge/groups.js';
 import type { Played, Schedule } from '../../verify/result.js';
-import { nameOf, type OutcomeName, styleOf, weights } from './outcome.js';
-import { type Ending, hasFired, shortfallOf, statusOf } from './verdict.js';
+import { nameOf, type OutcomeName, styleOf, type Weight, weightOf, weights } from './outcome.js';
+import { type Ending, hasFired, otherWarningsOf, shortfallOf, statusOf } from './verdict.js';
 import type { View } from './view.js';
+import { lateWarnings, warningLines } from './warnings.js';
 
 const renamings: readonly SetAside['why'][] = ['id', 'sequence', 'time'];
 const shownIds = 24;
 
 export function closingLines(ending: Ending, view: View): string[] {
-  const { schedules, played, setAside, unusedIgnores } = ending;
-  const { words, subject } = view;
-  const status = statusOf(ending);
-  const { sign, colour } = styleOf(status === 'passed' || status === 'inconclusive' ? status : 'failed', view);
+  const { schedules, played, setAside } = ending;
   const shortfall = shortfallOf(ending, view);
-  const same = played.filter(({ outcome }) => outcome.kind === 'same').length;
-  const hasTotal = subject.replay === null && schedules.length > 0;
+  const hasTotal = view.subject.replay === null && schedules.length > 0;
   const paragraphs = [
     setAsideLines(setAside, view).map(view.paint.quiet),
-    unusedIgnores.flatMap((entry) => view.item(`! ${words.unusedIgnore(entry)}`, 0)).map(view.paint.warning),
     hasTotal && played.some(hasFired) ? triedLines(played, view).map(view.paint.quiet) : [],
-    hasTotal
-      ? [...view.item(`${sign} ${words.total(same, schedules.length)}`, 0).map(colour), ...namedLines(played, view)]
-      : [],
+    lateWarnings(ending, view).flatMap((each) => warningLines(each, view)),
     shortfall === null ? [] : view.prose(shortfall, 0).map(view.paint.warning),
+    hasTotal ? namedLines(played, view) : [],
+    hasTotal ? totalLines(ending, view) : [],
   ];
   return paragraphs.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : []));
+}
+
+/** Each number has its word beside it, and the failures come first. */
+function totalLines(ending: Ending, view: View): string[] {
+  const { schedules, played } = ending;
+  const { words, subject } = view;
+  const count = (weight: Weight) => played.filter((each) => weightOf(each) === weight).length;
+  const [failed, warned, passed, others] = [
+    count('failed'),
+    count('warning'),
+    count('passed'),
+    otherWarningsOf(ending),
+  ];
+  const suspected = played.filter((each) => nameOf(each) === 'suspected').length;
+  const unplayed = schedules.length - failed - warned - passed - suspected;
+  const status = statusOf(ending, subject);
+  const hasWarnings = warned + others > 0;
+  const weight = status === 'inconclusive' ? status : status !== 'passed' ? 'failed' : hasWarnings ? 'warning' : status;
+  const { sign, colour } = styleOf(weight, view);
+  const sentences = [
+    words.total({ all: schedules.length, failed, warned, passed, suspected, unplayed }),
+    ...(others > 0 ? [words.otherWarnings(others)] : []),
+    ...(subject.isStrict && hasWarnings ? [words.strict] : []),
+  ];
+  return view.item(`${sign} ${sentences.join(' ')}`, 0).map(colour);
 }
 
 /** Lists all, because any of them could hide a mistake. The fields of one place stand together. */
@@ -65,11 +86,13 @@ function triedLines(played: readonly Played[], view: View): string[] {
 
 function namedLines(played: readonly Played[], view: View): string[] {
   const byName = groupBy(played, nameOf);
-  return (Object.keys(weights) as OutcomeName[]).flatMap((name) => {
-    const ids = byName.get(name)?.map(({ schedule }) => schedule.id) ?? [];
-    if (name === 'same' || ids.length === 0) return [];
-    const { sign, colour } = styleOf(weights[name], view);
-    const listed = name === 'out-of-time' ? view.few(ids, shownIds) : ids;
-    return view.item(`${sign} ${view.words.names[name]}: ${listed.join(', ')}`).map(colour);
-  });
+  return (Object.keys(weights) as OutcomeName[]).flatMap((name) =>
+    [...groupBy(byName.get(name) ?? [], weightOf)].flatMap(([weight, some]) => {
+      if (name === 'same') return [];
+      const ids = some.map(({ schedule }) => schedule.id);
+      const { sign, colour } = styleOf(weight, view);
+      const listed = name === 'out-of-time' ? view.few(ids, shownIds) : ids;
+      return view.item(`${sign} ${view.words.names[name]}: ${listed.join(', ')}`).map(colour);
+    }),
+  );
 }

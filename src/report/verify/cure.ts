@@ -1,6 +1,5 @@
-// Guesses the usual mistake behind a finding, from its diagnosis, its schedule and what the servers have seen.
+// Guesses the usual mistake behind a finding. Each guess needs its signs in the timeline: no cure is better than a wrong one.
 
-import { isAmountName, isBoxName, isIdName, isOutboxName, isStatusName, withWord } from '../../verify/judge/names.js';
 import type { Change, CleanRun, Finding, Happening, Played, Schedule } from '../../verify/result.js';
 import type { cures } from '../../wording/en/verify-cures.js';
 import { aroundFault, changeOf, commitsOffsetInHold } from './phrases.js';
@@ -35,39 +34,39 @@ export const lessonByCure: Readonly<Record<Cure, string>> = {
   parked: 'storage-unavailable',
   'took-for-refusal': 'storage-unavailable',
   'not-repeatable': 'commit-without-answer',
+  overtakes: 'two-relays-skip-locked',
+  'stops-trying': 'storage-unavailable',
 };
-
-const isMarkerName = withWord('inbox|processed|handled|consumed|seen|dedup(e|lication)?|idempoten(cy|ce|t)');
 
 interface Case {
   readonly finding: Finding;
   readonly schedule: Schedule;
+  readonly clean: CleanRun;
   /** Whether a request has met the fault, and not the consumer of the event that it has caused. */
   readonly isRequest: boolean;
   /** The changes of the faulted input in the run without faults. */
   readonly usual: readonly Change[];
   /** Those that had lasted when the fault came. */
   readonly lasted: readonly Change[];
+  readonly before: readonly Happening[];
   readonly after: readonly Happening[];
 }
 
+/** Null if the timeline fits none of the usual mistakes. */
 export function cureOf(
-  { schedule, happenings }: Played,
+  { schedule, happenings, outcome }: Played,
   finding: Finding,
   clean: CleanRun,
   { service }: Subject,
-): Cure {
+): Cure | null {
   const { input, before, after } = aroundFault(schedule, happenings, finding.input);
+  // A difference that has come before the fault says nothing about it.
+  if (before.length === 0 && after.length === 0) return null;
+  if (outcome.kind === 'needs-restart') return 'stops-trying';
   const usual = clean.sites.flatMap((site) => (site.input === input ? site.change : []));
   const isDownstream = differsDownstream(finding, usual, clean);
-  const found: Case = {
-    finding,
-    schedule,
-    isRequest: service.input[input]?.kind === 'http' && !isDownstream,
-    usual,
-    lasted: before.flatMap((each) => changeOf(each) ?? []),
-    after,
-  };
+  const isRequest = service.input[input]?.kind === 'http' && !isDownstream;
+  const found: Case = { finding, schedule, clean, isRequest, usual, lasted: changesIn(before), before, after };
   const { diagnosis } = finding;
   switch (diagnosis.name) {
     case 'doubled':
@@ -77,9 +76,12 @@ export function cureOf(
     case 'half-done':
       if (diagnosis.event === 'lost') return ofLostEvent(found);
       if (finding.hasReadAborted) return 'read-uncommitted';
-      return isDownstream ? ofLost({ ...found, lasted: [] }) : 'dual-write';
+      if (isDownstream) return ofLost({ ...found, lasted: [] });
+      return usesOutbox(found) ? null : 'dual-write';
     case 'parked':
       return 'parked';
+    case 'reordered':
+      return usesOutbox(found) ? 'overtakes' : null;
     case 'stuck':
       if (diagnosis.how === 'no-start') return 'leftover';
       return found.lasted.some(isCommit) || schedule.kind === 'two-copies' ? 'fails-on-repeat' : 'never-recovers';
@@ -88,26 +90,25 @@ export function cureOf(
   }
 }
 
-/** Whether the difference may be harmless: no amount or status differs, and no row, event or call of the work itself. */
-export function isDoubtful({ diagnosis, differences }: Finding, { sites }: CleanRun): boolean {
-  if (differences.length === 0 || diagnosis.name === 'stuck' || diagnosis.name === 'parked') return false;
-  const written = sites.flatMap(({ change }) => (isCommit(change) ? change.writes.map(({ table }) => table) : []));
-  const isAmount = (text: string | null) => /^-?[\d.]+$/.test(text ?? '');
-  const isCounter = (place: string, field: string) => isBoxName(place) && !field.includes('.') && !isAmountName(field);
-  const mayBeHarmless = differences.every((each) =>
-    each.kind === 'changed'
-      ? each.fields.every(
-          ({ field, found, expected }) =>
-            !isIdName(field) &&
-            !isStatusName(field) &&
-            (isCounter(each.place.name, field) || !(isAmount(found) || isAmount(expected))),
-        )
-      : each.kind === 'extra' && each.place.kind === 'table' && !written.includes(each.place.name),
+const isCommit = (change: Change) => change.kind === 'commit';
+const isOffset = ({ kind }: Change) => kind === 'offset-commit' || kind === 'commit-transaction';
+const changesIn = (happenings: readonly Happening[]): Change[] => happenings.flatMap((each) => changeOf(each) ?? []);
+const writesAny = (change: Change, tables: readonly string[]) =>
+  isCommit(change) && change.writes.some(({ table }) => tables.includes(table));
+const usesOutbox = ({ usual, clean }: Case) => usual.some((change) => writesAny(change, clean.outboxes));
+
+/** The tables that differ, apart from an inbox. */
+function tablesOfWork({ finding, clean }: Case): string[] {
+  return finding.differences.flatMap(({ place }) =>
+    place.kind === 'table' && !clean.inboxes.includes(place.name) ? place.name : [],
   );
-  return diagnosis.name === 'different' || mayBeHarmless;
 }
 
-const isCommit = (change: Change) => change.kind === 'commit';
+/** Whether the change makes something that differs. */
+function makesDifference(change: Change, found: Case): boolean {
+  const name = change.kind === 'call' ? change.stub : change.kind === 'produce' ? change.topic : null;
+  return writesAny(change, tablesOfWork(found)) || found.finding.differences.some(({ place }) => place.name === name);
+}
 
 /** The service reads its own event, and the tables of the input's first commit are as they should be. */
 function differsDownstream({ differences }: Finding, usual: readonly Change[], { groups }: CleanRun): boolean {
@@ -117,44 +118,53 @@ function differsDownstream({ differences }: Finding, usual: readonly Change[], {
   return usual.some(isRead) && differences.every(({ place }) => place.kind === 'table' && !first.includes(place.name));
 }
 
-function ofDoubled({ finding: { differences }, schedule, isRequest, usual }: Case): Cure {
-  const differsIn = (kind: string) => differences.some(({ place }) => place.kind === kind);
-  if (schedule.kind !== 'twice' && !differsIn('table')) return differsIn('stub') ? 'idempotency-key' : 'new-id';
-  if (schedule.kind === 'two-copies') return 'select-then-insert';
+function ofDoubled(found: Case): Cure | null {
+  const { finding, schedule, isRequest, usual, clean } = found;
+  const differsIn = (kind: string) => finding.differences.some(({ place }) => place.kind === kind);
+  const marker = usual.findIndex((change) => writesAny(change, clean.inboxes));
+  if (!differsIn('table') && (schedule.kind !== 'twice' || marker >= 0))
+    return differsIn('stub') ? 'idempotency-key' : 'new-id';
   if (isRequest) return 'repeated-request';
-  if (usual.some(({ kind }) => kind === 'commit-transaction')) return 'kafka-transaction';
-  const commits = usual.filter(isCommit);
-  const marksAlone = commits.slice(1).some(({ writes }) => writes.every(({ table }) => isMarkerName(table)));
-  return marksAlone && schedule.kind !== 'twice' ? 'marker-last' : 'no-inbox';
+  if (marker < 0) return usual.some(({ kind }) => kind === 'commit-transaction') ? 'kafka-transaction' : 'no-inbox';
+  const work = usual.findIndex((change) => writesAny(change, tablesOfWork(found)));
+  if (work >= 0 && work < marker && schedule.kind !== 'twice') return 'marker-last';
+  return schedule.kind === 'two-copies' ? 'select-then-insert' : null;
 }
 
-function ofLost({ finding, schedule, isRequest, lasted, after }: Case): Cure {
+function ofLost(found: Case): Cure | null {
+  const { finding, schedule, isRequest, usual, lasted, before, after } = found;
   if (finding.startsAtLatest) return 'starts-at-latest';
   if (schedule.kind === 'hold' && commitsOffsetInHold(after)) return 'auto-commit';
-  if (lasted.some(({ kind }) => kind === 'offset-commit') && !isRequest) return 'offset-first';
+  const offset = lasted.findIndex(isOffset);
+  if (offset >= 0 && !isRequest && !lasted.slice(0, offset).some(isCommit)) return 'offset-first';
+  const goesOn = changesIn(after).some(isOffset);
   const hasRetried = after.some((each) => each.kind === 'fault' && each.fault === 'error');
-  if (hasRetried && !isRequest) return 'gives-up';
-  if (lasted.some(isCommit)) return 'marker-first';
-  if (isRequest) return 'false-success';
-  if (schedule.kind === 'outage') return 'gives-up';
+  if (!isRequest && goesOn && (hasRetried || (schedule.kind === 'outage' && !lasted.some(isCommit)))) return 'gives-up';
+  if (lasted.some(isCommit)) {
+    const rest = usual.slice(lasted.length).filter((change) => makesDifference(change, found));
+    if (rest.some(isCommit) && offset < 0) return 'marker-first';
+    return rest.length > 0 && !rest.some(isCommit) && !usesOutbox(found) ? 'dual-write' : null;
+  }
+  const isSuccess = (each: Happening) => each.kind === 'response' && each.status !== null && each.status < 300;
+  if (isRequest) return [...before, ...after].some(isSuccess) ? 'false-success' : null;
+  if (!goesOn) return null;
   return ['error', 'lost-request', 'lost-reply'].includes(schedule.kind) ? 'skipped' : 'in-memory';
 }
 
-function ofLostEvent({ finding, usual }: Case): Cure {
-  const writes = usual.flatMap((change, at) =>
-    isCommit(change) ? change.writes.map((each) => ({ ...each, at })) : [],
+function ofLostEvent(found: Case): Cure | null {
+  const { finding, schedule, usual, clean, lasted, after } = found;
+  if (!usesOutbox(found)) return 'dual-write';
+  const isMark = (change: Change) =>
+    isCommit(change) && change.writes.some(({ table, kind }) => kind !== 'insert' && clean.outboxes.includes(table));
+  const inOutbox = finding.differences.filter(
+    ({ place }) => place.kind === 'table' && clean.outboxes.includes(place.name),
   );
-  // Under another name, an outbox is a table whose new row a later transaction marks or deletes.
-  const marks = writes.filter(
-    ({ table, kind, at }) =>
-      kind !== 'insert' &&
-      (isOutboxName(table) ||
-        writes.some((other) => other.table === table && other.kind === 'insert' && other.at < at)),
-  );
-  const outboxes = [...marks, ...writes.filter(({ table }) => isOutboxName(table))].map(({ table }) => table);
-  if (outboxes.length === 0) return 'dual-write';
-  if (finding.differences.some(({ place }) => place.kind === 'table' && outboxes.includes(place.name)))
-    return 'claim-stays';
+  // The row has never been written, so it was in a transaction of its own.
+  if (inOutbox.some(({ kind }) => kind === 'missing')) return ofLost(found);
+  if (inOutbox.length > 0) return [...lasted, ...changesIn(after)].some(isMark) ? 'claim-stays' : null;
   const sentAt = usual.findLastIndex(({ kind }) => kind === 'produce' || kind === 'call');
-  return marks.length > 0 && marks.every(({ at }) => at < sentAt) ? 'marks-first' : 'no-ack';
+  const lastMark = usual.findLastIndex(isMark);
+  if (lastMark >= 0 && lastMark < sentAt) return 'marks-first';
+  const hitsSend = schedule.kind !== 'twice' && ['produce', 'call'].includes(schedule.site.change.kind);
+  return hitsSend && changesIn(after).some(isMark) ? 'no-ack' : null;
 }

@@ -45,6 +45,7 @@ function itemOf(difference: Difference, view: View): PlaceDifferences['items'][n
   const item = itemText(difference.item);
   if (difference.kind === 'extra') return { sign: '+', text: `${words.extra}: ${item}` };
   if (difference.kind === 'missing') return { sign: '-', text: `${words.missing}: ${item}` };
+  if (difference.kind === 'early') return { sign: '~', text: words.early(item, itemText(difference.before)) };
   const changes = difference.fields.map(({ field, found, expected }) => {
     const from = firstShown(found ?? '', expected ?? '');
     return words.changed(cut(field, shown.value), valueText(found, from), valueText(expected, from));

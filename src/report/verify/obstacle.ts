@@ -2,13 +2,13 @@
 
 import { durationText } from '../../text/duration.js';
 import type { Difference } from '../../verify/judge/difference.js';
-import { ignoreEntriesFor } from '../../verify/judge/ignore.js';
+import { ignoreEntriesFor } from '../../verify/judge/roles/user-list.js';
 import type { CannotVerify, Obstacle } from '../../verify/result.js';
-import { refusalText, serveWordings } from '../serve/port-narrator.js';
 import { type Addition, additionLines, ignoreAddition, splitSend, variableAddition, yamlText } from './addition.js';
 import { differenceLines } from './differences.js';
 import { inputText } from './phrases.js';
 import { cut, type View } from './view.js';
+import { refusedText } from './warnings.js';
 
 type Advice = readonly [text: string, addition?: Addition];
 
@@ -38,8 +38,12 @@ function variablesFor(log: readonly string[]) {
   };
 }
 
+/** Whether the service is at fault, and not the way in which it is verified. */
+export const isFinding = ({ kind }: Obstacle): boolean => kind === 'unhandled' || kind === 'work-varies';
+
 export function obstacleSentence({ obstacle, log }: CannotVerify, view: View): string {
-  return view.words.advice.cannotVerify(explain(obstacle, log, view).what);
+  const { what } = explain(obstacle, log, view);
+  return isFinding(obstacle) ? what : view.words.advice.cannotVerify(what);
 }
 
 export function obstacleDetails({ obstacle, log }: CannotVerify, view: View): string[] {
@@ -146,7 +150,7 @@ function explainRun(
   tables: Advice[],
   view: View,
 ): Explanation {
-  const { service, lang } = view;
+  const { service } = view;
   const words = view.words.advice;
   switch (obstacle.kind) {
     case 'request-failed': {
@@ -159,7 +163,7 @@ function explainRun(
             ? tables
             : [
                 [words.needsRows, setupAddition('./seed.sql', view)],
-                [words.needsPeer, stub],
+                service.stubs.length > 0 ? [words.checkStub] : [words.needsPeer, stub],
               ],
       };
     }
@@ -179,22 +183,47 @@ function explainRun(
         advice: [[words.ignoreBackground, ignoring(obstacle.differences, view)]],
       };
     case 'clean-runs-differ':
+    case 'work-varies':
+      return explainDisagreement(obstacle, log, view);
+    case 'unhandled':
       return {
-        what: words.runsDiffer,
-        evidence: listed(words.secondRun, obstacle.differences, view),
-        advice: [
-          [words.ignoreRandom, ignoring(obstacle.differences, view)],
-          ...(service.parallel ? [[words.sharedState, { lines: ['parallel: false'] }] as const] : []),
-        ],
-        hasNoLog: log.length === 0,
+        what: words.unhandled(inputText(obstacle.input, view)),
+        evidence: view.prose(
+          words.leavesRecord(obstacle.group, obstacle.topic, durationText(service.patience, view.lang)),
+        ),
+        advice: tables.length > 0 ? tables : [[words.poison(view.subject.lessonCommand('poison-record'))]],
+      };
+    case 'unknown-topic':
+      return {
+        what: words.unknownTopic,
+        advice: [[words.nameTopic, { lines: ['topics: { order-events: { partitions: 1 } }'] }]],
       };
     case 'refused': {
-      const [why = '', ...cure] = refusalText(obstacle.refusal, serveWordings[lang]).split(/\. (?=\p{Lu})/u);
-      return { what: words.refused(why), advice: cure.length > 0 ? [[cure.join('. ')]] : [] };
+      const [why = '', ...cure] = refusedText(obstacle, view).split(/\. (?=\p{Lu})/u);
+      return { what: words.refused(obstacle.server, why), advice: cure.length > 0 ? [[cure.join('. ')]] : [] };
     }
     case 'too-many-rows':
       return { what: words.tooManyRows(obstacle.table, obstacle.limit), advice: [[words.fewerRows]], hasNoLog: true };
   }
+}
+
+/** `ignore` is no cure for a row, an event or a call that is missing or extra. */
+function explainDisagreement(
+  { kind, differences }: Extract<Obstacle, { kind: 'clean-runs-differ' | 'work-varies' }>,
+  log: readonly string[],
+  view: View,
+): Explanation {
+  const words = view.words.advice;
+  const mayBeRandom = kind === 'clean-runs-differ' && differences.every((each) => each.kind === 'changed');
+  return {
+    what: kind === 'work-varies' ? words.workVaries : words.runsDiffer,
+    evidence: listed(words.secondRun, differences, view),
+    advice: [
+      mayBeRandom ? [words.ignoreRandom, ignoring(differences, view)] : [words.findRace],
+      ...(view.service.parallel ? [[words.sharedState, { lines: ['parallel: false'] }] as const] : []),
+    ],
+    hasNoLog: log.length === 0,
+  };
 }
 
 function isNotFound(status: string): boolean {
@@ -212,7 +241,7 @@ function listed(heading: string, differences: readonly Difference[], view: View)
   return differences.length === 0 ? [] : [...view.prose(heading), ...differenceLines(differences, view)];
 }
 
-export function ignoring(differences: readonly Difference[], view: View): Addition {
+function ignoring(differences: readonly Difference[], view: View): Addition {
   const entries = [...new Set(differences.flatMap(ignoreEntriesFor))].slice(0, shown.ignores);
   return ignoreAddition(entries.length > 0 ? entries : ['TABLE'], view);
 }

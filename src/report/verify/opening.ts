@@ -3,10 +3,11 @@
 import { groupBy } from '../../verify/judge/groups.js';
 import type { CleanRun, Hint, Schedule } from '../../verify/result.js';
 import { additionLines, splitSend, yamlText } from './addition.js';
-import { changeText, inputContent, inputText } from './phrases.js';
+import { inputContent, inputText, siteText } from './phrases.js';
 import type { View } from './view.js';
+import { cleanWarning, warningLines } from './warnings.js';
 
-const shown = { kinds: 8, changes: 10, numbers: 5, hints: 5 };
+const shown = { numbers: 5, hints: 6 };
 
 export function cleanRunLines(clean: CleanRun, schedules: readonly Schedule[], view: View): string[] {
   const { words, subject } = view;
@@ -17,11 +18,8 @@ export function cleanRunLines(clean: CleanRun, schedules: readonly Schedule[], v
     '',
     ...view.prose(words.cleanRun, 0),
     ...changeLines(clean, view),
-    ...hints.flatMap((hint) => [
-      '',
-      ...view.item(`! ${hintText(hint, view)}`, 0).map(view.paint.warning),
-      ...hintCure(hint, view),
-    ]),
+    ...clean.warnings.flatMap((each) => ['', ...warningLines(cleanWarning(each, view), view)]),
+    ...hints.flatMap((hint) => ['', ...view.item(`${words.note} ${hintText(hint, view)}`, 0), ...hintCure(hint, view)]),
     ...(restOfHints > 0 ? view.prose(`… ${words.more(restOfHints)}`) : []),
     '',
     ...view.prose(
@@ -31,29 +29,32 @@ export function cleanRunLines(clean: CleanRun, schedules: readonly Schedule[], v
   ];
 }
 
-/** Inputs of one kind that cause the same changes share their lines. */
-function changeLines({ sites }: CleanRun, view: View): string[] {
+/** Each change has the number with which the ids of its schedules begin. */
+function changeLines({ sites, numbered }: CleanRun, view: View): string[] {
   const { words, service } = view;
-  const byInput = groupBy(sites, ({ input }) => String(input));
-  const described = service.input.map((_, index) => ({
-    index,
-    changes: (byInput.get(String(index)) ?? []).map(({ change }) => changeText(change, view)),
-  }));
-  const kinds = [...groupBy(described, ({ index, changes }) => inputContent(index, view, false) + changes.toSorted())];
-  const lines = kinds.slice(0, shown.kinds).flatMap(([, inputs]) => {
-    const [{ index, changes } = { index: 0, changes: [] }] = inputs;
+  const width = String(numbered.length).length;
+  const byInput = groupBy(numbered.entries(), ([, { input }]) => input);
+  const heading = (inputs: readonly number[]) => {
     const numbers = view.few(
-      inputs.map((each) => String(each.index + 1)),
+      inputs.map((index) => String(index + 1)),
       shown.numbers,
     );
-    return [
-      ...view.item(words.story.input(numbers.join(', '), inputs.length, inputContent(index, view, false))),
-      ...(changes.length > 0 ? view.few(changes, shown.changes) : [words.noChange]).flatMap((text) =>
-        view.item(text, 4),
-      ),
-    ];
-  });
-  return kinds.length > shown.kinds ? [...lines, ...view.prose(`… ${words.more(kinds.length - shown.kinds)}`)] : lines;
+    return words.story.input(numbers.join(', '), inputs.length, inputContent(inputs[0] ?? 0, view, false));
+  };
+  const changes = new Set(sites.map(({ input }) => input));
+  const others = groupBy(
+    [...service.input.keys()].filter((index) => !byInput.has(index)),
+    (index) => `${changes.has(index)} ${inputContent(index, view, false)}`,
+  );
+  return [
+    ...[...byInput].flatMap(([index, own]) => [
+      ...view.item(heading([index])),
+      ...own.flatMap(([at, site]) => view.data(`${String(at + 1).padStart(width)}  ${siteText(site, view)}`, 4)),
+    ]),
+    ...[...others.values()].flatMap((inputs) =>
+      view.item(`${heading(inputs)}: ${changes.has(inputs[0] ?? 0) ? words.sameChanges : words.noChange}`),
+    ),
+  ];
 }
 
 export function hintText(hint: Hint, view: View): string {
@@ -65,6 +66,8 @@ export function hintText(hint: Hint, view: View): string {
       return advice.changedNothing(inputText(hint.input, view), hint.status);
     case 'no-second-record':
       return advice.noSecondRecord(hint.topic);
+    case 'topic-created':
+      return advice.topicCreated(hint.topic);
     case 'commit-without-fault':
       return advice.commitWithoutFault(hint.table);
   }
@@ -72,7 +75,7 @@ export function hintText(hint: Hint, view: View): string {
 
 function hintCure(hint: Hint, view: View): string[] {
   const { words, service, subject } = view;
-  if (!('topic' in hint)) return [];
+  if (!('topic' in hint) || hint.kind === 'topic-created') return [];
   const { topic } = hint;
   const record = (key: string | null, id: string) => [
     'input:',

@@ -2,21 +2,22 @@
 
 import type { CleanRun, Finding, Played } from '../../verify/result.js';
 import type { VerifyWording } from '../../wording/en/verify.js';
-import { additionLines } from './addition.js';
+import { additionLines, ignoreAddition } from './addition.js';
 import { aftermathOf } from './aftermath.js';
-import { cureOf, isDoubtful, lessonByCure } from './cure.js';
+import { cureOf, lessonByCure } from './cure.js';
 import { differenceLines } from './differences.js';
-import { ignoring } from './obstacle.js';
 import { aroundFault, inputText, scheduleText } from './phrases.js';
-import type { View } from './view.js';
+import type { Subject, View } from './view.js';
 
 export type OutcomeName = keyof VerifyWording['names'] | 'same';
 
 /** A `warning` has neither passed nor failed. */
 export type Weight = 'passed' | 'failed' | 'warning' | 'inconclusive';
 
-export function nameOf({ outcome }: Played): OutcomeName {
-  return outcome.kind === 'finding' || outcome.kind === 'like' ? outcome.finding.diagnosis.name : outcome.kind;
+export function nameOf({ outcome, questions }: Played): OutcomeName {
+  if (outcome.kind === 'finding') return outcome.finding.diagnosis.name;
+  if (outcome.kind === 'out-of-time' && outcome.unconfirmed) return 'suspected';
+  return outcome.kind === 'same' && questions.length > 0 ? 'question' : outcome.kind;
 }
 
 export const weights: Readonly<Record<OutcomeName, Weight>> = {
@@ -25,31 +26,51 @@ export const weights: Readonly<Record<OutcomeName, Weight>> = {
   'half-done': 'failed',
   stuck: 'failed',
   different: 'failed',
+  reordered: 'warning',
   parked: 'warning',
+  'needs-restart': 'warning',
+  question: 'warning',
   'not-confirmed': 'warning',
   'not-fired': 'warning',
   impossible: 'warning',
+  suspected: 'inconclusive',
   'out-of-time': 'inconclusive',
   same: 'passed',
 };
+
+export function weightOf(played: Played): Weight {
+  const { outcome } = played;
+  const diagnosis = outcome.kind === 'finding' ? outcome.finding.diagnosis : null;
+  return diagnosis?.name === 'reordered' && diagnosis.isForbidden ? 'failed' : weights[nameOf(played)];
+}
+
+/** Equal for confirmed findings with one name, one cause and differences in the same places. Null without a cause. */
+export function causeOf(played: Played, clean: CleanRun, subject: Subject): string | null {
+  const { outcome } = played;
+  if (outcome.kind !== 'finding' && outcome.kind !== 'needs-restart') return null;
+  const cure = cureOf(played, outcome.finding, clean, subject);
+  const places = new Set(outcome.finding.differences.map(({ place }) => place.name));
+  return cure && JSON.stringify([nameOf(played), cure, [...places].sort()]);
+}
 
 export function styleOf(weight: Weight, { paint }: View) {
   const colour = { passed: paint.good, failed: paint.bad, warning: paint.warning, inconclusive: paint.warning }[weight];
   return { sign: { passed: '✓', failed: '✗', warning: '!', inconclusive: '○' }[weight], colour };
 }
 
-export function outcomeSentence(played: Played, view: View): string {
-  const { schedule, happenings, outcome } = played;
+/** `like` is the id of an earlier schedule with the same cause. */
+export function outcomeSentence(played: Played, view: View, like?: string): string {
+  const { schedule, happenings } = played;
   const { words } = view;
   const name = nameOf(played);
   if (name === 'same') return words.story.page.same;
-  const id = outcome.kind === 'like' ? `${schedule.id}, ${words.like(outcome.like)}` : schedule.id;
-  return `${words.names[name]} (${id}): ${scheduleText(schedule, view, outcome.kind === 'like' ? [] : happenings)}`;
+  const id = like === undefined ? schedule.id : `${schedule.id}, ${words.like(like)}`;
+  return `${words.names[name]} (${id}): ${scheduleText(schedule, view, like === undefined ? happenings : [])}`;
 }
 
-export function outcomeHeading(played: Played, view: View): string[] {
-  const { sign, colour } = styleOf(weights[nameOf(played)], view);
-  return view.item(`${sign} ${outcomeSentence(played, view)}`, 0).map(colour);
+export function outcomeHeading(played: Played, view: View, like?: string): string[] {
+  const { sign, colour } = styleOf(weightOf(played), view);
+  return view.item(`${sign} ${outcomeSentence(played, view, like)}`, 0).map(colour);
 }
 
 /** The lines below the heading. */
@@ -64,10 +85,7 @@ export function outcomeDetails(played: Played, clean: CleanRun, view: View): str
   const cure = cureOf(played, finding, clean, subject);
   const { input } = aroundFault(schedule, played.happenings, finding.input);
   const story = `${words.at(inputText(input, view))} ${words.afterwards} ${aftermathOf(played, finding.input, view).join(' → ')}.`;
-  const meaning =
-    outcome.kind === 'not-confirmed' || outcome.kind === 'out-of-time'
-      ? words.warnings[outcome.kind]
-      : meaningOf(finding, view);
+  const meaning = outcome.kind === 'finding' ? meaningOf(finding, view) : words.warnings[outcome.kind];
   const command = (label: string, text: string) =>
     `  ${label.padEnd(Math.max(words.lesson.length, words.again.length))} ${view.code([text], 0).join('')}`;
   return [
@@ -77,11 +95,11 @@ export function outcomeDetails(played: Played, clean: CleanRun, view: View): str
       ? [...view.prose(words.differs(finding.input + 1)), ...differenceLines(differences, view)]
       : []),
     ...(diagnosis.name === 'stuck' || (subject.replay !== null && finding.log.length > 0) ? view.log(finding.log) : []),
-    ...view.prose(words.cures[cure]),
-    ...(isDoubtful(finding, clean)
-      ? [...view.prose(words.mayIgnore), ...additionLines(ignoring(differences, view), view)]
+    ...(cure ? view.prose(words.cures[cure]) : []),
+    ...(finding.mayIgnore.length > 0
+      ? [...view.prose(words.mayIgnore), ...additionLines(ignoreAddition(finding.mayIgnore, view), view)]
       : []),
-    command(words.lesson, subject.lessonCommand(lessonByCure[cure])),
+    ...(cure ? [command(words.lesson, subject.lessonCommand(lessonByCure[cure]))] : []),
     ...(subject.replay === null ? [command(words.again, subject.verifyCommand(subject.given, schedule.id))] : []),
   ];
 }
@@ -92,6 +110,7 @@ export function meaningOf({ diagnosis, hasReadAborted }: Finding, { words }: Vie
   if (diagnosis.name === 'half-done')
     return diagnosis.event === 'lost' ? meanings.lostEvent : hasReadAborted ? meanings.aborted : meanings.phantom;
   if (diagnosis.name === 'parked') return meanings.parked(words.place(diagnosis.place));
+  if (diagnosis.name === 'reordered') return diagnosis.isForbidden ? meanings.orderDemanded : meanings.reordered;
   if (diagnosis.name !== 'stuck') return null;
   if (diagnosis.how === 'crash-loop') return meanings.crashLoop(diagnosis.process);
   return diagnosis.how === 'lag' ? meanings.lag(diagnosis.group, diagnosis.topic, diagnosis.records) : meanings.noStart;

@@ -10,14 +10,14 @@ import { renderHtml } from '../html/page.js';
 import { cureOf, lessonByCure } from './cure.js';
 import { differencesByPlace } from './differences.js';
 import { actors, database, type Localize, momentsOf, shownRow } from './moments.js';
-import { meaningOf, nameOf, outcomeSentence, weights } from './outcome.js';
+import { meaningOf, outcomeSentence, weightOf } from './outcome.js';
 import { inputText, scheduleText } from './phrases.js';
 import { type Subject, View } from './view.js';
 
 const seedRows = 20;
 
 export function renderSchedulePage(played: Played, clean: CleanRun, subject: Subject, lang: Language): string {
-  const weight = weights[nameOf(played)];
+  const weight = weightOf(played);
   // The player reads only the picture.
   const trace: TraceDocument = {
     format: 'inbox-sim/trace',
@@ -124,13 +124,11 @@ function endOf(played: Played, clean: CleanRun, subject: Subject, local: Localiz
     text: local(({ words }) => words.story.page.again),
     command: subject.verifyCommand(subject.given, schedule.id),
   };
-  const warning = outcome.kind === 'not-fired' || outcome.kind === 'not-confirmed' ? outcome.kind : null;
+  const warning = outcome.kind !== 'same' && outcome.kind !== 'finding' ? outcome.kind : null;
   const warnings = warning ? [local(({ words }) => words.warnings[warning])] : [];
-  if (!('finding' in outcome)) return { summary, invariants: [], problems: warnings, teaches: null, next: [again] };
-  const { finding } = outcome;
-  const cure = cureOf(played, finding, clean, subject);
-  const meaning = local((view) => meaningOf(finding, view) ?? '');
-  const places = local((view) => differencesByPlace(finding.differences, view));
+  const finding = 'finding' in outcome ? outcome.finding : null;
+  const differences = finding?.differences ?? played.questions.flatMap((question) => question.differences);
+  const places = local((view) => differencesByPlace(differences, view));
   const invariants = places.en.map(({ heading, items }, at) => ({
     name: heading,
     verdict: 'violated' as const,
@@ -138,12 +136,20 @@ function endOf(played: Played, clean: CleanRun, subject: Subject, local: Localiz
     text: { en: heading, ru: places.ru[at]?.heading ?? '' },
     evidence: items.map(({ text }, index): LocalText => ({ en: text, ru: places.ru[at]?.items[index]?.text ?? '' })),
   }));
+  if (!finding) {
+    const asked = played.questions.map(({ entry }) => local(({ words }) => words.question.onPage(entry)));
+    return { summary, invariants, problems: [...warnings, ...asked], teaches: null, next: [again] };
+  }
+  const cure = cureOf(played, finding, clean, subject);
+  const meaning = local((view) => meaningOf(finding, view) ?? '');
+  const problems = [...warnings, ...(meaning.en === '' ? [] : [meaning])];
+  if (!cure) return { summary, invariants, problems, teaches: null, next: [again] };
   const lesson = lessonByCure[cure];
   return {
     // The page shows `teaches` first and largest.
     teaches: summary,
     summary: local(({ words }) => words.cures[cure]),
-    problems: [...warnings, ...(meaning.en === '' ? [] : [meaning])],
+    problems,
     invariants,
     next: [
       { text: local(({ words }) => words.story.page.lesson), command: subject.lessonCommand(lesson), lesson },

@@ -3,14 +3,18 @@ import { closingLines } from './closing.js';
 import { happeningLines } from './happenings.js';
 import { obstacleDetails, obstacleSentence } from './obstacle.js';
 import { cleanRunLines } from './opening.js';
-import { outcomeDetails, outcomeHeading } from './outcome.js';
+import { causeOf, nameOf, outcomeDetails, outcomeHeading } from './outcome.js';
 import { scheduleText } from './phrases.js';
 import type { Ending } from './verdict.js';
 import { cut, type View } from './view.js';
+import { cleanWarning, lateWarnings, questionDetails, warningLines } from './warnings.js';
 
 /** The report for people, piece by piece. Each method returns the next text to print. */
 export class TextReport {
   #wasShort = false;
+  /** The first schedule that has shown each cause. */
+  readonly #causes = new Map<string, string>();
+  readonly #asked = new Set<string>();
 
   constructor(readonly view: View) {}
 
@@ -23,23 +27,32 @@ export class TextReport {
     const { view } = this;
     if (view.subject.replay === null) return textOf(cleanRunLines(clean, schedules, view));
     const headings = schedules.map((each) => view.words.replays(each.id, scheduleText(each, view)));
-    return textOf(headings.flatMap((heading) => ['', ...view.item(heading, 0).map(view.paint.heading)]));
+    return textOf([
+      ...clean.warnings.flatMap((each) => ['', ...warningLines(cleanWarning(each, view), view)]),
+      ...headings.flatMap((heading) => ['', ...view.item(heading, 0).map(view.paint.heading)]),
+    ]);
   }
 
   played(played: Played, clean: CleanRun): string {
     const { view } = this;
-    const { outcome } = played;
+    const { schedule } = played;
+    const name = nameOf(played);
     const isReplay = view.subject.replay !== null;
-    if (!isReplay && (outcome.kind === 'same' || (outcome.kind === 'out-of-time' && !outcome.unconfirmed))) return '';
+    const questions = played.questions.filter(({ entry }) => !this.#asked.has(entry) && this.#asked.add(entry));
+    const isNews = name === 'question' ? questions.length > 0 : name !== 'same' && name !== 'out-of-time';
+    if (!isReplay && !isNews) return '';
     const story = isReplay && played.happenings.length > 0 ? ['', ...happeningLines(played, view)] : [];
-    const isShort = outcome.kind === 'like';
-    const gap = isShort && this.#wasShort ? [] : [''];
-    this.#wasShort = isShort;
+    const cause = causeOf(played, clean, view.subject);
+    const like = cause === null ? undefined : this.#causes.get(cause);
+    if (cause !== null && like === undefined) this.#causes.set(cause, schedule.id);
+    const gap = like !== undefined && this.#wasShort ? [] : [''];
+    this.#wasShort = like !== undefined && questions.length === 0;
     return textOf([
       ...story,
       ...gap,
-      ...outcomeHeading(played, view),
-      ...(isShort ? [] : outcomeDetails(played, clean, view)),
+      ...outcomeHeading(played, view, like),
+      ...(like === undefined ? outcomeDetails(played, clean, view) : []),
+      ...questions.flatMap((each) => [...view.prose(view.words.question.heading), ...questionDetails(each, view)]),
     ]);
   }
 
@@ -48,7 +61,11 @@ export class TextReport {
     const { stoppedBy } = ending;
     if (stoppedBy === null || stoppedBy === 'interrupt') return textOf(closingLines(ending, view));
     const heading = view.item(`✗ ${obstacleSentence(stoppedBy, view)}`, 0).map(view.paint.bad);
-    return textOf(['', ...heading, ...obstacleDetails(stoppedBy, view)]);
+    const warnings = lateWarnings({ ...ending, unusedEntries: [] }, view).flatMap((each) => [
+      '',
+      ...warningLines(each, view),
+    ]);
+    return textOf([...warnings, '', ...heading, ...obstacleDetails(stoppedBy, view)]);
   }
 }
 

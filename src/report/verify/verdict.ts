@@ -1,8 +1,9 @@
 import type { CaseStatus } from '../../suite/case-status.js';
 import { durationText } from '../../text/duration.js';
 import type { CannotVerify, CleanRun, Compared, Played, Schedule } from '../../verify/result.js';
-import { nameOf, weights } from './outcome.js';
-import type { View } from './view.js';
+import { isFinding } from './obstacle.js';
+import { weightOf } from './outcome.js';
+import type { Subject, View } from './view.js';
 
 /** All that is known when a verification ends, in whatever way. */
 export interface Ending extends Compared {
@@ -18,11 +19,18 @@ export function hasFired({ outcome }: Played): boolean {
   return outcome.kind === 'same' || 'finding' in outcome;
 }
 
+/** The number of warnings that belong to no schedule. */
+export function otherWarningsOf({ clean, refused, unusedEntries }: Ending): number {
+  return (clean?.warnings.length ?? 0) + refused.length + unusedEntries.length;
+}
+
 /** A finding beats the end of the budget, and a run in which no fault has fired is no pass. */
-export function statusOf({ clean, played, stoppedBy }: Ending): CaseStatus {
-  if (stoppedBy !== null && stoppedBy !== 'interrupt') return 'invalid';
-  const found = played.map((each) => weights[nameOf(each)]);
+export function statusOf(ending: Ending, { isStrict }: Pick<Subject, 'isStrict'>): CaseStatus {
+  const { clean, played, stoppedBy } = ending;
+  if (stoppedBy !== null && stoppedBy !== 'interrupt') return isFinding(stoppedBy.obstacle) ? 'failed' : 'invalid';
+  const found = played.map(weightOf);
   if (found.includes('failed')) return 'failed';
+  if (isStrict && (found.includes('warning') || otherWarningsOf(ending) > 0)) return 'failed';
   if (clean === null || stoppedBy !== null || found.includes('inconclusive')) return 'inconclusive';
   return played.some(hasFired) ? 'passed' : 'invalid';
 }

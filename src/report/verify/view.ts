@@ -27,6 +27,8 @@ export interface Subject {
   readonly shard: { readonly index: number; readonly count: number } | null;
   /** In milliseconds. */
   readonly budget: number;
+  /** Whether warnings fail. */
+  readonly isStrict: boolean;
   readonly hasRealKafka: boolean;
   /** The shell command that verifies `given` with the user's servers and patience. */
   verifyCommand(given: Invocation, replay?: string): string;

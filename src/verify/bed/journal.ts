@@ -1,5 +1,6 @@
+import type { RowChange } from '../../model/sql.js';
 import type { Change, Happening } from '../result.js';
-import type { Call } from '../state.js';
+import type { Call, State } from '../state.js';
 import { timing } from '../timing.js';
 import { KafkaView } from './kafka-view.js';
 import type { Exit } from './supervisor.js';
@@ -15,14 +16,25 @@ interface StatementTimes {
   readonly longestPause: number;
 }
 
+export interface JournalChange {
+  readonly change: Change;
+  /** Whether the service had fetched a record by then. */
+  readonly followsFetch: boolean;
+  /** Of a commit. */
+  readonly rows: readonly RowChange[];
+}
+
 /** All that the servers have seen of the service in one schedule. Times are those of `performance.now()`. */
 export class Journal {
   readonly kafka = new KafkaView();
   readonly calls: Call[] = [];
   /** From the first input on. */
   readonly happenings: Happening[] = [];
-  /** The lasting changes since they were last taken, each with whether a record had been fetched by then. */
-  #changes: { readonly change: Change; readonly followsFetch: boolean }[] = [];
+  readonly deleted: State['deleted'][number][] = [];
+  /** By the wall clock, which the service and PostgreSQL read too. */
+  readonly period = { from: Date.now(), to: Date.now() };
+  /** The lasting changes since they were last taken. */
+  #changes: JournalChange[] = [];
   #hasFetched = false;
   readonly exits: Exit[] = [];
   statements = new Map<string, StatementTimes>();
@@ -49,9 +61,13 @@ export class Journal {
     this.happenings.push({ ...happening, at: Math.round(performance.now() - this.#firstInputAt) });
   }
 
-  changed(change: Change): void {
+  changed(change: Change, rows: readonly RowChange[] = []): void {
     this.version++;
-    if (this.#changes.length < most.happenings) this.#changes.push({ change, followsFetch: this.#hasFetched });
+    this.period.to = Date.now();
+    if (this.#changes.length < most.happenings) this.#changes.push({ change, followsFetch: this.#hasFetched, rows });
+    for (const { table, kind, before } of this.#firstInputAt === null ? [] : rows)
+      if (kind === 'delete' && before && this.deleted.length < most.happenings)
+        this.deleted.push({ table, row: before });
   }
 
   takeChanges() {
@@ -97,6 +113,18 @@ export class Journal {
         ([text]) => callsFunction.test(text.toLowerCase()) || names.some((name) => text.toLowerCase().includes(name)),
       )
       .map(([, times]) => times);
+  }
+
+  /** The tables that a statement has named since the statements were last cleared. */
+  tablesAsked(tables: readonly { readonly name: string }[]): string[] {
+    const words = new Set([...this.statements.keys()].flatMap((text) => text.toLowerCase().split(/[^\p{L}\d_]+/u)));
+    const isNamed = (name: string) =>
+      name
+        .slice(name.indexOf('.') + 1)
+        .toLowerCase()
+        .split(/[^\p{L}\d_]+/u)
+        .every((word) => words.has(word));
+    return tables.map(({ name }) => name).filter(isNamed);
   }
 
   serviceStarts(): void {

@@ -16,6 +16,8 @@ export interface Lag extends Reader {
   readonly records: number;
   /** Whether the consumer has at least fetched them. */
   readonly isFetched: boolean;
+  /** Whether the group has ever committed an offset of the topic. */
+  readonly hasCommitted: boolean;
 }
 
 interface Log {
@@ -37,6 +39,8 @@ type Appended = Extract<BrokerEvent, { kind: 'batch-appended' }>;
 export class KafkaView {
   /** The service's own records. Those of a transaction come when it commits. */
   readonly records: LogRecord[] = [];
+  /** Whether a client has asked for the list of all topics. It may then never name one that is missing. */
+  listsTopics = false;
   readonly #topics = new Map<string, Log[]>();
   readonly #readers = new Map<string, Reader>();
   readonly #stableGroups = new Set<string>();
@@ -162,7 +166,9 @@ export class KafkaView {
     return this.readers().flatMap((reader) =>
       this.#logs(reader.topic).flatMap(({ end, committed, asked }, partition) => {
         const records = end - (committed.get(reader.group) ?? asked?.lowest ?? 0);
-        return records > 0 ? [{ ...reader, partition, records, isFetched: (asked?.highest ?? 0) >= end }] : [];
+        const hasCommitted = this.#logs(reader.topic).some((log) => log.committed.has(reader.group));
+        const isFetched = (asked?.highest ?? 0) >= end;
+        return records > 0 ? [{ ...reader, partition, records, isFetched, hasCommitted }] : [];
       }),
     );
   }

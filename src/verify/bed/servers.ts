@@ -13,7 +13,7 @@ import type { Database } from '../database/database.js';
 import type { Databases } from '../database/databases.js';
 import type { Addresses } from '../launch/addresses.js';
 import type { Launcher } from '../launch/launcher.js';
-import { CannotVerify } from '../result.js';
+import { CannotVerify, type Refused } from '../result.js';
 import type { Call } from '../state.js';
 import type { Journal } from './journal.js';
 import { openStub, type StubOwner } from './stub-server.js';
@@ -27,10 +27,16 @@ export interface Ground {
   readonly postgres: { readonly databases: Databases; readonly template: Database } | null;
   readonly realKafka: Address | null;
   readonly signal: AbortSignal;
+  /** The offset at which the topics that we create begin; 0 unless given. */
+  readonly firstOffset?: number;
+  /** Gets each request that a server of ours has turned away. */
+  onRefused(refused: Refused): void;
 }
 
 /** After one of these the service cannot work, however long we wait. */
 const fatalRefusals: readonly Refusal['reason'][] = ['tls', 'sasl', 'consumer-protocol', 'share-groups', 'foreign'];
+
+const mostShiftedPartitions = 32;
 
 /** A group starts at once, and a test may use short sessions. */
 const brokerSettings = { 'group.initial.rebalance.delay.ms': 0, 'group.min.session.timeout.ms': 1 };
@@ -50,6 +56,7 @@ export class Servers {
   #cluster!: Cluster;
   #permission = Promise.resolve();
   #permit = () => {};
+  readonly #topics = new Map<string, Promise<void>>();
   readonly #closers: (() => unknown)[] = [];
 
   constructor(
@@ -130,13 +137,22 @@ export class Servers {
     const onEvent = (event: PortEvent) => this.#fromKafka(event);
     this.port = await this.#listen(service.kafka.port, (port) => openKafkaPort({ port, cluster, onEvent }));
     this.client = new OwnClient(this.port.address, cluster.versions, signal);
-    for (const { name, partitions } of service.topics) await this.client.createTopic({ name, partitions });
+    for (const { name, partitions } of service.topics) await this.#createTopic(name, partitions);
     await this.#createTopics(service.input.flatMap((input) => (input.kind === 'send' ? [input.topic] : [])));
   }
 
   async #createTopics(names: readonly string[]): Promise<void> {
-    for (const name of names)
-      if (this.journal.kafka.partitionsOf(name) === 0) await this.client.createTopic({ name, partitions: 1 });
+    for (const name of names) {
+      if (this.journal.kafka.partitionsOf(name) === 0) this.#topics.set(name, this.#createTopic(name, 1));
+      await this.#topics.get(name);
+    }
+  }
+
+  async #createTopic(name: string, partitions: number): Promise<void> {
+    const { firstOffset = 0 } = this.ground;
+    await this.client.createTopic({ name, partitions });
+    for (let partition = 0; firstOffset > 0 && partition < Math.min(partitions, mostShiftedPartitions); partition++)
+      await this.client.skipOffsets(name, partition, firstOffset);
   }
 
   async #listen<Server extends { close(): unknown }>(fixed: number | null, open: (port: number) => Promise<Server>) {
@@ -158,8 +174,8 @@ export class Servers {
     }
     if (event.kind === 'fault') this.onFault();
     if (event.kind === 'bug') this.fail(event.error);
-    if (event.kind === 'refused' && fatalRefusals.includes(event.refusal.reason))
-      this.fail(new CannotVerify({ kind: 'refused', refusal: event.refusal }));
+    if (event.kind === 'refused')
+      this.#refused({ server: 'kafka', refusal: event.refusal }, fatalRefusals.includes(event.refusal.reason));
   }
 
   #fromPostgres(event: ProxyEvent): void {
@@ -169,7 +185,7 @@ export class Servers {
       this.#permit();
     }
     if (event.kind === 'committed') {
-      journal.changed(commitOf(event.rows));
+      journal.changed(commitOf(event.rows), event.rows);
       journal.add({ kind: 'commit', rows: event.rows });
     }
     if (event.kind === 'tables-changed') {
@@ -180,6 +196,13 @@ export class Servers {
     if (event.kind === 'error') journal.sqlErrors++;
     if (event.kind === 'fault') this.onFault();
     if (event.kind === 'bug') this.fail(event.error);
+    if (event.kind === 'refused')
+      this.#refused({ server: 'postgres', refusal: event.refusal }, event.refusal.reason === 'replication');
+  }
+
+  #refused(refused: Refused, isFatal: boolean): void {
+    if (isFatal) this.fail(new CannotVerify({ kind: 'refused', ...refused }));
+    else this.ground.onRefused(refused);
   }
 
   #called(call: Call): void {

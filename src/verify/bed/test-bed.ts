@@ -30,7 +30,7 @@ export class TestBed {
   readonly #copies: Supervisor[] = [];
   readonly #failed = new AbortController();
   readonly #listening = new Set<string>();
-  #seen = { state: { tables: [], records: [], calls: [] } as State, fingerprint: '', version: -1, at: 0 };
+  #seen: { state: State; fingerprint: string; version: number; at: number } | null = null;
   #isWatching = false;
   #isFrozen = false;
   #isClosed = false;
@@ -99,7 +99,7 @@ export class TestBed {
   async state(): Promise<State> {
     const { journal, servers } = this;
     const { version } = journal;
-    if (version === this.#seen.version && performance.now() - this.#seen.at < timing.reread) return this.#seen.state;
+    if (version === this.#seen?.version && performance.now() - this.#seen.at < timing.reread) return this.#seen.state;
     if (this.#isWatching && servers.hasNewTables) await this.watchTables();
     // A migration that waits for the frozen copy keeps every reader of its table waiting too.
     const mayBeLocked = () => {
@@ -107,9 +107,13 @@ export class TestBed {
       return this.#isFrozen;
     };
     const tables = (await servers.database?.tables(mayBeLocked)) ?? [];
-    const state = { tables, records: [...journal.kafka.records], calls: [...journal.calls] };
-    const fingerprint = this.judge.fingerprint(state);
-    if (fingerprint !== this.#seen.fingerprint) journal.active();
+    const { calls, deleted, period } = journal;
+    const lasting = { tables, records: [...journal.kafka.records], calls: [...calls], deleted: [...deleted] };
+    const fingerprint = this.judge.fingerprint({ ...lasting, period });
+    if (fingerprint !== this.#seen?.fingerprint) journal.active();
+    // No commit is reported for a table without our trigger.
+    if (fingerprint !== this.#seen?.fingerprint || !this.#isWatching) period.to = Date.now();
+    const state = { ...lasting, period: { ...period } };
     this.#seen = { state, fingerprint, version, at: performance.now() };
     return state;
   }

@@ -60,6 +60,7 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     watcher.requested();
     if (request.api === 'Fetch') return fetch(connection, request);
     if (request.api === 'Metadata') for (const { name } of request.body.topics ?? []) watcher.view.wanted(name ?? '');
+    if (request.api === 'Metadata' && request.body.topics === null) watcher.view.listsTopics = true;
     if (request.api === 'Produce') await watcher.permission();
     if (request.api === 'JoinGroup' && request.body.protocolType === consumerProtocolType)
       await watcher.subscribes(

@@ -1,27 +1,19 @@
 import type { State } from '../state.js';
-import { holdsMessages, isAttemptsLeaf } from './bookkeeping.js';
 import type { Diagnosis, Place } from './difference.js';
-import { type Entry, type Leaf, placeKey, rowEntry } from './entries.js';
+import { type Entry, placeKey, rowEntry } from './entries.js';
+import { type Fact, idsOfCell } from './facts.js';
 import { groupBy } from './groups.js';
 import type { Change, Mismatch } from './mismatches.js';
-import {
-  isDeadLetterName,
-  isFailure,
-  isIdName,
-  isOutboxName,
-  isPayloadName,
-  isStatusName,
-  isUnfinished,
-} from './names.js';
-import { type Fact, idsOfCell } from './renaming.js';
+import type { Roles } from './roles/roles.js';
 import { scan } from './scan.js';
 
 export interface Evidence {
   readonly mismatches: readonly Mismatch[];
   readonly expected: readonly Fact[];
   readonly found: readonly Fact[];
-  /** The entries of the found state that only note a failed attempt. */
-  readonly notes: readonly Entry[];
+  readonly roles: Roles;
+  /** All entries of the found state, also those that only note a failed attempt. */
+  readonly entries: readonly Entry[];
   /** The clean run before and after the input that met the fault. */
   readonly before: State;
   readonly after: State;
@@ -29,13 +21,14 @@ export interface Evidence {
   readonly touched: readonly Place[];
 }
 
-/** Fewer attempts do not show that the service has given up. */
-const MANY_ATTEMPTS = 3;
 /** A diagnosis looks up each changed row in two states, so it reads only so many. */
 const MAX_CHANGED = 200;
 
 const placeOf = ({ fact }: Mismatch): string => placeKey(fact.entry.place);
 const isRow = ({ fact }: Mismatch): boolean => fact.entry.table !== null;
+const isOutbox = (place: Place, { roles }: Evidence): boolean => roles.kindOf(place).endsWith('outbox');
+const holdsMessages = (place: Place, evidence: Evidence): boolean =>
+  isOutbox(place, evidence) || evidence.roles.kindOf(place) === 'inbox';
 
 /** Names the difference. A double effect comes first, so that no warning hides it. */
 export function diagnose(evidence: Evidence): Diagnosis {
@@ -46,9 +39,7 @@ export function diagnose(evidence: Evidence): Diagnosis {
     .flatMap((each) => movesOf(each, evidence));
   const has = (way: Move['way'], isSure: boolean) => moves.some((move) => move.way === way && move.isSure === isSure);
   const missing = mismatches.filter(({ kind }) => kind === 'missing');
-  const extra = mismatches.filter(
-    ({ kind, fact }) => kind === 'extra' && !isDeadLetterName(fact.entry.place.name) && !isGivenUp(fact.entry),
-  );
+  const extra = mismatches.filter(({ kind, fact }) => kind === 'extra' && !evidence.roles.isParked(fact.entry, true));
   const events = [...extra, ...mismatches.filter(({ kind }) => kind === 'changed')];
   const phantoms = new Set(events.filter(isPhantomIn(evidence)));
   const [lacking, surplus] = [groupBy(missing, placeOf), groupBy(extra, placeOf)];
@@ -61,14 +52,14 @@ export function diagnose(evidence: Evidence): Diagnosis {
   if (phantoms.size > 0) return { name: 'half-done', event: 'phantom' };
   if (has('further', false) && missing.length === 0 && !has('short', true)) return { name: 'doubled' };
 
-  const parking = parkingOf(evidence);
+  const parking = parkingOf(evidence, missing.length > 0 || moves.some(({ way }) => way === 'short'));
   if (parking !== undefined) return { name: 'parked', place: parking };
-  if (mismatches.some(isRefusal)) return { name: 'different' };
+  if (mismatches.some((each) => isRefusal(each, evidence))) return { name: 'different' };
 
   const lacksWork =
-    missing.some((each) => isRow(each) && !isOutboxName(each.fact.entry.place.name)) || has('short', true);
+    missing.some((each) => isRow(each) && !isOutbox(each.fact.entry.place, evidence)) || has('short', true);
   if (missing.some((each) => !isRow(each))) {
-    const outboxes = touched.filter(({ kind, name }) => kind === 'table' && isOutboxName(name));
+    const outboxes = touched.filter((place) => isOutbox(place, evidence));
     const isInOutbox = outboxes.some(({ name }) => !lacking.has(`table ${name}`));
     const hasRows = touched.some(({ kind }) => kind === 'table') && !lacksWork && !has('short', false);
     return isInOutbox || hasRows ? { name: 'half-done', event: 'lost' } : { name: 'lost' };
@@ -78,7 +69,7 @@ export function diagnose(evidence: Evidence): Diagnosis {
       touched.some(({ kind }) => kind === 'topic') &&
       mismatches.every((each) => isRow(each) || each.kind === 'changed');
     const lacksNewRow = missing.some(isTouched) || has('short', true);
-    return hasEvent && lacksNewRow && !touched.some(({ name }) => isOutboxName(name))
+    return hasEvent && lacksNewRow && !touched.some((place) => isOutbox(place, evidence))
       ? { name: 'half-done', event: 'phantom' }
       : { name: 'lost' };
   }
@@ -95,11 +86,12 @@ export function diagnose(evidence: Evidence): Diagnosis {
 }
 
 /** An event that names a row which is not there, while the events of the clean run name rows that are. */
-function isPhantomIn({ expected, found }: Evidence): (mismatch: Mismatch) => boolean {
+function isPhantomIn(evidence: Evidence): (mismatch: Mismatch) => boolean {
+  const { expected, found } = evidence;
   const stored = (facts: readonly Fact[]) =>
     new Set(
       facts.flatMap(({ entry, cells }) =>
-        entry.table === null || holdsMessages(entry.table) ? [] : cells.flatMap(idsOfCell),
+        entry.table === null || evidence.roles.servesMessages(entry.place) ? [] : cells.flatMap(idsOfCell),
       ),
     );
   const [ours, theirs] = [stored(expected), stored(found)];
@@ -120,53 +112,32 @@ function isPhantomIn({ expected, found }: Evidence): (mismatch: Mismatch) => boo
     );
 }
 
-const isFailed = ({ name, text }: Leaf): boolean =>
-  text !== null &&
-  (isStatusName(name)
-    ? isFailure(text)
-    : /^(is_?)?(failed|dead|parked)|^dead_?letter/i.test(name) && !/^(f|false|0)$/.test(text));
-
-const hasPayload = ({ leaves }: Entry): boolean =>
-  leaves.some(({ column, text }) => column !== null && isPayloadName(column.name) && text !== null && text !== '');
-
-const isColumn = ({ field, column }: Leaf): boolean => field === column?.name;
-
-/** A row that still has its payload, and says that the service has stopped trying. */
-function isGivenUp(entry: Entry): boolean {
-  const columns = entry.leaves.filter(isColumn);
-  const isMessage = entry.table !== null && (holdsMessages(entry.table) || columns.some(isAttemptsLeaf));
-  return isMessage && hasPayload(entry) && columns.some(isFailed);
+/** A copy of a message in a place that only a fault writes is a dead letter if its work is missing. */
+function parkingOf({ mismatches, entries, roles }: Evidence, lacksWork: boolean): Place | undefined {
+  const waiting = new Set(
+    mismatches.flatMap(({ kind, fact }) => (kind === 'missing' ? [] : JSON.stringify(fact.entry.item))),
+  );
+  const isNamed = ({ place }: Entry) => roles.kindOf(place) === 'dead-letters';
+  const isParked = (entry: Entry) => {
+    const isWaiting = waiting.has(JSON.stringify(entry.item));
+    return (lacksWork || (isWaiting && (isNamed(entry) || entry.table !== null))) && roles.isParked(entry, isWaiting);
+  };
+  return entries.find(isParked)?.place;
 }
 
-function parkingOf({ mismatches, notes }: Evidence): Place | undefined {
-  const parked = mismatches.find((mismatch) => {
-    const { entry } = mismatch.fact;
-    if (mismatch.kind === 'missing') return false;
-    if (isDeadLetterName(entry.place.name)) return mismatch.kind === 'extra';
-    if (isGivenUp(entry)) return mismatch.kind === 'extra' || !isGivenUp(mismatch.expected.entry);
-    // A relay that reads `WHERE attempts < 5` leaves the row as it is.
-    const isExhausted = entry.leaves.some(
-      (leaf) => isColumn(leaf) && isAttemptsLeaf(leaf) && Number(leaf.text) >= MANY_ATTEMPTS,
-    );
-    const isLeft =
-      mismatch.kind === 'changed' &&
-      mismatch.changes.some(
-        ({ found }) => found === undefined || found.leaf.type === 'word' || isStatusName(found.leaf.name),
-      );
-    return isExhausted && isLeft && hasPayload(entry) && entry.table !== null && holdsMessages(entry.table);
-  });
-  const kept = notes.find((entry) => hasPayload(entry) && /fail/i.test(entry.place.name));
-  return parked?.fact.entry.place ?? kept?.place;
-}
-
-/** The service has answered a passing error with a final "failed": the work is neither forgotten nor kept. */
-function isRefusal(mismatch: Mismatch): boolean {
-  if (mismatch.kind !== 'changed' || mismatch.fact.entry.table === null || holdsMessages(mismatch.fact.entry.table))
-    return false;
-  const refuses = (leaf: Leaf | undefined) =>
-    leaf !== undefined &&
-    (isFailed(leaf) || (isStatusName(leaf.name) && /reject|declin|cancel|refus/i.test(leaf.text ?? '')));
-  return mismatch.changes.some(({ expected, found }) => refuses(found?.leaf) && !refuses(expected?.leaf));
+/** The service has answered a passing error with another final status: the work is neither forgotten nor kept. */
+function isRefusal(mismatch: Mismatch, evidence: Evidence): boolean {
+  const { entry } = mismatch.fact;
+  if (mismatch.kind !== 'changed' || entry.table === null || holdsMessages(entry.place, evidence)) return false;
+  const old = rowIn(evidence.before, mismatch.expected.entry);
+  return mismatch.changes.some(
+    ({ expected, found, path }) =>
+      [expected, found].every((cell) => /^[\p{L}_ -]{2,40}$/u.test(cell?.leaf.text ?? '')) &&
+      found !== undefined &&
+      found.leaf.text !== old?.leaves.find((leaf) => leaf.path === path)?.text &&
+      !found.leaf.text?.startsWith(expected?.leaf.text ?? '') &&
+      !evidence.roles.isUnfinished(entry, found.leaf),
+  );
 }
 
 /** How a value has moved, compared with the clean run. It is sure if the row was there before the input. */
@@ -175,13 +146,16 @@ interface Move {
   readonly isSure: boolean;
 }
 
-function movesOf(mismatch: Mismatch, { before, after }: Evidence): Move[] {
+function movesOf(mismatch: Mismatch, evidence: Evidence): Move[] {
+  const { before, after, roles } = evidence;
   if (mismatch.kind !== 'changed' || mismatch.fact.entry.table === null) return [];
-  if (isOutboxName(mismatch.fact.entry.place.name)) return [];
+  if (isOutbox(mismatch.fact.entry.place, evidence)) return [];
   const [old, next] = [rowIn(before, mismatch.expected.entry), rowIn(after, mismatch.expected.entry)];
   return mismatch.changes.flatMap((change) => {
     const textIn = (entry: Entry | undefined) => entry?.leaves.find(({ path }) => path === change.path)?.text;
-    const way = wayOf(change, textIn(old), textIn(next));
+    const { found } = change;
+    const isUnfinished = found && found.leaf.type !== 'number' && roles.isUnfinished(mismatch.fact.entry, found.leaf);
+    const way = isUnfinished ? 'short' : wayOf(change, textIn(old), textIn(next));
     return way === null ? [] : [{ way, isSure: old !== undefined }];
   });
 }
@@ -194,8 +168,7 @@ function wayOf(
   if (expected === undefined) return path.includes('[') ? 'further' : null;
   const [ours, theirs] = [expected.leaf.text, found?.leaf.text ?? null];
   if (theirs === null || theirs === old) return 'short';
-  if (isStatusName(expected.leaf.name) && isUnfinished(theirs) && !isUnfinished(ours ?? '')) return 'short';
-  if (ours === null || isIdName(expected.leaf.name) || isStatusName(expected.leaf.name)) return null;
+  if (ours === null || idsOfCell(expected).length > 0 || expected.leaf.column?.references) return null;
   const start = old === undefined || old === null ? 0 : sizeOf(old);
   // Later inputs may move the value the other way, so the faulted input's own step gives the direction.
   const step = (typeof next === 'string' && sizeOf(next) - start) || sizeOf(ours) - start;

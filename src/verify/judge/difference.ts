@@ -12,6 +12,8 @@ export type Difference = { readonly place: Place } & (
   | { readonly kind: 'missing'; readonly item: Item }
   /** `isCopy`: the run without faults has such an item too, but fewer of them. */
   | { readonly kind: 'extra'; readonly item: Item; readonly isCopy: boolean }
+  /** An event has come before one with the same key that it follows without faults. */
+  | { readonly kind: 'early'; readonly item: Item; readonly before: Item }
   | {
       readonly kind: 'changed';
       /** The fields that tell which item it is. */
@@ -30,14 +32,25 @@ export type Difference = { readonly place: Place } & (
 /**
  * - `half-done`: the tables and the events disagree, because an event is lost or is a phantom;
  * - `parked`: the service has given up by design, and has kept the work;
+ * - `reordered`: all work is done, but events of one key have changed places;
  * - `different`: none of the others fits.
  */
 export type Diagnosis =
   | { readonly name: 'lost' | 'doubled' | 'different' }
   | { readonly name: 'half-done'; readonly event: 'lost' | 'phantom' }
+  | { readonly name: 'reordered'; readonly isForbidden: boolean }
   | { readonly name: 'parked'; readonly place: Place };
 
-/** Something that is not compared as it stands. `field` is null for the whole place. */
+/** A difference that observation cannot judge, and that only advice speaks for leaving out. */
+export interface Question {
+  /** It settles the question in `ignore` or in `compare`. */
+  readonly entry: string;
+  /** Otherwise only the shape of the table or of the event speaks for it. */
+  readonly isByName: boolean;
+  readonly differences: readonly Difference[];
+}
+
+/** Something that is not compared as it stands, on evidence. `field` is null for the whole place. */
 export interface SetAside {
   readonly place: Place;
   readonly field: string | null;
@@ -47,9 +60,14 @@ export interface SetAside {
     | 'sequence'
     | 'time'
     | 'varies'
-    | 'retry-counter'
+    | 'offset'
     | 'bookkeeping'
-    | 'migrations'
+    | 'cleanup'
+    | 'transport'
+    | 'retries'
+    | 'tooling'
     | 'background'
+    | 'login'
+    | 'read'
     | 'ignored';
 }

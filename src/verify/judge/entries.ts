@@ -2,7 +2,7 @@ import { compareStrings } from '../../base/compare.js';
 import type { LogRecord } from '../../model/record.js';
 import type { Call, Column, Table } from '../state.js';
 import type { Item, Place } from './difference.js';
-import { withWord } from './names.js';
+import { protobufFields } from './protobuf.js';
 
 /** One plain value of an entry: a column, or a value somewhere inside its JSON. */
 export interface Leaf {
@@ -32,9 +32,17 @@ export type Row = Table['rows'][number];
 type Position = Pick<Leaf, 'path' | 'field' | 'name' | 'column'>;
 
 export const placeKey = ({ kind, name }: Place): string => `${kind} ${name}`;
-export const isIdempotencyKey = withWord(
-  'idempoten(cy|ce|t)(key)?|dedup(e|lication)?|pay_?pal_request_id|repeatability_request_id|client_(request_)?token',
-);
+export const fieldKey = ({ place }: Entry, { field }: Leaf): string => `${placeKey(place)} ${field}`;
+
+/** The words of a name in any style, in lower case: `lastErrorAt`, `last_error_at`, `X-Last-Error`. */
+export function wordsOf(name: string): string[] {
+  return name
+    .replace(/([\p{Ll}\d])(\p{Lu})/gu, '$1 $2')
+    .replace(/(\p{Lu})(\p{Lu}\p{Ll}{2})/gu, '$1 $2')
+    .toLowerCase()
+    .split(/[^\p{L}\d]+/u)
+    .filter((word) => word !== '');
+}
 
 const NUMBER_TYPES = /^(int[248]|numeric|float[48]|money|oid)$/;
 /** Deeper JSON is compared as text. */
@@ -65,7 +73,8 @@ export function rowEntry(table: Table, row: Row): Entry {
     const at = root(column.name, column);
     if (NUMBER_TYPES.test(column.type)) leaves.push(leafAt(at, value, 'number'));
     else if (column.type === 'bool' || column.type === 'enum') leaves.push(leafAt(at, value, 'word'));
-    else addText(leaves, at, column.type === 'bytea' && value !== null ? textOfBytes(value) : value, 0);
+    else if (column.type === 'bytea' && value !== null) addBytes(leaves, at, Buffer.from(value.slice(2), 'hex'), 0);
+    else addText(leaves, at, value, 0);
     return [column.name, value] as const;
   });
   return { place: { kind: 'table', name: table.name }, item, leaves, table, call: null };
@@ -74,7 +83,7 @@ export function rowEntry(table: Table, row: Row): Entry {
 export function recordEntry(record: LogRecord): Entry {
   const leaves: Leaf[] = [];
   addText(leaves, root('key'), withNumbers(record.key), 0);
-  addText(leaves, root('value'), record.value, 0);
+  addValue(leaves, root('value'), record.value);
   const headers = record.headers.toSorted(([one], [other]) => compareStrings(one, other));
   for (const [name, value] of headers) addText(leaves, child(root('headers'), name), withNumbers(value), 0);
   const item: Item = [
@@ -92,8 +101,8 @@ function withNumbers(text: string | null): string | null {
   return bytes.length === text.length ? String(Number.parseInt(bytes.toString('hex'), 16)) : text;
 }
 
-/** Of the headers, only an idempotency key is kept. */
-export function callEntry(call: Call): Entry {
+/** Of the headers, only those that `isKey` picks are kept. */
+export function callEntry(call: Call, isKey: (name: string) => boolean): Entry {
   const [path = '', ...query] = call.path.split('?');
   const leaves = [leafAt(root('request'), `${call.method.toUpperCase()} ${path}`, 'text')];
   addForm(leaves, root('query'), query.join('?'));
@@ -101,8 +110,8 @@ export function callEntry(call: Call): Entry {
   const boundary = /boundary="?([^";]+)/.exec(contentType)?.[1];
   if (contentType.includes('x-www-form-urlencoded') && !/^\s*[[{]/.test(call.body)) {
     addForm(leaves, root('body'), call.body);
-  } else addText(leaves, root('body'), boundary ? call.body.replaceAll(boundary, '') : call.body, 0);
-  const keys = Object.entries(call.headers).filter(([name]) => isIdempotencyKey(name));
+  } else addValue(leaves, root('body'), boundary ? call.body.replaceAll(boundary, '') : call.body);
+  const keys = Object.entries(call.headers).filter(([name]) => isKey(name));
   for (const [name, value] of keys) addText(leaves, child(root('headers'), name), value, 0);
   const item: Item = [
     ['request', `${call.method} ${call.path}`],
@@ -112,9 +121,9 @@ export function callEntry(call: Call): Entry {
   return { place: { kind: 'stub', name: call.stub }, item, leaves, table: null, call };
 }
 
-export function leavesOfText(text: string): Leaf[] {
+export function leavesOfText(name: string, text: string | null): Leaf[] {
   const leaves: Leaf[] = [];
-  addText(leaves, root(''), text, 0);
+  addText(leaves, root(name), text, 0);
   return leaves;
 }
 
@@ -124,12 +133,33 @@ function addForm(leaves: Leaf[], at: Position, text: string): void {
   for (const [name, value] of form) addText(leaves, child(at, name), value, 0);
 }
 
-function textOfBytes(hex: string): string {
-  const bytes = Buffer.from(hex.slice(2), 'hex');
+/** The value of a record or the body of a call, in which bytes that are not UTF-8 are hexadecimal. */
+function addValue(leaves: Leaf[], at: Position, text: string | null): void {
+  if (text !== null && /^\\x(?:[\da-f]{2})+$/.test(text)) addBytes(leaves, at, Buffer.from(text.slice(2), 'hex'), 0);
+  else if (text !== null && isBinary(text)) addBytes(leaves, at, Buffer.from(text), 0);
+  else addText(leaves, at, text, 0);
+}
+
+function addBytes(leaves: Leaf[], at: Position, bytes: Buffer, depth: number): void {
   const text = bytes.toString('utf8');
-  if (!isBinary(text)) return text;
+  if (!isBinary(text)) {
+    addText(leaves, at, text, depth);
+    return;
+  }
   // A UUID or a digest stays hexadecimal, and so looks like the id that it is.
-  return [16, 20, 32].includes(bytes.length) ? hex.slice(2) : bytes.toString('latin1');
+  const hasIdLength = [16, 20, 32].includes(bytes.length);
+  const fields = depth > MAX_DEPTH ? null : protobufFields(bytes);
+  const hasText = fields?.some(
+    ({ value }) => typeof value !== 'string' && value.length > 2 && !isBinary(String(value)),
+  );
+  if (fields === null || (hasIdLength && !hasText)) {
+    leaves.push(leafAt(at, bytes.toString(hasIdLength ? 'hex' : 'latin1'), 'text'));
+    return;
+  }
+  for (const { number, value } of fields) {
+    if (typeof value === 'string') leaves.push(leafAt(child(at, String(number)), value, 'number'));
+    else addBytes(leaves, child(at, String(number)), value, depth + 1);
+  }
 }
 
 export const isBinary = (text: string): boolean => /[^\P{Cc}\t\n\r]|\ufffd/u.test(text);

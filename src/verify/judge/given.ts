@@ -1,27 +1,62 @@
-import { leavesOfText } from './entries.js';
-import { wordsOf } from './names.js';
+import type { Input } from '../../service/service.js';
+import { type Leaf, leavesOfText, wordsOf } from './entries.js';
 import { epochOf, scan } from './scan.js';
 import type { Seed } from './seed.js';
 
 export const DAY = 86_400_000;
 
+/** One record or request of the input. */
+export interface Message {
+  /** Of the value or the body. */
+  readonly content: readonly Leaf[];
+  /** The key, the path and the headers. */
+  readonly envelope: readonly Leaf[];
+  /** An earlier input is the same. */
+  readonly isRepeat: boolean;
+}
+
+/** Such values are equal by chance all the time. */
+export const isBlank = (text: string | null): boolean =>
+  text === null || /^(?:[01]|0\.0+|[tf]|true|false|\{\}|\[\]|)$/.test(text);
+
+function messagesOf(input: readonly Input[]): Message[] {
+  const texts = input.map((each) => JSON.stringify(each));
+  return input.map((each, index) => {
+    const [content, envelope] =
+      each.kind === 'send'
+        ? [each.value, [['key', each.key] as const, ...each.headers]]
+        : [each.body, [['', each.path] as const, ...Object.entries(each.headers)]];
+    return {
+      content: leavesOfText('', content),
+      envelope: envelope.flatMap(([name, text]) => leavesOfText(name, text)),
+      isRepeat: texts.indexOf(texts[index] ?? '') < index,
+    };
+  });
+}
+
+/** `30.00` in a column is the input's `30`. */
+const plain = (text: string): string => (/^-?\d+\.\d+$/.test(text) ? text.replace(/\.?0+$/, '') : text);
+
 /** The values that the input, the stubs' answers and the seed rows have given to the service. */
 export class Given {
+  readonly messages: readonly Message[];
   private readonly input = new Set<string>();
   private readonly inputByName = new Set<string>();
+  private readonly answers = new Set<string | null>();
   private readonly seeded = new Set<string>();
   private readonly instants = new Set<number>();
   private readonly seconds = new Set([0]);
 
-  constructor(texts: readonly string[], seed: Seed, now: number) {
-    for (const { name, text } of texts.flatMap(leavesOfText)) {
+  constructor(input: readonly Input[], answers: readonly string[], seed: Seed, now: number) {
+    this.messages = messagesOf(input);
+    const leaves = this.messages.flatMap(({ content, envelope }) => [...content, ...envelope]);
+    const answered = answers.flatMap((answer) => leavesOfText('', answer));
+    for (const { text } of answered) this.answers.add(text);
+    for (const { name, text } of [...leaves, ...answered]) {
       if (text === null) continue;
-      this.inputByName.add(`${wordsOf(name).join('')} ${text}`);
-      this.input.add(text);
-      for (const word of text.split(/[\s/?&=]+/)) {
-        this.input.add(word);
-        if (word !== text) this.inputByName.add(` ${word}`);
-      }
+      this.inputByName.add(`${wordsOf(name).join('')} ${plain(text)}`);
+      this.input.add(plain(text));
+      for (const word of text.split(/[\s/?&=]+/)) this.input.add(word);
       for (const token of scan(text)) {
         if (token.kind === 'id') this.input.add(token.id);
         const instant = token.kind === 'time' ? token.instant : token.kind === 'digits' ? epochOf(token.text) : null;
@@ -43,16 +78,26 @@ export class Given {
   }
 
   has(text: string): boolean {
-    return this.input.has(text) || this.seeded.has(text);
+    return this.isInput(text) || this.seeded.has(text);
   }
 
   isInput(text: string): boolean {
-    return this.input.has(text);
+    return this.input.has(plain(text));
   }
 
-  /** Whether the input has the value in a field of this name, in any style of writing. Outside JSON the name is empty. */
+  /** An answer of a stub counts as input too. */
+  isAnswer(text: string): boolean {
+    return this.answers.has(text);
+  }
+
+  /** Whether the input has the value in a field of this name, in any style of writing. */
   isInputAs(name: string, text: string): boolean {
-    return this.inputByName.has(`${wordsOf(name).join('')} ${text}`);
+    return this.inputByName.has(`${wordsOf(name).join('')} ${plain(text)}`);
+  }
+
+  /** Whether the value comes from the input, and does not only equal one of its zeros and ones. */
+  isFromInput({ name, text }: Leaf): boolean {
+    return text !== null && (isBlank(text) ? this.isInputAs(name, text) : this.isInput(text));
   }
 
   /** Whether the time is a whole number of minutes away from a given one, or from midnight. */

@@ -1,37 +1,30 @@
 import { createHash } from 'node:crypto';
 import { compareStrings } from '../../base/compare.js';
+import type { Input } from '../../service/service.js';
 import type { State, Table } from '../state.js';
-import { Bookkeeping, tellsOfDuplicate } from './bookkeeping.js';
-import { isRead, mergeCopies } from './copies.js';
+import { Comparer, type Comparison } from './comparison.js';
 import { diagnose } from './diagnose.js';
-import type { Diagnosis, Difference, Place, SetAside } from './difference.js';
-import { type Entry, type Leaf, placeKey } from './entries.js';
+import type { Diagnosis, Difference, Place, Question, SetAside } from './difference.js';
+import { type Entry, placeKey } from './entries.js';
+import { type Fact, shapeOf } from './facts.js';
 import { Given } from './given.js';
 import { groupBy } from './groups.js';
-import { IgnoreList } from './ignore.js';
-import { type Matching, match } from './matching.js';
-import { counterpartsOf, differenceOf, type Mismatch, mismatchesOf } from './mismatches.js';
-import { type Fact, Renaming, shapeOf, whyOf } from './renaming.js';
+import { counterpartsOf, differenceOf } from './mismatches.js';
+import { reorderingsOf } from './order.js';
+import { type Observations, Observed } from './roles/observed.js';
+import { isAdvice, type Role, type Trust } from './roles/role.js';
+import { Roles } from './roles/roles.js';
+import { ignoreEntriesFor } from './roles/user-list.js';
 import { Seed } from './seed.js';
-import { compareWithSequences } from './sequences.js';
 
-export interface JudgeOptions {
-  /** The checkpoints of each clean run; index 0 is before the first input. Empty before anything is learnt. */
-  readonly runs: readonly (readonly State[])[];
-  /** The texts of the input and of the stubs' answers. */
-  readonly given: readonly string[];
+export interface JudgeOptions extends Observations {
+  readonly input: readonly Input[];
+  /** The bodies with which the stubs answer. */
+  readonly answers: readonly string[];
   readonly ignore: readonly string[];
-  /** The tables that the idle service keeps writing. */
-  readonly background: readonly string[];
+  readonly compare: readonly string[];
   /** Milliseconds since 1970. It tells a recent epoch from an amount, and whether midnight has passed. */
   readonly clock?: () => number;
-}
-
-interface Comparison {
-  readonly expected: readonly Fact[];
-  readonly found: readonly Fact[];
-  readonly matching: Matching;
-  readonly mismatches: readonly Mismatch[];
 }
 
 /** A service that loads so many rows at its start would make each fingerprint slow, so they become the origin. */
@@ -40,60 +33,77 @@ const KINDS: readonly Place['kind'][] = ['table', 'topic', 'stub'];
 const comparePlaces = (one: Place, other: Place): number =>
   KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind) || compareStrings(one.name, other.name);
 
-/** A row by its primary key; any other entry only equals itself. */
-function rowKey(entry: Entry): string | Entry {
-  const key = entry.leaves.filter(({ column }) => column?.isKey && column.sequence === null).map(({ text }) => text);
-  return key.length > 0 ? JSON.stringify([entry.place.name, key]) : entry;
-}
-
-/** Says whether a service has ended where it ends without a fault, and names the difference. */
+/**
+ * Says whether a service has ended where it ends without a fault, and names the difference. It compares twice: by
+ * evidence alone, and with the advice of names. What differs in both is a difference. What differs only in the first is
+ * a question.
+ */
 export class Judge {
+  readonly roles: Roles;
   private readonly runs: JudgeOptions['runs'];
   private readonly seed: Seed;
-  private readonly given: Given;
-  private readonly ignore: IgnoreList;
-  private readonly bookkeeping: Bookkeeping;
-  private readonly renaming: Renaming;
-  private readonly leftOut = new Map<string, SetAside['why'] | null>();
   private readonly noted = new Map<string, SetAside>();
+  /** The topics on which the clean runs themselves disagree about the order. */
+  private unordered: ReadonlySet<string> | null = null;
   /** What a fingerprint is relative to: the seed, or without clean runs the first state that got one. */
   private origin: Seed | null;
   private origins = 0;
 
-  constructor({ runs, given, ignore, background, clock = Date.now }: JudgeOptions) {
+  constructor(options: JudgeOptions) {
+    const { runs, input, answers, clock = Date.now } = options;
     this.runs = runs;
     this.seed = new Seed(runs.flatMap((run) => run.slice(0, 1)));
     this.origin = runs.length > 0 ? this.seed : null;
-    this.given = new Given(given, this.seed, clock());
-    this.ignore = new IgnoreList(ignore);
-    const clean = runs.map((run) => distinctEntries(run, this.seed));
-    this.bookkeeping = new Bookkeeping(runs, clean.flat(), this.given, background);
-    this.renaming = new Renaming(this.given, clock);
-    this.renaming.learn(clean.map((entries) => mergeSends(entries)));
+    const given = new Given(input, answers, this.seed, clock());
+    this.roles = new Roles(new Observed(options, this.seed, given), options, clock);
   }
 
-  /** Empty if the states are the same. */
+  /** Empty if the states are the same, or differ only in what {@link questions} asks about. */
   compare(expected: State, found: State): Difference[] {
-    const comparison = this.comparison(expected, found);
-    const { mismatches } = comparison;
-    if (mismatches.length === 0) return [];
-    const counterparts = counterpartsOf(comparison.matching);
-    const ofPlace = ({ entry }: Fact) => placeKey(entry.place);
-    const facts = groupBy(comparison.expected, ofPlace);
-    return [...groupBy(mismatches, ({ fact }) => ofPlace(fact))]
-      .flatMap(([key, group]) => {
-        const table = expected.tables.find(({ name }) => key === `table ${name}`);
-        const count = table?.rows.length ?? (facts.get(key) ?? []).reduce((sum, { copies }) => sum + copies, 0);
-        const surplus = group.reduce((sum, { kind }) => sum + Number(kind === 'extra') - Number(kind === 'missing'), 0);
-        return group.map((mismatch) =>
-          differenceOf(mismatch, { found: count + surplus, expected: count }, counterparts),
-        );
-      })
-      .sort((one, other) => comparePlaces(one.place, other.place));
+    return differencesOf(this.lenient(expected, found), expected);
+  }
+
+  /** For two states that {@link compare} finds the same: the differences that only advice has set aside. */
+  questions(expected: State, found: State): Question[] {
+    const { comparison, advice } = this.strict(expected, found);
+    if (comparison.mismatches.length === 0) return [];
+    const questions = [...advice.values()].map(({ entry, source }) => {
+      const others = this.comparer((role) => !isAdvice(role) || role.entry !== entry);
+      return {
+        entry,
+        isByName: source === 'name',
+        differences: differencesOf(others.compare(expected, found), expected),
+      };
+    });
+    const needed = questions.filter(({ differences }) => differences.length > 0);
+    if (needed.length > 0) return needed;
+    // Either of two roles would set the difference aside, so the question is about the place itself.
+    const differences = differencesOf(comparison, expected);
+    return [...new Set(differences.flatMap(ignoreEntriesFor))].map((entry) => ({ entry, isByName: true, differences }));
+  }
+
+  /** For two states that are otherwise the same: the events of one key that have changed places. */
+  reorderings(expected: State, found: State): Difference[] {
+    const between = (one: State, other: State) => {
+      const comparison = this.lenient(one, other);
+      return reorderingsOf(comparison.expected, comparison.found, comparison.matching);
+    };
+    const [first, second] = this.runs.map((run) => run.at(-1));
+    this.unordered ??= new Set((first && second ? between(first, second) : []).map(({ place }) => place.name));
+    return between(expected, found).filter(({ place }) => !this.unordered?.has(place.name));
+  }
+
+  /** Whether the tables are the same even in their bookkeeping, so that no attempt or lease can be pending. */
+  hasSameRows(one: State, other: State): boolean {
+    const tablesOf = (state: State): State => ({ ...state, records: [], calls: [] });
+    const comparer = this.comparer((role) => role.kind !== 'bookkeeping' && role.kind !== 'stamp' && !isAdvice(role));
+    return comparer.compare(tablesOf(one), tablesOf(other)).mismatches.length === 0;
   }
 
   /** Equal as long as only things that are set aside change. */
-  fingerprint(state: State): string {
+  fingerprint(whole: State): string {
+    const comparer = new Comparer(this.roles, this.seed, () => true);
+    const state = comparer.withCleanedRows(whole);
     const isNewAndLarge = ({ name, rows }: Table) =>
       rows.length > LARGE_TABLE + 2 * (this.origin?.tables.get(name)?.rows.length ?? 0);
     if (this.origin === null || (this.runs.length === 0 && state.tables.some(isNewAndLarge))) {
@@ -102,11 +112,12 @@ export class Judge {
     }
     const counts = new Map<string, number>();
     const add = (entries: readonly Entry[], step: number) => {
-      const facts = mergeCopies(this.factsOf(entries)).filter((fact) => !isRead(fact));
-      for (const shape of facts.map(shapeOf)) counts.set(shape, (counts.get(shape) ?? 0) + step);
+      const { facts, harmless } = comparer.merge(comparer.factsOf(entries));
+      for (const shape of facts.filter((fact) => !harmless.has(fact)).map(shapeOf))
+        counts.set(shape, (counts.get(shape) ?? 0) + step);
     };
-    add(this.origin.entries(state, [], this.isCompared), 1);
-    add(this.origin.gone(state, this.isCompared), -1);
+    add(this.origin.entries(state, [], comparer.isCompared), 1);
+    add(this.origin.gone(state, comparer.isCompared), -1);
     const lines = [...counts].filter(([, count]) => count !== 0).map(([shape, count]) => `${count} ${shape}`);
     return createHash('sha256')
       .update(JSON.stringify([this.origins, lines.sort()]))
@@ -117,118 +128,69 @@ export class Judge {
   diagnose({ before, expected, found }: { before: State; expected: State; found: State }): Diagnosis {
     const run = this.runs.find((each) => each.includes(before));
     const next = run?.[run.indexOf(before) + 1];
-    const changesUpTo = (after: State) => this.comparison(before, after).mismatches.map(({ fact }) => fact.entry.place);
+    const changesUpTo = (after: State) => this.lenient(before, after).mismatches.map(({ fact }) => fact.entry.place);
     const after = next !== undefined && changesUpTo(next).length > 0 ? next : expected;
     const touched = [...new Map(changesUpTo(after).map((place) => [placeKey(place), place])).values()];
-    const notes = this.seed.entries(found, [], this.isCompared).filter((entry) => this.bookkeeping.isNote(entry));
+    const entries = this.seed.entries(found, [], this.comparer(() => true).isCompared);
     // Half of a request that should have left nothing is named by what it lacks.
     const whole = before === expected ? after : expected;
-    return diagnose({ ...this.comparison(whole, found), notes, before, after, touched });
+    return diagnose({ ...this.lenient(whole, found), roles: this.roles, entries, before, after, touched });
   }
 
-  /** All that any comparison so far has renamed or left out. */
+  /** The entries of `ignore` for a difference that is only in fields to which no input gives a value; else empty. */
+  mayIgnore(expected: State, found: State): string[] {
+    const comparison = this.lenient(expected, found);
+    const isUnset = comparison.mismatches.every(
+      (each) =>
+        each.kind === 'changed' &&
+        each.changes.every(
+          ({ found: cell }) => cell && this.roles.ofField(each.fact.entry, cell.leaf).kind === 'unset',
+        ),
+    );
+    return isUnset ? [...new Set(differencesOf(comparison, expected).flatMap(ignoreEntriesFor))] : [];
+  }
+
+  /** All that evidence has renamed or left out in any comparison so far. */
   setAside(): SetAside[] {
     return [...this.noted.values()].sort(
       (one, other) => comparePlaces(one.place, other.place) || compareStrings(one.field ?? '', other.field ?? ''),
     );
   }
 
-  /** The entries of `ignore` that have matched nothing so far. */
-  unusedIgnores(): string[] {
-    for (const table of this.runs[0]?.at(-1)?.tables ?? []) {
-      const place = { kind: 'table', name: table.name } as const;
-      this.ignore.hasPlace(place);
-      for (const { name } of table.columns) this.ignore.hasField(place, name);
-    }
-    return this.ignore.unused();
-  }
-
-  private comparison(expectedState: State, foundState: State): Comparison {
-    const states = [expectedState, foundState];
-    const entries = states.map((state) => this.seed.entries(state, states, this.isCompared));
-    const sides = entries.map((each) => this.factsOf(each));
-    // An inbox may note the duplicate in the row of the first delivery.
-    const noted = new Set(
-      entries[1]?.filter((entry) => this.bookkeeping.isNote(entry) && tellsOfDuplicate(entry)).map(rowKey),
-    );
-    const known = { tables: expectedState.tables, seed: this.seed, given: this.given };
-    const comparison = compareWithSequences(sides, known, (renamed) => {
-      const [expected = [], found = []] = renamed.map(mergeCopies);
-      const matching = match(expected, found);
-      const mismatches = mismatchesOf(matching, expected).filter(
-        ({ kind, fact }) => kind !== 'missing' || !noted.has(rowKey(fact.entry)),
-      );
-      const cost = mismatches.reduce(
-        (sum, each) => sum + (each.kind === 'changed' ? each.changes : each.fact.entry.leaves).length,
-        0,
-      );
-      return { expected, found, matching, mismatches, cost };
+  /** Also returns the advice that it has not followed, by entry. */
+  private strict(expected: State, found: State) {
+    const advice = new Map<string, Role>();
+    const comparer = this.comparer((role) => {
+      if (isAdvice(role)) advice.set(role.entry, role);
+      return !isAdvice(role);
     });
-    // A number in an entry that only one state has fits any sequence, and hides nothing.
-    const isNoted = (why: SetAside['why'] | null) => why !== 'sequence' || comparison.mismatches.length === 0;
-    for (const { entry, cells } of [...comparison.expected, ...comparison.found]) {
-      for (const { leaf, parts } of cells)
-        for (const why of parts.map(whyOf).filter(isNoted)) this.note(entry.place, leaf.field, why);
-    }
-    return comparison;
+    return { comparison: comparer.compare(expected, found), advice };
   }
 
-  private readonly isCompared = (table: Table): boolean => {
-    const place = { kind: 'table', name: table.name } as const;
-    const why = this.ignore.hasPlace(place) ? 'ignored' : this.bookkeeping.ofTable(table);
-    this.note(place, null, why);
-    return why === null;
-  };
+  private lenient(expected: State, found: State): Comparison {
+    const { comparison, advice } = this.strict(expected, found);
+    if (comparison.mismatches.length === 0 || advice.size === 0) return comparison;
+    return this.comparer(() => true).compare(expected, found);
+  }
 
-  private factsOf(entries: readonly Entry[]): Fact[] {
-    return entries.flatMap((entry) => {
-      const why = this.ignore.hasPlace(entry.place) ? 'ignored' : this.bookkeeping.isNote(entry) ? 'bookkeeping' : null;
-      this.note(entry.place, null, why);
-      if (why !== null) return [];
-      // A null is the same as no field, so that a field that is left out takes its object with it.
-      const leaves = entry.leaves.filter(
-        (leaf) => !this.isLeftOut(entry, leaf) && leaf.text !== null && leaf.text !== '{}',
-      );
-      return [{ entry, cells: leaves.map((leaf) => ({ leaf, parts: this.renaming.partsOf(entry, leaf) })), copies: 1 }];
+  private comparer(trusts: Trust): Comparer {
+    return new Comparer(this.roles, this.seed, trusts, (each) => {
+      this.noted.set(`${placeKey(each.place)} ${each.field} ${each.why}`, each);
     });
-  }
-
-  private isLeftOut(entry: Entry, leaf: Leaf): boolean {
-    const key = `${placeKey(entry.place)} ${leaf.field}`;
-    let why = this.leftOut.get(key);
-    if (why === undefined) {
-      why = this.ignore.hasField(entry.place, leaf.field) ? 'ignored' : this.bookkeeping.ofField(entry, leaf);
-      this.leftOut.set(key, why);
-      this.note(entry.place, leaf.field, why);
-    }
-    return why !== null;
-  }
-
-  private note(place: Place, field: string | null, why: SetAside['why'] | null): void {
-    if (why !== null) this.noted.set(`${placeKey(place)} ${field} ${why}`, { place, field, why });
   }
 }
 
-/** Each version of each row, and each record and call, that a run has had at a checkpoint. */
-function distinctEntries(run: readonly State[], seed: Seed): Entry[] {
-  const rows = new Map<string, Entry>();
-  const last = run.at(-1);
-  for (const state of run) {
-    for (const entry of seed.entries({ ...state, records: [], calls: [] }, [], () => true)) {
-      rows.set(JSON.stringify([entry.place.name, entry.item]), entry);
-    }
-  }
-  return last === undefined ? [] : [...rows.values(), ...seed.entries({ ...last, tables: [] }, [], () => true)];
-}
-
-/** A relay may send an event twice in one clean run only, which must not keep its fields from being learnt. */
-function mergeSends(entries: readonly Entry[]): Entry[] {
-  return [
-    ...new Map(
-      entries.map((entry, index) => [
-        entry.place.kind === 'topic' ? JSON.stringify([entry.place.name, entry.item]) : index,
-        entry,
-      ]),
-    ).values(),
-  ];
+function differencesOf({ mismatches, matching, expected }: Comparison, state: State): Difference[] {
+  if (mismatches.length === 0) return [];
+  const counterparts = counterpartsOf(matching);
+  const ofPlace = ({ entry }: Fact) => placeKey(entry.place);
+  const facts = groupBy(expected, ofPlace);
+  return [...groupBy(mismatches, ({ fact }) => ofPlace(fact))]
+    .flatMap(([key, group]) => {
+      const table = state.tables.find(({ name }) => key === `table ${name}`);
+      const count = table?.rows.length ?? (facts.get(key) ?? []).reduce((sum, { copies }) => sum + copies, 0);
+      const surplus = group.reduce((sum, { kind }) => sum + Number(kind === 'extra') - Number(kind === 'missing'), 0);
+      return group.map((mismatch) => differenceOf(mismatch, { found: count + surplus, expected: count }, counterparts));
+    })
+    .sort((one, other) => comparePlaces(one.place, other.place));
 }

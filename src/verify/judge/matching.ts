@@ -1,5 +1,5 @@
+import { type Fact, idsOfCell, shapeOf } from './facts.js';
 import { addTo, groupBy, isSameBag } from './groups.js';
-import { type Fact, idsOfCell, shapeOf } from './renaming.js';
 
 interface Node {
   readonly fact: Fact;

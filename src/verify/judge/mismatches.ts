@@ -1,10 +1,8 @@
-import { isRead } from './copies.js';
 import type { Difference, Item } from './difference.js';
 import { placeKey } from './entries.js';
+import { type Cell, type Fact, idsOfCell, shapeOf, shapeOfCell } from './facts.js';
 import { groupBy } from './groups.js';
 import type { Matching } from './matching.js';
-import { isIdName } from './names.js';
-import { type Cell, type Fact, idsOfCell, shapeOf, shapeOfCell } from './renaming.js';
 
 export interface Change {
   readonly path: string;
@@ -34,7 +32,7 @@ export function mismatchesOf({ pairs, missing, extra, renames }: Matching, expec
       renames.has(id) ? renames.get(id) === ids[index] : !taken.has(ids[index] ?? '');
     return shapeOfCell(ours) === shapeOfCell(theirs) && idsOfCell(ours).every(isRenamed);
   };
-  const unpaired = new Set(extra.filter((fact) => !isRead(fact)));
+  const unpaired = new Set(extra);
   const byKey = groupBy(unpaired, (fact) => keyOf(fact, (id) => (taken.has(id) ? id : undefined)));
   const byPlace = groupBy(unpaired, ({ entry }) => placeKey(entry.place));
   const pairUp = (ours: Fact, theirs: Fact | undefined): boolean => {
@@ -129,7 +127,7 @@ function identityOf({ cells }: Fact, changes: readonly Change[]): Item {
   const same = cells.filter((cell) => cell.leaf.text !== null && !changes.some(({ found }) => found === cell));
   const choices = [
     cells.filter(({ leaf }) => leaf.column?.isKey),
-    same.filter(({ leaf }) => leaf.field === 'request' || isIdName(leaf.name)).slice(0, 2),
+    same.filter((cell) => ['request', 'key'].includes(cell.leaf.field) || idsOfCell(cell).length > 0).slice(0, 2),
     same.slice(0, 1),
   ];
   return (choices.find(({ length }) => length > 0) ?? []).map(({ leaf }) => [leaf.path, leaf.text]);

@@ -1,5 +1,6 @@
 import type { State, Table } from '../state.js';
 import { callEntry, type Entry, type Row, recordEntry, rowEntry } from './entries.js';
+import { isKeyOfCall } from './roles/libraries.js';
 
 /** How a table differs from the seed. `gone` counts rows by their text. */
 interface Delta {
@@ -58,7 +59,7 @@ export class Seed {
       );
       return [...kept, ...own.added].map((row) => rowEntry(table, row));
     });
-    return [...rows, ...state.records.map(recordEntry), ...state.calls.map(callEntry)];
+    return [...rows, ...state.records.map(recordEntry), ...state.calls.map((call) => callEntry(call, isKeyOfCall))];
   }
 
   /** The seed rows that `state` has changed or deleted. */

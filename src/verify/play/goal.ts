@@ -1,7 +1,7 @@
 import { present } from '../../base/assert.js';
 import type { Lag } from '../bed/kafka-view.js';
 import type { TestBed } from '../bed/test-bed.js';
-import { type Checkpoint, isSameReader } from '../clean-run.js';
+import { type Checkpoint, isSameReader } from '../checkpoint.js';
 import type { Reference } from '../reference.js';
 import type { State } from '../state.js';
 import { timing } from '../timing.js';

@@ -1,6 +1,7 @@
 import type { Difference } from '../judge/difference.js';
 import type { Finding, Stuck } from '../result.js';
 import type { State } from '../state.js';
+import { repeatedErrors } from '../timing.js';
 import type { Arrival, Goal } from './goal.js';
 
 /** A difference that has lasted. It counts once it has shown again. */
@@ -20,8 +21,6 @@ export interface Waiting {
   rests(end: () => number): void;
 }
 
-/** So many errors since the restart mean that the service tries the same thing again and again. */
-const repeatedErrors = 3;
 /** A service that keeps changing things gets this many times the patience. */
 const mostPatiences = 3;
 
@@ -31,6 +30,18 @@ export function signatureOf({ diagnosis, differences }: Finding): string {
     JSON.stringify([each.place, each.kind, each.kind === 'changed' && each.fields.map(({ field }) => field)]);
   const name = diagnosis.name === 'stuck' ? diagnosis.how : diagnosis;
   return JSON.stringify([name, [...new Set(differences.map(shapeOf))].sort()]);
+}
+
+/** Gives a stalled service the patience as it is, to see whether it comes right without a restart. */
+export async function outwait(goal: Goal, waiting: Waiting): Promise<Arrival> {
+  const { bed, reference } = goal;
+  const { patience } = bed.service;
+  const latest = performance.now() + mostPatiences * patience;
+  const end = () => Math.min(bed.journal.activeAt, latest) + patience;
+  waiting.rests(end);
+  for (; performance.now() < end(); await bed.pause(250))
+    if ((await goal.match()) !== 'stalled') return goal.reach(reference.pace);
+  return 'stalled';
 }
 
 /** Silence is not the end: a stalled service is restarted, and then gets the patience for its leases and back-offs. */
@@ -75,12 +86,11 @@ export async function lastChance(
  * they hold none. A service that must run alone may keep work elsewhere, as in Redis.
  */
 function holdsNoWork({ bed, reference, after }: Goal, before: State, state: State): boolean {
-  const tablesOf = ({ tables }: State): State => ({ tables, records: [], calls: [] });
-  const equals = (clean: State) => reference.judge.compare(tablesOf(clean), tablesOf(state)).length === 0;
+  const equals = (clean: State) => reference.judge.hasSameRows(clean, state);
   return bed.service.parallel && (equals(after.state) || equals(before));
 }
 
-function findingOf(goal: Goal, before: State, found: State, isDown: boolean): Finding {
+export function findingOf(goal: Goal, before: State, found: State, isDown: boolean): Finding {
   const { bed, reference, input, after } = goal;
   const differences = reference.judge.compare(after.state, found);
   const named = differences.length > 0 ? reference.judge.diagnose({ before, expected: after.state, found }) : null;
@@ -94,5 +104,6 @@ function findingOf(goal: Goal, before: State, found: State, isDown: boolean): Fi
   const { startsAtLatest, hasReadAborted } = bed.journal.kafka;
   const isPhantom = hasReadAborted && (plain.name === 'doubled' || plain.name === 'different');
   const diagnosis: Finding['diagnosis'] = isPhantom ? { name: 'half-done', event: 'phantom' } : plain;
-  return { diagnosis, input, differences, startsAtLatest, hasReadAborted, log: bed.log() };
+  const mayIgnore = stuck ? [] : reference.judge.mayIgnore(after.state, found);
+  return { diagnosis, input, differences, startsAtLatest, hasReadAborted, mayIgnore, log: bed.log() };
 }

@@ -2,20 +2,25 @@ import type { HttpResponse } from '../bed/http-input.js';
 import type { Ground } from '../bed/servers.js';
 import { startService } from '../bed/start-service.js';
 import { TestBed } from '../bed/test-bed.js';
+import { disagreement } from '../clean-verdict.js';
+import type { Question } from '../judge/difference.js';
 import { kindOf, mayRepeat } from '../plan.js';
 import type { Reference } from '../reference.js';
-import { CannotVerify, type Happening, type Schedule } from '../result.js';
+import type { Finding, Happening, Schedule } from '../result.js';
 import type { State } from '../state.js';
 import { outageAttempts, timing } from '../timing.js';
 import type { Turn } from '../turns.js';
 import { type Arrival, Goal } from './goal.js';
 import { Injection } from './inject.js';
-import { lastChance, type Suspicion, type Waiting } from './last-chance.js';
+import { findingOf, lastChance, outwait, type Suspicion, type Waiting } from './last-chance.js';
 
 export interface Play {
   readonly end: 'same' | Suspicion;
   /** False if the play has ended before its fault. */
   readonly hasFired: boolean;
+  /** A difference that has gone after we restarted the service. */
+  readonly revived: Finding | null;
+  readonly questions: readonly Question[];
   readonly start: State;
   readonly happenings: readonly Happening[];
 }
@@ -24,6 +29,8 @@ export interface PlayContext {
   readonly ground: Ground;
   readonly reference: Reference;
   readonly turn: Turn;
+  /** Whether a service that differs gets the patience before its restart too. */
+  readonly restartsLate: boolean;
   /** Gets the index of the input whose goal the service has missed. */
   waitingAt(input: number): Waiting;
 }
@@ -46,10 +53,8 @@ export async function reachWithoutFault(goal: Goal): Promise<void> {
   const topics = reference.habits.readers.map(({ topic }) => topic);
   const quiet = goal.input < 0 && new Set(topics).size < topics.length ? reference.pace : 0;
   if ((await reachPatiently(goal, () => goal.reach(quiet))) !== 'stalled') return;
-  throw new CannotVerify({
-    kind: 'clean-runs-differ',
-    differences: reference.judge.compare(after.state, await bed.state()),
-  });
+  const before = goal.input < 0 ? undefined : goal.before.state;
+  throw disagreement(reference.judge, { before, expected: after.state, found: await bed.state() });
 }
 
 /** Until a fault has fired, a service that stalls is only slow, as on a busy machine. So it gets the patience at once. */
@@ -72,7 +77,15 @@ export async function playSchedule(schedule: Schedule, context: PlayContext, fee
       const start = await startLikeCleanRun(bed, reference, turn);
       const player = new SchedulePlayer(bed, schedule, context, feedsAhead);
       const end = await player.play();
-      return { end, hasFired: player.hasFired, start, happenings: [...bed.journal.happenings] };
+      // What differs before the first input differs without any fault.
+      const early = reference.judge
+        .questions(new Goal(bed, reference, -1).after.state, start)
+        .map(({ entry }) => entry);
+      const questions = [...player.questions.values()].filter(
+        ({ entry }) => ![...early, ...reference.unsteady].includes(entry),
+      );
+      const { hasFired, revived } = player;
+      return { end, hasFired, revived, questions, start, happenings: [...bed.journal.happenings] };
     });
   } catch (error) {
     if (error instanceof FedTooEarly) return playSchedule(schedule, context, false);
@@ -81,6 +94,9 @@ export async function playSchedule(schedule: Schedule, context: PlayContext, fee
 }
 
 class SchedulePlayer {
+  revived: Finding | null = null;
+  readonly questions = new Map<string, Question>();
+  #reordered: Suspicion | null = null;
   #injection: Injection | null = null;
   #hasRepeated = false;
 
@@ -118,13 +134,44 @@ class SchedulePlayer {
         if (!succeeded(await bed.feed(index), goal)) throw new FedTooEarly();
         arrival = await this.#reach(goal, true);
       }
-      const end = arrival === 'stalled' ? await lastChance(goal, before.state, this.context.waitingAt(index)) : arrival;
+      const end = arrival === 'stalled' ? await this.#lastChance(goal, before.state) : arrival;
       if (typeof end === 'object') return end;
+      if (this.hasFired && (isFaulted || index === bed.service.input.length - 1)) await this.#lookCloser(goal, end);
       if (this.#injection && !this.hasFired) break;
       // The later inputs may build on a request that has not happened.
       if (end === 'undone') break;
     }
-    return 'same';
+    return this.#reordered ?? 'same';
+  }
+
+  async #lastChance(goal: Goal, before: State): Promise<Exclude<Arrival, 'stalled'> | Suspicion> {
+    const { bed, context } = this;
+    const waiting = context.waitingAt(goal.input);
+    const alone = context.restartsLate ? await outwait(goal, waiting) : 'stalled';
+    if (alone !== 'stalled') return alone;
+    const differs = this.hasFired && (await goal.match()) === 'stalled';
+    const finding = differs ? findingOf(goal, before, await bed.state(), false) : null;
+    const end = await lastChance(goal, before, waiting);
+    if (typeof end !== 'object') this.revived ??= finding;
+    return end;
+  }
+
+  /** A state that is right may still raise a question, or have its events in another order. */
+  async #lookCloser(goal: Goal, arrival: Exclude<Arrival, 'stalled'>): Promise<void> {
+    const { bed } = this;
+    const { judge } = goal.reference;
+    const [expected, state] = [(arrival === 'handled' ? goal.after : goal.before).state, await bed.state()];
+    if (judge.compare(expected, state).length > 0) return;
+    for (const question of judge.questions(expected, state))
+      if (!this.questions.has(question.entry)) this.questions.set(question.entry, question);
+    const differences = this.#reordered ? [] : judge.reorderings(expected, state);
+    if (differences.length === 0) return;
+    const diagnosis = {
+      name: 'reordered',
+      isForbidden: differences.some(({ place }) => bed.service.ordered.includes(place.name)),
+    } as const;
+    const finding = { ...findingOf(goal, goal.before.state, state, false), diagnosis, differences };
+    this.#reordered = { finding, state, hasWaited: false, mayBeUndone: false };
   }
 
   #reach(goal: Goal, isCareful: boolean): Promise<Arrival> {

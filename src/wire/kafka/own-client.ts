@@ -2,6 +2,7 @@ import { on } from 'node:events';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RecordBatch } from '../../kafka/protocol/record-batch.js';
+import { batchOf } from '../../kafka/protocol/record-text.js';
 import type { Address, Cluster } from './cluster.js';
 import { encodeBatches } from './codec/batches.js';
 import { type ErrorName, errorName } from './codec/error-codes.js';
@@ -12,7 +13,14 @@ import type { Draft, ReplyBody, RequestBody } from './codec/messages.js';
 export const ownClientId = 'inbox-sim-input';
 
 /** The newest versions that name topics and groups as this client does. */
-const newestVersions = { CreateTopics: 7, Metadata: 9, Produce: 9, FindCoordinator: 3, OffsetCommit: 8 } as const;
+const newestVersions = {
+  CreateTopics: 7,
+  Metadata: 9,
+  Produce: 9,
+  DeleteRecords: 2,
+  FindCoordinator: 3,
+  OffsetCommit: 8,
+} as const;
 
 /** A new topic or a first group takes a moment to get its leader. None of these errors has stored anything. */
 const passingErrors: readonly ErrorName[] = [
@@ -68,14 +76,7 @@ export class OwnClient {
   }
 
   produce(name: string, index: number, batch: RecordBatch): Promise<void> {
-    return this.#insist(name, async () => {
-      const { brokers, topics } = await this.#ask(this.port, 'Metadata', {
-        topics: [{ name }],
-        allowAutoTopicCreation: false,
-      });
-      const leaderId = topics[0]?.partitions.find(({ partitionIndex }) => partitionIndex === index)?.leaderId;
-      const leader = brokers.find(({ nodeId }) => nodeId === leaderId);
-      if (!leader) return undefined;
+    return this.#atLeader(name, index, async (leader) => {
       const topicData = [{ name, partitionData: [{ index, records: encodeBatches([batch], -1) }] }];
       const { responses } = await this.#ask(leader, 'Produce', {
         transactionalId: null,
@@ -87,12 +88,37 @@ export class OwnClient {
     });
   }
 
+  /** Lets an empty partition begin at `offset`, as after its retention. */
+  async skipOffsets(name: string, partitionIndex: number, offset: number): Promise<void> {
+    const batch = batchOf({ key: null, value: '', headers: [] }, Date.now());
+    const records = batch.records.flatMap((record) =>
+      Array.from({ length: offset }, (_, offsetDelta) => ({ ...record, offsetDelta })),
+    );
+    await this.produce(name, partitionIndex, { ...batch, records, lastOffsetDelta: offset - 1 });
+    await this.#atLeader(name, partitionIndex, async (leader) => {
+      const topics = [{ name, partitions: [{ partitionIndex, offset }] }];
+      return (await this.#ask(leader, 'DeleteRecords', { topics, timeoutMs })).topics[0]?.partitions[0];
+    });
+  }
+
   commitOffset(group: string, topic: string, partitionIndex: number, committedOffset: number): Promise<void> {
     return this.#insist(topic, async () => {
       const coordinator = await this.#ask(this.port, 'FindCoordinator', { key: group });
       if (coordinator.errorCode !== 0) return coordinator;
       const topics = [{ name: topic, partitions: [{ partitionIndex, committedOffset }] }];
       return (await this.#ask(coordinator, 'OffsetCommit', { groupId: group, topics })).topics[0]?.partitions[0];
+    });
+  }
+
+  #atLeader(name: string, index: number, attempt: (leader: Address) => Promise<Result | undefined>): Promise<void> {
+    return this.#insist(name, async () => {
+      const { brokers, topics } = await this.#ask(this.port, 'Metadata', {
+        topics: [{ name }],
+        allowAutoTopicCreation: false,
+      });
+      const leaderId = topics[0]?.partitions.find(({ partitionIndex }) => partitionIndex === index)?.leaderId;
+      const leader = brokers.find(({ nodeId }) => nodeId === leaderId);
+      return leader && attempt(leader);
     });
   }
 

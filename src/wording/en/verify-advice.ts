@@ -32,6 +32,7 @@ export const advice = {
     `even without faults, ${input} ${status === null ? 'gets no response' : `gets status ${status}`}`,
   response: (body: string) => `The response: ${body}`,
   needsPeer: 'If the service calls another one, put a stub in its place.',
+  checkStub: 'If the service needs something from the answer of a stub, put that into its "json".',
   nothingChanged: 'the input has changed no table, topic or stub',
   statuses: (statuses: string) => `The responses were: ${statuses}.`,
   checkRequest: 'Check the path, the body and the headers that the service wants.',
@@ -48,10 +49,34 @@ export const advice = {
   ignoreRandom: 'If the service chooses this at random, leave it out of the comparison.',
   sharedState:
     'If the runs share something, such as Redis or a file, play them one at a time, and clear it in the setup.',
-  refused: (why: string) => `the Kafka client of the service is refused: ${why}`,
+  workVaries: 'Work is lost or doubled without any fault: of two runs with the same input, one lacks work of the other',
+  findRace:
+    'The same input must cause the same work. Look for work that is not awaited, for a race, or for a choice by chance.',
+  unhandled: (input: string) => `Stuck without any fault, at ${input}`,
+  leavesRecord: (group: string, topic: string, patience: string) =>
+    `The record has changed nothing, and after ${patience} group ${group} has not committed it. The records behind it in ${topic} wait too.`,
+  poison: (lesson: string) =>
+    `Usually a record that can never be handled is retried for ever. Store it as a dead letter and commit its offset. Commit a record that you skip, too. Lesson: ${lesson}`,
+  unknownTopic: 'the service waits for a topic that does not exist',
+  nameTopic:
+    'Its client looks for the topic in the list of all topics, so verify cannot see the name. Declare the topics that the service writes to.',
+  refused: (server: 'kafka' | 'postgres', why: string) =>
+    `the ${server === 'kafka' ? 'Kafka' : 'PostgreSQL'} client of the service is refused: ${why}`,
   tooManyRows: (table: string, limit: number) => `the table ${table} has more than ${limit} rows`,
   fewerRows: 'verify compares all rows many times. Let the setup add only the rows that the input needs.',
 
+  unsentOutbox: (table: string) =>
+    `The table ${table} looks like an outbox, but without faults it has rows that leave in no event or call. So their relay is not tested.`,
+  relayElsewhere:
+    'Start the relay in "processes", and declare its topics in "topics". If it runs elsewhere on purpose, say so.',
+  uncommitted: (group: string, topic: string, hasCommitted: boolean) =>
+    hasCommitted
+      ? `Without faults, group ${group} leaves records of ${topic} uncommitted, so each start reads them again.`
+      : `Without faults, group ${group} never commits an offset of ${topic}, so a lost record would come again with each start.`,
+  offsetsElsewhere: 'If the consumer keeps its offsets elsewhere, as in a table, say so.',
+
+  topicCreated: (topic: string) =>
+    `The service needs the topic ${topic} and does not create it, so verify does. It must exist in production too.`,
   topicWithoutInput: (topic: string) =>
     `The service reads ${topic}, but no record arrives there, so that consumer is not tested.`,
   changedNothing: (input: string, status: number | null) =>

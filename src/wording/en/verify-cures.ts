@@ -50,6 +50,10 @@ export const cures = {
     'That is fine if an alert fires and the work can be replayed. Usually only an invalid record is parked, and a passing error is retried.',
   'took-for-refusal':
     'Usually the service has taken a passing error for a final answer, or has repeated only a part of the work. After an error, roll back and repeat all of it.',
+  overtakes:
+    'Usually the relay goes on to the next row while a failed one waits for its retry. Send no row while an earlier row with the same key is unsent.',
+  'stops-trying':
+    'Usually the work is not tried again after an error: a loop has ended, or waits for ever. Retry it, or let the process exit.',
   'not-repeatable':
     'Usually a second attempt does not do what the first did: it overwrites a newer value, or decides anew. Let a repeat find the stored result and change nothing.',
 };

@@ -7,6 +7,8 @@ import { story } from './verify-story.js';
 const schedules = (count: number) => pluralize(count, 'schedule');
 const items: Readonly<Record<Place['kind'], string>> = { table: 'row', topic: 'event', stub: 'call' };
 
+type Counts = Readonly<Record<'all' | 'failed' | 'warned' | 'passed' | 'suspected' | 'unplayed', number>>;
+
 /** The texts of `verify`. Each line as a whole is escaped, so callers pass names as they are. */
 export const verify = {
   advice,
@@ -15,10 +17,12 @@ export const verify = {
 
   begins: (target: string) => `Verifying ${target}. It runs without faults first.`,
   cleanRun: 'Without faults, the input causes these lasting changes:',
-  noChange: 'none',
+  noChange: 'no change',
+  sameChanges: 'the same changes, which get no further faults',
+  note: 'Note:',
   more: (count: number) => `and ${count} more`,
   planned: (count: number) =>
-    `${schedules(count)} will play the input again, each with one fault. The service must end where it ends without faults.`,
+    `${schedules(count)} will play the input again, each with one fault. An id such as 1a begins with the number of its change. The service must end where it ends without faults.`,
   shard: (index: number, count: number) => `This is shard ${index} of ${count}.`,
   replays: (id: string, story: string) => `Schedule ${id}: ${story}`,
 
@@ -29,10 +33,14 @@ export const verify = {
     stuck: 'Stuck',
     parked: 'Parked',
     different: 'Different',
+    reordered: 'Reordered',
+    'needs-restart': 'Needs a restart',
+    question: 'Question',
     'not-confirmed': 'Not confirmed',
     'not-fired': 'Not fired',
     impossible: 'Impossible',
-    'out-of-time': 'Out of time',
+    suspected: 'Suspected',
+    'out-of-time': 'Not played',
   },
   at: (input: string) => `At ${input}.`,
   afterwards: 'After the fault:',
@@ -42,6 +50,9 @@ export const verify = {
     phantom: 'An event or a call is out, but the tables do not have its work.',
     aborted: 'A consumer has handled a record of a Kafka transaction that was aborted.',
     parked: (place: string) => `The service has given up, and has kept the work in ${place}. This is a warning.`,
+    reordered:
+      'All work is done, but events of one key have changed places. This is a warning; "ordered: true" on the topic makes it a failure.',
+    orderDemanded: 'Events of one key have changed places, on a topic that the service file calls ordered.',
     crashLoop: (process: string) => `The process ${process} exits again and again.`,
     noStart: 'The service does not come up again.',
     lag: (group: string, topic: string, records: number) =>
@@ -49,9 +60,21 @@ export const verify = {
   },
   warnings: {
     'not-confirmed': 'It differed once, but not when it was played again alone. This may be a race in the service.',
+    'needs-restart':
+      'The service has come right only because verify restarted it after the patience. Until then it differed as shown. In production nothing may restart a process that is alive.',
     'not-fired': 'The change did not come this time, so the schedule has shown nothing.',
     'out-of-time': 'It differed once, but the run ended before it was played again. So it does not count yet.',
     impossible: 'Two copies cannot share a fixed port. Let the service take its port from PORT.',
+  },
+
+  question: {
+    heading: 'Does this difference from the run without faults do harm?',
+    byName: 'The runs cannot tell, and only a name suggests that it is bookkeeping.',
+    byLikeness: 'The runs cannot tell: it looks like a harmless repeat or like bookkeeping, but it may be work.',
+    settle: (file: string | null) => `One line in ${file ?? 'a service file'} settles it.`,
+    harmless: 'If it is harmless:',
+    work: 'If it is a bug:',
+    onPage: (entry: string) => `To settle it, add "${entry}" to "ignore" or to "compare" in the service file.`,
   },
 
   differs: (input: number) => `After input ${input}, compared with the run without faults:`,
@@ -61,6 +84,7 @@ export const verify = {
   extra: 'extra',
   missing: 'missing',
   changed: (field: string, found: string, expected: string) => `${field} is ${found} instead of ${expected}`,
+  early: (event: string, other: string) => `${event} has come before ${other}`,
   log: 'The last lines of its output:',
   noLog: 'The service has printed nothing.',
   lesson: 'Lesson:',
@@ -74,13 +98,21 @@ export const verify = {
     sequence: 'sequence values',
     time: 'times',
     varies: 'differ even without faults',
-    'retry-counter': 'retries and leases',
-    bookkeeping: 'bookkeeping',
-    migrations: 'migrations',
+    offset: 'offsets',
+    bookkeeping: 'bookkeeping of an inbox or outbox',
+    cleanup: 'the deletion of sent rows',
+    transport: 'new with each send, beside a lasting id',
+    retries: 'records that come again through a retry topic',
+    tooling: 'of a known library, or of PostgreSQL',
     background: 'written without any input',
+    login: 'repeats of a login',
+    read: 'repeats of a read',
     ignored: 'listed in "ignore"',
   } satisfies Record<SetAside['why'], string>,
-  unusedIgnore: (entry: string) => `"${entry}" in "ignore" has matched nothing in this run. Check its spelling.`,
+  unusedEntry: (entry: string, list: string) =>
+    `"${entry}" in "${list}" has matched nothing in this run. Check its spelling.`,
+  refused: (server: 'kafka' | 'postgres', why: string) =>
+    `${server === 'kafka' ? 'Kafka' : 'PostgreSQL'} has refused a request of the service: ${why}`,
   tried: (what: string) => `Tried: ${what}.`,
   kinds: {
     kill: 'a kill',
@@ -98,8 +130,16 @@ export const verify = {
   simulatedBroker:
     'Kafka was simulated: a group starts without the initial delay, a dead member leaves at once, and a fetch waits at most 100 ms.',
   realBroker: 'Kafka was real, but a dead member left its group at once, and a fetch waited at most 100 ms.',
-  total: (same: number, all: number) =>
-    `${same} of ${schedules(all)} ${same === 1 || all === 1 ? 'ends' : 'end'} like the run without faults.`,
+  total: ({ all, failed, warned, passed, suspected, unplayed }: Counts) =>
+    `${[
+      `${failed} failed`,
+      `${warned} with a warning`,
+      `${passed} passed`,
+      ...(suspected > 0 ? [`${suspected} suspected`] : []),
+      ...(unplayed > 0 ? [`${unplayed} not played`] : []),
+    ].join(', ')}, of ${schedules(all)}.`,
+  otherWarnings: (count: number) => `The run itself has ${pluralize(count, 'warning')}.`,
+  strict: 'With --strict, a warning fails.',
   noFaultFired: 'No fault has fired, so nothing is verified.',
   emptyShard: 'This shard has no schedule, so nothing is verified. Use fewer shards.',
   outOfTime: (budget: string) => `The budget of ${budget} has run out. Raise --budget, or split the work with --shard.`,

@@ -61,6 +61,7 @@ export const ofFile: Subject = {
   replay: null,
   shard: null,
   budget: 1_800_000,
+  isStrict: false,
   hasRealKafka: false,
   verifyCommand: commandOf,
   lessonCommand: (lesson) => `inbox-sim run ${lesson}`,
@@ -77,6 +78,8 @@ const start: State = {
   tables: [{ name: 'stock', columns: [column('product', true), column('reserved')], rows: [['tea', '0']] }],
   records: [],
   calls: [],
+  deleted: [],
+  period: { from: 0, to: 0 },
 };
 
 const insert = (table: string): RowChange => ({ table, kind: 'insert', before: null, after: ['e1'] });
@@ -84,6 +87,8 @@ export const rows = {
   work: [{ table: 'stock', kind: 'update', before: ['tea', '0'], after: ['tea', '2'] }],
   again: [{ table: 'stock', kind: 'update', before: ['tea', '2'], after: ['tea', '4'] }],
   marker: [insert('inbox')],
+  marked: [insert('inbox'), { table: 'stock', kind: 'update', before: ['tea', '0'], after: ['tea', '2'] }],
+  claim: [{ table: 'outbox', kind: 'update', before: ['e1'], after: ['e1'] }],
   order: [insert('orders')],
   withOutbox: [insert('orders'), insert('outbox')],
   mark: [{ table: 'outbox', kind: 'delete', before: ['e1'], after: null }],
@@ -92,6 +97,8 @@ export const rows = {
 export const changes = {
   work: commitOf(rows.work),
   marker: commitOf(rows.marker),
+  marked: commitOf(rows.marked),
+  claim: commitOf(rows.claim),
   order: commitOf(rows.order),
   withOutbox: commitOf(rows.withOutbox),
   mark: commitOf(rows.mark),
@@ -184,9 +191,10 @@ export interface Sketch {
   readonly diagnosis: Finding['diagnosis'];
   readonly differences: readonly Difference[];
   readonly more?: Partial<Finding>;
+  readonly outcome?: 'needs-restart';
 }
 
-export function made({ id, kind, usual, at = 0, steps, diagnosis, differences, more }: Sketch) {
+export function made({ id, kind, usual, at = 0, steps, diagnosis, differences, more, outcome }: Sketch) {
   const happenings = steps.flat().map((step, index): Happening => ({ ...step, at: 10 * index }));
   const input = happenings[0]?.kind === 'input' ? happenings[0].index : 0;
   const sites = sitesOf(usual, input);
@@ -197,10 +205,26 @@ export function made({ id, kind, usual, at = 0, steps, diagnosis, differences, m
     differences,
     startsAtLatest: false,
     hasReadAborted: false,
+    mayIgnore: [],
     log: [],
     ...more,
   };
-  const played: Played = { schedule, outcome: { kind: 'finding', finding }, start, happenings, milliseconds: 1500 };
-  const clean: CleanRun = { sites, groups: [{ group: 'stock', topics: ['orders'] }], hints: [] };
+  const played: Played = {
+    schedule,
+    outcome: { kind: outcome ?? 'finding', finding },
+    questions: [],
+    start,
+    happenings,
+    milliseconds: 1500,
+  };
+  const clean: CleanRun = {
+    sites,
+    groups: [{ group: 'stock', topics: ['orders'] }],
+    numbered: sites,
+    inboxes: ['inbox'],
+    outboxes: ['outbox'],
+    hints: [],
+    warnings: [],
+  };
   return { played, finding, clean };
 }

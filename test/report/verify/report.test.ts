@@ -10,18 +10,25 @@ import { junitReporter } from '../../../src/report/reporters/junit.js';
 import { tapReporter } from '../../../src/report/reporters/tap.js';
 import { additionLines, ignoreAddition } from '../../../src/report/verify/addition.js';
 import { summaryOf } from '../../../src/report/verify/cases.js';
-import { cureOf, isDoubtful, lessonByCure } from '../../../src/report/verify/cure.js';
+import { cureOf, lessonByCure } from '../../../src/report/verify/cure.js';
 import { schedulePicture } from '../../../src/report/verify/page.js';
 import { TextReport } from '../../../src/report/verify/text-report.js';
 import { type Ending, statusOf } from '../../../src/report/verify/verdict.js';
 import { type Subject, View } from '../../../src/report/verify/view.js';
 import type { SetAside } from '../../../src/verify/judge/difference.js';
-import { CannotVerify, type CleanRun, type Obstacle, type Outcome, type Played } from '../../../src/verify/result.js';
+import {
+  CannotVerify,
+  type CleanRun,
+  nothingCompared,
+  type Obstacle,
+  type Outcome,
+  type Played,
+} from '../../../src/verify/result.js';
 import { wordings } from '../../../src/wording/wordings.js';
 import { codeBlocks, readText, root } from '../../project/docs/pages.js';
 import { inFolder } from '../../support/cli.js';
 import { isWider } from '../../support/line-width.js';
-import { changes, differs, made, ofCommand, ofFile, sitesOf } from './made.js';
+import { changes, differs, does, made, ofCommand, ofFile, rows, sitesOf } from './made.js';
 import { sketches } from './sketches.js';
 
 const { played: doubled, finding } = made(sketches['no-inbox']);
@@ -35,19 +42,31 @@ const notFired = withOutcome('4a', { kind: 'not-fired' });
 const late = withOutcome('7a', { kind: 'out-of-time' });
 const parked = made(sketches.parked).played;
 
+const question = { entry: 'stock.attempts', isByName: true, differences: [differs.field('attempts', '2', '1')] };
+const asking = (id: string): Played => ({ ...withOutcome(id, { kind: 'same' }), questions: [question] });
+
+const sites = [
+  ...[0, 1].flatMap((input) => sitesOf([changes.work, changes.offset], input)),
+  ...sitesOf([changes.withOutbox, changes.produce], 2),
+];
 const clean: CleanRun = {
-  sites: [
-    ...[0, 1].flatMap((input) => sitesOf([changes.work, changes.offset], input)),
-    ...sitesOf([changes.withOutbox, changes.produce], 2),
-  ],
+  ...made(sketches.parked).clean,
+  sites,
+  numbered: sites.filter(({ input }) => input !== 1),
   groups: [],
-  hints: [],
 };
+const warnings: CleanRun['warnings'] = [
+  { kind: 'unsent-outbox', table: 'outbox' },
+  ...[false, true].map(
+    (hasCommitted) => ({ kind: 'uncommitted', group: 'stock', topic: 'orders', hasCommitted }) as const,
+  ),
+];
 const hints: CleanRun['hints'] = [
   { kind: 'input-changed-nothing', input: 2, status: 404 },
   { kind: 'topic-without-input', topic: 'refunds' },
   { kind: 'no-second-record', topic: 'orders' },
   { kind: 'no-second-record', topic: 'order-events' },
+  { kind: 'topic-created', topic: 'order-events' },
   { kind: 'commit-without-fault', table: 'jobs' },
 ];
 const aside = (why: SetAside['why'], name: string, field: string | null): SetAside => ({
@@ -61,8 +80,7 @@ function endingOf(played: Played[], more: Partial<Ending> = {}): Ending {
     clean,
     schedules: played.map(({ schedule }) => schedule),
     played,
-    setAside: [],
-    unusedIgnores: [],
+    ...nothingCompared,
     stoppedBy: null,
     ...more,
   };
@@ -72,7 +90,9 @@ const everyOutcome = endingOf(
   [
     doubled,
     same,
-    withOutcome('3a', { kind: 'like', like: '1a', finding }),
+    withOutcome('3a', { kind: 'finding', finding }),
+    asking('3b'),
+    asking('3c'),
     notFired,
     withOutcome('5a', { kind: 'not-confirmed', finding }),
     withOutcome('6a', { kind: 'impossible', why: 'fixed-port' }),
@@ -81,15 +101,12 @@ const everyOutcome = endingOf(
     withOutcome('8a', { kind: 'out-of-time', unconfirmed: finding }),
   ],
   {
-    unusedIgnores: ['outbox.noet'],
+    unusedEntries: [{ list: 'ignore', entry: 'outbox.noet' }],
+    refused: [{ server: 'kafka', refusal: { reason: 'unsupported-request', api: 'OffsetCommit', version: 1 } }],
     setAside: [
       ...[aside('id', 'outbox', 'id'), aside('id', 'outbox', 'payload.id'), aside('sequence', 'orders', 'id')],
-      ...[
-        aside('time', 'orders', 'at'),
-        aside('varies', 'orders', 'code'),
-        aside('retry-counter', 'outbox', 'attempts'),
-      ],
-      ...[aside('bookkeeping', 'shedlock', null), aside('migrations', 'goose_db_version', null)],
+      ...[aside('time', 'orders', 'at'), aside('varies', 'orders', 'code'), aside('bookkeeping', 'outbox', 'attempts')],
+      ...[aside('tooling', 'shedlock', null), aside('tooling', 'goose_db_version', null)],
       ...[aside('background', 'pulse', null), aside('ignored', 'outbox', 'note')],
     ],
   },
@@ -117,7 +134,15 @@ const obstacles: readonly (readonly [Obstacle, string[]?])[] = [
   [{ kind: 'never-quiet', input: -1, differences: [] }],
   [{ kind: 'never-quiet', input: 0, differences: Array(5).fill(differs.extra('table', 'ticks')) }],
   [{ kind: 'clean-runs-differ', differences: [differs.field('courier', 'bob', 'eve')] }],
-  [{ kind: 'refused', refusal: { reason: 'share-groups' } }],
+  [{ kind: 'clean-runs-differ', differences: [differs.missing('table', 'vans'), differs.extra('table', 'bikes')] }],
+  [{ kind: 'work-varies', differences: [differs.missing('table', 'orders')] }],
+  [
+    { kind: 'unhandled', input: 1, group: 'stock', topic: 'orders' },
+    ['invalid byte sequence for encoding "UTF8": 0x00'],
+  ],
+  [{ kind: 'unknown-topic' }, ['[3] Unknown Topic Or Partition']],
+  [{ kind: 'refused', server: 'kafka', refusal: { reason: 'share-groups' } }],
+  [{ kind: 'refused', server: 'postgres', refusal: { reason: 'replication' } }],
   [{ kind: 'too-many-rows', table: 'cities', limit: 50_000 }],
 ];
 const stoppedBy = (obstacle: Obstacle, log?: string[]) =>
@@ -126,6 +151,11 @@ const stoppedBy = (obstacle: Obstacle, log?: string[]) =>
 const endings = {
   'every outcome': [everyOutcome, 'failed'],
   'a pass with warnings': [endingOf([same, notFired, parked]), 'passed'],
+  'a pass with a warning of the clean run': [
+    endingOf([same], { clean: { ...clean, warnings: warnings.slice(0, 1) } }),
+    'passed',
+  ],
+  'the clean run is stuck': [stoppedBy({ kind: 'unhandled', input: 1, group: 'stock', topic: 'orders' }), 'failed'],
   'the budget ends': [endingOf([same, late]), 'inconclusive'],
   'the budget ends in the clean run': [endingOf([], { clean: null }), 'inconclusive'],
   'no fault fires': [endingOf([notFired]), 'invalid'],
@@ -154,7 +184,7 @@ async function expectTranscript(name: string, sections: readonly (readonly [stri
 
 test.each(Object.entries(sketches))('the cure %s is chosen, and its lesson exists', (cure, sketch) => {
   const { played, finding: found, clean: run } = made(sketch);
-  const chosen = cureOf(played, found, run, ofFile);
+  const chosen = cureOf(played, found, run, ofFile)!;
   expect([chosen, existsSync(join(root, `scenarios/${lessonByCure[chosen]}.yaml`))]).toEqual([cure, true]);
 });
 
@@ -170,12 +200,106 @@ test.each([
     played,
     finding: found,
     clean: run,
-  } = made({ ...sketches['dual-write'], kind: 'error', usual, diagnosis, differences });
+  } = made({
+    ...sketches['dual-write'],
+    kind: 'error',
+    usual,
+    diagnosis,
+    differences,
+    steps: [does.request, does.error(changes.work), does.offset()],
+  });
   expect(cureOf(played, found, { ...run, groups: [{ group: 'stock', topics: ['order-events'] }] }, ofFile)).toBe(cure);
 });
 
 test.each(Object.entries(endings))('the status if %s', (_, [ending, status]) => {
-  expect(statusOf(ending)).toBe(status);
+  expect(statusOf(ending, ofFile)).toBe(status);
+});
+
+test('with --strict, each kind of warning fails, in the exit code and in the reporters', () => {
+  const strict = { ...ofFile, isStrict: true };
+  const all = [
+    endingOf([same]),
+    endingOf([same, asking('3b')]),
+    endingOf([same, parked]),
+    endingOf([same], { clean: { ...clean, warnings } }),
+    endingOf([same], { refused: everyOutcome.refused }),
+  ];
+  const failures = (ending: Ending) =>
+    summaryOf(ending, new View(strict, 'en')).results.flatMap(({ findings }) => findings.map(({ code }) => code));
+  expect(
+    all.map((ending) => [statusOf(ending, ofFile), statusOf(ending, strict), ...failures(ending)].join(' ')),
+  ).toEqual([
+    'passed passed',
+    'passed failed question',
+    'passed failed parked',
+    'passed failed unsent-outbox uncommitted uncommitted',
+    'passed failed refused',
+  ]);
+});
+
+test('reordered events fail only on a topic that is called ordered', () => {
+  const statusIf = (isForbidden: boolean) =>
+    statusOf(endingOf([made({ ...sketches.overtakes, diagnosis: { name: 'reordered', isForbidden } }).played]), ofFile);
+  expect([statusIf(false), statusIf(true)]).toEqual(['passed', 'failed']);
+});
+
+test('two findings that differ alike are joined only if they have the same cause', () => {
+  const report = new TextReport(new View(ofFile, 'en'));
+  const told = (['skipped', 'starts-at-latest', 'skipped'] as const).map((cure) =>
+    report.played(made(sketches[cure]).played, clean),
+  );
+  expect(told.map((text) => /\(.*?\)/.exec(text)?.[0])).toEqual(['(1d)', '(hold-1)', '(1d, like 1d)']);
+});
+
+test.each<[string, Partial<(typeof sketches)['parked']>, string | null]>([
+  [
+    'the transaction has come before the offset',
+    {
+      usual: [changes.work, changes.offset, changes.order],
+      at: 1,
+      steps: [does.record(), does.commit(rows.work), does.offset(), does.service('killed')],
+    },
+    null,
+  ],
+  [
+    'the missing work is two calls',
+    {
+      usual: [changes.marker, changes.call, changes.call, changes.offset],
+      differences: [differs.missing('stub', 'payments')],
+      steps: [does.record(), does.commit(rows.marker), does.service('killed', 'restarted'), does.offset()],
+    },
+    'dual-write',
+  ],
+  [
+    'the handler has an inbox',
+    {
+      usual: [changes.marked],
+      diagnosis: { name: 'doubled' },
+      steps: [does.record(), does.commit(rows.marked), does.service('killed')],
+    },
+    null,
+  ],
+  [
+    'the request has got an error',
+    {
+      ...sketches['false-success'],
+      steps: [does.request, does.fault(changes.order, 'lost-request'), does.response(500)],
+    },
+    null,
+  ],
+])('no cure contradicts the timeline: %s', (_, changed, cure) => {
+  const { played, finding: found, clean: run } = made({ ...sketches['offset-first'], ...changed });
+  expect(cureOf(played, found, run, ofFile)).toBe(cure);
+});
+
+test('a service with a stub is not told to get one', () => {
+  const stubs = [{ name: 'bank', port: null, status: 200, contentType: '', body: '{}' }];
+  const report = new TextReport(new View({ ...ofFile, service: { ...ofFile.service, stubs } }, 'en'));
+  expect(
+    report
+      .end(stoppedBy({ kind: 'request-failed', input: 2, status: 500, body: '' }))
+      .match(/in its place|answer of a stub/g),
+  ).toEqual(['answer of a stub']);
 });
 
 describe.each(LANGUAGES)('in %s', (lang) => {
@@ -191,7 +315,7 @@ describe.each(LANGUAGES)('in %s', (lang) => {
 
   test('every ending and hint', () =>
     expectTranscript(`endings.${lang}`, [
-      ['a whole report', whole({ ...everyOutcome, clean: { ...clean, hints } }, ofFile, lang)],
+      ['a whole report', whole({ ...everyOutcome, clean: { ...clean, hints, warnings } }, ofFile, lang)],
       [
         'the hints of a command, in a shard',
         report({ ...ofCommand, shard: { index: 1, count: 4 } }).cleanRun({ ...clean, hints }, []),
@@ -275,15 +399,6 @@ test('the service file that is offered in place of a command describes the same 
       setup: command.setup,
     });
   }));
-
-test.each([
-  ['inbox', 'deliveries', true],
-  ['inbox', 'amount', false],
-  ['outbox', 'payload.n', false],
-  ['stock', 'deliveries', false],
-])('ignore is offered for a number in %s.%s: %s', (table, field, isOffered) => {
-  expect(isDoubtful({ ...finding, differences: [differs.field(field, '2', '1', table)] }, clean)).toBe(isOffered);
-});
 
 describe('the picture', () => {
   const pictureOf = (cure: keyof typeof sketches) =>

@@ -1,7 +1,7 @@
 import type { Cure } from '../../../src/report/verify/cure.js';
 import { changes, differs, does, rows, type Sketch } from './made.js';
 
-const { work, marker, offset, order, withOutbox, mark, produce, call } = changes;
+const { work, marker, marked, claim, offset, order, withOutbox, mark, produce, call } = changes;
 const kill = does.service('killed', 'restarted');
 const restart = does.service('stopped', 'restarted');
 const consumer = { id: '1a', kind: 'kill', usual: [work, offset] } as const;
@@ -31,14 +31,15 @@ export const sketches: Readonly<Record<Cure, Sketch>> = {
     ...doubled,
     id: 'two-copies-1',
     kind: 'two-copies',
+    usual: [marked, offset],
     steps: [
       does.record(),
-      does.fault(work, 'held'),
+      does.fault(marked, 'held'),
       does.service('frozen', 'second-copy'),
       does.fetch(),
       does.service('thawed'),
-      does.fault(work, 'released'),
-      does.commit(rows.work),
+      does.fault(marked, 'released'),
+      does.commit(rows.marked),
       does.commit(rows.again),
     ],
   },
@@ -123,7 +124,12 @@ export const sketches: Readonly<Record<Cure, Sketch>> = {
     differences: [differs.missing('table', 'orders')],
     steps: [does.request, does.fault(order, 'lost-request'), does.response(201)],
   },
-  'in-memory': { ...consumer, ...lost, usual: [call, work], steps: [does.record(), does.call, kill] },
+  'in-memory': {
+    ...consumer,
+    ...lost,
+    usual: [call, work],
+    steps: [does.record(), does.call, does.service('killed', 'restarted'), does.offset()],
+  },
   'marks-first': {
     ...lostEvent,
     id: '2a',
@@ -144,10 +150,10 @@ export const sketches: Readonly<Record<Cure, Sketch>> = {
     ...lostEvent,
     id: '3b',
     kind: 'lost-request',
-    usual: [withOutbox, produce, mark],
-    at: 1,
+    usual: [withOutbox, claim, produce, mark],
+    at: 2,
     differences: [differs.extra('table', 'outbox'), ...lostEvent.differences],
-    steps: [placed, does.fault(produce, 'lost-request')],
+    steps: [placed, does.commit(rows.claim), does.fault(produce, 'lost-request')],
   },
   'kafka-transaction': {
     id: '2a',
@@ -240,9 +246,39 @@ export const sketches: Readonly<Record<Cure, Sketch>> = {
     differences: [differs.field('status', 'rejected', 'paid')],
     steps: [does.record(), does.error(work), does.commit(rows.work)],
   },
+  overtakes: {
+    id: '3d',
+    kind: 'error',
+    usual: [withOutbox, produce, mark],
+    at: 1,
+    diagnosis: { name: 'reordered', isForbidden: false },
+    differences: [
+      {
+        ...{ place: { kind: 'topic', name: 'order-events' }, kind: 'early', count: { found: 2, expected: 2 } },
+        item: [
+          ['key', 'o1'],
+          ['value', 'paid'],
+        ],
+        before: [
+          ['key', 'o1'],
+          ['value', 'created'],
+        ],
+      },
+    ],
+    steps: [placed, does.error(produce, 'UNKNOWN_SERVER_ERROR'), does.produce(), does.produce(1)],
+  },
+  'stops-trying': {
+    ...consumer,
+    ...lost,
+    id: '1b',
+    kind: 'lost-request',
+    outcome: 'needs-restart',
+    steps: [does.record(), does.fault(work, 'lost-request'), restart, does.fetch(), does.commit(rows.work)],
+  },
   'not-repeatable': {
     ...consumer,
     diagnosis: { name: 'different' },
+    more: { mayIgnore: ['stock.note', 'stock.tags.name'] },
     steps: [does.record(), does.commit(rows.work), kill, does.fetch(), does.commit(rows.again)],
     differences: [
       differs.field('note', `${'long '.repeat(40)}second`, `${'long '.repeat(40)}first`),

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Call } from '../../../src/verify/state.js';
 import { call, event, hex, iso, judgeOf, state, table, uuid } from './states.js';
 
 describe('an event that is sent again', () => {
@@ -12,35 +13,60 @@ describe('an event that is sent again', () => {
 
   it.each<[string, Send]>([
     ['unchanged', (order) => event('out', order, { order })],
-    ['unchanged, without any id', () => event('out', 'anna', { amount: 30 })],
+    ['unchanged, with the id of its subject', () => event('out', null, { order_id: 'o1' })],
     ['with a new time', (order, send) => event('out', null, { order, at: iso(send) })],
-    ['with a new time of sending, without any id', (_, send) => event('out', null, { amount: 30, sentAt: iso(send) })],
-    [
-      'with a new attempt',
-      (order, send) =>
-        event('out', null, { eventId: order, attempt: send > 4 ? 2 : 1 }, send > 4 ? { 'x-retry-count': 1 } : {}),
-    ],
     [
       'with a new trace',
-      (order, send) =>
-        event(
-          'out',
-          null,
-          { order },
-          { traceparent: `00-${hex(send, 32)}-${hex(send, 16)}-01`, 'X-Request-Id': fresh(send) },
-        ),
-    ],
-    [
-      'with a transport id in a header',
-      (order, send) => event('out', null, { event_id: order }, { 'message-id': fresh(send) }),
-    ],
-    ['with a random key', (order, send) => event('out', fresh(send), { order }, { ce_id: `${order}:1` })],
-    [
-      'with a transport id beside its own',
-      (order, send) => event('out', null, { id: 'e1', order }, { _watermill_message_uuid: fresh(send) }),
+      (order, send) => event('out', null, { order }, { traceparent: `00-${hex(send, 32)}-${hex(send, 16)}-01` }),
     ],
   ])('counts once %s', (_how, send) => {
     expect(again(send)).toEqual([]);
+  });
+
+  it.each<[string, Send, string[]]>([
+    ['without any id', () => event('out', 'anna', { amount: 30 }), ['copies of out']],
+    [
+      'with a new time of sending',
+      (_, send) => event('out', null, { amount: 30, sentAt: iso(send) }),
+      ['out.value.sentAt', 'copies of out'],
+    ],
+    [
+      'with a new attempt',
+      (order, send) => event('out', null, { order, attempt: send > 4 ? 2 : 1 }),
+      ['out.value.attempt'],
+    ],
+    [
+      'with a new request id',
+      (order, send) => event('out', null, { order }, { 'X-Request-Id': fresh(send) }),
+      ['out.headers.X-Request-Id'],
+    ],
+    [
+      'with a new id in a header',
+      (order, send) => event('out', null, { event_id: order }, { 'message-id': fresh(send) }),
+      ['out.headers.message-id'],
+    ],
+    ['with a random key', (order, send) => event('out', fresh(send), { order }, { ce_id: `${order}:1` }), ['out.key']],
+  ])('is a question %s', (_how, send, entries) => {
+    expect(again(send)).toEqual(entries.map((entry) => `? ${entry}`));
+  });
+
+  it.each([
+    ['_watermill_message_uuid', []],
+    ['X-Request-Id', []],
+    ['id', ['out copy']],
+  ])('may have a new %s beside the id that its outbox keeps: %j', (header, differences) => {
+    const end = (run: number, ...sends: number[]) =>
+      state(
+        table('outbox: payload jsonb', [{ nomer: uuid(run) }]),
+        ...sends.map((send) => event('out', null, { nomer: uuid(run) }, { [header]: fresh(send) })),
+      );
+    expect(judgeOf((run) => end(run, run)).lines(end(3, 4, 5))).toEqual(differences);
+  });
+
+  it('counts as the user says', () => {
+    const paid = event('out', 'anna', { amount: 30 });
+    const lists = [{ ignore: ['copies of out'] }, { compare: ['copies of out'] }];
+    expect(lists.map((list) => judgeOf(() => state(paid), list).lines(state(paid, paid)))).toEqual([[], ['out copy']]);
   });
 
   it.each<[string, Send]>([
@@ -65,15 +91,21 @@ describe('an event that is sent again', () => {
       ['out missing', 'out missing'],
       ['out missing'],
       [],
-      [],
+      ['? copies of out'],
     ]);
   });
 
   it('may come from a second outbox row', () => {
     const outbox = (...ids: string[]) =>
-      state(table('outbox: id serial key, payload jsonb', ...ids.map((eventId, n) => [n + 1, { eventId }])));
+      state(
+        table('outbox: id serial key, payload jsonb', ...ids.map((eventId, n) => [n + 1, { eventId }])),
+        ...ids.map((eventId) => event('out', null, { eventId })),
+      );
     const { lines } = judgeOf((run) => outbox(uuid(run)));
-    expect([lines(outbox(uuid(3), uuid(3))), lines(outbox(uuid(3), uuid(4)))]).toEqual([[], ['outbox copy']]);
+    expect([lines(outbox(uuid(3), uuid(3))), lines(outbox(uuid(3), uuid(4)))]).toEqual([
+      [],
+      ['outbox copy', 'out copy'],
+    ]);
   });
 });
 
@@ -95,11 +127,45 @@ describe('an outside call that is made again', () => {
     ['the same key in the query', () => call('POST /charges?idempotencyKey=e1'), []],
     ['a GET', (send) => call(`GET /rates?nonce=${uuid(send)}`), []],
     ['a login', () => call('POST /oauth/token', 'grant_type=client_credentials', form), []],
+    [
+      'a call that is only named like a login',
+      () => call('POST /login', { key: 'k' }),
+      ['? copies of bank POST /login'],
+    ],
+    ['a key that is only named like one', () => call('POST /pay', { dedup: 'e1' }), ['? copies of bank POST /pay']],
     ['a PUT', (send) => call('PUT /orders/o1', { paid: true, at: iso(send) }), []],
     ['a PUT to a new address', (send) => call(`PUT /orders/${uuid(send)}`), ['bank copy']],
     ['a DELETE', () => call('DELETE /holds/h1'), []],
   ])('%s', (_how, send, differences) => {
     expect(judgeOf((run) => state(send(run))).lines(state(send(3), send(4)))).toEqual(differences);
+  });
+
+  describe('to the same path', () => {
+    const given = ['{"user":"anna","amount":30}', '{"user":"boris","amount":50}'];
+    const [first, second] = given.map((body) => call('POST /charge', body)) as [Call, Call];
+    const repeated = (made: Call, comesAgain: boolean) => {
+      const end = [made, first, ...(comesAgain ? [made] : []), second];
+      const runs = [1, 2].map(() => [state(), state(made, first), state(...end)]);
+      return judgeOf(() => state(), { runs, given }).lines(state(...end, made));
+    };
+
+    it.each<[string, Call, boolean, string[]]>([
+      [
+        'is a login in any language if it carries nothing and comes once',
+        call('POST /vhod', { parol: 'x' }),
+        false,
+        [],
+      ],
+      ['is none if it comes with each input', call('POST /vhod', { parol: 'x' }), true, ['bank copy']],
+      [
+        'is none if it carries an amount, whatever its name',
+        call('POST /payments/auth', { amount: 30 }),
+        false,
+        ['bank copy'],
+      ],
+    ])('%s', (_, made, comesAgain, differences) => {
+      expect(repeated(made, comesAgain)).toEqual(differences);
+    });
   });
 
   it('must not undo a later PUT', () => {

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Judge } from '../../../src/verify/judge/judge.js';
-import { call, event, judgeOf, NOW, stamp, state, table, uuid } from './states.js';
+import { call, commit, event, judgeOf, judgeWith, stamp, state, table, uuid } from './states.js';
 
 describe('a consumer that reserves stock', () => {
   const stock = (marks: string[], reserved: number | null, run = 3) =>
@@ -10,7 +9,7 @@ describe('a consumer that reserves stock', () => {
     );
   const runs = [1, 2].map((run) => [stock([], null), stock(['e1'], 2, run), stock(['e1', 'e2'], 5, run)]);
   const given = ['{"ID":"e1","Product":"tea","Amount":2}', '{"ID":"e2","Product":"tea","Amount":3}'];
-  const judge = new Judge({ runs, given, ignore: [], background: [], clock: () => NOW });
+  const judge = judgeWith({ runs, given });
   const [start, first, second] = runs[0]!;
 
   it.each([
@@ -102,9 +101,16 @@ describe('a payment service with an inbox and an outbox', () => {
   const empty = { ...inbox(''), rows: [] };
   const start = state(accounts(100), empty, payments([]), outbox([]));
   const done = (id: number) => [accounts(70), inbox('DONE'), payments([id])];
+  const steps = [
+    start.tables,
+    [accounts(100), inbox('PROCESSING')],
+    [...done(1), outbox([1], 'NEW')],
+    [...done(1), outbox([1])],
+  ];
   const { name } = judgeOf((run) => state(...done(run), outbox([run]), paid(run)), {
     start,
     given: ['{"id":"e1","account":"a1","amount":30}'],
+    commits: steps.slice(1).map((tables, at) => commit(steps[at]!, tables)),
   });
   const dead = event('orders.DLT', 'a1', { id: 'e1', amount: 30 });
 
@@ -141,7 +147,7 @@ describe('later inputs', () => {
   it('do not turn a lost debit into a double deposit', () => {
     const account = (balance: number) => state(table('accounts: id key, balance int8', ['a1', balance]));
     const run = [account(100), account(70), account(570)];
-    const judge = new Judge({ runs: [run, run], given: [], ignore: [], background: [] });
+    const judge = judgeWith({ runs: [run, run] });
     const nameOf = (balance: number) => judge.diagnose({ before: run[0]!, expected: run[2]!, found: account(balance) });
     expect([nameOf(600), nameOf(540)]).toEqual([{ name: 'lost' }, { name: 'doubled' }]);
   });
@@ -163,7 +169,9 @@ describe('a service that calls a bank', () => {
 
 describe('an order that a consumer confirms', () => {
   const orders = (status: string, run = 3) => state(table('orders: id uuid key, status', [uuid(run), status]));
-  const { name } = judgeOf((run) => orders('confirmed', run));
+  const steps = [[], ...['pending', 'AWAITING_PAYMENT', 'confirmed'].map((status) => orders(status, 1).tables)];
+  const commits = steps.slice(1).map((tables, at) => commit(steps[at]!, tables));
+  const { name } = judgeOf((run) => orders('confirmed', run), { commits });
 
   it.each([
     ['pending', 'lost'],

@@ -1,6 +1,6 @@
 import { seededRandom } from '../../../src/base/random.js';
 import type { State } from '../../../src/verify/state.js';
-import { call, event, hex, iso, NOW, stamp, state, table, uuid } from './states.js';
+import { call, commit, event, hex, iso, NOW, shifting, stamp, state, table, uuid } from './states.js';
 
 export const FAULTS = [
   'twice',
@@ -17,6 +17,7 @@ export const FAULTS = [
 export type Fault = (typeof FAULTS)[number];
 
 const ID_STYLES = ['uuid', 'serial', 'hibernate', 'token', 'epoch'] as const;
+const SEQUENCES = ['order', 'event', 'item'];
 type Cell = string | number | object | null;
 
 /** A shop with an inbox, accounts, orders, an outbox and a bank. The seed picks how its authors wrote it. */
@@ -53,7 +54,8 @@ export function shop(seed: number) {
     let drawn = 0;
     const next = (sequence: string, style: string): string | number => {
       const skipped = sometimes() ? (style === 'hibernate' ? 50 : 1 + chance(2)) : 0;
-      const value = (counters.get(sequence) ?? 0) + 1 + skipped;
+      const start = run === 2 ? 1000 * (SEQUENCES.indexOf(sequence) + 1) : 0;
+      const value = (counters.get(sequence) ?? start) + 1 + skipped;
       counters.set(sequence, value);
       const fresh = seed * 7919 + run * 1000 + ++drawn;
       if (style === 'token') return `${hex(fresh, 4)}_Q${hex(fresh + 500, 6)}`;
@@ -139,12 +141,17 @@ export function shop(seed: number) {
   }
 
   const checkpoints = (run: number) => Array.from({ length: inputs.length + 1 }, (_, count) => play(run, count));
+  const runs = [checkpoints(1), checkpoints(2)];
+  const commits = runs[0]!.slice(1).map(({ tables }, at) => commit(runs[0]![at]!.tables, tables));
   return {
+    commits,
+    polled: ['outbox'],
+    shifted: { run: runs[1]!, shift: shifting('orders_id_seq', 'outbox_id_seq', 'items_id_seq') },
     design,
     inputs,
     play,
     random,
-    runs: [checkpoints(1), checkpoints(2)],
+    runs,
     given: inputs.map((input) => JSON.stringify(input)),
   };
 }

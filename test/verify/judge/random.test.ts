@@ -1,15 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { Judge } from '../../../src/verify/judge/judge.js';
 import { slow } from '../../support/slow.js';
 import { FAULTS, type Fault, shop } from './model.js';
-import { event, lineOf, NOW, stamp, state, table, uuid } from './states.js';
+import { event, judgeWith, lineOf, stamp, state, table, uuid } from './states.js';
 
 const SEEDS = 25;
 const seeds = slow.rows(
   Array.from({ length: SEEDS }, (_, seed) => seed),
   { except: [0, 1, 2, 3] },
 );
-const options = { ignore: [], background: [], clock: () => NOW };
 
 const NAMES: Record<Fault, string[]> = {
   twice: ['doubled'],
@@ -27,7 +25,7 @@ const NAMES: Record<Fault, string[]> = {
 describe('random services', () => {
   const shops = seeds.map((seed) => {
     const made = shop(seed);
-    return { seed, ...made, judge: new Judge({ runs: made.runs, given: made.given, ...options }) };
+    return { seed, ...made, judge: judgeWith(made) };
   });
 
   it('raise no alarm after new ids, shifted sequences and times, copies, retries and another order', () => {
@@ -64,13 +62,13 @@ slow.describe('a large state', () => {
     const rows = Array.from({ length: 100_000 }, (_, n) => [uuid(n), '100', stamp(0)]);
     const end = (balance: number) => state({ ...seed, rows: rows.with(777, [uuid(777), String(balance), stamp(0)]) });
     const runs = [1, 2].map(() => [end(100), end(70)]);
-    const judge = new Judge({ runs, given: [], ...options });
+    const judge = judgeWith({ runs });
     expect(judge.compare(runs[0]![1]!, end(40)).map(lineOf)).toEqual(['accounts balance 40, not 70']);
     expect(judge.fingerprint(end(70))).toBe(judge.fingerprint(runs[0]![1]!));
   });
 
   it('keeps its fingerprint apart from that of the empty database before it', () => {
-    const judge = new Judge({ runs: [], given: [], ...options });
+    const judge = judgeWith({ runs: [] });
     const end = (count: number, balance = 100) =>
       state(
         table(
@@ -84,7 +82,7 @@ slow.describe('a large state', () => {
 
   it('may have JSON that is nested too deeply to walk', () => {
     const nested = (amount: number) => state(event('out', null, `${'['.repeat(20_000)}${amount}${']'.repeat(20_000)}`));
-    const judge = new Judge({ runs: [], given: [], ...options });
+    const judge = judgeWith({ runs: [] });
     expect([30, 60].map((amount) => judge.compare(nested(30), nested(amount)).length)).toEqual([0, 1]);
   });
 
@@ -99,7 +97,7 @@ slow.describe('a large state', () => {
           .reverse(),
       );
     };
-    const judge = new Judge({ runs: [], given: [], ...options });
+    const judge = judgeWith({ runs: [] });
     expect([end(2), end(2, 500)].map((found) => judge.compare(end(1), found).map(lineOf))).toEqual([
       [],
       ['out missing'],

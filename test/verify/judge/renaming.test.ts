@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { event, hex, iso, judgeOf, NOW, stamp, state, table, uuid } from './states.js';
+import type { State } from '../../../src/verify/state.js';
+import { event, hex, iso, judgeOf, NOW, shifting, stamp, state, table, uuid } from './states.js';
 
 const DAY = 86_400;
 const spell = (seed: number, alphabet: string, length: number) =>
@@ -99,14 +100,20 @@ describe('a sequence value', () => {
         quantity,
         `ORD-${String(order).padStart(5, '0')}`,
       ]),
-      table(`items: id ${key} key, order_id int8 ->orders.id, parent_ref int8`, [outbox + 7, order, order]),
+      table(`items: id ${key} key, order_id int8 ->orders.id, parent_ref int8`, [
+        outbox + 7 + (outbox > 2000 ? 1000 : 0),
+        order,
+        order,
+      ]),
       table(`outbox: id ${key} key, aggregate_id, payload jsonb`, [outbox, order, { orderId: order, quantity }]),
       event('out', order, { eventId: outbox, orderId: sent, productId: 1, quantity, text: `Order ${order} of 1 item` }),
     );
   const given = ['{"productId":1,"quantity":1}'];
+  const shift = shifting('orders_id_seq', 'outbox_id_seq', 'items_id_seq');
+  const order = (run: number) => (run === 1 ? 1 : 1001);
 
   describe.each(['serial', 'int8'])('of a key of type %s', (key) => {
-    const { lines } = judgeOf(() => end(1, 1, { key }), { given });
+    const { lines } = judgeOf((run) => (run === 1 ? end(1, 1, { key }) : end(1001, 2001, { key })), { given, shift });
 
     it.each([
       [1, 1],
@@ -129,14 +136,14 @@ describe('a sequence value', () => {
   });
 
   it('shows an event about the order that was rolled back', () => {
-    const { lines } = judgeOf(() => end(1, 1), { given });
+    const { lines } = judgeOf((run) => (run === 1 ? end(1, 1) : end(1001, 2001)), { given, shift });
     expect(lines(end(2, 1, { sent: 1 }))).toEqual(['out value.orderId 1, not 2']);
   });
 
   it('is renamed in the event when the outbox has deleted its row', () => {
     const sent = (...ids: number[]) =>
       state(table('outbox: id serial key, payload'), ...ids.map((id) => event('out', 'anna', { amount: 30 }, { id })));
-    const { lines } = judgeOf(() => sent(1));
+    const { lines } = judgeOf((run) => sent(run === 1 ? 1 : 2001), { shift });
     expect([lines(sent(2)), lines(sent(2, 2)), lines(sent(2, 3)), lines(sent(1, 2))]).toEqual([
       [],
       [],
@@ -147,8 +154,12 @@ describe('a sequence value', () => {
 
   it('is renamed in a key of eight bytes', () => {
     const sent = (id: number, key = id) =>
-      state(table('orders: id serial key', [id]), event('out', String.fromCharCode(key).padStart(8, '\0'), 'placed'));
-    const { lines } = judgeOf(() => sent(1));
+      state(
+        table('orders: id serial key', [id]),
+        event('out', String.fromCharCode(key >> 8, key & 255).padStart(8, '\0'), 'placed'),
+      );
+    const sequences = [{ name: 'orders_id_seq', last: 0n, steps: [1024] }];
+    const { lines } = judgeOf((run) => sent(run === 1 ? 1 : 1025), { shift: { offsets: 37, sequences } });
     expect([lines(sent(2)), lines(sent(2, 1))]).toEqual([[], ['out key 1, not 2']]);
   });
 
@@ -159,25 +170,45 @@ describe('a sequence value', () => {
   });
 
   describe('in a column without a foreign key', () => {
-    const summary = (column: string) => {
-      const holding = (id: number, value: number) =>
-        state(table('orders: id serial key', [id]), table(`customers: name key, ${column} int8`, ['anna', value]));
-      const { lines } = judgeOf(() => holding(1, 1));
-      return { follows: lines(holding(2, 2)), stays: lines(holding(2, 1)) };
-    };
-
-    it.each(['orders', 'total_orders', 'order_count', 'items_per_order'])('is not the count in %s', (column) => {
-      expect(summary(column)).toEqual({ follows: [`customers ${column} 2, not 1`], stays: [] });
+    const holding = (id: number, value: number) =>
+      state(table('orders: id serial key', [id]), table('customers: name key, order_no int8', ['anna', value]));
+    const summary = ({ lines }: { lines: (found: State) => string[] }) => ({
+      follows: lines(holding(2, 2)),
+      stays: lines(holding(2, 1)),
     });
 
-    it.each(['order', 'last_order', 'firstOrder', 'last_order_id'])('is the reference in %s', (column) => {
-      expect(summary(column)).toEqual({ follows: [], stays: [`customers ${column} 1, not 2`] });
+    it('is a count if the shift does not move it', () => {
+      expect(summary(judgeOf((run) => holding(order(run), 1), { shift }))).toEqual({
+        follows: ['customers order_no 2, not 1'],
+        stays: [],
+      });
+    });
+
+    it('is a reference if the shift moves it', () => {
+      expect(summary(judgeOf((run) => holding(order(run), order(run)), { shift }))).toEqual({
+        follows: [],
+        stays: ['customers order_no 1, not 2'],
+      });
+    });
+
+    it('is a question if no shifted run has shown it, and it is named like an id', () => {
+      expect(summary(judgeOf(() => holding(1, 1)))).toEqual({ follows: ['? customers.order_no'], stays: [] });
     });
   });
 
-  it('is renamed in a list with the name of its table', () => {
-    const sent = (id: number) => state(table('orders: id serial key', [id]), event('out', 'anna', { orders: [id] }));
-    expect(judgeOf(() => sent(1)).lines(sent(2))).toEqual([]);
+  it('is followed into a hash, and into Protobuf', () => {
+    const varint = (id: number) => (id < 128 ? [id] : [(id & 127) | 128, id >> 7]);
+    const end = (id: number, amount = 30, sent = id) =>
+      state(
+        table('orders: id serial key, public', [id, `${hex(id, 9)}x`]),
+        event('out', null, `\\x${Buffer.from([8, ...varint(sent), 16, amount]).toString('hex')}`),
+      );
+    const { lines } = judgeOf((run) => end(order(run)), { shift });
+    expect([end(2), end(2, 60), end(2, 30, 1)].map(lines)).toEqual([
+      [],
+      ['out value.2 60, not 30'],
+      ['out value.1 1, not 2'],
+    ]);
   });
 
   it('is not a key that the input gave', () => {
@@ -203,7 +234,9 @@ describe('a sequence value', () => {
         table('payments: id serial key', [payment]),
         table('outbox: aggregate_type, aggregate_id', ['order', order], ['payment', payment]),
       );
-    const { lines } = judgeOf(() => both(1, 1));
+    const { lines } = judgeOf((run) => (run === 1 ? both(1, 1) : both(1001, 2001)), {
+      shift: shifting('orders_id_seq', 'payments_id_seq'),
+    });
     expect([lines(both(1, 2)), lines(both(3, 2))]).toEqual([[], []]);
   });
 });
@@ -255,8 +288,22 @@ describe('a time', () => {
   });
 
   it('is not an amount that looks like one', () => {
-    const balance = (more: number) => state(table('accounts: id key, balance int8', ['a1', NOW / 1000 + more]));
-    expect(judgeOf(() => balance(0)).lines(balance(30))).toHaveLength(1);
+    const holding = (more: number) => state(table('accounts: id key, x int8', ['a1', NOW / 1000 + more]));
+    expect(judgeOf(() => holding(30), { start: holding(0), given: ['30'] }).lines(holding(60))).toHaveLength(1);
+  });
+
+  it.each<[string, (seconds: number) => string | number]>([
+    ['timestamptz', stamp],
+    ['int8', (seconds) => NOW / 1000 + seconds],
+  ])('as %s is as far from a moment of its own run as in the clean run', (type, time) => {
+    /** A run of ten seconds that begins at `start`, and writes after five. */
+    const until = (start: number, distance: number): State => ({
+      ...state(table(`parking: id key, x ${type}`, ['anna', time(start + 5 + distance)])),
+      period: { from: NOW + start * 1000, to: NOW + (start + 10) * 1000 },
+    });
+    const { lines } = judgeOf((run) => until(run, 7200));
+    const found = [until(9000, 7200), until(9000, 7203), until(9000, 7260), until(9000, 14_400), until(7201, 0)];
+    expect(found.map((each) => lines(each).length)).toEqual([0, 0, 1, 1, 0]);
   });
 
   it('as a date moves only at midnight', () => {
@@ -298,7 +345,7 @@ describe('what else varies between the clean runs', () => {
       (run: number) => state(table('orders: id uuid key', ...[[uuid(run)], [uuid(9)]].slice(0, run))),
     ],
   ])('is never %s', (_what, clean) => {
-    expect(judgeOf(clean).lines(clean(2))).toHaveLength(1);
+    expect(judgeOf(clean, { given: ['{"amount":30}'] }).lines(clean(2))).toHaveLength(1);
   });
 
   it('may be the name of the process, which changes between two events', () => {

@@ -1,7 +1,9 @@
 import type { LogRecord } from '../../../src/model/record.js';
+import type { RowChange } from '../../../src/model/sql.js';
+import type { Input } from '../../../src/service/service.js';
 import type { Difference } from '../../../src/verify/judge/difference.js';
 import { Judge, type JudgeOptions } from '../../../src/verify/judge/judge.js';
-import type { Call, Column, State, Table } from '../../../src/verify/state.js';
+import type { Call, Column, Shift, State, Table } from '../../../src/verify/state.js';
 
 export const NOW = Date.UTC(2026, 9, 15, 15, 0, 0);
 
@@ -55,6 +57,8 @@ export function state(...parts: (Table | LogRecord | Call)[]): State {
     tables: parts.filter((part) => 'columns' in part),
     records: parts.filter((part) => 'topic' in part),
     calls: parts.filter((part) => 'stub' in part),
+    deleted: [],
+    period: { from: NOW, to: NOW + 3_000_000 },
   };
 }
 
@@ -75,17 +79,55 @@ export const stamp = (seconds: number): string => iso(seconds).replace('T', ' ')
 
 export const emptied = ({ tables }: State): State => state(...tables.map((each) => ({ ...each, rows: [] })));
 
-/** A judge that has learnt from two clean runs. `end(run)` is the state after the only input. */
-export function judgeOf(end: (run: number) => State, options: Partial<JudgeOptions> & { start?: State } = {}) {
-  const runs = [1, 2].map((run) => [options.start ?? emptied(end(run)), end(run)]);
-  const judge = new Judge({ runs, given: [], ignore: [], background: [], clock: () => NOW, ...options });
-  const [before, expected] = runs[0] as [State, State];
+export type Options = Partial<JudgeOptions> & {
+  /** The values of the input's records. */
+  readonly given?: readonly string[];
+};
+
+export function judgeWith({ given = [], ...options }: Options): Judge {
+  const input = given.map(
+    (value): Input => ({ kind: 'send', topic: 'in', partition: null, key: null, value, headers: [] }),
+  );
+  const seen = { runs: [], shifted: null, commits: [], background: [], idleCommits: [], polled: [], readTopics: [] };
+  return new Judge({ ...seen, input, answers: [], ignore: [], compare: [], clock: () => NOW, ...options });
+}
+
+/** The commit that leads from one state of some tables to the next. Rows are paired by their position. */
+export function commit(before: readonly Table[], after: readonly Table[]): RowChange[] {
+  return after.flatMap(({ name: table, rows }) => {
+    const olds = before.find(({ name }) => name === table)?.rows ?? [];
+    return Array.from({ length: Math.max(olds.length, rows.length) }, (_, at): RowChange | [] => {
+      const [old = null, row = null] = [olds[at], rows[at]];
+      if (JSON.stringify(old) === JSON.stringify(row)) return [];
+      return { table, kind: old === null ? 'insert' : row === null ? 'delete' : 'update', before: old, after: row };
+    }).flat();
+  });
+}
+
+/** The options for a second clean run in which these sequences are higher by 1000, 2000 and so on, and offsets by 37. */
+export const shifting = (...sequences: string[]) => ({
+  offsets: 37,
+  sequences: sequences.map((name, at) => ({ name, last: 0n, steps: [1000 * (at + 1)] })),
+});
+
+/** A judge that has learnt from two clean runs. `end(run)` is the state after the only input; with `shift`, run 2 is shifted. */
+export function judgeOf(end: (run: number) => State, options: Options & { start?: State; shift?: Shift } = {}) {
+  const runs = options.runs ?? [1, 2].map((run) => [options.start ?? emptied(end(run)), end(run)]);
+  const judge = judgeWith({
+    runs,
+    shifted: options.shift ? { run: runs[1]!, shift: options.shift } : null,
+    ...options,
+  });
+  const [before, expected] = [runs[0]!.at(-2)!, runs[0]!.at(-1)!];
   return {
     judge,
     before,
     expected,
-    /** The differences, one line each. */
-    lines: (found: State) => judge.compare(expected, found).map(lineOf),
+    /** The differences, one line each; or else the entries of the questions, each after a question mark. */
+    lines(found: State) {
+      const differences = judge.compare(expected, found).map(lineOf);
+      return differences.length > 0 ? differences : judge.questions(expected, found).map(({ entry }) => `? ${entry}`);
+    },
     name: (found: State) =>
       Object.values(judge.diagnose({ before, expected, found }))
         .map((each) => each.name ?? each)
@@ -98,6 +140,7 @@ export function judgeOf(end: (run: number) => State, options: Partial<JudgeOptio
 export function lineOf(difference: Difference): string {
   const { name } = difference.place;
   if (difference.kind === 'missing') return `${name} missing`;
+  if (difference.kind === 'early') return `${name} ${difference.item[1]?.[1]} early`;
   if (difference.kind === 'extra') return `${name} ${difference.isCopy ? 'copy' : 'extra'}`;
   return `${name} ${difference.fields.map(({ field, found, expected }) => `${field} ${found}, not ${expected}`).join('; ')}`;
 }

@@ -28,6 +28,7 @@ export function subjectOf(service: Service, given: Invocation, flags: VerifyFlag
     replay: flags.replay ?? null,
     shard: flags.shard ?? null,
     budget: flags.budget,
+    isStrict: flags.strict ?? false,
     hasRealKafka: flags.kafka !== undefined,
     verifyCommand: (changed, replay) => verifyCommand(changed, flags, replay),
     lessonCommand: (lesson) => advisedCommand(`run ${lesson}`, { lang: flags.lang }),

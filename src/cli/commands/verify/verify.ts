@@ -5,7 +5,7 @@ import { type Ending, statusOf } from '../../../report/verify/verdict.js';
 import { View, verifyWordings } from '../../../report/verify/view.js';
 import { shellWord } from '../../../text/visible.js';
 import { findDangers } from '../../../verify/launch/dangers.js';
-import { CannotVerify, type Compared, type Played } from '../../../verify/result.js';
+import { CannotVerify, type Compared, nothingCompared, type Played } from '../../../verify/result.js';
 import { verify as verifyService } from '../../../verify/verify.js';
 import { localServer } from '../../engine.js';
 import { exitCodeByStatus } from '../../exit-codes.js';
@@ -42,7 +42,9 @@ export async function verify(args: readonly string[], flags: VerifyFlags): Promi
     outputs.print((report) => report.begin());
     const ending = await playAll(flags, outputs, onStderr);
     await outputs.finish(ending);
-    return ending.stoppedBy === 'interrupt' ? (interruptSignal().reason as number) : exitCodeByStatus[statusOf(ending)];
+    return ending.stoppedBy === 'interrupt'
+      ? (interruptSignal().reason as number)
+      : exitCodeByStatus[statusOf(ending, subject)];
   } catch (error) {
     if (error instanceof PromptCancelled) return error.exitCode;
     throw explainVerifyError(error, onStderr);
@@ -61,7 +63,7 @@ async function playAll(flags: VerifyFlags, outputs: VerifyOutputs, onStderr: Vie
   const progress = new ProgressDisplay(onStderr);
   const played = new Map<string, Played>();
   let plan: Pick<Ending, 'clean' | 'schedules'> = { clean: null, schedules: [] };
-  let compared: Compared = { setAside: [], unusedIgnores: [] };
+  let compared: Compared = nothingCompared;
   try {
     const verification = await verifyService(service, databases, {
       ...{ replay, shard, budget, signal, workers: flags.workers ?? null, kafka: flags.kafka ?? null },

@@ -1,11 +1,10 @@
-import type { Difference, Place } from './difference.js';
+import type { Difference, Place } from '../difference.js';
+import type { Entry, Leaf } from '../entries.js';
 
 const withoutIndexes = (path: string): string => path.replace(/\[(\d+|\*)?\]/g, '');
 
-/** The entry of `ignore` that hides the difference, or its first field if several have changed. */
-export function ignoreEntryFor(difference: Difference): string {
-  return ignoreEntriesFor(difference)[0] ?? difference.place.name;
-}
+export const copiesEntry = (what: string): string => `copies of ${what}`;
+export const valueEntry = ({ name }: Place, { field, text }: Leaf): string => `${name}.${field}=${text}`;
 
 /** The entries of `ignore` that together hide the difference. */
 export function ignoreEntriesFor(difference: Difference): string[] {
@@ -14,11 +13,14 @@ export function ignoreEntriesFor(difference: Difference): string[] {
   return [...new Set(difference.fields.map(({ field }) => `${name}.${withoutIndexes(field)}`))];
 }
 
-/** The user's `ignore`. Names of topics and schemas have dots too, so an entry is matched and never split. */
-export class IgnoreList {
+/** The user's `ignore` or `compare`. Names of topics and schemas have dots too, so an entry is matched and never split. */
+export class UserList {
   private readonly used = new Set<string>();
+  private readonly hasValues: boolean;
 
-  constructor(private readonly entries: readonly string[]) {}
+  constructor(private readonly entries: readonly string[]) {
+    this.hasValues = entries.some((entry) => entry.includes('='));
+  }
 
   hasPlace(place: Place): boolean {
     return this.match(namesOf(place), (entry, name) => entry === name);
@@ -32,6 +34,22 @@ export class IgnoreList {
       (entry, name) =>
         entry.startsWith(`${name}.`) && fields.some((each) => `${name}.${each}.`.startsWith(`${entry}.`)),
     );
+  }
+
+  /** `attempts.status=failed` names the rows with that value. */
+  hasValueOf({ place, leaves }: Entry): boolean {
+    return (
+      this.hasValues &&
+      this.match(
+        leaves.map((leaf) => valueEntry(place, leaf)),
+        (entry, own) => entry === own,
+      )
+    );
+  }
+
+  /** Each of `names` is a place, or a stub with a method and a path. */
+  hasCopiesOf(...names: string[]): boolean {
+    return this.match(names.map(copiesEntry), (entry, own) => entry === own);
   }
 
   unused(): string[] {

@@ -1,0 +1,65 @@
+// The warnings that belong to no schedule, and the questions.
+
+import type { Question } from '../../verify/judge/difference.js';
+import type { CleanWarning, Compared, Refused } from '../../verify/result.js';
+import { proxyRefusalText } from '../serve/commit-lines.js';
+import { refusalText, serveWordings } from '../serve/port-narrator.js';
+import { additionLines, listLine } from './addition.js';
+import { differenceLines } from './differences.js';
+import type { View } from './view.js';
+
+export interface Warning {
+  readonly code: CleanWarning['kind'] | 'refused' | 'unused-entry';
+  readonly sentence: string;
+  /** Finished lines. */
+  readonly details: readonly string[];
+}
+
+export function warningLines({ sentence, details }: Warning, view: View): string[] {
+  return [...view.item(`! ${sentence}`, 0).map(view.paint.warning), ...details];
+}
+
+export function cleanWarning(warning: CleanWarning, view: View): Warning {
+  const { advice } = view.words;
+  const [sentence, text, line] =
+    warning.kind === 'unsent-outbox'
+      ? [advice.unsentOutbox(warning.table), advice.relayElsewhere, 'relay: elsewhere']
+      : [
+          advice.uncommitted(warning.group, warning.topic, warning.hasCommitted),
+          advice.offsetsElsewhere,
+          'offsets: elsewhere',
+        ];
+  return { code: warning.kind, sentence, details: [...view.prose(text), ...additionLines({ lines: [line] }, view)] };
+}
+
+export function refusedText(refused: Refused, { lang }: View): string {
+  const words = serveWordings[lang];
+  return refused.server === 'kafka' ? refusalText(refused.refusal, words) : proxyRefusalText(refused.refusal, words);
+}
+
+/** They are known only at the end. */
+export function lateWarnings({ refused, unusedEntries }: Compared, view: View): Warning[] {
+  const { words } = view;
+  return [
+    ...refused.map(
+      (each) => ({ code: 'refused', sentence: words.refused(each.server, refusedText(each, view)) }) as const,
+    ),
+    ...unusedEntries.map(
+      ({ list, entry }) => ({ code: 'unused-entry', sentence: words.unusedEntry(entry, list) }) as const,
+    ),
+  ].map((warning) => ({ ...warning, details: [] }));
+}
+
+/** Both values, and the two lines that settle the question. */
+export function questionDetails({ entry, isByName, differences }: Question, view: View): string[] {
+  const { question } = view.words;
+  const { file } = view.service;
+  return [
+    ...differenceLines(differences, view),
+    ...view.prose(`${isByName ? question.byName : question.byLikeness} ${question.settle(file)}`),
+    ...view.prose(question.harmless),
+    ...view.code([listLine('ignore', [entry], view)]),
+    ...view.prose(question.work),
+    ...view.code([listLine('compare', [entry], view)]),
+  ];
+}

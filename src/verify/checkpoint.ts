@@ -1,0 +1,56 @@
+import type { RowChange } from '../model/sql.js';
+import type { JournalChange } from './bed/journal.js';
+import type { Lag, Reader } from './bed/kafka-view.js';
+import type { Habits } from './bed/test-bed.js';
+import type { Shift, State } from './state.js';
+
+/** The service at rest: before the first input, or after one. */
+export interface Checkpoint {
+  readonly state: State;
+  readonly changes: readonly JournalChange[];
+  /** Of the response, if the input is a request. */
+  readonly status: number | null;
+  /** From the input to its last progress. */
+  readonly milliseconds: number;
+  /** The longest silence that further progress has followed, apart from a wait for an offset commit. */
+  readonly longestPause: number;
+  /** The records that are left uncommitted even without a fault. */
+  readonly lagging: readonly Lag[];
+}
+
+export interface CleanPlay {
+  readonly checkpoints: readonly Checkpoint[];
+  /** The state and the uncommitted records when the watching has ended. */
+  readonly end: State;
+  readonly lags: readonly Lag[];
+  readonly habits: Habits;
+  /** Null if it has begun like any other run. */
+  readonly shift: Shift | null;
+  /** Whether a consumer has come only after the first input, which it may have missed. */
+  readonly hasLateReader: boolean;
+  /** The longest silence that a change or a poll has followed, as far as the tail has shown. */
+  readonly longestPause: number;
+  /** The tables that the idle service keeps writing, and its commits. */
+  readonly idleWrites: readonly string[];
+  readonly idleCommits: readonly (readonly RowChange[])[];
+  /** The tables that the idle service keeps asking. */
+  readonly polled: readonly string[];
+  /** The tables that each start of the service writes, and no input does. */
+  readonly startWrites: readonly string[];
+  /** Whether it waits for the oldest transaction of the whole server, as some relays do. */
+  readonly readsSnapshots: boolean;
+  /** Names that may be those of topics. Empty unless a client has asked for the list of all topics. */
+  readonly topicGuesses: readonly string[];
+  /** By topic and partition. */
+  readonly recordCounts: ReadonlyMap<string, readonly number[]>;
+  readonly sessions: number;
+  /** The last lines of the service's output. */
+  readonly log: readonly string[];
+}
+
+export function isSameReader(one: Reader, other: Reader): boolean {
+  return one.group === other.group && one.topic === other.topic;
+}
+
+export const commitsOf = (changes: readonly JournalChange[]): (readonly RowChange[])[] =>
+  changes.flatMap(({ rows }) => (rows.length > 0 ? [rows] : []));

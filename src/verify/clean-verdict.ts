@@ -1,0 +1,66 @@
+// The run without faults must make sense by itself.
+
+import type { Service } from '../service/service.js';
+import type { Lag } from './bed/kafka-view.js';
+import type { Checkpoint, CleanPlay } from './checkpoint.js';
+import type { Judge } from './judge/judge.js';
+import { CannotVerify, type CleanWarning } from './result.js';
+import type { State } from './state.js';
+
+const isSamePartition = (one: Lag, other: Lag): boolean =>
+  one.group === other.group && one.topic === other.topic && one.partition === other.partition;
+
+function isRepeat({ input }: Service, index: number): boolean {
+  return input.slice(0, index).some((earlier) => JSON.stringify(earlier) === JSON.stringify(input[index]));
+}
+
+/** The inputs that have added to a lag which is still there at the end. A consumer may skip a repeat without a commit. */
+function inputsBehind(lag: Lag, checkpoints: readonly Checkpoint[], service: Service): number[] {
+  const lags = checkpoints.map(({ lagging }) => lagging.find((each) => isSamePartition(each, lag))?.records ?? 0);
+  const caughtUp = lags.lastIndexOf(0);
+  return lags.flatMap((records, at) =>
+    at > Math.max(0, caughtUp) && records > (lags[at - 1] ?? 0) && !isRepeat(service, at - 1) ? at - 1 : [],
+  );
+}
+
+/** The first input whose record is uncommitted at the end, and has changed as little as those behind it. */
+export function unhandledRecord(
+  checkpoints: readonly Checkpoint[],
+  service: Service,
+): { lag: Lag; input: number } | null {
+  const isHandled = (input: number) => checkpoints[input + 1]?.changes.some(({ followsFetch }) => followsFetch);
+  for (const lag of checkpoints.at(-1)?.lagging ?? []) {
+    const inputs = inputsBehind(lag, checkpoints, service);
+    const input = inputs[inputs.findLastIndex(isHandled) + 1];
+    if (input !== undefined) return { lag, input };
+  }
+  return null;
+}
+
+export function cleanWarningsOf(service: Service, { checkpoints, lags }: CleanPlay, judge: Judge): CleanWarning[] {
+  const outboxes = service.elsewhere.relay ? [] : judge.roles.tablesOf('unsent-outbox');
+  const behind = service.elsewhere.offsets
+    ? []
+    : lags.filter((lag) => inputsBehind(lag, checkpoints, service).length > 0);
+  const readers = new Map(behind.map((lag) => [JSON.stringify([lag.group, lag.topic]), lag]));
+  return [
+    ...outboxes.map((table) => ({ kind: 'unsent-outbox', table }) as const),
+    ...[...readers.values()].map(
+      ({ group, topic, hasCommitted }) => ({ kind: 'uncommitted', group, topic, hasCommitted }) as const,
+    ),
+  ];
+}
+
+/** Two runs without faults differ after an input. If one only lacks work of the other, that is a finding. */
+export function disagreement(
+  judge: Judge,
+  { before, expected, found }: { readonly before: State | undefined; readonly expected: State; readonly found: State },
+  log: readonly string[] = [],
+): CannotVerify {
+  const differences = judge.compare(expected, found);
+  const has = (kind: string) => differences.some((each) => each.kind === kind);
+  const { name } =
+    before && differences.length > 0 ? judge.diagnose({ before, expected, found }) : { name: 'different' };
+  const lacksWork = name !== 'different' && !(has('missing') && has('extra'));
+  return new CannotVerify({ kind: lacksWork ? 'work-varies' : 'clean-runs-differ', differences }, log);
+}

@@ -1,0 +1,42 @@
+import { type Entry, type Leaf, placeKey } from './entries.js';
+
+/** A piece of a value. Two pieces are alike if their `shape` is; an `id` must also be renamed consistently. */
+export interface Part {
+  readonly kind: 'text' | 'id' | 'sequence' | 'offset' | 'time' | 'varies';
+  readonly text: string;
+  readonly shape: string;
+  readonly id: string | null;
+  /** Of a time that is compared by its distance. */
+  readonly instant?: number;
+}
+
+export interface Cell {
+  readonly leaf: Leaf;
+  readonly parts: readonly Part[];
+}
+
+/** An entry as it is compared. */
+export interface Fact {
+  readonly entry: Entry;
+  readonly cells: readonly Cell[];
+  /** How many equal events, or deliveries of one, it stands for. */
+  readonly copies: number;
+}
+
+/** Starts each shape that is not the value itself. */
+const MARK = '\u0000';
+
+export const literal = (text: string): Part => ({ kind: 'text', text, shape: text, id: null });
+export const renamed = (kind: 'id' | 'sequence' | 'offset', text: string, id: string): Part => ({
+  kind,
+  text,
+  shape: `${MARK}id`,
+  id,
+});
+export const varying = (text: string): Part => ({ kind: 'varies', text, shape: `${MARK}any`, id: null });
+export const anyTime = (text: string): Part => ({ kind: 'time', text, shape: `${MARK}time`, id: null });
+
+export const shapeOfCell = ({ parts }: Pick<Cell, 'parts'>): string => parts.map(({ shape }) => shape).join('');
+export const shapeOf = ({ entry, cells }: Fact): string =>
+  `${placeKey(entry.place)}\n${cells.map((cell) => `${cell.leaf.path}${MARK}=${shapeOfCell(cell)}`).join('\n')}`;
+export const idsOfCell = ({ parts }: Pick<Cell, 'parts'>): string[] => parts.flatMap(({ id }) => id ?? []);

@@ -1,0 +1,27 @@
+import type { Difference } from './difference.js';
+import { type Fact, shapeOf } from './facts.js';
+import { groupBy } from './groups.js';
+import type { Matching } from './matching.js';
+
+/**
+ * The keys whose events have come in another order. Kafka promises none between keys, or without a key. `expected` and
+ * `found` are in the order of the first copies.
+ */
+export function reorderingsOf(expected: readonly Fact[], found: readonly Fact[], { pairs }: Matching): Difference[] {
+  const partners = new Map(pairs);
+  const positions = new Map(found.map((fact, at) => [fact, at]));
+  const positionOf = (fact: Fact) => positions.get(partners.get(fact) ?? fact) ?? -1;
+  const keyOf = ({ entry }: Fact) => (entry.place.kind === 'topic' ? (entry.item[0]?.[1] ?? null) : null);
+  const keyed = expected.filter((fact) => keyOf(fact) !== null && partners.has(fact));
+  return [...groupBy(keyed, (fact) => `${fact.entry.place.name} ${keyOf(fact)}`).values()].flatMap(
+    (due): Difference[] => {
+      // Events that differ only in generated ids may have been paired either way, so their shapes are compared.
+      const came = due.toSorted((one, other) => positionOf(one) - positionOf(other));
+      const at = came.findIndex((fact, index) => shapeOf(fact) !== shapeOf(due[index] ?? fact));
+      const [early, late] = [came[at], due[at]].map((fact) => fact && partners.get(fact)?.entry);
+      if (!early || !late) return [];
+      const count = { found: due.length, expected: due.length };
+      return [{ place: early.place, kind: 'early', item: early.item, before: late.item, count }];
+    },
+  );
+}

@@ -1,0 +1,54 @@
+import type { Entry } from '../entries.js';
+import type { Learnt } from './learnt.js';
+import { isIdempotencyKey, isTokenRequest } from './libraries.js';
+import { isKeyName, isLoginPath } from './names.js';
+import type { CopiesRole } from './role.js';
+
+/** `bank POST /orders/*`: the parts of the path that have a digit may be ids. */
+export function callKindOf({ place, call }: Entry): string {
+  const [path = ''] = call?.path.split('?') ?? [];
+  return `${place.name} ${call?.method.toUpperCase()} ${path.replace(/\/(?!v\d+\b|oauth2\b)[^/]*\d[^/]*/g, '/*')}`;
+}
+
+export function callRoleOf(entry: Entry, learnt: Learnt): readonly [CopiesRole['kind'], CopiesRole['source']] {
+  const method = entry.call?.method.toUpperCase() ?? '';
+  // RFC 9110 says which methods are safe, and which are idempotent.
+  if (['GET', 'HEAD', 'OPTIONS'].includes(method)) return ['read', 'library'];
+  if (['PUT', 'DELETE'].includes(method)) return ['replacing', 'library'];
+  const names = entry.leaves.flatMap(({ name, text }) => (text ? name : []));
+  if (names.some(isIdempotencyKey)) return ['keyed', 'library'];
+  if (isTokenRequest(entry)) return ['login', 'library'];
+  const kind = callKindOf(entry);
+  const calls = learnt.messages.sent.filter((each) => each.call && callKindOf(each) === kind);
+  const isEmpty = [entry, ...calls].every((each) => carriesNothing(each, learnt));
+  if (isEmpty && calls.length > 0 && isOncePerProcess(entry, learnt)) return ['login', 'observation'];
+  if (isEmpty && isLoginPath(kind.slice(kind.indexOf('/')))) return ['login', 'name'];
+  return names.some(isKeyName) ? ['keyed', 'name'] : ['each', 'observation'];
+}
+
+/** Nothing of the inputs or of the tables. The path names the operation, so only its ids count. */
+function carriesNothing(call: Entry, learnt: Learnt): boolean {
+  const { messages, observed } = learnt;
+  const isOfInput = (text: string) => observed.given.isInput(text) && !observed.given.isAnswer(text);
+  return call.leaves.every((leaf) => {
+    const words = (leaf.text ?? '')
+      .split(/[\s/,.;:!"']+/)
+      .filter((word) => leaf.field !== 'request' || /\d/.test(word));
+    const isLinked = messages.linksOfLeaf(call, leaf).some((link) => learnt.isStored(link));
+    return !isLinked && ![leaf.text ?? '', ...words].some((text) => text.length > 1 && isOfInput(text));
+  });
+}
+
+/** The call comes before any input, or only with the first of several inputs that make the same other call. */
+function isOncePerProcess(entry: Entry, { observed }: Learnt): boolean {
+  const [run = []] = observed.seen.runs;
+  const kinds = run.map(({ calls }, at) =>
+    calls
+      .slice(run[at - 1]?.calls.length ?? 0)
+      .map((call) => callKindOf({ ...entry, place: { kind: 'stub', name: call.stub }, call })),
+  );
+  const kind = callKindOf(entry);
+  const [first = -1, ...later] = kinds.flatMap((each, at) => (each.includes(kind) ? at : []));
+  if (first < 0 || later.length > 0) return false;
+  return first === 0 || kinds.slice(first + 1).some((each) => each.some((other) => kinds[first]?.includes(other)));
+}

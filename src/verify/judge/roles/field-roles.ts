@@ -1,0 +1,136 @@
+// Gives a field its role. The rules that rest on evidence come first, and a name speaks only where they are silent.
+
+import type { Entry, Leaf } from '../entries.js';
+import { fieldKey } from '../entries.js';
+import { isBlank } from '../given.js';
+import type { Learnt } from './learnt.js';
+import { isServerPosition, isToolField } from './libraries.js';
+import type { MessageTable } from './message-tables.js';
+import { isGivenLink } from './messages.js';
+import { isBareIdName, isEventIdName, isHandlingName, isIdName, isSendTimeName, isVersionName } from './names.js';
+import type { FieldRole } from './role.js';
+import { wordsIn } from './words.js';
+
+type Found = readonly [FieldRole['kind'], FieldRole['source']];
+
+const work: Found = ['work', 'observation'];
+
+export function fieldRoleOf(entry: Entry, leaf: Leaf, learnt: Learnt): Found {
+  const { observed, generated } = learnt;
+  const values = observed.valuesOf(entry, leaf);
+  const isGiven = values.some((value) => observed.given.isFromInput(value));
+  if (leaf.column && isServerPosition(leaf.column.type)) return ['tooling', 'schema'];
+  if (isToolField(leaf)) return ['tooling', 'library'];
+  const found = entry.table ? columnRoleOf(entry, leaf, learnt) : messageFieldRoleOf(entry, leaf, learnt);
+  if (found) return found;
+  const steps = observed.steps.get(fieldKey(entry, leaf)) ?? [];
+  // The version of a row grows with each update, even with one that changes nothing else.
+  if (
+    isVersionName(leaf.name) &&
+    !isGiven &&
+    entry.table &&
+    steps.every((step) => step === 1) &&
+    hasContentBeside(entry, leaf)
+  )
+    return ['bookkeeping', 'name'];
+  if (isGiven || leaf.column?.isKey) return work;
+  if (steps.length === 0 && !observed.isComputed(entry, leaf) && isHandlingName(leaf.name))
+    return ['bookkeeping', 'name'];
+  const [word, second] = wordsIn(entry, values[0] ?? leaf);
+  const isUnexplained =
+    word &&
+    !leaf.column?.references &&
+    !second &&
+    (generated.sequences.hasUnshiftedKeys || !generated.sequences.isKnown(word));
+  if (isUnexplained && /^\d+$/.test(word.leaf.text ?? '') && isIdName(leaf.name)) return ['number-id', 'name'];
+  return steps.length === 0 && values.every(({ text }) => text === null || text === '')
+    ? ['unset', 'observation']
+    : work;
+}
+
+function hasContentBeside({ table }: Entry, { column }: Leaf): boolean {
+  return table?.columns.some((other) => other !== column && !other.isKey && !/^(time|date)/.test(other.type)) ?? false;
+}
+
+function columnRoleOf(entry: Entry, leaf: Leaf, learnt: Learnt): Found | null {
+  const { table } = entry;
+  if (!table || !leaf.column) return null;
+  if (learnt.background.hasColumn(table, leaf.column.name)) return ['background', 'observation'];
+  const messageTable = learnt.messageTables.tables.get(table.name);
+  if (!messageTable || (messageTable.kind === 'unsent-outbox' && messageTable.source !== 'observation')) return null;
+  return messageColumnRoleOf(entry, leaf, messageTable, learnt);
+}
+
+/** In a table of messages, what neither comes from the input nor leaves in a message is bookkeeping. */
+function messageColumnRoleOf(entry: Entry, leaf: Leaf, table: MessageTable, learnt: Learnt): Found | null {
+  const { messages, generated, observed } = learnt;
+  const versions = table.rows.map(({ first, last }) => ({
+    row: last,
+    first: first.leaves.find(({ field }) => field === leaf.field),
+    last: last.leaves.find(({ field }) => field === leaf.field),
+  }));
+  const lasts = versions.flatMap(({ last }) => last ?? []);
+  const links = versions.flatMap(({ row, last }) => (last ? messages.linksOfLeaf(row, last) : []));
+  const hasOwnId = versions.some(
+    ({ row, last }) => last && learnt.messageIdsIn(row, last).some((link) => learnt.isShared(link, row)),
+  );
+  if (table.kind === 'outbox' && !leaf.column?.sequence && hasOwnId) return ['message-id', 'observation'];
+  const isChanged = versions.some(({ first, last }) => first?.text !== last?.text);
+  const isContent = leaf.field !== leaf.column?.name && lasts.length > 0 && !isChanged;
+  const leaves = links.some((link) => isGivenLink(link) || learnt.isShared(link, entry));
+  if (
+    leaf.column?.isKey ||
+    isContent ||
+    (!isChanged && lasts.some((each) => observed.given.isFromInput(each))) ||
+    (leaves && !isChanged)
+  )
+    return null;
+  // Of a table that is also work, only what its relay writes is surely bookkeeping.
+  const source = table.source === 'observation' && (table.isPure || isChanged) ? 'observation' : 'likeness';
+  const parts = versions.flatMap(({ row, last }) => (last ? generated.partsOf(row, last) : []));
+  if (/^time/.test(leaf.column?.type ?? '') || parts.some(({ kind }) => kind === 'time'))
+    return [isChanged || parts.length > 0 ? 'stamp' : 'bookkeeping', source];
+  // A status says whether the work is still to come, so the wait and the verdict need it.
+  if (isChanged && lasts.every(({ type, text }) => type !== 'number' && /^\D+$/.test(text ?? ''))) return work;
+  if (parts.some(({ kind }) => kind !== 'text') || lasts.every(({ text }) => isBlank(text)))
+    return ['bookkeeping', source];
+  // A value that differs from row to row is computed from the input.
+  if (new Set(lasts.map(({ text }) => text)).size > 1 && !isChanged) return null;
+  if (!table.isPure) return null;
+  return ['bookkeeping', table.kind === 'inbox' && !isChanged ? 'likeness' : source];
+}
+
+function messageFieldRoleOf(entry: Entry, leaf: Leaf, learnt: Learnt): Found | null {
+  const { messages, generated } = learnt;
+  if (entry.place.kind !== 'topic') return null;
+  // The tables of another run have other ids, so a record of the first run stands for all.
+  const sample = messages.sent.find(
+    ({ place, leaves }) =>
+      place.name === entry.place.name && leaves.some(({ field, text }) => field === leaf.field && text !== null),
+  );
+  const own = sample?.leaves.find(({ field }) => field === leaf.field);
+  if (!sample || !own) return null;
+  const links = messages.linksOfLeaf(sample, own);
+  const others = sample.leaves.filter((other) => other !== own && !other.path.includes('['));
+  const isLasting = (each: Leaf) =>
+    learnt.messageIdsIn(sample, each).some((link) => isGivenLink(link) || learnt.isStored(link));
+  const isFresh =
+    links.length > 0 &&
+    links.every((link) => !isGivenLink(link) && !learnt.isStored(link)) &&
+    !generated.partsOf(sample, own).some(({ kind }) => kind === 'sequence');
+  if (isFresh) {
+    const isOutside = !leaf.field.startsWith('value');
+    const isNamedId = isEventIdName(leaf.name) || isBareIdName(leaf.name);
+    const hasNamedId = others.some(({ name }) => isEventIdName(name));
+    // A consumer knows a copy by the id that lasts, unless the new one claims to be the event's.
+    if (isOutside && !isNamedId && others.some(isLasting)) return ['transport', 'observation'];
+    if (isOutside && hasNamedId) return ['transport', 'name'];
+    return isHandlingName(leaf.name) ? ['transport', 'name'] : ['message-id', 'observation'];
+  }
+  if (learnt.messageIdsIn(sample, own).length > 0 && !leaf.path.includes('[')) return ['message-id', 'observation'];
+  if (links.some((link) => learnt.isRowKey(link))) return ['row-key', 'observation'];
+  const isTime = generated.partsOf(sample, own).some(({ kind }) => kind === 'time');
+  return isTime && (isSendTimeName(leaf.name) || others.some(({ name, field }) => field !== 'key' && isIdName(name)))
+    ? ['stamp', 'name']
+    : null;
+}

@@ -1,0 +1,201 @@
+import { type Entry, fieldKey, isBinary, type Leaf } from '../entries.js';
+import { anyTime, idsOfCell, literal, type Part, renamed, shapeOfCell, varying } from '../facts.js';
+import { DAY } from '../given.js';
+import { addTo, groupBy, isSameBag } from '../groups.js';
+import { epochOf, spellingOf, type Token } from '../scan.js';
+import { matchTimes } from '../times.js';
+import { isIdName } from './names.js';
+import type { Observed } from './observed.js';
+import { Sequences } from './sequences.js';
+import { allWords, textOfWord, type Word, wordsIn } from './words.js';
+
+type ReadWord = Word & { readonly parts: readonly Part[] };
+
+const isEnumWord = (word: string): boolean =>
+  /^\P{L}?([\p{Lu}_.-]+|(\p{Lu}?[\p{Ll}_.-]{2,})+|\p{Ll})\P{L}?$/u.test(word) && !/\d/.test(word);
+
+/** Finds the generated ids and the times in a value, by their form and by what varies between the clean runs. */
+export class GeneratedValues {
+  readonly sequences: Sequences;
+  /** What stands at a word of a field, if its form does not tell. */
+  private readonly learnt = new Map<string, 'id' | 'varies'>();
+  /** The lengths of the ids that fill a word, since a random hexadecimal id may have digits only. */
+  private readonly idLengths = new Set<string>();
+  /** The fields whose times, or numbers that look like times, are the same in every run. */
+  private readonly fixedTimes = new Set<string>();
+  private readonly startedAt: number;
+
+  constructor(
+    private readonly observed: Observed,
+    private readonly clock: () => number,
+  ) {
+    this.startedAt = clock();
+    this.sequences = new Sequences(observed);
+    if (observed.entries.length < 2) return;
+    const runs = observed.entries.map(allWords);
+    this.learnFixedTimes(runs);
+    this.learnWords(runs);
+  }
+
+  partsOf(entry: Entry, leaf: Leaf): Part[] {
+    const { given } = this.observed;
+    return wordsIn(entry, leaf).flatMap((word) => {
+      const [kind, text, parts] = [this.learnt.get(word.slot), textOfWord(word), this.partsByForm(word)];
+      if (kind !== undefined && isBinary(text)) return [...parts.filter(({ id }) => id !== null), varying(text)];
+      if (kind === 'varies') return [varying(text)];
+      const isId = kind === 'id' || (parts[0]?.kind !== 'id' && this.idLengths.has(`${word.slot} ${text.length}`));
+      return isId && !given.has(text) && !given.has(spellingOf(text)) ? [renamed('id', text, spellingOf(text))] : parts;
+    });
+  }
+
+  private partsByForm(word: Word): Part[] {
+    const { given } = this.observed;
+    return word.tokens.map((token, at) => {
+      const { text } = token;
+      if (token.kind === 'time') return this.timePart(word, text, token.instant, token.isDate);
+      if (token.kind === 'id') return given.has(token.id) ? literal(text) : renamed('id', text, token.id);
+      if (token.kind === 'text') return literal(text);
+      const isLong = text.length >= 8 && !given.has(text);
+      return this.sequences.partOf(word, at) ?? (isLong ? this.longNumberPart(word, at) : literal(text));
+    });
+  }
+
+  /** A time, or the clock inside an id such as `order_1790000000000`. A snowflake is learnt by varying. */
+  private longNumberPart(word: Word, at: number): Part {
+    const { text = '' } = word.tokens[at] ?? {};
+    const instant = compactInstant(text) ?? epochOf(text);
+    if (instant === null || this.fixedTimes.has(fieldKey(word.entry, word.leaf))) return literal(text);
+    const distance = Math.abs(instant - this.startedAt);
+    const isRecent = distance < 2 * DAY;
+    if (text.length === 8) return isRecent ? this.timePart(word, text, instant, true) : literal(text);
+    const prefix = /\p{L}{1,20}[_-]?$/u.exec(word.tokens[at - 1]?.text ?? '')?.[0] ?? '';
+    if (isRecent && (prefix !== '' || word.leaf.column?.isKey || isIdName(word.leaf.name))) {
+      // Two ids of one second, or of one millisecond without a prefix, may be equal by chance.
+      const isUnique = text.length > 13 || (prefix !== '' && text.length === 13);
+      return { ...renamed('id', text, prefix + text), ...(!isUnique && { id: null }) };
+    }
+    // As microseconds or nanoseconds, a snowflake would be a time too, but hardly whole days from now.
+    const isTime = isRecent || !/^\d{15,}$/.test(text) || (distance + 60_000) % DAY < 120_000;
+    return isTime ? this.timePart(word, text, instant, false) : literal(text);
+  }
+
+  private timePart({ entry, leaf }: Word, text: string, instant: number, isDate: boolean): Part {
+    const { given } = this.observed;
+    if (Number.isNaN(instant)) return given.has(text) ? literal(text) : anyTime(text);
+    // Go's zero time is its null.
+    if (given.hasInstant(instant) || instant < DAY || this.fixedTimes.has(fieldKey(entry, leaf))) return literal(text);
+    if (isDate) return this.hasMidnightPassed() ? anyTime(text) : literal(text);
+    return { ...anyTime(text), instant };
+  }
+
+  /** In UTC or here, since the clean runs. */
+  private hasMidnightPassed(): boolean {
+    const [from, to] = [new Date(this.startedAt - 3_600_000), new Date(this.clock())];
+    return from.getUTCDate() !== to.getUTCDate() || from.getDate() !== to.getDate();
+  }
+
+  /** A time that is computed from a given one, such as the end of a subscription, is the same in every run. So is an amount. */
+  private learnFixedTimes(runs: readonly (readonly Word[])[]): void {
+    const { given, steps } = this.observed;
+    const [first, ...others] = runs.map((words) => {
+      const tokens = new Map<string, Token[]>();
+      for (const word of words)
+        for (const token of word.tokens)
+          if (token.kind === 'time' ? !token.isDate : token.kind === 'digits' && epochOf(token.text) !== null)
+            addTo(tokens, fieldKey(word.entry, word.leaf), token);
+      return tokens;
+    });
+    const textsOf = (tokens: readonly Token[] = []) => tokens.map(({ text }) => text);
+    for (const [field, tokens] of first ?? []) {
+      const isFar = (instant: number) => Math.abs(instant - this.startedAt) > DAY;
+      const isAddedTo = steps.get(field)?.some((step) => given.isInput(String(Math.abs(step))));
+      // The runs feed their input in different seconds, but they may share the minute, and one second by chance.
+      const isSteady = (instant: number) =>
+        isFar(instant) || (new Set(textsOf(tokens)).size > 1 && instant % 60_000 !== 0);
+      const isFixed = (token: Token) =>
+        token.kind === 'time'
+          ? given.hasSecondOf(token.instant) && isFar(token.instant)
+          : isAddedTo || isSteady(compactInstant(token.text) ?? epochOf(token.text) ?? 0);
+      if (tokens.every(isFixed) && others.every((other) => isSameBag(textsOf(other.get(field)), textsOf(tokens))))
+        this.fixedTimes.add(field);
+    }
+  }
+
+  private learnWords(runs: readonly (readonly Word[])[]): void {
+    const timed = runs.map((words, run) => {
+      const period = this.observed.seen.runs[run]?.at(-1)?.period ?? { from: 0, to: 0 };
+      return words.map((word) => ({ ...word, field: word.slot, period, parts: this.partsByForm(word) }));
+    });
+    const matched = matchTimes(timed.flat());
+    const bySlot = timed.map((words) =>
+      groupBy(
+        words.map((word): ReadWord => ({ ...word, parts: word.parts.map(matched) })),
+        ({ slot }) => slot,
+      ),
+    );
+    const keys = new Set(runs.flat().flatMap((word) => (word.leaf.column?.isKey ? textOfWord(word) : [])));
+    for (const [slot, first] of bySlot[0] ?? []) {
+      const all = bySlot.map((each) => each.get(slot) ?? []);
+      const differ = (of: (word: ReadWord) => string) => all.some((each) => !isSameBag(each.map(of), first.map(of)));
+      if (all.some(({ length }) => length !== first.length) || !differ(textOfWord)) continue;
+      // One value for a whole run that is no row's key names the process, and changes with a restart.
+      const isOfProcess =
+        all.every((each) => new Set(each.map(textOfWord)).size === 1) &&
+        this.spansInputs(first) &&
+        !all.flat().some((word) => keys.has(textOfWord(word)) || word.parts.some(({ kind }) => kind === 'sequence'));
+      if (differ(shapeOfCell)) {
+        const kind = this.kindOfVarying(all);
+        if (kind !== null) this.learnt.set(slot, isOfProcess ? 'varies' : kind);
+        continue;
+      }
+      if (isOfProcess && first.some((word) => idsOfCell(word).length > 0)) this.learnt.set(slot, 'varies');
+      for (const { parts } of first)
+        if (parts.length === 1 && parts[0]?.kind === 'id') this.idLengths.add(`${slot} ${parts[0].text.length}`);
+    }
+  }
+
+  /** Whether the words stand in several entries, which are not just versions of one row. */
+  private spansInputs(words: readonly Word[]): boolean {
+    const identityOf = ({ entry }: Word) => {
+      const keys = entry.leaves.filter(({ column }) => column?.isKey).map(({ text }) => text);
+      return JSON.stringify(keys.length > 0 ? keys : entry.item);
+    };
+    return new Set(words.map(identityOf)).size > 1;
+  }
+
+  /** Null for what must not vary: an enumerated word such as a status, or a number that the input gives or adds to. */
+  private kindOfVarying(runs: readonly (readonly ReadWord[])[]): 'id' | 'varies' | null {
+    const { given, steps } = this.observed;
+    const words = runs.flat();
+    const texts = [...new Set(words.map(textOfWord))].filter((text) => !given.has(text));
+    const [word] = words;
+    if (!word || texts.length === 0 || word.leaf.type === 'word') return null;
+    const { name, column } = word.leaf;
+    const isId = isIdName(name) || Boolean(column?.isKey || column?.references);
+    const isLong = texts.every((text) => text.length >= 6);
+    if (texts.every((text) => /^\d{15,}$/.test(text))) return 'id';
+    if (
+      words.some(({ parts }) => parts.some(({ kind }) => kind === 'time')) &&
+      words.every(({ parts }) => parts.length === 1)
+    )
+      return isId ? 'id' : 'varies';
+    if (texts.every((text) => /^-?[\d.]+(e[+-]?\d+)?$/i.test(text))) {
+      const isAddedTo = steps
+        .get(fieldKey(word.entry, word.leaf))
+        ?.some((step) => step !== 0 && given.isInput(String(Math.abs(step))));
+      const isCopied = runs.some((each) => each.every(({ leaf }) => given.isFromInput(leaf)));
+      if (isAddedTo || isCopied) return null;
+      return isId && isLong ? 'id' : column?.isKey || column?.references ? null : 'varies';
+    }
+    if (texts.every(isEnumWord) && !(isId && isLong)) return null;
+    return isLong && !texts.some((text) => /^[\d.]+\p{L}{1,2}\.?$/u.test(text)) ? 'id' : 'varies';
+  }
+}
+
+/** `20261003`, or with the time of day. */
+function compactInstant(digits: string): number | null {
+  const match = /^(20\d\d)([01]\d)([0-3]\d)(?:([0-2]\d)([0-5]\d)([0-5]\d)\d*)?$/.exec(digits);
+  if (match === null) return null;
+  const [year = 0, month = 1, day = 1, ...clock] = match.slice(1).map((number) => Number(number ?? 0));
+  return Date.UTC(year, month - 1, day, ...clock);
+}

@@ -1,0 +1,56 @@
+import { type Entry, type Leaf, placeKey } from '../entries.js';
+import { addTo } from '../groups.js';
+import { Background } from './background.js';
+import { GeneratedValues } from './generated.js';
+import { MessageTables } from './message-tables.js';
+import { isGivenLink, Messages } from './messages.js';
+import type { Observed } from './observed.js';
+
+/** All that the rules for roles know about the clean runs. A link is a generated id, or a value of the input. */
+export class Learnt {
+  readonly generated: GeneratedValues;
+  readonly messages: Messages;
+  readonly messageTables: MessageTables;
+  readonly background: Background;
+  /** By link: the entries of the first run that have it, also rows that are gone. */
+  private readonly holders = new Map<string, Entry[]>();
+  private readonly rowKeys = new Set<string>();
+
+  constructor(
+    readonly observed: Observed,
+    clock: () => number,
+  ) {
+    this.generated = new GeneratedValues(observed, clock);
+    this.messages = new Messages(observed, this.generated);
+    this.messageTables = new MessageTables(observed, this.generated, this.messages);
+    this.background = new Background(observed);
+    const rows = [...observed.newRows.values()].flat().map(({ last }) => last);
+    for (const entry of [...(observed.entries[0] ?? []), ...rows])
+      for (const link of this.messages.linksOf(entry)) addTo(this.holders, link, entry);
+    for (const row of rows.filter(({ table }) => table && !observed.isUpdated(table))) {
+      const keys = row.leaves.filter(({ column }) => column?.isKey);
+      for (const link of this.messages.linksOf(row, keys)) this.rowKeys.add(link);
+    }
+  }
+
+  isStored(link: string): boolean {
+    return this.holders.get(link)?.some(({ table }) => table !== null) ?? false;
+  }
+
+  isShared(link: string, entry: Entry): boolean {
+    return this.holders.get(link)?.some(({ place }) => placeKey(place) !== placeKey(entry.place)) ?? false;
+  }
+
+  /** Whether it is the key of a row that an input has created. */
+  isRowKey(link: string): boolean {
+    return this.rowKeys.has(link);
+  }
+
+  /** The id of an input, or the generated ids that no row of work has. */
+  messageIdsIn(entry: Entry, leaf: Leaf): string[] {
+    const isWork = ({ table }: Entry) => table !== null && !this.messageTables.tables.get(table.name)?.isPure;
+    return this.messages
+      .linksOfLeaf(entry, leaf)
+      .filter((link) => (isGivenLink(link) ? this.messages.isInputId(leaf) : !this.holders.get(link)?.some(isWork)));
+  }
+}

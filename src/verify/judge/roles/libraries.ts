@@ -1,0 +1,58 @@
+// Exact signatures of libraries and standards. They count as evidence, so each must fit nothing else.
+
+import type { Table } from '../../state.js';
+import { type Entry, type Leaf, wordsOf } from '../entries.js';
+import { isKeyName } from './names.js';
+
+/** The tables of tools, by columns that they all have. Most tools let the user rename the table. */
+const toolTables: Readonly<Record<string, readonly string[]>> = {
+  Flyway: ['installed_rank', 'script', 'checksum', 'execution_time'],
+  Liquibase: ['author', 'filename', 'dateexecuted', 'md5sum'],
+  "Liquibase's lock": ['locked', 'lockgranted', 'lockedby'],
+  goose: ['version_id', 'is_applied', 'tstamp'],
+  Prisma: ['migration_name', 'checksum', 'applied_steps_count'],
+  sqlx: ['version', 'installed_on', 'checksum', 'execution_time'],
+  Atlas: ['partial_hashes', 'operator_version', 'execution_time'],
+  ShedLock: ['name', 'lock_until', 'locked_at', 'locked_by'],
+  'Spring Integration': ['lock_key', 'region', 'client_id'],
+  Quartz: ['sched_name'],
+  Watermill: ['consumer_group', 'offset_acked'],
+  Hibernate: ['sequence_name', 'next_val'],
+};
+
+export function isToolTable({ columns }: Table): boolean {
+  const names = new Set(columns.map(({ name }) => name.toLowerCase()));
+  return Object.values(toolTables).some((signature) => signature.every((name) => names.has(name)));
+}
+
+/** W3C Trace Context, Zipkin, Jaeger, Sentry, SkyWalking, Datadog, New Relic and Debezium. */
+const traceFields =
+  /^(?:traceparent|tracestate|b3|x-b3-\w+|uber-trace-id|sentry-trace|sw8(?:-\w+)?|x-datadog-[\w-]+|newrelic|tracingspancontext)$/i;
+/** W3C Baggage, and what Spring Kafka adds to a record that it retries. */
+const toolHeaders = /^headers\.(?:baggage|retry_topic-[\w-]+|kafka_(?:dlt-|original-|exception-)[\w-]+)$/;
+
+export function isToolField({ name, field }: Leaf): boolean {
+  return traceFields.test(name) || toolHeaders.test(field);
+}
+
+export function isSpringRetry({ leaves }: Entry): boolean {
+  return leaves.some(({ field }) => field === 'headers.retry_topic-attempts');
+}
+
+/** The IETF's header and YooKassa's, also as a field; PayPal's; and that of OASIS. */
+export function isIdempotencyKey(name: string): boolean {
+  return /^(?:x?idempoten(?:cy|ce)key|paypalrequestid|repeatabilityrequestid)$/.test(wordsOf(name).join(''));
+}
+
+/** Also a field that is only named like such a key. */
+export const isKeyOfCall = (name: string): boolean => isIdempotencyKey(name) || isKeyName(name);
+
+/** A request for a token in OAuth 2.0, RFC 6749. */
+export function isTokenRequest({ leaves }: Entry): boolean {
+  return leaves.some(
+    ({ name, text }) => name === 'grant_type' && /^(?:client_credentials|refresh_token|password)$/.test(text ?? ''),
+  );
+}
+
+/** The types of transaction ids and of positions in the WAL. */
+export const isServerPosition = (type: string): boolean => /^(?:xid8?|pg_lsn|pg_snapshot|txid_snapshot)$/.test(type);

@@ -1,0 +1,182 @@
+// Finds the tables with one row for each message, by what their rows hold and by what the service does with them.
+
+import type { Table } from '../../state.js';
+import type { Entry, Leaf } from '../entries.js';
+import { isBlank } from '../given.js';
+import { groupBy } from '../groups.js';
+import type { GeneratedValues } from './generated.js';
+import { contentOf, isGivenLink, type Messages } from './messages.js';
+import { isOutboxName } from './names.js';
+import type { NewRow, Observed } from './observed.js';
+import type { Source } from './role.js';
+
+export interface MessageTable {
+  readonly kind: 'inbox' | 'outbox' | 'queue' | 'unsent-outbox';
+  readonly source: Source;
+  readonly rows: readonly NewRow[];
+  /** Whether the table serves only its messages. An order that is marked as published is an outbox and work at once. */
+  readonly isPure: boolean;
+}
+
+/** A column that holds a sent message. It has all its fields, or at least all that the input has given. */
+interface Payload {
+  readonly message: Entry;
+  readonly size: number;
+  readonly isAll: boolean;
+  readonly isEnough: boolean;
+}
+
+const columnsOf = ({ leaves }: Entry): Leaf[][] => [...groupBy(leaves, ({ column }) => column).values()];
+const isDocument = ([first]: readonly Leaf[]): boolean => first !== undefined && first.field !== first.column?.name;
+
+export class MessageTables {
+  readonly tables = new Map<string, MessageTable>();
+
+  constructor(
+    private readonly observed: Observed,
+    private readonly generated: GeneratedValues,
+    private readonly messages: Messages,
+  ) {
+    const candidates = observed.tables.flatMap((table) => {
+      const rows = observed.newRows.get(table.name) ?? [];
+      return rows.length > 0 ? [{ table, rows }] : [];
+    });
+    const stored = candidates.map(({ rows }) => rows.map(({ last }) => this.payloadsIn(last)));
+    // An order may keep the list of items that its event repeats. The outbox keeps more of the event.
+    const largest = new Map<Entry, number>();
+    for (const { message, size } of stored.flat(2)) largest.set(message, Math.max(size, largest.get(message) ?? 0));
+    for (const [index, { table, rows }] of candidates.entries()) {
+      const payloads = stored[index]?.map((each) => each.find(({ message, size }) => size === largest.get(message)));
+      const found = this.outboxOf(table, rows, payloads ?? [], largest) ?? this.otherOf(table, rows);
+      if (found) this.tables.set(table.name, { ...found, rows });
+    }
+  }
+
+  /** The sent messages whose content one column of the row holds. A relay may wrap it in an envelope. */
+  private payloadsIn(row: Entry): Payload[] {
+    const { messages } = this;
+    const inRow = messages.linksOf(row);
+    return messages.sentWith(row).flatMap((message) => {
+      const content = contentOf(message);
+      const texts = new Set(message.leaves.map(({ text }) => text));
+      const needed = [...messages.linksOf(message, content)].filter(isGivenLink);
+      if (!needed.every((link) => inRow.has(link))) return [];
+      const isPlain = ([leaf]: readonly Leaf[]) =>
+        !leaf?.column?.isKey && !content[0]?.field.includes('.') && content[0]?.text === leaf?.text;
+      return columnsOf(row).flatMap((column) => {
+        const links = messages.linksOf(row, column);
+        const isAll = column.length >= content.length;
+        const isPayload =
+          (isDocument(column) || isPlain(column)) &&
+          (links.size > 0 || isAll) &&
+          column.every(({ text }) => text === null || texts.has(text));
+        if (!isPayload || column.every(({ text }) => isBlank(text))) return [];
+        return { message, size: column.length, isAll, isEnough: needed.every((link) => links.has(link)) };
+      });
+    });
+  }
+
+  /** `taken` has the messages that any row stores. */
+  private outboxOf(
+    table: Table,
+    rows: readonly NewRow[],
+    payloads: readonly (Payload | undefined)[],
+    taken: ReadonlyMap<Entry, number>,
+  ) {
+    const { observed, messages } = this;
+    const [isPolled, isMarked] = [observed.seen.polled.includes(table.name), rows.some((row) => row.isMarked)];
+    // A row that spells its message out in columns, or only points to it, has no other value of the input.
+    const leaves = ({ last }: NewRow) =>
+      messages.sentWith(last).some((message) => {
+        const [own, sent] = [[...messages.linksOf(last)], messages.linksOf(message)];
+        return (
+          !taken.has(message) &&
+          own.some((link) => sent.has(link)) &&
+          own.filter(isGivenLink).every((link) => sent.has(link))
+        );
+      });
+    const holdsAll = payloads.some((payload) => payload?.isAll || (payload?.isEnough && (isPolled || isMarked)));
+    const isRelayed = isPolled && isMarked && !observed.isUpdated(table);
+    if (!holdsAll && !(isRelayed && rows.some((row, at) => payloads[at] || leaves(row)))) return null;
+    const isSent = rows.every((row, at) => payloads[at] || leaves(row));
+    const isBesideWork = rows.every(({ insertedWith }) => insertedWith.some((name) => !this.looksLikeInbox(name)));
+    const isPure = holdsAll
+      ? rows.every(({ last }) => !this.hasAmountBesideDocument(last)) || (isRelayed && isBesideWork)
+      : isBesideWork;
+    return { kind: isSent ? 'outbox' : 'unsent-outbox', source: 'observation', isPure } as const;
+  }
+
+  private otherOf(table: Table, rows: readonly NewRow[]): Omit<MessageTable, 'rows'> | null {
+    const { observed, messages } = this;
+    if (isOutboxName(table.name)) return { kind: 'unsent-outbox', source: 'name', isPure: false };
+    const inbox = this.inboxSourceOf(table, rows);
+    if (inbox === 'observation') return { kind: 'inbox', source: inbox, isPure: true };
+    const isPolled = observed.seen.polled.includes(table.name);
+    const isMarked = rows.some((row) => row.isMarked);
+    const hasDocuments = rows.every(({ last }) => columnsOf(last).some(isDocument));
+    if (messages.sent.length === 0 && hasDocuments && isPolled && !this.isFollowedByWork(table))
+      return { kind: 'unsent-outbox', source: 'likeness', isPure: false };
+    if (inbox) return { kind: 'inbox', source: inbox, isPure: false };
+    return isPolled && isMarked ? { kind: 'queue', source: 'likeness', isPure: false } : null;
+  }
+
+  /** Whether another table is written after a row of this one, as by the worker of a queue. */
+  private isFollowedByWork({ name }: Table): boolean {
+    const inserts = (commit: Observed['seen']['commits'][number]) =>
+      commit.some(({ table, kind }) => table === name && kind === 'insert');
+    return this.observed.seen.commits.some((commit) => !inserts(commit) && commit.some(({ table }) => table !== name));
+  }
+
+  private looksLikeInbox(name: string): boolean {
+    const table = this.observed.tables.find((each) => each.name === name);
+    const rows = this.observed.newRows.get(name);
+    return table !== undefined && rows !== undefined && this.inboxSourceOf(table, rows) === 'observation';
+  }
+
+  /** An inbox holds the id of a message, its offset or all of it, and the work is elsewhere. */
+  private inboxSourceOf(table: Table, rows: readonly NewRow[]): Source | null {
+    const { messages, observed } = this;
+    if (observed.isUpdated(table) || !rows.every(({ last }) => messages.hasWorkBeside(last))) return null;
+    const sources = rows.map(({ first: row }): Source | null => {
+      const isWhole = columnsOf(row).some((column) => isDocument(column) && messages.isWhole(column));
+      if (isWhole) return this.hasAmountBesideDocument(row) ? null : 'observation';
+      // One row may as well be the position of a partition.
+      const isOffset = (leaf: Leaf) =>
+        (leaf.column?.isKey || rows.length > 1) &&
+        this.generated.partsOf(row, leaf).some(({ kind }) => kind === 'offset');
+      const isId = (leaf: Leaf) =>
+        messages.isInputId(leaf) || messages.linksOfLeaf(row, leaf).some((link) => messages.isReceivedId(link));
+      const ids = row.leaves.filter((leaf) => isOffset(leaf) || isId(leaf));
+      const others = row.leaves.filter(
+        (leaf) => !ids.includes(leaf) && messages.linksOfLeaf(row, leaf).some(isGivenLink),
+      );
+      // An id that other rows point to may be that of an order.
+      const isOfSubject = (leaf: Leaf) =>
+        messages.isInputId(leaf) && messages.hasBareId(leaf.text) && this.isInOtherTable(row, leaf);
+      if (ids.length > 0 && others.length === 0) return ids.some(isOfSubject) ? 'likeness' : 'observation';
+      if (ids.length > 0 && columnsOf(row).some(isDocument) && !this.hasAmountBesideDocument(row)) return 'likeness';
+      return others.length === 1 && (ids.length === 0 ? others[0]?.column?.isKey : others[0]?.type !== 'number')
+        ? 'likeness'
+        : null;
+    });
+    return sources.includes(null) ? null : sources.includes('likeness') ? 'likeness' : 'observation';
+  }
+
+  private isInOtherTable({ place }: Entry, { text }: Leaf): boolean {
+    const has = ({ last }: NewRow) =>
+      last.leaves.some((leaf) => leaf.text === text && leaf.field === leaf.column?.name);
+    return [...this.observed.newRows].some(([name, rows]) => name !== place.name && rows.some(has));
+  }
+
+  /** Whether a column of its own has a number of the input that is no key and no id. */
+  private hasAmountBesideDocument(row: Entry): boolean {
+    return row.leaves.some(
+      (leaf) =>
+        leaf.type === 'number' &&
+        leaf.field === leaf.column?.name &&
+        !leaf.column.isKey &&
+        !this.messages.isInputId(leaf) &&
+        this.messages.linksOfLeaf(row, leaf).some(isGivenLink),
+    );
+  }
+}

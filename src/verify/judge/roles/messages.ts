@@ -1,0 +1,115 @@
+import { type Entry, type Leaf, placeKey } from '../entries.js';
+import { idsOfCell } from '../facts.js';
+import { isBlank, type Message } from '../given.js';
+import { addTo, groupBy } from '../groups.js';
+import type { GeneratedValues } from './generated.js';
+import { isBareIdName, isEventIdName } from './names.js';
+import type { Observed } from './observed.js';
+
+/** The leaves of a record's value, or of a call's body and query. */
+export const contentOf = ({ leaves }: Entry): Leaf[] =>
+  leaves.filter(({ field }) => /^(value|body|query)\b/.test(field));
+
+/** Of a large clean run, only so many messages are weighed for one row. */
+const MAX_CANDIDATES = 50;
+
+/** The messages of the first clean run, and the values by which rows and messages belong together. */
+export class Messages {
+  /** The records and calls of the service. */
+  readonly sent: readonly Entry[];
+  /** The input, and the records that the service sends to itself. */
+  private readonly received: readonly (readonly Leaf[])[];
+  private readonly sentByValue = new Map<string, Entry[]>();
+  /** The value by which the input identifies each of its messages. */
+  private readonly inputIds: ReadonlySet<string>;
+  private readonly links = new WeakMap<Leaf, string[]>();
+
+  constructor(
+    private readonly observed: Observed,
+    private readonly generated: GeneratedValues,
+  ) {
+    const { given, entries, seen } = observed;
+    this.sent = (entries[0] ?? []).filter(({ table }) => table === null);
+    const own = this.sent.filter(({ place }) => place.kind === 'topic' && seen.readTopics.includes(place.name));
+    this.received = [...given.messages.map(({ content }) => content), ...own.map(contentOf)];
+    for (const entry of this.sent) for (const value of this.linksOf(entry)) addTo(this.sentByValue, value, entry);
+    const ids = given.messages.flatMap((message) => (message.isRepeat ? [] : (idOf(message) ?? [])));
+    this.inputIds = new Set([...groupBy(ids, (id) => id)].flatMap(([id, { length }]) => (length === 1 ? id : [])));
+  }
+
+  /** The generated ids in a leaf, or its text if the input has given it. */
+  linksOfLeaf(entry: Entry, leaf: Leaf): string[] {
+    let links = this.links.get(leaf);
+    if (links === undefined) {
+      const ids = idsOfCell({ parts: this.generated.partsOf(entry, leaf) });
+      const isGiven = !isBlank(leaf.text) && this.observed.given.isFromInput(leaf);
+      links = ids.length > 0 || !isGiven ? ids : [givenLink(leaf.text ?? '')];
+      this.links.set(leaf, links);
+    }
+    return links;
+  }
+
+  linksOf(entry: Entry, leaves: readonly Leaf[] = entry.leaves): Set<string> {
+    return new Set(leaves.flatMap((leaf) => this.linksOfLeaf(entry, leaf)));
+  }
+
+  /** A small number may be an amount that only equals an id, so its place must be that of an id too. */
+  isInputId({ text, name, column }: Leaf): boolean {
+    if (text === null || !this.inputIds.has(text)) return false;
+    return (
+      !/^\d{1,3}$/.test(text) || (column?.isKey ? column.sequence === null : isEventIdName(name) || isBareIdName(name))
+    );
+  }
+
+  /** Whether the input only calls its id `id`, which may as well be that of an order. */
+  hasBareId(text: string | null): boolean {
+    return !this.observed.given.messages.some((message) =>
+      leavesOf(message).some((leaf) => leaf.text === text && isEventIdName(leaf.name)),
+    );
+  }
+
+  /** The sent messages that share a value with the row. Those with the rarest values come first. */
+  sentWith(row: Entry): Entry[] {
+    const groups = [...this.linksOf(row)].map((value) => this.sentByValue.get(value) ?? []);
+    const rarest = groups
+      .sort((one, other) => one.length - other.length)
+      .flatMap((group) => group.slice(0, MAX_CANDIDATES));
+    return [...new Set(groups.length > 0 && rarest.length > 0 ? rarest : this.sent)].slice(0, MAX_CANDIDATES);
+  }
+
+  /** Whether the service reads a record of its own with this generated id. */
+  isReceivedId(link: string): boolean {
+    const isRead = ({ place }: Entry) => place.kind === 'topic' && this.observed.seen.readTopics.includes(place.name);
+    return !isGivenLink(link) && (this.sentByValue.get(link)?.some(isRead) ?? false);
+  }
+
+  /** Whether the leaves hold a whole received message, or with `orSent` any message. Generated values may differ. */
+  isWhole(leaves: readonly Leaf[], orSent = false): boolean {
+    const { given } = this.observed;
+    const [names, texts] = [new Set(leaves.map(({ name }) => name)), new Set(leaves.map(({ text }) => text))];
+    const isThere = (leaf: Leaf) =>
+      leaf.name === '' || leaf.field === 'value'
+        ? texts.has(leaf.text)
+        : names.has(leaf.name) && (!given.isFromInput(leaf) || texts.has(leaf.text));
+    const sent = orSent ? this.sent.slice(0, MAX_CANDIDATES).map(contentOf) : [];
+    return [...this.received, ...sent].some(
+      (content) => content.some(({ text }) => text !== null) && content.every(isThere),
+    );
+  }
+
+  /** The places that the input changes, apart from this one. */
+  hasWorkBeside(entry: Entry): boolean {
+    return [...this.observed.written].some((place) => place !== placeKey(entry.place));
+  }
+}
+
+const givenLink = (text: string): string => `=${/^-?\d+\.\d+$/.test(text) ? Number(text) : text}`;
+export const isGivenLink = (link: string): boolean => link.startsWith('=');
+
+const leavesOf = ({ content, envelope }: Message): Leaf[] =>
+  [...envelope, ...content].filter(({ text, path }) => text !== null && !path.includes('['));
+
+function idOf(message: Message): string | null {
+  const isOwn = ({ name, path }: Leaf) => isBareIdName(name) && path.lastIndexOf('.') <= 0;
+  return (leavesOf(message).find(({ name }) => isEventIdName(name)) ?? leavesOf(message).find(isOwn))?.text ?? null;
+}

@@ -1,0 +1,52 @@
+// All that the judge knows about names. A name may make a comparison stricter, name a finding, or turn a failure into a
+// question. It never makes a pass, so a missing word costs little: do not add one for each new service.
+
+import { wordsOf } from '../entries.js';
+
+/** Tests the words of a name, joined by `_`. It remembers its answers, because every row repeats the names. */
+function named(pattern: RegExp): (name: string) => boolean {
+  const answers = new Map<string, boolean>();
+  return (name) => {
+    let answer = answers.get(name);
+    if (answer === undefined) {
+      answer = pattern.test(wordsOf(name.slice(0, 300)).join('_'));
+      if (answers.size < 10_000) answers.set(name, answer);
+    }
+    return answer;
+  };
+}
+
+/** A name with a word that begins with one of the stems. */
+const withStem = (stems: string) => named(new RegExp(`(^|_)(${stems})`));
+
+/** A field that may only describe the handling: attempts, errors, leases, traces, offsets and durations. */
+export const isHandlingName = withStem(
+  'attempt|retr[yi]|error|locked_|lease|worker|instance|host|trace|span_?id|correlation|request_id|offset|' +
+    'elapsed|latency|duration|processing_time|popyt|попыт|oshibk|ошибк',
+);
+export const isVersionName = named(/(^|_)(versi(on|ya|ja)|версия)$/);
+export const isIdName = named(
+  /(^|_)(ids?|uu?id|guid|key|ref|no|number|code|token|nomer|номер|ид)$|^(id|ид|nomer|номер)_/,
+);
+export const isEventIdName = named(
+  /^(x_)?((event|message|msg|ce)_?(id|uuid)|idempoten(cy|ce)_key|(id|ид)_(sobyti|событи|soobs|сообщ)\p{L}+)$/u,
+);
+/** A field that is called just `id` may be that of the message, or that of its subject. */
+export const isBareIdName = named(/^(id|uuid|ид)$/);
+export const isSendTimeName = withStem('sent|send|published|otprav|отправ');
+
+export const isToolTableName = withStem('migration|lock|lease|leader|heartbeat|offset');
+export const isLogName = withStem(
+  'logs?(_|$)|attempt|retr[yi]|error|duplicate|zhurnal|журнал|popyt|попыт|oshibk|ошибк',
+);
+export const isOutboxName = withStem('out_?box|outgoing|ishod|iskhod|исходящ');
+export const isDeadLetterName = withStem('dlq|dlt|dead|parked|poison|quarantine');
+
+export const isLoginPath = withStem('token|login|auth|session');
+export const isKeyName = withStem('idempoten|идемпотент|dedup|client_token');
+
+/** A status or a message that tells of a failed attempt. Drivers write theirs in English. */
+export const isFailureText = withStem(
+  'fail|error|exception|dead|parked|timeout|terminated|refused|oshibk|ошибк|sbo[iyj]|сбо[йя]',
+);
+export const isDuplicateText = withStem('duplicate|already|dubl|дубл|povtor|повтор');

@@ -1,0 +1,171 @@
+import type { RowChange } from '../../../model/sql.js';
+import type { Shift, State, Table } from '../../state.js';
+import { type Entry, fieldKey, type Leaf, placeKey, type Row, rowEntry } from '../entries.js';
+import type { Given } from '../given.js';
+import { addTo, groupBy } from '../groups.js';
+import { type Seed, subtract } from '../seed.js';
+
+type Commit = readonly RowChange[];
+
+/** Two measured durations below this are often equal. */
+const LARGE_NUMBER = 30;
+
+/** What the servers have seen in the runs without faults. */
+export interface Observations {
+  /** The checkpoints of each clean run; index 0 is before the first input. Empty before anything is learnt. */
+  readonly runs: readonly (readonly State[])[];
+  /** A clean run with other sequence values and offsets than the first. It may be the second. */
+  readonly shifted: { readonly run: readonly State[]; readonly shift: Shift } | null;
+  /** Of the first run, from its first input on. */
+  readonly commits: readonly Commit[];
+  /** The tables that the service writes when it is idle or starts, and those of its commits that were seen. */
+  readonly background: readonly string[];
+  readonly idleCommits: readonly Commit[];
+  /** The tables that the idle service keeps asking, and the topics that it reads. */
+  readonly polled: readonly string[];
+  readonly readTopics: readonly string[];
+}
+
+/** A row that an input of the first run has inserted. */
+export interface NewRow {
+  readonly first: Entry;
+  /** Before its deletion, if it is deleted. */
+  last: Entry;
+  /** The other tables of the commit that has inserted it. */
+  readonly insertedWith: readonly string[];
+  /** Whether a later commit has changed or deleted it. */
+  isMarked: boolean;
+  isDeleted: boolean;
+}
+
+/** Answers questions about the clean runs. */
+export class Observed {
+  /** For each run, every version of each row that is not in the seed, and the records and calls. */
+  readonly entries: readonly (readonly Entry[])[];
+  /** Of the first run, at its end. */
+  readonly tables: readonly Table[];
+  readonly newRows = new Map<string, NewRow[]>();
+  /** The places that the input changes. */
+  readonly written = new Set<string>();
+  /** By field: the steps by which inputs have changed it in rows that were there before them. NaN if it is no number. */
+  readonly steps = new Map<string, number[]>();
+  private readonly values = new Map<string, Leaf[]>();
+  private readonly passedValues = new Set<string>();
+
+  constructor(
+    readonly seen: Observations,
+    readonly seed: Seed,
+    readonly given: Given,
+  ) {
+    const [first = []] = seen.runs;
+    this.entries = seen.runs.map((run) => distinctEntries(run, seed));
+    this.tables = first.at(-1)?.tables ?? [];
+    for (const entry of this.entries.flat()) {
+      if (entry.table === null) this.written.add(placeKey(entry.place));
+      for (const leaf of entry.leaves) addTo(this.values, fieldKey(entry, leaf), leaf);
+    }
+    for (const run of seen.runs)
+      for (const [index, state] of run.entries())
+        for (const table of index > 0 ? state.tables : []) this.learnSteps(run[index - 1], table, index - 1);
+    this.followCommits();
+    for (const table of this.tables) this.addUnseenRows(table, first[0]);
+  }
+
+  /** At the checkpoints of all runs. */
+  valuesOf(entry: Entry, leaf: Leaf): readonly Leaf[] {
+    return this.values.get(fieldKey(entry, leaf)) ?? [];
+  }
+
+  /** Whether the field has numbers that differ from row to row, and are too large to be the same in every run by chance. */
+  isComputed(entry: Entry, leaf: Leaf): boolean {
+    const counts = groupBy(this.valuesOf(entry, leaf), ({ text }) => Number(text));
+    const isSteady = [...counts.values()].every(({ length }) => length % this.entries.length === 0);
+    return isSteady && counts.size > 1 && [...counts.keys()].some((number) => Math.abs(number) >= LARGE_NUMBER);
+  }
+
+  /** Whether a row has had this value on its way, as an order is `new` before it is `paid`. */
+  hasPassedThrough(entry: Entry, leaf: Leaf): boolean {
+    return this.passedValues.has(`${fieldKey(entry, leaf)} ${leaf.text}`);
+  }
+
+  /** Whether an input changes a row of the table that was there before it. */
+  isUpdated({ name, columns }: Table): boolean {
+    return columns.some((column) => this.steps.has(`table ${name} ${column.name}`));
+  }
+
+  private learnSteps(before: State | undefined, table: Table, input: number): void {
+    const { added, gone } = subtract(before?.tables.find(({ name }) => name === table.name)?.rows ?? [], table.rows);
+    if (added.length > 0 || gone.size > 0) this.written.add(`table ${table.name}`);
+    // An inbox may count the repeat of a record.
+    if (this.given.messages[input]?.isRepeat) return;
+    const olds = groupBy(
+      [...gone.keys()].map((text): Row => JSON.parse(text)),
+      (row) => keyOf(table, row),
+    );
+    for (const row of added) {
+      const old = olds.get(keyOf(table, row))?.[0] ?? (table.rows.length === 1 ? onlyOf(olds, table) : undefined);
+      if (old === undefined) continue;
+      const texts = new Map(rowEntry(table, old).leaves.map(({ path, text }) => [path, text]));
+      const entry = rowEntry(table, row);
+      for (const leaf of entry.leaves.filter(({ path, text }) => texts.get(path) !== text))
+        addTo(this.steps, fieldKey(entry, leaf), Number(leaf.text ?? Number.NaN) - Number(texts.get(leaf.path) ?? 0));
+    }
+  }
+
+  private followCommits(): void {
+    const current = new Map<string, { readonly row: NewRow; readonly commit: Commit }>();
+    for (const commit of this.seen.commits) {
+      const names = [...new Set(commit.map(({ table }) => table))];
+      for (const { table: name, before, after } of commit) {
+        const table = this.tables.find((each) => each.name === name);
+        if (!table || !(before || after)) continue;
+        this.written.add(`table ${name}`);
+        const last = rowEntry(table, after ?? before ?? []);
+        let known = before ? current.get(JSON.stringify([name, before])) : undefined;
+        if (!before) {
+          const insertedWith = names.filter((each) => each !== name);
+          known = { row: { first: last, last, insertedWith, isMarked: false, isDeleted: false }, commit };
+          addTo(this.newRows, name, known.row);
+        } else {
+          const old = rowEntry(table, before);
+          for (const leaf of old.leaves) this.passedValues.add(`${fieldKey(old, leaf)} ${leaf.text}`);
+        }
+        if (!known) continue;
+        Object.assign(known.row, { last, isMarked: known.commit !== commit, isDeleted: after === null });
+        current.set(JSON.stringify([name, after]), known);
+      }
+    }
+  }
+
+  /** The commits miss a table that a function has created, and a very long row. */
+  private addUnseenRows(table: Table, start: State | undefined): void {
+    if (this.newRows.has(table.name)) return;
+    const old = start?.tables.find(({ name }) => name === table.name)?.rows ?? [];
+    const { added, gone } = subtract(old, table.rows);
+    for (const row of gone.size > 0 ? [] : added) {
+      const first = rowEntry(table, row);
+      addTo(this.newRows, table.name, { first, last: first, insertedWith: [], isMarked: false, isDeleted: false });
+    }
+  }
+}
+
+/** Without a primary key, the first column serves as one. */
+function keyOf({ columns }: Table, row: Row): string {
+  return JSON.stringify(columns.some(({ isKey }) => isKey) ? row.filter((_, at) => columns[at]?.isKey) : row[0]);
+}
+
+/** A table of one row needs no key. */
+function onlyOf(olds: ReadonlyMap<string, Row[]>, { columns }: Table): Row | undefined {
+  return olds.size === 1 && !columns.some(({ isKey }) => isKey) ? [...olds.values()][0]?.[0] : undefined;
+}
+
+/** A relay may send an event twice in one clean run only, which must not keep its fields from being learnt. */
+export function distinctEntries(run: readonly State[], seed: Seed): Entry[] {
+  const entries = new Map<unknown, Entry>();
+  for (const state of run) {
+    const own = state === run.at(-1) ? state : { ...state, records: [], calls: [] };
+    for (const entry of seed.entries(own, [], () => true))
+      entries.set(entry.call ?? JSON.stringify([entry.place, entry.item]), entry);
+  }
+  return [...entries.values()];
+}

@@ -1,0 +1,43 @@
+import { type Entry, fieldKey, isBinary, type Leaf } from '../entries.js';
+import { scan, type Token } from '../scan.js';
+
+/** What varies is learnt word by word, so that a random word does not hide the amount next to it. */
+export interface Word {
+  readonly entry: Entry;
+  readonly leaf: Leaf;
+  /** Equal for the words at the same place of the same field. */
+  readonly slot: string;
+  readonly tokens: readonly Token[];
+}
+
+export const textOfWord = ({ tokens }: Word): string => tokens.map(({ text }) => text).join('');
+
+export function wordsIn(entry: Entry, leaf: Leaf): Word[] {
+  const words = split(leaf);
+  const field = fieldKey(entry, leaf);
+  return words.map((tokens, index) => ({ entry, leaf, slot: `${field} ${index}/${words.length}`, tokens }));
+}
+
+export function allWords(entries: readonly Entry[]): Word[] {
+  return entries.flatMap((entry) => entry.leaves.flatMap((leaf) => wordsIn(entry, leaf)));
+}
+
+function split({ text, type, field }: Leaf): Token[][] {
+  if (text === null || text === '') return [];
+  if (type === 'word') return [[{ kind: 'text', text }]];
+  const tokens = scan(text);
+  if (isBinary(text)) return [tokens];
+  const isPath = field === 'request' || /^(https?:\/)?\/[^+=]*$/.test(text);
+  const gaps = isPath ? /([\s/]+)/ : /([\s,;"'()<>{}]+)/;
+  const words: Token[][] = [[]];
+  for (const token of tokens) {
+    if (token.kind !== 'text') words.at(-1)?.push(token);
+    else {
+      for (const [index, piece] of token.text.split(gaps).entries()) {
+        if (index % 2 === 1) words.push([{ kind: 'text', text: piece }], []);
+        else if (piece !== '') words.at(-1)?.push({ kind: 'text', text: piece });
+      }
+    }
+  }
+  return words.filter(({ length }) => length > 0);
+}

@@ -1,0 +1,64 @@
+// Two times match if they are equal, or equally far from some moment of their own runs: in 2 hours is not in 4 hours.
+
+import type { Period } from '../state.js';
+import type { Part } from './facts.js';
+import { addTo } from './groups.js';
+
+/** The parts of one field, or of one word of it, in one state. */
+export interface TimedParts {
+  readonly field: string;
+  readonly parts: readonly Part[];
+  readonly period: Period;
+}
+
+interface Distance {
+  readonly part: Part;
+  readonly instant: number;
+  readonly least: number;
+  readonly most: number;
+}
+
+/** A service may round a time, and a server's clock may differ a little from ours. */
+const SLACK = 1500;
+const UNITS = [86_400_000, 3_600_000, 60_000];
+
+function distanceOf(part: Part, instant: number, { from, to }: Period): Distance {
+  // A round time may be the start of the minute, hour or day in which the run began.
+  const unit = UNITS.find((each) => instant % each === 0);
+  const earliest = unit === undefined ? from - SLACK : from - (from % unit);
+  return { part, instant, least: instant - to - (unit === undefined ? SLACK : 0), most: instant - earliest };
+}
+
+/** Returns a function that gives the times of a field the same shape if they match. */
+export function matchTimes(all: Iterable<TimedParts>): (part: Part) => Part {
+  const byField = new Map<string, Distance[]>();
+  for (const { field, parts, period } of all)
+    for (const part of parts)
+      if (part.instant !== undefined) addTo(byField, field, distanceOf(part, part.instant, period));
+  const labels = new Map([...byField.values()].flatMap(labelsOf));
+  return (part) => (labels.has(part) ? { ...part, shape: `${part.shape} ${labels.get(part)}` } : part);
+}
+
+function labelsOf(distances: Distance[]): [Part, number][] {
+  /** For each group of overlapping distances, an earlier group that has an equal time, or itself. */
+  const joined: number[] = [];
+  const rootOf = (group: number): number => {
+    let root = group;
+    while ((joined[root] ?? root) !== root) root = joined[root] ?? root;
+    return root;
+  };
+  const byInstant = new Map<number, number>();
+  let reach = Number.NEGATIVE_INFINITY;
+  const groups = distances
+    .sort((one, other) => one.least - other.least)
+    .map(({ part, instant, least, most }) => {
+      if (least > reach) joined.push(joined.length);
+      reach = Math.max(reach, most);
+      const group = joined.length - 1;
+      const roots = [rootOf(group), rootOf(byInstant.get(instant) ?? group)];
+      joined[Math.max(...roots)] = Math.min(...roots);
+      byInstant.set(instant, group);
+      return [part, group] as const;
+    });
+  return groups.map(([part, group]) => [part, rootOf(group)]);
+}
