@@ -14,6 +14,7 @@ import { cli } from '../support/cli.js';
 import { openServer } from '../support/server.js';
 import { pathOf, stored } from './stored.js';
 import { printed, withStoredKeys } from './trace.js';
+import { missingPaths } from './typed-paths.js';
 
 const server = openServer();
 afterAll(() => server.close());
@@ -68,13 +69,6 @@ test('a link of the laboratory opens its text, files and edits', async () => {
   }).toEqual(shown);
 });
 
-/** Each path to a value with the value's type, such as `.cases[].name: string`. */
-function typedPaths(value: unknown, path = ''): string[] {
-  if (Array.isArray(value)) return [`${path}: array`, ...value.flatMap((each) => typedPaths(each, `${path}[]`))];
-  if (typeof value !== 'object' || value === null) return [`${path}: ${value === null ? null : typeof value}`];
-  return Object.entries(value).flatMap(([key, each]) => typedPaths(each, `${path}.${key}`));
-}
-
 test('the JSON of check keeps its keys', async () => {
   const program = 'while read record; do echo applied; done';
   const { code, out } = await cli([
@@ -88,6 +82,5 @@ test('the JSON of check keeps its keys', async () => {
   ]);
   const [now, then] = [JSON.parse(out), JSON.parse(stored('077754c/check.json'))];
   expect([code, now.format, now.version, now.endedBy]).toEqual([1, then.format, then.version, then.endedBy]);
-  const paths = typedPaths(now);
-  expect(typedPaths(then).filter((path) => !paths.includes(path))).toEqual([]);
+  expect(missingPaths(now, then)).toEqual([]);
 });

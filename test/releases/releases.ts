@@ -22,6 +22,7 @@ import { printed, withoutPictures, withStoredKeys } from './trace.js';
 const releases = [
   ['229c51d', 'eb9222f7a2793b36642996d00e7accd29dbcf4a96585e202ae84220e5afb84f7'],
   ['077754c', 'ad11c49f9edd255394b8e22f688263e3a9994e97fa93a213eb22c96e18e03091'],
+  ['5ca1a44', '12e6ba409636f156b38efcadce7d69242ae4c0c0f2a6c6f6193a0a463d0bc3c2'],
 ] as const;
 
 function digestOf(folder: string): string {

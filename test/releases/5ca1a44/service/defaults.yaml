@@ -1,0 +1,5 @@
+postgres: none
+processes:
+  copier: ./copier
+input:
+  - send: { topic: orders, value: text }

@@ -1,0 +1,51 @@
+// What teachers and students have stored of release 5ca1a44.
+
+import { expect, test } from 'vitest';
+import { parseCourseFile } from '../../src/app/load-course.js';
+import { parseResultsFile, renderResultsFile } from '../../src/course/results-file.js';
+import { StoredProgress } from '../../src/page/course/stored-progress.js';
+import { Drafts } from '../../src/page/lab/state/drafts.js';
+import { cli } from '../support/cli.js';
+import { pathOf, stored } from './stored.js';
+import { missingPaths } from './typed-paths.js';
+
+test('a course file loads as the same course, with the same keys of questions', () => {
+  const file = '5ca1a44/course/course.yaml';
+  const { loaded } = parseCourseFile({ path: pathOf(file), text: stored(file) });
+  expect(loaded).toMatchObject({ kind: 'course', course: JSON.parse(stored('5ca1a44/course/course.json')) });
+});
+
+test.each(['anna', 'boris'])('the results of %s are read, and written in the same bytes', (name) => {
+  const text = stored(`5ca1a44/class/${name}.json`);
+  const results = parseResultsFile(text);
+  expect(typeof results === 'string' ? results : renderResultsFile(results)).toBe(text);
+});
+
+test('files of results give the same table', async () => {
+  const args = ['results', 'class', '--course', 'course', '--format', 'json'];
+  const { code, out, err } = await cli(args, { cwd: pathOf('5ca1a44') });
+  const [now, then] = [JSON.parse(out), JSON.parse(stored('5ca1a44/class.json'))];
+  expect([code, err, missingPaths(now, then)]).toEqual([0, '', []]);
+  // The second lesson is a bundled one, which may gain questions.
+  const students = then.students.map(({ questions: _, lessons, ...student }: Record<string, unknown[]>) => ({
+    ...student,
+    lessons: [lessons?.[0], expect.anything()],
+  }));
+  expect(now).toMatchObject({ ...then, students });
+});
+
+const items: Record<string, string> = JSON.parse(stored('5ca1a44/browser.json'));
+const storage = () => ({ getItem: (key: string) => items[key] ?? null, setItem() {}, removeItem() {} });
+
+test('the page reads the progress in the browser', () => {
+  expect(new StoredProgress('kafka-101', storage).read()).toMatchObject({
+    done: ['crash-and-repeat'],
+    answers: { 'crash-and-repeat/6c1e5e47': 2 },
+    right: ['crash-and-repeat/6c1e5e47'],
+    name: 'Анна Петрова',
+  });
+});
+
+test('the laboratory reads the texts in the browser', () => {
+  expect(new Drafts('inbox-sim:texts:duplicate-900', storage).list()).toMatchObject([{ id: 1, text: 'id: my-copy\n' }]);
+});
