@@ -48,8 +48,8 @@ export class Servers {
   port!: KafkaPort;
   client!: OwnClient;
   addresses!: Addresses;
-  /** Called when a fault of any server has fired. */
-  onFault = () => {};
+  /** Called when a fault of any server has fired. An error of PostgreSQL comes with its SQLSTATE. */
+  onFault: (sqlState?: string) => void = () => {};
   faultForCall: StubOwner['faultFor'] = () => null;
   /** Set when the tables need our triggers again. */
   hasNewTables = false;
@@ -194,7 +194,7 @@ export class Servers {
     }
     if (event.kind === 'statement') journal.statement(event.text);
     if (event.kind === 'error') journal.sqlErrors++;
-    if (event.kind === 'fault') this.onFault();
+    if (event.kind === 'fault') this.onFault(event.code);
     if (event.kind === 'bug') this.fail(event.error);
     if (event.kind === 'refused')
       this.#refused({ server: 'postgres', refusal: event.refusal }, event.refusal.reason === 'replication');
