@@ -1,4 +1,5 @@
 import type { LinkFault } from '../../wire/kafka/faults/fault-rule.js';
+import { troubles } from '../../wire/postgres-proxy/real-errors.js';
 import { stubErrorStatus } from '../bed/stub-server.js';
 import type { TestBed } from '../bed/test-bed.js';
 import { changesOf } from '../bed/watched-cluster.js';
@@ -10,11 +11,8 @@ import { outageAttempts, timing } from '../timing.js';
 
 type SiteSchedule = Exclude<Schedule, { kind: 'twice' }>;
 
-/**
- * Errors that reach the application: a client would retry a passing Kafka error by itself. 40001 is a serialization
- * failure, and 53100 a full disk.
- */
-const errors = { kafka: 'UNKNOWN_SERVER_ERROR', commit: '40001', outage: '53100' } as const;
+/** It reaches the application. A client would retry a passing error by itself. */
+const kafkaError = 'UNKNOWN_SERVER_ERROR';
 
 /** The fault of one schedule, from the moment at which its input is about to be fed. */
 export class Injection {
@@ -37,10 +35,10 @@ export class Injection {
     this.#picked = schedule.site.change;
     const { servers, journal } = bed;
     const times = schedule.kind === 'outage' ? Number.POSITIVE_INFINITY : 1;
-    servers.onFault = () => this.#fired();
+    servers.onFault = (sqlState) => this.#fired(sqlState);
     switch (schedule.site.change.kind) {
       case 'commit': {
-        const fault = this.#linkFault(this.#errorCode());
+        const fault = this.#linkFault(schedule.kind === 'outage' ? troubles.lasting : troubles.passing);
         servers.proxy?.faults.arm({
           operation: 'commit',
           fault,
@@ -58,7 +56,7 @@ export class Injection {
       default:
         servers.port.faults.arm({
           operation: schedule.site.change.kind === 'offset-commit' ? 'commit-offset' : schedule.site.change.kind,
-          fault: this.#linkFault(errors.kafka),
+          fault: this.#linkFault(kafkaError),
           times,
           picks: (request) => changesOf(request, journal.kafka).some((change) => this.#picks(change)),
         });
@@ -74,12 +72,6 @@ export class Injection {
 
   get #isError(): boolean {
     return this.schedule.kind === 'error' || this.schedule.kind === 'outage';
-  }
-
-  #errorCode(): string {
-    const { kind, site } = this.schedule;
-    if (site.change.kind === 'commit') return kind === 'outage' ? errors.outage : errors.commit;
-    return site.change.kind === 'call' ? String(stubErrorStatus) : errors.kafka;
   }
 
   #linkFault<Code extends string>(code: Code): Exclude<LinkFault, { kind: 'error' }> | { kind: 'error'; code: Code } {
@@ -104,15 +96,16 @@ export class Injection {
     return isHit;
   }
 
-  #fired(): void {
+  /** The proxy chooses the `sqlState` of an error, because it depends on the form of the commit. */
+  #fired(sqlState?: string): void {
     const { bed, schedule } = this;
     const { kind } = schedule;
     const change = this.#picked;
     const isFirst = !this.hasFired;
     this.hasFired = true;
     bed.journal.active();
-    if (kind === 'error' || kind === 'outage')
-      bed.journal.add({ kind: 'fault', change, fault: 'error', code: this.#errorCode() });
+    const code = sqlState ?? (change.kind === 'call' ? String(stubErrorStatus) : kafkaError);
+    if (kind === 'error' || kind === 'outage') bed.journal.add({ kind: 'fault', change, fault: 'error', code });
     else if (kind !== 'kill')
       bed.journal.add({ kind: 'fault', change, fault: kind === 'hold' || kind === 'two-copies' ? 'held' : kind });
     if (this.#isTheChange(change)) [this.#attempts, this.#firedAt] = [this.#attempts + 1, performance.now()];

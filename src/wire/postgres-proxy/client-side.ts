@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { send } from './messages.js';
+import { send, typeOf } from './messages.js';
 
 /** A larger reply goes on in part, as it does when the server's own buffer is full. */
 const maxWithheldBytes = 1024 * 1024;
@@ -13,6 +13,8 @@ export class ClientSide {
   #bytes = 0;
   #withholds = false;
   #wantsFlush = false;
+  /** Where in the queue the last row was written. Null once the client has the tag of that statement. */
+  #writeAt: number | null = null;
 
   constructor(readonly socket: Socket) {}
 
@@ -30,6 +32,20 @@ export class ClientSide {
     this.#withholds = true;
   }
 
+  /** The server has written a row at this point of its replies. */
+  markWrite(): void {
+    this.#writeAt = this.#queue.length;
+  }
+
+  /** The types of the replies since the last write. Null if they cannot be taken back. */
+  typesSinceWrite(): string[] | null {
+    return this.#writeAt === null ? null : this.#queue.slice(this.#writeAt).map(typeOf);
+  }
+
+  dropSinceWrite(): void {
+    if (this.#writeAt !== null) this.#queue.length = this.#writeAt;
+  }
+
   /** Whether the client has sent a Flush since its last Sync, and so waits for replies in mid-transaction. */
   set wantsFlush(wants: boolean) {
     this.#wantsFlush = wants;
@@ -37,15 +53,19 @@ export class ClientSide {
 
   /** Sends what need not be withheld. */
   async pass(): Promise<void> {
-    if (!this.#withholds || this.#wantsFlush || this.#bytes > maxWithheldBytes) await this.#send();
+    if (!this.#withholds || this.#wantsFlush || this.#bytes > maxWithheldBytes) await this.send();
   }
 
   flush(): Promise<void> {
     this.#withholds = false;
-    return this.#send();
+    return this.send();
   }
 
-  #send(): Promise<void> {
+  /** Sends all that has come so far, and goes on withholding. */
+  send(): Promise<void> {
+    // CommandComplete and PortalSuspended.
+    const isAnswered = this.typesSinceWrite()?.some((type) => type === 'C' || type === 's') ?? true;
+    this.#writeAt = isAnswered ? null : 0;
     const messages = this.#queue;
     this.#queue = [];
     this.#bytes = 0;

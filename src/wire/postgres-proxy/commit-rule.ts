@@ -6,7 +6,10 @@ export interface Commit {
   readonly rows: readonly RowChange[];
 }
 
-/** Picks the first commit that meets every condition given. The code of an error is a SQLSTATE. */
+/**
+ * Picks the first commit that meets every condition given.
+ * The code of an error is a SQLSTATE, or one of the `troubles` of real-errors.ts.
+ */
 export interface CommitRule extends WireRule<Commit> {
   readonly operation: 'commit';
   readonly fault: WireFault<string>;

@@ -2,6 +2,8 @@ import type { RowChange } from '../../model/sql.js';
 import type { CommitFaults, CommitRule } from './commit-rule.js';
 import type { Gatekeeper, Verdict } from './gatekeeper.js';
 import type { ProxyEvent } from './proxy-event.js';
+import { type CommitMoment, type InjectedError, injectedError } from './real-errors.js';
+import type { AtGate } from './written-rows.js';
 
 export interface CommitHost {
   readonly faults: CommitFaults;
@@ -14,11 +16,15 @@ export interface CommitSession {
   clientWaits(): boolean;
   /** Closes both sides at once. */
   cut(): void;
+  /** Sends a FATAL error, and closes both sides. */
+  endWith(error: InjectedError): Promise<void>;
+  place(): CommitMoment['place'];
 }
 
 interface OpenCommit {
   readonly transaction: string;
   readonly rule: CommitRule | null;
+  readonly error: InjectedError | null;
   rows: readonly RowChange[];
   /** Null while it is held. */
   verdict: Verdict | null;
@@ -42,13 +48,12 @@ export class Commits {
     return this.#open?.verdict === null;
   }
 
-  /** The SQLSTATE that the client is to get for the gate's refusal. */
-  get injectedCode(): string | null {
-    const fault = this.#open?.rule?.fault;
-    return fault?.kind === 'error' ? fault.code : null;
+  /** What the client is to get for the gate's refusal. */
+  get injectedError(): InjectedError | null {
+    return this.#open?.error ?? null;
   }
 
-  async atGate(transaction: string, rows: readonly RowChange[]): Promise<void> {
+  async atGate({ transaction, isolation, rows }: AtGate): Promise<void> {
     const { faults, gatekeeper, report } = this.host;
     // A chain of deferred triggers has written after the gate, and has queued it again.
     if (this.#open) {
@@ -56,19 +61,23 @@ export class Commits {
       return;
     }
     const rule = faults.take(() => ({ rows }))?.rule ?? null;
-    const open: OpenCommit = { transaction, rule, rows, verdict: null };
+    const error =
+      rule?.fault.kind === 'error'
+        ? injectedError(rule.fault.code, { rows, isolation, place: this.session.place() })
+        : null;
+    const open: OpenCommit = { transaction, rule, error, rows, verdict: null };
     this.#open = open;
     if (rule && rule.fault.kind !== 'lost-reply' && rule.fault.kind !== 'late-reply') {
       const { fault } = rule;
       // The hold begins first, so that a listener can count or release it.
-      const goesOn = fault.kind === 'delay' ? faults.hold(fault.milliseconds) : fault.kind === 'error';
-      report({ kind: 'fault', rule, rows, committed: false });
+      const goesOn = fault.kind === 'delay' ? faults.hold(fault.milliseconds) : error?.severity === 'ERROR';
+      report({ kind: 'fault', rule, rows, committed: false, ...(error && { code: error.code }) });
       if (!(await goesOn)) {
         this.#open = null;
-        return this.session.cut();
+        return error ? this.session.endWith(error) : this.session.cut();
       }
     }
-    open.verdict = rule?.fault.kind === 'error' ? 'refuse' : 'pass';
+    open.verdict = error ? 'refuse' : 'pass';
     await gatekeeper.decide(transaction, open.verdict);
   }
 

@@ -94,8 +94,8 @@ BEGIN
     RETURN NULL;
   END IF;
   PERFORM set_config('inbox_sim.gate', '', true);
-  RAISE INFO USING ERRCODE = '${gateCodes.commit}',
-    MESSAGE = pg_current_xact_id() || ' ' || current_setting('inbox_sim.rows');
+  RAISE INFO USING ERRCODE = '${gateCodes.commit}', MESSAGE = concat_ws(',',
+    pg_current_xact_id(), current_setting('inbox_sim.rows'), current_setting('transaction_isolation'));
   LOOP
     PERFORM pg_sleep(pause);
     SELECT bool_or(objid = 0), min(mode) FILTER (WHERE objid = ticket) INTO is_alive, verdict

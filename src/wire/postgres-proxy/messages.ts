@@ -32,8 +32,14 @@ export function fieldsOf(message: Buffer): Readonly<Record<string, string>> {
   return Object.fromEntries(fields.map((field) => [field.charAt(0), field.slice(1)]));
 }
 
-export function errorMessage(severity: 'ERROR' | 'FATAL', code: string, text: string): Buffer {
-  return messageOf('E', Buffer.from(`S${severity}\0V${severity}\0C${code}\0M${text}\0\0`));
+export function errorMessage(
+  severity: 'ERROR' | 'FATAL',
+  code: string,
+  text: string,
+  { detail, hint }: { readonly detail?: string; readonly hint?: string } = {},
+): Buffer {
+  const more = `${detail ? `D${detail}\0` : ''}${hint ? `H${hint}\0` : ''}`;
+  return messageOf('E', Buffer.from(`S${severity}\0V${severity}\0C${code}\0M${text}\0${more}\0`));
 }
 
 /** Resolves when the socket takes more, or has closed. */

@@ -25,7 +25,8 @@ export type ProxyEvent =
   | { readonly kind: 'error'; readonly code: string; readonly message: string }
   /** A commit that wrote. It comes before the reply goes on, and before a fault of that reply. */
   | ({ readonly kind: 'committed' } & Commit)
-  | ({ readonly kind: 'fault' } & FaultOn)
+  /** An error has the SQLSTATE that the client gets as its `code`. */
+  | ({ readonly kind: 'fault'; readonly code?: string } & FaultOn)
   /** A held commit has ended, or a held reply goes on. The client may have hung up meanwhile. */
   | ({ readonly kind: 'released'; readonly clientWaits: boolean } & FaultOn)
   /** A transaction that may have changed the set of tables has ended. New tables are watched already. */

@@ -4,6 +4,7 @@ import { type CommitHost, Commits } from './commits.js';
 import { gateCodes } from './gate-sql.js';
 import { errorMessage, fieldsOf, headerBytes, type MessageReader, send, typeOf } from './messages.js';
 import { PreparedTexts } from './prepared-texts.js';
+import type { CommitMoment, InjectedError } from './real-errors.js';
 import { readRequest } from './requests.js';
 import type { ServerSide, Upstream } from './upstream.js';
 import { WrittenRows } from './written-rows.js';
@@ -21,8 +22,10 @@ const graceMilliseconds = 1000;
 const tableTags = /^(?:(?:CREATE|ALTER|DROP) (?:TABLE|SCHEMA)|DO\0)/;
 const tableTexts = /\bcreate\s+(?:unlogged\s+)?table\b/i;
 
-/** The server flushes its buffer after these: ReadyForQuery, errors, notices, notifications and CopyInResponse. */
-const flushingTypes = 'ZENAG';
+/** The server flushes its buffer after these: ReadyForQuery, errors, notifications and CopyInResponse. */
+const flushingTypes = 'ZEAG';
+
+const beginTags = /^(?:BEGIN|START TRANSACTION)\0/;
 
 /** One client and its backend, after the login. */
 export class Session {
@@ -35,6 +38,8 @@ export class Session {
   /** The backend is being ended, so no further commit passes the gate. */
   #isCut = false;
   #mayHaveNewTables = false;
+  /** A transaction block has begun since the session was last idle. */
+  #hasBegun = false;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(
@@ -44,7 +49,12 @@ export class Session {
     private readonly host: SessionHost,
   ) {
     this.#client = new ClientSide(client);
-    this.#commits = new Commits(host, { clientWaits: () => this.#client.waits, cut: () => this.cut() });
+    this.#commits = new Commits(host, {
+      clientWaits: () => this.#client.waits,
+      cut: () => this.cut(),
+      endWith: (error) => this.#endWith(error),
+      place: () => this.#place(),
+    });
   }
 
   /** Resolves when the backend has gone. */
@@ -76,6 +86,26 @@ export class Session {
   cut(): void {
     this.#client.socket.destroy();
     this.#terminate();
+  }
+
+  async #endWith(error: InjectedError): Promise<void> {
+    this.#terminate();
+    this.#addError(error);
+    const sent = this.#client.flush();
+    this.#client.socket.destroySoon();
+    await sent;
+  }
+
+  #addError(error: InjectedError): void {
+    if (error.isOfStatement) this.#client.dropSinceWrite();
+    this.#client.add(errorMessage(error.severity, error.code, error.message, error));
+  }
+
+  #place(): CommitMoment['place'] {
+    const types = this.#hasBegun ? null : this.#client.typesSinceWrite();
+    if (types === null) return 'commit';
+    // A ParseComplete, or the tag of a second statement.
+    return types.includes('1') || types.indexOf('C') !== types.lastIndexOf('C') ? 'pipeline' : 'statement';
   }
 
   #clientLeft(): void {
@@ -138,14 +168,23 @@ export class Session {
     // The client has logged in to the proxy, so it gets only the end of the authentication.
     if (type === 'R' && message.readInt32BE(headerBytes) !== 0) return;
     if (type === 'K') this.#key = message.subarray(headerBytes);
-    const injected = code === gateCodes.refused ? this.#commits.injectedCode : null;
+    const injected = code === gateCodes.refused ? this.#commits.injectedError : null;
     // After an error the commit may still have lasted, if it was that of a procedure.
     if (type !== 'N') await this.#commits.end(type !== 'E');
     if (type === 'E' && !injected && !this.#isCut) this.host.report({ kind: 'error', code, message: text });
-    if (type === 'C' && tableTags.test(message.toString('latin1', headerBytes))) this.#mayHaveNewTables = true;
+    if (type === 'C') this.#onTag(message.toString('latin1', headerBytes));
     if (type === 'Z' && message.toString('latin1', headerBytes) === 'I') await this.#onIdle();
-    this.#client.add(injected ? errorMessage('ERROR', injected, 'injected by inbox-sim') : message);
-    if (flushingTypes.includes(type) && this.#commits.transaction === null) await this.#client.flush();
+    if (injected) this.#addError(injected);
+    else this.#client.add(message);
+    if (this.#commits.transaction !== null) return;
+    // After a notice, the server keeps the rest of the reply in its buffer again.
+    if (type === 'N') await this.#client.send();
+    if (flushingTypes.includes(type)) await this.#client.flush();
+  }
+
+  #onTag(tag: string): void {
+    if (tableTags.test(tag)) this.#mayHaveNewTables = true;
+    if (beginTags.test(tag)) this.#hasBegun = true;
   }
 
   async #onTrigger(code: string, text: string): Promise<void> {
@@ -153,11 +192,13 @@ export class Session {
     const gate = code === gateCodes.commit ? this.#written.atGate(text) : null;
     const transaction = gate?.transaction ?? this.#written.add(text);
     if (transaction !== this.#commits.transaction) await this.#commits.end(true);
-    if (gate && !this.#isCut) await this.#commits.atGate(transaction, gate.rows);
+    if (!gate) this.#client.markWrite();
+    else if (!this.#isCut) await this.#commits.atGate(gate);
   }
 
   async #onIdle(): Promise<void> {
     this.#written.clear();
+    this.#hasBegun = false;
     if (!this.#mayHaveNewTables) return;
     this.#mayHaveNewTables = false;
     await this.host.upstream.tablesChanged();

@@ -11,6 +11,12 @@ type RowMessage = [
   after: string | null,
 ];
 
+export interface AtGate {
+  readonly transaction: string;
+  readonly isolation: string;
+  readonly rows: readonly RowChange[];
+}
+
 /** The rows that a session's transaction has written, from the messages of gate-sql.ts. */
 export class WrittenRows {
   #transaction = '';
@@ -33,9 +39,9 @@ export class WrittenRows {
   }
 
   /** Reads the gate's message. It has no count of rows after RESET ALL. */
-  atGate(message: string): { readonly transaction: string; readonly rows: readonly RowChange[] } {
-    const [transaction = '', count] = message.split(' ');
-    return { transaction, rows: this.#rows.slice(0, count ? Number(count) : undefined) };
+  atGate(message: string): AtGate {
+    const [transaction = '', count, isolation = ''] = message.split(',');
+    return { transaction, isolation, rows: this.#rows.slice(0, count ? Number(count) : undefined) };
   }
 
   clear(): void {

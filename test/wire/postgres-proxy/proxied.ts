@@ -31,8 +31,12 @@ export const execute = (sql: string) =>
 export class RawClient {
   readonly socket: Socket;
   readonly closed: Promise<void>;
+  /** The types of the messages that get no line. */
+  unlisted = '12ST';
   key: Buffer = Buffer.alloc(0);
   lines: string[] = [];
+  /** The fields of each error that say what it is. */
+  readonly errors: (string | undefined)[][] = [];
 
   constructor(port: number) {
     this.socket = connect(port, '127.0.0.1').on('error', () => {});
@@ -56,9 +60,10 @@ export class RawClient {
       for (const message of batch) {
         const type = typeOf(message);
         if (type === 'K') this.key = message.subarray(5);
+        if (type === 'E') this.errors.push([...'SVCMDH'].map((field) => fieldsOf(message)[field]));
         if (type === 'E' || type === 'N') this.lines.push(`${type} ${fieldsOf(message).C}`);
         else if (type === 'C' || type === 'Z') this.lines.push(`${type} ${message.subarray(5)}`.replace('\0', ''));
-        else if (!'12ST'.includes(type)) this.lines.push(type);
+        else if (!this.unlisted.includes(type)) this.lines.push(type);
       }
     }
   }
