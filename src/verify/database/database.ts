@@ -9,7 +9,8 @@ import type { Table } from '../state.js';
 import { OwnSession } from './own-session.js';
 import { runFile, type SqlFile } from './run-file.js';
 import { TableReader } from './table-reader.js';
-import { watchTables } from './watch-tables.js';
+import { triggersReadBy } from './trigger-catalog.js';
+import { hasVisibleTriggers, watchTables } from './watch-tables.js';
 
 interface DatabaseHost {
   readonly ownsServer: boolean;
@@ -77,6 +78,12 @@ export class Database {
     if (this.#isBehind) await this.#watchOnce();
     const read = () => this.#use((connection) => this.#reader.read(connection, this.upstream.address));
     return this.#whileLocked(read, mayBeLocked);
+  }
+
+  /** Whether a statement of the service can see our triggers in the catalog. */
+  async showsTriggersTo(statement: string): Promise<boolean> {
+    const read = this.#isWatched ? triggersReadBy(statement) : null;
+    return read === 'all' || (read === 'visible' && (await this.#use(hasVisibleTriggers)));
   }
 
   /** Closes our own session, which opens again when it is needed. */

@@ -5,20 +5,34 @@ import { expectPassing, isUserTable } from './user-tables.js';
 
 const reportRow = `${gateSchema}.report_row()`;
 
+const ourTriggers = `tgfoid IN (SELECT oid FROM pg_proc WHERE pronamespace = to_regnamespace('${gateSchema}'))`;
+const mayHide = `has_table_privilege('pg_trigger', 'UPDATE')`;
+
+/**
+ * A service may check at its start that its tables have no unknown triggers. An internal trigger, as that of a foreign
+ * key, fires like any other, but `information_schema` and schema tools pass it over. Only a superuser can make one.
+ * Those of partitioned tables stay as they are, because a new partition would not get an internal trigger.
+ */
+const hideTriggers = `UPDATE pg_trigger SET tgisinternal = true WHERE NOT tgisinternal AND ${ourTriggers}
+  AND tgrelid IN (SELECT oid FROM pg_class WHERE relkind = 'r' AND NOT relispartition)`;
+
 /**
  * One script for each table that needs it. Triggers fire in the order of their names, so "!" reports a row before a
  * user's trigger writes the next one. The names differ, because a table may become a partition of another, whose
- * triggers it then gets; its own are dropped. ALWAYS keeps them on under `session_replication_role`.
+ * triggers it then gets; its own are dropped. ALWAYS keeps them on under `session_replication_role`. An internal
+ * trigger cannot be replaced, so one that the service has disabled is only enabled.
  */
 const scriptsQuery = `SELECT script FROM (
   SELECT c.oid, CASE
     WHEN c.relispartition THEN string_agg(format('DROP TRIGGER %I ON %s', t.tgname, c.oid::regclass), '; ')
       FILTER (WHERE t.oid IS NOT NULL)
-    WHEN count(*) FILTER (WHERE t.tgenabled = 'A') < 2 THEN format(
-      'CREATE OR REPLACE TRIGGER %2$I AFTER INSERT OR UPDATE OR DELETE ON %1$s
-         FOR EACH ROW EXECUTE FUNCTION ${reportRow};
-       CREATE OR REPLACE TRIGGER %3$I AFTER TRUNCATE ON %1$s EXECUTE FUNCTION ${reportRow};
-       ALTER TABLE %1$s ENABLE ALWAYS TRIGGER %2$I, ENABLE ALWAYS TRIGGER %3$I',
+    WHEN count(*) FILTER (WHERE t.tgenabled = 'A') < 2 THEN format(concat(
+      CASE WHEN bool_or(t.tgname = '!inbox_sim_rows_' || c.oid) IS NOT TRUE THEN
+        'CREATE OR REPLACE TRIGGER %2$I AFTER INSERT OR UPDATE OR DELETE ON %1$s
+           FOR EACH ROW EXECUTE FUNCTION ${reportRow};' END,
+      CASE WHEN bool_or(t.tgname = '!inbox_sim_truncate_' || c.oid) IS NOT TRUE THEN
+        'CREATE OR REPLACE TRIGGER %3$I AFTER TRUNCATE ON %1$s EXECUTE FUNCTION ${reportRow};' END,
+      'ALTER TABLE %1$s ENABLE ALWAYS TRIGGER %2$I, ENABLE ALWAYS TRIGGER %3$I'),
       c.oid::regclass, '!inbox_sim_rows_' || c.oid, '!inbox_sim_truncate_' || c.oid)
     END AS script
   FROM pg_class c LEFT JOIN pg_trigger t ON t.tgrelid = c.oid AND t.tgparentid = 0 AND t.tgfoid = '${reportRow}'::regprocedure
@@ -27,17 +41,26 @@ const scriptsQuery = `SELECT script FROM (
 
 /** Gives the triggers of the proxy to the tables that lack them. False if a table was locked. */
 export async function watchTables(connection: ServerConnection, address: ServerAddress): Promise<boolean> {
-  const installed = await connection.runInternal(`SELECT to_regprocedure('${reportRow}')`);
-  if (installed.rows[0]?.[0] === null) {
-    const { failure } = await connection.script(gateSql);
+  const { rows } = await connection.runInternal(`SELECT to_regprocedure('${reportRow}'), ${mayHide}`);
+  // In one transaction, so that the service never sees the trigger.
+  const run = (script: string) => connection.script(rows[0]?.[1] === 't' ? `${script}; ${hideTriggers}` : script);
+  if (rows[0]?.[0] === null) {
+    const { failure } = await run(gateSql);
     if (failure) expectPassing(failure, address);
   }
   let isComplete = true;
   for (const [script] of (await connection.runInternal(scriptsQuery)).rows) {
-    const { failure } = await connection.script(script ?? '');
+    const { failure } = await run(script ?? '');
     if (!failure) continue;
     expectPassing(failure, address);
     isComplete = false;
   }
   return isComplete;
+}
+
+export async function hasVisibleTriggers(connection: ServerConnection): Promise<boolean> {
+  const { rows } = await connection.runInternal(
+    `SELECT FROM pg_trigger WHERE NOT tgisinternal AND ${ourTriggers} LIMIT 1`,
+  );
+  return rows.length > 0;
 }

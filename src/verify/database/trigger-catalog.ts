@@ -1,0 +1,20 @@
+import { tokensOf } from '../../postgres/sql/lexer.js';
+
+/**
+ * Which triggers a statement reads from the catalog: `all`, or the `visible` ones, which are not internal. Null if it
+ * reads none. The body of a DO block counts too.
+ */
+export function triggersReadBy(text: string): 'all' | 'visible' | null {
+  if (!/trigger/i.test(text)) return null;
+  const words = wordsOf(text);
+  if (words.includes('pg_trigger')) return words.includes('tgisinternal') ? 'visible' : 'all';
+  const isView = (word: string, at: number) => word === 'triggers' && words[at - 2] === 'information_schema';
+  return words.some(isView) ? 'visible' : null;
+}
+
+function wordsOf(text: string): string[] {
+  return tokensOf(text).flatMap((token) => {
+    if (token.kind === 'comment') return [];
+    return token.kind === 'dollar-string' ? wordsOf(token.value) : token.text.toLowerCase().replaceAll('"', '');
+  });
+}

@@ -1,0 +1,35 @@
+// Whole verifications of services that depend on how exactly PostgreSQL behaves.
+
+import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
+import { sharedServer } from '../support/embedded-server.js';
+import { slow } from '../support/slow.js';
+import { shop, verdictsOf, verified } from './shop.js';
+
+slow.describe('with PostgreSQL', () => {
+  let databases: Databases;
+  beforeAll(async () => {
+    databases = await openDatabases((await sharedServer()).url);
+  });
+  afterAll(() => databases.close());
+
+  describe.concurrent('a right service', { timeout: 180_000 }, () => {
+    for (const [mode, replay, codes] of [
+      ['trusts-tag', '1d', ['57014']],
+      ['trusts-tag', 'outage-1', ['53100']],
+      ['checks-triggers', '1a', []],
+      ['checks-triggers', '1d', ['57P01']],
+    ] as const)
+      slow.test(`that ${mode} passes ${replay}, and the journal has the code that was sent`, async () => {
+        const service = shop('right', { patience: 3000 });
+        const processes = service.processes.map((each) => ({
+          ...each,
+          run: `exec "${process.execPath}" strict.mjs ${mode}`,
+        }));
+        const verification = await verified({ ...service, processes }, databases, { replay });
+        expect(verdictsOf(verification)).toEqual({ same: replay });
+        const sent = verification.played[0]?.happenings.flatMap((each) => ('code' in each ? [each.code] : []));
+        expect([...new Set(sent)]).toEqual(codes);
+      });
+  });
+});
