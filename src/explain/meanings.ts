@@ -7,13 +7,15 @@ import { serviceTerms } from './service-terms.js';
 import { settingTerms } from './setting-terms.js';
 import type { Term } from './term.js';
 import { explainWordings, findTerms, knownNames, normalizeName, termsIn } from './terms.js';
+import { verifyTerms } from './verify-terms.js';
 
-/** Everything that `explain` knows: the glossary of `termsIn`, and the words of scenarios, service files and courses. */
+/** Everything that `explain` knows: the glossary of `termsIn`, and the words of scenarios, `verify` and courses. */
 export function allMeanings(language: Language): readonly Term[] {
   const terms = [
     ...termsIn(language),
     ...grammarTerms(explainWordings[language]),
     ...serviceTerms(explainWordings[language]),
+    ...verifyTerms(explainWordings[language]),
     ...courseTerms(language),
     ...programValueTerms(language),
     ...settingTerms(language),
@@ -28,7 +30,10 @@ export function isKey({ kind }: Term): boolean {
 /** All meanings of a word. Terms that have it only as an alias come last, unless it is otherwise only a key. */
 export function findMeanings(input: string, language: Language): readonly Term[] {
   // A key that is copied from a file may come with its colon.
-  const wanted = normalizeName(input).replace(/:$/, '');
+  // The id of a schedule, such as outage-2, stands for its kind.
+  const wanted = normalizeName(input)
+    .replace(/:$/, '')
+    .replace(/^(hold|outage|two-copies)-\d+$/, '$1');
   const all = allMeanings(language);
   const inGlossary = findTerms(wanted, language);
   const named = all.filter(({ name }) => normalizeName(name) === wanted);

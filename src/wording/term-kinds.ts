@@ -19,5 +19,7 @@ export const TERM_KINDS = [
   'warning',
   'service-diagnostic',
   'refusal',
+  'verify-outcome',
+  'verify-schedule',
 ] as const;
 export type TermKind = (typeof TERM_KINDS)[number];

@@ -5,6 +5,7 @@ import { renderFoundLessons, renderTermList, renderTerms } from '../../explain/e
 import { searchLessons } from '../../explain/lesson-search.js';
 import { findMeanings, isKey, suggestedNames } from '../../explain/meanings.js';
 import { explainWordings, findTerms } from '../../explain/terms.js';
+import { isOfVerify } from '../../explain/verify-terms.js';
 import type { Language } from '../../model/text.js';
 import { nearest } from '../../scenario/yaml/nearest.js';
 import { visible } from '../../text/visible.js';
@@ -48,7 +49,8 @@ function explanationOf(name: string, lang: Language, columns: number): string {
     // A word of the files, such as "from" or "course", means something else in the lessons.
     const isInLessons =
       lessons.length > 0 &&
-      findTerms(name.replace(/:$/, ''), lang).some(({ kind }) => kind === 'word' || kind === 'identifier');
+      (terms.every(isOfVerify) ||
+        findTerms(name.replace(/:$/, ''), lang).some(({ kind }) => kind === 'word' || kind === 'identifier'));
     return isInLessons ? `${text}\n${renderFoundLessons(wording.mentionedIn, lessons, lang, columns)}` : text;
   }
   const suggestions = nearest(name.replace(/\s+/g, '-'), suggestedNames(lang));

@@ -6,6 +6,7 @@ import { operations } from './explain-operations.js';
 import { settings } from './explain-settings.js';
 import { setupKeys } from './explain-setup-keys.js';
 import { stepKeys } from './explain-step-keys.js';
+import { verify } from './explain-verify.js';
 import { words } from './explain-words.js';
 
 const kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: string }>> = {
@@ -28,6 +29,8 @@ const kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: st
   warning: { one: 'warning about a scenario', many: 'warnings about a scenario' },
   'service-diagnostic': { one: 'error in a service or course file', many: 'errors in a service or course file' },
   refusal: { one: 'reason for refusing a statement', many: 'reasons for refusing a statement' },
+  'verify-outcome': { one: 'outcome of verify', many: 'outcomes of verify' },
+  'verify-schedule': { one: 'kind of schedule in verify', many: 'kinds of schedule in verify' },
 };
 
 /** Texts of `explain`. */
@@ -96,6 +99,7 @@ export const en = {
   keys: { ...setupKeys, ...stepKeys },
   operations,
   settings,
+  verify,
 };
 
 export type ExplainWording = typeof en;

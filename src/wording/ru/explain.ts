@@ -6,6 +6,7 @@ import { serviceKeys } from './explain-service-keys.js';
 import { settings } from './explain-settings.js';
 import { setupKeys } from './explain-setup-keys.js';
 import { stepKeys } from './explain-step-keys.js';
+import { verify } from './explain-verify.js';
 import { words } from './explain-words.js';
 
 export const ru = {
@@ -29,6 +30,8 @@ export const ru = {
     warning: { one: 'предупреждение о сценарии', many: 'предупреждения о сценарии' },
     'service-diagnostic': { one: 'ошибка в файле сервиса или курса', many: 'ошибки в файле сервиса или курса' },
     refusal: { one: 'причина запрета SQL-команды', many: 'причины запрета SQL-команд' },
+    'verify-outcome': { one: 'итог расписания в verify', many: 'итоги расписаний в verify' },
+    'verify-schedule': { one: 'вид расписания в verify', many: 'виды расписаний в verify' },
   },
   wrong: 'Неправильно:',
   right: 'Правильно:',
@@ -85,4 +88,5 @@ export const ru = {
   keys: { ...setupKeys, ...stepKeys },
   operations,
   settings,
+  verify,
 } satisfies typeof en;

@@ -1,0 +1,36 @@
+import type { ExplainWording } from '../wording/en/explain.js';
+import { verify as en } from '../wording/en/verify.js';
+import { verify as ru } from '../wording/ru/verify.js';
+import type { TermKind } from '../wording/term-kinds.js';
+import { plainTerm, type Term } from './term.js';
+
+type Texts = Readonly<Record<string, string>>;
+
+const lessons: Texts = {
+  lost: 'offset-before-commit',
+  doubled: 'processed-events',
+  'half-done': 'dual-write-four-outcomes',
+  parked: 'dead-letter-topic',
+  twice: 'duplicate-900',
+  hold: 'offset-before-commit',
+  outage: 'storage-unavailable',
+  'two-copies': 'concurrent-duplicate',
+};
+
+/** The outcomes and the kinds of schedule of `verify`. The words of its report find them too, in both languages. */
+export function verifyTerms({ verify }: ExplainWording): Term[] {
+  const termsOf = (kind: TermKind, texts: Texts, inReports: readonly Texts[]) =>
+    Object.entries(texts).map(([name, text]) => ({
+      ...plainTerm(kind, name, [text]),
+      otherNames: inReports.flatMap((names) => names[name] ?? []),
+      shownBy: lessons[name] ?? null,
+    }));
+  return [
+    ...termsOf('verify-outcome', verify.outcomes, [en.names, ru.names]),
+    ...termsOf('verify-schedule', verify.schedules, [en.kinds, ru.kinds]),
+  ];
+}
+
+export function isOfVerify({ kind }: Term): boolean {
+  return kind === 'verify-outcome' || kind === 'verify-schedule';
+}
