@@ -13,7 +13,9 @@ const { folder, data, passwordFile, installation, user, settings }: ServerPlan =
 const log = join(folder, 'log');
 let { bin } = installation;
 
-const commandMilliseconds = 120_000;
+/** A busy machine may take minutes for what an idle one does in a second. */
+const startSeconds = 300;
+const commandMilliseconds = (startSeconds + 10) * 1000;
 const portAttempts = 5;
 
 /** The embedded PostgreSQL has the first. Older versions of macOS and glibc lack it. */
@@ -92,7 +94,19 @@ async function start(): Promise<number> {
     const port = await freePort();
     const options = Object.entries({ ...settings, port }).map(([name, value]) => `-c ${name}=${value}`);
     // Never cancelled: `pg_ctl stop` cannot find a server that has only begun to start.
-    if (await run('pg_ctl', ['start', '--wait', '--silent', '-D', data, '-o', options.join(' ')])) return port;
+    if (
+      await run('pg_ctl', [
+        'start',
+        '--wait',
+        `--timeout=${startSeconds}`,
+        '--silent',
+        '-D',
+        data,
+        '-o',
+        options.join(' '),
+      ])
+    )
+      return port;
     // Another process may have taken the port meanwhile.
     if (attempt === portAttempts || !logText().includes('could not bind')) throw failureOf('pg_ctl');
   }

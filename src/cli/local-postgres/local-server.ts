@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { UsageError } from '../../app/errors.js';
 import { fileErrorText, words } from '../../app/words.js';
+import { markKnown } from '../../postgres/server/connect-time.js';
 import { visible } from '../../text/visible.js';
 import type { Installation } from './installation.js';
 import { canEnter, type ServerUser } from './server-user.js';
@@ -41,6 +42,8 @@ const settings = {
   unix_socket_directories: '',
   fsync: 'off',
   shared_buffers: '32MB',
+  // On a busy machine, a login may take longer than the default of a minute.
+  authentication_timeout: '600s',
   // Its transactions would show in a scenario's snapshots.
   autovacuum: 'off',
   // Scenarios provoke errors, which would fill the log.
@@ -51,23 +54,29 @@ const settings = {
 /** How long an exit waits for the keeper. The keeper finishes its work in any case. */
 const exitMilliseconds = 3000;
 
-/** @throws UsageError if the server does not start. */
+/** Rejects with the reason of `signal` if that is aborted first. @throws UsageError if the server does not start. */
 export async function startLocalServer(
   installation: Installation,
   user: ServerUser | null,
   maxConnections = 100,
+  signal?: AbortSignal,
 ): Promise<LocalServer> {
   const password = randomBytes(24).toString('hex');
   const files = createFolder(password, user);
   const plan: ServerPlan = { ...files, installation, user, settings: { ...settings, max_connections: maxConnections } };
   const { keeper, stop } = startKeeper(plan);
+  const giveUp = () => void keeper.stdin?.destroy();
+  signal?.addEventListener('abort', giveUp);
   const report = await reportOf(keeper);
+  signal?.removeEventListener('abort', giveUp);
+  if ('failure' in report || signal?.aborted) await stop();
+  signal?.throwIfAborted();
   if ('failure' in report) {
-    await stop();
     throw new UsageError(words().server.local.notStarted(visible(installation.bin), visible(report.failure)));
   }
   // A server that was not stopped must not keep this process alive.
   for (const handle of [keeper, keeper.stdin as Socket, keeper.stdout as Socket]) handle.unref();
+  markKnown({ place: `127.0.0.1:${report.port}/postgres` });
   const url = `postgres://postgres:${password}@127.0.0.1:${report.port}/postgres`;
   return { port: report.port, url, data: plan.data, stop };
 }

@@ -6,17 +6,21 @@ const maxConnections = 500;
 
 /**
  * The databases for real services, on the server that `--postgres` names: `local` or a URL. Closing them removes a
- * local server.
+ * local server at once, which ends every wait for it. `signal` ends the start of that server.
  * @throws UsageError if there is no local PostgreSQL, or it does not start.
  * @throws ServerUnavailable
  */
-export async function openServiceDatabases(postgres: string): Promise<Databases> {
+export async function openServiceDatabases(postgres: string, signal?: AbortSignal): Promise<Databases> {
   if (postgres !== 'local') return openDatabases(postgres);
-  const local = await startOnThisMachine(maxConnections, true);
+  const local = await startOnThisMachine(maxConnections, true, signal);
   try {
     // Without `sslmode`, PGSSLMODE would apply.
     const databases = await openDatabases(`${local.url}?sslmode=disable`, { ownsServer: true });
-    return { ...databases, close: () => databases.close().finally(local.stop) };
+    const close = () => {
+      databases.close().catch(() => {});
+      return local.stop();
+    };
+    return { ...databases, close };
   } catch (error) {
     await local.stop();
     throw error;

@@ -5,13 +5,17 @@ import { type LocalServer, startLocalServer } from './local-server.js';
 import { serverUser } from './server-user.js';
 
 /** Shows progress meanwhile. @throws UsageError if there is no PostgreSQL, or it does not start. */
-export async function startOnThisMachine(maxConnections: number, prefersContrib = false): Promise<LocalServer> {
+export async function startOnThisMachine(
+  maxConnections: number,
+  prefersContrib = false,
+  signal?: AbortSignal,
+): Promise<LocalServer> {
   const status = new StatusLine();
   const timer = setInterval(() => status.update(() => words().server.local.starting), 250);
   try {
     const user = serverUser();
     const installation = findInstallation({ env: process.env, cwd: process.cwd(), root: '', user }, prefersContrib);
-    return await startLocalServer(installation, user, maxConnections);
+    return await startLocalServer(installation, user, maxConnections, signal);
   } finally {
     clearInterval(timer);
     status.clear();

@@ -6,10 +6,9 @@ import { withHexColumns } from '../driver/binary-columns.js';
 import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
 import { type ServerAddress, withoutSecrets } from './address.js';
+import { connectMilliseconds, markKnown } from './connect-time.js';
 import { Exchange, type Query } from './exchange.js';
 import { reasonOf, ServerUnavailable } from './unavailable.js';
-
-const connectMilliseconds = 10_000;
 
 /** The startup settings of a connection. RESET and DISCARD return to these values. */
 export type Settings = Readonly<Record<string, string>>;
@@ -49,7 +48,7 @@ export class ServerConnection {
       connectionString: address.connectionString,
       options: `${address.options} ${optionsOf(settings)}`.trim(),
       application_name: applicationName,
-      connectionTimeoutMillis: connectMilliseconds,
+      connectionTimeoutMillis: connectMilliseconds(address),
       keepAlive: true,
     });
     let forward: (messages: Uint8Array) => void = () => {};
@@ -91,6 +90,7 @@ export class ServerConnection {
       connection.close();
       throw toUnavailable(error, address);
     }
+    markKnown(address);
     const { rows } = await connection.runInternal(
       // Faster than the view pg_stat_activity, which joins two catalogues that a new connection would have to load.
       'SELECT pid, backend_start FROM pg_catalog.pg_stat_get_activity(pg_catalog.pg_backend_pid())',

@@ -1,8 +1,7 @@
 import type { Socket } from 'node:net';
 import pg from 'pg';
 import type { ServerAddress } from '../../postgres/server/address.js';
-
-const connectMilliseconds = 10_000;
+import { connectMilliseconds } from '../../postgres/server/connect-time.js';
 
 /** A connection after its login, for code that speaks the protocol itself. */
 export interface RawSession {
@@ -25,7 +24,11 @@ interface Internals {
  */
 export async function openRawSession(address: ServerAddress, startupOf: (user: string) => Buffer): Promise<RawSession> {
   const { connectionString } = address;
-  const client = new pg.Client({ connectionString, connectionTimeoutMillis: connectMilliseconds, keepAlive: true });
+  const client = new pg.Client({
+    connectionString,
+    connectionTimeoutMillis: connectMilliseconds(address),
+    keepAlive: true,
+  });
   const { connection } = client as unknown as { connection: Internals };
   const chunks: Buffer[] = [];
   let parse: (chunk: Buffer) => void = () => {};

@@ -4,8 +4,9 @@ import { present } from '../../../base/assert.js';
 import { type Ending, statusOf } from '../../../report/verify/verdict.js';
 import { View, verifyWordings } from '../../../report/verify/view.js';
 import { shellWord } from '../../../text/visible.js';
+import type { Databases } from '../../../verify/database/databases.js';
 import { findDangers } from '../../../verify/launch/dangers.js';
-import { CannotVerify, type Compared, nothingCompared, type Played } from '../../../verify/result.js';
+import { CannotVerify, type Compared, nothingCompared, type Played, type Schedule } from '../../../verify/result.js';
 import { verify as verifyService } from '../../../verify/verify.js';
 import { localServer } from '../../engine.js';
 import { exitCodeByStatus } from '../../exit-codes.js';
@@ -17,6 +18,7 @@ import { diagnosticLayoutOf, displayOf, languageOf } from '../../terminal/termin
 import { confirmDangers } from './confirm-dangers.js';
 import { ProgressDisplay } from './progress-display.js';
 import { invocationOf, subjectOf, verifyCommand } from './subject.js';
+import { TimeLimit, within } from './time-limit.js';
 import { explainVerifyError } from './verify-errors.js';
 import type { VerifyFlags } from './verify-flags.js';
 import { openVerifyOutputs, type VerifyOutputs } from './verify-outputs.js';
@@ -40,11 +42,10 @@ export async function verify(args: readonly string[], flags: VerifyFlags): Promi
   try {
     if (!flags.yes) await confirmDangers(await findDangers(service), onStderr);
     outputs.print((report) => report.begin());
-    const ending = await playAll(flags, outputs, onStderr);
-    await outputs.finish(ending);
-    return ending.stoppedBy === 'interrupt'
-      ? (interruptSignal().reason as number)
-      : exitCodeByStatus[statusOf(ending, subject)];
+    const { ending, failure } = await playAll(flags, outputs, onStderr);
+    if (!failure || ending.clean) await outputs.finish(ending);
+    if (failure) throw failure;
+    return ending.stoppedBy === 'interrupt' ? (interruptSignal().reason as number) : exitCodeByStatus[statusOf(ending, subject)];
   } catch (error) {
     if (error instanceof PromptCancelled) return error.exitCode;
     throw explainVerifyError(error, onStderr);
@@ -53,21 +54,55 @@ export async function verify(args: readonly string[], flags: VerifyFlags): Promi
   }
 }
 
-/** Prints the findings as they come. When it settles, all that it has started is gone. */
-async function playAll(flags: VerifyFlags, outputs: VerifyOutputs, onStderr: View): Promise<Ending> {
+/** How long the schedules may take to end. A server that hangs would keep them for ever; the exit kills their processes. */
+const windDownMilliseconds = 3000;
+/** How long the databases may take to go. The next run drops those that are left on the user's server. */
+const dropMilliseconds = 120_000;
+
+interface Run {
+  readonly ending: Ending;
+  /** The error that has ended the run or its clean-up. It is told after the summary of what was played. */
+  readonly failure?: unknown;
+}
+
+/** Prints the findings as they come. When it settles, all that it has started is gone, unless a server hangs. */
+async function playAll(flags: VerifyFlags, outputs: VerifyOutputs, onStderr: View): Promise<Run> {
   const { service, replay, shard, budget } = onStderr.subject;
-  const databases =
-    service.postgres.connects === 'never' ? null : await openServiceDatabases(flags.postgres ?? localServer);
-  if (databases) onInterrupt(() => databases.close());
   const signal = interruptSignal();
+  const limit = new TimeLimit(budget, signal);
   const progress = new ProgressDisplay(onStderr);
   const played = new Map<string, Played>();
   let plan: Pick<Ending, 'clean' | 'schedules'> = { clean: null, schedules: [] };
   let compared: Compared = nothingCompared;
+  let databases: Databases | null = null;
+  let closing: Promise<unknown> | null = null;
+  let isOver = false;
+  /** Resolves to the error, if there is one. */
+  const close = () => (closing ??= Promise.resolve(databases?.close()).catch((error: unknown) => error));
+  const soFar = (stoppedBy: Ending['stoppedBy']): Ending => {
+    const unplayed = (schedule: Schedule) => (stoppedBy === null ? outOfTime(schedule) : []);
+    return {
+      ...plan,
+      ...compared,
+      played: plan.schedules.flatMap((each) => played.get(each.id) ?? unplayed(each)),
+      stoppedBy,
+    };
+  };
+  let run: Run;
   try {
-    const verification = await verifyService(service, databases, {
-      ...{ replay, shard, budget, signal, workers: flags.workers ?? null, kafka: flags.kafka ?? null },
-      onProgress: (each) => (signal.aborted ? progress.cleansUp() : progress.update(each)),
+    if (service.postgres.connects !== 'never')
+      databases = await openServiceDatabases(flags.postgres ?? localServer, limit.signal);
+    limit.signal.throwIfAborted();
+    onInterrupt(async () => void (await close()));
+    // This ends every wait for the server, and spares each schedule the drop of its own database.
+    limit.signal.addEventListener('abort', close);
+    const verifying = verifyService(service, databases, {
+      ...{ replay, shard, budget: limit.left, signal, workers: flags.workers ?? null, kafka: flags.kafka ?? null },
+      onProgress(each) {
+        if (isOver) return;
+        if (signal.aborted) progress.cleansUp();
+        else progress.update(each);
+      },
       onCleanRun(clean, schedules) {
         plan = { clean, schedules };
         progress.clear();
@@ -77,18 +112,29 @@ async function playAll(flags: VerifyFlags, outputs: VerifyOutputs, onStderr: Vie
         compared = each;
       },
       onPlayed(each) {
+        if (isOver) return;
         played.set(each.schedule.id, each);
         progress.clear();
         outputs.print((report) => report.played(each, present(plan.clean, 'clean run')));
       },
     });
-    return { ...plan, ...compared, ...verification, stoppedBy: null };
+    const verification = await limit.awaitWork(verifying, windDownMilliseconds);
+    if (!verification) limit.signal.throwIfAborted();
+    run = { ending: { ...soFar(null), ...verification } };
   } catch (error) {
-    const stoppedBy = signal.aborted ? 'interrupt' : error;
-    if (stoppedBy !== 'interrupt' && !(stoppedBy instanceof CannotVerify)) throw error;
-    return { ...plan, ...compared, played: plan.schedules.flatMap(({ id }) => played.get(id) ?? []), stoppedBy };
-  } finally {
-    progress.cleansUp();
-    await Promise.resolve(databases?.close()).finally(() => progress.end());
+    if (signal.aborted) run = { ending: soFar('interrupt') };
+    else if (error instanceof CannotVerify) run = { ending: soFar(error) };
+    else if (limit.signal.aborted) run = { ending: soFar(null) };
+    else run = { ending: soFar('interrupt'), failure: error };
   }
+  isOver = true;
+  limit.cancel();
+  progress.cleansUp();
+  const leftBehind = await within(close(), dropMilliseconds);
+  progress.end();
+  return { ...run, failure: run.failure ?? leftBehind };
+}
+
+function outOfTime(schedule: Schedule): Played {
+  return { schedule, outcome: { kind: 'out-of-time' }, start: null, happenings: [], milliseconds: 0 };
 }

@@ -1,0 +1,92 @@
+// How the command ends when its time is up, or when its server fails.
+
+import { spawn } from 'node:child_process';
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, vi } from 'vitest';
+import { bin, ended, inFolder } from '../support/cli.js';
+import { sharedServer, startServer } from '../support/embedded-server.js';
+import { slow } from '../support/slow.js';
+
+const shop = `"${process.execPath}" "${fileURLToPath(new URL('../support/services/shop.mjs', import.meta.url))}"`;
+const timeout = 180_000;
+
+function startVerify(cwd: string, command: string, flags: readonly string[]) {
+  writeFileSync(
+    join(cwd, 'events.jsonl'),
+    '{"id":"e1","product":"tea","amount":2}\n{"id":"e2","product":"tea","amount":3}\n',
+  );
+  writeFileSync(join(cwd, 'endless.sql'), 'SELECT pg_sleep(3600)');
+  const args = [bin, 'verify', command, '--send', 'orders=events.jsonl', '--yes', '--lang', 'en', ...flags];
+  const child = spawn(process.execPath, args, { cwd, stdio: ['ignore', 'pipe', 'pipe'] });
+  const result = ended(child);
+  let out = '';
+  child.stdout.on('data', (text) => {
+    out += text;
+  });
+  const prints = (text: RegExp) => vi.waitFor(() => expect(out).toMatch(text), { timeout, interval: 20 });
+  return { child, result, prints };
+}
+
+describe.concurrent('verify', () => {
+  for (const [when, budget, isOwn] of [
+    ['while its server starts', 0.1, true],
+    ['in a setup on its own server', 15, true],
+    ["in a setup on the user's server", 5, false],
+  ] as const)
+    slow.test(
+      `keeps a budget that ends ${when}`,
+      () =>
+        inFolder(async (cwd) => {
+          const server = isOwn ? [] : ['--postgres', (await sharedServer()).url];
+          const run = startVerify(cwd, `${shop} right`, [
+            '--setup',
+            'endless.sql',
+            '--budget',
+            `${budget * 1000}ms`,
+            ...server,
+          ]);
+          await run.prints(/./);
+          const begun = performance.now();
+          const { code, err } = await run.result;
+          expect([code, err.replace(/^\[.*\n/gm, '')]).toEqual([3, '']);
+          expect((performance.now() - begun) / 1000).toBeLessThan(budget + 5);
+        }),
+      timeout,
+    );
+
+  slow.test(
+    'ends at Ctrl-C in a setup, and leaves no database',
+    () =>
+      inFolder(async (cwd) => {
+        const server = await startServer();
+        const run = startVerify(cwd, `${shop} right`, ['--setup', 'endless.sql', '--postgres', server.url]);
+        const sleeps = () => server.ask("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'");
+        await vi.waitFor(async () => expect(await sleeps()).toHaveLength(1), { timeout, interval: 100 });
+        run.child.kill('SIGINT');
+        expect((await run.result).code).toBe(130);
+        expect(await server.ask("SELECT datname FROM pg_database WHERE datname LIKE 'inbox%'")).toEqual([]);
+        await server.stop();
+      }),
+    timeout,
+  );
+
+  slow.test(
+    'ends with its summary if the server fails',
+    () =>
+      inFolder(async (cwd) => {
+        const server = await startServer();
+        const reporters = ['--reporter', 'default', '--reporter', 'json:report.json'];
+        const flags = ['--postgres', server.url, '--patience', '1s', '--workers', '2', ...reporters];
+        const run = startVerify(cwd, `${shop} two-transactions`, flags);
+        await run.prints(/Lost \(1a\)/);
+        await server.stop();
+        const { code, out, err } = await run.result;
+        expect([code, existsSync(join(cwd, 'report.json'))]).toEqual([2, true]);
+        expect(out).toMatch(/Lost: 1a.*did not end/s);
+        expect(err).toContain(`127.0.0.1:${server.port}`);
+      }),
+    timeout,
+  );
+});
