@@ -63,7 +63,9 @@ export async function startLocalServer(
 ): Promise<LocalServer> {
   const password = randomBytes(24).toString('hex');
   const files = createFolder(password, user);
-  const plan: ServerPlan = { ...files, installation, user, settings: { ...settings, max_connections: maxConnections } };
+  // PostgreSQL's default allows no prepared transaction, and a service with two-phase commits needs them.
+  const limits = { max_connections: maxConnections, max_prepared_transactions: maxConnections };
+  const plan: ServerPlan = { ...files, installation, user, settings: { ...settings, ...limits } };
   const { keeper, stop } = startKeeper(plan);
   const giveUp = () => void keeper.stdin?.destroy();
   signal?.addEventListener('abort', giveUp);

@@ -7,6 +7,7 @@ import { literal } from '../../postgres/sql/quote.js';
 import type { Upstream } from '../../wire/postgres-proxy/upstream.js';
 import type { Table } from '../state.js';
 import { OwnSession } from './own-session.js';
+import { rollBackPrepared } from './roll-back-prepared.js';
 import { runFile, type SqlFile } from './run-file.js';
 import { TableReader } from './table-reader.js';
 import { triggersReadBy } from './trigger-catalog.js';
@@ -91,7 +92,7 @@ export class Database {
     return this.#session.close();
   }
 
-  /** Ends all sessions, so that the database can be a template. */
+  /** Ends all sessions and prepared transactions, so that the database can be a template. */
   async endSessions(): Promise<void> {
     await this.disconnect();
     const sessions = `FROM pg_stat_activity WHERE datname = ${literal(this.name)} AND usename = session_user`;
@@ -99,6 +100,7 @@ export class Database {
       const { rows } = await this.host.ask(`SELECT pg_terminate_backend(pid) ${sessions}`);
       return rows.length === 0 || null;
     });
+    await rollBackPrepared(this.upstream.address, this.name, this.host.ask);
   }
 
   drop(): Promise<void> {

@@ -1,6 +1,7 @@
 import type { RowChange } from '../../model/sql.js';
 import type { CommitFaults, CommitRule } from './commit-rule.js';
 import type { Gatekeeper, Verdict } from './gatekeeper.js';
+import type { PreparedTransaction, PreparedTransactions } from './prepared-transactions.js';
 import type { ProxyEvent } from './proxy-event.js';
 import { type CommitMoment, type InjectedError, injectedError } from './real-errors.js';
 import type { AtGate } from './written-rows.js';
@@ -8,6 +9,7 @@ import type { AtGate } from './written-rows.js';
 export interface CommitHost {
   readonly faults: CommitFaults;
   readonly gatekeeper: Gatekeeper;
+  readonly prepared: PreparedTransactions;
   report(event: ProxyEvent): void;
 }
 
@@ -22,6 +24,8 @@ export interface CommitSession {
 }
 
 interface OpenCommit {
+  /** A PREPARE TRANSACTION has a name. */
+  readonly form: 'commit' | 'commit-prepared' | { readonly name: string };
   readonly transaction: string;
   readonly rule: CommitRule | null;
   readonly error: InjectedError | null;
@@ -53,19 +57,36 @@ export class Commits {
     return this.#open?.error ?? null;
   }
 
-  async atGate({ transaction, isolation, rows }: AtGate): Promise<void> {
-    const { faults, gatekeeper, report } = this.host;
+  /** A COMMIT PREPARED passes no gate, so only its own tag or an error tells its end. */
+  get isOfPrepared(): boolean {
+    return this.#open?.form === 'commit-prepared';
+  }
+
+  /** `name` is that of a PREPARE TRANSACTION, which commits nothing and so takes no fault. */
+  async atGate({ transaction, isolation, rows }: AtGate, name: string | null): Promise<void> {
     // A chain of deferred triggers has written after the gate, and has queued it again.
     if (this.#open) {
       this.#open.rows = rows;
       return;
     }
+    if (name !== null) this.#open = { form: { name }, transaction, rule: null, error: null, rows, verdict: 'pass' };
+    const moment = { rows, isolation, place: this.session.place() };
+    const verdict = name === null ? await this.#begin('commit', transaction, moment) : 'pass';
+    if (verdict) await this.host.gatekeeper.decide(transaction, verdict);
+  }
+
+  /** Call it before the request goes to the server. Null if a fault has ended the session. */
+  beforeCommitPrepared({ transaction, rows }: PreparedTransaction): Promise<Verdict | null> {
+    // PREPARE TRANSACTION has done the checks of the isolation level.
+    return this.#begin('commit-prepared', transaction, { rows, isolation: 'read committed', place: 'commit' });
+  }
+
+  async #begin(form: OpenCommit['form'], transaction: string, moment: CommitMoment): Promise<Verdict | null> {
+    const { faults, report } = this.host;
+    const { rows } = moment;
     const rule = faults.take(() => ({ rows }))?.rule ?? null;
-    const error =
-      rule?.fault.kind === 'error'
-        ? injectedError(rule.fault.code, { rows, isolation, place: this.session.place() })
-        : null;
-    const open: OpenCommit = { transaction, rule, error, rows, verdict: null };
+    const error = rule?.fault.kind === 'error' ? injectedError(rule.fault.code, moment) : null;
+    const open: OpenCommit = { form, transaction, rule, error, rows, verdict: null };
     this.#open = open;
     if (rule && rule.fault.kind !== 'lost-reply' && rule.fault.kind !== 'late-reply') {
       const { fault } = rule;
@@ -74,22 +95,26 @@ export class Commits {
       report({ kind: 'fault', rule, rows, committed: false, ...(error && { code: error.code }) });
       if (!(await goesOn)) {
         this.#open = null;
-        return error ? this.session.endWith(error) : this.session.cut();
+        if (error) await this.session.endWith(error);
+        else this.session.cut();
+        return null;
       }
     }
     open.verdict = error ? 'refuse' : 'pass';
-    await gatekeeper.decide(transaction, open.verdict);
+    return open.verdict;
   }
 
   /** Call it before any reply to the commit goes on. Unless the commit `isCertain`, the server is asked. */
   async end(isCertain: boolean): Promise<void> {
-    const { faults, gatekeeper, report } = this.host;
+    const { faults, gatekeeper, prepared, report } = this.host;
     if (!this.#open?.verdict) return;
-    const { transaction, rule, rows, verdict } = this.#open;
-    const committed = verdict === 'pass' && (isCertain || (await gatekeeper.hasCommitted(transaction)));
+    const { form, transaction, rule, rows, verdict } = this.#open;
+    const committed = verdict === 'pass' && (isCertain || (await gatekeeper.statusOf(transaction)) === 'committed');
     this.#open = null;
-    gatekeeper.forget(transaction, verdict).catch(() => {});
-    if (committed) report({ kind: 'committed', rows });
+    if (form !== 'commit-prepared') gatekeeper.forget(transaction, verdict).catch(() => {});
+    if (typeof form === 'object') prepared.add({ name: form.name, transaction, rows });
+    if (form !== 'commit') await prepared.settle();
+    else if (committed) report({ kind: 'committed', rows });
     if (!rule) return;
     const { fault } = rule;
     if (fault.kind === 'lost-reply' || fault.kind === 'late-reply') {

@@ -73,7 +73,7 @@ END $$`;
 
 /**
  * The gate first queues itself again, to come after the user's deferred triggers. If that second one fires at once,
- * this is no commit but SET CONSTRAINTS ALL IMMEDIATE.
+ * this is no commit but SET CONSTRAINTS ALL IMMEDIATE. PREPARE TRANSACTION fires it too, which only the query shows.
  */
 const awaitVerdict = `CREATE FUNCTION inbox_sim.await_verdict() ${header} AS $$
 DECLARE
@@ -95,7 +95,8 @@ BEGIN
   END IF;
   PERFORM set_config('inbox_sim.gate', '', true);
   RAISE INFO USING ERRCODE = '${gateCodes.commit}', MESSAGE = concat_ws(',',
-    pg_current_xact_id(), current_setting('inbox_sim.rows'), current_setting('transaction_isolation'));
+    pg_current_xact_id(), current_setting('inbox_sim.rows'), current_setting('transaction_isolation'),
+    CASE WHEN current_query() ~* 'prepare.*transaction' THEN encode(convert_to(current_query(), 'UTF8'), 'hex') END);
   LOOP
     PERFORM pg_sleep(pause);
     SELECT bool_or(objid = 0), min(mode) FILTER (WHERE objid = ticket) INTO is_alive, verdict

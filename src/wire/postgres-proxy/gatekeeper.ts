@@ -34,8 +34,9 @@ export class Gatekeeper {
     await this.#select(`pg_advisory_unlock${lockSuffix[verdict]}(${this.key}, ${ticketOf(transaction)})`);
   }
 
-  async hasCommitted(transaction: string): Promise<boolean> {
-    return (await this.#select(`pg_xact_status('${BigInt(transaction)}')`)) === 'committed';
+  /** `committed`, `aborted` or `in progress`, which a prepared transaction is too. */
+  statusOf(transaction: string): Promise<string | null> {
+    return this.#select(`pg_xact_status('${BigInt(transaction)}')`);
   }
 
   async signal(pid: number, what: 'cancel' | 'terminate'): Promise<void> {

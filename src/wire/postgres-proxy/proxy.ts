@@ -6,6 +6,7 @@ import { type CommitFaults, meetsRule } from './commit-rule.js';
 import { keySetting } from './gate-sql.js';
 import { Gatekeeper } from './gatekeeper.js';
 import { errorMessage, MessageReader } from './messages.js';
+import { PreparedTransactions } from './prepared-transactions.js';
 import { type ProxyEvent, pastLimit, Refused } from './proxy-event.js';
 import { type ProxyLimits, proxyLimits } from './proxy-limits.js';
 import { Session, type SessionHost } from './session.js';
@@ -42,21 +43,15 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
   const limits = { ...proxyLimits, ...options.limits };
   const faults: CommitFaults = new ArmedFaults(meetsRule);
   const gatekeeper = new Gatekeeper(upstream.address);
-  const host: SessionHost = { upstream, faults, gatekeeper, report, fail };
+  const prepared = new PreparedTransactions(gatekeeper, report);
+  const host: SessionHost = { upstream, faults, gatekeeper, prepared, report, fail };
   const clients = new Set<Socket>();
   const sessions = new Set<Session>();
   const serving = new Set<Promise<void>>();
   let closing: Promise<void> | null = null;
 
   function fail(client: Socket, error: unknown): void {
-    const refused =
-      error instanceof ServerUnavailable
-        ? new Refused(
-            { reason: 'server', detail: error.message },
-            error.reason === 'connections' ? '53300' : '08006',
-            error.message,
-          )
-        : error;
+    const refused = error instanceof ServerUnavailable ? refusalOf(error) : error;
     if (refused instanceof Refused) {
       if (!closing) report({ kind: 'refused', refusal: refused.refusal });
       if (client.writable) client.write(errorMessage('FATAL', refused.code, refused.message));
@@ -116,4 +111,8 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     sessions: () => sessions.size,
     close: () => (closing ??= close()),
   };
+}
+
+function refusalOf({ reason, message }: ServerUnavailable): Refused {
+  return new Refused({ reason: 'server', detail: message }, reason === 'connections' ? '53300' : '08006', message);
 }

@@ -4,6 +4,7 @@ import { type CommitHost, Commits } from './commits.js';
 import { gateCodes } from './gate-sql.js';
 import { errorMessage, fieldsOf, headerBytes, type MessageReader, send, typeOf } from './messages.js';
 import { PreparedTexts } from './prepared-texts.js';
+import { failingRequest, preparedName } from './prepared-transactions.js';
 import type { CommitMoment, InjectedError } from './real-errors.js';
 import { readRequest } from './requests.js';
 import type { ServerSide, Upstream } from './upstream.js';
@@ -40,6 +41,11 @@ export class Session {
   #mayHaveNewTables = false;
   /** A transaction block has begun since the session was last idle. */
   #hasBegun = false;
+  /** The CommandCompletes since the last ReadyForQuery. */
+  #tags = 0;
+  /** The client has sent a Query or a Sync since then. */
+  #awaitsReady = false;
+  #lastText = '';
   #timer: NodeJS.Timeout | undefined;
 
   constructor(
@@ -67,6 +73,7 @@ export class Session {
     try {
       await this.#passReplies();
       await this.#commits.end(false);
+      await this.host.prepared.settle();
       await this.#client.flush();
       socket.destroySoon();
     } catch (error) {
@@ -132,15 +139,31 @@ export class Session {
 
   async #passRequests(): Promise<void> {
     for (let batch = await this.requests.messages(); batch; batch = await this.requests.messages()) {
-      const messages = batch.map((message) => this.#onRequest(message));
+      const messages: Buffer[] = [];
+      for (const sent of batch) {
+        const message = this.#onRequest(sent);
+        const type = typeOf(message);
+        const prepared = 'QE'.includes(type) && this.#isReady ? this.host.prepared.committedBy(this.#lastText) : null;
+        if ('QS'.includes(type)) this.#awaitsReady = true;
+        if (prepared) this.#client.withhold();
+        const verdict = prepared ? await this.#commits.beforeCommitPrepared(prepared) : 'pass';
+        if (verdict === null) return;
+        messages.push(verdict === 'pass' ? message : failingRequest(message));
+      }
       await send(this.server.socket, messages);
     }
+  }
+
+  /** The next tag or error will be that of the next request. */
+  get #isReady(): boolean {
+    return !this.#awaitsReady && !this.#hasBegun && this.#commits.transaction === null;
   }
 
   #onRequest(sent: Buffer): Buffer {
     const { message, text: parsed } = readRequest(sent, this.host.upstream);
     const text = this.#prepared.textOf(message, parsed);
     const type = typeOf(message);
+    this.#lastText = text ?? this.#lastText;
     if (text !== null) this.host.report({ kind: 'statement', text });
     if (text !== null && tableTexts.test(text)) this.#mayHaveNewTables = true;
     if (type === 'X') this.#saidGoodbye = true;
@@ -168,11 +191,13 @@ export class Session {
     // The client has logged in to the proxy, so it gets only the end of the authentication.
     if (type === 'R' && message.readInt32BE(headerBytes) !== 0) return;
     if (type === 'K') this.#key = message.subarray(headerBytes);
-    const injected = code === gateCodes.refused ? this.#commits.injectedError : null;
+    const { isOfPrepared } = this.#commits;
+    const injected = code === gateCodes.refused || (isOfPrepared && type === 'E') ? this.#commits.injectedError : null;
     // After an error the commit may still have lasted, if it was that of a procedure.
-    if (type !== 'N') await this.#commits.end(type !== 'E');
+    if (isOfPrepared ? 'CE'.includes(type) : type !== 'N') await this.#commits.end(type !== 'E');
     if (type === 'E' && !injected && !this.#isCut) this.host.report({ kind: 'error', code, message: text });
-    if (type === 'C') this.#onTag(message.toString('latin1', headerBytes));
+    if (type === 'C') await this.#onTag(message.toString('latin1', headerBytes));
+    if (type === 'Z') [this.#tags, this.#awaitsReady] = [0, false];
     if (type === 'Z' && message.toString('latin1', headerBytes) === 'I') await this.#onIdle();
     if (injected) this.#addError(injected);
     else this.#client.add(message);
@@ -182,9 +207,11 @@ export class Session {
     if (flushingTypes.includes(type)) await this.#client.flush();
   }
 
-  #onTag(tag: string): void {
+  async #onTag(tag: string): Promise<void> {
+    this.#tags++;
     if (tableTags.test(tag)) this.#mayHaveNewTables = true;
     if (beginTags.test(tag)) this.#hasBegun = true;
+    if (tag.endsWith(' PREPARED\0')) await this.host.prepared.settle();
   }
 
   async #onTrigger(code: string, text: string): Promise<void> {
@@ -193,7 +220,7 @@ export class Session {
     const transaction = gate?.transaction ?? this.#written.add(text);
     if (transaction !== this.#commits.transaction) await this.#commits.end(true);
     if (!gate) this.#client.markWrite();
-    else if (!this.#isCut) await this.#commits.atGate(gate);
+    else if (!this.#isCut) await this.#commits.atGate(gate, preparedName(gate.query, this.#tags));
   }
 
   async #onIdle(): Promise<void> {

@@ -1,0 +1,24 @@
+import { inDatabase, type ServerAddress } from '../../postgres/server/address.js';
+import type { TypedResult } from '../../postgres/server-ids.js';
+import { literal } from '../../postgres/sql/quote.js';
+import { OwnSession } from './own-session.js';
+
+/**
+ * A prepared transaction outlives its session, and its database can be neither dropped nor copied. Only a session in
+ * that database can end it. `ask` runs SQL in any database of the server.
+ * @throws ServerUnavailable
+ */
+export async function rollBackPrepared(
+  server: ServerAddress,
+  database: string,
+  ask: (sql: string) => Promise<TypedResult>,
+): Promise<void> {
+  const { rows } = await ask(`SELECT gid FROM pg_prepared_xacts WHERE database = ${literal(database)}`);
+  const session = new OwnSession(inDatabase(server, database), 'inbox_sim');
+  try {
+    // A failure is ignored, because the transaction may have ended meanwhile.
+    for (const [name] of rows) await session.use((each) => each.script(`ROLLBACK PREPARED ${literal(name ?? '')}`));
+  } finally {
+    await session.close();
+  }
+}
