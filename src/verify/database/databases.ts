@@ -1,11 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { present } from '../../base/assert.js';
-import { readAddress } from '../../postgres/server/address.js';
+import { readAddress, type ServerAddress } from '../../postgres/server/address.js';
 import type { ServerConnection } from '../../postgres/server/connection.js';
 import { oldestVersion, ServerUnavailable } from '../../postgres/server/unavailable.js';
 import { literal } from '../../postgres/sql/quote.js';
 import { Database } from './database.js';
 import { OwnSession } from './own-session.js';
+import { rollBackPrepared } from './roll-back-prepared.js';
 
 /** The databases of one run on a real server. Every method may throw `ServerUnavailable`. */
 export interface Databases {
@@ -74,7 +75,7 @@ export async function openDatabases(url: string, { ownsServer = false }: Databas
   try {
     const maxConnections = await admin().use(async (connection) => {
       const free = await checkServer(connection, address.place);
-      await dropAbandoned(connection);
+      await dropAbandoned(connection, address);
       return free;
     });
     return {
@@ -112,14 +113,17 @@ async function checkServer(admin: ServerConnection, place: string): Promise<numb
 }
 
 /** A run is alive while a session has its name, which it takes before it creates a database. */
-async function dropAbandoned(admin: ServerConnection): Promise<void> {
+async function dropAbandoned(admin: ServerConnection, address: ServerAddress): Promise<void> {
   const { rows } = await admin.runInternal(
     `SELECT datname FROM pg_database d
      WHERE datname ~ ${literal(namePattern)} AND pg_has_role(datdba, 'USAGE') AND NOT EXISTS (
        SELECT FROM pg_stat_activity WHERE application_name = substring(d.datname FROM ${literal(namePattern)}))`,
   );
   // Failures are ignored, because another run may be cleaning up too.
-  for (const [name] of rows) await admin.script(`DROP DATABASE IF EXISTS ${name} WITH (FORCE)`);
+  for (const [name] of rows) {
+    await rollBackPrepared(address, name ?? '', (sql) => admin.runInternal(sql)).catch(() => {});
+    await admin.script(`DROP DATABASE IF EXISTS ${name} WITH (FORCE)`);
+  }
 }
 
 /** A copy lacks what ALTER DATABASE has set. FROM CURRENT spares the quoting of lists such as `search_path`. */
