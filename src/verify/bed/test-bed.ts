@@ -180,7 +180,10 @@ export class TestBed {
   async restart(how: 'killed' | 'stopped'): Promise<void> {
     const ended = Promise.all(this.#copies.map((each) => (how === 'killed' ? each.kill() : each.stop())));
     this.journal.add({ kind: 'service', what: how });
-    await ended;
+    // The end of the run does not wait for the grace time.
+    const kill = () => void Promise.allSettled(this.#copies.map((each) => each.kill()));
+    this.ground.signal.addEventListener('abort', kill);
+    await ended.finally(() => this.ground.signal.removeEventListener('abort', kill));
     for (const faults of [this.servers.port.faults, this.servers.proxy?.faults]) faults?.drop();
     for (const second of this.#copies.splice(1)) await second.close();
     // The ports may still be reading what the processes had sent.
