@@ -61,6 +61,11 @@ export function resetInterrupts(): void {
 
 let isWatching = false;
 
+/** False in tests, which run commands in the test runner's process. */
+export function ownsProcess(): boolean {
+  return isWatching;
+}
+
 /**
  * Makes SIGINT, SIGTERM and SIGHUP clean up and exit. Node handles signals only between turns of the event loop, so
  * long work must either yield or run inside {@link withoutSignalHandlers}.

@@ -31,15 +31,16 @@ function startVerify(cwd: string, command: string, flags: readonly string[]) {
 
 describe.concurrent('verify', () => {
   for (const [when, budget, isOwn] of [
-    ['while its server starts', 0.1, true],
-    ['in a setup on its own server', 15, true],
-    ["in a setup on the user's server", 5, false],
+    ['before its server has started', 0.1, true],
+    ['in a setup on its own server', 25, true],
+    ["in a setup on the user's server", 20, false],
   ] as const)
     slow.test(
       `keeps a budget that ends ${when}`,
       () =>
         inFolder(async (cwd) => {
           const server = isOwn ? [] : ['--postgres', (await sharedServer()).url];
+          const spawnedAt = performance.now();
           const run = startVerify(cwd, `${shop} right`, [
             '--setup',
             'endless.sql',
@@ -47,11 +48,13 @@ describe.concurrent('verify', () => {
             `${budget * 1000}ms`,
             ...server,
           ]);
+          // Nothing can end the program while it loads.
           await run.prints(/./);
-          const begun = performance.now();
+          const left = Math.max(0, budget * 1000 - (performance.now() - spawnedAt));
+          const deadline = performance.now() + left + 5000;
           const { code, err } = await run.result;
           expect([code, err.replace(/^\[.*\n/gm, '')]).toEqual([3, '']);
-          expect((performance.now() - begun) / 1000).toBeLessThan(budget + 5);
+          expect(performance.now()).toBeLessThan(deadline);
         }),
       timeout,
     );

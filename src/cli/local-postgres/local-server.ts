@@ -51,7 +51,7 @@ const settings = {
   log_min_error_statement: 'panic',
 };
 
-/** How long an exit waits for the keeper. The keeper finishes its work in any case. */
+/** How long an exit waits for the keeper, from the first request to stop. The keeper finishes its work in any case. */
 const exitMilliseconds = 3000;
 
 /** Rejects with the reason of `signal` if that is aborted first. @throws UsageError if the server does not start. */
@@ -116,16 +116,18 @@ function startKeeper(plan: ServerPlan): { keeper: ChildProcess; stop(): Promise<
     detached: true,
     windowsHide: true,
   });
+  let deadline: number | null = null;
   // This blocks, so that an interrupted run cannot go on to report that its server is gone.
   const stopAtExit = () => {
     keeper.stdin.destroy();
-    const deadline = performance.now() + exitMilliseconds;
+    deadline ??= performance.now() + exitMilliseconds;
     const never = new Int32Array(new SharedArrayBuffer(4));
     while (existsSync(plan.folder) && performance.now() < deadline) Atomics.wait(never, 0, 0, 10);
   };
   process.on('exit', stopAtExit);
   const closed = new Promise((done) => keeper.on('exit', done).on('error', done));
   const stop = async () => {
+    deadline ??= performance.now() + exitMilliseconds;
     keeper.ref();
     keeper.stdin.destroy();
     await closed;

@@ -8,7 +8,11 @@ export class TimeLimit {
   readonly #reached = new AbortController();
   readonly #end: number;
   readonly #timer: NodeJS.Timeout;
-  readonly #reach = () => this.#reached.abort();
+  #reachedAt = Number.POSITIVE_INFINITY;
+  readonly #reach = () => {
+    this.#reachedAt = Math.min(this.#reachedAt, performance.now());
+    this.#reached.abort();
+  };
 
   constructor(
     budget: number,
@@ -31,7 +35,7 @@ export class TimeLimit {
   /** Null if `work` is still going `grace` milliseconds after the end. */
   async awaitWork<Result>(work: Promise<Result>, grace: number): Promise<Result | null> {
     const result = await unlessAborted(work, this.signal);
-    return result === null ? within(work, grace) : result;
+    return result === null ? within(work, Math.max(0, this.#reachedAt + grace - performance.now())) : result;
   }
 
   cancel(): void {

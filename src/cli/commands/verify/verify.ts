@@ -10,7 +10,7 @@ import { CannotVerify, type Compared, nothingCompared, type Played, type Schedul
 import { verify as verifyService } from '../../../verify/verify.js';
 import { localServer } from '../../engine.js';
 import { exitCodeByStatus } from '../../exit-codes.js';
-import { interruptSignal, onInterrupt, withoutSignalHandlers } from '../../interrupt.js';
+import { interruptSignal, onInterrupt, ownsProcess, withoutSignalHandlers } from '../../interrupt.js';
 import { openServiceDatabases } from '../../local-postgres/service-databases.js';
 import { writeStderr } from '../../stderr.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
@@ -40,9 +40,11 @@ export async function verify(args: readonly string[], flags: VerifyFlags): Promi
   const onStderr = new View(subject, lang, { ...displayOf(process.stderr, process.env, false), color: 0 });
   const outputs = openVerifyOutputs(subject, flags, lang);
   try {
+    // On a busy machine, loading the program takes many seconds of the budget. A question to the user takes none.
+    const budget = Math.max(0, subject.budget - (ownsProcess() ? performance.now() : 0));
     if (!flags.yes) await confirmDangers(await findDangers(service), onStderr);
     outputs.print((report) => report.begin());
-    const { ending, failure } = await playAll(flags, outputs, onStderr);
+    const { ending, failure } = await playAll(flags, budget, outputs, onStderr);
     if (!failure || ending.clean) await outputs.finish(ending);
     if (failure) throw failure;
     return ending.stoppedBy === 'interrupt' ? (interruptSignal().reason as number) : exitCodeByStatus[statusOf(ending, subject)];
@@ -55,7 +57,7 @@ export async function verify(args: readonly string[], flags: VerifyFlags): Promi
 }
 
 /** How long the schedules may take to end. A server that hangs would keep them for ever; the exit kills their processes. */
-const windDownMilliseconds = 3000;
+const windDownMilliseconds = 2500;
 /** How long the databases may take to go. The next run drops those that are left on the user's server. */
 const dropMilliseconds = 120_000;
 
@@ -65,9 +67,10 @@ interface Run {
   readonly failure?: unknown;
 }
 
-/** Prints the findings as they come. When it settles, all that it has started is gone, unless a server hangs. */
-async function playAll(flags: VerifyFlags, outputs: VerifyOutputs, onStderr: View): Promise<Run> {
-  const { service, replay, shard, budget } = onStderr.subject;
+/** Prints the findings as they come. When it settles, all that it has started is gone, or goes with this process. */
+async function playAll(flags: VerifyFlags, budget: number, outputs: VerifyOutputs, onStderr: View): Promise<Run> {
+  const { service, replay, shard } = onStderr.subject;
+  const postgres = flags.postgres ?? localServer;
   const signal = interruptSignal();
   const limit = new TimeLimit(budget, signal);
   const progress = new ProgressDisplay(onStderr);
@@ -90,8 +93,7 @@ async function playAll(flags: VerifyFlags, outputs: VerifyOutputs, onStderr: Vie
   };
   let run: Run;
   try {
-    if (service.postgres.connects !== 'never')
-      databases = await openServiceDatabases(flags.postgres ?? localServer, limit.signal);
+    if (service.postgres.connects !== 'never') databases = await openServiceDatabases(postgres, limit.signal);
     limit.signal.throwIfAborted();
     onInterrupt(async () => void (await close()));
     // This ends every wait for the server, and spares each schedule the drop of its own database.
@@ -128,9 +130,13 @@ async function playAll(flags: VerifyFlags, outputs: VerifyOutputs, onStderr: Vie
     else run = { ending: soFar('interrupt'), failure: error };
   }
   isOver = true;
-  limit.cancel();
   progress.cleansUp();
-  const leftBehind = await within(close(), dropMilliseconds);
+  // The keeper of a throw-away server removes its files without us, so the budget need not wait for that.
+  const mayLeave = postgres === localServer && !signal.aborted;
+  const leftBehind = await (mayLeave
+    ? limit.awaitWork(close(), windDownMilliseconds)
+    : within(close(), dropMilliseconds));
+  limit.cancel();
   progress.end();
   return { ...run, failure: run.failure ?? leftBehind };
 }
