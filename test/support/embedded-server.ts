@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import pg from 'pg';
 import { findInstallation } from '../../src/cli/local-postgres/installation.js';
-import { type LocalServer, startLocalServer } from '../../src/cli/local-postgres/local-server.js';
+import { type LocalServer, type StartOptions, startLocalServer } from '../../src/cli/local-postgres/local-server.js';
 import { serverUser } from '../../src/cli/local-postgres/server-user.js';
 import { nodeHost } from '../../src/platform/node/host.js';
 import { openPostgres } from '../../src/postgres/server/open-postgres.js';
@@ -40,8 +40,8 @@ export async function openSharedServer(): Promise<PostgresServer> {
 }
 
 /** Starts a server for a test that stops it. Otherwise the server ends with the process. */
-export async function startServer(): Promise<OwnServer> {
-  return toOwnServer(await startLocalServer(packagedPostgres(), serverUser()));
+export async function startServer(options: StartOptions = {}): Promise<OwnServer> {
+  return toOwnServer(await startLocalServer(packagedPostgres(), serverUser(), 100, options));
 }
 
 /** Starts a read-only server that waits for WAL from a primary. */

@@ -37,6 +37,13 @@ export interface LocalServer {
   stop(): Promise<void>;
 }
 
+export interface StartOptions {
+  /** Ends the start, which then rejects with its reason. */
+  readonly signal?: AbortSignal | undefined;
+  /** By default a server refuses PREPARE TRANSACTION, as scenarios do. */
+  readonly allowsPrepared?: boolean;
+}
+
 const settings = {
   listen_addresses: '127.0.0.1',
   unix_socket_directories: '',
@@ -54,17 +61,16 @@ const settings = {
 /** How long an exit waits for the keeper, from the first request to stop. The keeper finishes its work in any case. */
 const exitMilliseconds = 3000;
 
-/** Rejects with the reason of `signal` if that is aborted first. @throws UsageError if the server does not start. */
+/** @throws UsageError if the server does not start. */
 export async function startLocalServer(
   installation: Installation,
   user: ServerUser | null,
   maxConnections = 100,
-  signal?: AbortSignal,
+  { signal, allowsPrepared = false }: StartOptions = {},
 ): Promise<LocalServer> {
   const password = randomBytes(24).toString('hex');
   const files = createFolder(password, user);
-  // PostgreSQL's default allows no prepared transaction, and a service with two-phase commits needs them.
-  const limits = { max_connections: maxConnections, max_prepared_transactions: maxConnections };
+  const limits = { max_connections: maxConnections, max_prepared_transactions: allowsPrepared ? maxConnections : 0 };
   const plan: ServerPlan = { ...files, installation, user, settings: { ...settings, ...limits } };
   const { keeper, stop } = startKeeper(plan);
   const giveUp = () => void keeper.stdin?.destroy();

@@ -12,7 +12,7 @@ const maxConnections = 500;
  */
 export async function openServiceDatabases(postgres: string, signal?: AbortSignal): Promise<Databases> {
   if (postgres !== 'local') return openDatabases(postgres);
-  const local = await startOnThisMachine(maxConnections, true, signal);
+  const local = await startOnThisMachine(maxConnections, true, { signal, allowsPrepared: true });
   try {
     // Without `sslmode`, PGSSLMODE would apply.
     const databases = await openDatabases(`${local.url}?sslmode=disable`, { ownsServer: true });

@@ -1,21 +1,21 @@
 import { words } from '../../app/words.js';
 import { StatusLine } from '../terminal/status-line.js';
 import { findInstallation } from './installation.js';
-import { type LocalServer, startLocalServer } from './local-server.js';
+import { type LocalServer, type StartOptions, startLocalServer } from './local-server.js';
 import { serverUser } from './server-user.js';
 
 /** Shows progress meanwhile. @throws UsageError if there is no PostgreSQL, or it does not start. */
 export async function startOnThisMachine(
   maxConnections: number,
   prefersContrib = false,
-  signal?: AbortSignal,
+  options: StartOptions = {},
 ): Promise<LocalServer> {
   const status = new StatusLine();
   const timer = setInterval(() => status.update(() => words().server.local.starting), 250);
   try {
     const user = serverUser();
     const installation = findInstallation({ env: process.env, cwd: process.cwd(), root: '', user }, prefersContrib);
-    return await startLocalServer(installation, user, maxConnections, signal);
+    return await startLocalServer(installation, user, maxConnections, options);
   } finally {
     clearInterval(timer);
     status.clear();

@@ -1,10 +1,14 @@
-import { describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { openDatabases } from '../../../src/verify/database/databases.js';
 import type { CommitRule } from '../../../src/wire/postgres-proxy/commit-rule.js';
-import { sharedServer } from '../../support/embedded-server.js';
+import { type OwnServer, startServer } from '../../support/embedded-server.js';
 import { execute, query, sync, until, useProxy } from './proxied.js';
 
-const bench = useProxy('CREATE TABLE payments (id int PRIMARY KEY, note text)', 'DELETE FROM payments');
+let started: Promise<OwnServer> | null = null;
+const ownServer = () => (started ??= startServer({ allowsPrepared: true }));
+afterAll(async () => (await started)?.stop());
+
+const bench = useProxy('CREATE TABLE payments (id int PRIMARY KEY, note text)', 'DELETE FROM payments', ownServer);
 
 const insert = (id: number) => `INSERT INTO payments VALUES (${id}, 'a')`;
 const prepare = (name: string, id = 1) => `BEGIN; ${insert(id)}; PREPARE TRANSACTION '${name}'`;
@@ -86,10 +90,10 @@ describe.each([
 describe('a prepared transaction that is left', () => {
   const left = "BEGIN; CREATE TABLE t (); PREPARE TRANSACTION 'it''s left'";
   const exists = async (name: string) =>
-    (await (await sharedServer()).ask(`SELECT 1 FROM pg_database WHERE datname = '${name}'`)).length > 0;
+    (await (await ownServer()).ask(`SELECT 1 FROM pg_database WHERE datname = '${name}'`)).length > 0;
 
   it('does not keep its database from being dropped', async () => {
-    const server = await sharedServer();
+    const server = await ownServer();
     const databases = await openDatabases(server.url);
     const { name } = await databases.create(null);
     await server.ask(left, name);
@@ -98,7 +102,7 @@ describe('a prepared transaction that is left', () => {
   });
 
   it('does not keep the database of a killed run either', async () => {
-    const [server, name] = [await sharedServer(), `inbox_sim_${'a'.repeat(24)}_1`];
+    const [server, name] = [await ownServer(), `inbox_sim_${'a'.repeat(24)}_1`];
     await server.ask(`CREATE DATABASE ${name}`);
     await server.ask(left, name);
     await (await openDatabases(server.url)).close();

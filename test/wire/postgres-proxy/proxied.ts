@@ -73,7 +73,7 @@ const lineOf = ({ kind, table, before, after }: RowChange) =>
   [kind, table, before?.join('|'), after?.join('|')].filter((part) => part !== undefined).join(' ');
 
 /** One watched database for a test file, and a new proxy for each test. `reset` runs before each test. */
-export function useProxy(schema: string, reset: string) {
+export function useProxy(schema: string, reset: string, server = sharedServer) {
   let databases: Databases;
   let clients: pg.Client[] = [];
   const bench = {
@@ -113,7 +113,7 @@ export function useProxy(schema: string, reset: string) {
   };
 
   beforeAll(async () => {
-    databases = await openDatabases((await sharedServer()).url);
+    databases = await openDatabases((await server()).url);
     bench.database = await databases.create(null);
     await bench.database.runFiles([{ path: 'schema.sql', text: schema }]);
     await bench.database.watch();
