@@ -1,6 +1,6 @@
 import { request } from 'node:http';
-import { connect } from 'node:net';
 import type { HttpInput } from '../../service/service.js';
+import type { ServiceCopy } from '../launch/service-copy.js';
 import { timing } from '../timing.js';
 
 export interface HttpResponse {
@@ -11,29 +11,23 @@ export interface HttpResponse {
 }
 
 const shownCharacters = 400;
-/** A server that listens on `localhost` may have either. */
-const loopbacks = ['127.0.0.1', '::1'];
 
-/** The address on which a process accepts connections; null if it does not yet. */
-export async function listeningHost(port: number): Promise<string | null> {
-  for (const host of loopbacks) {
-    const socket = connect({ host, port, timeout: timing.reread });
-    const isOpen = await new Promise<boolean>((resolve) => {
-      socket.on('connect', () => resolve(true));
-      for (const failure of ['error', 'timeout']) socket.on(failure, () => resolve(false));
-    });
-    socket.destroy();
-    if (isOpen) return host;
-  }
-  return null;
+/** Whether the process accepts connections. */
+export async function acceptsConnections(copy: ServiceCopy, process: string): Promise<boolean> {
+  const socket = await copy.connect(process);
+  socket?.destroy();
+  return socket !== null;
 }
 
 /** Sends the request once, on a connection of its own. */
-export async function sendRequest(input: HttpInput, port: number, signal: AbortSignal): Promise<HttpResponse> {
+export async function sendRequest(input: HttpInput, copy: ServiceCopy, signal: AbortSignal): Promise<HttpResponse> {
   const { method, path, headers, body } = input;
-  const host = (await listeningHost(port)) ?? loopbacks[0];
+  const port = copy.portOf(input.to);
+  const socket = await copy.connect(input.to);
+  if (!socket) return { status: null, body: `connect ECONNREFUSED 127.0.0.1:${port}` };
+  const target = { host: socket.remoteAddress, port, createConnection: () => socket };
   return new Promise((resolve) => {
-    const sent = request({ host, port, method, path, headers, signal, agent: false }, (response) => {
+    const sent = request({ ...target, method, path, headers, signal }, (response) => {
       let text = '';
       response.setEncoding('utf8');
       response.on('data', (chunk: string) => {

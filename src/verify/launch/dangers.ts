@@ -1,14 +1,16 @@
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { type Dirent, existsSync, readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Service } from '../../service/service.js';
-import { fillTemplate } from '../../service/template.js';
+import { pathsOfCommands } from './command-paths.js';
 import { isListenedOn } from './ports.js';
 
 /** Something that could lead the service to the user's real data. */
 export type Danger =
   /** A library such as dotenv may take addresses from this file. The path is absolute. */
   | { readonly kind: 'env-file'; readonly path: string }
+  /** The search for such files has ended before it has seen all of this folder. */
+  | { readonly kind: 'too-large'; readonly path: string }
   /** A service that ignores our addresses would reach this program. */
   | { readonly kind: 'listener'; readonly server: 'postgres' | 'kafka'; readonly port: number };
 
@@ -17,31 +19,43 @@ const envFile = /^\.env(?:[.-].+)?$|\.env$|^\.flaskenv$/;
 /** No program reads these. */
 const sample = /(?:^|[._-])(?:examples?|sample|template|tmpl|tpl|dist|schema|bak|orig)(?:$|[._-])/i;
 
-/** Stands for a value that exists only in a schedule. No path contains it. */
-const unknown = '\0';
+/** These hold other people's code, or what a tool has made. */
+const foreignFolder = /^(?:node_modules|vendor|site-packages|__pycache__|\.git|\.hg)$/;
+const foreignMark = /^(?:pyvenv\.cfg|CACHEDIR\.TAG)$/;
 
 /** Reads no file and connects to nothing. */
 export async function findDangers(
   service: Service,
   ports: Readonly<Record<'postgres' | 'kafka', number>> = { postgres: 5432, kafka: 9092 },
+  mostFolders = 20_000,
 ): Promise<Danger[]> {
-  const folders = new Set(workingFolders(service).flatMap(upToProjectRoot));
-  const dangers = [...folders].flatMap(envFilesIn).map((path): Danger => ({ kind: 'env-file', path }));
+  const { folders, files } = pathsOfCommands(service);
+  // dotenv for Python searches upwards from the source file, and a program may change to any folder below.
+  const above = [...folders, ...files.map((file) => dirname(file))].flatMap(upToProjectRoot);
+  const below = folders.map((path) => ({ path, ...foldersBelow(path, mostFolders) }));
+  const searched = new Set([...above, ...below.flatMap(({ found }) => found)]);
+  const dangers = [...searched].flatMap(envFilesIn).map((path): Danger => ({ kind: 'env-file', path }));
+  for (const { path, isComplete } of below) if (!isComplete) dangers.push({ kind: 'too-large', path });
   for (const server of ['postgres', 'kafka'] as const) {
     if (await isListenedOn(ports[server])) dangers.push({ kind: 'listener', server, port: ports[server] });
   }
   return dangers;
 }
 
-/** The service's own folder always counts, because dotenv for Python searches from the source file. */
-function workingFolders({ folder, setup, processes }: Service): string[] {
-  const lookup = (name: string) => {
-    if (name === 'folder') return folder;
-    return name.startsWith('env.') ? (process.env[name.slice('env.'.length)] ?? '') : unknown;
-  };
-  const commands = [...setup.filter((step) => step.kind === 'run'), ...processes];
-  const written = commands.map(({ cwd }) => fillTemplate(cwd, lookup)).filter((cwd) => !cwd.includes(unknown));
-  return [folder, ...written.map((cwd) => resolve(folder, cwd))];
+/** Nearest first. A symbolic link counts as a folder, but the search does not go on below it. */
+function foldersBelow(root: string, most: number): { found: string[]; isComplete: boolean } {
+  const [queue, found] = [[root], [] as string[]];
+  for (const folder of queue) {
+    if (found.length >= most) return { found, isComplete: false };
+    const entries = entriesIn(folder);
+    if (folder !== root && entries.some(({ name }) => foreignMark.test(name))) continue;
+    found.push(folder);
+    for (const entry of entries.filter(({ name }) => !foreignFolder.test(name))) {
+      if (entry.isDirectory()) queue.push(join(folder, entry.name));
+      else if (entry.isSymbolicLink()) found.push(join(folder, entry.name));
+    }
+  }
+  return { found, isComplete: true };
 }
 
 const projectFiles =
@@ -76,8 +90,12 @@ function hasContent(path: string): boolean {
 }
 
 function namesIn(folder: string): string[] {
+  return entriesIn(folder).map(({ name }) => name);
+}
+
+function entriesIn(folder: string): Dirent[] {
   try {
-    return readdirSync(folder).sort();
+    return readdirSync(folder, { withFileTypes: true }).sort((one, other) => (one.name < other.name ? -1 : 1));
   } catch {
     return [];
   }

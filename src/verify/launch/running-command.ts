@@ -9,10 +9,14 @@ export interface ShellCommand {
   readonly env: Readonly<Record<string, string>>;
   /** The path that gets standard output and standard error. */
   readonly output: string;
+  /** The words before the shell that lead it into a namespace; none without isolation. */
+  readonly entry: readonly string[];
 }
 
 /** The command starts only after a line of input, which comes when the keeper knows the process. */
-const gate = 'read -r line || exit; exec </dev/null >"$3" 2>&1; cd "$2" && exec /bin/sh -c "$1" sh';
+const gate = 'read -r line || exit; exec </dev/null >"$1" 2>&1; shift; exec "$@"';
+/** Entering a namespace changes the working folder, so this comes after it. */
+const inFolder = 'cd "$2" && exec /bin/sh -c "$1" sh';
 
 /** A shell command with all that it starts. As in a container, the other processes end when the first one does. */
 export class RunningCommand {
@@ -24,7 +28,7 @@ export class RunningCommand {
   #status: string | null = null;
   #onEnded: (status: string | null) => void = () => {};
 
-  constructor({ command, cwd, env, output }: ShellCommand, custody: Custody) {
+  constructor({ command, cwd, env, output, entry }: ShellCommand, custody: Custody) {
     this.#custody = custody;
     this.ended = new Promise((resolve) => {
       this.#onEnded = resolve;
@@ -33,7 +37,7 @@ export class RunningCommand {
     const onError = (error: NodeJS.ErrnoException) => this.#onExit(error.code ?? error.message);
     let child: ChildProcessByStdio<Writable, null, null>;
     try {
-      child = spawn('/bin/sh', ['-c', gate, 'sh', command, cwd, output], {
+      child = spawn('/bin/sh', ['-c', gate, 'sh', output, ...entry, '/bin/sh', '-c', inFolder, 'sh', command, cwd], {
         env: { ...env, [markVariable]: mark },
         stdio: ['pipe', 'ignore', 'ignore'],
         detached: true,

@@ -1,4 +1,5 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
+import type { Socket } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
 import { Bug, present } from '../../base/assert.js';
 import type { Command, Service } from '../../service/service.js';
@@ -7,6 +8,10 @@ import { CannotVerify } from '../result.js';
 import { type Addresses, addressValues } from './addresses.js';
 import { type Custody, removeFolder } from './custody.js';
 import { environmentOf } from './environment.js';
+import { Namespace } from './isolation/namespace.js';
+import { CannotIsolate } from './isolation/programs.js';
+import { routesOf } from './isolation/routes.js';
+import { connectToLoopback } from './loopback.js';
 import { type PortPool, type ReservedPort, requireFree } from './ports.js';
 import { RunningCommand } from './running-command.js';
 import { ServiceLog } from './service-log.js';
@@ -40,6 +45,7 @@ export class ServiceCopy {
   readonly #running = new Map<string, RunningCommand>();
   readonly #log = new ServiceLog();
   #values = new Map<string, string>();
+  #namespace: Namespace | null = null;
   #prepared: Promise<unknown> = Promise.resolve();
   #closed: Promise<void> | null = null;
 
@@ -56,10 +62,11 @@ export class ServiceCopy {
     return prepared;
   }
 
-  async #prepare(addresses: Addresses): Promise<void> {
-    const { processes, files, folder } = this.#service;
+  async #prepare(servers: Addresses): Promise<void> {
+    const { processes, files, folder, isolate } = this.#service;
+    const addresses = isolate ? await this.#isolate(servers) : servers;
     for (const { name, port } of processes) {
-      if (port !== null) await requireFree(port);
+      if (port !== null && !isolate) await requireFree(port);
       this.#ports.set(name, port ?? (await this.#reservePort()));
     }
     const filesFolder = join(this.#home.folder, 'files');
@@ -76,6 +83,14 @@ export class ServiceCopy {
     await this.#log.open(
       [setup, ...this.#ports.keys()].map((name) => ({ path: this.#pipeOf(name), prefix: prefixOf(name) })),
     );
+  }
+
+  /** Returns the addresses that the servers have inside. */
+  async #isolate(servers: Addresses): Promise<Addresses> {
+    const { routes, inside } = routesOf(this.#service, servers);
+    mkdirSync(this.#home.folder, { recursive: true });
+    this.#namespace = await Namespace.open(this.#home.folder, routes).catch(asObstacle);
+    return inside;
   }
 
   /** Rejects with the signal's reason if it is aborted. @throws CannotVerify if the command fails. */
@@ -115,6 +130,13 @@ export class ServiceCopy {
     return present(this.#ports.get(name), `port of ${name}`);
   }
 
+  /** A new connection to the port of a process; null if it does not listen. @throws CannotVerify */
+  async connect(name: string): Promise<Socket | null> {
+    if (this.#closed) return null;
+    const port = this.portOf(name);
+    return this.#namespace ? this.#namespace.connect(port).catch(asObstacle) : connectToLoopback(port);
+  }
+
   freeze(): void {
     for (const running of this.#running.values()) running.signal('SIGSTOP');
   }
@@ -139,7 +161,8 @@ export class ServiceCopy {
   }
 
   close(): Promise<void> {
-    this.#closed ??= Promise.all([this.kill(), this.#prepared]).then(() => {
+    this.#closed ??= Promise.all([this.kill(), this.#prepared]).then(async () => {
+      await this.#namespace?.close();
       this.#log.close();
       for (const reserved of this.#reserved.splice(0)) reserved.release();
       removeFolder(this.#home.folder);
@@ -151,6 +174,7 @@ export class ServiceCopy {
   #run(name: string, { run, cwd, env }: Command, port: number): RunningCommand | null {
     if (this.#closed) return null;
     if (this.#running.has(name)) throw new Bug(`${name || 'a setup command'} is already running`);
+    if (this.#service.isolate && !this.#namespace) throw new Bug('the copy has no namespace');
     const lookup = this.#lookup(port);
     const { command, variables } = fillCommand(run, lookup);
     const own = Object.entries({ ...this.#service.env, ...env }).map(([key, value]) => [
@@ -166,6 +190,7 @@ export class ServiceCopy {
           ...variables,
         },
         output: this.#pipeOf(name),
+        entry: this.#namespace?.entry ?? [],
       },
       this.#home.custody,
     );
@@ -198,4 +223,10 @@ export class ServiceCopy {
   #pipeOf(name: string): string {
     return join(this.#home.folder, `output-${this.#service.processes.findIndex((each) => each.name === name) + 1}`);
   }
+}
+
+/** The command line has tried isolation before, so the system has run out of something, or has killed the holder. */
+function asObstacle(error: unknown): never {
+  if (!(error instanceof CannotIsolate)) throw error;
+  throw new CannotVerify({ kind: 'setup-failed', step: 'isolate', detail: error.message });
 }

@@ -9,11 +9,20 @@ import { processOf, serviceWith } from './support.js';
 
 const unused = { postgres: 25_990, kafka: 25_991 };
 
-function envFilesOf(paths: readonly string[], cwds: readonly string[]): Promise<string[]> {
+function envFilesOf(
+  paths: readonly string[],
+  cwds: readonly string[],
+  run = 'true',
+  mostFolders?: number,
+): Promise<string[]> {
   return inFolder(async (root) => {
     writeFiles(root, Object.fromEntries(paths.map((path) => [path, 'A=1\n'])));
-    const processes = cwds.map((cwd) => ({ ...processOf('one', 'true'), cwd }));
-    const dangers = await findDangers(serviceWith({ folder: join(root, 'project/shop'), processes }), unused);
+    const processes = cwds.map((cwd) => ({ ...processOf('one', run), cwd }));
+    const dangers = await findDangers(
+      serviceWith({ folder: join(root, 'project/shop'), processes }),
+      unused,
+      mostFolders,
+    );
     return dangers.map((danger) => (danger.kind === 'env-file' ? relative(root, danger.path) : danger.kind));
   });
 }
@@ -32,12 +41,34 @@ test('env files count in the working folders and above them, up to the root of t
     'project/.env.example',
     'project/sample.env',
     'project/shop/.env/bin/python',
-    'project/shop/other/.env',
+    'project/other/.env',
     'project/.envrc',
   ];
   expect(await envFilesOf([...found, ...harmless], ['api', '${folder}/../relay', '${files}', 'missing'])).toEqual(
     found,
   );
+});
+
+test('env files count in all folders below, but not in those of libraries', async () => {
+  const found = ['project/shop/api/.env', 'project/shop/config/.env', 'project/shop/a/b/c/d/prod.env'];
+  const harmless = ['node_modules/lib/.env', 'venv/pyvenv.cfg', 'venv/lib/.env'].map((path) => `project/shop/${path}`);
+  expect(await envFilesOf([...found, ...harmless], ['.'])).toEqual(found);
+});
+
+test.each([
+  'cd ../api && node main.cjs',
+  'cd .. && cd api; ./run',
+  'make --directory=../api',
+  `sh -c 'cd "\${folder}/../api"; ./run'`,
+  'python ../api/main.py',
+])('env files count where the command leads: %s', async (run) => {
+  expect(await envFilesOf(['project/api/.env', 'project/api/main.py', 'project/shop/a'], ['.'], run)).toEqual([
+    'project/api/.env',
+  ]);
+});
+
+test('a folder that is too large to search is a danger itself', async () => {
+  expect(await envFilesOf(['project/shop/a/b/c/.env'], ['.'], 'true', 2)).toEqual(['too-large']);
 });
 
 test('without a repository, the root is the farthest folder with the file of a project', async () => {

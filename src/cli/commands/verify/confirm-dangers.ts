@@ -1,25 +1,53 @@
 import { relative } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import type { View } from '../../../report/verify/view.js';
-import type { Danger } from '../../../verify/launch/dangers.js';
+import { schedulesSharePort } from '../../../service/fixed-ports.js';
+import { visible } from '../../../text/visible.js';
+import { type Danger, findDangers } from '../../../verify/launch/dangers.js';
+import { tryIsolation } from '../../../verify/launch/isolation/namespace.js';
+import { CannotIsolate } from '../../../verify/launch/isolation/programs.js';
+import { safetyWordings } from '../../../wording/safety-wordings.js';
 import { writeStderr } from '../../stderr.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 
 const serverNames = { postgres: 'PostgreSQL', kafka: 'Kafka' };
 
+const shownDangers = 8;
+
+/** Returns only if the service may start: it is isolated, or the user trusts it. @throws UsageError, PromptCancelled */
+export async function guardRealData(view: View, isTrusted: boolean): Promise<void> {
+  const { service } = view;
+  if (service.isolate) return requireIsolation(view);
+  if (!isTrusted) await confirmDangers(await findDangers(service), view);
+  if (process.platform === 'linux' && schedulesSharePort(service))
+    writeStderr(`${view.prose(safetyWordings[view.lang].isolation.fixedPort, 0).join('\n')}\n`);
+}
+
+async function requireIsolation({ lang }: View): Promise<void> {
+  const words = safetyWordings[lang].isolation;
+  await tryIsolation().catch((error: unknown) => {
+    if (!(error instanceof CannotIsolate)) throw error;
+    const { problem } = error;
+    if (problem.reason === 'not-linux') throw new UsageError(words.notLinux);
+    if (problem.reason === 'no-program') throw new UsageError(words.noProgram(problem.program));
+    throw new UsageError(words.refused(visible(problem.detail.replaceAll('\n', ' '))));
+  });
+}
+
 /** Returns only if there is no danger, or the user has said yes. @throws UsageError, PromptCancelled */
 export async function confirmDangers(dangers: readonly Danger[], view: View): Promise<void> {
   if (dangers.length === 0) return;
-  const words = view.words.dangers;
-  const texts = dangers.map((danger) =>
-    danger.kind === 'env-file'
-      ? words.envFile(relative('.', danger.path))
-      : words.listener(danger.port, serverNames[danger.server]),
-  );
+  const words = safetyWordings[view.lang].dangers;
+  const texts = dangers.map((danger) => {
+    if (danger.kind === 'listener') return words.listener(danger.port, serverNames[danger.server]);
+    const path = relative('.', danger.path) || '.';
+    return danger.kind === 'env-file' ? words.envFile(path) : words.tooLarge(path);
+  });
   const lines = [
     ...view.prose(words.heading, 0),
-    ...texts.flatMap((text) => view.item(text)),
+    ...view.few(texts, shownDangers).flatMap((text) => view.item(text)),
     ...view.prose(words.why, 0),
+    ...(process.platform === 'linux' ? view.prose(words.orIsolate, 0) : []),
   ];
   writeStderr(`${lines.join('\n')}\n`);
   if (!process.stdin.isTTY || !process.stdout.isTTY) throw new UsageError(words.needsYes);

@@ -97,7 +97,9 @@ describe('a danger', () => {
     replaceStream('stdin', false);
     await confirmDangers([], view);
     await expect(confirmDangers(dangers, view)).rejects.toThrow(/nothing was started; .* add --yes/);
-    expect(stderr.read().split('\n').slice(0, 3)).toEqual([
+    const text: string = stderr.read();
+    expect(text.includes('With --isolate')).toBe(process.platform === 'linux');
+    expect(text.split('\n').slice(0, 3)).toEqual([
       'The service could reach your real data:',
       '  .env may hold the addresses of real servers',
       '  a program listens on port 9092, the default of Kafka',

@@ -1,0 +1,107 @@
+// The first process in the namespaces of one copy. It prepares them, and then opens sockets there for inbox-sim: a
+// socket stays in its namespace when it is passed to another process. It ends when its channel to inbox-sim closes, and
+// the system removes the namespaces with their last process.
+
+import { execFileSync, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, realpathSync, type Stats, statSync, writeFileSync } from 'node:fs';
+import { createServer, type Server, type Socket } from 'node:net';
+import { join } from 'node:path';
+import { connectToLoopback } from '../loopback.js';
+import type { Programs } from './programs.js';
+
+export interface Layout {
+  readonly programs: Programs;
+  /** For the holder's own files. */
+  readonly folder: string;
+  readonly hiddenFolders: readonly string[];
+  readonly hiddenSockets: readonly string[];
+}
+
+export type HolderTask =
+  | { readonly prepare: Layout }
+  | { readonly listen: number }
+  /** Closes the holder's own copies of the listeners, which would accept some of the connections. */
+  | { readonly release: true }
+  | { readonly connect: number };
+
+/** A listener or a connection comes with it. */
+export interface HolderReply {
+  readonly id: number;
+  readonly failure?: string;
+}
+
+const listeners: Server[] = [];
+
+function run(program: string, ...args: string[]): void {
+  execFileSync(program, args, { stdio: ['ignore', 'ignore', 'pipe'] });
+}
+
+function raiseLoopback({ programs: { ip, mount }, folder }: Layout): void {
+  if (ip !== null) run(ip, 'link', 'set', 'lo', 'up');
+  else {
+    // A new sysfs shows the devices of this namespace. The flags are IFF_UP and IFF_LOOPBACK.
+    const sysfs = join(folder, 'sys');
+    mkdirSync(sysfs);
+    run(mount, '-n', '-t', 'sysfs', 'sysfs', sysfs);
+    writeFileSync(join(sysfs, 'class/net/lo/flags'), '0x9');
+  }
+  try {
+    writeFileSync('/proc/sys/net/ipv4/ip_unprivileged_port_start', '0');
+  } catch {
+    // Only a service with a port below 1024 needs this, and its log will say so.
+  }
+}
+
+function realPathsOf(paths: readonly string[], isWanted: (stats: Stats) => boolean): string[] {
+  const found = paths.flatMap((path) => {
+    try {
+      return isWanted(statSync(path)) ? [realpathSync(path)] : [];
+    } catch {
+      // It has gone, or the service cannot reach it either.
+      return [];
+    }
+  });
+  return [...new Set(found)];
+}
+
+function hide({ programs: { mount }, folder, hiddenFolders, hiddenSockets }: Layout): void {
+  for (const path of realPathsOf(hiddenFolders, (stats) => stats.isDirectory()))
+    run(mount, '-n', '-t', 'tmpfs', 'tmpfs', path);
+  const visible = () => realPathsOf(hiddenSockets, (stats) => stats.isSocket());
+  const escaped = (path: string) =>
+    path.replace(/[ \t\n\\]/g, (character) => `\\${character.charCodeAt(0).toString(8).padStart(3, '0')}`);
+  const lines = visible().map((path) => `/dev/null ${escaped(path)} none bind 0 0\n`);
+  if (lines.length === 0) return;
+  const table = join(folder, 'fstab');
+  writeFileSync(table, lines.join(''));
+  // A socket may go away meanwhile, so the result counts and not the exit code.
+  const { stderr } = spawnSync(mount, ['-n', '-a', '-T', table], { encoding: 'utf8' });
+  const [left] = visible();
+  if (left !== undefined) throw new Error(`cannot hide ${left}: ${stderr}`);
+}
+
+function reply(message: HolderReply, handle?: Server | Socket): void {
+  process.send?.(message, handle, {}, () => {});
+}
+
+async function perform(id: number, task: HolderTask): Promise<void> {
+  if ('connect' in task) return reply({ id }, (await connectToLoopback(task.connect)) ?? undefined);
+  if ('listen' in task) {
+    const listener = createServer();
+    await once(listener.listen(task.listen, '127.0.0.1'), 'listening');
+    listeners.push(listener);
+    return reply({ id }, listener);
+  }
+  if ('release' in task) for (const listener of listeners.splice(0)) listener.close();
+  else {
+    raiseLoopback(task.prepare);
+    hide(task.prepare);
+  }
+  return reply({ id });
+}
+
+process.on('disconnect', () => process.exit());
+process.on('message', ({ id, task }: { id: number; task: HolderTask }) => {
+  perform(id, task).catch(({ message }: Error) => reply({ id, failure: message }));
+});

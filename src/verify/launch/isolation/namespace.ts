@@ -1,0 +1,122 @@
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import type { Server, Socket } from 'node:net';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { Custody } from '../custody.js';
+import { bridge } from './bridge.js';
+import type { HolderReply, HolderTask } from './holder.js';
+import { hostSockets, postgresFolders } from './host-sockets.js';
+import { CannotIsolate, findPrograms, type Programs } from './programs.js';
+import type { Routes } from './routes.js';
+
+const holderScript = fileURLToPath(new URL('./holder.js', import.meta.url));
+const keptErrorChars = 1000;
+
+const refusal = (detail: string) => new CannotIsolate({ reason: 'refused', detail: detail.trim() });
+
+/** A network with only a loopback device, and a view of the files without the Unix sockets of this machine. */
+export class Namespace {
+  readonly #programs: Programs;
+  readonly #holder: ChildProcess;
+  /** Resolves to the holder's last words. */
+  readonly #ended: Promise<string>;
+  readonly #waiting = new Map<number, (failure: string | undefined, handle?: unknown) => void>();
+  readonly #bridges: (() => void)[] = [];
+  #tasks = 0;
+
+  private constructor(programs: Programs) {
+    this.#programs = programs;
+    const args = ['--user', '--map-root-user', '--net', '--mount', process.execPath, holderScript];
+    this.#holder = spawn(programs.unshare, args, {
+      cwd: '/',
+      env: { LD_LIBRARY_PATH: process.env.LD_LIBRARY_PATH },
+      stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+      // Ctrl-C goes to the whole foreground process group.
+      detached: true,
+    });
+    let errors = '';
+    this.#holder.stderr?.setEncoding('utf8').on('data', (text: string) => {
+      errors = (errors + text).slice(0, keptErrorChars);
+    });
+    this.#ended = new Promise((resolve) => {
+      this.#holder.on('error', ({ message }) => resolve(message));
+      this.#holder.on('close', (code, signal) => resolve(errors || (signal ?? `exit ${code}`)));
+    });
+    void this.#ended.then((failure) => {
+      for (const settle of this.#waiting.values()) settle(failure);
+    });
+    this.#holder.on('message', ({ id, failure }: HolderReply, handle) => this.#waiting.get(id)?.(failure, handle));
+  }
+
+  /** `folder` must exist, and the caller removes it. @throws CannotIsolate */
+  static async open(folder: string, routes: Routes, programs?: Programs): Promise<Namespace> {
+    if (process.platform !== 'linux') throw new CannotIsolate({ reason: 'not-linux' });
+    const namespace = new Namespace(programs ?? findPrograms());
+    try {
+      const hidden = { hiddenFolders: postgresFolders, hiddenSockets: hostSockets() };
+      await namespace.#ask({ prepare: { programs: namespace.#programs, folder, ...hidden } });
+      for (const [port, target] of routes)
+        namespace.#bridges.push(bridge((await namespace.#ask({ listen: port })) as Server, target));
+      await namespace.#ask({ release: true });
+      return namespace;
+    } catch (error) {
+      await namespace.close();
+      throw error;
+    }
+  }
+
+  /**
+   * The words before a command that make it run here, in the folder `/`. Both programs replace themselves with the next,
+   * so the command keeps the process id. The holder is root here; a second user namespace gives the command the user's
+   * own ids back, and leaves it no right to undo the mounts.
+   */
+  get entry(): [string, ...string[]] {
+    const { nsenter, unshare } = this.#programs;
+    return [
+      nsenter,
+      ...[`--target=${this.#holder.pid}`, '--user', '--net', '--mount', '--preserve-credentials'],
+      ...[unshare, '--user', `--map-user=${process.geteuid?.()}`, `--map-group=${process.getegid?.()}`],
+    ];
+  }
+
+  /** A connection to a process inside; null if none listens on the port. @throws CannotIsolate */
+  async connect(port: number): Promise<Socket | null> {
+    const socket = (await this.#ask({ connect: port })) as Socket | undefined;
+    return socket?.on('error', () => {}) ?? null;
+  }
+
+  /** End the commands first. */
+  async close(): Promise<void> {
+    for (const close of this.#bridges.splice(0)) close();
+    this.#holder.kill('SIGKILL');
+    await this.#ended;
+  }
+
+  async #ask(task: HolderTask): Promise<unknown> {
+    if (!this.#holder.connected) throw refusal(await this.#ended);
+    const id = ++this.#tasks;
+    return new Promise((resolve, reject) => {
+      this.#waiting.set(id, (failure, handle) => {
+        this.#waiting.delete(id);
+        if (failure === undefined) resolve(handle);
+        else reject(refusal(failure));
+      });
+      // If the holder has ended, its last words say more than the error of this write.
+      this.#holder.send({ id, task }, () => {});
+    });
+  }
+}
+
+/** Runs an empty command in a namespace, to learn whether this system allows all the steps. @throws CannotIsolate */
+export async function tryIsolation(): Promise<void> {
+  const custody = new Custody();
+  try {
+    const namespace = await Namespace.open(custody.folder, new Map());
+    const [program, ...args] = namespace.entry;
+    await promisify(execFile)(program, [...args, '/bin/sh', '-c', ':'])
+      .catch(({ stderr, message }: Error & { stderr?: string }) => Promise.reject(refusal(stderr || message)))
+      .finally(() => namespace.close());
+  } finally {
+    await custody.close();
+  }
+}

@@ -1,0 +1,50 @@
+import { accessSync, constants } from 'node:fs';
+import { delimiter, isAbsolute, join } from 'node:path';
+
+/** An ordinary user's PATH often lacks the folders with `sbin`. */
+const systemFolders = ['/usr/bin', '/bin', '/usr/sbin', '/sbin'];
+
+/** The absolute paths of the programs that isolation runs. A command's own PATH may lack them. */
+export interface Programs {
+  readonly unshare: string;
+  readonly nsenter: string;
+  readonly mount: string;
+  /** A small container has no `ip`, and isolation then does without it. */
+  readonly ip: string | null;
+}
+
+export type IsolationProblem =
+  | { readonly reason: 'not-linux' }
+  | { readonly reason: 'no-program'; readonly program: string }
+  /** `detail` is the system's own message. */
+  | { readonly reason: 'refused'; readonly detail: string };
+
+export class CannotIsolate extends Error {
+  constructor(readonly problem: IsolationProblem) {
+    super(problem.reason === 'refused' ? problem.detail : problem.reason);
+  }
+}
+
+/** @throws CannotIsolate */
+export function findPrograms(folders = [...(process.env.PATH ?? '').split(delimiter), ...systemFolders]): Programs {
+  const find = (name: string) =>
+    folders
+      .filter((folder) => isAbsolute(folder))
+      .map((folder) => join(folder, name))
+      .find(isExecutable) ?? null;
+  const required = (program: string) => {
+    const path = find(program);
+    if (path === null) throw new CannotIsolate({ reason: 'no-program', program });
+    return path;
+  };
+  return { unshare: required('unshare'), nsenter: required('nsenter'), mount: required('mount'), ip: find('ip') };
+}
+
+function isExecutable(path: string): boolean {
+  try {
+    accessSync(path, constants.X_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,19 @@
+import { connect, type Socket } from 'node:net';
+import { timing } from '../timing.js';
+
+/** A server that listens on `localhost` may have either. */
+const loopbacks = ['127.0.0.1', '::1'];
+
+/** Null if no program accepts the connection. */
+export async function connectToLoopback(port: number): Promise<Socket | null> {
+  for (const host of loopbacks) {
+    const socket = connect({ host, port, timeout: timing.reread });
+    const isOpen = await new Promise<boolean>((resolve) => {
+      socket.on('connect', () => resolve(true));
+      for (const failure of ['error', 'timeout']) socket.on(failure, () => resolve(false));
+    });
+    if (isOpen) return socket.setTimeout(0);
+    socket.destroy();
+  }
+  return null;
+}

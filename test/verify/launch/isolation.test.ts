@@ -1,0 +1,236 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { chmodSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterEach, expect, test } from 'vitest';
+import { copiesSharePort, schedulesSharePort } from '../../../src/service/fixed-ports.js';
+import type { Service } from '../../../src/service/service.js';
+import { sendRequest } from '../../../src/verify/bed/http-input.js';
+import { bridge } from '../../../src/verify/launch/isolation/bridge.js';
+import { Namespace } from '../../../src/verify/launch/isolation/namespace.js';
+import { findPrograms } from '../../../src/verify/launch/isolation/programs.js';
+import { routesOf } from '../../../src/verify/launch/isolation/routes.js';
+import { openLauncher } from '../../../src/verify/launch/launcher.js';
+import { bin, cli, ended, inFolder, pathWithInboxSim, program } from '../../support/cli.js';
+import { sharedServer } from '../../support/embedded-server.js';
+import { slow } from '../../support/slow.js';
+import { writeFiles } from '../../support/write-files.js';
+import { addresses, eventually, ports, processOf, serviceWith, stateOf } from './support.js';
+
+const closers: (() => unknown)[] = [];
+afterEach(async () => {
+  for (const close of closers.splice(0).reverse()) await close();
+});
+
+async function listening(onConnection?: (socket: Socket) => void, path?: string): Promise<Server> {
+  const server = createServer({ allowHalfOpen: true }, onConnection);
+  await once(path ? server.listen(path) : server.listen(0, '127.0.0.1'), 'listening');
+  closers.push(() => void server.close());
+  return server;
+}
+
+const addressOf = (server: Server) => ({ host: '127.0.0.1', port: (server.address() as AddressInfo).port });
+
+test.each<[string, (socket: Socket) => void]>([
+  ['closes', (socket) => socket.destroy()],
+  ['resets', (socket) => socket.resetAndDestroy()],
+  ['answers and closes', (socket) => socket.end('bye')],
+  ['answers after the client has finished', (socket) => socket.on('end', () => socket.end('late')).write('finish')],
+])('a server that %s looks the same through the bridge', async (_, act) => {
+  const server = await listening((socket) => socket.once('data', () => act(socket)));
+  const front = await listening();
+  closers.push(bridge(front, addressOf(server)));
+  const seenAt = async (at: Server) => {
+    const seen: string[] = [];
+    const client = connect(addressOf(at));
+    client.on('data', (data) => (seen.push(`${data}`) && `${data}` === 'finish' ? client.end() : null));
+    client.on('end', () => seen.push('end')).on('error', ({ code }: NodeJS.ErrnoException) => seen.push(`${code}`));
+    await new Promise((resolve) => client.on('close', resolve).write('hello'));
+    return seen;
+  };
+  expect(await seenAt(front)).toEqual(await seenAt(server));
+});
+
+test('a fixed port exists only inside, so it keeps nothing from running side by side', () => {
+  const fixed = { kafka: { port: 21_092 }, processes: [{ ...processOf('one', 'true'), port: 21_080 }] };
+  const [open, isolated] = [serviceWith(fixed), serviceWith({ ...fixed, isolate: true })];
+  expect([open, isolated].flatMap((each) => [schedulesSharePort(each), copiesSharePort(each)])).toEqual([
+    true,
+    true,
+    false,
+    false,
+  ]);
+  const { routes, inside } = routesOf(isolated, addresses);
+  expect([inside.kafka.port, Object.fromEntries([...routes].map(([port, to]) => [port, to.port]))]).toEqual([
+    21_092,
+    { 1: 1, 2: 2, 3: 3, 21092: 2 },
+  ]);
+});
+
+test('a missing program is named', () => {
+  expect(() => findPrograms([])).toThrow(
+    expect.objectContaining({ problem: { reason: 'no-program', program: 'unshare' } }),
+  );
+});
+
+test('where the system forbids namespaces, the run stops before any command and says why', () =>
+  inFolder(async (cwd) => {
+    const refusing = '#!/bin/sh\necho "unshare failed: Operation not permitted" >&2; exit 1\n';
+    writeFiles(cwd, { 'e.jsonl': '{}\n' });
+    for (const name of ['unshare', 'nsenter', 'mount']) writeFileSync(join(cwd, name), refusing, { mode: 0o755 });
+    const args = ['verify', 'touch ran', '--send', 'a=e.jsonl', '--isolate', '--yes'];
+    const { code, out, err } = await cli(args, { cwd, env: { PATH: cwd } });
+    expect([code, out, readdirSync(cwd).includes('ran')]).toEqual([2, '', false]);
+    expect(err).toMatch(process.platform === 'linux' ? /Operation not permitted.*user namespaces/s : /needs Linux/);
+  }));
+
+/** Prints whether each argument, a port or the path of a socket, accepts a connection. */
+const probe = `import { connect } from 'node:net';
+const reach = (to) => new Promise((done) => (to.startsWith('/') ? connect(to) : connect(+to, '127.0.0.1'))
+  .on('connect', () => done('open')).on('error', () => done('closed')));
+console.log(process.getuid(), ...(await Promise.all(process.argv.slice(2).map(reach))));
+process.exit();`;
+
+const node = `"${process.execPath}"`;
+
+/** The processes that are in the network namespace of this name. */
+function processesIn(namespace: string): string[] {
+  return readdirSync('/proc').filter((pid) => {
+    try {
+      return /^\d+$/.test(pid) && readlinkSync(`/proc/${pid}/ns/net`) === namespace;
+    } catch {
+      return false;
+    }
+  });
+}
+
+async function prepared(parts: Partial<Service>, servers = addresses) {
+  const launcher = await openLauncher({ ports });
+  closers.push(() => launcher.close());
+  return launcher.prepare(serviceWith({ isolate: true, ...parts }), servers, { onExit() {} });
+}
+
+const describeOnLinux = process.platform === 'linux' ? slow.describe : () => {};
+
+describeOnLinux('in a namespace', () => {
+  test('commands reach our servers, but no other port or Unix socket', () =>
+    inFolder(async (folder) => {
+      writeFiles(folder, { 'probe.mjs': probe });
+      const hangUp = (socket: Socket) => socket.on('error', () => {}).end();
+      const [ours, other] = [addressOf(await listening(hangUp)), addressOf(await listening(hangUp))];
+      const sockets = ['.s.PGSQL.21432', 'with blank.sock'].map((name) => join(folder, name));
+      for (const path of sockets) await listening(hangUp, path);
+      const run = `${node} probe.mjs $PGPORT ${other.port} "${sockets.join('" "')}"`;
+      const seen = async (isolate: boolean) => {
+        const one = processOf('one', run);
+        const copy = await prepared({ folder, isolate, processes: [one] }, { ...addresses, postgres: ours });
+        await copy.runSetup(one, new AbortController().signal);
+        copy.start('one');
+        await eventually(() => expect(copy.log(9)).toHaveLength(2));
+        return [...new Set(copy.log(9))];
+      };
+      expect([await seen(false), await seen(true)]).toEqual([
+        [`${process.getuid?.()} open open open open`],
+        [`${process.getuid?.()} open closed closed closed`],
+      ]);
+    }));
+
+  test('the loopback device comes up without the program ip', () =>
+    inFolder(async (folder) => {
+      const routes = new Map([[21_001, addressOf(await listening((socket) => socket.end('hello')))]]);
+      const namespace = await Namespace.open(folder, routes, { ...findPrograms(), ip: null });
+      closers.push(() => namespace.close());
+      expect(`${await once((await namespace.connect(21_001)) as Socket, 'data')}`).toBe('hello');
+    }));
+
+  test('two copies have the same fixed port, and can be frozen and killed', async () => {
+    const serve = `require('http').createServer((_, to) => to.end(process.pid + ' ' + require('fs').readlinkSync('/proc/self/ns/net'))).listen(process.env.PORT, 'localhost')`;
+    const processes = [{ ...processOf('one', `${node} -e "${serve}"`), port: 21_080 }];
+    const get = {
+      kind: 'http',
+      to: 'one',
+      method: 'GET',
+      path: '/',
+      headers: {},
+      body: null,
+      idempotent: false,
+    } as const;
+    const started = async () => {
+      const copy = await prepared({ processes });
+      const ask = () => sendRequest(get, copy, new AbortController().signal);
+      expect((await ask()).status).toBe(null);
+      copy.start('one');
+      await expect.poll(async () => (await ask()).status, { timeout: 30_000 }).toBe(200);
+      const [pid = '', namespace = ''] = (await ask()).body.split(' ');
+      return { copy, pid, namespace };
+    };
+    const [first, second] = [await started(), await started()];
+    first.copy.freeze();
+    await eventually(() => expect([stateOf(first.pid), stateOf(second.pid)]).toEqual(['frozen', 'running']));
+    await second.copy.kill();
+    expect([stateOf(second.pid), await second.copy.connect('one')]).toEqual(['gone', null]);
+    await Promise.all([first.copy.close(), second.copy.close()]);
+    expect([first, second].flatMap(({ namespace }) => processesIn(namespace))).toEqual([]);
+  });
+
+  test.each(['SIGINT', 'SIGKILL'] as const)('%s to inbox-sim leaves no process and no file', (signal) =>
+    inFolder(async (cwd) => {
+      const run = 'readlink /proc/self/ns/net > net; setsid sleep 600 & sleep 600';
+      writeFiles(cwd, {
+        'service.yaml': `isolate: true\npostgres: none\nprocesses: {one: "${run}"}\ninput: [{http: {get: /}}]\n`,
+        net: '',
+        'tmp/kept': '',
+      });
+      const env = { PATH: pathWithInboxSim, TMPDIR: join(cwd, 'tmp') };
+      const child = spawn(process.execPath, [bin, 'verify', 'service.yaml'], { cwd, env });
+      closers.push(() => child.kill('SIGKILL'));
+      const inside = () => processesIn(readFileSync(join(cwd, 'net'), 'utf8').trim());
+      await eventually(() => expect(inside().length).toBeGreaterThanOrEqual(3));
+      const pids = inside();
+      child.kill(signal);
+      await ended(child);
+      await eventually(() =>
+        expect([...new Set(pids.map(stateOf)), ...readdirSync(env.TMPDIR)]).toEqual(['gone', 'kept']),
+      );
+    }),
+  );
+
+  test('a user other than root keeps the uid, and reaches no socket either', () =>
+    inFolder(async (cwd) => {
+      const user = process.getuid?.() === 0 ? { uid: 21_000, gid: 21_000 } : {};
+      const socket = join(cwd, 'own.sock');
+      await listening((each) => each.on('error', () => {}).end(), socket);
+      writeFiles(cwd, {
+        'probe.mjs': probe,
+        'service.yaml': `postgres: none\nsetup: [{run: '${node} probe.mjs ${socket}; false'}]\nprocesses: {one: "true"}\ninput: [{http: {get: /}}]\n`,
+      });
+      for (const path of [cwd, socket]) chmodSync(path, 0o777);
+      const seen = async (flag: string) =>
+        /│ (.*)/.exec((await program(['verify', 'service.yaml', flag], { cwd, ...user })).out)?.[1];
+      const uid = user.uid ?? process.getuid?.();
+      expect([await seen('--yes'), await seen('--isolate')]).toEqual([`${uid} open`, `${uid} closed`]);
+    }));
+
+  test.each(['two-copies-1', '1c'])(
+    'a service with fixed ports and a .env passes %s without a question',
+    (id) =>
+      inFolder(async (cwd) => {
+        const shop = fileURLToPath(new URL('../../support/services/shop.mjs', import.meta.url));
+        const send = (event: string) => `{send: {topic: orders, value: {id: ${event}, product: tea, amount: 2}}}`;
+        writeFiles(cwd, {
+          '.env': 'A=1\n',
+          'service.yaml': `postgres: {port: 21432}\nkafka: {port: 21092}
+processes: {shop: {run: '${node} "${shop}" right', port: 21080}}\ninput: [${send('e1')}, ${send('e2')}]\n`,
+        });
+        const args = ['service.yaml', '--isolate', '--replay', id, '--postgres', (await sharedServer()).url];
+        const { code, out, err } = await program(['verify', ...args, '--reporter', 'json'], { cwd });
+        expect({ code, err, report: JSON.parse(out || '{}') }).toMatchObject({
+          code: 0,
+          report: { totals: { passed: 1, skipped: 0 } },
+        });
+      }),
+    120_000,
+  );
+});
