@@ -1,3 +1,4 @@
+import { copiesSharePort } from '../service/fixed-ports.js';
 import type { Ground } from './bed/servers.js';
 import { disagreement } from './clean-verdict.js';
 import { playControl } from './play/control-run.js';
@@ -81,7 +82,7 @@ export class ScheduleRunner {
 
   /** Null if the outcome is final. */
   async #playFirst(schedule: Schedule): Promise<TimedPlay | null> {
-    if (schedule.kind === 'two-copies' && this.ground.service.processes.some(({ port }) => port !== null)) {
+    if (schedule.kind === 'two-copies' && copiesSharePort(this.ground.service)) {
       this.onPlayed(unplayed(schedule, { kind: 'impossible', why: 'fixed-port' }));
       return null;
     }

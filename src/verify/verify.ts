@@ -1,5 +1,6 @@
 import { availableParallelism, freemem } from 'node:os';
 import { performance } from 'node:perf_hooks';
+import { schedulesSharePort } from '../service/fixed-ports.js';
 import type { Service } from '../service/service.js';
 import type { Ground } from './bed/servers.js';
 import type { Databases } from './database/databases.js';
@@ -111,9 +112,8 @@ async function templateFor({ setup }: Service, databases: Databases) {
 }
 
 /** Two schedules cannot share a fixed port, or the topics of a real cluster. */
-function runsSideBySide({ parallel, postgres, kafka, processes, stubs }: Service, options: VerifyOptions): boolean {
-  const hasFixedPort = [postgres, kafka, ...processes, ...stubs].some(({ port }) => port !== null);
-  return parallel && !hasFixedPort && options.kafka === null && options.workers !== 1;
+function runsSideBySide(service: Service, options: VerifyOptions): boolean {
+  return service.parallel && !schedulesSharePort(service) && options.kafka === null && options.workers !== 1;
 }
 
 function limitsFor({ service, postgres }: Ground, { plays }: Reference, { workers }: VerifyOptions): TurnLimits {

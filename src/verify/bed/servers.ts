@@ -156,7 +156,8 @@ export class Servers {
   }
 
   async #listen<Server extends { close(): unknown }>(fixed: number | null, open: (port: number) => Promise<Server>) {
-    const server = await open(fixed ?? 0).catch((error: NodeJS.ErrnoException) => {
+    // With isolation, the fixed port is inside the namespace of each copy.
+    const server = await open(this.ground.service.isolate ? 0 : (fixed ?? 0)).catch((error: NodeJS.ErrnoException) => {
       const isTaken = fixed !== null && (error.code === 'EADDRINUSE' || error.code === 'EACCES');
       throw isTaken ? new CannotVerify({ kind: 'port-taken', port: fixed }) : error;
     });

@@ -7,7 +7,7 @@ import type { Judge } from '../judge/judge.js';
 import { CannotVerify } from '../result.js';
 import type { State } from '../state.js';
 import { crashLoopExits, timing } from '../timing.js';
-import { type HttpResponse, listeningHost, sendRequest } from './http-input.js';
+import { acceptsConnections, type HttpResponse, sendRequest } from './http-input.js';
 import { Journal } from './journal.js';
 import type { Reader } from './kafka-view.js';
 import { type Ground, Servers } from './servers.js';
@@ -126,7 +126,7 @@ export class TestBed {
 
   /** Whether the process accepts connections. */
   async isListening(process: string): Promise<boolean> {
-    if (!this.#listening.has(process) && (await listeningHost(this.first.copy.portOf(process))))
+    if (!this.#listening.has(process) && (await acceptsConnections(this.first.copy, process)))
       this.#listening.add(process);
     return this.#listening.has(process);
   }
@@ -163,7 +163,7 @@ export class TestBed {
     let response: HttpResponse | null = null;
     if (input.kind === 'send')
       await this.servers.client.produce(input.topic, this.partitionOf(input), batchOf(input, Date.now()));
-    else response = await sendRequest(input, this.first.copy.portOf(input.to), this.ground.signal);
+    else response = await sendRequest(input, this.first.copy, this.ground.signal);
     if (response) this.journal.add({ kind: 'response', index, status: response.status });
     this.journal.active();
     await this.pause(0);

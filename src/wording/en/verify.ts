@@ -64,7 +64,8 @@ export const verify = {
       'The service has come right only because verify restarted it after the patience. Until then it differed as shown. In production nothing may restart a process that is alive.',
     'not-fired': 'The change did not come this time, so the schedule has shown nothing.',
     'out-of-time': 'It differed once, but the run ended before it was played again. So it does not count yet.',
-    impossible: 'Two copies cannot share a fixed port. Let the service take its port from PORT.',
+    impossible:
+      'Two copies cannot share a fixed port. Let the service take its port from PORT, or on Linux add --isolate.',
   },
 
   question: {
@@ -163,15 +164,6 @@ export const verify = {
       `A schedule differs so far. The service now gets ${patience} to catch up, because a lease or a back-off may still end. If yours are shorter, save time with --patience 10s.`,
   },
 
-  dangers: {
-    heading: 'The service could reach your real data:',
-    envFile: (path: string) => `${path} may hold the addresses of real servers`,
-    listener: (port: number, server: string) => `a program listens on port ${port}, the default of ${server}`,
-    why: 'verify gives the service its own addresses in DATABASE_URL, PG* and KAFKA_BROKERS. A service that prefers others would write there, and be killed halfway.',
-    question: 'Start it, trusting that it takes its addresses only from verify? (yes/no)',
-    needsYes: 'nothing was started; if the service takes its addresses only from verify, add --yes',
-    declined: 'nothing was started',
-  },
   needsUnix: 'verify stops and freezes processes with Unix signals; on Windows, run it in WSL',
   unquoted: (command: string) => `put the whole command in quotes: ${command}`,
   htmlNeedsReplay: '--format html shows one schedule; add --replay with its id, such as --replay 1a',

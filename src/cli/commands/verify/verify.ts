@@ -5,7 +5,6 @@ import { type Ending, statusOf } from '../../../report/verify/verdict.js';
 import { View, verifyWordings } from '../../../report/verify/view.js';
 import { shellWord } from '../../../text/visible.js';
 import type { Databases } from '../../../verify/database/databases.js';
-import { findDangers } from '../../../verify/launch/dangers.js';
 import { CannotVerify, type Compared, nothingCompared, type Played, type Schedule } from '../../../verify/result.js';
 import { verify as verifyService } from '../../../verify/verify.js';
 import { localServer } from '../../engine.js';
@@ -15,7 +14,7 @@ import { openServiceDatabases } from '../../local-postgres/service-databases.js'
 import { writeStderr } from '../../stderr.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import { diagnosticLayoutOf, displayOf, languageOf } from '../../terminal/terminal.js';
-import { confirmDangers } from './confirm-dangers.js';
+import { guardRealData } from './confirm-dangers.js';
 import { ProgressDisplay } from './progress-display.js';
 import { invocationOf, subjectOf, verifyCommand } from './subject.js';
 import { TimeLimit, within } from './time-limit.js';
@@ -42,7 +41,7 @@ export async function verify(args: readonly string[], flags: VerifyFlags): Promi
   try {
     // On a busy machine, loading the program takes many seconds of the budget. A question to the user takes none.
     const budget = Math.max(0, subject.budget - (ownsProcess() ? performance.now() : 0));
-    if (!flags.yes) await confirmDangers(await findDangers(service), onStderr);
+    await guardRealData(onStderr, flags.yes === true);
     outputs.print((report) => report.begin());
     const { ending, failure } = await playAll(flags, budget, outputs, onStderr);
     if (!failure || ending.clean) await outputs.finish(ending);
