@@ -4,17 +4,22 @@ import { readAddress, type ServerAddress } from '../../postgres/server/address.j
 import type { ServerConnection } from '../../postgres/server/connection.js';
 import { oldestVersion, ServerUnavailable } from '../../postgres/server/unavailable.js';
 import { literal } from '../../postgres/sql/quote.js';
+import { Rewrites } from '../../wire/postgres-proxy/rewrites.js';
+import type { RunRole } from '../../wire/postgres-proxy/upstream.js';
 import { Database } from './database.js';
 import { OwnSession } from './own-session.js';
 import { rollBackPrepared } from './roll-back-prepared.js';
+import { createRunRole, dropAbandonedRoles, dropRunRole } from './run-role.js';
 
 /** The databases of one run on a real server. Every method may throw `ServerUnavailable`. */
 export interface Databases {
   /** What the server leaves for the run. Each database takes one connection itself, and so does its proxy. */
   readonly maxConnections: number;
+  /** The statements of the setup and of the service that have not run as they were written. */
+  readonly rewrites: Rewrites;
   /** An empty database, or a copy of one that has no session. */
   create(template: Database | null): Promise<Database>;
-  /** Drops all databases that are left, unless the server is thrown away. */
+  /** Drops all databases that are left and the role of the run, unless the server is thrown away. */
   close(): Promise<void>;
 }
 
@@ -42,6 +47,8 @@ export async function openDatabases(url: string, { ownsServer = false }: Databas
   const closeAdmins = () => Promise.all(admins.map((session) => session.close()));
   const left = new Set<Database>();
   const creating = new Set<Promise<unknown>>();
+  const rewrites = new Rewrites();
+  let role: RunRole | null = null;
   let count = 0;
   let closing: Promise<void> | null = null;
 
@@ -50,6 +57,8 @@ export async function openDatabases(url: string, { ownsServer = false }: Databas
     const name = `${run}_${++count}`;
     const database: Database = new Database(name, address, {
       ownsServer,
+      role,
+      rewrites,
       isWatched: template?.isWatched ?? false,
       ask,
       dropped: () => left.delete(database),
@@ -58,7 +67,8 @@ export async function openDatabases(url: string, { ownsServer = false }: Databas
     await template?.disconnect();
     // Copying files is faster, but its checkpoints would burden a server that others use.
     const strategy = ownsServer ? 'FILE_COPY' : 'WAL_LOG';
-    await ask(`CREATE DATABASE ${name} TEMPLATE ${template?.name ?? 'template0'} STRATEGY ${strategy}`);
+    const owner = role ? `OWNER ${role.name}` : '';
+    await ask(`CREATE DATABASE ${name} ${owner} TEMPLATE ${template?.name ?? 'template0'} STRATEGY ${strategy}`);
     if (template) await ask(copySettings(template.name, name));
     return database;
   }
@@ -68,6 +78,7 @@ export async function openDatabases(url: string, { ownsServer = false }: Databas
     const drops = await Promise.allSettled(
       [...left].map((database) => (ownsServer ? database.disconnect() : database.drop())),
     );
+    if (role) drops.push(...(await Promise.allSettled([ask(dropRunRole(role)).then(() => {})])));
     await closeAdmins();
     for (const drop of drops) if (drop.status === 'rejected') throw drop.reason;
   }
@@ -76,10 +87,13 @@ export async function openDatabases(url: string, { ownsServer = false }: Databas
     const maxConnections = await admin().use(async (connection) => {
       const free = await checkServer(connection, address.place);
       await dropAbandoned(connection, address);
+      await dropAbandonedRoles(connection);
+      if (!ownsServer) role = await createRunRole(connection, run);
       return free;
     });
     return {
       maxConnections,
+      rewrites,
       create(template) {
         const created = create(template).finally(() => creating.delete(created));
         creating.add(created);

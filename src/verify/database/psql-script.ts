@@ -1,4 +1,5 @@
 import { splitStatements } from '../../postgres/sql/split.js';
+import type { Rewrite } from '../../wire/postgres-proxy/rewrites.js';
 
 /** One statement of a file that was written for psql. */
 export interface ScriptStatement {
@@ -20,7 +21,7 @@ const idleCommands =
 const blank = (text: string) => text.replaceAll(/[^\n]/g, ' ');
 
 /** Offsets stay those of `file`, because what is not SQL is overwritten with spaces. */
-export function statementsOf(file: string): ScriptStatement[] {
+export function statementsOf(file: string, tell: (rewrite: Rewrite) => void): ScriptStatement[] {
   const dataByEnd = new Map<number, string>();
   const gexecs: number[] = [];
   const sql = file
@@ -29,7 +30,13 @@ export function statementsOf(file: string): ScriptStatement[] {
       dataByEnd.set(at + copy.slice(0, -1).trimEnd().length, data);
       return copy + blank(whole.slice(copy.length));
     })
-    .replace(idleCommands, blank)
+    .replace(idleCommands, (line: string) => {
+      // The rest of the line may have a password. The other commands change nothing in the database.
+      const [statement, name] = /\\(c|connect|set)\b(?:[ \t]+\w+(?=[\s;]|$))?/.exec(line) ?? [];
+      if (statement && !/ON_ERROR_STOP/i.test(statement))
+        tell({ kind: name === 'set' ? 'client' : 'database', statement });
+      return blank(line);
+    })
     .replace(/\\gexec\b/g, (command: string, at: number) => {
       gexecs.push(at);
       return ';'.padEnd(command.length);

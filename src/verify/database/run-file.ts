@@ -1,6 +1,6 @@
 import { ServerUnavailable } from '../../postgres/server/unavailable.js';
 import { MessageBody } from '../../wire/postgres/message-body.js';
-import { confine } from '../../wire/postgres-proxy/confine.js';
+import { confine, shownStatement } from '../../wire/postgres-proxy/confine.js';
 import { fieldsOf, headerBytes, messageOf, send, typeOf } from '../../wire/postgres-proxy/messages.js';
 import { Refused } from '../../wire/postgres-proxy/proxy-event.js';
 import { proxyLimits } from '../../wire/postgres-proxy/proxy-limits.js';
@@ -29,6 +29,10 @@ const parameters = new Map([
 /** A dump of PostgreSQL 17 sets it, and older servers do not know it. */
 const newerSetting = /^SET\s+transaction_timeout\b/i;
 
+const insufficientPrivilege = '42501';
+/** Scripts call functions to create roles and to end the sessions of a database. */
+const callsFunction = /^SELECT\b/i;
+
 /**
  * Runs the statements one by one, up to the first error. A transaction that the file leaves open is committed.
  * @throws CannotVerify 'setup-failed', whose step is `path:line`.
@@ -39,22 +43,39 @@ export async function runFile(file: SqlFile, upstream: Upstream): Promise<void> 
     throw error instanceof Refused ? new ServerUnavailable('other', place, error.message) : error;
   });
 
-  async function run(statement: ScriptStatement): Promise<Reply> {
-    const sql = confine(statement.text, upstream);
+  const { rewrites } = upstream;
+  let isInTransaction = false;
+
+  async function ask(sql: string, statement: ScriptStatement): Promise<Reply> {
     await send(server.socket, [messageOf('Q', Buffer.from(`${sql}\0`))]);
     const reply = await replyOf(server, statement, place);
-    if (reply.error) throw failureOf(file, statement, reply.error, sql === statement.text);
-    for (const text of reply.values) await run({ ...statement, text, runsResult: false });
+    ({ isInTransaction } = reply);
     return reply;
+  }
+
+  async function run(statement: ScriptStatement): Promise<void> {
+    const sql = confine(statement.text, upstream, (rewrite) => rewrites.add(rewrite));
+    const maySkip = upstream.role !== null && callsFunction.test(sql);
+    const hasSavepoint = maySkip && isInTransaction;
+    if (hasSavepoint) await ask('SAVEPOINT inbox_sim', statement);
+    const { error, values } = await ask(sql, statement);
+    const isDenied = upstream.role !== null && error?.C === insufficientPrivilege;
+    if (isDenied && !maySkip) rewrites.add({ kind: 'failed', statement: shownStatement(statement.text) });
+    if (error && !(isDenied && maySkip)) throw failureOf(file, statement, error, sql === statement.text);
+    if (hasSavepoint) await ask(`${error ? 'ROLLBACK TO inbox_sim; ' : ''}RELEASE inbox_sim`, statement);
+    if (error) rewrites.add({ kind: 'denied', statement: `${shownStatement(sql)} (${error.M})` });
+    else for (const text of values) await run({ ...statement, text, runsResult: false });
   }
 
   const commit = { text: 'COMMIT', start: file.text.trimEnd().length, data: '', runsResult: false };
   try {
-    let reply = await replyOf(server, commit, place);
-    for (const statement of statementsOf(file.text)) {
-      if (!newerSetting.test(statement.text)) reply = await run(statement);
+    await replyOf(server, commit, place);
+    for (const statement of statementsOf(file.text, (rewrite) => rewrites.add(rewrite))) {
+      if (newerSetting.test(statement.text))
+        rewrites.add({ kind: 'client', statement: shownStatement(statement.text) });
+      else await run(statement);
     }
-    if (reply.isInTransaction) await run(commit);
+    if (isInTransaction) await run(commit);
   } finally {
     server.socket.end(messageOf('X'));
     // The backend closes the socket when it has gone, and the database can then be copied.

@@ -1,72 +1,155 @@
 // Scripts and services create their database and its roles. Here all names lead to one database and one user, and the
-// server may be the user's own. So such statements are rewritten. This guards against accidents; it is no sandbox.
+// server may be the user's own. So such statements are rewritten, and the user is told. This lets the usual scripts run;
+// what it misses, the server denies to the role of the run.
 
 import { type Token, tokensOf } from '../../postgres/sql/lexer.js';
 import { identifier, literal } from '../../postgres/sql/quote.js';
 import { isOperator, isWord, type StatementTokens, splitStatements } from '../../postgres/sql/split.js';
+import { needsSuperuser, superuserSetting } from './needs-superuser.js';
+import type { Rewrite } from './rewrites.js';
 import type { Upstream } from './upstream.js';
 
-type Place = Pick<Upstream, 'database' | 'ownsServer'>;
+type Place = Pick<Upstream, 'database' | 'ownsServer'> & { readonly role: { readonly superuser: string } | null };
+type Tell = (rewrite: Rewrite) => void;
+type Replacement = readonly [kind: Rewrite['kind'], sql: string];
 
 const nothing = "DO 'BEGIN END'";
+const skipped: Replacement = ['server', nothing];
 
 /** Spares most statements the lexer. */
 const firstWords = /\b(?:create|alter|drop|grant|revoke|reassign|comment\s+on)\b/i;
+const verbs = ['create', 'alter', 'drop', 'grant', 'revoke', 'reassign', 'comment', 'set', 'reset', 'execute'];
 
-/** A statement of PL/pgSQL, also as the text of an EXECUTE. */
-const changesServer =
-  /(?:;|\b(?:begin|then|else|loop|execute(?:\s+format\s*\()?))\s*'*(?:create|alter|drop)\s+(?:role|user|group|database)\s(?!\s*mapping\b)/i;
+const shownChars = 120;
 
 /** Rewrites the statements of `text` that reach beyond the database, and leaves all other bytes as they are. */
-export function confine(text: string, place: Place): string {
-  if (!firstWords.test(text)) return text;
-  let confined = '';
-  let at = 0;
-  for (const statement of splitStatements(text)) {
-    const replacement = replacementOf(text, statement, place);
-    if (replacement === null) continue;
-    confined += text.slice(at, statement.start) + replacement;
-    at = statement.end;
-  }
-  return confined + text.slice(at);
+export function confine(text: string, place: Place, tell: Tell): string {
+  if (!firstWords.test(text) && !(place.role && superuserSetting.test(text))) return text;
+  return replaceEach(text, splitStatements(text), (statement) =>
+    isWord(statement.tokens[0], 'do') && !place.ownsServer
+      ? confineBlock(text, statement, place, tell)
+      : told(replacementOf(text, statement, place), text.slice(statement.start, statement.end), tell),
+  );
 }
 
-function replacementOf(text: string, { tokens, start, end }: StatementTokens, place: Place): string | null {
+/** The start of a statement for the user, on one line. */
+export function shownStatement(sql: string): string {
+  let [shown, at] = ['', 0];
+  for (const token of tokensOf(sql)) {
+    if (token.kind === 'comment') continue;
+    shown += (token.start > at ? ' ' : '') + (isString(token) ? "'...'" : token.text);
+    at = token.end;
+    if (shown.length > shownChars) return `${shown.slice(0, shownChars).trim()}...`;
+  }
+  return shown.trim();
+}
+
+function told(replacement: Replacement | null, sql: string, tell: Tell): string | null {
+  if (replacement) tell({ kind: replacement[0], statement: shownStatement(sql) });
+  return replacement?.[1] ?? null;
+}
+
+function replaceEach(
+  text: string,
+  statements: readonly StatementTokens[],
+  replace: (statement: StatementTokens) => string | null,
+): string {
+  let [replaced, at] = ['', 0];
+  for (const statement of statements) {
+    const replacement = replace(statement);
+    if (replacement === null) continue;
+    replaced += text.slice(at, statement.start) + replacement;
+    at = statement.end;
+  }
+  return replaced + text.slice(at);
+}
+
+/** Treats each statement of a DO block like one outside, so that the rest of the block still runs. */
+function confineBlock(text: string, { tokens, start, end }: StatementTokens, place: Place, tell: Tell): string | null {
+  const token = tokens.find((each, index) => isString(each) && !isWord(tokens[index - 1], 'language'));
+  // The lexer does not decode the escapes of E'...'.
+  if (!token?.closed || !/^['$]/.test(token.text)) return null;
+  const body = token.value;
+  const confined = replaceEach(body, splitStatements(body).flatMap(withoutControlWords), (statement) => {
+    const own = body.slice(statement.start, statement.end);
+    if (!isWord(statement.tokens[0], 'execute')) return told(replacementOf(body, statement, place), own, tell);
+    const sql = executedText(statement.tokens);
+    return told(replacementOfExecute(own, sql, place), sql, tell);
+  });
+  if (confined === body) return null;
+  const tag = token.text.slice(0, token.text.indexOf('$', 1) + 1);
+  const quoted = token.kind === 'string' ? literal(confined) : tag + confined + tag;
+  return text.slice(start, token.start) + quoted + text.slice(token.end, end);
+}
+
+/** In PL/pgSQL, the text between two semicolons may begin with `IF ... THEN` or the like. */
+function withoutControlWords({ tokens, end }: StatementTokens): StatementTokens[] {
+  const index = tokens.findIndex(
+    (token, at) => isWord(token, ...verbs) && (at === 0 || isWord(tokens[at - 1], 'begin', 'then', 'else', 'loop')),
+  );
+  const first = tokens[index];
+  return first ? [{ tokens: tokens.slice(index), start: first.start, end }] : [];
+}
+
+/** What EXECUTE will run, with `_` for each part that is computed. */
+function executedText(tokens: readonly Token[]): string {
+  const strings = tokens.filter(isString).map(({ value }) => value);
+  if (isWord(tokens[1], 'format')) return (strings[0] ?? '').replace(/%(?:\d+\$)?[IsL]/g, '_');
+  if (!isString(tokens[1])) return '';
+  // A computed part may stand between quotes, as a password does.
+  return strings.join('_') + (isString(tokens.at(-1)) ? '' : '_');
+}
+
+function replacementOfExecute(own: string, sql: string, place: Place): Replacement | null {
+  const [statement, second] = splitStatements(sql);
+  const [kind] = (statement && !second && replacementOf(sql, statement, place)) || [];
+  if (kind === 'superuser') return place.role && [kind, asSuperuserBlock(own, place.role.superuser)];
+  if (kind === 'database')
+    return /\bcurrent_database\b/i.test(own) && /^\s*alter\s+database/i.test(sql) ? null : skipped;
+  const isSkipped = kind === 'server' || (kind === 'owner' && /^\s*alter\b/i.test(sql));
+  return isSkipped ? [kind, nothing] : null;
+}
+
+function replacementOf(text: string, { tokens, start, end }: StatementTokens, place: Place): Replacement | null {
   const [verb, object] = tokens;
   const own = text.slice(start, end);
   const isRole = isWord(object, 'role', 'user', 'group') && !isWord(tokens[2], 'mapping');
   if (isWord(verb, 'alter') && (isRole || isWord(object, 'database'))) {
     const setting = tokens[isWord(tokens[3], 'in') ? 6 : 3];
     const index = setting ? tokens.indexOf(setting) : -1;
-    const isDefault = setting && isWord(setting, 'set', 'reset') && !isWord(tokens[index + 1], 'tablespace', 'role');
-    return isDefault ? `ALTER DATABASE ${identifier(place.database)} ${text.slice(setting.start, end)}` : nothing;
+    if (!setting || !isWord(setting, 'set', 'reset') || isWord(tokens[index + 1], 'tablespace', 'role')) return skipped;
+    const ours = `ALTER DATABASE ${identifier(place.database)} ${text.slice(setting.start, end)}`;
+    return ['database', asSuperuser(ours, place)];
   }
   if (isWord(verb, 'create') && isRole) {
-    return place.ownsServer ? ignoring('duplicate_object OR unique_violation OR undefined_object', own) : nothing;
+    if (!place.ownsServer) return skipped;
+    return ['if-possible', ignoring('duplicate_object OR unique_violation OR undefined_object', own)];
   }
   if (isWord(verb, 'create', 'alter', 'drop', 'reassign')) {
-    if (isRole || isWord(object, 'database', 'tablespace', 'system', 'owned') || changesOwner(tokens)) return nothing;
+    if (isRole || isWord(object, 'database', 'tablespace', 'system', 'owned')) return skipped;
+    if (changesOwner(tokens)) return ['owner', nothing];
   }
-  if (isWord(verb, 'comment') && isWord(tokens[2], 'database', 'role', 'tablespace')) return nothing;
+  if (isWord(verb, 'comment') && isWord(tokens[2], 'database', 'role', 'tablespace')) return skipped;
   if (isWord(verb, 'grant', 'revoke') || (isWord(verb, 'alter') && isWord(object, 'default'))) {
     const on = tokens.findIndex((token) => isWord(token, 'on'));
-    const isShared = on < 0 ? !place.ownsServer : isWord(tokens[on + 1], 'database', 'tablespace', 'parameter');
-    return isShared ? nothing : ignoring('undefined_object OR unique_violation', own);
+    if (on < 0 ? !place.ownsServer : isWord(tokens[on + 1], 'database', 'tablespace', 'parameter')) return skipped;
+    const lenient = ignoring('undefined_object OR unique_violation', own);
+    // Without FOR ROLE, default privileges are those of the current role.
+    const isOfCurrentRole = isWord(verb, 'alter') && !tokens.some((token) => isWord(token, 'for'));
+    return ['if-possible', isOfCurrentRole ? lenient : asSuperuser(lenient, place)];
   }
   if (isWord(verb, 'create') && isWord(object, 'schema')) {
     const index = tokens.findIndex((token) => isWord(token, 'authorization'));
     const [before, word, role] = [tokens[index - 1], tokens[index], tokens[index + 1]];
     if (!word || !role || isWord(role, 'current_user', 'current_role', 'session_user')) return null;
     const name = isWord(before, 'schema', 'exists') ? role.text : '';
-    return text.slice(start, word.start) + name + text.slice(role.end, end);
+    return ['owner', text.slice(start, word.start) + name + text.slice(role.end, end)];
   }
-  return isWord(verb, 'do') && !place.ownsServer && tokens.some(isBodyForServer) ? nothing : null;
+  return place.role && needsSuperuser(tokens) ? ['superuser', asSuperuser(own, place)] : null;
 }
 
-function isBodyForServer({ kind, value }: Token): boolean {
-  if (kind !== 'string' && kind !== 'dollar-string') return false;
-  const code = tokensOf(value).filter((token) => token.kind !== 'comment');
-  return changesServer.test(code.map(({ text }) => text).join(' '));
+function isString(token: Token | undefined): boolean {
+  return token?.kind === 'string' || token?.kind === 'dollar-string';
 }
 
 /** `ALTER ... OWNER TO role`, without another action. */
@@ -78,4 +161,13 @@ function changesOwner(tokens: readonly Token[]): boolean {
 
 function ignoring(conditions: string, statement: string): string {
   return `DO ${literal(`BEGIN EXECUTE ${literal(statement)}; EXCEPTION WHEN ${conditions} THEN NULL; END`)}`;
+}
+
+function asSuperuser(statement: string, { role }: Place): string {
+  return role ? `DO ${literal(asSuperuserBlock(`EXECUTE ${literal(statement)}`, role.superuser))}` : statement;
+}
+
+/** An error ends the transaction, and with it the local setting. */
+function asSuperuserBlock(statement: string, superuser: string): string {
+  return `DECLARE inbox_sim_role text := current_setting('role'); BEGIN SET LOCAL ROLE ${superuser}; ${statement}; PERFORM set_config('role', inbox_sim_role, true); END`;
 }

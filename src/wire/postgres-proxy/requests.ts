@@ -24,7 +24,9 @@ export function readRequest(message: Buffer, upstream: Upstream): Request {
   const text = message.toString('utf8', start, Math.min(end, start + maxReportedBytes));
   // Latin-1 keeps the bytes of any client encoding.
   const sent = message.toString('latin1', start, end);
-  const confined = confine(sent, upstream);
+  const confined = confine(sent, upstream, ({ kind, statement }) =>
+    upstream.rewrites.add({ kind, statement: Buffer.from(statement, 'latin1').toString() }),
+  );
   if (confined === sent) return { message, text };
   const parts = [message.subarray(headerBytes, start), Buffer.from(confined, 'latin1'), message.subarray(end)];
   return { message: messageOf(type, ...parts), text };

@@ -1,3 +1,5 @@
+import type { Rewrite } from '../../wire/postgres-proxy/rewrites.js';
+
 /** The texts about keeping a service away from the user's real data. */
 export const safety = {
   dangers: {
@@ -10,6 +12,19 @@ export const safety = {
     question: 'Start it, trusting that it takes its addresses only from verify? (yes/no)',
     needsYes: 'nothing was started; if the service takes its addresses only from verify, add --yes',
     declined: 'nothing was started',
+  },
+  rewrites: {
+    heading: 'Some SQL has not run as it was written.',
+    kinds: {
+      server: 'Skipped, because it changes the whole server',
+      owner: 'The owner is left out, because one role owns everything',
+      database: 'Led to the database of this run',
+      'if-possible': 'Run so that a missing or an existing role is no error',
+      superuser: 'Run as a superuser, unlike the other statements',
+      denied: 'Skipped whole, because on your server the setup is no superuser (with --postgres local it is)',
+      failed: 'Failed, because on your server the setup is no superuser (with --postgres local it is)',
+      client: 'Skipped, because it needs psql or a newer server',
+    } satisfies Record<Rewrite['kind'], string>,
   },
   isolation: {
     fixedPort: 'The service has a fixed port, so schedules run one at a time. With --isolate, they run side by side.',

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { confine } from '../../../src/wire/postgres-proxy/confine.js';
 
 const nothing = "DO 'BEGIN END'";
-const on = (ownsServer: boolean, sql: string) => confine(sql, { database: 'ours', ownsServer });
+const on = (ownsServer: boolean, sql: string) => confine(sql, { database: 'ours', ownsServer, role: null }, () => {});
 
 it.each([
   'CREATE DATABASE shop',
@@ -21,13 +21,10 @@ it.each([
   expect([on(false, sql), on(true, sql)].map((text) => text.replace('/* first */ ', ''))).toEqual([nothing, nothing]);
 });
 
-it.each(['CREATE ROLE anna', 'GRANT admins TO anna', "DO 'BEGIN CREATE USER anna; END'"])(
-  '%s is run only on a server of our own',
-  (sql) => {
-    expect(on(false, sql)).toBe(nothing);
-    expect(on(true, sql)).toContain(sql);
-  },
-);
+it.each(['CREATE ROLE anna', 'GRANT admins TO anna'])('%s is run only on a server of our own', (sql) => {
+  expect(on(false, sql)).toBe(nothing);
+  expect(on(true, sql)).toContain(sql);
+});
 
 it.each([
   [
@@ -53,4 +50,38 @@ it.each([
   "DO $$ BEGIN CREATE TYPE action AS ENUM ('create user now'); END $$",
 ])('%s is left alone', (sql) => {
   expect(on(false, sql)).toBe(sql);
+});
+
+it.each([
+  'CREATE ROLE anna',
+  'GRANT admins TO anna',
+  'ALTER TABLE a OWNER TO anna',
+  "EXECUTE format('CREATE ROLE %I PASSWORD %L', name, secret)",
+  "EXECUTE 'GRANT ALL ON DATABASE ' || name || ' TO anna'",
+])('a DO block loses only %s', (sql) => {
+  const block = (inner: string) => `DO $a$ BEGIN IF true THEN ${inner}; END IF; CREATE TABLE a (); END $a$`;
+  expect([on(false, block(sql)), on(true, block(sql))]).toEqual([block(nothing), block(sql)]);
+});
+
+it.each([
+  "EXECUTE format('ALTER DATABASE %I SET search_path = a', current_database())",
+  "EXECUTE 'GRANT ' || what || ' ON a TO anna'",
+  'EXECUTE text',
+  'UPDATE a SET n = CASE WHEN n = 1 THEN comment ELSE reset END',
+])('a DO block keeps %s', (sql) => {
+  expect(on(false, `DO $$ BEGIN ${sql}; END $$`)).toBe(`DO $$ BEGIN ${sql}; END $$`);
+});
+
+it('tells each rewrite, without its passwords', () => {
+  const told: string[] = [];
+  const sql = `SELECT 1; CREATE USER anna /* app */\n PASSWORD 'secret'; ALTER TABLE a OWNER TO anna;
+    DO 'BEGIN EXECUTE ''ALTER ROLE anna PASSWORD ''''secret''''''; END'`;
+  confine(sql, { database: 'ours', ownsServer: false, role: null }, (each) =>
+    told.push(`${each.kind}: ${each.statement}`),
+  );
+  expect(told).toEqual([
+    "server: CREATE USER anna PASSWORD '...'",
+    'owner: ALTER TABLE a OWNER TO anna',
+    "server: ALTER ROLE anna PASSWORD '...'",
+  ]);
 });

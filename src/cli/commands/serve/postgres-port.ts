@@ -12,6 +12,7 @@ import type { CommitFaults } from '../../../wire/postgres-proxy/commit-rule.js';
 import { openPostgresProxy } from '../../../wire/postgres-proxy/proxy.js';
 import type { ProxyEvent } from '../../../wire/postgres-proxy/proxy-event.js';
 import type { ServeWording } from '../../../wording/en/serve.js';
+import { safetyWordings } from '../../../wording/safety-wordings.js';
 import { openServiceDatabases } from '../../local-postgres/service-databases.js';
 import { writeStderr } from '../../stderr.js';
 import type { LineFeed } from './line-feed.js';
@@ -41,6 +42,10 @@ export async function openPostgresPort(options: PortOptions): Promise<PostgresPo
   const databases = await openServiceDatabases(options.postgres).catch((error: unknown) => {
     throw asUsageError(error, options);
   });
+  databases.rewrites.onNew = ({ kind, statement }) => {
+    const text = `${safetyWordings[currentLanguage()].rewrites.kinds[kind]}: ${visible(statement)}`;
+    options.feed.add(() => [options.narrator.line('·', text, 'quiet')]);
+  };
   try {
     const database = await databases.create(null);
     const sentences = options.scenario ? await createTables(options.scenario, database, words) : [];
