@@ -15,6 +15,8 @@ import { hasVisibleTriggers, watchTables } from './watch-tables.js';
 
 interface DatabaseHost {
   readonly ownsServer: boolean;
+  readonly role: Upstream['role'];
+  readonly rewrites: Upstream['rewrites'];
   /** Its template was. */
   readonly isWatched: boolean;
   /** Runs SQL outside the database. */
@@ -52,7 +54,8 @@ export class Database {
     const tablesChanged = async () => {
       if (this.#isWatched && !this.#dropping) await this.#watchOnce();
     };
-    this.upstream = { address, database: name, ownsServer: host.ownsServer, tablesChanged };
+    const { ownsServer, role, rewrites } = host;
+    this.upstream = { address, database: name, ownsServer, role, rewrites, tablesChanged };
   }
 
   get isWatched(): boolean {
@@ -95,7 +98,7 @@ export class Database {
   /** Ends all sessions and prepared transactions, so that the database can be a template. */
   async endSessions(): Promise<void> {
     await this.disconnect();
-    const sessions = `FROM pg_stat_activity WHERE datname = ${literal(this.name)} AND usename = session_user`;
+    const sessions = `FROM pg_stat_activity WHERE datname = ${literal(this.name)} AND pg_has_role(usesysid, 'USAGE')`;
     await this.#whileLocked(async () => {
       const { rows } = await this.host.ask(`SELECT pg_terminate_backend(pid) ${sessions}`);
       return rows.length === 0 || null;

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CommitRule } from '../../../src/wire/postgres-proxy/commit-rule.js';
 import { messageOf } from '../../../src/wire/postgres-proxy/messages.js';
+import { sharedServer } from '../../support/embedded-server.js';
 import { execute, flush, query, type RawClient, sync, text, until, useProxy } from './proxied.js';
 
 const bench = useProxy(
@@ -129,7 +130,10 @@ describe('a held commit', () => {
     const client = (await bench.raw()).send(query(insert));
     await held();
     const other = await bench.client();
-    await other.query("SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory' AND objid = 0");
+    await (await sharedServer()).ask(
+      "SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory' AND objid = 0",
+      bench.database.name,
+    );
     await other.query('BEGIN; LOCK payments; ROLLBACK');
     bench.proxy.faults.release();
     expect(await client.take()).toEqual(['D', 'E 08006', 'Z I']);

@@ -6,6 +6,7 @@ import { View, verifyWordings } from '../../../report/verify/view.js';
 import { shellWord } from '../../../text/visible.js';
 import type { Databases } from '../../../verify/database/databases.js';
 import { CannotVerify, type Compared, nothingCompared, type Played, type Schedule } from '../../../verify/result.js';
+import { unplayed } from '../../../verify/schedule-runner.js';
 import { verify as verifyService } from '../../../verify/verify.js';
 import { localServer } from '../../engine.js';
 import { exitCodeByStatus } from '../../exit-codes.js';
@@ -17,6 +18,7 @@ import { diagnosticLayoutOf, displayOf, languageOf } from '../../terminal/termin
 import { guardRealData } from './confirm-dangers.js';
 import { ProgressDisplay } from './progress-display.js';
 import { invocationOf, subjectOf, verifyCommand } from './subject.js';
+import { tellRewrites } from './tell-rewrites.js';
 import { TimeLimit, within } from './time-limit.js';
 import { explainVerifyError } from './verify-errors.js';
 import type { VerifyFlags } from './verify-flags.js';
@@ -82,11 +84,11 @@ async function playAll(flags: VerifyFlags, budget: number, outputs: VerifyOutput
   /** Resolves to the error, if there is one. */
   const close = () => (closing ??= Promise.resolve(databases?.close()).catch((error: unknown) => error));
   const soFar = (stoppedBy: Ending['stoppedBy']): Ending => {
-    const unplayed = (schedule: Schedule) => (stoppedBy === null ? outOfTime(schedule) : []);
+    const rest = (schedule: Schedule) => (stoppedBy === null ? unplayed(schedule, { kind: 'out-of-time' }) : []);
     return {
       ...plan,
       ...compared,
-      played: plan.schedules.flatMap((each) => played.get(each.id) ?? unplayed(each)),
+      played: plan.schedules.flatMap((each) => played.get(each.id) ?? rest(each)),
       stoppedBy,
     };
   };
@@ -137,9 +139,6 @@ async function playAll(flags: VerifyFlags, budget: number, outputs: VerifyOutput
     : within(close(), dropMilliseconds));
   limit.cancel();
   progress.end();
+  tellRewrites(databases?.rewrites.all ?? [], onStderr);
   return { ...run, failure: run.failure ?? leftBehind };
-}
-
-function outOfTime(schedule: Schedule): Played {
-  return { schedule, outcome: { kind: 'out-of-time' }, start: null, happenings: [], milliseconds: 0 };
 }
