@@ -65,6 +65,30 @@ test('serve --postgres has the tables of a scenario, tells commits and their fau
   expect(await server.ask(`SELECT FROM pg_database WHERE datname = '${name}'`)).toEqual([]);
 });
 
+/** The objects that make a database "not empty" for EF Core and for Atlas. Both leave out what an extension owns. */
+const foreignObjects = `SELECT name FROM (
+    SELECT 'pg_class'::regclass, c.oid, nspname, relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+      WHERE relkind IN ('r', 'v', 'm', 'f', 'p')
+    UNION ALL SELECT 'pg_namespace', oid, nspname, nspname FROM pg_namespace WHERE nspname <> 'public'
+  ) AS objects (catalog, id, schema, name)
+  WHERE schema !~ '^(pg_|information_schema$)'
+    AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = catalog AND objid = id AND deptype = 'e')`;
+
+test('a new database of serve is empty, later shows only the tables of the client, and tells what it skips', async () => {
+  const { opening, shown, stop } = await served(['--postgres', (await sharedServer()).url]);
+  const client = new pg.Client({ connectionString: /^DATABASE_URL=(.*)/m.exec(opening)?.[1] }).on('error', () => {});
+  await client.connect();
+  const names = async (sql: string) => (await client.query(sql)).rows.map(({ name }) => name);
+  const seen = [await names(foreignObjects.replace(/AND NOT EXISTS.*/, ''))];
+  await client.query('CREATE TABLE revisions (id int); CREATE ROLE anna');
+  await client.query('INSERT INTO revisions VALUES (1)');
+  seen.push(await names(foreignObjects));
+  await shown(/whole server: CREATE ROLE anna\n.*COMMIT: insert revisions/s);
+  await client.end();
+  await stop();
+  expect(seen).toEqual([[], ['revisions']]);
+});
+
 test('the keys from 6 to 0 break a commit', () => {
   expect([...'67890'].map((key) => ruleText(ruleOfKey(key)!))).toEqual(
     ['lost-request', 'lost-reply', 'error 40001', 'delay', 'late-reply'].map((fault) => `commit: ${fault}`),
