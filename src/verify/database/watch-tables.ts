@@ -1,6 +1,7 @@
 import type { ServerAddress } from '../../postgres/server/address.js';
 import type { ServerConnection } from '../../postgres/server/connection.js';
 import { gateSchema, gateSql } from '../../wire/postgres-proxy/gate-sql.js';
+import { hasUserTable, hideGate } from './unseen-gate.js';
 import { expectPassing, isUserTable } from './user-tables.js';
 
 const reportRow = `${gateSchema}.report_row()`;
@@ -41,11 +42,12 @@ const scriptsQuery = `SELECT script FROM (
 
 /** Gives the triggers of the proxy to the tables that lack them. False if a table was locked. */
 export async function watchTables(connection: ServerConnection, address: ServerAddress): Promise<boolean> {
-  const { rows } = await connection.runInternal(`SELECT to_regprocedure('${reportRow}'), ${mayHide}`);
+  const { rows } = await connection.runInternal(`SELECT to_regprocedure('${reportRow}'), ${mayHide}, ${hasUserTable}`);
   // In one transaction, so that the service never sees the trigger.
   const run = (script: string) => connection.script(rows[0]?.[1] === 't' ? `${script}; ${hideTriggers}` : script);
   if (rows[0]?.[0] === null) {
-    const { failure } = await run(gateSql);
+    if (rows[0][2] === 'f') return true;
+    const { failure } = await run(`${gateSql}; ${hideGate}`);
     if (failure) expectPassing(failure, address);
   }
   let isComplete = true;
