@@ -258,6 +258,10 @@ steps:
   },
   'wrong-template': { wrong: 'env:\n  DB_DSN: ${postgres.uri}', right: 'env:\n  DB_DSN: ${postgres.url}' },
   'unusable-file': { wrong: 'setup:\n  - ./bin/api migrate', right: 'setup:\n  - run: ./bin/api migrate' },
+  'array-as-record': {
+    wrong: 'input:\n  # The file has [{"id": "e1"}, {"id": "e2"}].\n  - send: {topic: orders, file: events.json}',
+    right: 'input:\n  # The file has one object on each line.\n  - send: {topic: orders, file: events.jsonl}',
+  },
   'dead-actor': {
     wrong: 'steps:\n  - crash: history\n  - run: history',
     right: 'steps:\n  - crash: history\n  - restart: history\n  - run: history',

@@ -175,6 +175,8 @@ export interface WarningArgs {
   readonly 'keyless-outbox': { readonly process: string; readonly database: string };
   /** A service file has its own `advice`. */
   readonly 'skipped-migration': { readonly file: string; readonly why: SkipReason; readonly advice?: LocalText };
+  /** It occurs only in a service file. */
+  readonly 'array-as-record': { readonly file: string };
   readonly 'unused-label': { readonly label: string };
   /** YAML reads part of a text as a comment or an anchor. */
   readonly 'lost-words': { readonly sign: '#' | '&'; readonly lost: string };
@@ -266,6 +268,7 @@ const warnings: Readonly<Record<keyof WarningArgs, true>> = {
   'unused-actor': true,
   'keyless-outbox': true,
   'skipped-migration': true,
+  'array-as-record': true,
   'unused-label': true,
   'lost-words': true,
   'missing-translation': true,
@@ -289,7 +292,7 @@ export const ERROR_CODES = Object.keys(errors) as readonly (keyof ErrorArgs)[];
 export const WARNING_CODES = Object.keys(warnings) as readonly (keyof WarningArgs)[];
 export const DIAGNOSTIC_CODES: readonly DiagnosticCode[] = [...ERROR_CODES, ...WARNING_CODES];
 
-export const SERVICE_CODES: readonly DiagnosticCode[] = ['wrong-template', 'unusable-file'];
+export const SERVICE_CODES: readonly DiagnosticCode[] = ['wrong-template', 'unusable-file', 'array-as-record'];
 
 export function isWarning(code: DiagnosticCode): boolean {
   return Object.hasOwn(warnings, code);

@@ -2,7 +2,7 @@ import type { Span } from '../model/diagnostic.js';
 import type { Located, Reader } from '../scenario/yaml/reader.js';
 import { METHODS, type ReadHttp, type ReadInput, type ReadSend } from './grammar.js';
 import { serviceDefaults, serviceLimits } from './limits.js';
-import { type RecordLine, recordLines } from './record-lines.js';
+import { isArray, type RecordLine, recordLines } from './record-lines.js';
 import type { HttpInput, Input, SendInput, Service } from './service.js';
 import type { ServiceFiles } from './service-files.js';
 import { expected } from './texts.js';
@@ -57,7 +57,7 @@ function linkSend(send: ReadSend, { topics, files, reader }: InputScope): SendIn
     key: send.key?.value ?? null,
     headers: (send.headers ?? []).flat().map(({ name, value }) => [name.value, value.value] as const),
   } as const;
-  const lines = send.file ? linesOf(send.file, files) : [{ value: send.value?.value ?? null }];
+  const lines = send.file ? linesOf(send.file, files, reader) : [{ value: send.value?.value ?? null }];
   const records = lines.map((line) => ({ ...shared, ...line }));
   const count = topics.find(({ name }) => name === topic)?.partitions ?? serviceDefaults.partitions;
   const beyond = records.find(({ partition }) => partition !== null && partition >= count);
@@ -68,10 +68,12 @@ function linkSend(send: ReadSend, { topics, files, reader }: InputScope): SendIn
   return records;
 }
 
-function linesOf(path: Located<string>, files: ServiceFiles): readonly RecordLine[] {
+function linesOf(path: Located<string>, files: ServiceFiles, reader: Reader): readonly RecordLine[] {
   const text = files.text(path);
   const lines = text === undefined ? [] : recordLines(text, serviceLimits.inputs);
-  return Array.isArray(lines) ? lines : (files.refuse(path, lines) ?? []);
+  if (!Array.isArray(lines)) return files.refuse(path, lines) ?? [];
+  if (text !== undefined && isArray(text)) reader.report('array-as-record', path.span, { file: path.value });
+  return lines;
 }
 
 function linkHttp(http: ReadHttp, { processes, reader }: InputScope): HttpInput[] {

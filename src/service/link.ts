@@ -68,6 +68,8 @@ export class ServiceLinker {
       kafka: { port: this.#port(read.kafka?.port) },
       patience: read.patience ?? serviceDefaults.patience,
       startTimeout: read['start-timeout'] ?? serviceDefaults.startTimeout,
+      // Last, when all files have been read.
+      sources: this.#files.sources,
       parallel: read.parallel?.value ?? true,
     };
   }

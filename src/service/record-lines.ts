@@ -19,12 +19,17 @@ export function recordLines(text: string, most: number): RecordLine[] | LocalTex
   for (const [index, line] of text.split('\n').entries()) {
     if (line.trim() === '') continue;
     const parsed = parseExactly(line);
-    if (parsed === undefined) return otherFileProblems.notJson(index + 1);
+    if (parsed === undefined) return isArray(text) ? otherFileProblems.array : otherFileProblems.notJson(index + 1);
     const record = isJsonObject(parsed) && isEnvelope(Object.keys(parsed)) ? fromEnvelope(line) : { value: line };
     if (!record) return otherFileProblems.envelope(index + 1);
     if (records.push(record) > most) break;
   }
   return records.length > 0 ? records : otherFileProblems.noLines;
+}
+
+/** Whether the whole text is one JSON array. On one line it is a record, because a service may take batches. */
+export function isArray(text: string): boolean {
+  return text.trimStart().startsWith('[') && Array.isArray(parseExactly(text));
 }
 
 /** Beside other names, `$value` is no envelope: Json.NET writes it next to `$type`. */

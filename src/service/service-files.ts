@@ -20,11 +20,17 @@ export interface Surroundings {
 export class ServiceFiles {
   readonly #surroundings: Surroundings;
   readonly #reader: Reader;
+  readonly #sources = new Set<string>();
   #chars = 0;
 
   constructor(surroundings: Surroundings, reader: Reader) {
     this.#surroundings = surroundings;
     this.#reader = reader;
+  }
+
+  /** Absolute paths. */
+  get sources(): string[] {
+    return [...new Set([...this.#sources].map((name) => this.#surroundings.absolutePath(name)))];
   }
 
   refuse({ value, span }: Located<string>, why: FileProblem | LocalText): undefined {
@@ -38,6 +44,7 @@ export class ServiceFiles {
     if (this.#chars > serviceLimits.filesChars) return undefined;
     const file = this.#surroundings.readFile(path.value);
     if ('problem' in file) return this.refuse(path, (file.problem === 'missing' && ifMissing) || file.problem);
+    this.#sources.add(path.value);
     this.#chars += file.text.length;
     return this.#chars > serviceLimits.filesChars ? this.refuse(path, otherFileProblems.tooMuch) : file.text;
   }
@@ -52,6 +59,10 @@ export class ServiceFiles {
       if (!isListed) this.#reader.report('skipped-migration', span, { file, why, advice: skipAdvice[why] });
     }
     if (plan.applied.length === 0) return this.refuse(path, 'no-migrations');
+    // Down migrations do not run, but a report must not replace them either.
+    const beside = this.#surroundings.readFile.list?.(value);
+    for (const name of beside && 'names' in beside ? beside.names.toSorted() : [])
+      this.#sources.add(`${value}/${name}`);
     const files: { path: string; text: string }[] = [];
     for (const name of plan.applied) {
       const text = this.text({ value: name, span }, /\.sql$/i.test(name) ? undefined : otherFileProblems.notSql);

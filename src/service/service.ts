@@ -9,6 +9,8 @@ export interface Service {
   readonly file: string | null;
   /** The folder of the file, or the current one. It is `${folder}`, and a relative `cwd` starts there. */
   readonly folder: string;
+  /** The files that the loader has read for it, and the others in its folders of migrations. */
+  readonly sources: readonly string[];
   readonly setup: readonly SetupStep[];
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
   /** For the setup commands and every process. */

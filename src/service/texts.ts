@@ -132,6 +132,10 @@ export const otherFileProblems = {
     'it has no records; write one JSON value on each line',
     'в нём нет записей; пишите по одному значению JSON на строке',
   ),
+  array: text(
+    `it is a JSON array; write each item on a line of its own, as jq -c '.[]' does`,
+    `это массив JSON; запишите каждый элемент на отдельной строке, как это делает jq -c '.[]'`,
+  ),
   notJson: (line: number) =>
     text(
       `line ${line} is not JSON; write one JSON value on each line, and other text as {"$value": "text"}`,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { diagnosticExamples } from '../../src/explain/diagnostic-examples.js';
-import { WARNING_CODES } from '../../src/model/diagnostic.js';
+import { SERVICE_CODES, WARNING_CODES } from '../../src/model/diagnostic.js';
 import { programs } from '../../src/programs/registry.js';
 import { renderDiagnostics } from '../../src/report/errors/diagnostics.js';
 import { loadScenario } from '../../src/scenario/load.js';
@@ -234,7 +234,7 @@ describe('likely mistakes', () => {
 
   test('every warning has a case', () => {
     const codes = new Set(rows.flatMap(([, ...said]) => said.map((line) => line.split(/[ :]/)[2])));
-    expect(WARNING_CODES.filter((code) => !codes.has(code))).toEqual([]);
+    expect(WARNING_CODES.filter((code) => !codes.has(code) && !SERVICE_CODES.includes(code))).toEqual([]);
   });
 });
 

@@ -52,6 +52,7 @@ test('a command line describes a service of one process', async () => {
   ).toEqual({
     file: null,
     folder: '/root',
+    sources: ['/root/db/1.sql', '/root/db/2.go', '/root/events.jsonl'],
     setup: [{ kind: 'sql', files: [{ path: '/root/db/1.sql', text: 'SELECT 1' }] }],
     topics: [],
     env: {},

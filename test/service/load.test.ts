@@ -61,6 +61,11 @@ test('a file with every key, as Windows saves it', async () => {
     service: {
       file: '/root/shop/service.yaml',
       folder: '/root/shop',
+      sources: [
+        ...['10_b.down', '10_b.up', '2_a'].map((name) => `/root/migrations/${name}.sql`),
+        '/root/shop/seed.sql',
+        '/root/shop/app.ini.template',
+      ],
       setup: [
         {
           kind: 'sql',
@@ -165,6 +170,18 @@ test('a line of a JSONL file is the value as it stands, unless it is an envelope
     { ...record, key: null, value: null },
     { ...record, value: 'not\nJSON' },
   ]);
+});
+
+test.each([
+  ['[1, 2]\n', ['[1, 2]'], ['array-as-record']],
+  ['{"$value": [1, 2]}\n', ['[1, 2]'], []],
+  ['[1, 2]\n[3]\n', ['[1, 2]', '[3]'], []],
+])('an array on a line is one record, with a warning if it is the whole file: %j', async (lines, values, codes) => {
+  const loaded = await loadAmong(serviceAround('input: [{send: {topic: t, file: e.json}}]'), { 'shop/e.json': lines });
+  expect(loaded).toMatchObject({
+    service: { input: values.map((value) => ({ value })) },
+    warnings: codes.map((code) => ({ code })),
+  });
 });
 
 const isValid = new Ajv({ strict: true }).compile(serviceSchema());

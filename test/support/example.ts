@@ -7,6 +7,8 @@ import { loadService } from '../../src/service/load.js';
 export const exampleFiles = readAttached({
   'db/V1__tables.sql': 'CREATE TABLE t (a int)',
   'db/V2_index.sql': 'CREATE INDEX ON t (a)',
+  'events.json': '[{"id": "e1"}, {"id": "e2"}]',
+  'events.jsonl': '{"id": "e1"}\n{"id": "e2"}',
 });
 
 /** The base scenario of the examples. The keys of an example replace the keys here. */
@@ -36,7 +38,8 @@ export function diagnoseExample(
   code?: Diagnostic['code'],
 ): { text: string; diagnostics: readonly Diagnostic[] } {
   const isService = code !== undefined && SERVICE_CODES.includes(code);
-  const text = isService ? `${example}\nprocesses: {api: ./api}\ninput: [{http: {get: /}}]\n` : scenarioAround(example);
+  const input = example.startsWith('input:') ? '' : 'input: [{http: {get: /}}]\n';
+  const text = isService ? `${example}\nprocesses: {api: ./api}\n${input}` : scenarioAround(example);
   const loaded = isService
     ? loadService('x.yaml', text, { readFile: exampleFiles, absolutePath: (name) => name, hasVariable: () => true })
     : loadScenario(text, exampleFiles);

@@ -180,6 +180,10 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     means: 'A file in the folder of migrations does not run, although it may be a migration.',
     why: 'The scenario would run on another schema than yours, for example without a unique index. "inbox-sim show" lists the files that run. A file that "schema" names itself always runs.',
   },
+  'array-as-record': {
+    means: 'The file of records of a service has only one line, which is a JSON array.',
+    why: 'Each line is one record, so the service gets the whole array at once. Most services expect its items, and skip such a record.',
+  },
   'unused-label': {
     means: 'The step has a label that no fault refers to.',
     why: 'A label marks the step at which a delayed request or reply arrives. An unused label may mean that a fault refers to the wrong step.',

@@ -109,6 +109,8 @@ export const ru = {
     'wrong-template': ({ found, why }) => `не удаётся подставить ${found}: ${why.ru}`,
     'unusable-file': ({ file, why }) =>
       `нельзя использовать ${file}: ${typeof why === 'string' ? parts.fileProblem[why] : why.ru}`,
+    'array-as-record': ({ file }) =>
+      `в ${file} один массив JSON, и он уйдёт одной записью; чтобы отправить каждый элемент, запишите их по одному на строке, как это делает jq -c '.[]'; если запись и есть массив, напишите {"$value": [...]}`,
     'skipped-migration': ({ file, why, advice }) =>
       `файл ${file} пропущен: ${
         advice?.ru ??

@@ -32,6 +32,7 @@ export function serviceWith(parts: Partial<Service>): Service {
     ordered: [],
     elsewhere: { relay: false, offsets: false },
     isolate: false,
+    sources: [],
     postgres: { port: null, connects: 'at-start' },
     kafka: { port: null },
     patience: 1000,

@@ -1,14 +1,15 @@
 import type { Language } from '../../../model/text.js';
-import { splitSend } from '../../../report/verify/addition.js';
 import { summaryOf } from '../../../report/verify/cases.js';
 import { TextReport } from '../../../report/verify/text-report.js';
 import type { Ending } from '../../../report/verify/verdict.js';
 import { type Subject, View } from '../../../report/verify/view.js';
 import { escapeCiCommands } from '../../../text/visible.js';
+import { pathsOfCommands } from '../../../verify/launch/command-paths.js';
 import { namedOutput } from '../../files/named-output.js';
 import { type Output, standardOutput } from '../../output.js';
 import { displayOf } from '../../terminal/terminal.js';
 import { openSuiteOutputs } from '../test/suite-outputs.js';
+import { type SecretMask, secretMask } from './secret-mask.js';
 import type { VerifyFlags } from './verify-flags.js';
 
 export interface VerifyOutputs {
@@ -19,10 +20,21 @@ export interface VerifyOutputs {
   abandon(): void;
 }
 
-/** @throws UsageError if a file cannot be written, or must not be replaced. */
+/** Masks the arguments of every method, so that a new piece of the report cannot forget it. */
+function masking(report: TextReport, mask: SecretMask): TextReport {
+  return new Proxy(report, {
+    get(target, name) {
+      const member: unknown = Reflect.get(target, name);
+      return typeof member === 'function' ? (...args: unknown[]) => member.apply(target, mask(args)) : member;
+    },
+  });
+}
+
+/** All that the run has seen reaches the reports through here, with its secrets masked. @throws UsageError if a file cannot be written, or must not be replaced. */
 export function openVerifyOutputs(subject: Subject, flags: VerifyFlags, lang: Language): VerifyOutputs {
-  const { given } = subject;
-  const inputs = [given.target, ...given.setup, ...given.send.map((send) => splitSend(send).path)];
+  const { given, service } = subject;
+  const inputs = [given.target, ...service.sources, ...pathsOfCommands(service).files];
+  const mask = secretMask(service);
   const rules = { inputs, force: flags.force };
   const isPage = flags.format === 'html';
   const targets = flags.reporter ?? [{ reporter: 'default', file: isPage ? null : (flags.out ?? null) }];
@@ -30,7 +42,7 @@ export function openVerifyOutputs(subject: Subject, flags: VerifyFlags, lang: La
   const texts = targets
     .filter(({ reporter }) => reporter === 'default')
     .map(({ file }) => ({
-      report: new TextReport(new View(subject, lang, displayOf(stream, process.env, file !== null))),
+      report: masking(new TextReport(new View(subject, lang, displayOf(stream, process.env, file !== null))), mask),
       output:
         file === null ? standardOutput(stream) : namedOutput(flags.reporter ? '--reporter' : '--out', file, rules),
     }));
@@ -55,8 +67,9 @@ export function openVerifyOutputs(subject: Subject, flags: VerifyFlags, lang: La
   };
   return {
     print,
-    async finish(ending) {
-      print((report) => report.end(ending));
+    async finish(unmasked) {
+      print((report) => report.end(unmasked));
+      const ending = mask(unmasked);
       await finishPage(ending);
       for (const { output } of texts) await output.finish();
       const summary = summaryOf(ending, new View(subject, lang));

@@ -1,0 +1,100 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, expect, test, vi } from 'vitest';
+import { secretMask } from '../../../../src/cli/commands/verify/secret-mask.js';
+import { openVerifyOutputs } from '../../../../src/cli/commands/verify/verify-outputs.js';
+import { CannotVerify } from '../../../../src/verify/result.js';
+import { made, ofFile, service } from '../../../report/verify/made.js';
+import { sketches } from '../../../report/verify/sketches.js';
+import { cli, inFolder } from '../../../support/cli.js';
+import { writeFiles } from '../../../support/write-files.js';
+
+const label = '${env.TOKEN}';
+const withToken = { ...service, env: { API_KEY: `Bearer ${label}` } };
+const maskOf = (TOKEN: string) => secretMask(withToken, { TOKEN, OTHER: 'not named' });
+
+afterEach(() => vi.unstubAllEnvs());
+
+test.each([
+  ['s3cr3t-t0ken', 'key=s3cr3t-t0ken; not named', `key=${label}; not named`],
+  ['a"b/c d+e', '{"key":"a\\"b/c d+e"} ?key=a%22b%2Fc%20d%2Be', `{"key":"${label}"} ?key=${label}`],
+  ['s3cr3t-t0ken', 'Basic czNjcjN0LXQwa2Vu \\x7333637233742d74306b656e', `Basic ${label} \\x${label}`],
+  ['first line of a key\nsecond line of a key', 'second line of a key', label],
+  ['redis://app:hunter2@cache/0', 'wrong password hunter2', `wrong password ${label}`],
+  ['a-very-long-token', 'cut at a-very-lon…', `cut at ${label}…`],
+  ['info', 'info: information', `${label}: information`],
+  ['1', 'offset 1', 'offset 1'],
+])('the value %j is masked in %j', (token, text, masked) => {
+  expect(maskOf(token)(text)).toBe(masked);
+});
+
+test('a secret is masked at any depth, and our own words and untouched objects stay', () => {
+  const untouched = { rows: [['tea']] };
+  const stoppedBy = new CannotVerify({ kind: 'no-postgres' }, ['as postgres']);
+  const masked = maskOf('postgres')({
+    untouched,
+    stoppedBy,
+    bytes: Buffer.from('postgres'),
+    map: new Map([['a', ['postgres']]]),
+  });
+  expect(masked.untouched).toBe(untouched);
+  expect(masked.stoppedBy).toBeInstanceOf(CannotVerify);
+  expect([masked.stoppedBy.obstacle, masked.stoppedBy.log, `${masked.bytes}`, masked.map.get('a')]).toEqual([
+    { kind: 'no-postgres' },
+    [`as ${label}`],
+    label,
+    [label],
+  ]);
+});
+
+test('a value in a row is in no report of a finding, nor on its page', () =>
+  inFolder(async (folder) => {
+    const token = 's3cr3t-t0ken';
+    vi.stubEnv('TOKEN', token);
+    const { played, clean } = made(sketches['no-inbox']);
+    const leaking: typeof played = JSON.parse(
+      JSON.stringify({ ...played, happenings: [] }).replaceAll('"tea"', `"${token}"`),
+    );
+    const subject = { ...ofFile, service: withToken, replay: '1a' };
+    const ending = {
+      clean,
+      schedules: [leaking.schedule],
+      played: [leaking],
+      stoppedBy: null,
+      setAside: [],
+      unusedIgnores: [],
+    };
+    const reporter = (['default', 'junit', 'json'] as const).map((name) => ({
+      reporter: name,
+      file: join(folder, name),
+    }));
+    const outputs = openVerifyOutputs(
+      subject,
+      { budget: 1, format: 'html', out: join(folder, 'page'), reporter },
+      'en',
+    );
+    outputs.print((report) => report.played(leaking, clean));
+    await outputs.finish(ending);
+    for (const name of ['default', 'junit', 'json', 'page']) {
+      const text = readFileSync(join(folder, name), 'utf8');
+      expect([name, text.includes(token), text.includes(label)]).toEqual([name, false, true]);
+    }
+  }));
+
+test('a value that a command logs is not shown, however long it is', () =>
+  inFolder(async (cwd) => {
+    writeFiles(cwd, {
+      'service.yaml': `postgres: none\nenv: {KEY: "${label}"}\nsetup: [{run: 'echo "key $KEY"; false'}]
+processes: {api: "true"}\ninput: [{http: {get: /}}]\n`,
+    });
+    const env = { PATH: process.env.PATH, TOKEN: 's3cr3t'.repeat(300) };
+    const reporters = ['default', 'junit:report.xml', 'json:report.json'].map((each) => `--reporter=${each}`);
+    const { out, err } = await cli(['verify', 'service.yaml', '--yes', ...reporters], { cwd, env });
+    for (const text of [
+      out + err,
+      ...['report.xml', 'report.json'].map((name) => readFileSync(join(cwd, name), 'utf8')),
+    ]) {
+      expect(text).toContain(`key ${label}`);
+      expect(text).not.toContain('s3cr3t');
+    }
+  }));
