@@ -46,6 +46,7 @@ export function shop(mode: string, changed: Partial<Service> = {}): Service {
     ordered: [],
     elsewhere: { relay: false, offsets: false },
     isolate: false,
+    sources: [],
     postgres: { port: null, connects: 'at-start' },
     kafka: { port: null },
     patience: 1000,

@@ -38,6 +38,7 @@ export const service: Service = {
   ordered: [],
   elsewhere: { relay: false, offsets: false },
   isolate: false,
+  sources: [],
   postgres: { port: null, connects: 'at-start' },
   kafka: { port: null },
   patience: 70_000,
