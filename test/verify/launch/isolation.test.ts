@@ -145,6 +145,14 @@ describeOnLinux('in a namespace', () => {
       expect(`${await once((await namespace.connect(21_001)) as Socket, 'data')}`).toBe('hello');
     }));
 
+  test('localhost resolves for a client that asks only for the configured kinds of address', async () => {
+    const lookUp = `dns.lookup('localhost', { family: 4, hints: dns.ADDRCONFIG }, (error, to) => console.log(to))`;
+    const copy = await prepared({ processes: [processOf('one', `${node} -e "${lookUp}"`)] });
+    copy.start('one');
+    await eventually(() => expect(copy.log(1)).toHaveLength(1));
+    expect(copy.log(1)).toEqual([findPrograms().ip === null ? expect.any(String) : '127.0.0.1']);
+  });
+
   test('two copies have the same fixed port, and can be frozen and killed', async () => {
     const serve = `require('http').createServer((_, to) => to.end(process.pid + ' ' + require('fs').readlinkSync('/proc/self/ns/net'))).listen(process.env.PORT, 'localhost')`;
     const processes = [{ ...processOf('one', `${node} -e "${serve}"`), port: 21_080 }];

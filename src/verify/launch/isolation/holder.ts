@@ -38,8 +38,11 @@ function run(program: string, ...args: string[]): void {
 }
 
 function raiseLoopback({ programs: { ip, mount }, folder }: Layout): void {
-  if (ip !== null) run(ip, 'link', 'set', 'lo', 'up');
-  else {
+  if (ip !== null) {
+    run(ip, 'link', 'set', 'lo', 'up');
+    // With AI_ADDRCONFIG, glibc gives no IPv4 address for `localhost` while 127.0.0.1 is the only one.
+    run(ip, 'address', 'add', '127.0.0.2/8', 'dev', 'lo');
+  } else {
     // A new sysfs shows the devices of this namespace. The flags are IFF_UP and IFF_LOOPBACK.
     const sysfs = join(folder, 'sys');
     mkdirSync(sysfs);
