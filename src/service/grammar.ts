@@ -37,7 +37,7 @@ const name = matching(/^[\p{L}\p{N}][\p{L}\p{N}_-]{0,99}$/u, 'actor-name');
 const variables = entries(matching(/^[A-Za-z_]\w*$/, expected.variable), anyText, expected.variables);
 
 const fixedPort = key(
-  'Only for a port that is written into the code of the service. It must be free, and schedules then run one at a time.',
+  'Only for a port that is written into the code of the service. Without isolation it must be free, and schedules run one at a time.',
   integer(1, 65_535),
 );
 

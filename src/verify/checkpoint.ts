@@ -24,6 +24,7 @@ export interface CleanPlay {
   readonly end: State;
   readonly lags: readonly Lag[];
   readonly habits: Habits;
+  readonly startMilliseconds: number;
   /** Null if it has begun like any other run. */
   readonly shift: Shift | null;
   /** Whether a consumer has come only after the first input, which it may have missed. */

@@ -70,7 +70,9 @@ async function topicGuesses(bed: TestBed, [first]: readonly Checkpoint[]): Promi
 async function playInputs(bed: TestBed, options: CleanOptions, checkpoints: Checkpoint[]): Promise<CleanPlay> {
   const { pace, coldPace, tail, isSecond, onInput } = options;
   const { journal, ground } = bed;
+  const begun = performance.now();
   await startService(bed);
+  const startMilliseconds = performance.now() - begun;
   await bed.watchTables();
   journal.active();
   checkpoints.push(await comeToRest(bed, -1, pace + (isSecond ? timing.secondRunLater : 0), []));
@@ -91,7 +93,7 @@ async function playInputs(bed: TestBed, options: CleanOptions, checkpoints: Chec
   if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
   const [late, end, idle] = [habitsOf(bed), await bed.state(), journal.takeChanges()];
   const play = {
-    ...{ checkpoints, end, shift, longestPause, readsSnapshots },
+    ...{ checkpoints, end, shift, startMilliseconds, longestPause, readsSnapshots },
     lags: journal.kafka.lags(),
     habits: late,
     hasLateReader: late.topics.length > early.topics.length || late.readers.length > early.readers.length,

@@ -204,7 +204,9 @@ class CleanRuns {
     const { service } = this.ground;
     const isUsed = (topic: string) => plays[0].end.records.some((record) => record.topic === topic);
     const topics = service.topics.filter(({ name }) => !this.#guesses?.includes(name) || isUsed(name));
-    const ground = { ...this.ground, service: { ...service, topics } };
+    // A start that was waited for beyond the timeout must not count as stuck after a kill.
+    const startTimeout = Math.max(service.startTimeout, ...plays.map((play) => 2 * play.startMilliseconds));
+    const ground = { ...this.ground, service: { ...service, topics, startTimeout } };
     return {
       ground,
       plays,

@@ -166,6 +166,10 @@ export type Obstacle =
   | { readonly kind: 'port-taken'; readonly port: number }
   | { readonly kind: 'exits'; readonly process: string; readonly status: string }
   | { readonly kind: 'no-postgres' | 'no-kafka' }
+  /** The processes have kept the processor busy for all this time, and are not up yet. */
+  | { readonly kind: 'still-starting'; readonly milliseconds: number }
+  /** After a restart the service has read the catalog of triggers, where it finds ours, and has not come up. */
+  | { readonly kind: 'sees-triggers' }
   | { readonly kind: 'not-listening'; readonly process: string; readonly port: number }
   /** No consumer reads the input's topic. `reads` are the topics that the service does read. */
   | { readonly kind: 'topic-not-read'; readonly topic: string; readonly reads: readonly string[] }
@@ -212,8 +216,8 @@ export type Progress =
     };
 
 export interface VerifyOptions {
-  /** The id of the one schedule to play. */
-  readonly replay: string | null;
+  /** The ids of the schedules to play; null for all. */
+  readonly replay: readonly string[] | null;
   /** `index` is from 1. */
   readonly shard: { readonly index: number; readonly count: number } | null;
   /** The total time, in milliseconds. */

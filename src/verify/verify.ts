@@ -48,7 +48,6 @@ export async function verify(
     const key = 'detail' in each.refusal ? each.refusal.reason : JSON.stringify(each.refusal);
     if (refused.size < mostRefusals) refused.set(`${each.server} ${key}`, each);
   };
-  let unconfirmed: ReadonlyMap<string, Played> = new Map();
   let [reference, clean, schedules]: [Reference | null, CleanRun | null, readonly Schedule[]] = [null, null, []];
   try {
     options.onProgress({ phase: 'setup' });
@@ -65,7 +64,8 @@ export async function verify(
       options.onPlayed(each);
     };
     const runner = new ScheduleRunner(reference.ground, reference, turns, onPlayed, (error) => ended.abort(error));
-    unconfirmed = runner.unconfirmed;
+    // At once, because the clean-up may take longer than the caller waits.
+    signal.addEventListener('abort', () => runner.unconfirmed.forEach(onPlayed));
     let used = performance.eventLoopUtilization();
     const progress = setInterval(() => {
       if (options.workers === null) turns.setBusy(performance.eventLoopUtilization(used).utilization > busyShare);
@@ -77,7 +77,6 @@ export async function verify(
     await runner.end();
     signal.throwIfAborted();
   } catch (error) {
-    if (options.signal.aborted) for (const each of unconfirmed.values()) options.onPlayed(each);
     options.signal.throwIfAborted();
     const reason = ended.signal.aborted ? ended.signal.reason : error;
     if (reason !== outOfTime && reason !== finished) throw reason;
@@ -92,7 +91,7 @@ export async function verify(
     await launcher.close();
   }
   const cutShort = (schedule: Schedule): Played => {
-    const each = unconfirmed.get(schedule.id) ?? unplayed(schedule, { kind: 'out-of-time' });
+    const each = unplayed(schedule, { kind: 'out-of-time' });
     options.onPlayed(each);
     return each;
   };
@@ -128,9 +127,8 @@ function limitsFor({ service, postgres }: Ground, { plays }: Reference, { worker
 
 function chosen(schedules: readonly Schedule[], { replay, shard }: VerifyOptions): readonly Schedule[] {
   if (replay === null) return schedules.filter((_, at) => !shard || at % shard.count === shard.index - 1);
-  const schedule = schedules.find(({ id }) => id === replay);
-  if (!schedule) throw new UnknownSchedule(schedules);
-  return [schedule];
+  if (replay.some((id) => !schedules.some((schedule) => schedule.id === id))) throw new UnknownSchedule(schedules);
+  return schedules.filter(({ id }) => replay.includes(id));
 }
 
 function progressOf({ waits, unconfirmed }: ScheduleRunner, done: number, total: number) {

@@ -7,6 +7,7 @@ import {
   determinismRule,
   kafkaClientRule,
   nameRule,
+  namesRule,
   packageRule,
   type Rule,
   rankRule,
@@ -19,6 +20,7 @@ const sources = readSources(fileURLToPath(new URL('../../src', import.meta.url))
 const rules: readonly (readonly [name: string, rule: Rule])[] = [
   ['imports go to lower ranks only', rankRule],
   ["Kafka's clients only send requests", kafkaClientRule],
+  ['only the roles of verify read names', namesRule],
   ['stored output has its own words', storedRule],
   ['the core is deterministic', determinismRule],
   ['packages stay in their folders', packageRule],
@@ -107,6 +109,16 @@ describe("the rule about Kafka's clients", () => {
       "src/kafka/client/a.ts:1: src/kafka/network.ts is the broker's side; send a request instead",
     ]);
   });
+});
+
+it('the rule about names finds an import from outside the roles', () => {
+  const files = {
+    'verify/judge/roles/a.ts': "import { n } from './names.js';",
+    'verify/judge/b.ts': "import { n } from './roles/names.js';",
+  };
+  expect(found(namesRule, files)).toEqual([
+    'src/verify/judge/b.ts:1: only src/verify/judge/roles reads names; ask Roles instead',
+  ]);
 });
 
 describe('the rule about stored output', () => {

@@ -26,7 +26,7 @@ slow.describe('with PostgreSQL', () => {
           ...each,
           run: `exec "${process.execPath}" strict.mjs ${mode}`,
         }));
-        const verification = await verified({ ...service, processes }, databases, { replay });
+        const verification = await verified({ ...service, processes }, databases, { replay: [replay] });
         expect(verdictsOf(verification)).toEqual({ same: replay });
         const sent = verification.played[0]?.happenings.flatMap((each) => ('code' in each ? [each.code] : []));
         expect([...new Set(sent)]).toEqual(codes);

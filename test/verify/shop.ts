@@ -56,9 +56,35 @@ export function shop(mode: string, changed: Partial<Service> = {}): Service {
   };
 }
 
+interface Case {
+  readonly sql: string;
+  readonly input?: readonly object[];
+  readonly hasInbox?: boolean;
+  readonly hasPeer?: boolean;
+}
+
+/** A case of test/support/services/cases. */
+export async function caseOf(name: string, changed: Partial<Service> = {}): Promise<Service> {
+  const [{ cases }, { people }] = await Promise.all(
+    ['cases', 'parts'].map((file) => import(`${folder}/cases/${file}.mjs`)),
+  );
+  const { sql, input = people as object[], hasInbox, hasPeer }: Case = cases[name];
+  const inbox = hasInbox ? 'CREATE TABLE inbox (event_id text PRIMARY KEY, at timestamptz DEFAULT now());' : '';
+  const service = shop(hasPeer ? 'call-' : '');
+  return {
+    ...service,
+    setup: [{ kind: 'sql', files: [{ path: 'schema.sql', text: inbox + sql }] }],
+    env: hasPeer ? { PEER: '${stubs.payments.url}' } : {},
+    processes: service.processes.map((each) => ({ ...each, run: `exec "${process.execPath}" cases/run.mjs ${name}` })),
+    input: input.map((value) => ({ ...record('', 0, 'in'), key: null, value: JSON.stringify(value) })),
+    patience: 3000,
+    ...changed,
+  };
+}
+
 export function verified(service: Service, databases: Databases, changed: Partial<VerifyOptions> = {}) {
   const quiet = { onProgress() {}, onCleanRun() {}, onCompared() {}, onPlayed() {} };
-  const all = { replay: null, shard: null, budget: 170_000, workers: null, kafka: null };
+  const all = { replay: null, shard: null, budget: 230_000, workers: null, kafka: null };
   return verify(service, databases, { ...all, signal: new AbortController().signal, ...quiet, ...changed });
 }
 

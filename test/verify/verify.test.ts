@@ -50,7 +50,7 @@ describe.concurrent('a schedule', { timeout }, () => {
     ),
   )('of the mode %s, %s, ends %s', async (mode, replay, verdict) => {
     const service = shop(mode, verdict === 'same' ? { patience: 3000 } : {});
-    expect(verdictsOf(await verified(service, databases, { replay }))).toEqual({ [verdict]: replay });
+    expect(verdictsOf(await verified(service, databases, { replay: [replay] }))).toEqual({ [verdict]: replay });
   });
 
   for (const [what, mode] of [
@@ -70,7 +70,7 @@ describe.concurrent('a schedule', { timeout }, () => {
     const file = join(folder, 'slow');
     const service = shop('slows-down', { env: { SLOW_FILE: file, SLOW_MILLISECONDS: '4500' }, patience: 6000 });
     const verification = await verified(service, databases, {
-      replay: '3a',
+      replay: ['3a'],
       onCleanRun: () => writeFileSync(file, ''),
     });
     expect(verdictsOf(verification)).toEqual({ same: '3a' });
@@ -90,7 +90,7 @@ describe.concurrent('a schedule', { timeout }, () => {
 
   slow.test('meets the produce to a topic that the client does not create', async () => {
     const service = shop('outbox', { env: { CREATES_TOPICS: 'no' }, patience: 3000 });
-    const verification = await verified(service, databases, { replay: '3a' });
+    const verification = await verified(service, databases, { replay: ['3a'] });
     expect(verification.played.map(({ schedule, outcome }) => [schedule, outcome])).toMatchObject([
       [{ site: { change: { kind: 'produce', topic: 'order-events' } } }, { kind: 'same' }],
     ]);

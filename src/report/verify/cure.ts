@@ -124,7 +124,7 @@ function ofDoubled(found: Case): Cure | null {
   const marker = usual.findIndex((change) => writesAny(change, clean.inboxes));
   if (!differsIn('table') && (schedule.kind !== 'twice' || marker >= 0))
     return differsIn('stub') ? 'idempotency-key' : 'new-id';
-  if (isRequest) return 'repeated-request';
+  if (isRequest) return usual.slice(0, 1).some((change) => makesDifference(change, found)) ? 'repeated-request' : null;
   if (marker < 0) return usual.some(({ kind }) => kind === 'commit-transaction') ? 'kafka-transaction' : 'no-inbox';
   const work = usual.findIndex((change) => writesAny(change, tablesOfWork(found)));
   if (work >= 0 && work < marker && schedule.kind !== 'twice') return 'marker-last';
@@ -153,7 +153,10 @@ function ofLost(found: Case): Cure | null {
 
 function ofLostEvent(found: Case): Cure | null {
   const { finding, schedule, usual, clean, lasted, after } = found;
-  if (!usesOutbox(found)) return 'dual-write';
+  const hitsSend = schedule.kind !== 'twice' && ['produce', 'call'].includes(schedule.site.change.kind);
+  // The service has gone on to its next change, although the send had failed.
+  if (!usesOutbox(found))
+    return hitsSend && schedule.kind !== 'kill' && changesIn(after).length > 0 ? 'skipped' : 'dual-write';
   const isMark = (change: Change) =>
     isCommit(change) && change.writes.some(({ table, kind }) => kind !== 'insert' && clean.outboxes.includes(table));
   const inOutbox = finding.differences.filter(
@@ -165,6 +168,5 @@ function ofLostEvent(found: Case): Cure | null {
   const sentAt = usual.findLastIndex(({ kind }) => kind === 'produce' || kind === 'call');
   const lastMark = usual.findLastIndex(isMark);
   if (lastMark >= 0 && lastMark < sentAt) return 'marks-first';
-  const hitsSend = schedule.kind !== 'twice' && ['produce', 'call'].includes(schedule.site.change.kind);
   return hitsSend && changesIn(after).some(isMark) ? 'no-ack' : null;
 }

@@ -71,6 +71,7 @@ const startKinds = [
   'exits',
   'no-postgres',
   'no-kafka',
+  'still-starting',
   'not-listening',
   'topic-not-read',
 ] as const;
@@ -122,6 +123,13 @@ function explainStart(obstacle: OfStart, log: readonly string[], tables: Advice[
       };
     case 'no-kafka':
       return { what: words.noKafka, advice: [...tables, [words.ownVariables, kafkaVariable], slowStart] };
+    case 'still-starting': {
+      const lines = [`start-timeout: ${Math.ceil(obstacle.milliseconds / 1000)}s`];
+      return {
+        what: words.stillStarting(durationText(obstacle.milliseconds, lang)),
+        advice: [[words.startsSlowly, { lines }]],
+      };
+    }
     case 'not-listening': {
       const address = `127.0.0.1:\${processes.${obstacle.process}.port}`;
       return {
@@ -193,6 +201,8 @@ function explainRun(
         ),
         advice: tables.length > 0 ? tables : [[words.poison(view.subject.lessonCommand('poison-record'))]],
       };
+    case 'sees-triggers':
+      return { what: words.seesTriggers, advice: [[words.allowTriggers]] };
     case 'unknown-topic':
       return {
         what: words.unknownTopic,

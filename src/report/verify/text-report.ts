@@ -65,7 +65,8 @@ export class TextReport {
       '',
       ...warningLines(each, view),
     ]);
-    return textOf([...warnings, '', ...heading, ...obstacleDetails(stoppedBy, view)]);
+    const summary = ending.played.length > 0 ? closingLines(ending, view) : warnings;
+    return textOf([...summary, '', ...heading, ...obstacleDetails(stoppedBy, view)]);
   }
 }
 

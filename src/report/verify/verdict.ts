@@ -41,7 +41,7 @@ export function shortfallOf(
   { words, subject, lang }: View,
 ): string | null {
   const budget = durationText(subject.budget, lang);
-  if (stoppedBy === 'interrupt') return words.interrupted(schedules.length - played.length);
+  if (stoppedBy !== null) return words.interrupted(schedules.length - played.length);
   if (clean === null) return words.outOfTimeEarly(budget);
   if (played.some(({ outcome }) => outcome.kind === 'out-of-time')) return words.outOfTime(budget);
   if (schedules.length === 0) return words.emptyShard;

@@ -6,6 +6,10 @@ import type { TestBed } from './test-bed.js';
 const settledMilliseconds = 500;
 /** How long a process may show no sign of life before the next one starts anyway, and a working service may lack something. */
 const benefitOfDoubt = 10_000;
+/** A service that is still busy at its start timeout gets up to so many of them. */
+const mostTimeouts = 5;
+/** On a loaded machine a busy process gets only a small share of the time. */
+const busy = { window: 1500, share: 0.08 };
 
 /**
  * Starts the processes in order, and waits until the service can take input.
@@ -28,8 +32,20 @@ export async function startService(bed: TestBed): Promise<void> {
     // With several processes, the one that we wait for may simply be slower.
     if (service.processes.length === 1 && journal.kafka.fetchedTopics().length > 0) consumingSince ??= now;
     const isHopeless = bed.habits.topics.length === 0 && now - (consumingSince ?? now) > benefitOfDoubt;
-    if (isHopeless || now - begun > service.startTimeout) throw new CannotVerify(obstacleOf(bed, lack));
+    if (!isHopeless && now - begun <= service.startTimeout) continue;
+    if (isHopeless || !(await isBusy(bed))) {
+      if (await bed.lack()) throw new CannotVerify(obstacleOf(bed, lack));
+    } else if (now - begun > mostTimeouts * service.startTimeout)
+      throw new CannotVerify({ kind: 'still-starting', milliseconds: mostTimeouts * service.startTimeout });
   }
+}
+
+/** A JVM that loads its classes uses the processor, and one that waits for a wrong address hardly does. */
+async function isBusy(bed: TestBed): Promise<boolean> {
+  const { copy } = bed.first;
+  const before = copy.processorTime();
+  await bed.waitWhile(async () => (await bed.lack()) !== null, busy.window);
+  return copy.processorTime() - before > busy.share * busy.window;
 }
 
 async function signOfLife(bed: TestBed, process: string): Promise<void> {

@@ -124,6 +124,13 @@ export class TestBed {
     await this.servers.database?.watch();
   }
 
+  /** Whether a statement of the service has found our triggers in the catalog. */
+  async hasShownTriggers(): Promise<boolean> {
+    for (const text of this.journal.statements.keys())
+      if (await this.servers.database?.showsTriggersTo(text)) return true;
+    return false;
+  }
+
   /** Whether the process accepts connections. */
   async isListening(process: string): Promise<boolean> {
     if (!this.#listening.has(process) && (await acceptsConnections(this.first.copy, process)))

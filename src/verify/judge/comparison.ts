@@ -2,7 +2,8 @@ import type { State, Table } from '../state.js';
 import { type Merged, mergeCopies } from './copies.js';
 import type { Place, SetAside } from './difference.js';
 import { type Entry, fieldKey, type Leaf } from './entries.js';
-import { type Cell, type Fact, renamed, varying } from './facts.js';
+import { type Cell, type Fact, renamed, shapeOf, varying } from './facts.js';
+import { addTo } from './groups.js';
 import { type Matching, match } from './matching.js';
 import { type Mismatch, mismatchesOf } from './mismatches.js';
 import { isAdvice, isLeftOut, type Role, type Trust } from './roles/role.js';
@@ -61,8 +62,13 @@ export class Comparer {
       this.isLeftOutEntry(entry);
     const noted = new Set(entries[1]?.filter(isNote).map(rowKey));
     const extra = matching.extra.filter((fact) => !theirs?.harmless.has(fact));
-    const mismatches = mismatchesOf({ ...matching, extra }, expected).filter(
-      ({ kind, fact }) => kind !== 'missing' || !noted.has(rowKey(fact.entry)),
+    const failed = extra.length > 0 ? this.failedRowsOf(found) : new Map<string, Role[]>();
+    const isFailedAttempt = (fact: Fact) => {
+      const role = failed.get(shapeOf(fact))?.pop();
+      return role !== undefined && this.trusts(role);
+    };
+    const mismatches = mismatchesOf({ ...matching, extra }, expected).filter(({ kind, fact }) =>
+      kind === 'missing' ? !noted.has(rowKey(fact.entry)) : kind !== 'extra' || !isFailedAttempt(fact),
     );
     return { expected, found, matching, mismatches };
   }
@@ -96,10 +102,22 @@ export class Comparer {
     return { ...state, tables };
   }
 
+  /** By shape, because the matching may have paired a failed row and left its good twin. */
+  private failedRowsOf(facts: readonly Fact[]): Map<string, Role[]> {
+    const rows = new Map<string, Role[]>();
+    for (const fact of facts) {
+      const role = this.roles.ofFailedRow(fact.entry);
+      if (role) addTo(rows, shapeOf(fact), role);
+    }
+    return rows;
+  }
+
   private cellOf(entry: Entry, leaf: Leaf): Cell | null {
     const { place } = entry;
     const role = this.roles.ofField(entry, leaf);
     if (isLeftOut(role) && this.follows(role, place, leaf.field, role.kind)) return null;
+    const mark = isLeftOut(role) ? null : this.roles.ofMark(entry, leaf);
+    if (mark && this.trusts(mark)) return this.cellOf(entry, mark.clean);
     // A null is the same as no field, so that a field that is left out takes its object with it.
     if (leaf.text === null || leaf.text === '{}') return null;
     if (role.kind === 'stamp' && this.follows(role, place, leaf.field, 'time'))

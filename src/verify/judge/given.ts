@@ -40,6 +40,7 @@ const plain = (text: string): string => (/^-?\d+\.\d+$/.test(text) ? text.replac
 /** The values that the input, the stubs' answers and the seed rows have given to the service. */
 export class Given {
   readonly messages: readonly Message[];
+  private readonly routes: ReadonlySet<string>;
   private readonly input = new Set<string>();
   private readonly inputByName = new Set<string>();
   private readonly answers = new Set<string | null>();
@@ -49,6 +50,7 @@ export class Given {
 
   constructor(input: readonly Input[], answers: readonly string[], seed: Seed, now: number) {
     this.messages = messagesOf(input);
+    this.routes = new Set(input.map((each) => (each.kind === 'send' ? each.topic : each.path)));
     const leaves = this.messages.flatMap(({ content, envelope }) => [...content, ...envelope]);
     const answered = answers.flatMap((answer) => leavesOfText('', answer));
     for (const { text } of answered) this.answers.add(text);
@@ -83,6 +85,11 @@ export class Given {
 
   isInput(text: string): boolean {
     return this.input.has(plain(text));
+  }
+
+  /** Whether the text only tells where an input has arrived: its topic, or its path, also after the method. */
+  isRoute(text: string | null): boolean {
+    return text !== null && this.routes.has(text.replace(/^[A-Z]+ (?=\/)/, ''));
   }
 
   /** An answer of a stub counts as input too. */

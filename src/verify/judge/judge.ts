@@ -9,7 +9,7 @@ import { type Entry, placeKey } from './entries.js';
 import { type Fact, shapeOf } from './facts.js';
 import { Given } from './given.js';
 import { groupBy } from './groups.js';
-import { counterpartsOf, differenceOf } from './mismatches.js';
+import { asChangedCopy, counterpartsOf, differenceOf } from './mismatches.js';
 import { reorderingsOf } from './order.js';
 import { type Observations, Observed } from './roles/observed.js';
 import { isAdvice, type Role, type Trust } from './roles/role.js';
@@ -68,12 +68,11 @@ export class Judge {
     const { comparison, advice } = this.strict(expected, found);
     if (comparison.mismatches.length === 0) return [];
     const questions = [...advice.values()].map(({ entry, source }) => {
-      const others = this.comparer((role) => !isAdvice(role) || role.entry !== entry);
-      return {
-        entry,
-        isByName: source === 'name',
-        differences: differencesOf(others.compare(expected, found), expected),
-      };
+      const rest = this.comparer((role) => !isAdvice(role) || role.entry !== entry).compare(expected, found);
+      const mismatches = rest.mismatches.map((each) =>
+        asChangedCopy(each, rest.found, ({ leaf }) => `${each.fact.entry.place.name}.${leaf.field}` === entry),
+      );
+      return { entry, isByName: source === 'name', differences: differencesOf({ ...rest, mismatches }, expected) };
     });
     const needed = questions.filter(({ differences }) => differences.length > 0);
     if (needed.length > 0) return needed;

@@ -64,6 +64,22 @@ export function mismatchesOf({ pairs, missing, extra, renames }: Matching, expec
   return mismatches;
 }
 
+/** A copy of an event that only `field` tells from the first one, as a change of that field. */
+export function asChangedCopy(mismatch: Mismatch, found: readonly Fact[], isField: (cell: Cell) => boolean): Mismatch {
+  const { fact } = mismatch;
+  if (mismatch.kind !== 'extra' || fact.entry.table !== null) return mismatch;
+  const isSame = (one: Cell, other: Cell) => one.leaf.text === other.leaf.text;
+  const [closest] = found
+    .filter((other) => other !== fact && placeKey(other.entry.place) === placeKey(fact.entry.place))
+    .slice(-MAX_TRIES)
+    .map((expected) => ({ expected, changes: changesOf(expected, fact, isSame) }))
+    .sort((one, other) => one.changes.length - other.changes.length);
+  const changes = closest?.changes.filter(({ expected, found: cell }) =>
+    [expected, cell].some((each) => each && isField(each)),
+  );
+  return closest && changes?.length ? { kind: 'changed', fact, expected: closest.expected, changes } : mismatch;
+}
+
 const isOtherKey = ({ expected, found }: Change): boolean =>
   Boolean(expected?.leaf.column?.isKey) &&
   expected !== undefined &&

@@ -19,6 +19,8 @@ interface Entry {
   readonly group: number;
   readonly session: number;
   readonly started: number;
+  /** The processor time that it and its ended children have used, in ticks. */
+  readonly used: number;
   /** It has closed its files and ports, although its parent may not have collected it. */
   readonly hasEnded: boolean;
 }
@@ -58,6 +60,11 @@ export class ProcessTree {
       if (strays.length === 0) return;
       members = this.#search();
     }
+  }
+
+  /** In milliseconds; 0 on a system without `/proc`, whose tick is 10 ms. */
+  processorTime(): number {
+    return this.#search().reduce((sum, { used }) => sum + 10 * used, 0);
   }
 
   /** Sends SIGKILL at once, and resolves when the processes have let go of their ports. */
@@ -133,5 +140,6 @@ function entryOf(pid: number): Entry | null {
   const field = (number: number) => Number(fields[number - 3]);
   // The main thread is a zombie before the other threads have ended.
   const hasEnded = /^[ZX]$/.test(fields[0] ?? '') && field(20) <= 1;
-  return { pid, parent: field(4), group: field(5), session: field(6), started: field(22), hasEnded };
+  const used = field(14) + field(15) + field(16) + field(17);
+  return { pid, parent: field(4), group: field(5), session: field(6), started: field(22), used, hasEnded };
 }

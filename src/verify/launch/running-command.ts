@@ -59,6 +59,10 @@ export class RunningCommand {
     if (this.#state !== 'ending') this.#tree?.signal(signal);
   }
 
+  processorTime(): number {
+    return this.#tree?.processorTime() ?? 0;
+  }
+
   /** Has sent SIGKILL when it returns. */
   async kill(): Promise<void> {
     this.#status = null;

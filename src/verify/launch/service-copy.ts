@@ -137,6 +137,11 @@ export class ServiceCopy {
     return this.#namespace ? this.#namespace.connect(port).catch(asObstacle) : connectToLoopback(port);
   }
 
+  /** What the running processes have used of the processor, in milliseconds. */
+  processorTime(): number {
+    return [...this.#running.values()].reduce((sum, running) => sum + running.processorTime(), 0);
+  }
+
   freeze(): void {
     for (const running of this.#running.values()) running.signal('SIGSTOP');
   }

@@ -6,7 +6,7 @@ import { disagreement } from '../clean-verdict.js';
 import type { Question } from '../judge/difference.js';
 import { kindOf, mayRepeat } from '../plan.js';
 import type { Reference } from '../reference.js';
-import type { Finding, Happening, Schedule } from '../result.js';
+import { CannotVerify, type Finding, type Happening, type Schedule } from '../result.js';
 import type { State } from '../state.js';
 import { outageAttempts, timing } from '../timing.js';
 import type { Turn } from '../turns.js';
@@ -153,6 +153,8 @@ class SchedulePlayer {
     const finding = differs ? findingOf(goal, before, await bed.state(), false) : null;
     const end = await lastChance(goal, before, waiting);
     if (typeof end !== 'object') this.revived ??= finding;
+    else if (end.finding.diagnosis.name === 'stuck' && (await bed.lack()) && (await bed.hasShownTriggers()))
+      throw new CannotVerify({ kind: 'sees-triggers' });
     return end;
   }
 

@@ -19,7 +19,7 @@ export const verify = {
     'needs-restart':
       'The service came to the right end only because verify restarted it. In production it would stand still until its next restart. This is a warning.',
     'not-confirmed':
-      'The end differed once, but not when the schedule was played again alone. The cause may be a race in the service, or a busy machine. Try it several times with --replay. This is a warning.',
+      'The end differed once, but not when the schedule was played again. The cause may be a race in the service, or a busy machine. Try it several times with --replay. This is a warning.',
     suspected:
       'The end differed once, and the run ended before the schedule was played again. So the difference is neither confirmed nor cleared. Play it with --replay.',
     'not-fired':

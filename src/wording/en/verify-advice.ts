@@ -10,7 +10,7 @@ export const advice = {
   setupCommand: 'A setup command gets DATABASE_URL and PG*. If it reads another variable, set that one.',
   portTaken: (port: number) => `port ${port} is taken`,
   freePort:
-    'Stop the program that listens there. Better, remove this "port" from the service file, and let the service take the address from a variable.',
+    'Stop the program that listens there. Better, remove this "port" from the service file, and let the service take the address from a variable. On Linux, --isolate gives each copy all ports.',
   exits: (process: string, status: string) => `the process ${process} keeps exiting (${status})`,
   notFound: 'The shell cannot find or execute the command. Build the service first, and check the path.',
   lacksCode: 'A file or a library of the service is missing. Build it, install its dependencies, and check the path.',
@@ -23,6 +23,11 @@ export const advice = {
     'Until it connects, it gets no record. If it connects only on first use, say so; without a database, write "postgres: none".',
   noKafka: 'no consumer of the service has connected to the Kafka of verify',
   slowStart: (timeout: string) => `If it needs more than ${timeout} to start, allow more.`,
+  stillStarting: (time: string) => `after ${time} the service is still busy, and is not up yet`,
+  startsSlowly: 'If it is compiling, build it beforehand. If its start takes so long, raise start-timeout.',
+  seesTriggers: 'the service does not start again, and has read the triggers of verify in the catalog',
+  allowTriggers:
+    'verify sees commits through triggers whose names begin with "!inbox_sim". Let the check of the schema pass them over.',
   notListening: (process: string, port: number) => `the process ${process} does not listen on port ${port}`,
   ownPort: 'It gets that port in PORT. If it reads another variable, set that one.',
   topicNotRead: (topic: string) => `the service does not read the topic ${topic}, where the input goes`,

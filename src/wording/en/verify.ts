@@ -59,7 +59,7 @@ export const verify = {
       `Even after a restart, group ${group} leaves ${pluralize(records, 'record')} of ${topic} uncommitted.`,
   },
   warnings: {
-    'not-confirmed': 'It differed once, but not when it was played again alone. This may be a race in the service.',
+    'not-confirmed': 'It differed once, but not when it was played again. This may be a race in the service.',
     'needs-restart':
       'The service has come right only because verify restarted it after the patience. Until then it differed as shown. In production nothing may restart a process that is alive.',
     'not-fired': 'The change did not come this time, so the schedule has shown nothing.',

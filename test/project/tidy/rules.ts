@@ -122,6 +122,16 @@ export const kafkaClientRule: Rule = (sources) =>
         .map(({ file, line }) => `${place(source, line)}: src/${file} is the broker's side; send a request instead`),
     );
 
+/** A name may advise a role. What compares, names or explains a difference reads the roles. */
+export const namesRule: Rule = (sources) =>
+  sources
+    .filter(({ path }) => !path.startsWith('verify/judge/roles/'))
+    .flatMap((source) =>
+      importsOf(source)
+        .filter(({ file }) => file === 'verify/judge/roles/names.ts')
+        .map(({ line }) => `${place(source, line)}: only src/verify/judge/roles reads names; ask Roles instead`),
+    );
+
 /** The folders that may import each package. No folder may import a package that is missing here. */
 const packages: Readonly<Record<string, readonly string[]>> = {
   '@electric-sql/pglite': ['postgres'],

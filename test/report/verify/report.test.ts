@@ -125,6 +125,8 @@ const obstacles: readonly (readonly [Obstacle, string[]?])[] = [
   [{ kind: 'exits', process: 'api', status: 'exit 0' }],
   [{ kind: 'no-postgres' }, ['connecting to db:5432']],
   [{ kind: 'no-kafka' }],
+  [{ kind: 'still-starting', milliseconds: 300_000 }, ['Starting Shop using Java 17']],
+  [{ kind: 'sees-triggers' }, ['schema drift']],
   [{ kind: 'not-listening', process: 'api', port: 12_000 }, ['listening on :8080']],
   [{ kind: 'topic-not-read', topic: 'orders', reads: ['orders.v1'] }],
   [{ kind: 'topic-not-read', topic: 'orders', reads: [] }],
@@ -286,6 +288,15 @@ test.each<[string, Partial<(typeof sketches)['parked']>, string | null]>([
       steps: [does.request, does.fault(changes.order, 'lost-request'), does.response(500)],
     },
     null,
+  ],
+  [
+    'the error of a call is swallowed',
+    {
+      ...{ kind: 'error', usual: [changes.call, changes.work], diagnosis: { name: 'half-done', event: 'lost' } },
+      differences: [differs.missing('stub', 'payments')],
+      steps: [does.record(), does.error(changes.call, '503'), does.commit(rows.work)],
+    },
+    'skipped',
   ],
 ])('no cure contradicts the timeline: %s', (_, changed, cure) => {
   const { played, finding: found, clean: run } = made({ ...sketches['offset-first'], ...changed });

@@ -18,6 +18,10 @@ export function connectProducer() {
   return producer.connect();
 }
 
+export function sendRecord(topic, record) {
+  return producer.send({ topic, messages: [record] });
+}
+
 export function publish(topic, key, value) {
-  return producer.send({ topic, messages: [{ key, value: JSON.stringify(value) }] });
+  return sendRecord(topic, { key, value: JSON.stringify(value) });
 }

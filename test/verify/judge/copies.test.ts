@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Call } from '../../../src/verify/state.js';
-import { call, event, hex, iso, judgeOf, state, table, uuid } from './states.js';
+import { call, event, hex, iso, judgeOf, lineOf, state, table, uuid } from './states.js';
 
 describe('an event that is sent again', () => {
   type Send = (order: string, send: number) => ReturnType<typeof event>;
@@ -19,6 +19,7 @@ describe('an event that is sent again', () => {
       'with a new trace',
       (order, send) => event('out', null, { order }, { traceparent: `00-${hex(send, 32)}-${hex(send, 16)}-01` }),
     ],
+    ['with a new X-Request-Id', (order, send) => event('out', null, { order }, { 'X-Request-Id': fresh(send) })],
   ])('counts once %s', (_how, send) => {
     expect(again(send)).toEqual([]);
   });
@@ -37,8 +38,8 @@ describe('an event that is sent again', () => {
     ],
     [
       'with a new request id',
-      (order, send) => event('out', null, { order }, { 'X-Request-Id': fresh(send) }),
-      ['out.headers.X-Request-Id'],
+      (order, send) => event('out', null, { order }, { requestId: fresh(send) }),
+      ['out.headers.requestId'],
     ],
     [
       'with a new id in a header',
@@ -61,6 +62,14 @@ describe('an event that is sent again', () => {
         ...sends.map((send) => event('out', null, { nomer: uuid(run) }, { [header]: fresh(send) })),
       );
     expect(judgeOf((run) => end(run, run)).lines(end(3, 4, 5))).toEqual(differences);
+  });
+
+  it('shows both values in its question', () => {
+    const sent = (attempt: number) => event('out', null, { id: 'e1', attempt });
+    const { judge, expected } = judgeOf(() => state(sent(1)));
+    expect(
+      judge.questions(expected, state(sent(1), sent(2))).flatMap(({ differences }) => differences.map(lineOf)),
+    ).toEqual(['out value.attempt 2, not 1']);
   });
 
   it('counts as the user says', () => {
@@ -165,6 +174,15 @@ describe('an outside call that is made again', () => {
       ],
     ])('%s', (_, made, comesAgain, differences) => {
       expect(repeated(made, comesAgain)).toEqual(differences);
+    });
+
+    it('is a login each time if the next call has its answer in a header', () => {
+      const [login, charge] = [
+        call('POST /vhod', { parol: 'x' }),
+        { ...first, headers: { authorization: 'Bearer abc' } },
+      ];
+      const { lines } = judgeOf(() => state(login, charge), { given, answers: ['{"token":"abc"}'] });
+      expect([lines(state(login, login, charge)), lines(state(login, charge, charge))]).toEqual([[], ['bank copy']]);
     });
   });
 

@@ -118,6 +118,16 @@ describe('a counter in a table with a row for each input', () => {
     expect(counted(declaration, key, work)).toEqual(lines);
   });
 
+  it.each([
+    ['bookkeeping if no other row has it', work, []],
+    ['a question otherwise', table('b: ref, amount int4', ['c1', 30]), ['? a.n']],
+  ])('beside the only id of the input, whatever that is called, is %s', (_, other, lines) => {
+    const end = (count: number) => state(table('a: komanda key, n int4', ['c1', count]), other);
+    expect(judgeOf(() => end(1), { given: ['{"komanda":"c1","user":"anna","amount":30}'] }).lines(end(2))).toEqual(
+      lines,
+    );
+  });
+
   it('is work if there is no other', () => {
     expect(counted('seen: id key, n int4', 'e1')).toEqual(['seen n 2, not 1']);
   });
@@ -171,6 +181,12 @@ describe('a column of a table of work', () => {
     ['nothing speaks against it', 'deliveries int4', 1, 2],
   ])('is compared if %s: %s', (_, column, clean, found, seed) => {
     expect(change(column, clean, found, seed)).toEqual([`t ${column.split(' ')[0]} ${found}, not ${clean}`]);
+  });
+
+  it('is compared as a version that another row cites', () => {
+    const end = (version: number) =>
+      state(table('t: id key, rate int4, version int4', ['x1', 30, version]), table('annexes: t_version int4', [2]));
+    expect(judgeOf(() => end(2), { start: state(end(1).tables[0]!) }).lines(end(3))).toEqual(['t version 3, not 2']);
   });
 
   it('is compared if the input computes it, whatever its name', () => {
@@ -278,6 +294,7 @@ describe('an offset', () => {
 });
 
 describe('what only a fault leaves', () => {
+  const ok = ['30', 'ok'];
   const left = (declaration: string, clean: string[][], found: string[][], options: Options = {}) =>
     judgeOf(() => state(work, table(declaration, ...clean)), { given, ...options }).lines(
       state(work, table(declaration, ...found)),
@@ -287,25 +304,92 @@ describe('what only a fault leaves', () => {
     expect([
       left('журнал: text', [], [['again']]),
       left('t: text', [], [['Connection terminated unexpectedly']]),
-      left('payment_attempts: status', [['ok']], [['failed'], ['ok']]),
+      left(
+        'payment_attempts: user, status',
+        [['anna', 'ok']],
+        [
+          ['anna', 'failed'],
+          ['anna', 'ok'],
+        ],
+      ),
       left('inbox: id key, status', [['e1', 'DONE']], [['e1', 'DUPLICATE']]),
     ]).toEqual([['? журнал'], ['? t'], ['? payment_attempts.status=failed'], ['? inbox.status']]);
   });
 
+  it('raises one question for all errors in a log', () => {
+    const log = (...errors: string[]) =>
+      left('exchange_log: amount, ok bool, text', [done], [...errors.map((error) => ['30', 'f', error]), done], {
+        ignore,
+      });
+    const done = ['30', 't', ''];
+    const ignore: string[] = [];
+    expect(log('HTTP 503', 'fetch failed')).toEqual(['? exchange_log.text=*']);
+    ignore.push('exchange_log.text=*');
+    expect(log('HTTP 503', 'fetch failed')).toEqual([]);
+  });
+
+  it.each([
+    ['x int4', '0', '2', '? t.x'],
+    ['x int4', '0', '51', 't x 51, not 0'],
+    ['x int4', '1', '2', 't x 2, not 1'],
+    ['x numeric', '0', '2', 't x 2, not 0'],
+    ['x', '', 'HTTP 503', '? t.x'],
+    ['x', '', 'refunded', 't x refunded, not '],
+    ['x', 'all done', 'HTTP 503', 't x HTTP 503, not all done'],
+  ])('may be in a column %s of the work, as %j turns into %j: %s', (column, clean, found, expected) => {
+    expect(left(`t: amount, ${column}`, [['30', clean]], [['30', found]])).toEqual([expected]);
+  });
+
+  it('may be the time of the next attempt, but only beside a count or an error', () => {
+    const end = (count: number, time: string | null) =>
+      state(table('t: amount, n int4, x timestamptz', [30, count, time]));
+    const { lines } = judgeOf(() => end(0, null), { given });
+    expect([lines(end(1, stamp(5))), lines(end(0, stamp(5)))]).toEqual([
+      ['? t.n', '? t.x'],
+      [`t x ${stamp(5)}, not null`],
+    ]);
+  });
+
+  it('may be a second row that holds only the id of the message', () => {
+    expect(left('получено: ид', [['e1']], [['e1'], ['e1']])).toEqual(['? copies of получено']);
+  });
+
+  it('may be one more row with an error, which does not excuse a second row without one', () => {
+    const calls = (...texts: string[]) =>
+      left(
+        't: amount, x',
+        [['30', '']],
+        texts.map((text) => ['30', text]),
+      );
+    expect([calls('HTTP 503', ''), calls('HTTP 503', '', '')]).toEqual([['? t.x=*'], ['t copy']]);
+  });
+
   it('is a difference otherwise', () => {
-    expect([left('refunds: id', [], [['p1']]), left('attempts: status', [['ok']], [['ok'], ['ok']])]).toEqual([
+    expect([left('refunds: id', [], [['p1']]), left('attempts: amount, status', [ok], [ok, ok])]).toEqual([
       ['refunds extra'],
       ['attempts copy'],
     ]);
   });
 
+  it.each([
+    ['обращения: path, status', ['in', '200'], '? обращения'],
+    ['журнал: text', ['handled'], 'журнал copy'],
+    ['журнал: path, amount', ['in', '30'], 'журнал copy'],
+  ])('may be a second row in %s, such as %j: %s', (declaration, row, expected) => {
+    expect(left(declaration, [row], [row, row])).toEqual([expected]);
+  });
+
   it('may be ignored by its value, which leaves the other rows compared', () => {
+    const failed = ['30', 'failed'];
     const found = [
-      [['failed'], ['ok']],
-      [['failed'], ['ok'], ['ok']],
+      [failed, ok],
+      [failed, ok, ok],
     ];
     const ignore = ['attempts.status=failed'];
-    expect(found.map((rows) => left('attempts: status', [['ok']], rows, { ignore }))).toEqual([[], ['attempts copy']]);
+    expect(found.map((rows) => left('attempts: amount, status', [ok], rows, { ignore }))).toEqual([
+      [],
+      ['attempts copy'],
+    ]);
   });
 
   it.each<[string, Options, Record<string, string>, string[], string]>([

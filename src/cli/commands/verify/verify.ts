@@ -48,7 +48,9 @@ export async function verify(args: readonly string[], flags: VerifyFlags): Promi
     const { ending, failure } = await playAll(flags, budget, outputs, onStderr);
     if (!failure || ending.clean) await outputs.finish(ending);
     if (failure) throw failure;
-    return ending.stoppedBy === 'interrupt' ? (interruptSignal().reason as number) : exitCodeByStatus[statusOf(ending, subject)];
+    return ending.stoppedBy === 'interrupt'
+      ? (interruptSignal().reason as number)
+      : exitCodeByStatus[statusOf(ending, subject)];
   } catch (error) {
     if (error instanceof PromptCancelled) return error.exitCode;
     throw explainVerifyError(error, onStderr);
@@ -100,7 +102,8 @@ async function playAll(flags: VerifyFlags, budget: number, outputs: VerifyOutput
     // This ends every wait for the server, and spares each schedule the drop of its own database.
     limit.signal.addEventListener('abort', close);
     const verifying = verifyService(service, databases, {
-      ...{ replay, shard, budget: limit.left, signal, workers: flags.workers ?? null, kafka: flags.kafka ?? null },
+      replay: replay === null ? null : [replay],
+      ...{ shard, budget: limit.left, signal, workers: flags.workers ?? null, kafka: flags.kafka ?? null },
       onProgress(each) {
         if (isOver) return;
         if (signal.aborted) progress.cleansUp();

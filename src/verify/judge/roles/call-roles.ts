@@ -21,7 +21,8 @@ export function callRoleOf(entry: Entry, learnt: Learnt): readonly [CopiesRole['
   const kind = callKindOf(entry);
   const calls = learnt.messages.sent.filter((each) => each.call && callKindOf(each) === kind);
   const isEmpty = [entry, ...calls].every((each) => carriesNothing(each, learnt));
-  if (isEmpty && calls.length > 0 && isOncePerProcess(entry, learnt)) return ['login', 'observation'];
+  if (isEmpty && calls.length > 0 && (isOncePerProcess(entry, learnt) || givesToken(calls, learnt)))
+    return ['login', 'observation'];
   if (isEmpty && isLoginPath(kind.slice(kind.indexOf('/')))) return ['login', 'name'];
   return names.some(isKeyName) ? ['keyed', 'name'] : ['each', 'observation'];
 }
@@ -37,6 +38,16 @@ function carriesNothing(call: Entry, learnt: Learnt): boolean {
     const isLinked = messages.linksOfLeaf(call, leaf).some((link) => learnt.isStored(link));
     return !isLinked && ![leaf.text ?? '', ...words].some((text) => text.length > 1 && isOfInput(text));
   });
+}
+
+/** The call goes without the stub's answer, and the call after it has that answer in a header. */
+function givesToken(calls: readonly Entry[], { observed, messages }: Learnt): boolean {
+  const all = messages.sent.filter(({ call }) => call !== null);
+  const hasToken = (each: Entry | undefined) =>
+    Object.values(each?.call?.headers ?? {}).some((value) =>
+      value.split(/[\s=;]+/).some((word) => /\D/.test(word) && observed.given.isAnswer(word)),
+    );
+  return calls.every((each) => !hasToken(each) && hasToken(all[all.indexOf(each) + 1]));
 }
 
 /** The call comes before any input, or only with the first of several inputs that make the same other call. */

@@ -30,7 +30,8 @@ export function fieldRoleOf(entry: Entry, leaf: Leaf, learnt: Learnt): Found {
     !isGiven &&
     entry.table &&
     steps.every((step) => step === 1) &&
-    hasContentBeside(entry, leaf)
+    hasContentBeside(entry, leaf) &&
+    !isCitedElsewhere(entry, values, learnt)
   )
     return ['bookkeeping', 'name'];
   if (isGiven || leaf.column?.isKey) return work;
@@ -46,6 +47,13 @@ export function fieldRoleOf(entry: Entry, leaf: Leaf, learnt: Learnt): Found {
   return steps.length === 0 && values.every(({ text }) => text === null || text === '')
     ? ['unset', 'observation']
     : work;
+}
+
+/** A version that another row or a message names is an edition, and no mere lock. */
+function isCitedElsewhere({ place }: Entry, values: readonly Leaf[], { observed }: Learnt): boolean {
+  const texts = new Set(values.map(({ text }) => text));
+  const cites = ({ name, text }: Leaf) => isVersionName(name) && !isBlank(text) && texts.has(text);
+  return (observed.entries[0] ?? []).some((other) => other.place.name !== place.name && other.leaves.some(cites));
 }
 
 function hasContentBeside({ table }: Entry, { column }: Leaf): boolean {

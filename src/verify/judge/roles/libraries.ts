@@ -28,8 +28,9 @@ export function isToolTable({ columns }: Table): boolean {
 /** W3C Trace Context, Zipkin, Jaeger, Sentry, SkyWalking, Datadog, New Relic and Debezium. */
 const traceFields =
   /^(?:traceparent|tracestate|b3|x-b3-\w+|uber-trace-id|sentry-trace|sw8(?:-\w+)?|x-datadog-[\w-]+|newrelic|tracingspancontext)$/i;
-/** W3C Baggage, and what Spring Kafka adds to a record that it retries. */
-const toolHeaders = /^headers\.(?:baggage|retry_topic-[\w-]+|kafka_(?:dlt-|original-|exception-)[\w-]+)$/;
+/** W3C Baggage, the usual ids of a request in logs, and what Spring Kafka adds to a record that it retries. */
+const toolHeaders =
+  /^headers\.(?:baggage|x-(?:request|correlation|trace)-id|retry_topic-[\w-]+|kafka_(?:dlt-|original-|exception-)[\w-]+)$/i;
 
 export function isToolField({ name, field }: Leaf): boolean {
   return traceFields.test(name) || toolHeaders.test(field);

@@ -154,6 +154,10 @@ export class MessageTables {
       const isOfSubject = (leaf: Leaf) =>
         messages.isInputId(leaf) && messages.hasBareId(leaf.text) && this.isInOtherTable(row, leaf);
       if (ids.length > 0 && others.length === 0) return ids.some(isOfSubject) ? 'likeness' : 'observation';
+      // Without any other id, a key that each input brings and that serves nothing else is what tells a repeat.
+      const [key, second] = others;
+      if (ids.length === 0 && !second && key?.column?.isKey && messages.isOnlyId(key) && !this.isInOtherTable(row, key))
+        return 'observation';
       if (ids.length > 0 && columnsOf(row).some(isDocument) && !this.hasAmountBesideDocument(row)) return 'likeness';
       return others.length === 1 && (ids.length === 0 ? others[0]?.column?.isKey : others[0]?.type !== 'number')
         ? 'likeness'

@@ -61,6 +61,22 @@ export class Messages {
     );
   }
 
+  /** Whether one input alone has the value, names no id of its own, and causes no message with it. */
+  isOnlyId({ text }: Leaf): boolean {
+    const owners = this.observed.given.messages.filter(
+      (each) => !each.isRepeat && leavesOf(each).some((leaf) => leaf.text === text),
+    );
+    const isKeyOfRecord = owners.some(({ envelope }) =>
+      envelope.some((leaf) => leaf.name === 'key' && leaf.text === text),
+    );
+    return (
+      owners.length === 1 &&
+      owners.every((each) => idOf(each) === null) &&
+      !isKeyOfRecord &&
+      !this.sentByValue.has(givenLink(text ?? ''))
+    );
+  }
+
   /** Whether the input only calls its id `id`, which may as well be that of an order. */
   hasBareId(text: string | null): boolean {
     return !this.observed.given.messages.some((message) =>

@@ -24,7 +24,7 @@ export const isHandlingName = withStem(
   'attempt|retr[yi]|error|locked_|lease|worker|instance|host|trace|span_?id|correlation|request_id|offset|' +
     'elapsed|latency|duration|processing_time|popyt|попыт|oshibk|ошибк',
 );
-export const isVersionName = named(/(^|_)(versi(on|ya|ja)|версия)$/);
+export const isVersionName = withStem('versi|верси');
 export const isIdName = named(
   /(^|_)(ids?|uu?id|guid|key|ref|no|number|code|token|nomer|номер|ид)$|^(id|ид|nomer|номер)_/,
 );

@@ -4,10 +4,11 @@ import { type Entry, fieldKey, type Leaf, placeKey } from '../entries.js';
 import type { Fact, Part } from '../facts.js';
 import { isBlank } from '../given.js';
 import { callKindOf, callRoleOf } from './call-roles.js';
+import { isSentence, unmarked } from './fault-marks.js';
 import { fieldRoleOf } from './field-roles.js';
 import { Learnt } from './learnt.js';
 import { isKeyOfCall, isSpringRetry, isToolTable } from './libraries.js';
-import { contentOf } from './messages.js';
+import { contentOf, isGivenLink } from './messages.js';
 import {
   isDeadLetterName,
   isDuplicateText,
@@ -17,9 +18,9 @@ import {
   isLogName,
   isToolTableName,
 } from './names.js';
-import type { Observed } from './observed.js';
+import type { NewRow, Observed } from './observed.js';
 import { type CopiesRole, type FieldRole, isLeftOut, type LeftOut, type PlaceRole, type Role } from './role.js';
-import { copiesEntry, UserList, valueEntry } from './user-list.js';
+import { anyValue, copiesEntry, UserList, valueEntry } from './user-list.js';
 
 /** Fewer attempts do not show that the service has given up. */
 const MANY_ATTEMPTS = 3;
@@ -85,6 +86,21 @@ export class Roles {
     });
   }
 
+  /** For a value that looks like a count of failures or an error: its role, and the value that it has replaced. */
+  ofMark(entry: Entry, leaf: Leaf): (Role<'bookkeeping'> & { readonly clean: Leaf }) | null {
+    const { place } = entry;
+    const clean = unmarked(entry, leaf, this.observed);
+    if (clean === null || this.compare.hasField(place, leaf.field) || this.compare.hasValueOf(entry)) return null;
+    return { kind: 'bookkeeping', source: 'likeness', entry: `${place.name}.${leaf.field}`, clean };
+  }
+
+  /** For a row with an error. It counts only if it is one too many, since it may be the row of the work itself. */
+  ofFailedRow(entry: Entry): Role<'note'> | null {
+    const error = entry.leaves.find((leaf) => isSentence(leaf) && this.ofMark(entry, leaf));
+    if (!error || this.compare.hasPlace(entry.place)) return null;
+    return { kind: 'note', source: 'likeness', entry: valueEntry(entry.place, { ...error, text: anyValue }) };
+  }
+
   /** The generated ids, sequence values and times in a value, and the text between them. */
   partsOf(entry: Entry, leaf: Leaf): Part[] {
     return this.learnt.generated.partsOf(entry, leaf);
@@ -99,16 +115,20 @@ export class Roles {
     if (observed.entries.length === 0 || entry.call || this.ofPlace(place, table).kind === 'dead-letters') return null;
     const role = (kind: LeftOut, source: Role['source'], name = place.name) => ({ kind, source, entry: name });
     if (table && learnt.background.hasRow(entry)) return role('background', 'observation');
-    const isNew = (leaf: Leaf) =>
-      !isBlank(leaf.text) && !observed.valuesOf(entry, leaf).some(({ text }) => text === leaf.text);
+    const isNew = (leaf: Leaf) => leaf.text && !observed.valuesOf(entry, leaf).some(({ text }) => text === leaf.text);
     const words = entry.leaves.filter(
       (leaf) => leaf.type !== 'number' && isNew(leaf) && !observed.given.isFromInput(leaf),
     );
     const failure = words.find(({ text }) => isFailureText(text ?? ''));
     const duplicate = words.find(({ text }) => isDuplicateText(text ?? ''));
     if (observed.written.has(placeKey(place))) {
-      const word = table && (duplicate ?? (isLogName(place.name) ? failure : undefined));
-      return word ? role('note', 'name', valueEntry(place, word)) : null;
+      if (!table || !isLogName(place.name))
+        return table && duplicate ? role('note', 'name', valueEntry(place, duplicate)) : null;
+      // A log of attempts tells a failed one by a column that is empty without faults, or by another status.
+      const filled = words.find((leaf) => observed.valuesOf(entry, leaf).every(({ text }) => !text));
+      const status = duplicate ?? failure ?? words.find(({ type }) => type === 'word');
+      if (filled) return role('note', 'name', valueEntry(place, { ...filled, text: anyValue }));
+      return status ? role('note', 'name', valueEntry(place, status)) : null;
     }
     if (isSpringRetry(entry)) return role('retries', 'library');
     if (!table && observed.seen.readTopics.includes(place.name) && learnt.messages.isWhole(entry.leaves))
@@ -143,6 +163,8 @@ export class Roles {
     const hasOffset = () =>
       entry.leaves.some((leaf) => this.partsOf(entry, leaf).some((part) => part.kind === 'offset'));
     if (kind === 'inbox' && hasOffset()) return role('once', source);
+    // Without a unique key it is a log of deliveries, unless the row is the work.
+    if (kind === 'inbox' && this.servesMessages(place)) return role('once', 'likeness');
     // A service may answer a duplicate by putting the same event, with the same id, into its outbox again.
     const isEventId = ({ leaf }: Fact['cells'][number]) => !leaf.column?.isKey && isEventIdName(leaf.name);
     if (kind !== 'outbox' || !this.learnt.messageTables.tables.get(place.name)?.isPure)
@@ -224,6 +246,7 @@ export class Roles {
     if (messageTable) return [messageTable.kind, messageTable.source];
     if (place.kind !== 'stub' && isDeadLetterName(place.name) && !observed.written.has(placeKey(place)))
       return ['dead-letters', 'name'];
+    if (table && !isCompared && this.isRequestLog(table)) return ['note', 'likeness'];
     if (!table || isCompared || !isToolTableName(table.name)) return ['work', isCompared ? 'user' : 'observation'];
     const hasInput = (entry: Entry) =>
       entry.table?.name === table.name && entry.leaves.some((leaf) => observed.given.isFromInput(leaf));
@@ -232,5 +255,19 @@ export class Roles {
       observed.newRows.get(table.name)?.some(({ isDeleted }) => !isDeleted)
       ? ['work', 'observation']
       : ['tooling', 'name'];
+  }
+
+  /** Such a table only grows. Its rows tell the route, and point to nothing that the input has given or made. */
+  private isRequestLog(table: Table): boolean {
+    const { observed, learnt } = this;
+    const isRoute = ({ text }: Leaf) => observed.given.isRoute(text);
+    const isDetached = (row: Entry, leaf: Leaf) =>
+      learnt.messages.linksOfLeaf(row, leaf).every((link) => !isGivenLink(link) && !learnt.isShared(link, row));
+    const tellsOnlyRoute = ({ last, isMarked }: NewRow) =>
+      !isMarked &&
+      learnt.messages.hasWorkBeside(last) &&
+      last.leaves.some(isRoute) &&
+      last.leaves.every((leaf) => isRoute(leaf) || isDetached(last, leaf));
+    return !observed.isUpdated(table) && (observed.newRows.get(table.name)?.every(tellsOnlyRoute) ?? false);
   }
 }

@@ -3,6 +3,9 @@ import type { Entry, Leaf } from '../entries.js';
 
 const withoutIndexes = (path: string): string => path.replace(/\[(\d+|\*)?\]/g, '');
 
+/** In `attempts.error=*`, any value but NULL and the empty text. */
+export const anyValue = '*';
+
 export const copiesEntry = (what: string): string => `copies of ${what}`;
 export const valueEntry = ({ name }: Place, { field, text }: Leaf): string => `${name}.${field}=${text}`;
 
@@ -38,12 +41,11 @@ export class UserList {
 
   /** `attempts.status=failed` names the rows with that value. */
   hasValueOf({ place, leaves }: Entry): boolean {
-    return (
-      this.hasValues &&
-      this.match(
-        leaves.map((leaf) => valueEntry(place, leaf)),
-        (entry, own) => entry === own,
-      )
+    if (!this.hasValues) return false;
+    const values = leaves.flatMap((leaf) => (leaf.text ? [leaf, { ...leaf, text: anyValue }] : []));
+    return this.match(
+      values.map((leaf) => valueEntry(place, leaf)),
+      (entry, own) => entry === own,
     );
   }
 

@@ -62,7 +62,8 @@ test('a value in a row is in no report of a finding, nor on its page', () =>
       played: [leaking],
       stoppedBy: null,
       setAside: [],
-      unusedIgnores: [],
+      unusedEntries: [],
+      refused: [],
     };
     const reporter = (['default', 'junit', 'json'] as const).map((name) => ({
       reporter: name,
