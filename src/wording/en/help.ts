@@ -181,7 +181,7 @@ export const help = {
     verify: {
       ...commonExitCodes,
       0: 'no schedule has lost or doubled anything; there may be warnings',
-      1: 'a schedule does not end like the run without faults',
+      1: 'a schedule, or the run without faults, has failed',
       2: 'wrong usage, or the service cannot be verified',
       3: 'the budget has run out before any finding',
     },

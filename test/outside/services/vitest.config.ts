@@ -3,7 +3,9 @@ import base from '../../vitest.config.js';
 
 export default mergeConfig(base, {
   test: {
-    include: ['test/outside/services/verify.services.ts'],
+    include: ['test/outside/services/*.services.ts'],
+    passWithNoTests: true,
+    maxConcurrency: 3,
     // A verification starts the JVM about a hundred times.
     testTimeout: 60 * 60_000,
   },

@@ -162,8 +162,8 @@ slow.test(
         '✗ Doubled (1a): the service is killed right after COMMIT (INSERT stock),',
         '      ~ product=tea: reserved is 4 instead of 2',
         '  Lesson: inbox-sim run processed-events',
-        '✗ 0 of 1 schedule ends like the run without faults.',
         '  ✗ Doubled: 1a',
+        '✗ 1 failed, 0 with a warning, 0 passed, of 1 schedule.',
       ]);
       expect(JSON.parse(readFileSync(join(cwd, 'out/report.json'), 'utf8'))).toMatchObject({
         totals: { failed: 1, passed: 0, skipped: 0 },

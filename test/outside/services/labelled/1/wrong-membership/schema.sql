@@ -1,0 +1,2 @@
+CREATE TABLE memberships (id uuid PRIMARY KEY DEFAULT gen_random_uuid(), customer text NOT NULL UNIQUE, plan text NOT NULL DEFAULT 'free_delivery', expires_at timestamptz NOT NULL, updated_at timestamptz NOT NULL DEFAULT now());
+CREATE TABLE payments (id serial PRIMARY KEY, payment_id text NOT NULL UNIQUE, customer text NOT NULL, amount_cents int NOT NULL, created_at timestamptz NOT NULL DEFAULT now());

@@ -1,0 +1,3 @@
+CREATE TABLE payments (id uuid PRIMARY KEY DEFAULT gen_random_uuid(), reference text NOT NULL UNIQUE, merchant text NOT NULL, amount int NOT NULL, currency char(3) NOT NULL, state text NOT NULL DEFAULT 'pending', retry_count int NOT NULL DEFAULT 0, next_try_at timestamptz NOT NULL DEFAULT now(), created_at timestamptz NOT NULL DEFAULT now(), captured_at timestamptz);
+CREATE TABLE ledger_entries (id bigserial PRIMARY KEY, payment_id uuid NOT NULL REFERENCES payments, merchant text NOT NULL, amount int NOT NULL, fee int NOT NULL);
+CREATE TABLE gateway_call_log (id bigserial PRIMARY KEY, payment_id uuid NOT NULL, succeeded boolean NOT NULL, error text, duration_ms int NOT NULL, logged_at timestamptz NOT NULL DEFAULT now());

@@ -1,0 +1,2 @@
+CREATE TABLE otpravleniya (uid uuid PRIMARY KEY DEFAULT gen_random_uuid(), zakaz text NOT NULL UNIQUE, adres text NOT NULL, ves_g int NOT NULL, kod_statusa smallint NOT NULL DEFAULT 10, stoimost int, peredano timestamptz);
+CREATE TABLE istoriya_statusov (id serial PRIMARY KEY, otpravlenie uuid NOT NULL REFERENCES otpravleniya, bylo smallint, stalo smallint NOT NULL, kogda timestamptz NOT NULL DEFAULT now());

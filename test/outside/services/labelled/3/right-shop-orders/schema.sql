@@ -1,0 +1,3 @@
+CREATE TABLE processed_messages (message_id text PRIMARY KEY, processed_at timestamptz NOT NULL DEFAULT now());
+CREATE TABLE orders (id serial PRIMARY KEY, order_no text GENERATED ALWAYS AS ('SO-' || (10000 + id)::text) STORED, cart_id text NOT NULL, customer text NOT NULL, total_cents int NOT NULL, status smallint NOT NULL DEFAULT 10, created_at timestamptz NOT NULL DEFAULT now());
+CREATE TABLE outbox (id bigserial PRIMARY KEY, event_id uuid NOT NULL DEFAULT gen_random_uuid(), aggregate_id text NOT NULL, payload jsonb NOT NULL, attempts int NOT NULL DEFAULT 0, last_error text, created_at timestamptz NOT NULL DEFAULT now(), published_at timestamptz);

@@ -1,0 +1,1 @@
+CREATE TABLE "начисления" ("код" serial PRIMARY KEY, "операция" text NOT NULL UNIQUE, "клиент" text NOT NULL, "баллы" int NOT NULL, "выгружено" boolean NOT NULL DEFAULT false, "создано" timestamptz NOT NULL DEFAULT now());

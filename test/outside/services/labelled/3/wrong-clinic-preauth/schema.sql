@@ -1,0 +1,1 @@
+CREATE TABLE referrals (id uuid PRIMARY KEY DEFAULT gen_random_uuid(), referral_no text NOT NULL UNIQUE, patient text NOT NULL, procedure_code text NOT NULL, status text NOT NULL DEFAULT 'new', token text, submitted_at timestamptz, expires_on date NOT NULL DEFAULT current_date + 90);

@@ -1,0 +1,2 @@
+CREATE TABLE "оплаты" ("ид" serial PRIMARY KEY, "платёж" text NOT NULL UNIQUE, "ученик" text NOT NULL, "сумма" numeric(10,2) NOT NULL, "получена" timestamptz NOT NULL DEFAULT now());
+CREATE TABLE "абонементы" ("ид" uuid PRIMARY KEY DEFAULT gen_random_uuid(), "ученик" text NOT NULL, "секция" text NOT NULL, "истекает" timestamptz NOT NULL, "изменён" timestamptz NOT NULL DEFAULT now(), UNIQUE ("ученик", "секция"));

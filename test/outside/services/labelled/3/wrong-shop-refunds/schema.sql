@@ -1,0 +1,1 @@
+CREATE TABLE refunds (id uuid PRIMARY KEY DEFAULT gen_random_uuid(), rma text NOT NULL UNIQUE, charge text NOT NULL, amount int NOT NULL, status smallint NOT NULL DEFAULT 0, tries int NOT NULL DEFAULT 0, last_error text, run_after timestamptz NOT NULL DEFAULT now(), created_at timestamptz NOT NULL DEFAULT now(), refunded_at timestamptz);
