@@ -23,6 +23,20 @@ type Value = string | number | object | null;
 const given = ['{"event_id":"e1","user":"anna","amount":30}'];
 const work = table('payments: id key, user, amount int8', ['p1', 'anna', 30]);
 
+it.each([
+  ['outbox', []],
+  ['zhurnal', ['zhurnal']],
+])('a table %s whose rows all leave, and are never marked, is an outbox that is sent', (name, polled) => {
+  const end = (run: number) =>
+    state(
+      work,
+      table(`${name}: id serial key, event_id uuid, user`, [1, uuid(run), 'anna']),
+      event('out', null, { event_id: uuid(run), user: 'anna' }),
+    );
+  const { roles } = judgeOf(end, { given, polled, commits: [commit([], end(1).tables)] }).judge;
+  expect([roles.tablesOf('outbox'), roles.tablesOf('unsent-outbox')]).toEqual([[name], []]);
+});
+
 describe.each(['outbox', 'ishodyashie', 'исходящие'])('an outbox called %s', (name) => {
   const payload = (run: number) => ({ id: uuid(run), user: 'anna' });
   const outbox = (column: string, run: number, sent: Value, value: Value) =>

@@ -97,9 +97,17 @@ export class MessageTables {
       });
     const holdsAll = payloads.some((payload) => payload?.isAll || (payload?.isEnough && (isPolled || isMarked)));
     const isRelayed = isPolled && isMarked && !observed.isUpdated(table);
-    if (!holdsAll && !(isRelayed && rows.some((row, at) => payloads[at] || leaves(row)))) return null;
     const isSent = rows.every((row, at) => payloads[at] || leaves(row));
     const isBesideWork = rows.every(({ insertedWith }) => insertedWith.some((name) => !this.looksLikeInbox(name)));
+    if (!holdsAll && !(isRelayed && rows.some((row, at) => payloads[at] || leaves(row)))) {
+      // A relay that keeps its position elsewhere marks no row, neither here nor in a table that it joins to this one.
+      const isQueue = (name: string) =>
+        observed.seen.polled.includes(name) && observed.newRows.get(name)?.some((row) => row.isMarked);
+      const isJoined = rows.some(({ insertedWith }) => insertedWith.some(isQueue));
+      const isTailed = isPolled && !isMarked && !isJoined && isBesideWork && !observed.isUpdated(table);
+      const source = isTailed ? 'likeness' : isOutboxName(table.name) ? 'name' : null;
+      return isSent && source ? ({ kind: 'outbox', source, isPure: false } as const) : null;
+    }
     const isPure = holdsAll
       ? rows.every(({ last }) => !this.hasAmountBesideDocument(last)) || (isRelayed && isBesideWork)
       : isBesideWork;
