@@ -33,7 +33,10 @@ export function findMeanings(input: string, language: Language): readonly Term[]
   // The id of a schedule, such as outage-2, stands for its kind.
   const wanted = normalizeName(input)
     .replace(/:$/, '')
-    .replace(/^(hold|outage|two-copies)-\d+$/, '$1');
+    .replace(
+      /^(hold|outage|two-copies|backlog|race|statement|deploy|rebalance|process|poison)-\d+$|^(restart)-(?:postgres|kafka)$/,
+      '$1$2',
+    );
   const all = allMeanings(language);
   const inGlossary = findTerms(wanted, language);
   const named = all.filter(({ name }) => normalizeName(name) === wanted);

@@ -15,6 +15,11 @@ const lessons: Texts = {
   hold: 'offset-before-commit',
   outage: 'storage-unavailable',
   'two-copies': 'concurrent-duplicate',
+  blocked: 'poison-record',
+  backlog: 'highest-offset-wins',
+  race: 'sequence-gap',
+  rebalance: 'second-consumer-joins',
+  poison: 'poison-record',
 };
 
 /** The outcomes and the kinds of schedule of `verify`. The words of its report find them too, in both languages. */

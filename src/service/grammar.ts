@@ -157,6 +157,14 @@ export const serviceFile = mapping({
   ),
   relay: key('Write "elsewhere" if no process of this file sends the outbox.', elsewhere),
   offsets: key('Write "elsewhere" if the consumers keep their offsets outside Kafka, as in a table.', elsewhere),
+  copies: key(
+    'Write 1 if two copies of the service never run at once, not even during a deployment.',
+    integer(1, 1000),
+  ),
+  poison: key(
+    'What the service is meant to do with a record that it cannot handle, if it does not keep it: "blocks" or "drops".',
+    oneOf('knob-value', ['blocks', 'drops']),
+  ),
   isolate: key(
     'With "true", each copy of the service runs in a network of its own, and reaches only the servers of verify. Needs Linux.',
     trueOrFalse,

@@ -60,6 +60,8 @@ export class ServiceLinker {
       compare: (read.compare ?? []).map(({ value }) => value),
       ordered: (read.topics ?? []).flatMap(({ name, value }) => (value.ordered?.value ? name.value : [])),
       elsewhere: { relay: read.relay !== undefined, offsets: read.offsets !== undefined },
+      hasCopies: read.copies?.value !== 1,
+      poison: read.poison?.value ?? null,
       isolate: read.isolate?.value ?? false,
       postgres: {
         port: this.#port(postgres?.port),

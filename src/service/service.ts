@@ -30,6 +30,10 @@ export interface Service {
   readonly ordered: readonly string[];
   /** What the user says happens outside the processes and Kafka: sending the outbox, and keeping offsets. */
   readonly elsewhere: { readonly relay: boolean; readonly offsets: boolean };
+  /** Whether two copies may run at once. `copies: 1` says that they never do. */
+  readonly hasCopies: boolean;
+  /** What the user says is meant to become of a record that cannot be handled. */
+  readonly poison: 'blocks' | 'drops' | null;
   /** Each copy runs in a network namespace of its own. */
   readonly isolate: boolean;
   /** `port` is set if the service has it written into its code. */

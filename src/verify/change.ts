@@ -1,5 +1,7 @@
 import type { RowChange } from '../model/sql.js';
-import type { Change } from './result.js';
+import { ownClientId } from '../wire/kafka/own-client.js';
+import type { Happening } from './result.js';
+import type { Change } from './schedule.js';
 
 /** Equal for changes with the same meaning. Keys sort by kind, then by name. */
 export function keyOf(change: Change): string {
@@ -26,3 +28,17 @@ export function commitOf(rows: readonly RowChange[]): Change & { readonly kind: 
     writes: [...writes].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, write]) => write),
   };
 }
+
+/** The lasting change of the service that a happening is, if any. */
+export function changeOf(happening: Happening): Change | null {
+  if (happening.kind === 'commit') return commitOf(happening.rows);
+  if (happening.kind === 'call') return { kind: 'call', stub: happening.call.stub, method: happening.call.method };
+  if (happening.kind !== 'broker') return null;
+  const { event } = happening;
+  if (event.kind === 'offset-committed') return { kind: 'offset-commit', group: event.group, topic: event.topic };
+  if (event.kind === 'offset-sent') return { kind: 'send-offsets' };
+  if (event.kind === 'transaction-ended' && event.outcome === 'commit') return { kind: 'commit-transaction' };
+  return event.kind === 'batch-appended' && !isInput(event) ? { kind: 'produce', topic: event.topic } : null;
+}
+
+export const isInput = ({ clientId }: { readonly clientId: string }): boolean => clientId === ownClientId;

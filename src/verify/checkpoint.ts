@@ -1,5 +1,5 @@
 import type { RowChange } from '../model/sql.js';
-import type { JournalChange } from './bed/journal.js';
+import type { JournalChange, JournalStatement } from './bed/journal.js';
 import type { Lag, Reader } from './bed/kafka-view.js';
 import type { Habits } from './bed/test-bed.js';
 import type { Shift, State } from './state.js';
@@ -8,6 +8,8 @@ import type { Shift, State } from './state.js';
 export interface Checkpoint {
   readonly state: State;
   readonly changes: readonly JournalChange[];
+  readonly statements: readonly JournalStatement[];
+  readonly hasLoggedIn: boolean;
   /** Of the response, if the input is a request. */
   readonly status: number | null;
   /** From the input to its last progress. */

@@ -70,9 +70,9 @@ async function topicGuesses(bed: TestBed, [first]: readonly Checkpoint[]): Promi
 async function playInputs(bed: TestBed, options: CleanOptions, checkpoints: Checkpoint[]): Promise<CleanPlay> {
   const { pace, coldPace, tail, isSecond, onInput } = options;
   const { journal, ground } = bed;
-  const begun = performance.now();
+  const begun = bed.now;
   await startService(bed);
-  const startMilliseconds = performance.now() - begun;
+  const startMilliseconds = bed.now - begun;
   await bed.watchTables();
   journal.active();
   checkpoints.push(await comeToRest(bed, -1, pace + (isSecond ? timing.secondRunLater : 0), []));
@@ -128,7 +128,7 @@ async function awaitLastRecords(bed: TestBed, checkpoints: readonly Checkpoint[]
   const hasChanged = async () => bed.judge.fingerprint(await bed.state()) !== fingerprint;
   const isBehind = () => journal.kafka.lags().some((each) => isSameReader(each, lag));
   await bed.waitWhile(async () => isBehind() && !(await hasChanged()), service.patience);
-  if (await hasChanged()) return performance.now() - since;
+  if (await hasChanged()) return bed.now - since;
   if (!isBehind()) return 0;
   throw new CannotVerify({ kind: 'unhandled', input, group: lag.group, topic: lag.topic });
 }
@@ -161,7 +161,7 @@ function habitsOf({ journal: { kafka } }: TestBed): Habits {
 /** Waits for silence. A consumer that has not committed gets longer, unless it did not commit before either. */
 async function comeToRest(bed: TestBed, input: number, pace: number, lagging: readonly Reader[]): Promise<Checkpoint> {
   const { journal, service } = bed;
-  const begun = performance.now();
+  const begun = bed.now;
   const limit = 3 * pace + (input < 0 ? timing.tail : timing.tail + service.patience);
   let previous = await bed.state();
   let [silence, longestPause] = [0, 0];
@@ -177,30 +177,38 @@ async function comeToRest(bed: TestBed, input: number, pace: number, lagging: re
     const isSilent = journal.idleFor >= (awaitsCommit ? Math.max(pace, timing.tail) : pace);
     if (isSilent && !(await bed.lack())) {
       const milliseconds = Math.max(0, journal.activeAt - begun);
-      return { state, changes: journal.takeChanges(), status: null, milliseconds, longestPause, lagging: lags };
+      return {
+        state,
+        changes: journal.takeChanges(),
+        ...journal.takeStatements(),
+        status: null,
+        milliseconds,
+        longestPause,
+        lagging: lags,
+      };
     }
     // On a busy machine the silence itself may outlast the limit.
-    if ((isSilent ? performance.now() : journal.activeAt) - begun > limit + (awaitsCommit ? service.startTimeout : 0)) {
+    if ((isSilent ? bed.now : journal.activeAt) - begun > limit + (awaitsCommit ? service.startTimeout : 0)) {
       const changes = input < 0 ? journal.takeChanges() : [];
       const tables = tablesWritten(changes, 3);
       if (tables.length > 0) throw new Restless(tables, commitsOf(changes));
       throw new CannotVerify({ kind: 'never-quiet', input, differences: bed.judge.compare(previous, state) });
     }
-    if (performance.now() - begun < limit / 2) previous = state;
+    if (bed.now - begun < limit / 2) previous = state;
     await bed.pause();
   }
 }
 
 async function watchTail(bed: TestBed, tail: number): Promise<number> {
   const { journal } = bed;
-  const end = performance.now() + tail;
+  const end = bed.now + tail;
   let [longest, activeAt, state] = [0, journal.activeAt, await bed.state()];
   journal.statements.clear();
-  while (performance.now() < end) {
+  while (bed.now < end) {
     await bed.pause();
     const next = await bed.state();
     if (next !== state && bed.judge.fingerprint(next) !== bed.judge.fingerprint(state)) {
-      [longest, activeAt] = [Math.max(longest, performance.now() - activeAt), performance.now()];
+      [longest, activeAt] = [Math.max(longest, bed.now - activeAt), bed.now];
       // This is late work of the input. Only what follows it is written by an idle service.
       journal.takeChanges();
     }

@@ -2,51 +2,16 @@ import type { BrokerEvent } from '../kafka/broker/broker-event.js';
 import type { RowChange } from '../model/sql.js';
 import type { Refusal } from '../wire/kafka/port-event.js';
 import type { ProxyRefusal } from '../wire/postgres-proxy/proxy-event.js';
-import type { Diagnosis, Difference, Question, SetAside } from './judge/difference.js';
+import type { Clock } from './clock.js';
+import type { Diagnosis, Difference, Place, Question, SetAside } from './judge/difference.js';
+import type { Change, Schedule, ServerRestart, Site } from './schedule.js';
 import type { Call, State } from './state.js';
-
-/** A lasting change, by its meaning. */
-export type Change =
-  | { readonly kind: 'commit'; readonly writes: readonly Write[] }
-  | { readonly kind: 'produce'; readonly topic: string }
-  | { readonly kind: 'offset-commit'; readonly group: string; readonly topic: string }
-  /** A step of a Kafka transaction. What the transaction has produced lasts only once it commits. */
-  | { readonly kind: 'send-offsets' }
-  | { readonly kind: 'commit-transaction' }
-  | { readonly kind: 'call'; readonly stub: string; readonly method: string };
-
-export interface Write {
-  readonly table: string;
-  readonly kind: RowChange['kind'];
-}
-
-/** Where a change happens in the run without faults. */
-export interface Site {
-  readonly change: Change;
-  /** The index of the input that causes it. */
-  readonly input: number;
-  /** From 1, among the equal changes of this input. */
-  readonly occurrence: number;
-  /** The change that follows it; null for the input's last. */
-  readonly next: Change | null;
-}
-
-/** `id` is the argument of `--replay`: the number of a change and a letter, such as `3c`, or a word and a number. */
-export type Schedule = {
-  readonly id: string;
-} /** `kill` comes after the change, before its reply. `outage` is an error at each of a dozen attempts. */ & (
-  | { readonly kind: 'kill' | 'lost-request' | 'lost-reply' | 'error' | 'outage'; readonly site: Site }
-  /** The commit is held until the service has committed the record's offset, and then the service is killed. */
-  | { readonly kind: 'hold'; readonly site: Site }
-  /** The service is frozen before the commit, and a second copy takes over its record. */
-  | { readonly kind: 'two-copies'; readonly site: Site }
-  /** Each record, and each idempotent request, comes twice. */
-  | { readonly kind: 'twice' }
-);
 
 /** What has happened in a schedule, from its first input on. `at` is in milliseconds since then. */
 export type Happening = { readonly at: number } & (
-  | { readonly kind: 'input'; readonly index: number; readonly isRepeat: boolean }
+  | { readonly kind: 'input'; readonly index: number; readonly isRepeat: boolean; readonly toSecond?: true }
+  | { readonly kind: 'garbage'; readonly topic: string }
+  | { readonly kind: 'backlog'; readonly what: 'grows' | 'is-free' }
   /** `status` is null if no reply has come. */
   | { readonly kind: 'response'; readonly index: number; readonly status: number | null }
   | { readonly kind: 'broker'; readonly event: BrokerEvent }
@@ -61,10 +26,17 @@ export type Happening = { readonly at: number } & (
       readonly fault: 'lost-request' | 'lost-reply' | 'held' | 'released';
     }
   | { readonly kind: 'fault'; readonly change: Change; readonly fault: 'error'; readonly code: string }
-  /** `stopped` is the SIGTERM of the restart before a difference counts. */
+  /** `shape` is null for a login, and `code` for a connection that dies. */
+  | { readonly kind: 'statement-fault'; readonly shape: string | null; readonly code: string | null }
+  | { readonly kind: 'server'; readonly server: ServerRestart['server']; readonly what: 'away' | 'back' }
+  /** `stopped` is the SIGTERM of the restart before a difference counts, and `terminated` that of a deployment. */
   | {
       readonly kind: 'service';
-      readonly what: 'killed' | 'stopped' | 'restarted' | 'frozen' | 'second-copy' | 'thawed';
+      readonly what:
+        | ('killed' | 'stopped' | 'terminated' | 'restarted')
+        | ('frozen' | 'thawed' | 'second-copy' | 'second-leaves');
+      /** Set if it is about one process alone. */
+      readonly process?: string;
     }
   /** The process has ended by itself, and is started again. */
   | { readonly kind: 'exited'; readonly process: string; readonly status: string }
@@ -98,9 +70,16 @@ export interface Finding {
   readonly log: readonly string[];
 }
 
+/** What has become of a record that cannot be handled, if no other record has come to harm. */
+export type Fate = { readonly name: 'blocks' | 'drops' } | { readonly name: 'parks'; readonly place: Place };
+
 export type Outcome =
   | { readonly kind: 'same' }
-  /** It has shown twice. `parked`, and `reordered` where order is not demanded, are warnings; the others are failures. */
+  /** `isMeant` if the service has kept the record, or does what its file says. */
+  | { readonly kind: 'poison'; readonly fate: Fate; readonly isMeant: boolean }
+  /** The service has ended right, and has given the fault no occasion: one COMMIT for a whole backlog has no second. */
+  | { readonly kind: 'no-occasion' }
+  /** It has shown twice. `parked`, `interleaved`, and `reordered` where order is not demanded, are warnings; the others are failures. */
   | { readonly kind: 'finding'; readonly finding: Finding }
   /** The difference has outlasted the patience, and has gone only after we restarted the service. */
   | { readonly kind: 'needs-restart'; readonly finding: Finding }
@@ -157,6 +136,8 @@ export type Hint =
   | { readonly kind: 'no-second-record'; readonly topic: string }
   /** The service needs the topic and does not create it, so we do. */
   | { readonly kind: 'topic-created'; readonly topic: string }
+  /** The relay of this outbox marks no row, and no two inputs can add to it at once. */
+  | { readonly kind: 'no-free-pair'; readonly table: string }
   /** The input changes this table in a commit that no schedule can single out. */
   | { readonly kind: 'commit-without-fault'; readonly table: string };
 
@@ -228,9 +209,13 @@ export interface VerifyOptions {
   readonly kafka: { readonly host: string; readonly port: number } | null;
   /** Ends everything that the run has started; `verify` then rejects with the signal's reason. */
   readonly signal: AbortSignal;
+  /** The real one unless given. */
+  readonly clock?: Clock;
   onProgress(progress: Progress): void;
   /** With the schedules that will be played. */
   onCleanRun(clean: CleanRun, schedules: readonly Schedule[]): void;
+  /** With further schedules, which the played ones have called for. */
+  onFollowUps(schedules: readonly Schedule[]): void;
   /** Just before the verification ends, in whatever way. */
   onCompared(compared: Compared): void;
   /** Once for each schedule, when its outcome is final. */

@@ -1,21 +1,37 @@
 import { copiesSharePort } from '../service/fixed-ports.js';
 import type { Ground } from './bed/servers.js';
 import { disagreement } from './clean-verdict.js';
-import { playControl } from './play/control-run.js';
+import { Controls } from './play/controls.js';
 import { type Suspicion, signatureOf } from './play/last-chance.js';
+import { orderWithout } from './play/overlap-player.js';
 import { type Play, playSchedule } from './play/play-schedule.js';
 import type { Reference } from './reference.js';
-import { CannotVerify, type Outcome, type Played, type Schedule } from './result.js';
-import type { State } from './state.js';
-import { timing } from './timing.js';
+import { CannotVerify, type Outcome, type Played } from './result.js';
+import { overlaps, type Schedule } from './schedule.js';
 import type { Priority, Turns } from './turns.js';
 
 type TimedPlay = Play & { readonly milliseconds: number };
 
 function playedOf(schedule: Schedule, play: TimedPlay, outcome: Outcome): Played {
   const { start, happenings, milliseconds, questions } = play;
-  return { schedule, outcome, questions, start, happenings, milliseconds };
+  // A backlog may differ before its fault, which is then no part of the story.
+  const faults = 'finding' in outcome && play.hasFired ? schedule.faults.slice(0, play.faults) : schedule.faults;
+  return { schedule: { ...schedule, faults }, outcome, questions, start, happenings, milliseconds };
 }
+
+/** Their change has come in both clean runs, just as they feed it. */
+const mustFire: readonly Schedule['kind'][] = [
+  'kill',
+  'lost-request',
+  'lost-reply',
+  'error',
+  'hold',
+  'outage',
+  'two-copies',
+];
+
+/** So often a play may end early to ask for other orders. Which ones it needs depends on the requests that fail in it. */
+const mostAsks = 4;
 
 export function unplayed(schedule: Schedule, outcome: Outcome): Played {
   return { schedule, outcome, questions: [], start: null, happenings: [], milliseconds: 0 };
@@ -28,7 +44,7 @@ export class ScheduleRunner {
   /** By id: how a schedule that has differed once ends if the run ends before it is played again. */
   readonly unconfirmed = new Map<string, Played>();
   readonly #silent = new Set<string>();
-  readonly #controls = new Map<string, Promise<State[]>>();
+  readonly #controls: Controls;
   /** By signature: whether it has shown again with no other schedule at work, once the earlier ones are decided. */
   readonly #confirmed = new Map<string, Promise<boolean>>();
 
@@ -39,14 +55,26 @@ export class ScheduleRunner {
     readonly onPlayed: (played: Played) => void,
     /** Must abort the ground's signal. */
     readonly fail: (error: unknown) => void,
-  ) {}
+  ) {
+    this.#controls = new Controls(ground, reference, turns);
+  }
 
   /** Resolves when nothing runs any more, also after a failure. */
   async run(schedules: readonly Schedule[]): Promise<void> {
     // A held COMMIT holds back `pg_snapshot_xmin` in every database of the server, and so the relay of every schedule.
-    const isApart = ({ kind }: Schedule) =>
-      this.reference.plays[0].readsSnapshots && (kind === 'hold' || kind === 'two-copies');
-    await this.#runTogether(schedules.filter((each) => !isApart(each)));
+    const isApart = ({ faults }: Schedule) =>
+      this.reference.plays[0].readsSnapshots &&
+      faults.some(
+        (fault) =>
+          'site' in fault &&
+          fault.site.change.kind === 'commit' &&
+          ['hold', 'takeover', 'delay', 'join'].includes(fault.kind),
+      );
+    // A record that blocks sits out the patience, so the others run meanwhile.
+    const isLong = ({ kind }: Schedule) => Number(kind === 'poison');
+    await this.#runTogether(
+      schedules.filter((each) => !isApart(each)).sort((one, other) => isLong(other) - isLong(one)),
+    );
     for (const schedule of schedules.filter(isApart)) await this.#runTogether([schedule]);
   }
 
@@ -77,7 +105,7 @@ export class ScheduleRunner {
 
   /** Call it after the signal is aborted. A control run may still be waiting for a schedule that has come right. */
   async end(): Promise<void> {
-    await Promise.allSettled(this.#controls.values());
+    await this.#controls.end();
   }
 
   /** Null if the outcome is final. */
@@ -105,8 +133,16 @@ export class ScheduleRunner {
     if (first && first.end !== 'same' && early?.obstacle.kind === 'work-varies')
       this.#report(schedule, first, { kind: 'not-confirmed', finding: first.end.finding });
     else if (play.revived) return play;
-    else this.#report(schedule, play, { kind: play.hasFired ? 'same' : 'not-fired' });
+    else this.#report(schedule, play, this.#outcomeOf(schedule, play));
     return null;
+  }
+
+  /** Of a play that has ended right. */
+  #outcomeOf({ kind, faults }: Schedule, { hasFired, faults: fired, fate }: Play): Outcome {
+    if (!hasFired || fired < faults.length)
+      return { kind: mustFire.includes(kind) || kind === 'twice' ? 'not-fired' : 'no-occasion' };
+    if (!fate) return { kind: 'same' };
+    return { kind: 'poison', fate, isMeant: fate.name === 'parks' || fate.name === this.ground.service.poison };
   }
 
   /** A difference that has come before the fault is never put down to it. */
@@ -135,7 +171,7 @@ export class ScheduleRunner {
     const again = await this.#play(schedule, 'first', true);
     if (again.end !== 'same') this.#report(schedule, again, { kind: 'not-confirmed', finding: again.end.finding });
     else if (again.revived) this.#report(schedule, again, { kind: 'needs-restart', finding: again.revived });
-    else this.#report(schedule, again.hasFired ? again : first, { kind: 'same' });
+    else this.#report(schedule, again.faults < first.faults || !again.hasFired ? first : again, { kind: 'same' });
   }
 
   #report(schedule: Schedule, play: TimedPlay, outcome: Outcome): void {
@@ -144,9 +180,28 @@ export class ScheduleRunner {
   }
 
   async #play(schedule: Schedule, priority: Priority, restartsLate = false): Promise<TimedPlay> {
+    const { feed, faults } = schedule;
+    const { judge } = this.reference;
+    if (overlaps(feed) && faults[0]?.kind === 'refusal') await this.#controls.play(orderWithout(feed, faults[0].input));
+    let play = await this.#playOnce(schedule, priority, restartsLate);
+    for (let asks = 1; play.end !== 'same' && play.end.asksFor; asks++) {
+      const { asksFor, state, finding } = play.end;
+      const ends = await Promise.all(asksFor.map((order) => this.#controls.play(order)));
+      const isSettled = finding.diagnosis.name !== 'stuck';
+      if (isSettled && ends.some((end) => judge.compare(end, state).length === 0)) return { ...play, end: 'same' };
+      if (asks === mostAsks) return { ...play, end: 'same', hasFired: false };
+      play = await this.#playOnce(schedule, priority === 'usual' ? 'first' : priority, restartsLate);
+    }
+    const { end, hasFired } = play;
+    if (end === 'same' || end.finding.diagnosis.name === 'reordered') return play;
+    const isHarmless = end.finding.diagnosis.name === 'stuck' ? !hasFired : await this.#needsNoFault(end);
+    return isHarmless ? { ...play, end: 'same' } : play;
+  }
+
+  #playOnce(schedule: Schedule, priority: Priority, restartsLate: boolean): Promise<TimedPlay> {
     const { ground, reference } = this;
-    const play = await this.turns.take(priority, async (turn) => {
-      const begun = performance.now();
+    return this.turns.take(priority, async (turn) => {
+      const begun = ground.clock.now();
       const waits: (() => number)[] = [];
       const waitingAt = (input: number) => ({
         silent: this.#silent,
@@ -154,37 +209,26 @@ export class ScheduleRunner {
           waits.push(end);
           this.waits.add(end);
           turn.rest();
-          if (this.turns.limits.live > 1) this.#control(input, true).catch(() => {});
+          if (this.turns.limits.live > 1 && schedule.kind !== 'poison')
+            this.#controls.after(input, true).catch(() => {});
         },
       });
+      const endOf = this.#controls.endOf.bind(this.#controls);
       try {
-        const played = await playSchedule(schedule, { ground, reference, turn, restartsLate, waitingAt });
-        return { ...played, milliseconds: performance.now() - begun };
+        const played = await playSchedule(schedule, { ground, reference, turn, restartsLate, waitingAt, endOf });
+        return { ...played, milliseconds: ground.clock.now() - begun };
       } finally {
         for (const end of waits) this.waits.delete(end);
       }
     });
-    const { end, hasFired } = play;
-    if (end === 'same' || end.finding.diagnosis.name === 'reordered') return play;
-    const isHarmless = end.finding.diagnosis.name === 'stuck' ? !hasFired : await this.#needsNoFault(end);
-    return isHarmless ? { ...play, end: 'same' } : play;
   }
 
   /** Whether a run without faults that waits as long comes to this state. A failed request may count as never sent. */
   async #needsNoFault({ finding: { input }, state, hasWaited, mayBeUndone }: Suspicion): Promise<boolean> {
-    const controls = [this.#control(input, hasWaited), ...(mayBeUndone ? [this.#control(input - 1, false)] : [])];
+    const controls = [
+      this.#controls.after(input, hasWaited),
+      ...(mayBeUndone ? [this.#controls.after(input - 1, false)] : []),
+    ];
     return (await Promise.all(controls)).flat().some((each) => this.reference.judge.compare(each, state).length === 0);
-  }
-
-  #control(input: number, isLong: boolean): Promise<State[]> {
-    const { ground, reference } = this;
-    const { patience } = ground.service;
-    const milliseconds = isLong ? patience + Math.min(patience, timing.tail) : Math.min(patience, timing.tail);
-    const key = `${input} ${isLong}`;
-    const control =
-      this.#controls.get(key) ??
-      this.turns.take('first', (turn) => playControl(ground, reference, turn, input, milliseconds));
-    this.#controls.set(key, control);
-    return control;
   }
 }

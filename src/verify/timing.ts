@@ -22,6 +22,12 @@ export const timing = {
   outage: 60_000,
   /** From SIGTERM to SIGKILL. */
   grace: 5000,
+  /** How long a held change still waits after SIGTERM, so that the shutdown has begun when it goes on. */
+  signal: 300,
+  /** How long a server that restarts is away. */
+  away: 1500,
+  /** How long a backlog waits at most before each of its two gates, the fetch and the outbox. */
+  gate: 2000,
   request: 30_000,
   /** A consumer's requests queue behind its fetch, so no fetch waits longer than this. */
   fetchWait: 100,

@@ -3,19 +3,21 @@ import { performance } from 'node:perf_hooks';
 import { schedulesSharePort } from '../service/fixed-ports.js';
 import type { Service } from '../service/service.js';
 import type { Ground } from './bed/servers.js';
+import { realClock } from './clock.js';
 import type { Databases } from './database/databases.js';
 import { openLauncher } from './launch/launcher.js';
-import { planOf } from './plan.js';
+import { planOf } from './plan/plan.js';
+import { parentOf, recoveriesOf } from './plan/recoveries.js';
 import { learnReference, type Reference } from './reference.js';
 import {
   type CleanRun,
   type Played,
   type Refused,
-  type Schedule,
   UnknownSchedule,
   type Verification,
   type VerifyOptions,
 } from './result.js';
+import type { Schedule } from './schedule.js';
 import { ScheduleRunner, unplayed } from './schedule-runner.js';
 import { type TurnLimits, Turns } from './turns.js';
 
@@ -29,7 +31,7 @@ const mostRefusals = 20;
 const busyShare = 0.7;
 
 /**
- * Plays the service without faults, and then once for each fault at each lasting change.
+ * Plays the service without faults, and then once for each schedule of the plan, and of the recoveries that these show.
  * @throws CannotVerify, UnknownSchedule
  */
 export async function verify(
@@ -52,27 +54,45 @@ export async function verify(
   try {
     options.onProgress({ phase: 'setup' });
     const postgres = databases && { databases, template: await templateFor(service, databases) };
-    const ground: Ground = { service, launcher, postgres, realKafka: options.kafka, signal, onRefused };
+    const ground: Ground = {
+      service,
+      launcher,
+      postgres,
+      realKafka: options.kafka,
+      signal,
+      onRefused,
+      clock: options.clock ?? realClock,
+    };
     const isParallel = runsSideBySide(service, options);
     reference = await learnReference(ground, isParallel, options.onProgress);
     const plan = planOf(service, reference);
-    [clean, schedules] = [plan.clean, chosen(plan.schedules, options)];
+    const isAsked = ({ id }: Schedule) => options.replay?.includes(id) ?? true;
+    const first = chosen(plan.schedules, options);
+    [clean, schedules] = [plan.clean, first.filter(isAsked)];
     options.onCleanRun(clean, schedules);
     const turns = new Turns(isParallel ? limitsFor(ground, reference, options) : { live: 1, working: 1, starting: 1 });
     const onPlayed = (each: Played) => {
       played.set(each.schedule.id, each);
-      options.onPlayed(each);
+      if (isAsked(each.schedule)) options.onPlayed(each);
     };
     const runner = new ScheduleRunner(reference.ground, reference, turns, onPlayed, (error) => ended.abort(error));
     // At once, because the clean-up may take longer than the caller waits.
     signal.addEventListener('abort', () => runner.unconfirmed.forEach(onPlayed));
-    let used = performance.eventLoopUtilization();
-    const progress = setInterval(() => {
-      if (options.workers === null) turns.setBusy(performance.eventLoopUtilization(used).utilization > busyShare);
-      used = performance.eventLoopUtilization();
-      options.onProgress(progressOf(runner, played.size, schedules.length));
-    }, 250);
-    await runner.run(schedules).finally(() => clearInterval(progress));
+    const progress = watchProgress(runner, options, () => [
+      schedules.filter(({ id }) => played.has(id)).length,
+      schedules.length,
+    ]);
+    try {
+      await runner.run(first);
+      signal.throwIfAborted();
+      const inOrder = first.flatMap(({ id }) => played.get(id) ?? []);
+      const followUps = followUpsOf(inOrder, plan, reference, options);
+      schedules = [...schedules, ...followUps];
+      if (followUps.length > 0) options.onFollowUps(followUps);
+      await runner.run(followUps);
+    } finally {
+      clearInterval(progress);
+    }
     ended.abort(finished);
     await runner.end();
     signal.throwIfAborted();
@@ -127,18 +147,35 @@ function limitsFor({ service, postgres }: Ground, { plays }: Reference, { worker
 
 function chosen(schedules: readonly Schedule[], { replay, shard }: VerifyOptions): readonly Schedule[] {
   if (replay === null) return schedules.filter((_, at) => !shard || at % shard.count === shard.index - 1);
-  if (replay.some((id) => !schedules.some((schedule) => schedule.id === id))) throw new UnknownSchedule(schedules);
-  return schedules.filter(({ id }) => replay.includes(id));
+  // The change of a recovery is known only when its first fault has been played.
+  const ids = replay.map(parentOf);
+  if (ids.some((id) => !schedules.some((schedule) => schedule.id === id))) throw new UnknownSchedule(schedules);
+  return schedules.filter(({ id }) => ids.includes(id));
 }
 
-function progressOf({ waits, unconfirmed }: ScheduleRunner, done: number, total: number) {
-  const left = Math.max(0, ...[...waits].map((end) => end() - performance.now()));
-  return {
-    phase: 'schedules',
-    done,
-    total,
-    differing: unconfirmed.size,
-    waiting: waits.size,
-    secondsLeft: Math.ceil(left / 1000),
-  } as const;
+/** @throws UnknownSchedule */
+function followUpsOf(
+  played: readonly Played[],
+  plan: ReturnType<typeof planOf>,
+  reference: Reference,
+  { replay }: VerifyOptions,
+) {
+  const found = recoveriesOf(played, plan.clean, reference, replay !== null);
+  const known = [...plan.schedules, ...found];
+  if (replay?.some((id) => !known.some((each) => each.id === id))) throw new UnknownSchedule(known);
+  return found.filter(({ id }) => replay?.includes(id) ?? true);
+}
+
+/** Also holds further schedules back while this process is busy. */
+function watchProgress(runner: ScheduleRunner, options: VerifyOptions, counts: () => [done: number, total: number]) {
+  const { waits, unconfirmed, ground, turns } = runner;
+  let used = performance.eventLoopUtilization();
+  return setInterval(() => {
+    if (options.workers === null) turns.setBusy(performance.eventLoopUtilization(used).utilization > busyShare);
+    used = performance.eventLoopUtilization();
+    const [done, total] = counts();
+    const left = Math.max(0, ...[...waits].map((end) => end() - ground.clock.now()));
+    const waiting = { differing: unconfirmed.size, waiting: waits.size, secondsLeft: Math.ceil(left / 1000) };
+    options.onProgress({ phase: 'schedules', done, total, ...waiting });
+  }, 250);
 }

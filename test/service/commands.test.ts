@@ -64,6 +64,8 @@ test('a command line describes a service of one process', async () => {
     compare: [],
     ordered: [],
     elsewhere: { relay: false, offsets: false },
+    hasCopies: true,
+    poison: null,
     isolate: false,
     postgres: { port: null, connects: 'at-start' },
     kafka: { port: null },

@@ -39,6 +39,8 @@ ignore: outbox.note
 compare: [orders.version]
 relay: elsewhere
 offsets: elsewhere
+copies: 1
+poison: drops
 isolate: true
 patience: 5s
 start-timeout: 2min
@@ -131,6 +133,8 @@ test('a file with every key, as Windows saves it', async () => {
       compare: ['orders.version'],
       ordered: ['paid'],
       elsewhere: { relay: true, offsets: true },
+      hasCopies: false,
+      poison: 'drops',
       isolate: true,
       postgres: { port: 5432, connects: 'later' },
       kafka: { port: 9092 },

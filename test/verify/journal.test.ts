@@ -1,12 +1,9 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { Journal } from '../../src/verify/bed/journal.js';
-
-afterEach(() => vi.restoreAllMocks());
 
 test('a silence counts only while the looks come in time', () => {
   let now = 0;
-  vi.spyOn(performance, 'now').mockImplementation(() => now);
-  const journal = new Journal();
+  const journal = new Journal({ now: () => now, sleep: async () => {} });
   const idleAfter = (planned: number, real: number) => {
     now += real;
     journal.look(planned);

@@ -5,7 +5,8 @@ import type { Ground } from '../../src/verify/bed/servers.js';
 import type { Suspicion } from '../../src/verify/play/last-chance.js';
 import type { Play } from '../../src/verify/play/play-schedule.js';
 import type { Reference } from '../../src/verify/reference.js';
-import { CannotVerify, type Finding, type Schedule } from '../../src/verify/result.js';
+import { CannotVerify, type Finding } from '../../src/verify/result.js';
+import type { Schedule } from '../../src/verify/schedule.js';
 import { ScheduleRunner } from '../../src/verify/schedule-runner.js';
 import type { State } from '../../src/verify/state.js';
 import type { Priority, Turns } from '../../src/verify/turns.js';
@@ -16,7 +17,16 @@ const stock = (reserved: number) => state(table('stock: product key, reserved in
 const [start, clean] = [stock(0), stock(2)];
 const judge = judgeWith({ runs: [[start, clean]] });
 
-const same: Play = { end: 'same', hasFired: true, revived: null, questions: [], start, happenings: [] };
+const same: Play = {
+  end: 'same',
+  hasFired: true,
+  faults: 0,
+  revived: null,
+  fate: null,
+  questions: [],
+  start,
+  happenings: [],
+};
 
 function endingIn(found: State, diagnosis?: Finding['diagnosis'], mayBeUndone = false): Play {
   const finding: Finding = {
@@ -34,6 +44,7 @@ function endingIn(found: State, diagnosis?: Finding['diagnosis'], mayBeUndone = 
 const doubled = endingIn(stock(4));
 const noStart = endingIn(clean, { name: 'stuck', how: 'no-start' });
 const revived: Play = { ...same, revived: (endingIn(start).end as Suspicion).finding };
+const asking = (play: Play): Play => ({ ...play, end: { ...(play.end as Suspicion), asksFor: [{ inputs: [1, 0] }] } });
 const early = (play: Play): Play => ({ ...play, hasFired: false });
 
 interface Plays {
@@ -45,6 +56,8 @@ interface Plays {
   /** The states of the control run, which has no fault, and of the one that stops an input earlier. */
   readonly control?: readonly State[];
   readonly earlier?: readonly State[];
+  /** Where the other order of the inputs ends. */
+  readonly swapped?: State;
 }
 
 async function outcomesOf({
@@ -53,11 +66,14 @@ async function outcomesOf({
   again = [],
   control = [clean],
   earlier = [],
+  swapped,
 }: Plays): Promise<string[]> {
   const queues = { usual: [...usual], alone: [...alone], first: [...again] };
   const controls = [control, earlier];
   const take = async (priority: Priority, use: () => unknown) =>
-    (String(use).includes('playControl') ? controls : queues[priority]).shift();
+    String(use).includes('playOrder')
+      ? swapped
+      : (String(use).includes('playControl') ? controls : queues[priority]).shift();
   const outcomes: string[] = [];
   const runner = new ScheduleRunner(
     { service: shop('right') } as Ground,
@@ -69,7 +85,9 @@ async function outcomesOf({
     },
     (error) => void outcomes.push(error instanceof CannotVerify ? error.obstacle.kind : String(error)),
   );
-  await runner.run(usual.map((_, at): Schedule => ({ id: `${at + 1}`, kind: 'twice' })));
+  await runner.run(
+    usual.map((_, at): Schedule => ({ id: `${at + 1}`, kind: 'twice', feed: { way: 'twice' }, faults: [] })),
+  );
   expect(queues).toEqual({ usual: [], alone: [], first: [] });
   return outcomes.sort();
 }
@@ -77,6 +95,16 @@ async function outcomesOf({
 test.each<[string, Plays, string[]]>([
   ['a difference counts once it has shown again', { usual: [doubled], alone: [doubled] }, ['1: finding doubled']],
   ['one that does not show again is a warning', { usual: [doubled], alone: [same] }, ['1: not-confirmed doubled']],
+  [
+    'one that another order of the inputs explains is none',
+    { usual: [asking(doubled)], swapped: stock(4) },
+    ['1: same'],
+  ],
+  [
+    'one that no order explains is played again with the patience, and then confirmed',
+    { usual: [asking(doubled)], swapped: stock(3), again: [doubled], alone: [doubled] },
+    ['1: finding doubled'],
+  ],
   ['one that comes without a fault too is none', { usual: [doubled], control: [clean, stock(4)] }, ['1: same']],
   [
     'a failed request may leave the late work of the input before it',

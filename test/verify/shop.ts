@@ -45,6 +45,8 @@ export function shop(mode: string, changed: Partial<Service> = {}): Service {
     compare: [],
     ordered: [],
     elsewhere: { relay: false, offsets: false },
+    hasCopies: true,
+    poison: null,
     isolate: false,
     sources: [],
     postgres: { port: null, connects: 'at-start' },
@@ -83,7 +85,7 @@ export async function caseOf(name: string, changed: Partial<Service> = {}): Prom
 }
 
 export function verified(service: Service, databases: Databases, changed: Partial<VerifyOptions> = {}) {
-  const quiet = { onProgress() {}, onCleanRun() {}, onCompared() {}, onPlayed() {} };
+  const quiet = { onProgress() {}, onCleanRun() {}, onFollowUps() {}, onCompared() {}, onPlayed() {} };
   const all = { replay: null, shard: null, budget: 230_000, workers: null, kafka: null };
   return verify(service, databases, { ...all, signal: new AbortController().signal, ...quiet, ...changed });
 }
@@ -100,7 +102,9 @@ export function verdictsOf({ played }: Verification): Record<string, string> {
           .join(' ')
       : outcome.kind === 'same' && questions.length > 0
         ? `question ${questions.map(({ entry }) => entry)}`
-        : outcome.kind;
+        : outcome.kind === 'poison'
+          ? outcome.fate.name
+          : outcome.kind;
     verdicts[name] = `${verdicts[name] ?? ''} ${schedule.id}`.trim();
   }
   return verdicts;

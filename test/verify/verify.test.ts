@@ -92,7 +92,7 @@ describe.concurrent('a schedule', { timeout }, () => {
     const service = shop('outbox', { env: { CREATES_TOPICS: 'no' }, patience: 3000 });
     const verification = await verified(service, databases, { replay: ['3a'] });
     expect(verification.played.map(({ schedule, outcome }) => [schedule, outcome])).toMatchObject([
-      [{ site: { change: { kind: 'produce', topic: 'order-events' } } }, { kind: 'same' }],
+      [{ faults: [{ site: { change: { kind: 'produce', topic: 'order-events' } } }] }, { kind: 'same' }],
     ]);
   });
 });

@@ -1,25 +1,69 @@
 import { recordText } from '../../model/place-text.js';
 import { recordName } from '../../model/record.js';
+import { changeOf, commitOf } from '../../verify/change.js';
+import { ownValuesOf } from '../../verify/inputs.js';
 import type { Happening, Played } from '../../verify/result.js';
-import { aroundFault, changeOf, changeText } from './phrases.js';
+import { type Overlap, overlaps } from '../../verify/schedule.js';
+import { aroundFault, changeText, inputText, isInputAt, serverNames } from './phrases.js';
 import type { View } from './view.js';
 
-const mostLinks = 8;
+const mostLinks = { afterFault: 8, ofOverlap: 14 };
 
-/** What the service has done after the fault, as a short chain. */
-export function aftermathOf({ schedule, happenings }: Played, lastInput: number, view: View): string[] {
-  const { before, after } = aroundFault(schedule, happenings, lastInput);
-  const read = new Set(before.flatMap((each) => (each.kind === 'fetched' ? recordName(each) : [])));
-  const links: string[] = [];
-  for (const happening of after) {
-    const link = linkOf(happening, read, view);
-    if (link !== null) links.push(link);
+/** What the service has done after the fault, as a short chain. Inputs that overlap get their whole story. */
+export function storyOf({ schedule, happenings }: Played, lastInput: number, view: View): string {
+  const { words } = view;
+  const { feed } = schedule;
+  const { input, before, after } = aroundFault(schedule, happenings, lastInput);
+  if (!overlaps(feed)) {
+    const read = new Set(before.flatMap((each) => (each.kind === 'fetched' ? recordName(each) : [])));
+    const links = after.flatMap((each) => linkOf(each, read, view) ?? []);
+    return `${words.at(inputText(input, view))} ${words.afterwards} ${chainOf(links, mostLinks.afterFault, view).join(' → ')}.`;
   }
+  const told = happenings.slice(Math.max(0, happenings.findIndex(isInputAt(feed.inputs[0] ?? 0, false))));
+  const links = told.flatMap((each) => overlapLinkOf(each, feed, view) ?? []);
+  // The heading has named the only COMMIT in full.
+  const commits = new Set(
+    told.flatMap((each) => (each.kind === 'commit' ? changeText(commitOf(each.rows), view) : [])),
+  );
+  const [only] =
+    commits.size === 1 &&
+    schedule.faults.some((fault) => 'site' in fault && commits.has(changeText(fault.site.change, view)))
+      ? commits
+      : [];
+  if (only) for (const [at, link] of links.entries()) links[at] = link.replace(only, 'COMMIT');
+  return `${words.inOrder} ${chainOf(links, mostLinks.ofOverlap, view).join(' → ')}.`;
+}
+
+function overlapLinkOf(happening: Happening, feed: Overlap, view: View): string | null {
+  const { story } = view.words;
+  const isRace = feed.way === 'race';
+  if (happening.kind === 'input' && !happening.isRepeat && isRace) return inputText(happening.index, view);
+  if (happening.kind === 'fetched') return story.brief.fetchedUpTo(recordText(happening, view.lang));
+  if (happening.kind === 'fault' && happening.fault === 'held')
+    return story.brief.held(changeText(happening.change, view));
+  const [link, owner] = [linkOf(happening, new Set(), view), ownerOf(happening, feed, view)];
+  if (link === null) return null;
+  if (happening.kind === 'response' && isRace) return story.brief.responseTo(link, happening.index + 1);
+  return owner === null ? link : story.ofInput(link, owner + 1);
+}
+
+/** The only input whose own values a commit has written. */
+function ownerOf(happening: Happening, { inputs }: Overlap, { service }: View): number | null {
+  if (happening.kind !== 'commit') return null;
+  const written = new Set(happening.rows.flatMap(({ after }) => after ?? []));
+  const isText = (value: string) => Number.isNaN(Number(value));
+  const owners = inputs.filter((input) =>
+    ownValuesOf(service, input).some((value) => isText(value) && written.has(value)),
+  );
+  return owners.length === 1 ? (owners[0] ?? null) : null;
+}
+
+function chainOf(links: string[], most: number, view: View): string[] {
   // The restart before a difference counts is news only if the service then does something.
   if (links.at(-1) === view.words.story.brief.restarted && links.length > 1) links.pop();
   const chain = withoutRepeats(links);
   if (chain.length === 0) return [view.words.story.brief.nothing];
-  return chain.length > mostLinks ? [...chain.slice(0, mostLinks - 3), '…', ...chain.slice(-2)] : chain;
+  return chain.length > most ? [...chain.slice(0, most - 3), '…', ...chain.slice(-2)] : chain;
 }
 
 function linkOf(happening: Happening, read: Set<string>, view: View): string | null {
@@ -47,6 +91,12 @@ function linkOf(happening: Happening, read: Set<string>, view: View): string | n
     }
     case 'fault':
       return happening.fault === 'error' ? brief.fails(changeText(happening.change, view)) : null;
+    case 'statement-fault':
+      return brief.fails(happening.shape?.split(' ')[0] ?? view.words.story.login);
+    case 'server':
+      return brief[happening.what](serverNames[happening.server]);
+    case 'garbage':
+      return brief.garbage;
     case 'service':
       return happening.what === 'stopped' || happening.what === 'frozen' ? null : brief[happening.what];
     case 'exited':

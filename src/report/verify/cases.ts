@@ -1,7 +1,7 @@
 // A verification as the cases of a suite, for the reporters of `test`.
 
 import { visible } from '../../text/visible.js';
-import type { Schedule } from '../../verify/result.js';
+import type { Schedule } from '../../verify/schedule.js';
 import type { SkippedCase, SuiteSummary } from '../reporters/reporter.js';
 import type { CaseResult, FindingCode } from '../reporters/result.js';
 import { obstacleDetails, obstacleSentence } from './obstacle.js';

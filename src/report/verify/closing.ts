@@ -2,7 +2,8 @@
 
 import type { SetAside } from '../../verify/judge/difference.js';
 import { groupBy } from '../../verify/judge/groups.js';
-import type { Played, Schedule } from '../../verify/result.js';
+import type { Played } from '../../verify/result.js';
+import { scheduleKinds } from '../../verify/schedule.js';
 import { nameOf, type OutcomeName, styleOf, type Weight, weightOf, weights } from './outcome.js';
 import { type Ending, hasFired, otherWarningsOf, shortfallOf, statusOf } from './verdict.js';
 import type { View } from './view.js';
@@ -72,14 +73,15 @@ function setAsideLines(setAside: readonly SetAside[], view: View): string[] {
 function triedLines(played: readonly Played[], view: View): string[] {
   const { words, service, subject } = view;
   const fired = groupBy(played.filter(hasFired), ({ schedule }) => schedule.kind);
-  const kinds = (Object.keys(words.kinds) as Schedule['kind'][]).flatMap((kind) => {
+  const kinds = scheduleKinds.flatMap((kind) => {
     const count = fired.get(kind)?.length ?? 0;
     return count === 0 ? [] : words.kinds[kind] + (count > 1 ? ` ×${count}` : '');
   });
+  const untried = scheduleKinds.flatMap((kind) => (fired.has(kind) ? [] : words.kinds[kind]));
   const hasPlainRequest = service.input.some((input) => input.kind === 'http' && !input.idempotent);
   return [
     words.tried(kinds.join(', ')),
-    words.notTried + (hasPlainRequest ? ` ${words.notRepeated}` : ''),
+    words.notTried(untried.join(', ')) + (hasPlainRequest ? ` ${words.notRepeated}` : ''),
     subject.hasRealKafka ? words.realBroker : words.simulatedBroker,
   ].flatMap((text) => view.item(text, 0));
 }
@@ -88,7 +90,7 @@ function namedLines(played: readonly Played[], view: View): string[] {
   const byName = groupBy(played, nameOf);
   return (Object.keys(weights) as OutcomeName[]).flatMap((name) =>
     [...groupBy(byName.get(name) ?? [], weightOf)].flatMap(([weight, some]) => {
-      if (name === 'same') return [];
+      if (name === 'same' || name === 'kept') return [];
       const ids = some.map(({ schedule }) => schedule.id);
       const { sign, colour } = styleOf(weight, view);
       const listed = name === 'out-of-time' ? view.few(ids, shownIds) : ids;

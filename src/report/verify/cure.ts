@@ -1,8 +1,10 @@
 // Guesses the usual mistake behind a finding. Each guess needs its signs in the timeline: no cure is better than a wrong one.
 
-import type { Change, CleanRun, Finding, Happening, Played, Schedule } from '../../verify/result.js';
+import { changeOf } from '../../verify/change.js';
+import type { CleanRun, Finding, Happening, Played } from '../../verify/result.js';
+import { type Change, type Fault, overlaps, type Schedule, siteOf } from '../../verify/schedule.js';
 import type { cures } from '../../wording/en/verify-cures.js';
-import { aroundFault, changeOf, commitsOffsetInHold } from './phrases.js';
+import { aroundFault, commitsOffsetInHold, isSameChange } from './phrases.js';
 import type { Subject } from './view.js';
 
 export type Cure = keyof typeof cures;
@@ -36,11 +38,25 @@ export const lessonByCure: Readonly<Record<Cure, string>> = {
   'not-repeatable': 'commit-without-answer',
   overtakes: 'two-relays-skip-locked',
   'stops-trying': 'storage-unavailable',
+  'no-reconnect': 'storage-unavailable',
+  'lost-update': 'select-then-insert-race',
+  'check-then-act': 'select-then-insert-race',
+  cursor: 'sequence-gap',
+  unordered: 'two-relays-skip-locked',
+  'sends-in-background': 'published-on-paper',
+  shutdown: 'highest-offset-wins',
+  revoked: 'second-consumer-joins',
+  'dead-letter-write': 'dead-letter-topic',
+  'poison-blocks': 'poison-record',
+  'poison-drops': 'dead-letter-topic',
+  'poison-spreads': 'poison-record',
 };
 
 interface Case {
   readonly finding: Finding;
   readonly schedule: Schedule;
+  /** The first fault, by what it means to the service. */
+  readonly how: Fault['kind'] | Schedule['feed']['way'];
   readonly clean: CleanRun;
   /** Whether a request has met the fault, and not the consumer of the event that it has caused. */
   readonly isRequest: boolean;
@@ -62,12 +78,28 @@ export function cureOf(
   const { input, before, after } = aroundFault(schedule, happenings, finding.input);
   // A difference that has come before the fault says nothing about it.
   if (before.length === 0 && after.length === 0) return null;
-  if (outcome.kind === 'needs-restart') return 'stops-trying';
+  if (outcome.kind === 'needs-restart') return schedule.kind === 'restart' ? 'no-reconnect' : 'stops-trying';
   const usual = clean.sites.flatMap((site) => (site.input === input ? site.change : []));
   const isDownstream = differsDownstream(finding, usual, clean);
   const isRequest = service.input[input]?.kind === 'http' && !isDownstream;
-  const found: Case = { finding, schedule, clean, isRequest, usual, lasted: changesIn(before), before, after };
+  const first = schedule.faults[0]?.kind ?? schedule.feed.way;
+  const how = first === 'statement' || first === 'server-restart' ? 'error' : first === 'kill-process' ? 'kill' : first;
+  const lasted = overlaps(schedule.feed) ? lastedInBacklog(schedule, usual, before) : changesIn(before);
+  const found: Case = { finding, schedule, how, clean, isRequest, usual, lasted, before, after };
   const { diagnosis } = finding;
+  if (diagnosis.name === 'interleaved') return null;
+  if (how === 'garbage' || how === 'refusal') return diagnosis.name === 'doubled' ? ofDoubled(found) : 'poison-spreads';
+  if (schedule.kind === 'recovery' && diagnosis.name !== 'parked') return ofRecovery(found);
+  // The inbox has every record, so all were handled, and no fault has cost one.
+  const isAllHandled = clean.inboxes.length > 0 && finding.differences.every(({ kind }) => kind === 'changed');
+  if (how === 'delay' || how === 'backlog' || (overlaps(schedule.feed) && diagnosis.name === 'lost' && isAllHandled))
+    return ofOverlap(found);
+  const isMissing = diagnosis.name === 'lost' || diagnosis.name === 'half-done';
+  if (isMissing && !finding.startsAtLatest && (how === 'sigterm' || how === 'join' || how === 'leave')) {
+    const isAcknowledged = changesIn(after).some(isOffset) && !lasted.some(isOffset) && !isRequest;
+    if (isAcknowledged && diagnosis.name === 'lost') return how === 'sigterm' ? 'shutdown' : 'revoked';
+    if (how !== 'sigterm') return null;
+  }
   switch (diagnosis.name) {
     case 'doubled':
       return ofDoubled(found);
@@ -84,10 +116,45 @@ export function cureOf(
       return usesOutbox(found) ? 'overtakes' : null;
     case 'stuck':
       if (diagnosis.how === 'no-start') return 'leftover';
-      return found.lasted.some(isCommit) || schedule.kind === 'two-copies' ? 'fails-on-repeat' : 'never-recovers';
+      return found.lasted.some(isCommit) || how === 'takeover' ? 'fails-on-repeat' : 'never-recovers';
     case 'different':
-      return ['error', 'outage', 'lost-request'].includes(schedule.kind) ? 'took-for-refusal' : 'not-repeatable';
+      return ['error', 'outage', 'lost-request'].includes(how) ? 'took-for-refusal' : 'not-repeatable';
   }
+}
+
+/** Null if the service does what it is meant to do. */
+export function cureOfFate({ schedule, outcome }: Played): Cure | null {
+  if (outcome.kind !== 'poison' || outcome.isMeant) return null;
+  if (outcome.fate.name === 'blocks') return 'poison-blocks';
+  return schedule.kind === 'recovery' ? 'dead-letter-write' : 'poison-drops';
+}
+
+/** In a backlog the changes of several inputs mingle, so the clean run tells which are the faulted input's. */
+function lastedInBacklog(schedule: Schedule, usual: readonly Change[], before: readonly Happening[]): Change[] {
+  const at = usual.findIndex((change) => isSameChange(change, siteOf(schedule)?.change ?? null));
+  const own = usual.slice(0, Math.max(0, at + Number(schedule.faults[0]?.kind === 'kill')));
+  return own.filter((change) => changesIn(before).some((each) => isSameChange(each, change)));
+}
+
+/** Nothing has failed: the inputs have only come together. */
+function ofOverlap(found: Case): Cure | null {
+  const { finding, clean, how } = found;
+  const { diagnosis, differences } = finding;
+  if (diagnosis.name === 'reordered') return 'unordered';
+  if (diagnosis.name === 'stuck' || diagnosis.name === 'parked') return null;
+  const inTables = differences.filter(({ place }) => place.kind === 'table' && !clean.outboxes.includes(place.name));
+  const lacksRow = differences.some(({ place, kind }) => place.kind === 'table' && kind === 'missing');
+  if (diagnosis.name === 'half-done' && diagnosis.event === 'lost' && !lacksRow)
+    return usesOutbox(found) && how === 'delay' ? 'cursor' : null;
+  if (inTables.length > 0 && inTables.every(({ kind }) => kind === 'changed')) return 'lost-update';
+  return how === 'delay' && inTables.some(({ kind }) => kind === 'extra') ? 'check-then-act' : null;
+}
+
+function ofRecovery({ schedule, finding: { diagnosis }, clean }: Case): Cure | null {
+  const second = schedule.faults[1];
+  if (!second || !('site' in second) || (diagnosis.name !== 'lost' && diagnosis.name !== 'half-done')) return null;
+  if (writesAny(second.site.change, clean.outboxes)) return 'claim-stays';
+  return second.kind === 'error' ? 'dead-letter-write' : null;
 }
 
 const isCommit = (change: Change) => change.kind === 'commit';
@@ -119,27 +186,27 @@ function differsDownstream({ differences }: Finding, usual: readonly Change[], {
 }
 
 function ofDoubled(found: Case): Cure | null {
-  const { finding, schedule, isRequest, usual, clean } = found;
+  const { finding, how, isRequest, usual, clean } = found;
   const differsIn = (kind: string) => finding.differences.some(({ place }) => place.kind === kind);
   const marker = usual.findIndex((change) => writesAny(change, clean.inboxes));
-  if (!differsIn('table') && (schedule.kind !== 'twice' || marker >= 0))
-    return differsIn('stub') ? 'idempotency-key' : 'new-id';
+  if (!differsIn('table') && (how !== 'twice' || marker >= 0)) return differsIn('stub') ? 'idempotency-key' : 'new-id';
   if (isRequest) return usual.slice(0, 1).some((change) => makesDifference(change, found)) ? 'repeated-request' : null;
   if (marker < 0) return usual.some(({ kind }) => kind === 'commit-transaction') ? 'kafka-transaction' : 'no-inbox';
   const work = usual.findIndex((change) => writesAny(change, tablesOfWork(found)));
-  if (work >= 0 && work < marker && schedule.kind !== 'twice') return 'marker-last';
-  return schedule.kind === 'two-copies' ? 'select-then-insert' : null;
+  if (work >= 0 && work < marker && how !== 'twice') return 'marker-last';
+  return how === 'takeover' ? 'select-then-insert' : null;
 }
 
 function ofLost(found: Case): Cure | null {
-  const { finding, schedule, isRequest, usual, lasted, before, after } = found;
+  const { finding, how, isRequest, usual, lasted, before, after } = found;
   if (finding.startsAtLatest) return 'starts-at-latest';
-  if (schedule.kind === 'hold' && commitsOffsetInHold(after)) return 'auto-commit';
+  if (how === 'hold' && commitsOffsetInHold(after))
+    return siteOf(found.schedule)?.change.kind === 'commit' ? 'auto-commit' : 'sends-in-background';
   const offset = lasted.findIndex(isOffset);
   if (offset >= 0 && !isRequest && !lasted.slice(0, offset).some(isCommit)) return 'offset-first';
   const goesOn = changesIn(after).some(isOffset);
   const hasRetried = after.some((each) => each.kind === 'fault' && each.fault === 'error');
-  if (!isRequest && goesOn && (hasRetried || (schedule.kind === 'outage' && !lasted.some(isCommit)))) return 'gives-up';
+  if (!isRequest && goesOn && (hasRetried || (how === 'outage' && !lasted.some(isCommit)))) return 'gives-up';
   if (lasted.some(isCommit)) {
     const rest = usual.slice(lasted.length).filter((change) => makesDifference(change, found));
     if (rest.some(isCommit) && offset < 0) return 'marker-first';
@@ -148,15 +215,18 @@ function ofLost(found: Case): Cure | null {
   const isSuccess = (each: Happening) => each.kind === 'response' && each.status !== null && each.status < 300;
   if (isRequest) return [...before, ...after].some(isSuccess) ? 'false-success' : null;
   if (!goesOn) return null;
-  return ['error', 'lost-request', 'lost-reply'].includes(schedule.kind) ? 'skipped' : 'in-memory';
+  return ['error', 'lost-request', 'lost-reply'].includes(how) ? 'skipped' : 'in-memory';
 }
 
 function ofLostEvent(found: Case): Cure | null {
-  const { finding, schedule, usual, clean, lasted, after } = found;
-  const hitsSend = schedule.kind !== 'twice' && ['produce', 'call'].includes(schedule.site.change.kind);
+  const { finding, schedule, how, usual, clean, lasted, after } = found;
+  const hitsSend = ['produce', 'call'].includes(siteOf(schedule)?.change.kind ?? '');
+  if (!usesOutbox(found) && hitsSend && how === 'hold' && commitsOffsetInHold(after)) return 'sends-in-background';
   // The service has gone on to its next change, although the send had failed.
   if (!usesOutbox(found))
-    return hitsSend && schedule.kind !== 'kill' && changesIn(after).length > 0 ? 'skipped' : 'dual-write';
+    return hitsSend && !['kill', 'hold', 'sigterm'].includes(how) && changesIn(after).length > 0
+      ? 'skipped'
+      : 'dual-write';
   const isMark = (change: Change) =>
     isCommit(change) && change.writes.some(({ table, kind }) => kind !== 'insert' && clean.outboxes.includes(table));
   const inOutbox = finding.differences.filter(

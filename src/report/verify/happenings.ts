@@ -5,7 +5,7 @@ import { recordText } from '../../model/place-text.js';
 import { recordName } from '../../model/record.js';
 import type { RowChange } from '../../model/sql.js';
 import { wrapValue } from '../../text/layout.js';
-import { commitOf } from '../../verify/change.js';
+import { commitOf, isInput } from '../../verify/change.js';
 import type { Happening, Played } from '../../verify/result.js';
 import type { State } from '../../verify/state.js';
 import { type Told, tellBrokerEvent } from '../serve/broker-lines.js';
@@ -13,7 +13,7 @@ import { MemberNames } from '../serve/member-names.js';
 import { serveWordings } from '../serve/port-narrator.js';
 import { paintedLine } from '../serve/serve-line.js';
 import { itemText } from './differences.js';
-import { changeText, inputText, isInput } from './phrases.js';
+import { changeText, inputText, serverNames, statementText } from './phrases.js';
 import { cut, type View } from './view.js';
 
 const shown = { lines: 400, rows: 6, call: 160 };
@@ -34,9 +34,35 @@ export class HappeningNarrator {
     const { story } = view.words;
     switch (happening.kind) {
       case 'input':
-        return [['>', story.comes(inputText(happening.index, view), happening.isRepeat), 'heading']];
+        return [
+          [
+            '>',
+            story.comes(inputText(happening.index, view), happening.isRepeat, happening.toSecond === true),
+            'heading',
+          ],
+        ];
+      case 'garbage':
+        return [['>', story.garbageComes(happening.topic), 'heading']];
+      case 'backlog':
+        return [['…', story.gates[happening.what], 'warning']];
+      case 'server':
+        return [
+          [
+            happening.what === 'away' ? '✗' : '·',
+            story.server[happening.what](serverNames[happening.server]),
+            happening.what === 'away' ? 'bad' : 'warning',
+          ],
+        ];
+      case 'statement-fault':
+        return [
+          [
+            '✗',
+            `${statementText(happening.shape, view)}: ${happening.code === null ? story.connectionDies : story.injected(happening.code)}`,
+            'bad',
+          ],
+        ];
       case 'response':
-        return [['<', story.responds(happening.status), 'plain']];
+        return [['<', story.responds(happening.status, happening.index + 1), 'plain']];
       case 'broker': {
         const { event } = happening;
         // verify removes a dead member at once, so its session has not really ended.
@@ -67,8 +93,9 @@ export class HappeningNarrator {
       case 'fault':
         return [this.#fault(happening)];
       case 'service': {
-        const { what } = happening;
-        return [[what === 'killed' ? '✗' : '·', story.service[what], what === 'killed' ? 'bad' : 'warning']];
+        const { what, process } = happening;
+        const text = process === undefined ? story.service[what] : story.process(process, what === 'killed');
+        return [[what === 'killed' ? '✗' : '·', text, what === 'killed' ? 'bad' : 'warning']];
       }
       case 'exited':
         return [['✗', story.exited(happening.process, happening.status), 'bad']];

@@ -6,9 +6,11 @@ import type { Row } from '../../model/sql.js';
 import type { Language, LocalText } from '../../model/text.js';
 import { brokerId, databaseId, outsideId } from '../../picture/cast.js';
 import type { Message, Moment, Change as SceneChange } from '../../picture/picture.js';
-import type { Change, Happening, Played } from '../../verify/result.js';
+import { changeOf, isInput } from '../../verify/change.js';
+import type { Happening, Played } from '../../verify/result.js';
+import type { Change } from '../../verify/schedule.js';
 import { HappeningNarrator } from './happenings.js';
-import { changeOf, changeText, isInput, isSameChange } from './phrases.js';
+import { changeText, isSameChange, statementText } from './phrases.js';
 import { cut, type View } from './view.js';
 
 export type Localize = <Text>(write: (view: View) => Text) => Record<Language, Text>;
@@ -60,8 +62,11 @@ class Drawer {
   readonly #positions: Extract<SceneChange, { kind: 'position' }>[] = [];
   #step = 1;
   #service: string = actors.first;
+  /** The copy that has got each request. */
+  readonly #asked = new Map<number, string>();
   #messages = 0;
-  #held: { readonly change: Change; readonly message: Message; isReleased: boolean } | null = null;
+  #held: { readonly change: Change; readonly actor: string; readonly message: Message; isReleased: boolean } | null =
+    null;
 
   constructor(
     readonly played: Played,
@@ -78,8 +83,9 @@ class Drawer {
         return;
       }
     }
-    if (happening.kind === 'service' && happening.what === 'killed' && schedule.kind === 'kill')
-      this.#spoilReply(schedule.site.change, 'crashed', 'crash-after');
+    const kill = schedule.faults.find((fault) => fault.kind === 'kill');
+    if (happening.kind === 'service' && happening.what === 'killed' && kill && 'site' in kill)
+      this.#spoilReply(kill.site.change, 'crashed', 'crash-after');
     const drawn = this.#draw(happening);
     if (!drawn) return;
     this.moments.push({ step: this.#step, text, changes: [], ...drawn });
@@ -109,10 +115,27 @@ class Drawer {
         const { en: input } = this.local((view) => view.service.input[happening.index]);
         if (input?.kind !== 'http') return null;
         const notes = input.body ? [same(cut(input.body, most.value))] : [];
-        return { actor: actors.first, label: same(input.method), notes };
+        this.#service = happening.toSecond ? actors.second : actors.first;
+        this.#asked.set(happening.index, this.#service);
+        return { actor: this.#service, label: same(input.method), notes };
       }
       case 'response':
-        return { actor: actors.first, label: labelOf('response') };
+        return { actor: this.#asked.get(happening.index) ?? actors.first, label: labelOf('response') };
+      case 'garbage':
+        return null;
+      case 'backlog':
+      case 'server':
+        return { actor: actors.first, label: labelOf(happening.what) };
+      case 'statement-fault': {
+        const { en: request } = this.local((view) => statementText(happening.shape, view));
+        const [client, server] =
+          happening.code === null ? (['no-reply', 'nothing'] as const) : (['error', 'refused'] as const);
+        const message = {
+          ...this.#message('sql', database.id, request, client, server),
+          fault: happening.code === null ? 'lost-request' : 'error',
+        };
+        return { actor: this.#service, label: same(request.split(' ')[0] ?? ''), message };
+      }
       case 'fetched': {
         const { topic, partition, offset } = happening;
         const changes = [{ kind: 'position', consumer: this.#service, topic, partition, offset: offset + 1 } as const];
@@ -158,7 +181,7 @@ class Drawer {
 
   #fault({ change, fault }: Of<'fault'>): Drawn | null {
     if (fault === 'released') {
-      if (this.#held) this.#held.isReleased = true;
+      if (this.#held) [this.#held.isReleased, this.#service] = [true, this.#held.actor];
       return null;
     }
     const sides = {
@@ -169,19 +192,26 @@ class Drawer {
     } as const;
     const [client, server] = sides[fault];
     const message = { ...this.#messageOf(change, client, server), fault: fault === 'held' ? 'delay' : fault };
-    if (fault === 'held') this.#held = { change, message, isReleased: false };
+    if (fault === 'held') this.#held = { change, actor: this.#service, message, isReleased: false };
     return { actor: this.#service, label: same(message.operation), message };
   }
 
   #lifecycle({ what }: Of<'service'>): Omit<Drawn, 'label'> {
-    const states = { killed: 'crashed', stopped: 'stopped', frozen: 'frozen' } as const;
-    const state = what === 'killed' || what === 'stopped' || what === 'frozen' ? states[what] : 'running';
-    const actor = what === 'second-copy' ? actors.second : actors.first;
-    this.#service = actor;
+    const states = {
+      killed: 'crashed',
+      stopped: 'stopped',
+      terminated: 'stopped',
+      'second-leaves': 'stopped',
+      frozen: 'frozen',
+    } as const;
+    const state = what in states ? states[what as keyof typeof states] : 'running';
+    const actor = what === 'second-copy' || what === 'second-leaves' ? actors.second : actors.first;
+    // Only after a takeover is it known that the second copy does the work.
+    this.#service = what === 'second-copy' && this.played.schedule.kind === 'two-copies' ? actor : actors.first;
     const hasSecond = what === 'stopped' && this.moments.some((each) => each.actor === actors.second);
     const names: string[] = [actor, ...(hasSecond ? [actors.second] : [])];
     const changes: SceneChange[] = names.map((name) => ({ kind: 'participant', name, state }));
-    if (what === 'killed' || what === 'stopped')
+    if (what === 'killed' || what === 'stopped' || what === 'terminated')
       changes.push(...this.#positions.splice(0).map((each) => ({ ...each, offset: null })));
     if (what === 'thawed') return { actor, changes, notes: [this.local(({ words }) => words.story.page.bothCopies)] };
     const held = what === 'killed' ? this.#held?.message : undefined;

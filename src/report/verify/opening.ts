@@ -1,7 +1,8 @@
 // What the run without faults has shown.
 
 import { groupBy } from '../../verify/judge/groups.js';
-import type { CleanRun, Hint, Schedule } from '../../verify/result.js';
+import type { CleanRun, Hint } from '../../verify/result.js';
+import type { Schedule } from '../../verify/schedule.js';
 import { additionLines, splitSend, yamlText } from './addition.js';
 import { inputContent, inputText, siteText } from './phrases.js';
 import type { View } from './view.js';
@@ -68,6 +69,8 @@ export function hintText(hint: Hint, view: View): string {
       return advice.noSecondRecord(hint.topic);
     case 'topic-created':
       return advice.topicCreated(hint.topic);
+    case 'no-free-pair':
+      return advice.noFreePair(hint.table);
     case 'commit-without-fault':
       return advice.commitWithoutFault(hint.table);
   }

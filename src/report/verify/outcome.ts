@@ -1,12 +1,13 @@
 // Tells how one schedule has ended.
 
-import type { CleanRun, Finding, Played } from '../../verify/result.js';
+import type { CleanRun, Fate, Finding, Played } from '../../verify/result.js';
+import { overlaps } from '../../verify/schedule.js';
 import type { VerifyWording } from '../../wording/en/verify.js';
 import { additionLines, ignoreAddition } from './addition.js';
-import { aftermathOf } from './aftermath.js';
-import { cureOf, lessonByCure } from './cure.js';
+import { storyOf } from './aftermath.js';
+import { type Cure, cureOf, cureOfFate, lessonByCure } from './cure.js';
 import { differenceLines } from './differences.js';
-import { aroundFault, inputText, scheduleText } from './phrases.js';
+import { scheduleText } from './phrases.js';
 import type { Subject, View } from './view.js';
 
 export type OutcomeName = keyof VerifyWording['names'] | 'same';
@@ -14,8 +15,11 @@ export type OutcomeName = keyof VerifyWording['names'] | 'same';
 /** A `warning` has neither passed nor failed. */
 export type Weight = 'passed' | 'failed' | 'warning' | 'inconclusive';
 
+const fateNames = { blocks: 'blocked', drops: 'dropped', parks: 'kept' } as const;
+
 export function nameOf({ outcome, questions }: Played): OutcomeName {
   if (outcome.kind === 'finding') return outcome.finding.diagnosis.name;
+  if (outcome.kind === 'poison') return fateNames[outcome.fate.name];
   if (outcome.kind === 'out-of-time' && outcome.unconfirmed) return 'suspected';
   return outcome.kind === 'same' && questions.length > 0 ? 'question' : outcome.kind;
 }
@@ -28,6 +32,9 @@ export const weights: Readonly<Record<OutcomeName, Weight>> = {
   different: 'failed',
   reordered: 'warning',
   parked: 'warning',
+  blocked: 'warning',
+  dropped: 'warning',
+  interleaved: 'warning',
   'needs-restart': 'warning',
   question: 'warning',
   'not-confirmed': 'warning',
@@ -35,11 +42,14 @@ export const weights: Readonly<Record<OutcomeName, Weight>> = {
   impossible: 'warning',
   suspected: 'inconclusive',
   'out-of-time': 'inconclusive',
+  kept: 'passed',
+  'no-occasion': 'passed',
   same: 'passed',
 };
 
 export function weightOf(played: Played): Weight {
   const { outcome } = played;
+  if (outcome.kind === 'poison' && outcome.isMeant) return 'passed';
   const diagnosis = outcome.kind === 'finding' ? outcome.finding.diagnosis : null;
   return diagnosis?.name === 'reordered' && diagnosis.isForbidden ? 'failed' : weights[nameOf(played)];
 }
@@ -47,6 +57,7 @@ export function weightOf(played: Played): Weight {
 /** Equal for confirmed findings with one name, one cause and differences in the same places. Null without a cause. */
 export function causeOf(played: Played, clean: CleanRun, subject: Subject): string | null {
   const { outcome } = played;
+  if (outcome.kind === 'poison') return JSON.stringify([outcome.fate, cureOfFate(played)]);
   if (outcome.kind !== 'finding' && outcome.kind !== 'needs-restart') return null;
   const cure = cureOf(played, outcome.finding, clean, subject);
   const places = new Set(outcome.finding.differences.map(({ place }) => place.name));
@@ -78,30 +89,43 @@ export function outcomeDetails(played: Played, clean: CleanRun, view: View): str
   const { outcome, schedule } = played;
   const { words, subject } = view;
   if (outcome.kind === 'same') return [];
-  if (outcome.kind === 'not-fired' || outcome.kind === 'impossible') return view.prose(words.warnings[outcome.kind]);
+  if (outcome.kind === 'not-fired' || outcome.kind === 'impossible' || outcome.kind === 'no-occasion')
+    return view.prose(words.warnings[outcome.kind]);
+  const command = (label: string, text: string) =>
+    `  ${label.padEnd(Math.max(words.lesson.length, words.again.length))} ${view.code([text], 0).join('')}`;
+  const commandsFor = (cure: Cure | null) => [
+    ...(cure ? [command(words.lesson, subject.lessonCommand(lessonByCure[cure]))] : []),
+    ...(subject.replay === null ? [command(words.again, subject.verifyCommand(subject.given, schedule.id))] : []),
+  ];
+  if (outcome.kind === 'poison') {
+    const cure = cureOfFate(played);
+    const fate = view.prose(fateText(outcome.fate, view));
+    if (!cure) return fate;
+    const line = additionLines({ lines: [`poison: ${outcome.fate.name}`] }, view);
+    return [...fate, ...view.prose(`${words.cures[cure]} ${words.ifMeant}`), ...line, ...commandsFor(cure)];
+  }
   const finding = outcome.kind === 'out-of-time' ? outcome.unconfirmed : outcome.finding;
   if (!finding) return [];
   const { diagnosis, differences } = finding;
   const cure = cureOf(played, finding, clean, subject);
-  const { input } = aroundFault(schedule, played.happenings, finding.input);
-  const story = `${words.at(inputText(input, view))} ${words.afterwards} ${aftermathOf(played, finding.input, view).join(' → ')}.`;
+  const story = storyOf(played, finding.input, view);
   const meaning = outcome.kind === 'finding' ? meaningOf(finding, view) : words.warnings[outcome.kind];
-  const command = (label: string, text: string) =>
-    `  ${label.padEnd(Math.max(words.lesson.length, words.again.length))} ${view.code([text], 0).join('')}`;
+  const compared = overlaps(schedule.feed) ? words.differsFromOrders : words.differs(finding.input + 1);
   return [
     ...(subject.replay === null ? view.prose(story) : []),
     ...(meaning === null ? [] : view.prose(meaning)),
-    ...(differences.length > 0
-      ? [...view.prose(words.differs(finding.input + 1)), ...differenceLines(differences, view)]
-      : []),
+    ...(differences.length > 0 ? [...view.prose(compared), ...differenceLines(differences, view)] : []),
     ...(diagnosis.name === 'stuck' || (subject.replay !== null && finding.log.length > 0) ? view.log(finding.log) : []),
     ...(cure ? view.prose(words.cures[cure]) : []),
     ...(finding.mayIgnore.length > 0
       ? [...view.prose(words.mayIgnore), ...additionLines(ignoreAddition(finding.mayIgnore, view), view)]
       : []),
-    ...(cure ? [command(words.lesson, subject.lessonCommand(lessonByCure[cure]))] : []),
-    ...(subject.replay === null ? [command(words.again, subject.verifyCommand(subject.given, schedule.id))] : []),
+    ...commandsFor(cure),
   ];
+}
+
+export function fateText(fate: Fate, { words }: View): string {
+  return fate.name === 'parks' ? words.fates.parks(words.place(fate.place)) : words.fates[fate.name];
 }
 
 /** What the name alone does not say. */
@@ -111,6 +135,7 @@ export function meaningOf({ diagnosis, hasReadAborted }: Finding, { words }: Vie
     return diagnosis.event === 'lost' ? meanings.lostEvent : hasReadAborted ? meanings.aborted : meanings.phantom;
   if (diagnosis.name === 'parked') return meanings.parked(words.place(diagnosis.place));
   if (diagnosis.name === 'reordered') return diagnosis.isForbidden ? meanings.orderDemanded : meanings.reordered;
+  if (diagnosis.name === 'interleaved') return meanings.interleaved;
   if (diagnosis.name !== 'stuck') return null;
   if (diagnosis.how === 'crash-loop') return meanings.crashLoop(diagnosis.process);
   return diagnosis.how === 'lag' ? meanings.lag(diagnosis.group, diagnosis.topic, diagnosis.records) : meanings.noStart;

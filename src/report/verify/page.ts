@@ -7,10 +7,10 @@ import type { CastMember, Change, Moment, Picture, PictureEnd } from '../../pict
 import type { CleanRun, Played } from '../../verify/result.js';
 import type { Table } from '../../verify/state.js';
 import { renderHtml } from '../html/page.js';
-import { cureOf, lessonByCure } from './cure.js';
+import { cureOf, cureOfFate, lessonByCure } from './cure.js';
 import { differencesByPlace } from './differences.js';
 import { actors, database, type Localize, momentsOf, shownRow } from './moments.js';
-import { meaningOf, outcomeSentence, weightOf } from './outcome.js';
+import { fateText, meaningOf, outcomeSentence, weightOf } from './outcome.js';
 import { inputText, scheduleText } from './phrases.js';
 import { type Subject, View } from './view.js';
 
@@ -124,8 +124,14 @@ function endOf(played: Played, clean: CleanRun, subject: Subject, local: Localiz
     text: local(({ words }) => words.story.page.again),
     command: subject.verifyCommand(subject.given, schedule.id),
   };
-  const warning = outcome.kind !== 'same' && outcome.kind !== 'finding' ? outcome.kind : null;
-  const warnings = warning ? [local(({ words }) => words.warnings[warning])] : [];
+  const warnings =
+    outcome.kind === 'same' || outcome.kind === 'finding'
+      ? []
+      : [
+          local((view) =>
+            outcome.kind === 'poison' ? fateText(outcome.fate, view) : view.words.warnings[outcome.kind],
+          ),
+        ];
   const finding = 'finding' in outcome ? outcome.finding : null;
   const differences = finding?.differences ?? played.questions.flatMap((question) => question.differences);
   const places = local((view) => differencesByPlace(differences, view));
@@ -136,13 +142,10 @@ function endOf(played: Played, clean: CleanRun, subject: Subject, local: Localiz
     text: { en: heading, ru: places.ru[at]?.heading ?? '' },
     evidence: items.map(({ text }, index): LocalText => ({ en: text, ru: places.ru[at]?.items[index]?.text ?? '' })),
   }));
-  if (!finding) {
-    const asked = played.questions.map(({ entry }) => local(({ words }) => words.question.onPage(entry)));
-    return { summary, invariants, problems: [...warnings, ...asked], teaches: null, next: [again] };
-  }
-  const cure = cureOf(played, finding, clean, subject);
-  const meaning = local((view) => meaningOf(finding, view) ?? '');
-  const problems = [...warnings, ...(meaning.en === '' ? [] : [meaning])];
+  const cure = finding ? cureOf(played, finding, clean, subject) : cureOfFate(played);
+  const meaning = local((view) => (finding && meaningOf(finding, view)) ?? '');
+  const asked = finding ? [] : played.questions.map(({ entry }) => local(({ words }) => words.question.onPage(entry)));
+  const problems = [...warnings, ...(meaning.en === '' ? [] : [meaning]), ...asked];
   if (!cure) return { summary, invariants, problems, teaches: null, next: [again] };
   const lesson = lessonByCure[cure];
   return {

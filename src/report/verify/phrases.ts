@@ -1,12 +1,20 @@
 // Short phrases for a change, an input and a schedule.
 
 import { present } from '../../base/assert.js';
-import { commitOf, keyOf } from '../../verify/change.js';
-import type { Change, Happening, Schedule, Site } from '../../verify/result.js';
-import { ownClientId } from '../../wire/kafka/own-client.js';
+import { changeOf, keyOf } from '../../verify/change.js';
+import type { Happening } from '../../verify/result.js';
+import {
+  type Change,
+  type Fault,
+  inputOf,
+  type Overlap,
+  overlaps,
+  type Schedule,
+  type Site,
+} from '../../verify/schedule.js';
 import { cut, type View } from './view.js';
 
-const shown = { tables: 4, name: 60, key: 24 };
+const shown = { tables: 4, name: 60, key: 24, statement: 70 };
 
 export function changeText(change: Change, view: View): string {
   const { story } = view.words;
@@ -36,33 +44,33 @@ export function inputText(index: number, view: View): string {
   return view.words.story.input(String(index + 1), 1, inputContent(index, view));
 }
 
-/** The lasting change of the service that a happening is, if any. */
-export function changeOf(happening: Happening): Change | null {
-  if (happening.kind === 'commit') return commitOf(happening.rows);
-  if (happening.kind === 'call') return { kind: 'call', stub: happening.call.stub, method: happening.call.method };
-  if (happening.kind !== 'broker') return null;
-  const { event } = happening;
-  if (event.kind === 'offset-committed') return { kind: 'offset-commit', group: event.group, topic: event.topic };
-  if (event.kind === 'offset-sent') return { kind: 'send-offsets' };
-  if (event.kind === 'transaction-ended' && event.outcome === 'commit') return { kind: 'commit-transaction' };
-  return event.kind === 'batch-appended' && !isInput(event) ? { kind: 'produce', topic: event.topic } : null;
-}
-
-export const isInput = ({ clientId }: { readonly clientId: string }): boolean => clientId === ownClientId;
-
 export function isSameChange(one: Change | null, other: Change | null): boolean {
   return one !== null && other !== null && keyOf(one) === keyOf(other);
 }
 
-/** The happenings from the faulted input up to the fault, and those after it. */
-export function aroundFault(schedule: Schedule, happenings: readonly Happening[], lastInput = Infinity) {
-  const isInputAt = (index: number, isRepeat: boolean) => (each: Happening) =>
-    each.kind === 'input' && each.index === index && each.isRepeat === isRepeat;
-  const isFault = (each: Happening) => each.kind === 'fault' || (each.kind === 'service' && each.what === 'killed');
+export function statementText(shape: string | null, view: View): string {
+  return shape === null ? view.words.story.login : cut(shape, shown.statement);
+}
+
+function isFault(each: Happening): boolean {
+  if (each.kind === 'service') return each.what === 'killed';
+  return each.kind === 'fault' || each.kind === 'statement-fault' || each.kind === 'server' || each.kind === 'garbage';
+}
+
+export const isInputAt = (index: number, isRepeat: boolean) => (each: Happening) =>
+  each.kind === 'input' && each.index === index && each.isRepeat === isRepeat;
+
+/** The happenings from the faulted input up to the first fault, and those after it. Without a fault, the feed is one. */
+export function aroundFault(
+  { feed, faults: [fault] }: Schedule,
+  happenings: readonly Happening[],
+  lastInput = Infinity,
+) {
   const repeats = happenings.flatMap((each) => (each.kind === 'input' && each.isRepeat ? each.index : []));
-  const input =
-    schedule.kind === 'twice' ? (repeats.findLast((index) => index <= lastInput) ?? 0) : schedule.site.input;
-  const at = happenings.findIndex(schedule.kind === 'twice' ? isInputAt(input, true) : isFault);
+  const ofFeed = overlaps(feed) ? feed.inputs[0] : repeats.findLast((index) => index <= lastInput);
+  const input = fault ? inputOf(fault) : (ofFeed ?? 0);
+  const isFree = (each: Happening) => each.kind === 'backlog' && each.what === 'is-free';
+  const at = happenings.findIndex(fault ? isFault : overlaps(feed) ? isFree : isInputAt(input, true));
   if (at < 0) return { input, before: [], after: [] };
   return {
     input,
@@ -71,7 +79,7 @@ export function aroundFault(schedule: Schedule, happenings: readonly Happening[]
   };
 }
 
-/** Whether an offset was committed while the COMMIT was held. */
+/** Whether an offset was committed while the change was held. */
 export function commitsOffsetInHold(after: readonly Happening[]): boolean {
   const first = after.find((each) => each.kind === 'service' || changeOf(each)?.kind === 'offset-commit');
   return first?.kind === 'broker';
@@ -80,29 +88,63 @@ export function commitsOffsetInHold(after: readonly Happening[]): boolean {
 /** Without happenings, it is the same in every run. */
 export function scheduleText(schedule: Schedule, view: View, happenings: readonly Happening[] = []): string {
   const { story } = view.words;
-  if (schedule.kind === 'twice') return story.twice;
-  const { site } = schedule;
-  const change = siteText(site, view);
+  const { feed } = schedule;
+  const faults = schedule.faults.map((fault, at) => faultText(fault, schedule, view, at === 0 ? happenings : []));
+  const [first, second] = faults;
+  const told = second === undefined ? first : story.andThen(first ?? '', second);
+  if (!overlaps(feed) || feed.inputs.length === 1) return told ?? story.twice;
+  if (feed.way === 'race') return raceText(feed, schedule.faults[0], view);
+  const backlog = story.backlog(
+    view
+      .few(
+        feed.inputs.map((index) => String(index + 1)),
+        5,
+      )
+      .join(', '),
+  );
+  return told === undefined ? backlog : story.inBacklog(backlog, told);
+}
+
+function raceText({ inputs: [first = 0, second = 0], copies }: Overlap, fault: Fault | undefined, view: View): string {
+  const held = fault && 'site' in fault ? siteText(fault.site, view) : 'COMMIT';
+  return view.words.story.race(first + 1, second + 1, held, copies === 2);
+}
+
+function faultText(fault: Fault, schedule: Schedule, view: View, happenings: readonly Happening[]): string {
+  const { story } = view.words;
+  switch (fault.kind) {
+    case 'statement':
+      return story.statement(statementText(fault.shape, view), story.troubles[fault.trouble]);
+    case 'server-restart':
+      return story.serverRestart(serverNames[fault.server], fault.input + 1);
+    case 'garbage':
+      return story.garbage(fault.input + 1);
+    case 'refusal':
+      return story.refusal(fault.input + 1, statementText(fault.shape, view));
+  }
+  const { site } = fault;
+  const isOfItem = overlaps(schedule.feed) && fault === schedule.faults[0];
+  const change = isOfItem ? story.ofInput(siteText(site, view), site.input + 1) : siteText(site, view);
   const { before, after } = aroundFault(schedule, happenings);
   const [code = null] = happenings.flatMap((each) =>
     each.kind === 'fault' && each.fault === 'error' ? each.code : [],
   );
-  switch (schedule.kind) {
+  switch (fault.kind) {
     case 'kill': {
       // A relay and a consumer change places from run to run.
       const isAhead = before.length > 0 && !before.some((each) => isSameChange(changeOf(each), site.next));
-      return story.kill(change, site.next && isAhead ? changeText(site.next, view) : null);
+      return story.kill(change, site.next && isAhead && !isOfItem ? changeText(site.next, view) : null);
     }
-    case 'lost-request':
-      return story.lostRequest(change);
-    case 'lost-reply':
-      return story.lostReply(change);
+    case 'kill-process':
+      return story.killProcess(fault.process ?? '', change);
     case 'error':
     case 'outage':
-      return story[schedule.kind](change, code);
+      return story[fault.kind](change, code);
     case 'hold':
       return story.hold(change, commitsOffsetInHold(after));
-    case 'two-copies':
-      return story.twoCopies(change);
+    default:
+      return story.at[fault.kind](change);
   }
 }
+
+export const serverNames = { postgres: 'PostgreSQL', kafka: 'Kafka' } as const;

@@ -1,4 +1,5 @@
-import type { CleanRun, Played, Schedule } from '../../verify/result.js';
+import type { CleanRun, Played } from '../../verify/result.js';
+import type { Schedule } from '../../verify/schedule.js';
 import { closingLines } from './closing.js';
 import { happeningLines } from './happenings.js';
 import { obstacleDetails, obstacleSentence } from './obstacle.js';
@@ -26,11 +27,22 @@ export class TextReport {
   cleanRun(clean: CleanRun, schedules: readonly Schedule[]): string {
     const { view } = this;
     if (view.subject.replay === null) return textOf(cleanRunLines(clean, schedules, view));
-    const headings = schedules.map((each) => view.words.replays(each.id, scheduleText(each, view)));
     return textOf([
       ...clean.warnings.flatMap((each) => ['', ...warningLines(cleanWarning(each, view), view)]),
-      ...headings.flatMap((heading) => ['', ...view.item(heading, 0).map(view.paint.heading)]),
+      ...this.#headings(schedules),
     ]);
+  }
+
+  followUps(schedules: readonly Schedule[]): string {
+    const { view } = this;
+    if (view.subject.replay === null) return textOf(['', ...view.prose(view.words.followUps(schedules.length), 0)]);
+    return textOf(this.#headings(schedules));
+  }
+
+  #headings(schedules: readonly Schedule[]): string[] {
+    const { view } = this;
+    const headings = schedules.map((each) => view.words.replays(each.id, scheduleText(each, view)));
+    return headings.flatMap((heading) => ['', ...view.item(heading, 0).map(view.paint.heading)]);
   }
 
   played(played: Played, clean: CleanRun): string {
@@ -39,7 +51,7 @@ export class TextReport {
     const name = nameOf(played);
     const isReplay = view.subject.replay !== null;
     const questions = played.questions.filter(({ entry }) => !this.#asked.has(entry) && this.#asked.add(entry));
-    const isNews = name === 'question' ? questions.length > 0 : name !== 'same' && name !== 'out-of-time';
+    const isNews = name === 'question' ? questions.length > 0 : !['same', 'out-of-time', 'no-occasion'].includes(name);
     if (!isReplay && !isNews) return '';
     const story = isReplay && played.happenings.length > 0 ? ['', ...happeningLines(played, view)] : [];
     const cause = causeOf(played, clean, view.subject);

@@ -1,6 +1,7 @@
 import type { CaseStatus } from '../../suite/case-status.js';
 import { durationText } from '../../text/duration.js';
-import type { CannotVerify, CleanRun, Compared, Played, Schedule } from '../../verify/result.js';
+import type { CannotVerify, CleanRun, Compared, Played } from '../../verify/result.js';
+import type { Schedule } from '../../verify/schedule.js';
 import { isFinding } from './obstacle.js';
 import { weightOf } from './outcome.js';
 import type { Subject, View } from './view.js';
@@ -16,7 +17,7 @@ export interface Ending extends Compared {
 }
 
 export function hasFired({ outcome }: Played): boolean {
-  return outcome.kind === 'same' || 'finding' in outcome;
+  return outcome.kind === 'same' || outcome.kind === 'poison' || 'finding' in outcome;
 }
 
 /** The number of warnings that belong to no schedule. */

@@ -51,12 +51,14 @@ export function lateWarnings({ refused, unusedEntries }: Compared, view: View): 
 }
 
 /** Both values, and the two lines that settle the question. */
-export function questionDetails({ entry, isByName, differences }: Question, view: View): string[] {
+export function questionDetails({ entry, isByName, isOfGrouping, differences }: Question, view: View): string[] {
   const { question } = view.words;
   const { file } = view.service;
   return [
     ...differenceLines(differences, view),
-    ...view.prose(`${isByName ? question.byName : question.byLikeness} ${question.settle(file)}`),
+    ...view.prose(
+      `${isOfGrouping ? question.byGrouping : isByName ? question.byName : question.byLikeness} ${question.settle(file)}`,
+    ),
     ...view.prose(question.harmless),
     ...view.code([listLine('ignore', [entry], view)]),
     ...view.prose(question.work),

@@ -1,6 +1,10 @@
 import type { RowChange } from '../../model/sql.js';
-import type { Change, Happening } from '../result.js';
+import type { Statement } from '../../wire/postgres-proxy/statements.js';
+import type { Clock } from '../clock.js';
+import type { Happening } from '../result.js';
+import type { Change } from '../schedule.js';
 import type { Call, State } from '../state.js';
+import { shapeOf, tablesNamed } from '../statement.js';
 import { timing } from '../timing.js';
 import { KafkaView } from './kafka-view.js';
 import type { Exit } from './supervisor.js';
@@ -8,7 +12,7 @@ import type { Exit } from './supervisor.js';
 type Untimed<Each> = Each extends unknown ? Omit<Each, 'at'> : never;
 
 /** Beyond these, a service that never rests would fill the memory. */
-const most = { happenings: 10_000, statements: 1000 };
+const most = { happenings: 10_000, statements: 1000, parameterBytes: 10_000 };
 
 /** The last time at which a statement has run, and its longest pause before that. */
 interface StatementTimes {
@@ -24,7 +28,14 @@ export interface JournalChange {
   readonly rows: readonly RowChange[];
 }
 
-/** All that the servers have seen of the service in one schedule. Times are those of `performance.now()`. */
+/** The first run of a statement since an input. */
+export interface JournalStatement extends Statement {
+  readonly shape: string;
+  /** How many lasting changes the input had caused by then. */
+  readonly changesBefore: number;
+}
+
+/** All that the servers have seen of the service in one schedule. Times are those of the clock. */
 export class Journal {
   readonly kafka = new KafkaView();
   readonly calls: Call[] = [];
@@ -35,6 +46,9 @@ export class Journal {
   readonly period = { from: Date.now(), to: Date.now() };
   /** The lasting changes since they were last taken. */
   #changes: JournalChange[] = [];
+  /** The same for statements, by shape, and for logins. */
+  readonly #executed = new Map<string, JournalStatement>();
+  #hasLoggedIn = false;
   #hasFetched = false;
   readonly exits: Exit[] = [];
   statements = new Map<string, StatementTimes>();
@@ -47,18 +61,22 @@ export class Journal {
   /** The last time at which the service has sent a statement for the first time. */
   newStatementAt = 0;
   /** The last progress, input, fault or start. */
-  activeAt = performance.now();
+  activeAt: number;
   /** The time for which the service has been watched closely. On a busy machine it passes more slowly than real time. */
   watched = 0;
   #watchedWhenActive = 0;
-  #lookedAt = performance.now();
+  #lookedAt: number;
   #firstInputAt: number | null = null;
 
+  constructor(readonly clock: Clock) {
+    this.activeAt = this.#lookedAt = clock.now();
+  }
+
   add(happening: Untimed<Happening>): void {
-    if (happening.kind === 'input') this.#firstInputAt ??= performance.now();
+    if (happening.kind === 'input') this.#firstInputAt ??= this.clock.now();
     if (happening.kind === 'fetched') this.#hasFetched = true;
     if (this.#firstInputAt === null || this.happenings.length >= most.happenings) return;
-    this.happenings.push({ ...happening, at: Math.round(performance.now() - this.#firstInputAt) });
+    this.happenings.push({ ...happening, at: Math.round(this.clock.now() - this.#firstInputAt) });
   }
 
   changed(change: Change, rows: readonly RowChange[] = []): void {
@@ -75,16 +93,36 @@ export class Journal {
     return this.#changes.splice(0);
   }
 
+  executes(statement: Statement): void {
+    const shape = shapeOf(statement.text);
+    if (this.#executed.has(shape) || this.#executed.size >= most.statements) return;
+    // A parameter is a view of all that has arrived with it.
+    const parameters = statement.parameters.map((each) => Buffer.from(each.subarray(0, most.parameterBytes)));
+    this.#executed.set(shape, { ...statement, parameters, shape, changesBefore: this.#changes.length });
+  }
+
+  loggedIn(): void {
+    this.logins++;
+    this.#hasLoggedIn = true;
+  }
+
+  takeStatements(): { statements: JournalStatement[]; hasLoggedIn: boolean } {
+    const taken = { statements: [...this.#executed.values()], hasLoggedIn: this.#hasLoggedIn };
+    this.#executed.clear();
+    this.#hasLoggedIn = false;
+    return taken;
+  }
+
   /** Call it after each pause, with the length that it should have had. */
   look(pause: number): void {
-    const now = performance.now();
+    const now = this.clock.now();
     this.watched += Math.min(now - this.#lookedAt, pause + timing.lateLook);
     this.#lookedAt = now;
   }
 
   active(): void {
     this.look(timing.tick);
-    [this.activeAt, this.#watchedWhenActive] = [performance.now(), this.watched];
+    [this.activeAt, this.#watchedWhenActive] = [this.clock.now(), this.watched];
   }
 
   /** In watched time. */
@@ -92,10 +130,9 @@ export class Journal {
     return this.watched - this.#watchedWhenActive;
   }
 
-  /** Values in the text do not make it another statement. */
   statement(text: string): void {
-    const shape = text.slice(0, 2000).replace(/'[^']*'|\b\d+\b/g, '?');
-    const [now, known] = [performance.now(), this.statements.get(shape)];
+    const shape = shapeOf(text);
+    const [now, known] = [this.clock.now(), this.statements.get(shape)];
     if (!known) this.newStatementAt = now;
     if (known || this.statements.size < most.statements)
       this.statements.set(shape, {
@@ -117,14 +154,10 @@ export class Journal {
 
   /** The tables that a statement has named since the statements were last cleared. */
   tablesAsked(tables: readonly { readonly name: string }[]): string[] {
-    const words = new Set([...this.statements.keys()].flatMap((text) => text.toLowerCase().split(/[^\p{L}\d_]+/u)));
-    const isNamed = (name: string) =>
-      name
-        .slice(name.indexOf('.') + 1)
-        .toLowerCase()
-        .split(/[^\p{L}\d_]+/u)
-        .every((word) => words.has(word));
-    return tables.map(({ name }) => name).filter(isNamed);
+    return tablesNamed(
+      [...this.statements.keys()].join(' '),
+      tables.map(({ name }) => name),
+    );
   }
 
   serviceStarts(): void {

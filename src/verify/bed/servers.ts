@@ -1,5 +1,6 @@
 import { Broker } from '../../kafka/broker/broker.js';
 import type { Service } from '../../service/service.js';
+import { ArmedFaults } from '../../wire/armed-faults.js';
 import type { Address, Cluster } from '../../wire/kafka/cluster.js';
 import { forwardedCluster } from '../../wire/kafka/forward/forwarded-cluster.js';
 import { OwnClient } from '../../wire/kafka/own-client.js';
@@ -8,15 +9,18 @@ import type { PortEvent, Refusal } from '../../wire/kafka/port-event.js';
 import { simulatedCluster } from '../../wire/kafka/simulated/simulated-cluster.js';
 import { openPostgresProxy, type PostgresProxy } from '../../wire/postgres-proxy/proxy.js';
 import type { ProxyEvent } from '../../wire/postgres-proxy/proxy-event.js';
+import type { StatementWatcher } from '../../wire/postgres-proxy/statements.js';
 import { commitOf } from '../change.js';
+import type { Clock } from '../clock.js';
 import type { Database } from '../database/database.js';
 import type { Databases } from '../database/databases.js';
 import type { Addresses } from '../launch/addresses.js';
 import type { Launcher } from '../launch/launcher.js';
 import { CannotVerify, type Refused } from '../result.js';
 import type { Call } from '../state.js';
+import { Gate } from './gate.js';
 import type { Journal } from './journal.js';
-import { openStub, type StubOwner } from './stub-server.js';
+import { type CallRule, openStub, type StubOwner } from './stub-server.js';
 import { watchedCluster } from './watched-cluster.js';
 
 /** What all schedules of a verification share. */
@@ -27,6 +31,7 @@ export interface Ground {
   readonly postgres: { readonly databases: Databases; readonly template: Database } | null;
   readonly realKafka: Address | null;
   readonly signal: AbortSignal;
+  readonly clock: Clock;
   /** The offset at which the topics that we create begin; 0 unless given. */
   readonly firstOffset?: number;
   /** Gets each request that a server of ours has turned away. */
@@ -48,14 +53,18 @@ export class Servers {
   port!: KafkaPort;
   client!: OwnClient;
   addresses!: Addresses;
-  /** Called when a fault of any server has fired. An error of PostgreSQL comes with its SQLSTATE. */
-  onFault: (sqlState?: string) => void = () => {};
-  faultForCall: StubOwner['faultFor'] = () => null;
+  readonly callFaults = new ArmedFaults<CallRule, Call>(() => true);
+  /** By rule: what is called when it has fired. An error of PostgreSQL comes with its SQLSTATE. */
+  readonly onFired = new WeakMap<object, (sqlState?: string) => void>();
+  /** They are asked in order, until one has a fault for the statement or the login. */
+  readonly watchers: Partial<StatementWatcher>[] = [];
+  readonly fetches = new Gate();
   /** Set when the tables need our triggers again. */
   hasNewTables = false;
+  readonly #login = new Gate();
+  /** They open when the servers close. */
+  readonly gates = [this.#login, this.fetches];
   #cluster!: Cluster;
-  #permission = Promise.resolve();
-  #permit = () => {};
   readonly #topics = new Map<string, Promise<void>>();
   readonly #closers: (() => unknown)[] = [];
 
@@ -73,16 +82,16 @@ export class Servers {
       this.#closers.push(() => database.drop());
       const onEvent = (event: ProxyEvent) => this.#fromPostgres(event);
       this.proxy = await this.#listen(service.postgres.port, (port) =>
-        openPostgresProxy({ port, upstream: database.upstream, onEvent }),
+        openPostgresProxy({ port, upstream: database.upstream, onEvent, watcher: this.#watcher() }),
       );
     }
     await this.#openKafka();
     const stubs: Record<string, Address> = {};
     for (const stub of service.stubs) {
       const owner: StubOwner = {
-        faultFor: (call) => this.faultForCall(call),
+        faults: this.callFaults,
         executed: (call) => this.#called(call),
-        faulted: () => this.onFault(),
+        fired: (rule) => this.onFired.get(rule)?.(),
       };
       stubs[stub.name] = (await this.#listen(stub.port, () => openStub(stub, owner))).address;
     }
@@ -91,9 +100,16 @@ export class Servers {
 
   /** A service that has not reached our PostgreSQL may be working on a real one, so Kafka waits for its next login. */
   awaitLogin(): void {
-    this.#permission = new Promise((resolve) => {
-      this.#permit = resolve;
-    });
+    this.#login.close();
+  }
+
+  /** Lets all that faults hold go on, or ends it without an effect. */
+  endHolds(how: 'release' | 'drop'): void {
+    for (const faults of [this.port.faults, this.proxy?.faults, this.callFaults]) faults?.[how]();
+  }
+
+  get members(): number {
+    return this.#cluster.members().length;
   }
 
   /** A dead member would otherwise hold its partitions until its session ends. */
@@ -107,13 +123,29 @@ export class Servers {
   }
 
   async close(): Promise<void> {
-    this.#permit();
+    for (const gate of this.gates) gate.open();
+    this.callFaults.drop();
     const failures: unknown[] = [];
     for (const close of this.#closers.splice(0).reverse())
       await Promise.resolve()
         .then(close)
         .catch((error: unknown) => failures.push(error));
     if (failures.length > 0) throw failures[0];
+  }
+
+  #watcher(): StatementWatcher {
+    const { journal, watchers } = this;
+    return {
+      async statement(statement) {
+        journal.executes(statement);
+        for (const watcher of watchers) {
+          const fault = await watcher.statement?.(statement);
+          if (fault) return fault;
+        }
+        return null;
+      },
+      login: () => watchers.map((watcher) => watcher.login?.()).find(Boolean) ?? null,
+    };
   }
 
   async #openKafka(): Promise<void> {
@@ -124,7 +156,7 @@ export class Servers {
     this.#closers.push(() => this.#cluster.close());
     const cluster = watchedCluster(this.#cluster, {
       view: journal.kafka,
-      permission: () => this.#permission,
+      permission: (api) => this.#login.pass().then(() => (api === 'Fetch' ? this.fetches.pass() : undefined)),
       requested: () => journal.kafkaRequests++,
       // An invalid name is the broker's to refuse.
       subscribes: (topics) => this.#createTopics(topics).catch(() => {}),
@@ -173,7 +205,7 @@ export class Servers {
       const isRepeat = event.event.kind === 'offset-committed' && event.event.previous === event.event.offset;
       if (!isRepeat) journal.add({ kind: 'broker', event: event.event });
     }
-    if (event.kind === 'fault') this.onFault();
+    if (event.kind === 'fault') this.onFired.get(event.rule)?.();
     if (event.kind === 'bug') this.fail(event.error);
     if (event.kind === 'refused')
       this.#refused({ server: 'kafka', refusal: event.refusal }, fatalRefusals.includes(event.refusal.reason));
@@ -182,8 +214,8 @@ export class Servers {
   #fromPostgres(event: ProxyEvent): void {
     const { journal } = this;
     if (event.kind === 'login') {
-      journal.logins++;
-      this.#permit();
+      journal.loggedIn();
+      this.#login.open();
     }
     if (event.kind === 'committed') {
       journal.changed(commitOf(event.rows), event.rows);
@@ -195,7 +227,7 @@ export class Servers {
     }
     if (event.kind === 'statement') journal.statement(event.text);
     if (event.kind === 'error') journal.sqlErrors++;
-    if (event.kind === 'fault') this.onFault(event.code);
+    if (event.kind === 'fault') this.onFired.get(event.rule)?.(event.code);
     if (event.kind === 'bug') this.fail(event.error);
     if (event.kind === 'refused')
       this.#refused({ server: 'postgres', refusal: event.refusal }, event.refusal.reason === 'replication');

@@ -21,11 +21,11 @@ export async function startService(bed: TestBed): Promise<void> {
     bed.first.copy.start(name);
     if (index < service.processes.length - 1) await signOfLife(bed, name);
   }
-  const begun = performance.now();
+  const begun = bed.now;
   let consumingSince: number | null = null;
   for (let lack = await bed.lack(); lack; lack = await bed.lack()) {
     await bed.pause();
-    const now = performance.now();
+    const now = bed.now;
     const exit = journal.exits.at(-1);
     if (exit && journal.exits.filter(({ process }) => process === exit.process).length >= crashLoopExits)
       throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
@@ -50,15 +50,10 @@ async function isBusy(bed: TestBed): Promise<boolean> {
 
 async function signOfLife(bed: TestBed, process: string): Promise<void> {
   const { journal } = bed;
-  const [begun, logins, exits, topics] = [
-    performance.now(),
-    journal.logins,
-    journal.exits.length,
-    journal.kafka.fetchedTopics(),
-  ];
+  const [begun, logins, exits, topics] = [bed.now, journal.logins, journal.exits.length, journal.kafka.fetchedTopics()];
   let loggedInAt: number | null = null;
   while (journal.exits.length === exits && journal.kafka.fetchedTopics().length === topics.length) {
-    const now = performance.now();
+    const now = bed.now;
     if (journal.logins > logins) loggedInAt ??= now;
     const isSettled = loggedInAt !== null && now - Math.max(loggedInAt, journal.newStatementAt) > settledMilliseconds;
     if (isSettled || now - begun > (loggedInAt === null ? benefitOfDoubt : bed.service.startTimeout)) return;

@@ -3,6 +3,7 @@ import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { textOf } from '../../kafka/protocol/record-text.js';
 import type { Stub } from '../../service/service.js';
+import type { ArmedFaults, WireFault, WireRule } from '../../wire/armed-faults.js';
 import type { Address } from '../../wire/kafka/cluster.js';
 import type { Call } from '../state.js';
 
@@ -11,12 +12,15 @@ const bodyBytes = 1024 * 1024;
 
 export const stubErrorStatus = 503;
 
+export interface CallRule extends WireRule<Call> {
+  readonly fault: WireFault<string>;
+}
+
 export interface StubOwner {
-  /** Decides what becomes of a call. */
-  faultFor(call: Call): 'lost-request' | 'lost-reply' | 'error' | null;
+  readonly faults: ArmedFaults<CallRule, Call>;
   executed(call: Call): void;
-  /** After `executed`, if the fault has let the call through. */
-  faulted(): void;
+  /** After `executed`, if the fault spoils only the reply. */
+  fired(rule: CallRule): void;
 }
 
 export interface StubServer {
@@ -29,18 +33,31 @@ export async function openStub(stub: Stub, owner: StubOwner): Promise<StubServer
   const server = createServer(async (request, response) => {
     const call = await callOf(stub.name, request).catch(() => null);
     if (!call) return;
-    const fault = owner.faultFor(call);
-    if (fault === null || fault === 'lost-reply') owner.executed(call);
-    if (fault !== null) owner.faulted();
-    if (fault === null) response.writeHead(stub.status, { 'content-type': stub.contentType }).end(stub.body);
-    else if (fault === 'error') response.writeHead(stubErrorStatus).end();
-    else request.socket.destroy();
+    const status = await answer(call, owner, stub.status);
+    if (status === null) request.socket.destroy();
+    else if (status === stub.status) response.writeHead(status, { 'content-type': stub.contentType }).end(stub.body);
+    else response.writeHead(status).end();
   });
   await once(server.listen(stub.port ?? 0, '127.0.0.1'), 'listening');
   return {
     address: { host: '127.0.0.1', port: (server.address() as AddressInfo).port },
     close: () => server.close().closeAllConnections(),
   };
+}
+
+/** Null if the connection breaks. */
+async function answer(call: Call, { faults, executed, fired }: StubOwner, status: number): Promise<number | null> {
+  const rule = faults.take(() => call)?.rule;
+  const fault = rule?.fault;
+  if (!fault || fault.kind === 'lost-reply' || fault.kind === 'late-reply') executed(call);
+  if (!fault) return status;
+  // The hold begins first, so that a listener can release it.
+  const goesOn = 'milliseconds' in fault && faults.hold(fault.milliseconds);
+  fired(rule);
+  if (fault.kind === 'error') return stubErrorStatus;
+  if (!(await goesOn)) return null;
+  if (fault.kind === 'delay') executed(call);
+  return status;
 }
 
 async function callOf(stub: string, request: IncomingMessage): Promise<Call> {

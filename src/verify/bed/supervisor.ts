@@ -14,7 +14,7 @@ export interface Exit {
 
 /** One copy of the service. Like an orchestrator, it starts a process again when that exits. */
 export class Supervisor {
-  readonly #restarts = new Set<NodeJS.Timeout>();
+  readonly #restarts = new Map<string, NodeJS.Timeout>();
   readonly #pauses = new Map<string, number>();
 
   private constructor(
@@ -22,10 +22,15 @@ export class Supervisor {
     readonly service: Service,
   ) {}
 
-  static async prepare(launcher: Launcher, service: Service, addresses: Addresses, onExit: (exit: Exit) => void) {
+  static async prepare(
+    launcher: Launcher,
+    service: Service,
+    addresses: Addresses,
+    onExit: (exit: Omit<Exit, 'at'>) => void,
+  ) {
     const copy = await launcher.prepare(service, addresses, {
       onExit(process, status) {
-        onExit({ process, status, at: performance.now() });
+        onExit({ process, status });
         supervisor.#restartLater(process);
       },
     });
@@ -38,7 +43,13 @@ export class Supervisor {
   }
 
   startAll(): void {
-    for (const { name } of this.service.processes) this.copy.start(name);
+    for (const { name } of this.service.processes) this.start(name);
+  }
+
+  start(process: string): void {
+    clearTimeout(this.#restarts.get(process));
+    this.#restarts.delete(process);
+    this.copy.start(process);
   }
 
   /** SIGKILL is sent before this returns. */
@@ -60,15 +71,14 @@ export class Supervisor {
   #restartLater(process: string): void {
     const pause = this.#pauses.get(process) ?? firstPause;
     this.#pauses.set(process, Math.min(2 * pause, timing.restartPause));
-    const timer = setTimeout(() => {
-      this.#restarts.delete(timer);
-      this.copy.start(process);
-    }, pause);
-    this.#restarts.add(timer);
+    this.#restarts.set(
+      process,
+      setTimeout(() => this.start(process), pause),
+    );
   }
 
   #cancelRestarts(): void {
-    for (const timer of this.#restarts) clearTimeout(timer);
+    for (const timer of this.#restarts.values()) clearTimeout(timer);
     this.#restarts.clear();
   }
 }

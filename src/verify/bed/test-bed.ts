@@ -1,8 +1,7 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { present } from '../../base/assert.js';
-import { partitionOfKey } from '../../kafka/producer/partitioner.js';
 import { batchOf } from '../../kafka/protocol/record-text.js';
 import type { SendInput, Service } from '../../service/service.js';
+import { partitionOf } from '../inputs.js';
 import type { Judge } from '../judge/judge.js';
 import { CannotVerify } from '../result.js';
 import type { State } from '../state.js';
@@ -24,7 +23,7 @@ export interface Habits {
 
 /** The service with servers of its own, for one run. */
 export class TestBed {
-  readonly journal = new Journal();
+  readonly journal: Journal;
   readonly servers: Servers;
   /** The first takes the requests. */
   readonly #copies: Supervisor[] = [];
@@ -40,6 +39,7 @@ export class TestBed {
     readonly judge: Judge,
     readonly habits: Habits,
   ) {
+    this.journal = new Journal(ground.clock);
     this.servers = new Servers(ground, this.journal, (error) => this.fail(error));
   }
 
@@ -65,6 +65,14 @@ export class TestBed {
     return this.ground.service;
   }
 
+  get now(): number {
+    return this.ground.clock.now();
+  }
+
+  get second(): Supervisor | undefined {
+    return this.#copies[1];
+  }
+
   get first(): Supervisor {
     return present(this.#copies[0], 'copy of the service');
   }
@@ -80,7 +88,7 @@ export class TestBed {
 
   /** Every wait goes through this, so that Ctrl-C, the budget and a failure end it. */
   async pause(milliseconds: number = timing.tick): Promise<void> {
-    await sleep(milliseconds);
+    await this.ground.clock.sleep(milliseconds);
     this.journal.look(milliseconds);
     this.#throwIfEnded();
   }
@@ -92,14 +100,14 @@ export class TestBed {
   }
 
   async waitWhile(goesOn: () => boolean | Promise<boolean>, atMost: number): Promise<void> {
-    for (const end = performance.now() + atMost; (await goesOn()) && performance.now() < end; ) await this.pause();
+    for (const end = this.now + atMost; (await goesOn()) && this.now < end; ) await this.pause();
   }
 
   /** The current state. It is the same object until something may have changed. A real change counts as progress. */
   async state(): Promise<State> {
     const { journal, servers } = this;
     const { version } = journal;
-    if (version === this.#seen?.version && performance.now() - this.#seen.at < timing.reread) return this.#seen.state;
+    if (version === this.#seen?.version && this.now - this.#seen.at < timing.reread) return this.#seen.state;
     if (this.#isWatching && servers.hasNewTables) await this.watchTables();
     // A migration that waits for the frozen copy keeps every reader of its table waiting too.
     const mayBeLocked = () => {
@@ -114,7 +122,7 @@ export class TestBed {
     // No commit is reported for a table without our trigger.
     if (fingerprint !== this.#seen?.fingerprint || !this.#isWatching) period.to = Date.now();
     const state = { ...lasting, period: { ...period } };
-    this.#seen = { state, fingerprint, version, at: performance.now() };
+    this.#seen = { state, fingerprint, version, at: this.now };
     return state;
   }
 
@@ -164,34 +172,40 @@ export class TestBed {
   }
 
   /** Null for a record. */
-  async feed(index: number, isRepeat = false): Promise<HttpResponse | null> {
+  async feed(index: number, isRepeat = false, to = this.first): Promise<HttpResponse | null> {
     const input = present(this.service.input[index], 'input');
-    this.journal.add({ kind: 'input', index, isRepeat });
+    this.journal.add({
+      kind: 'input',
+      index,
+      isRepeat,
+      ...(input.kind === 'http' && to !== this.first && { toSecond: true }),
+    });
     let response: HttpResponse | null = null;
-    if (input.kind === 'send')
-      await this.servers.client.produce(input.topic, this.partitionOf(input), batchOf(input, Date.now()));
-    else response = await sendRequest(input, this.first.copy, this.ground.signal);
+    if (input.kind === 'send') await this.produce(input);
+    else response = await sendRequest(input, to.copy, this.ground.signal);
     if (response) this.journal.add({ kind: 'response', index, status: response.status });
     this.journal.active();
     await this.pause(0);
     return response;
   }
 
-  partitionOf({ topic, partition, key }: SendInput): number {
-    return (
-      partition ?? (key === null ? 0 : (partitionOfKey('murmur2', key, this.journal.kafka.partitionsOf(topic)) ?? 0))
-    );
+  async produce(record: SendInput): Promise<void> {
+    await this.servers.client.produce(record.topic, this.partitionOf(record), batchOf(record, Date.now()));
+  }
+
+  partitionOf(record: SendInput): number {
+    return partitionOf(record, this.journal.kafka.partitionsOf(record.topic));
   }
 
   /** With `killed`, SIGKILL is sent before this returns its promise. A second copy does not come back. */
-  async restart(how: 'killed' | 'stopped'): Promise<void> {
+  async restart(how: 'killed' | 'stopped' | 'terminated'): Promise<void> {
     const ended = Promise.all(this.#copies.map((each) => (how === 'killed' ? each.kill() : each.stop())));
     this.journal.add({ kind: 'service', what: how });
     // The end of the run does not wait for the grace time.
     const kill = () => void Promise.allSettled(this.#copies.map((each) => each.kill()));
     this.ground.signal.addEventListener('abort', kill);
     await ended.finally(() => this.ground.signal.removeEventListener('abort', kill));
-    for (const faults of [this.servers.port.faults, this.servers.proxy?.faults]) faults?.drop();
+    this.servers.endHolds('drop');
     for (const second of this.#copies.splice(1)) await second.close();
     // The ports may still be reading what the processes had sent.
     await this.pause();
@@ -199,6 +213,19 @@ export class TestBed {
     this.#listening.clear();
     this.first.startAll();
     this.journal.add({ kind: 'service', what: 'restarted' });
+  }
+
+  /** The other processes go on. SIGKILL is sent before this returns its promise. */
+  async restartProcess(process: string): Promise<void> {
+    const ended = this.first.copy.kill(process);
+    this.journal.add({ kind: 'service', what: 'killed', process });
+    await ended;
+    this.servers.endHolds('release');
+    await this.pause();
+    await this.servers.expireMembers();
+    this.#listening.delete(process);
+    if (!this.first.copy.isRunning(process)) this.first.start(process);
+    this.journal.add({ kind: 'service', what: 'restarted', process });
   }
 
   freeze(): void {
@@ -213,11 +240,21 @@ export class TestBed {
     this.first.copy.thaw();
   }
 
-  async startSecondCopy(): Promise<void> {
+  /** For one that `takesOver`, the first counts as dead. */
+  async startSecondCopy(takesOver: boolean): Promise<void> {
     await this.pause();
-    await this.#beforeStart();
+    if (takesOver) await this.#beforeStart();
     (await this.#addCopy()).startAll();
     this.journal.add({ kind: 'service', what: 'second-copy' });
+  }
+
+  async stopSecondCopy(): Promise<void> {
+    const [second, members] = [this.second, this.servers.members];
+    this.journal.add({ kind: 'service', what: 'second-leaves' });
+    await second?.stop();
+    for (const each of this.#copies.splice(1)) await each.close();
+    await this.pause();
+    if (this.servers.members >= members) await this.servers.expireMembers();
   }
 
   async #beforeStart(): Promise<void> {
@@ -230,7 +267,7 @@ export class TestBed {
   async #addCopy(): Promise<Supervisor> {
     const { launcher, service } = this.ground;
     const added = await Supervisor.prepare(launcher, service, this.servers.addresses, (exit) => {
-      this.journal.exits.push(exit);
+      this.journal.exits.push({ ...exit, at: this.now });
       this.journal.add({ kind: 'exited', process: exit.process, status: exit.status });
       this.#listening.delete(exit.process);
       // Nothing tells which members were this process's. The others join again.

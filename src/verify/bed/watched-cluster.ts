@@ -6,7 +6,7 @@ import { firstErrorOf } from '../../wire/kafka/faults/broker-side.js';
 import type { RequestMeaning } from '../../wire/kafka/faults/fault-rule.js';
 import { meaningOf, meaningOfFetch } from '../../wire/kafka/faults/meaning.js';
 import { ownClientId } from '../../wire/kafka/own-client.js';
-import type { Change } from '../result.js';
+import type { Change } from '../schedule.js';
 import { timing } from '../timing.js';
 import type { KafkaView } from './kafka-view.js';
 
@@ -15,7 +15,7 @@ const readUncommitted = 0;
 export interface ClusterWatcher {
   readonly view: KafkaView;
   /** Resolves when the service may produce and fetch. */
-  permission(): Promise<void>;
+  permission(api: 'Produce' | 'Fetch'): Promise<void>;
   requested(): void;
   /** Before a consumer joins. Some clients never look again for a topic that was missing then. */
   subscribes(topics: readonly string[]): Promise<void>;
@@ -45,7 +45,7 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     for (const { topic, topicId, partitions } of request.body.topics)
       for (const { partition, fetchOffset } of partitions)
         watcher.view.asked(topic || (topicName(topicId) ?? ''), partition, fetchOffset);
-    await watcher.permission();
+    await watcher.permission('Fetch');
     const maxWaitMs = Math.min(request.body.maxWaitMs, timing.fetchWait);
     const reply = await connection.send({ ...request, body: { ...request.body, maxWaitMs } });
     const meaning = meaningOfFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName);
@@ -61,7 +61,7 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     if (request.api === 'Fetch') return fetch(connection, request);
     if (request.api === 'Metadata') for (const { name } of request.body.topics ?? []) watcher.view.wanted(name ?? '');
     if (request.api === 'Metadata' && request.body.topics === null) watcher.view.listsTopics = true;
-    if (request.api === 'Produce') await watcher.permission();
+    if (request.api === 'Produce') await watcher.permission('Produce');
     if (request.api === 'JoinGroup' && request.body.protocolType === consumerProtocolType)
       await watcher.subscribes(
         request.body.protocols.flatMap(({ metadata }) => decodeSubscribedTopics(metadata) ?? []),

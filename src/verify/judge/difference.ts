@@ -33,10 +33,11 @@ export type Difference = { readonly place: Place } & (
  * - `half-done`: the tables and the events disagree, because an event is lost or is a phantom;
  * - `parked`: the service has given up by design, and has kept the work;
  * - `reordered`: all work is done, but events of one key have changed places;
+ * - `interleaved`: inputs that take several transactions have overlapped, and have ended as no order of them does;
  * - `different`: none of the others fits.
  */
 export type Diagnosis =
-  | { readonly name: 'lost' | 'doubled' | 'different' }
+  | { readonly name: 'lost' | 'doubled' | 'different' | 'interleaved' }
   | { readonly name: 'half-done'; readonly event: 'lost' | 'phantom' }
   | { readonly name: 'reordered'; readonly isForbidden: boolean }
   | { readonly name: 'parked'; readonly place: Place };
@@ -47,6 +48,8 @@ export interface Question {
   readonly entry: string;
   /** Otherwise only the shape of the table or of the event speaks for it. */
   readonly isByName: boolean;
+  /** It has come in a backlog, and may only show that several inputs were handled in one go. */
+  readonly isOfGrouping?: boolean;
   readonly differences: readonly Difference[];
 }
 

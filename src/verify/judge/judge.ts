@@ -136,6 +136,13 @@ export class Judge {
     return diagnose({ ...this.lenient(whole, found), roles: this.roles, entries, before, after, touched });
   }
 
+  /** Whether the input changes the place in the clean run. */
+  isTouched(place: Place): boolean {
+    const [first, last] = [this.runs[0]?.[0], this.runs[0]?.at(-1)];
+    const changes = first && last ? this.lenient(first, last).mismatches : [];
+    return changes.some(({ fact }) => placeKey(fact.entry.place) === placeKey(place));
+  }
+
   /** The entries of `ignore` for a difference that is only in fields to which no input gives a value; else empty. */
   mayIgnore(expected: State, found: State): string[] {
     const comparison = this.lenient(expected, found);

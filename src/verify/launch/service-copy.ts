@@ -151,8 +151,8 @@ export class ServiceCopy {
   }
 
   /** Has sent SIGKILL when it returns, and resolves when the ports are free again. */
-  async kill(): Promise<void> {
-    await Promise.all([...this.#running.values()].map((running) => running.kill()));
+  async kill(only?: string): Promise<void> {
+    await Promise.all([...this.#running].map(([name, running]) => (only ?? name) === name && running.kill()));
   }
 
   /** Sends SIGTERM, and SIGKILL to the processes that are left after the grace time. */

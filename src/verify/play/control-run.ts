@@ -3,8 +3,8 @@ import { TestBed } from '../bed/test-bed.js';
 import type { Reference } from '../reference.js';
 import type { State } from '../state.js';
 import type { Turn } from '../turns.js';
-import { Goal } from './goal.js';
-import { reachWithoutFault, startLikeCleanRun } from './play-schedule.js';
+import { Backlog } from './backlog.js';
+import { comeToRest, feedInOrder, startLikeCleanRun } from './without-fault.js';
 
 /** A service that never stops changing would fill the memory. */
 const mostStates = 200;
@@ -17,16 +17,30 @@ export function playControl(ground: Ground, reference: Reference, turn: Turn, in
   const { judge, habits } = reference;
   return TestBed.with(ground, judge, habits, async (bed): Promise<State[]> => {
     await startLikeCleanRun(bed, reference, turn);
-    for (let index = 0; index <= input; index++) {
-      await bed.feed(index);
-      await reachWithoutFault(new Goal(bed, reference, index));
-    }
+    await feedInOrder(bed, reference, [...Array(input + 1).keys()]);
     turn.rest();
     const states = new Map<string, State>();
-    for (const end = performance.now() + milliseconds; performance.now() < end; await bed.pause(100)) {
+    for (const end = bed.now + milliseconds; bed.now < end; await bed.pause(100)) {
       const state = await bed.state();
       if (states.size < mostStates) states.set(judge.fingerprint(state), state);
     }
     return [...states.values()];
+  });
+}
+
+/** The inputs that come one at a time, and those that then wait as a backlog. */
+export interface Order {
+  readonly inputs: readonly number[];
+  readonly backlog?: readonly number[];
+}
+
+/** Where the service ends without any fault if its inputs come in another order, or some not at all. */
+export function playOrder(ground: Ground, reference: Reference, turn: Turn, { inputs, backlog }: Order) {
+  return TestBed.with(ground, reference.judge, reference.habits, async (bed): Promise<State> => {
+    await startLikeCleanRun(bed, reference, turn);
+    await feedInOrder(bed, reference, inputs);
+    if (backlog) await new Backlog(bed, reference).build(backlog, (input) => bed.feed(input));
+    await comeToRest(bed, reference, (backlog ?? inputs).at(-1) ?? -1, 'for-good');
+    return bed.state();
   });
 }

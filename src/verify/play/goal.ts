@@ -17,6 +17,9 @@ export class Goal {
   readonly stall: number;
   /** Set for a request without a success, which may also have done nothing at all. */
   mayBeUndone = false;
+  /** For inputs that overlap: where their other orders end, and whether yet another state is right. */
+  otherEnds: readonly State[] = [];
+  accepts: (state: State) => boolean = () => false;
   #judged: { readonly state: State; readonly match: Arrival } | null = null;
 
   /** `input` is -1 for the state before the first. */
@@ -36,10 +39,11 @@ export class Goal {
   async match(): Promise<Arrival> {
     const state = await this.bed.state();
     if (this.#judged?.state !== state) {
-      const equals = ({ state: expected }: Checkpoint) =>
+      const equals = (expected: State) =>
         expected.tables.every(({ name }) => state.tables.some((table) => table.name === name)) &&
         this.reference.judge.compare(expected, state).length === 0;
-      this.#judged = { state, match: equals(this.after) ? 'handled' : equals(this.before) ? 'undone' : 'stalled' };
+      const isRight = [this.after.state, ...this.otherEnds].some(equals) || this.accepts(state);
+      this.#judged = { state, match: isRight ? 'handled' : equals(this.before.state) ? 'undone' : 'stalled' };
     }
     return this.#judged.match === 'undone' && !this.mayBeUndone ? 'stalled' : this.#judged.match;
   }

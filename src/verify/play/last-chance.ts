@@ -2,6 +2,7 @@ import type { Difference } from '../judge/difference.js';
 import type { Finding, Stuck } from '../result.js';
 import type { State } from '../state.js';
 import { repeatedErrors } from '../timing.js';
+import type { Order } from './control-run.js';
 import type { Arrival, Goal } from './goal.js';
 
 /** A difference that has lasted. It counts once it has shown again. */
@@ -12,6 +13,8 @@ export interface Suspicion {
   readonly hasWaited: boolean;
   /** The input is a request without a success. */
   readonly mayBeUndone: boolean;
+  /** The play has ended at once, because it is not yet known where these other orders of its inputs end. */
+  readonly asksFor?: readonly Order[];
 }
 
 export interface Waiting {
@@ -22,7 +25,7 @@ export interface Waiting {
 }
 
 /** A service that keeps changing things gets this many times the patience. */
-const mostPatiences = 3;
+export const mostPatiences = 3;
 
 /** Equal for findings that look alike. */
 export function signatureOf({ diagnosis, differences }: Finding): string {
@@ -36,10 +39,10 @@ export function signatureOf({ diagnosis, differences }: Finding): string {
 export async function outwait(goal: Goal, waiting: Waiting): Promise<Arrival> {
   const { bed, reference } = goal;
   const { patience } = bed.service;
-  const latest = performance.now() + mostPatiences * patience;
+  const latest = bed.now + mostPatiences * patience;
   const end = () => Math.min(bed.journal.activeAt, latest) + patience;
   waiting.rests(end);
-  for (; performance.now() < end(); await bed.pause(250))
+  for (; bed.now < end(); await bed.pause(250))
     if ((await goal.match()) !== 'stalled') return goal.reach(reference.pace);
   return 'stalled';
 }
@@ -53,7 +56,7 @@ export async function lastChance(
   const { bed, reference, mayBeUndone } = goal;
   const { journal, service } = bed;
   await bed.restart('stopped');
-  const restartedAt = performance.now();
+  const restartedAt = bed.now;
   const end = () =>
     Math.min(journal.activeAt, restartedAt + service.startTimeout + mostPatiences * service.patience) +
     service.patience;
@@ -64,8 +67,7 @@ export async function lastChance(
     if (arrival !== 'stalled') return arrival;
     const [state, match, lack] = [await bed.state(), await goal.match(), await bed.lack()];
     const isCalm = !lack && !bed.crashLoop() && journal.idleFor >= goal.stall;
-    const isOver =
-      performance.now() >= end() && (!lack || bed.crashLoop() !== null || journal.idleFor > service.startTimeout);
+    const isOver = bed.now >= end() && (!lack || bed.crashLoop() !== null || journal.idleFor > service.startTimeout);
     // A consumer may skip a duplicate without a commit. The next record's commit covers it.
     if (match !== 'stalled' && isCalm && journal.sqlErrors < (isOver ? repeatedErrors : 1)) return match;
     const finding = findingOf(goal, before, state, lack !== null);
@@ -77,7 +79,7 @@ export async function lastChance(
       return { finding, state, hasWaited: true, mayBeUndone };
     }
     if (restingSince === null) waiting.rests(end);
-    restingSince ??= performance.now();
+    restingSince ??= bed.now;
   }
 }
 
@@ -91,9 +93,11 @@ function holdsNoWork({ bed, reference, after }: Goal, before: State, state: Stat
 }
 
 export function findingOf(goal: Goal, before: State, found: State, isDown: boolean): Finding {
-  const { bed, reference, input, after } = goal;
-  const differences = reference.judge.compare(after.state, found);
-  const named = differences.length > 0 ? reference.judge.diagnose({ before, expected: after.state, found }) : null;
+  const { bed, reference, input } = goal;
+  const [expected, differences] = [goal.after.state, ...goal.otherEnds]
+    .map((end) => [end, reference.judge.compare(end, found)] as const)
+    .reduce((closest, each) => (each[1].length < closest[1].length ? each : closest));
+  const named = differences.length > 0 ? reference.judge.diagnose({ before, expected, found }) : null;
   const [exit, [lag]] = [bed.crashLoop(), goal.lags()];
   let stuck: Stuck | null = null;
   if (exit) stuck = { name: 'stuck', how: 'crash-loop', process: exit.process };
@@ -104,6 +108,6 @@ export function findingOf(goal: Goal, before: State, found: State, isDown: boole
   const { startsAtLatest, hasReadAborted } = bed.journal.kafka;
   const isPhantom = hasReadAborted && (plain.name === 'doubled' || plain.name === 'different');
   const diagnosis: Finding['diagnosis'] = isPhantom ? { name: 'half-done', event: 'phantom' } : plain;
-  const mayIgnore = stuck ? [] : reference.judge.mayIgnore(after.state, found);
+  const mayIgnore = stuck ? [] : reference.judge.mayIgnore(expected, found);
   return { diagnosis, input, differences, startsAtLatest, hasReadAborted, mayIgnore, log: bed.log() };
 }

@@ -22,6 +22,8 @@ export interface PortOptions {
 export interface KafkaPort {
   readonly address: Address;
   readonly faults: KafkaFaults;
+  /** As a broker that restarts, it closes all connections and new ones too, until the returned function is called. */
+  goAway(): () => void;
   /** Frees the listeners at once, and then closes the cluster. */
   close(): Promise<Cleanup | null>;
 }
@@ -35,9 +37,11 @@ export async function openKafkaPort({ port, cluster, onEvent, limits: changed }:
   const servers: Server[] = [];
   const connections = new Set<ClientConnection>();
   const brokerListeners = new Map<number, Promise<Address>>();
+  let isAway = false;
   let closing: Promise<Cleanup | null> | null = null;
 
   function accept(socket: Socket, nodeId: number | null): void {
+    if (isAway) return void socket.destroy();
     if (connections.size >= limits.connections) {
       socket.destroy();
       onEvent({ kind: 'refused', clientId: null, refusal: { reason: 'limit', limit: 'connections' } });
@@ -80,5 +84,13 @@ export async function openKafkaPort({ port, cluster, onEvent, limits: changed }:
     return cluster.close();
   }
 
-  return { address, faults, close: () => (closing ??= close()) };
+  function goAway(): () => void {
+    isAway = true;
+    for (const connection of connections) connection.abort();
+    return () => {
+      isAway = false;
+    };
+  }
+
+  return { address, faults, goAway, close: () => (closing ??= close()) };
 }

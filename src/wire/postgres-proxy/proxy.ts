@@ -9,8 +9,10 @@ import { errorMessage, MessageReader } from './messages.js';
 import { PreparedTransactions } from './prepared-transactions.js';
 import { type ProxyEvent, pastLimit, Refused } from './proxy-event.js';
 import { type ProxyLimits, proxyLimits } from './proxy-limits.js';
+import { serverErrors } from './real-errors.js';
 import { Session, type SessionHost } from './session.js';
 import { readStartup } from './startup.js';
+import type { StatementWatcher } from './statements.js';
 import { logIn, type Upstream } from './upstream.js';
 
 /** The proxy takes any password, so it never listens on another address. */
@@ -21,6 +23,7 @@ export interface ProxyOptions {
   readonly port: number;
   readonly upstream: Upstream;
   onEvent(event: ProxyEvent): void;
+  readonly watcher?: StatementWatcher;
   readonly limits?: Partial<ProxyLimits>;
 }
 
@@ -30,6 +33,8 @@ export interface PostgresProxy {
   readonly faults: CommitFaults;
   /** The sessions that the server still has. One may outlive its client for a moment, or while a fault holds it. */
   sessions(): number;
+  /** As a server that restarts, it ends all sessions and refuses logins, until the returned function is called. */
+  goAway(): () => void;
   /** Frees the port at once, and resolves when all sessions have ended. */
   close(): Promise<void>;
 }
@@ -39,25 +44,19 @@ export interface PostgresProxy {
  * @throws Node's error if it cannot listen.
  */
 export async function openPostgresProxy(options: ProxyOptions): Promise<PostgresProxy> {
-  const { upstream, onEvent: report } = options;
+  const { upstream, watcher, onEvent: report } = options;
   const limits = { ...proxyLimits, ...options.limits };
   const faults: CommitFaults = new ArmedFaults(meetsRule);
   const gatekeeper = new Gatekeeper(upstream.address);
   const prepared = new PreparedTransactions(gatekeeper, report);
-  const host: SessionHost = { upstream, faults, gatekeeper, prepared, report, fail };
+  const fail = (client: Socket, error: unknown) =>
+    endFor(client, error, (event) => (closing && event.kind === 'refused' ? undefined : report(event)));
+  const host: SessionHost = { upstream, watcher, faults, gatekeeper, prepared, report, fail };
   const clients = new Set<Socket>();
   const sessions = new Set<Session>();
   const serving = new Set<Promise<void>>();
+  let isAway = false;
   let closing: Promise<void> | null = null;
-
-  function fail(client: Socket, error: unknown): void {
-    const refused = error instanceof ServerUnavailable ? refusalOf(error) : error;
-    if (refused instanceof Refused) {
-      if (!closing) report({ kind: 'refused', refusal: refused.refusal });
-      if (client.writable) client.write(errorMessage('FATAL', refused.code, refused.message));
-    } else report({ kind: 'bug', error });
-    client.destroySoon();
-  }
 
   async function serve(client: Socket): Promise<void> {
     const reader = new MessageReader(client, limits.messageBytes);
@@ -70,6 +69,8 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
       return client.destroySoon();
     }
     if (isTooMany) throw pastLimit('connections', limits.connections);
+    const refusal = isAway ? serverErrors.startingUp : watcher?.login();
+    if (refusal) return void client.end(errorMessage('FATAL', refusal.code, refusal.message));
     await gatekeeper.connect();
     const parameters = startup.parameters.set(keySetting, String(gatekeeper.key));
     const server = await logIn(upstream, parameters, limits.messageBytes);
@@ -109,8 +110,25 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     address: { host: loopback, port: (listener.address() as AddressInfo).port },
     faults,
     sessions: () => sessions.size,
+    goAway() {
+      isAway = true;
+      for (const session of sessions) void session.endWith(serverErrors.shutdown);
+      return () => {
+        isAway = false;
+      };
+    },
     close: () => (closing ??= close()),
   };
+}
+
+/** Tells the client and the listener why the connection ends. */
+function endFor(client: Socket, error: unknown, report: ProxyOptions['onEvent']): void {
+  const refused = error instanceof ServerUnavailable ? refusalOf(error) : error;
+  if (refused instanceof Refused) {
+    report({ kind: 'refused', refusal: refused.refusal });
+    if (client.writable) client.write(errorMessage('FATAL', refused.code, refused.message));
+  } else report({ kind: 'bug', error });
+  client.destroySoon();
 }
 
 function refusalOf({ reason, message }: ServerUnavailable): Refused {

@@ -1,4 +1,4 @@
-// The errors that a real server can send where a commit meets a fault. test/wire/postgres-proxy/real-errors.test.ts
+// The errors that a real server can send where a commit or a statement meets a fault. test/wire/postgres-proxy/real-errors.test.ts
 // provokes them on a server, apart from the full disk, and compares.
 
 import type { Commit } from './commit-rule.js';
@@ -54,6 +54,23 @@ const terminated = {
   severity: 'FATAL',
   code: '57P01',
   message: 'terminating connection due to administrator command',
+} as const;
+
+const inPlace = { severity: 'ERROR', isOfStatement: false } as const;
+
+/** The errors of a statement that has not run, of a login and of an idle session. */
+export const serverErrors = {
+  deadlock: { ...inPlace, code: '40P01', message: 'deadlock detected', hint: 'See server log for query details.' },
+  timeout: { ...inPlace, code: '57014', message: 'canceling statement due to statement timeout' },
+  readOnly: (verb: string) => ({
+    ...inPlace,
+    code: '25006',
+    message: `cannot execute ${verb} in a read-only transaction`,
+  }),
+  badText: { ...inPlace, code: '22021', message: 'invalid byte sequence for encoding "UTF8": 0x00' },
+  badNumber: { ...inPlace, code: '22003', message: 'integer out of range' },
+  shutdown: { ...terminated, isOfStatement: false },
+  startingUp: { severity: 'FATAL', code: '57P03', message: 'the database system is starting up', isOfStatement: false },
 } as const;
 
 /**

@@ -7,11 +7,13 @@ import { PreparedTexts } from './prepared-texts.js';
 import { failingRequest, preparedName } from './prepared-transactions.js';
 import type { CommitMoment, InjectedError } from './real-errors.js';
 import { readRequest } from './requests.js';
+import { Statements, type StatementWatcher } from './statements.js';
 import type { ServerSide, Upstream } from './upstream.js';
 import { WrittenRows } from './written-rows.js';
 
 export interface SessionHost extends CommitHost {
   readonly upstream: Upstream;
+  readonly watcher: StatementWatcher | undefined;
   /** Tells the client and the listener why a connection ends, and closes it. */
   fail(client: Socket, error: unknown): void;
 }
@@ -35,6 +37,7 @@ export class Session {
   readonly #written = new WrittenRows();
   #key: Buffer | null = null;
   readonly #prepared = new PreparedTexts();
+  readonly #statements = new Statements();
   #saidGoodbye = false;
   /** The backend is being ended, so no further commit passes the gate. */
   #isCut = false;
@@ -58,7 +61,7 @@ export class Session {
     this.#commits = new Commits(host, {
       clientWaits: () => this.#client.waits,
       cut: () => this.cut(),
-      endWith: (error) => this.#endWith(error),
+      endWith: (error) => this.endWith(error),
       place: () => this.#place(),
     });
   }
@@ -95,7 +98,8 @@ export class Session {
     this.#terminate();
   }
 
-  async #endWith(error: InjectedError): Promise<void> {
+  /** Sends a FATAL error, and closes both sides. */
+  async endWith(error: InjectedError): Promise<void> {
     this.#terminate();
     this.#addError(error);
     const sent = this.#client.flush();
@@ -141,7 +145,8 @@ export class Session {
     for (let batch = await this.requests.messages(); batch; batch = await this.requests.messages()) {
       const messages: Buffer[] = [];
       for (const sent of batch) {
-        const message = this.#onRequest(sent);
+        const message = await this.#watched(this.#onRequest(sent));
+        if (!message) return this.cut();
         const type = typeOf(message);
         const prepared = 'QE'.includes(type) && this.#isReady ? this.host.prepared.committedBy(this.#lastText) : null;
         if ('QS'.includes(type)) this.#awaitsReady = true;
@@ -152,6 +157,15 @@ export class Session {
       }
       await send(this.server.socket, messages);
     }
+  }
+
+  /** What the server gets in place of the request; null if the connection is to die. */
+  async #watched(request: Buffer): Promise<Buffer | null> {
+    const { watcher } = this.host;
+    const statement = watcher && this.#statements.read(request, this.#lastText);
+    const fault = statement ? await watcher.statement(statement) : null;
+    if (fault === 'cut') return null;
+    return fault ? this.#statements.failing(request, fault) : request;
   }
 
   /** The next tag or error will be that of the next request. */
@@ -192,7 +206,8 @@ export class Session {
     if (type === 'R' && message.readInt32BE(headerBytes) !== 0) return;
     if (type === 'K') this.#key = message.subarray(headerBytes);
     const { isOfPrepared } = this.#commits;
-    const injected = code === gateCodes.refused || (isOfPrepared && type === 'E') ? this.#commits.injectedError : null;
+    const ofCommit = code === gateCodes.refused || (isOfPrepared && type === 'E') ? this.#commits.injectedError : null;
+    const injected = ofCommit ?? (type === 'E' ? this.#statements.injectedFor(code, text) : null);
     // After an error the commit may still have lasted, if it was that of a procedure.
     if (isOfPrepared ? 'CE'.includes(type) : type !== 'N') await this.#commits.end(type !== 'E');
     if (type === 'E' && !injected && !this.#isCut) this.host.report({ kind: 'error', code, message: text });

@@ -39,7 +39,7 @@ export const words = {
   },
   schedule: {
     name: 'schedule',
-    text: 'The order of a run: which process goes next and which faults happen. The steps of a scenario describe one schedule. In verify, a schedule is the whole input with one fault.',
+    text: 'The order of a run: which process goes next and which faults happen. The steps of a scenario describe one schedule. In verify, a schedule is a way to feed the input, and its faults.',
   },
   verify: {
     name: 'verify',

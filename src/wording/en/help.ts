@@ -88,7 +88,7 @@ export const help = {
   verify: {
     about: 'break your whole service at every point, and see what it loses or doubles',
     details:
-      'verify starts your service, unchanged, with a PostgreSQL and a Kafka of its own, and gives it the input. Then it does so again for each fault at each lasting change. The service must end where it ends without faults.',
+      'verify starts your service, unchanged, with a PostgreSQL and a Kafka of its own, and gives it the input. Then it does so again with each fault, as a backlog and in races. The service must end where some order of its inputs ends without faults.',
     service: 'a service file (.yaml), or a command in quotes, which gets DATABASE_URL, PG* and KAFKA_BROKERS',
     send: 'the input of a command: a topic, and a file with one JSON record on each line; can be repeated',
     setup: 'SQL files or folders of migrations that prepare the database of a command',

@@ -90,6 +90,8 @@ export const advice = {
     `No record of ${topic} has another behind it in its partition, so a consumer that skips a failed record would pass.`,
   commitWithoutFault: (table: string) =>
     `A COMMIT that writes only ${table} gets no fault: the service makes it without input too, or not in every run.`,
+  noFreePair: (table: string) =>
+    `The relay marks no row of ${table}, so it may pass one that commits late. No two inputs can show that: they wait for the same row, or share a partition. Add one about another order or customer, and for records give the topic two partitions.`,
   addRecord: 'Add a second record with the same key and another id.',
   addLine: (file: string) => `Add a second line to ${file}, with another id.`,
   addCause: 'Add an input that causes a second one, with the same key.',

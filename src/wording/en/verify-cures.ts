@@ -54,6 +54,29 @@ export const cures = {
     'Usually the relay goes on to the next row while a failed one waits for its retry. Send no row while an earlier row with the same key is unsent.',
   'stops-trying':
     'Usually the work is not tried again after an error: a loop has ended, or waits for ever. Retry it, or let the process exit.',
+  'no-reconnect':
+    'Usually a connection is opened once and never again, as one for LISTEN or a lock. Open it again when it closes, and then look for the work that has come meanwhile.',
+  'lost-update':
+    'Usually the handler reads a row and writes back what it has worked out, while another does the same. Let the UPDATE do the sum, or read with SELECT ... FOR UPDATE.',
+  'check-then-act':
+    'Usually both inputs check with SELECT before either has committed, and both go ahead. Let a unique key decide, or lock the row that both depend on before the check.',
+  cursor:
+    'Usually the relay remembers the highest id or time that it has sent, and a row that commits later has a lower one. Mark each row as sent, or read only below pg_snapshot_xmin.',
+  unordered:
+    'Usually the rows of a batch are read without ORDER BY, or are handled side by side. Handle those with one key in turn, oldest first.',
+  'sends-in-background':
+    'Usually the handler does not wait for its send, and the offset is committed while the message is still in memory. Wait for the ack, or flush, before the commit.',
+  shutdown:
+    'Usually the shutdown drops the records that are fetched but not handled, and then commits the end of the batch. Commit only the offsets of records that are done.',
+  revoked:
+    'Usually a consumer that loses its partition commits all that it has fetched. Commit only the offsets of records that are done.',
+  'dead-letter-write':
+    'Usually the error of the write to the dead letters is swallowed, and the offset is committed anyway. Commit it only after the record is stored there.',
+  'poison-blocks':
+    'Usually every error is retried. Move a record that does not parse, or that gets an error of class 22, to a dead-letter topic or table.',
+  'poison-drops': 'A line in the log is easy to miss. Usually such a record goes to a dead-letter topic or table.',
+  'poison-spreads':
+    'Usually one bad record fails its whole batch, which is then given up. After such an error, handle the records of the batch one by one.',
   'not-repeatable':
     'Usually a second attempt does not do what the first did: it overwrites a newer value, or decides anew. Let a repeat find the stored result and change nothing.',
 };

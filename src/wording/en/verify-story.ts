@@ -10,15 +10,40 @@ export const story = {
 
   kill: (change: string, next: string | null) =>
     `the service is killed right after ${change}${next === null ? '' : `, before ${next}`}`,
-  lostRequest: (change: string) => `${change} never reaches the server`,
-  lostReply: (change: string) => `${change} succeeds, but its reply is lost`,
+  killProcess: (process: string, change: string) => `the process ${process} alone is killed right after ${change}`,
   error: (change: string, code: string | null) => `${change} fails once${code === null ? '' : ` with error ${code}`}`,
   outage: (change: string, code: string | null) =>
     `${change} fails for a while${code === null ? '' : ` with error ${code}`}`,
   hold: (change: string, hasCommittedOffset: boolean) =>
     `${change} is held up${hasCommittedOffset ? ', the service commits the offset meanwhile,' : ','} and then the service is killed`,
-  twoCopies: (change: string) =>
-    `the service freezes at ${change}, a second copy takes its record, and the first goes on`,
+  at: {
+    'lost-request': (change: string) => `${change} never reaches the server`,
+    'lost-reply': (change: string) => `${change} succeeds, but its reply is lost`,
+    takeover: (change: string) =>
+      `the service freezes at ${change}, a second copy takes its record, and the first goes on`,
+    delay: (change: string) => `${change} is held up while the service goes on`,
+    sigterm: (change: string) => `the service gets SIGTERM during ${change}`,
+    join: (change: string) => `a second copy joins the group during ${change}`,
+    leave: (change: string) => `a second copy leaves the group during ${change}`,
+  },
+  backlog: (inputs: string) => `a backlog of inputs ${inputs}`,
+  inBacklog: (backlog: string, fault: string) => `in ${backlog}, ${fault}`,
+  ofInput: (what: string, number: number) => `${what} of input ${number}`,
+  race: (held: number, other: number, change: string, hasCopies: boolean) =>
+    `input ${other} comes${held === other ? ' again' : ''} while ${change} of input ${held} is held up${hasCopies ? ', with two copies running' : ''}`,
+  andThen: (first: string, second: string) => `${first}, and then ${second}`,
+  login: 'a login to PostgreSQL',
+  statement: (statement: string, trouble: string) => `${statement} meets ${trouble}`,
+  troubles: {
+    deadlock: 'a deadlock',
+    timeout: 'a timeout',
+    'read-only': 'a server that is read-only after a failover',
+    'dead-connection': 'a dead connection',
+    'starting-up': 'a server that is starting up',
+  },
+  serverRestart: (server: string, input: number) => `${server} restarts just before input ${input}`,
+  garbage: (input: number) => `a record that does not parse stands before input ${input}`,
+  refusal: (input: number, statement: string) => `PostgreSQL refuses input ${input} for ever at ${statement}`,
   twice: 'each input comes twice',
 
   /** The links of a chain. */
@@ -30,16 +55,37 @@ export const story = {
     fails: (change: string) => `${change} fails`,
     exits: (process: string) => `${process} exits`,
     aborted: 'the Kafka transaction is aborted',
+    fetchedUpTo: (record: string) => `reads up to ${record}`,
+    responseTo: (response: string, input: number) => `${response} to input ${input}`,
+    held: (change: string) => `${change} is held up`,
+    away: (server: string) => `${server} is away`,
+    back: (server: string) => `${server} is back`,
+    garbage: 'the bad record',
     killed: 'kill',
+    terminated: 'SIGTERM',
     restarted: 'restart',
+    'second-leaves': 'the second copy leaves',
     'second-copy': 'second copy',
     thawed: 'the first copy goes on',
     nothing: 'nothing more',
   },
 
-  comes: (input: string, isRepeat: boolean) => `${input} comes${isRepeat ? ' again' : ''}`,
-  responds: (status: number | null) =>
-    status === null ? 'the request gets no response' : `the service responds with ${status}`,
+  comes: (input: string, isRepeat: boolean, toSecond: boolean) =>
+    `${input} comes${isRepeat ? ' again' : ''}${toSecond ? ' to the second copy' : ''}`,
+  garbageComes: (topic: string) => `a record that does not parse comes to ${topic}`,
+  gates: {
+    grows: 'the service is kept from fetching and from reading its outbox',
+    'is-free': 'the backlog is complete, and the service may go on',
+  },
+  server: {
+    away: (server: string) => `${server} closes all connections and takes no new ones`,
+    back: (server: string) => `${server} takes connections again`,
+  },
+  connectionDies: 'the connection is dead',
+  process: (name: string, isKilled: boolean) =>
+    `the process ${name} ${isKilled ? 'is killed (SIGKILL)' : 'starts again'}`,
+  responds: (status: number | null, input: number) =>
+    status === null ? `input ${input} gets no response` : `the service responds to input ${input} with ${status}`,
   fetched: (record: string, isRepeat: boolean) => `the service reads up to ${record}${isRepeat ? ' again' : ''}`,
   commits: (change: string) => `the service does ${change}`,
   calls: (stub: string, request: string) => `the service calls ${stub}: ${request}`,
@@ -48,6 +94,8 @@ export const story = {
   service: {
     killed: 'the service is killed (SIGKILL)',
     stopped: 'the state still differs, so the service is stopped (SIGTERM) for a restart',
+    terminated: 'the service gets SIGTERM, as in a deployment',
+    'second-leaves': 'the second copy gets SIGTERM',
     restarted: 'the service starts again',
     frozen: 'the service is frozen (SIGSTOP)',
     'second-copy': 'a second copy of the service starts',
@@ -69,6 +117,12 @@ export const story = {
       killed: 'kill',
       stopped: 'stop',
       restarted: 'restart',
+      terminated: 'SIGTERM',
+      'second-leaves': 'stop',
+      grows: 'wait',
+      'is-free': 'go on',
+      away: 'cut off',
+      back: 'back',
       frozen: 'freeze',
       'second-copy': 'start',
       thawed: 'thaw',

@@ -22,7 +22,9 @@ export const verify = {
   note: 'Note:',
   more: (count: number) => `and ${count} more`,
   planned: (count: number) =>
-    `${schedules(count)} will play the input again, each with one fault. An id such as 1a begins with the number of its change. The service must end where it ends without faults.`,
+    `${schedules(count)} will play the input again: with a fault, as a backlog or in a race. An id such as 1a begins with the number of its change. The service must end where some order of its inputs ends without faults.`,
+  followUps: (count: number) =>
+    `After some faults the service has made changes of its own. ${schedules(count)} more will put a second fault there.`,
   shard: (index: number, count: number) => `This is shard ${index} of ${count}.`,
   replays: (id: string, story: string) => `Schedule ${id}: ${story}`,
 
@@ -34,6 +36,11 @@ export const verify = {
     parked: 'Parked',
     different: 'Different',
     reordered: 'Reordered',
+    blocked: 'Blocked',
+    dropped: 'Dropped',
+    kept: 'Kept',
+    interleaved: 'Interleaved',
+    'no-occasion': 'No occasion',
     'needs-restart': 'Needs a restart',
     question: 'Question',
     'not-confirmed': 'Not confirmed',
@@ -44,6 +51,13 @@ export const verify = {
   },
   at: (input: string) => `At ${input}.`,
   afterwards: 'After the fault:',
+  inOrder: 'In order:',
+  fates: {
+    blocks: 'The service does not get past this record within the patience, and the records behind it wait.',
+    drops: 'The service skips this record and goes on, without putting it aside.',
+    parks: (place: string) => `The service keeps this record in ${place}, and goes on.`,
+  },
+  ifMeant: 'If the service is meant to do this, say so.',
   like: (other: string) => `like ${other}`,
   meanings: {
     lostEvent: 'One part of the work is done, but an event or a call is missing.',
@@ -53,6 +67,8 @@ export const verify = {
     reordered:
       'All work is done, but events of one key have changed places. This is a warning; "ordered: true" on the topic makes it a failure.',
     orderDemanded: 'Events of one key have changed places, on a topic that the service file calls ordered.',
+    interleaved:
+      'Each input takes several transactions, and one has seen another between them. No order of whole inputs ends like this. Only you can tell whether this end is allowed, so this is a warning.',
     crashLoop: (process: string) => `The process ${process} exits again and again.`,
     noStart: 'The service does not come up again.',
     lag: (group: string, topic: string, records: number) =>
@@ -63,6 +79,7 @@ export const verify = {
     'needs-restart':
       'The service has come right only because verify restarted it after the patience. Until then it differed as shown. In production nothing may restart a process that is alive.',
     'not-fired': 'The change did not come this time, so the schedule has shown nothing.',
+    'no-occasion': 'The service has ended right, but has given the fault no occasion.',
     'out-of-time': 'It differed once, but the run ended before it was played again. So it does not count yet.',
     impossible:
       'Two copies cannot share a fixed port. Let the service take its port from PORT, or on Linux add --isolate.',
@@ -72,6 +89,7 @@ export const verify = {
     heading: 'Does this difference from the run without faults do harm?',
     byName: 'The runs cannot tell, and only a name suggests that it is bookkeeping.',
     byLikeness: 'The runs cannot tell: it looks like a harmless repeat or like bookkeeping, but it may be work.',
+    byGrouping: 'It may only show that the service has handled several inputs in one go.',
     settle: (file: string | null) => `One line in ${file ?? 'a service file'} settles it.`,
     harmless: 'If it is harmless:',
     work: 'If it is a bug:',
@@ -79,6 +97,7 @@ export const verify = {
   },
 
   differs: (input: number) => `After input ${input}, compared with the run without faults:`,
+  differsFromOrders: 'Compared with the closest order of these inputs, one at a time and without faults:',
   place: ({ kind, name }: Place) => `${kind} ${name}`,
   count: (kind: Place['kind'], found: number, expected: number) =>
     `${pluralize(found, items[kind])} instead of ${expected}`,
@@ -121,12 +140,21 @@ export const verify = {
     'lost-reply': 'a lost reply',
     error: 'an error',
     twice: 'the input twice',
-    hold: 'a held COMMIT and a kill',
+    hold: 'a held change and a kill',
     outage: 'an outage',
     'two-copies': 'two copies',
+    backlog: 'a backlog',
+    race: 'a race',
+    statement: 'a statement that fails',
+    deploy: 'a deployment',
+    rebalance: 'a rebalance',
+    restart: 'a restart of a server',
+    process: 'a kill of one process',
+    poison: 'a record that cannot be handled',
+    recovery: 'a fault in the recovery',
   },
-  notTried:
-    'Not tried: two faults at once; several inputs at once; a kill of one process alone; faults in more than two inputs of a kind, or in more than three equal changes of an input.',
+  notTried: (kinds: string) =>
+    `Not tried: ${kinds === '' ? '' : `${kinds}; `}two faults that have nothing to do with each other; three inputs in a race; faults in more than two inputs of a kind, or in more than three equal changes of an input.`,
   notRepeated: 'A request without "idempotent: true" was sent only once.',
   simulatedBroker:
     'Kafka was simulated: a group starts without the initial delay, a dead member leaves at once, and a fetch waits at most 100 ms.',

@@ -6,7 +6,8 @@ import type { Invocation, Subject } from '../../../src/report/verify/view.js';
 import type { Input, Service } from '../../../src/service/service.js';
 import { commitOf } from '../../../src/verify/change.js';
 import type { Difference, Item } from '../../../src/verify/judge/difference.js';
-import type { Change, CleanRun, Finding, Happening, Played, Schedule, Site } from '../../../src/verify/result.js';
+import type { CleanRun, Fate, Finding, Happening, Played } from '../../../src/verify/result.js';
+import type { Change, Fault, Feed, Schedule, Site } from '../../../src/verify/schedule.js';
 import type { State } from '../../../src/verify/state.js';
 import { ownClientId } from '../../../src/wire/kafka/own-client.js';
 
@@ -37,6 +38,8 @@ export const service: Service = {
   compare: [],
   ordered: [],
   elsewhere: { relay: false, offsets: false },
+  hasCopies: true,
+  poison: null,
   isolate: false,
   sources: [],
   postgres: { port: null, connects: 'at-start' },
@@ -193,13 +196,24 @@ export interface Sketch {
   readonly differences: readonly Difference[];
   readonly more?: Partial<Finding>;
   readonly outcome?: 'needs-restart';
+  /** For a record that cannot be handled, in place of a finding. */
+  readonly fate?: Fate;
+  /** Unless given, they follow from the kind. */
+  readonly feed?: Feed;
+  readonly faults?: (site: Site) => Fault[];
 }
 
-export function made({ id, kind, usual, at = 0, steps, diagnosis, differences, more, outcome }: Sketch) {
+export function made(sketch: Sketch) {
+  const { id, kind, usual, at = 0, steps, diagnosis, differences, more, outcome, fate } = sketch;
   const happenings = steps.flat().map((step, index): Happening => ({ ...step, at: 10 * index }));
-  const input = happenings[0]?.kind === 'input' ? happenings[0].index : 0;
+  const input = happenings.find((each) => each.kind === 'input')?.index ?? 0;
   const sites = sitesOf(usual, input);
-  const schedule: Schedule = kind === 'twice' ? { id, kind } : { id, kind, site: sites[at] as Site };
+  const site = sites[at] as Site;
+  const single = kind === 'twice' ? [] : [{ kind: kind === 'two-copies' ? 'takeover' : kind, site } as Fault];
+  const schedule: Schedule = {
+    ...{ id, kind, faults: sketch.faults?.(site) ?? single },
+    feed: sketch.feed ?? { way: kind === 'twice' ? kind : 'serial' },
+  };
   const finding: Finding = {
     diagnosis,
     input,
@@ -212,7 +226,7 @@ export function made({ id, kind, usual, at = 0, steps, diagnosis, differences, m
   };
   const played: Played = {
     schedule,
-    outcome: { kind: outcome ?? 'finding', finding },
+    outcome: fate ? { kind: 'poison', fate, isMeant: false } : { kind: outcome ?? 'finding', finding },
     questions: [],
     start,
     happenings,

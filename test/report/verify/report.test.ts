@@ -10,7 +10,7 @@ import { junitReporter } from '../../../src/report/reporters/junit.js';
 import { tapReporter } from '../../../src/report/reporters/tap.js';
 import { additionLines, ignoreAddition } from '../../../src/report/verify/addition.js';
 import { summaryOf } from '../../../src/report/verify/cases.js';
-import { cureOf, lessonByCure } from '../../../src/report/verify/cure.js';
+import { cureOf, cureOfFate, lessonByCure } from '../../../src/report/verify/cure.js';
 import { schedulePicture } from '../../../src/report/verify/page.js';
 import { TextReport } from '../../../src/report/verify/text-report.js';
 import { type Ending, statusOf } from '../../../src/report/verify/verdict.js';
@@ -97,6 +97,12 @@ const everyOutcome = endingOf(
     withOutcome('5a', { kind: 'not-confirmed', finding }),
     withOutcome('6a', { kind: 'impossible', why: 'fixed-port' }),
     parked,
+    withOutcome('backlog-4', { kind: 'no-occasion' }),
+    withOutcome('race-1', { kind: 'finding', finding: { ...finding, diagnosis: { name: 'interleaved' } } }),
+    {
+      ...made(sketches['poison-blocks']).played,
+      outcome: { kind: 'poison', fate: { name: 'parks', place: { kind: 'topic', name: 'orders.DLT' } }, isMeant: true },
+    },
     late,
     withOutcome('8a', { kind: 'out-of-time', unconfirmed: finding }),
   ],
@@ -186,7 +192,7 @@ async function expectTranscript(name: string, sections: readonly (readonly [stri
 
 test.each(Object.entries(sketches))('the cure %s is chosen, and its lesson exists', (cure, sketch) => {
   const { played, finding: found, clean: run } = made(sketch);
-  const chosen = cureOf(played, found, run, ofFile)!;
+  const chosen = (sketch.fate ? cureOfFate(played) : cureOf(played, found, run, ofFile))!;
   expect([chosen, existsSync(join(root, `scenarios/${lessonByCure[chosen]}.yaml`))]).toEqual([cure, true]);
 });
 

@@ -1,5 +1,6 @@
 import type { Cure } from '../../../src/report/verify/cure.js';
 import { changes, differs, does, rows, type Sketch } from './made.js';
+import { overlapSketches } from './overlap-sketches.js';
 
 const { work, marker, marked, claim, offset, order, withOutbox, mark, produce, call } = changes;
 const kill = does.service('killed', 'restarted');
@@ -285,4 +286,5 @@ export const sketches: Readonly<Record<Cure, Sketch>> = {
       differs.field('tags[0].name', null, ' a\u001b[2J\n'),
     ],
   },
+  ...overlapSketches,
 };

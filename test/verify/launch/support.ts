@@ -31,6 +31,8 @@ export function serviceWith(parts: Partial<Service>): Service {
     compare: [],
     ordered: [],
     elsewhere: { relay: false, offsets: false },
+    hasCopies: true,
+    poison: null,
     isolate: false,
     sources: [],
     postgres: { port: null, connects: 'at-start' },

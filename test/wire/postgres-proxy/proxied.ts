@@ -14,6 +14,7 @@ import {
 } from '../../../src/wire/postgres-proxy/messages.js';
 import { openPostgresProxy, type PostgresProxy } from '../../../src/wire/postgres-proxy/proxy.js';
 import type { ProxyEvent } from '../../../src/wire/postgres-proxy/proxy-event.js';
+import type { StatementWatcher } from '../../../src/wire/postgres-proxy/statements.js';
 import { sharedServer } from '../../support/embedded-server.js';
 
 export const until = (check: () => unknown) => vi.waitFor(check, { timeout: 20_000, interval: 5 });
@@ -80,6 +81,7 @@ export function useProxy(schema: string, reset: string, server = sharedServer) {
     database: null as unknown as Database,
     proxy: null as unknown as PostgresProxy,
     events: [] as ProxyEvent[],
+    watcher: {} as Partial<StatementWatcher>,
 
     async client(config: pg.ClientConfig = {}): Promise<pg.Client> {
       const client = new pg.Client({ ...bench.proxy.address, user: 'anna', database: 'shop', ssl: false, ...config });
@@ -120,11 +122,15 @@ export function useProxy(schema: string, reset: string, server = sharedServer) {
   });
   beforeEach(async () => {
     await bench.database.runFiles([{ path: 'reset.sql', text: reset }]);
-    bench.events = [];
+    [bench.events, bench.watcher] = [[], {}];
     bench.proxy = await openPostgresProxy({
       port: 0,
       upstream: bench.database.upstream,
       onEvent: (event) => bench.events.push(event),
+      watcher: {
+        statement: (each) => bench.watcher.statement?.(each) ?? null,
+        login: () => bench.watcher.login?.() ?? null,
+      },
       limits: { connections: 5, messageBytes: 4_000_000 },
     });
   });

@@ -11,7 +11,7 @@ const shortestSecret = 4;
 const distinctChars = 8;
 
 /** These keys hold our own words, which a report looks up. A password such as `postgres` must not change `no-postgres`. */
-const ownKeys = /^(?:kind|name|how|what|why|fault|event|reason|stoppedBy)$/;
+const ownKeys = /^(?:kind|name|how|what|why|fault|event|reason|stoppedBy|server|way|trouble)$/;
 const ownWord = /^[a-z]+(?:-[a-z]+)*$/;
 
 /** Masks the values of all `${env.NAME}` in the service file. */

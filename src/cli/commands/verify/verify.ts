@@ -5,7 +5,8 @@ import { type Ending, statusOf } from '../../../report/verify/verdict.js';
 import { View, verifyWordings } from '../../../report/verify/view.js';
 import { shellWord } from '../../../text/visible.js';
 import type { Databases } from '../../../verify/database/databases.js';
-import { CannotVerify, type Compared, nothingCompared, type Played, type Schedule } from '../../../verify/result.js';
+import { CannotVerify, type Compared, nothingCompared, type Played } from '../../../verify/result.js';
+import type { Schedule } from '../../../verify/schedule.js';
 import { unplayed } from '../../../verify/schedule-runner.js';
 import { verify as verifyService } from '../../../verify/verify.js';
 import { localServer } from '../../engine.js';
@@ -113,6 +114,11 @@ async function playAll(flags: VerifyFlags, budget: number, outputs: VerifyOutput
         plan = { clean, schedules };
         progress.clear();
         outputs.print((report) => report.cleanRun(clean, schedules));
+      },
+      onFollowUps(schedules) {
+        plan = { ...plan, schedules: [...plan.schedules, ...schedules] };
+        progress.clear();
+        outputs.print((report) => report.followUps(schedules));
       },
       onCompared(each) {
         compared = each;

@@ -73,7 +73,10 @@ test('errors of the servers and of --replay are usage errors', () => {
   const errors = [
     new ClusterUnavailable('tls', 'k:1', 'closed'),
     new NotStored('orders', 'TOPIC_AUTHORIZATION_FAILED'),
-    new UnknownSchedule([made(sketches['no-inbox']).played.schedule, { id: 'twice', kind: 'twice' }]),
+    new UnknownSchedule([
+      made(sketches['no-inbox']).played.schedule,
+      { id: 'twice', kind: 'twice', feed: { way: 'twice' }, faults: [] },
+    ]),
   ];
   expect(
     errors.map((error) => explainVerifyError(error, new View({ ...ofFile, replay: '9z', hasRealKafka: true }, 'en'))),

@@ -1,0 +1,20 @@
+/** While it is closed, what comes to it waits. */
+export class Gate {
+  #opened: Promise<void> | null = null;
+  #open = () => {};
+
+  close(): void {
+    this.#opened ??= new Promise((resolve) => {
+      this.#open = resolve;
+    });
+  }
+
+  open(): void {
+    this.#opened = null;
+    this.#open();
+  }
+
+  async pass(): Promise<void> {
+    await this.#opened;
+  }
+}

@@ -1,0 +1,71 @@
+import type { Difference, Item, Question } from './difference.js';
+import { placeKey } from './entries.js';
+import { groupBy } from './groups.js';
+import { ignoreEntriesFor } from './roles/user-list.js';
+import { scan } from './scan.js';
+
+export interface Batching {
+  /** The values in the bodies of the backlog's inputs. */
+  readonly values: readonly string[];
+  readonly inputs: number;
+  /** The tables that fewer commits have written than in the clean run. */
+  readonly rarelyWritten: ReadonlySet<string>;
+}
+
+/**
+ * The questions for a backlog whose differences may all come from doing several inputs in one go: one summary row for each
+ * fetch, one call for a whole batch, a counter of batches. Null if any of them cannot.
+ */
+export function groupingQuestions(differences: readonly Difference[], batching: Batching): Question[] | null {
+  const places = [...groupBy(differences, ({ place }) => placeKey(place)).values()];
+  if (!places.every((group) => isMerged(group, batching) || group.every((each) => countsBatches(each, batching))))
+    return null;
+  return places.flatMap((group) => {
+    const entries = isMerged(group, batching) ? group.map(({ place }) => place.name) : group.flatMap(ignoreEntriesFor);
+    return [...new Set(entries)].map((entry) => ({ entry, isByName: false, isOfGrouping: true, differences: group }));
+  });
+}
+
+const textsOf = (item: Item): string[] => item.flatMap(([, value]) => value ?? []);
+const wordsOf = (texts: readonly string[]): string[] =>
+  texts.flatMap((text) => [text, ...text.split(/[\s"',:=&[\]{}]+/)]);
+const sum = (texts: readonly string[]): number => texts.reduce((total, text) => total + Number(text), 0);
+
+/** There are fewer items, and each value of an input that has gone from a field is in the new items, or in their sum. */
+function isMerged(group: readonly Difference[], { values, inputs }: Batching): boolean {
+  const [{ count } = { count: { found: 0, expected: 0 } }] = group;
+  if (count.found === 0 || count.found >= count.expected) return false;
+  const sideOf = (side: 'expected' | 'found', kind: Difference['kind']): Item =>
+    group.flatMap((each) =>
+      each.kind === 'changed'
+        ? each.fields.map((field) => [field.field, field[side]] as const)
+        : each.kind === kind
+          ? each.item
+          : [],
+    );
+  const [gone, come] = [sideOf('expected', 'missing'), sideOf('found', 'extra')];
+  const kept = new Set(
+    wordsOf([...textsOf(come), ...group.flatMap((each) => (each.kind === 'changed' ? textsOf(each.item) : []))]),
+  );
+  // A number as small as the backlog may be an id or a size.
+  const isOfInput = (word: string) =>
+    !(Number(word) <= inputs) && values.some((value) => value === word || Number(value) === Number(word));
+  return [...groupBy(gone, ([field]) => field)].every(([field, cells]) => {
+    const lost = wordsOf(textsOf(cells)).filter((word) => isOfInput(word) && !kept.has(word));
+    return lost.length === 0 || sum(textsOf(cells)) === sum(textsOf(come.filter(([name]) => name === field)));
+  });
+}
+
+/** A generated id that several items now share, or a small number in a table that fewer commits have written. */
+function countsBatches(difference: Difference, { inputs, rarelyWritten }: Batching): boolean {
+  const isId = (text: string | null) => scan(text ?? '').some(({ kind }) => kind === 'id');
+  const isNear = (one: string | null, other: string | null) =>
+    Math.abs(Number(one ?? 'x') - Number(other ?? 'x')) < inputs;
+  return (
+    difference.kind === 'changed' &&
+    difference.fields.every(
+      ({ found, expected }) =>
+        rarelyWritten.has(difference.place.name) && ((isId(found) && isId(expected)) || isNear(found, expected)),
+    )
+  );
+}

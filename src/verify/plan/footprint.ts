@@ -1,0 +1,51 @@
+// What an input reads and writes in the clean run, apart from an inbox, an outbox and the position of its relay.
+
+import { present } from '../../base/assert.js';
+import { valuesOf } from '../inputs.js';
+import type { Reference } from '../reference.js';
+import type { Change } from '../schedule.js';
+import { tablesNamed } from '../statement.js';
+
+/** One transaction of an input that writes to tables of the business. */
+export interface Step {
+  readonly change: Change;
+  readonly writes: readonly string[];
+  /** The rows that it writes, each as its table and key. */
+  readonly rows: readonly string[];
+  /** The tables that it, or a statement since the step before, names other than to insert. */
+  readonly reads: readonly string[];
+}
+
+export function stepsOf({ plays: [{ checkpoints }], judge, idleWrites, ground }: Reference, input: number): Step[] {
+  const { changes, statements, state } = present(checkpoints[input + 1], 'checkpoint');
+  const aside = [...judge.roles.tablesOf('inbox', 'outbox', 'unsent-outbox'), ...idleWrites];
+  const tables = new Map(state.tables.flatMap((table) => (aside.includes(table.name) ? [] : [[table.name, table]])));
+  const [outboxes, values] = [judge.roles.tablesOf('outbox'), valuesOf(ground.service.input[input])];
+  const queuedAt = changes.findIndex(({ rows }) => rows.some(({ table }) => outboxes.includes(table)));
+  let previous = -1;
+  return changes.flatMap(({ change, rows: all }, at) => {
+    const written = all.filter(({ table }) => tables.has(table));
+    const isPosition =
+      queuedAt >= 0 && at > queuedAt && all.every(({ after }) => !after?.some((text) => values.includes(text ?? '')));
+    if (written.length === 0 || (isPosition && all.length === 1)) return [];
+    const own = statements.filter(({ changesBefore }) => changesBefore > previous && changesBefore <= at);
+    previous = at;
+    const rows = written.flatMap(({ table, before, after }) => {
+      const key = (before ?? after ?? []).filter((_, index) => tables.get(table)?.columns[index]?.isKey);
+      return before || key.length > 0 ? JSON.stringify([table, key]) : [];
+    });
+    const asking = own.filter(({ verb, text }) => verb !== 'INSERT' || /\bselect\b/i.test(text));
+    const reads = tablesNamed(asking.map(({ text }) => text).join(' '), [...tables.keys()]);
+    return { change, writes: written.map(({ table }) => table), rows, reads };
+  });
+}
+
+/** Whether an early step of one input looks at a table that a later step of another has yet to write. */
+export function interleaves(reference: Reference, inputs: readonly number[]): boolean {
+  const all = inputs.map((input) => stepsOf(reference, input));
+  const seesTooEarly = (reader: readonly Step[], writer: readonly Step[]) =>
+    reader.some(({ reads }, at) =>
+      writer.slice(at + 1).some(({ writes }) => writes.some((each) => reads.includes(each))),
+    );
+  return all.some((reader, one) => all.some((writer, other) => one !== other && seesTooEarly(reader, writer)));
+}

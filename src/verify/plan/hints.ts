@@ -1,0 +1,37 @@
+// What limits the worth of a verdict.
+
+import type { Service } from '../../service/service.js';
+import { changedTables } from '../clean-run.js';
+import type { Reference } from '../reference.js';
+import { CannotVerify, type Hint } from '../result.js';
+import type { Site } from '../schedule.js';
+
+/** The tables whose changes the plan misses: the idle service writes them too, or the two clean runs commit differently. */
+export function unbroken(sites: readonly Site[], { plays: [{ checkpoints }], judge, idleWrites }: Reference): Hint[] {
+  const states = checkpoints.map(({ state }) => state);
+  const changed = new Set(states.slice(1).flatMap((state, at) => changedTables(judge, states[at] ?? state, state)));
+  const met = new Set(
+    sites.flatMap(({ change }) => (change.kind === 'commit' ? change.writes.map(({ table }) => table) : [])),
+  );
+  return [...changed]
+    .filter((table) => idleWrites.includes(table) || !met.has(table))
+    .map((table) => ({ kind: 'commit-without-fault', table }));
+}
+
+/** @throws CannotVerify if the input has changed nothing. */
+export function hintsOf({ input }: Service, { plays: [{ checkpoints, recordCounts, log }], judge }: Reference): Hint[] {
+  const idle = checkpoints.slice(1).flatMap(({ state, status }, index): Hint[] => {
+    const changedNothing = judge.compare(checkpoints[index]?.state ?? state, state).length === 0;
+    return changedNothing ? [{ kind: 'input-changed-nothing', input: index, status }] : [];
+  });
+  if (idle.length === input.length)
+    throw new CannotVerify(
+      { kind: 'nothing-changed', statuses: checkpoints.flatMap(({ status }) => status ?? []) },
+      log,
+    );
+  const topics = [...recordCounts].flatMap(([topic, counts]): Hint[] => {
+    const most = Math.max(0, ...counts);
+    return most > 1 ? [] : [{ kind: most === 0 ? 'topic-without-input' : 'no-second-record', topic }];
+  });
+  return [...idle, ...topics];
+}

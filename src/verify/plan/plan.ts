@@ -1,0 +1,117 @@
+import { copiesSharePort } from '../../service/fixed-ports.js';
+import type { Service } from '../../service/service.js';
+import { cleanWarningsOf } from '../clean-verdict.js';
+import { mayRepeat } from '../inputs.js';
+import type { Reference } from '../reference.js';
+import type { CleanRun } from '../result.js';
+import { type ChangeFault, type Schedule, type Site, serial } from '../schedule.js';
+import { backlogPlans } from './backlogs.js';
+import { hintsOf, unbroken } from './hints.js';
+import type { Plan, Planning } from './planning.js';
+import { poisonPlans } from './poisons.js';
+import { racePlans, unracedOutboxes } from './races.js';
+import { distinct, type FoundSite, isWork, sitesOf } from './sites.js';
+import { statementPlans } from './statements.js';
+
+const singleFaults = { a: 'kill', b: 'lost-request', c: 'lost-reply', d: 'error' } as const;
+
+/** So many different changes get a deployment, or the death of each process. */
+const mostSites = 4;
+
+/**
+ * Lists the lasting changes of the clean runs, and the schedules. A new schedule of a kind goes to its end, so that the
+ * ids of the others stay.
+ * @throws CannotVerify if the input has changed nothing.
+ */
+export function planOf(service: Service, reference: Reference): { clean: CleanRun; schedules: Schedule[] } {
+  const sites = sitesOf(service, reference);
+  const planning: Planning = { service, reference, sites, mayCopy: service.hasCopies && !copiesSharePort(service) };
+  const clean = cleanRunOf(planning);
+  const at = (kind: ChangeFault['kind'], fits: (found: FoundSite) => boolean) =>
+    distinct(sites.chosen.filter(fits)).map((site) => alone({ kind, site }));
+  const mayHandleRecord = ({ site, followsFetch }: FoundSite) => site.change.kind === 'commit' && followsFetch;
+  const ofWork = distinct(sites.chosen.filter(({ site }) => isWork(site.change))).slice(0, mostSites);
+  const backlogs = backlogPlans(planning);
+  const schedules: Schedule[] = [
+    ...sites.chosen.flatMap(({ site }, index) =>
+      Object.entries(singleFaults).map(([letter, kind]) => ({
+        ...{ id: `${index + 1}${letter}`, kind },
+        ...alone({ kind, site }),
+      })),
+    ),
+    ...(service.input.some(mayRepeat)
+      ? [{ id: 'twice', kind: 'twice', feed: { way: 'twice' }, faults: [] } as const]
+      : []),
+    ...numbered('hold', [
+      ...at('hold', mayHandleRecord),
+      ...at('hold', ({ site }) => site.change.kind === 'produce' || site.change.kind === 'call'),
+    ]),
+    ...numbered(
+      'outage',
+      at('outage', ({ site }) => site.change.kind !== 'offset-commit' && site.change.kind !== 'send-offsets'),
+    ),
+    ...numbered('two-copies', service.hasCopies ? at('takeover', mayHandleRecord) : []),
+    ...numbered('backlog', backlogs.backlog),
+    ...numbered('race', [...racePlans(planning), ...backlogs.race]),
+    ...numbered('statement', statementPlans(planning)),
+    ...numbered('deploy', [...backlogs.deploy, ...ofWork.map((site) => alone({ kind: 'sigterm', site }))]),
+    ...numbered('rebalance', backlogs.rebalance),
+    ...restartsOf(planning),
+    ...numbered('process', service.processes.length > 1 ? ofWork.flatMap((site) => deathsAt(site, service)) : []),
+    ...numbered('poison', poisonPlans(planning)),
+  ];
+  return { clean, schedules };
+}
+
+const alone = (fault: Plan['faults'][number]): Plan => ({ feed: serial, faults: [fault] });
+
+function numbered(kind: Schedule['kind'], plans: readonly Plan[]): Schedule[] {
+  return plans.map((plan, at) => ({ id: `${kind}-${at + 1}`, kind, ...plan }));
+}
+
+/** Nothing tells which process makes a change, so each dies at each. */
+function deathsAt(site: Site, { processes }: Service): Plan[] {
+  return processes.map(({ name }) => alone({ kind: 'kill-process', site, process: name }));
+}
+
+/** After the first input, when the service has opened the connections that it keeps. */
+function restartsOf({ service, reference, sites }: Planning): Schedule[] {
+  const changes = sites.byInput.flat().map(({ site }) => site.change.kind);
+  const uses = {
+    postgres: changes.includes('commit'),
+    kafka: changes.includes('produce') || reference.habits.topics.length > 0,
+  };
+  const input = Math.min(1, service.input.length - 1);
+  return (['postgres', 'kafka'] as const).flatMap((server) =>
+    uses[server]
+      ? { id: `restart-${server}`, kind: 'restart', ...alone({ kind: 'server-restart', server, input }) }
+      : [],
+  );
+}
+
+function cleanRunOf(planning: Planning): CleanRun {
+  const { service, reference } = planning;
+  const { byInput, chosen } = planning.sites;
+  const { readers } = reference.habits;
+  const groups = [...new Set(readers.map(({ group }) => group))].sort().map((group) => ({
+    group,
+    topics: readers.flatMap((reader) => (reader.group === group ? [reader.topic] : [])).sort(),
+  }));
+  const sites = byInput.flat().map(({ site }) => site);
+  const { roles } = reference.judge;
+  const created = reference.ground.service.topics.filter(
+    ({ name }) => !service.topics.some((own) => own.name === name),
+  );
+  return {
+    ...{ sites, groups, numbered: chosen.map(({ site }) => site) },
+    inboxes: roles.tablesOf('inbox'),
+    outboxes: roles.tablesOf('outbox', 'unsent-outbox'),
+    hints: [
+      ...hintsOf(service, reference),
+      ...created.map(({ name }) => ({ kind: 'topic-created', topic: name }) as const),
+      ...unbroken(sites, reference),
+      ...unracedOutboxes(planning).map((table) => ({ kind: 'no-free-pair', table }) as const),
+    ],
+    warnings: cleanWarningsOf(service, reference.plays[0], reference.judge),
+  };
+}

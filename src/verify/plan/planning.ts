@@ -1,0 +1,16 @@
+import type { Service } from '../../service/service.js';
+import type { Reference } from '../reference.js';
+import type { Schedule } from '../schedule.js';
+import type { Sites } from './sites.js';
+
+/** What each part of the plan is made from. */
+export interface Planning {
+  readonly service: Service;
+  readonly reference: Reference;
+  readonly sites: Sites;
+  /** Whether a second copy may run beside the first. */
+  readonly mayCopy: boolean;
+}
+
+/** A schedule that has no id yet. */
+export type Plan = Pick<Schedule, 'feed' | 'faults'>;

@@ -1,0 +1,105 @@
+// Picks the pairs of inputs that race, by what they read and write in the clean run.
+
+import { keyOf } from '../change.js';
+import { kindOf, sharePartition } from '../inputs.js';
+import type { Site } from '../schedule.js';
+import { interleaves, type Step, stepsOf } from './footprint.js';
+import type { Plan, Planning } from './planning.js';
+
+const most = { inputs: 20, pairs: 4 };
+
+/** From the most promising: both change one row, one writes a table that the other reads, both add to one outbox. */
+const conflicts = ['row', 'table', 'outbox'] as const;
+
+interface Pair {
+  /** The COMMIT that is held. Its input comes first. */
+  readonly held: Site;
+  readonly other: number;
+  readonly conflict: (typeof conflicts)[number];
+}
+
+export function racePlans(planning: Planning): Plan[] {
+  const { service, reference, mayCopy } = planning;
+  const planOf = ({ held, other }: Omit<Pair, 'conflict'>, copies: 1 | 2): Plan => {
+    const inputs = [held.input, other];
+    return {
+      feed: { way: 'race', inputs, copies, interleaves: held.input !== other && interleaves(reference, inputs) },
+      faults: [{ kind: 'delay', site: held }],
+    };
+  };
+  const widest = mayCopy ? 2 : 1;
+  const ofPairs = pairsOf(planning).flatMap((pair, at) => {
+    // One consumer takes its records in turn. For requests, one copy may share too much and two copies too little.
+    const areRecords = [pair.held.input, pair.other].every((input) => service.input[input]?.kind === 'send');
+    if (areRecords || !mayCopy) return planOf(pair, widest);
+    return at === 0 || pair.conflict === 'row' ? [planOf(pair, 1), planOf(pair, 2)] : planOf(pair, 1);
+  });
+  const kinds = service.input.map(kindOf);
+  const ofRepeats = service.input.flatMap((input, index) => {
+    const isFirst = input.kind === 'http' && input.idempotent && kinds.indexOf(kindOf(input)) === index;
+    const [held] = isFirst ? commitsOf(planning, index) : [];
+    return held ? planOf({ held, other: index }, widest) : [];
+  });
+  return [...ofPairs, ...ofRepeats.slice(0, most.pairs)];
+}
+
+/** The outboxes whose relay marks no row, if no two inputs can add to them at once. Such a relay may pass a late row. */
+export function unracedOutboxes(planning: Planning): string[] {
+  const { reference, sites } = planning;
+  const writes = sites.byInput
+    .flat()
+    .flatMap(({ site: { change } }) => (change.kind === 'commit' ? change.writes : []));
+  const isTailed = (name: string) => writes.every(({ table, kind }) => table !== name || kind === 'insert');
+  const isRaced = pairsOf(planning).some(({ conflict }) => conflict !== 'row');
+  return isRaced ? [] : reference.judge.roles.tablesOf('outbox').filter(isTailed);
+}
+
+function commitsOf({ sites }: Planning, input: number): Site[] {
+  return (sites.byInput[input] ?? []).flatMap(({ site }) => (site.change.kind === 'commit' ? site : []));
+}
+
+/** One for each conflict between two kinds of input. */
+function pairsOf(planning: Planning): Pair[] {
+  const { service, reference } = planning;
+  const inputs = [...service.input.keys()].slice(0, most.inputs);
+  const steps = inputs.map((input) => stepsOf(reference, input));
+  const isPair = (one: number, other: number) =>
+    !sharePartition(service, one, other) &&
+    (one < other || kindOf(service.input[one]) !== kindOf(service.input[other])) &&
+    // A record cannot come before an earlier one of its partition.
+    [one, other].every(
+      (each) => !inputs.slice(each + 1, Math.max(one, other)).some((later) => sharePartition(service, each, later)),
+    );
+  const all = inputs.flatMap((one) =>
+    inputs.flatMap((other) => (isPair(one, other) ? conflictsOf(planning, one, other, steps) : [])),
+  );
+  const rankOf = ({ held, other, conflict }: Pair) =>
+    conflicts.indexOf(conflict) * 2 * most.inputs +
+    (held.input > other ? most.inputs : 0) +
+    Math.abs(other - held.input);
+  const shapeOf = ({ held, other }: Pair) => `${kindOf(service.input[held.input])} ${kindOf(service.input[other])}`;
+  const ranked = all.sort((one, other) => rankOf(one) - rankOf(other));
+  const shapes = ranked.map((pair) => `${shapeOf(pair)} ${pair.conflict}`);
+  return ranked.filter((_, at) => shapes.indexOf(shapes[at] ?? '') === at).slice(0, most.pairs);
+}
+
+/** For each COMMIT of `one`, its most promising conflict with `other`. */
+function conflictsOf(planning: Planning, one: number, other: number, steps: readonly (readonly Step[])[]): Pair[] {
+  const [ours = [], theirs = []] = [steps[one], steps[other]];
+  const meets = (mine: 'rows' | 'writes' | 'reads', yours: typeof mine) =>
+    ours.find((step) => theirs.some((each) => step[mine].some((name) => each[yours].includes(name))));
+  const outboxes = planning.reference.judge.roles.tablesOf('outbox');
+  const addsRow = ({ change }: Site) =>
+    change.kind === 'commit' && change.writes.some(({ table, kind }) => kind === 'insert' && outboxes.includes(table));
+  const commits = commitsOf(planning, one);
+  const siteOf = (step: Step | undefined) => step && commits.find(({ change }) => keyOf(change) === keyOf(step.change));
+  const found = {
+    row: siteOf(meets('rows', 'rows')),
+    table: siteOf(meets('writes', 'reads') ?? meets('reads', 'writes')),
+    outbox: commitsOf(planning, other).some(addsRow) ? commits.find(addsRow) : undefined,
+  };
+  return conflicts.flatMap((conflict) => {
+    const held = found[conflict];
+    return held && conflicts.find((each) => found[each] === held) === conflict ? { held, other, conflict } : [];
+  });
+}

@@ -1,0 +1,60 @@
+// A second fault goes where only the first has led the service.
+
+import { changeOf, keyOf } from '../change.js';
+import type { Reference } from '../reference.js';
+import type { CleanRun, Played } from '../result.js';
+import { type Change, inputOf, type Schedule, siteOf } from '../schedule.js';
+import { isBackground, isWork } from './sites.js';
+
+const secondFaults = { a: 'kill', d: 'error' } as const;
+const mostChanges = 3;
+
+/** The id of the schedule that a recovery has been found in, or the id itself. */
+export const parentOf = (id: string): string => id.replace(/\+\d+[a-z]$/, '');
+
+/** `3d+1a` is `3d` with a kill at the first change of its recovery. Unless `inEach`, a change gets its faults only in the first schedule that has it. */
+export function recoveriesOf(
+  played: readonly Played[],
+  clean: CleanRun,
+  reference: Reference,
+  inEach: boolean,
+): Schedule[] {
+  const taken = new Set<string>();
+  return played.flatMap((each) => {
+    const { id, feed, faults } = each.schedule;
+    const changes = recoveryOf(each, clean).filter((change) => !isBackground(change, reference));
+    return changes.slice(0, mostChanges).flatMap((change, at): Schedule[] => {
+      const [first] = faults;
+      if (!first || (taken.has(keyOf(change)) && !inEach)) return [];
+      taken.add(keyOf(change));
+      const site = { change, input: inputOf(first), occurrence: 1, next: null };
+      return Object.entries(secondFaults).map(([letter, kind]) => ({
+        ...{ id: `${id}+${at + 1}${letter}`, kind: 'recovery', feed },
+        faults: [first, { kind, site }],
+      }));
+    });
+  });
+}
+
+/** The changes that the clean run never makes, and what a relay writes to its outbox between a failed send and the next. */
+function recoveryOf({ schedule, outcome, happenings }: Played, { sites, outboxes }: CleanRun): Change[] {
+  const isParked = outcome.kind === 'finding' && outcome.finding.diagnosis.name === 'parked';
+  const hasFailed = ['error', 'outage', 'statement', 'poison'].includes(schedule.kind);
+  if (!hasFailed || !(isParked || outcome.kind === 'same' || outcome.kind === 'poison')) return [];
+  const first = happenings.findIndex(
+    ({ kind }) => kind === 'fault' || kind === 'statement-fault' || kind === 'garbage',
+  );
+  const changes = happenings.slice(first + 1).flatMap((each) => changeOf(each) ?? []);
+  const keys = changes.map(keyOf);
+  const usual = new Set(sites.map(({ change }) => keyOf(change)));
+  const failed = siteOf(schedule)?.change;
+  const sentAt = failed?.kind === 'produce' || failed?.kind === 'call' ? keys.indexOf(keyOf(failed)) : 0;
+  const isRelease = (change: Change, at: number) =>
+    (sentAt < 0 || at < sentAt) &&
+    change.kind === 'commit' &&
+    change.writes.every(({ table }) => outboxes.includes(table));
+  return changes.filter(
+    (change, at) =>
+      isWork(change) && keys.indexOf(keyOf(change)) === at && (!usual.has(keyOf(change)) || isRelease(change, at)),
+  );
+}

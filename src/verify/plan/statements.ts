@@ -1,0 +1,41 @@
+import { compareStrings } from '../../base/compare.js';
+import type { JournalStatement } from '../bed/journal.js';
+import { type StatementFault, serial } from '../schedule.js';
+import { tablesNamed } from '../statement.js';
+import type { Plan, Planning } from './planning.js';
+
+const mostFaults = 24;
+
+/** Each statement fails in the first input that sends it in both clean runs. A write outside a block is a commit. */
+export function statementPlans({ service, reference: { plays, idleWrites } }: Planning): Plan[] {
+  const tables = plays[0].end.tables.flatMap(({ name }) => (idleWrites.includes(name) ? [] : name));
+  const faults = new Map<string, StatementFault>();
+  for (const input of service.input.keys()) {
+    const [one, other] = plays.map(({ checkpoints }) => checkpoints[input + 1]);
+    const add = (shape: string | null, trouble: StatementFault['trouble']) => {
+      const key = JSON.stringify([shape, trouble]);
+      if (!faults.has(key)) faults.set(key, { kind: 'statement', input, shape, trouble });
+    };
+    const statements = (one?.statements ?? [])
+      .filter(({ shape }) => other?.statements.some((each) => each.shape === shape))
+      .filter(({ kind, text }) => kind === 'begin' || tablesNamed(text, tables).length > 0)
+      .sort((first, second) => compareStrings(first.shape, second.shape));
+    const deepest = Math.max(
+      1,
+      ...statements.map(({ kind, writesBefore }) => (kind === 'write' ? (writesBefore ?? 0) : 0)),
+    );
+    for (const statement of statements)
+      for (const trouble of troublesOf(statement, deepest)) add(statement.shape, trouble);
+    if (one?.hasLoggedIn && other?.hasLoggedIn && input > 0) add(null, 'starting-up');
+  }
+  return [...faults.values()].slice(0, mostFaults).map((fault) => ({ feed: serial, faults: [fault] }));
+}
+
+/** A replica refuses the first write of a transaction, and only one that holds a lock can be in a deadlock. */
+function troublesOf({ kind, writesBefore }: JournalStatement, deepest: number): StatementFault['trouble'][] {
+  if (kind === 'begin') return ['dead-connection'];
+  if (kind === 'read') return ['timeout'];
+  if (kind !== 'write' || writesBefore === null) return [];
+  if (writesBefore === 0) return ['read-only'];
+  return writesBefore === deepest ? ['deadlock', 'dead-connection'] : ['deadlock'];
+}

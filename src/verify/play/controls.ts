@@ -1,0 +1,51 @@
+import type { Ground } from '../bed/servers.js';
+import type { Reference } from '../reference.js';
+import type { State } from '../state.js';
+import { timing } from '../timing.js';
+import type { Turns } from '../turns.js';
+import { type Order, playControl, playOrder } from './control-run.js';
+
+/** The runs without faults that a difference is held against. Each is played once, when a difference first asks for it. */
+export class Controls {
+  readonly #runs = new Map<string, Promise<unknown>>();
+  readonly #ends = new Map<string, State>();
+
+  constructor(
+    readonly ground: Ground,
+    readonly reference: Reference,
+    readonly turns: Turns,
+  ) {}
+
+  /** The states that the service goes through if it is left alone after the input, for a whole patience if `isLong`. */
+  after(input: number, isLong: boolean): Promise<State[]> {
+    const { ground, reference } = this;
+    const { patience } = ground.service;
+    const milliseconds = (isLong ? patience : 0) + Math.min(patience, timing.tail);
+    return this.#once(`${input} ${isLong}`, () =>
+      this.turns.take('first', (turn) => playControl(ground, reference, turn, input, milliseconds)),
+    );
+  }
+
+  play(order: Order): Promise<State> {
+    const key = JSON.stringify(order);
+    return this.#once(key, async () => {
+      const end = await this.turns.take('first', (turn) => playOrder(this.ground, this.reference, turn, order));
+      this.#ends.set(key, end);
+      return end;
+    });
+  }
+
+  endOf(order: Order): State | undefined {
+    return this.#ends.get(JSON.stringify(order));
+  }
+
+  async end(): Promise<void> {
+    await Promise.allSettled(this.#runs.values());
+  }
+
+  #once<Result>(key: string, play: () => Promise<Result>): Promise<Result> {
+    const run = (this.#runs.get(key) as Promise<Result> | undefined) ?? play();
+    this.#runs.set(key, run);
+    return run;
+  }
+}

@@ -1,0 +1,133 @@
+import type { WireFault } from '../../../wire/armed-faults.js';
+import { troubles } from '../../../wire/postgres-proxy/real-errors.js';
+import { stubErrorStatus } from '../../bed/stub-server.js';
+import { changesOf } from '../../bed/watched-cluster.js';
+import { commitOf, keyOf } from '../../change.js';
+import { isBackground } from '../../plan/sites.js';
+import type { Change, ChangeFault } from '../../schedule.js';
+import { outageAttempts, timing } from '../../timing.js';
+import { Injection, type Stage } from './injection.js';
+import { whileHeld } from './while-held.js';
+
+/** It reaches the application. A client would retry a passing error by itself. */
+const kafkaError = 'UNKNOWN_SERVER_ERROR';
+
+/** What each fault does to the request or the reply of its change. */
+const onWire = {
+  kill: 'late-reply',
+  'kill-process': 'late-reply',
+  'lost-request': 'lost-request',
+  'lost-reply': 'lost-reply',
+  error: 'error',
+  outage: 'error',
+  ...({ hold: 'delay', takeover: 'delay', delay: 'delay', sigterm: 'delay', join: 'delay', leave: 'delay' } as const),
+} as const satisfies Record<ChangeFault['kind'], WireFault<string>['kind']>;
+
+export class ChangeInjection extends Injection {
+  #seen = 0;
+  #attempts = 0;
+  #firedAt = 0;
+  #isArmed = true;
+  /** The change that the rule has last picked. */
+  #picked: Change;
+
+  constructor(
+    stage: Stage,
+    readonly fault: ChangeFault,
+  ) {
+    super(stage);
+    const { servers, journal } = stage.bed;
+    const { change } = fault.site;
+    const isOutage = fault.kind === 'outage';
+    const times = isOutage ? Number.POSITIVE_INFINITY : 1;
+    this.#picked = change;
+    const heard = <const Rule extends object>(rule: Rule): Rule => {
+      servers.onFired.set(rule, (sqlState) => this.#fired(sqlState));
+      return rule;
+    };
+    switch (change.kind) {
+      case 'commit':
+        servers.proxy?.faults.arm(
+          heard({
+            ...{ operation: 'commit', times, fault: this.#wireFault(isOutage ? troubles.lasting : troubles.passing) },
+            picks: ({ rows }) => this.#picks(commitOf(rows)),
+          }),
+        );
+        break;
+      case 'call':
+        servers.callFaults.arm(
+          heard({
+            ...{ times, fault: this.#wireFault(String(stubErrorStatus)) },
+            picks: ({ stub, method }) => this.#picks({ kind: 'call', stub, method }),
+          }),
+        );
+        break;
+      default:
+        servers.port.faults.arm(
+          heard({
+            operation: change.kind === 'offset-commit' ? 'commit-offset' : change.kind,
+            ...{ times, fault: this.#wireFault(kafkaError) },
+            picks: (request) => changesOf(request, journal.kafka).some((each) => this.#picks(each)),
+          }),
+        );
+    }
+  }
+
+  #wireFault<Code extends string>(code: Code): WireFault<Code> {
+    const kind = onWire[this.fault.kind];
+    if (kind === 'error') return { kind, code };
+    return kind === 'delay' || kind === 'late-reply' ? { kind, milliseconds: null } : { kind };
+  }
+
+  #isTheChange(change: Change): boolean {
+    return keyOf(change) === keyOf(this.fault.site.change);
+  }
+
+  /** Once an outage of the database has begun, every commit fails. */
+  #picks(change: Change): boolean {
+    const { kind, site, earlier = 0 } = this.fault;
+    if (!this.#isArmed) return false;
+    const goesOn = kind === 'outage' && this.#seen >= site.occurrence;
+    const isHit = goesOn
+      ? this.#isTheChange(change) || (change.kind === 'commit' && !isBackground(change, this.stage.reference))
+      : this.#isTheChange(change) && ++this.#seen === earlier + site.occurrence;
+    if (isHit) this.#picked = change;
+    return isHit;
+  }
+
+  /** The proxy chooses the `sqlState` of an error, because it depends on the form of the commit. */
+  #fired(sqlState?: string): void {
+    const { bed } = this.stage;
+    const { kind, process } = this.fault;
+    const [change, fault] = [this.#picked, onWire[kind]];
+    bed.journal.active();
+    const code = sqlState ?? (change.kind === 'call' ? String(stubErrorStatus) : kafkaError);
+    if (fault === 'error') bed.journal.add({ kind: 'fault', change, fault, code });
+    else if (fault !== 'late-reply')
+      bed.journal.add({ kind: 'fault', change, fault: fault === 'delay' ? 'held' : fault });
+    if (this.#isTheChange(change)) [this.#attempts, this.#firedAt] = [this.#attempts + 1, bed.now];
+    if (this.#attempts >= outageAttempts) this.#isArmed = false;
+    if (!this.fires()) return;
+    if (kind === 'kill') this.goOn(bed.restart('killed'));
+    else if (kind === 'kill-process' && process !== undefined) this.goOn(this.#killAlone(process));
+    else if (kind === 'outage') this.goOn(this.#outlastAttempts());
+    else if (fault === 'delay') this.goOn(whileHeld(this.fault, this.stage));
+  }
+
+  /** The others keep the service looking alive, so only time tells that the process is up again. */
+  async #killAlone(process: string): Promise<void> {
+    const { bed, reference } = this.stage;
+    await bed.restartProcess(process);
+    await bed.waitWhile(() => true, reference.plays[0].startMilliseconds);
+  }
+
+  /** A service that backs off ever further, or that has given up, would never make its dozen attempts. */
+  async #outlastAttempts(): Promise<void> {
+    const { bed, stall } = this.stage;
+    const begun = bed.now;
+    const mayPause = () => Math.max(stall, timing.tail) + 2 * (this.#firedAt - begun);
+    const isTrying = () => this.#isArmed && bed.now - this.#firedAt < mayPause();
+    await bed.waitWhile(isTrying, Math.max(bed.service.patience, timing.outage));
+    this.#isArmed = false;
+  }
+}

@@ -1,0 +1,52 @@
+import { serverErrors } from '../../../wire/postgres-proxy/real-errors.js';
+import type { StatementFault as Answer, Statement } from '../../../wire/postgres-proxy/statements.js';
+import type { Poison, StatementFault } from '../../schedule.js';
+import { carries, shapeOf } from '../../statement.js';
+import { outageAttempts } from '../../timing.js';
+import { Injection, type Stage } from './injection.js';
+
+/** One statement or login fails once. */
+export class StatementInjection extends Injection {
+  constructor(stage: Stage, { input, shape, trouble }: StatementFault) {
+    super(stage);
+    const { servers, journal, service } = stage.bed;
+    const since = journal.happenings.length;
+    // A relay says BEGIN all the time, so the one that follows the fetch is most likely the consumer's.
+    const isDue = ({ kind }: Statement) =>
+      kind !== 'begin' ||
+      service.input[input]?.kind === 'http' ||
+      journal.happenings.slice(since).some((each) => each.kind === 'fetched');
+    const hit = <Given extends Answer>(answer: Given): Given => {
+      journal.add({ kind: 'statement-fault', shape, code: answer === 'cut' ? null : (answer?.code ?? null) });
+      this.fires();
+      return answer;
+    };
+    servers.watchers.push({
+      login: () => (shape === null && !this.hasFired ? hit(serverErrors.startingUp) : null),
+      statement: (statement) => {
+        if (this.hasFired || shapeOf(statement.text) !== shape || !isDue(statement)) return null;
+        if (trouble === 'read-only') return hit(serverErrors.readOnly(statement.verb));
+        return hit(trouble === 'deadlock' || trouble === 'timeout' ? serverErrors[trouble] : 'cut');
+      },
+    });
+  }
+}
+
+/** The write fails whenever it has the value. An INSERT may have the rows of several records, and so another shape. */
+export class RefusalInjection extends Injection {
+  constructor(stage: Stage, { shape, value }: Poison & { readonly kind: 'refusal' }) {
+    super(stage);
+    const { servers, journal } = stage.bed;
+    const targetOf = (text: string) => /^insert into [^\s(]+/i.exec(text)?.[0] ?? text;
+    const error = Number.isNaN(Number(value)) ? serverErrors.badText : serverErrors.badNumber;
+    let told = 0;
+    servers.watchers.push({
+      statement: (statement) => {
+        if (targetOf(shapeOf(statement.text)) !== targetOf(shape) || !carries(statement, value)) return null;
+        if (told++ < outageAttempts) journal.add({ kind: 'statement-fault', shape, code: error.code });
+        this.fires();
+        return error;
+      },
+    });
+  }
+}

@@ -1,0 +1,107 @@
+import type { SendInput } from '../../../service/service.js';
+import type { Fault, Poison, ServerRestart } from '../../schedule.js';
+import { timing } from '../../timing.js';
+import { ChangeInjection } from './at-change.js';
+import { RefusalInjection, StatementInjection } from './at-statement.js';
+import { Injection, type Stage } from './injection.js';
+
+/** It is no JSON, and by its first byte neither Protobuf nor a record of a schema registry. */
+export const garbage = { key: 'inbox-sim', value: '?not a message' };
+
+/** The faults of one play. Each is armed when the one before it has fired. */
+export class Faults {
+  readonly #armed: Injection[] = [];
+
+  constructor(
+    readonly faults: readonly Fault[],
+    readonly stage: Stage,
+  ) {}
+
+  get isArmed(): boolean {
+    return this.#armed.length > 0;
+  }
+
+  /** How many have fired. */
+  get fired(): number {
+    return this.#armed.filter(({ hasFired }) => hasFired).length;
+  }
+
+  get isBusy(): boolean {
+    return this.#armed.some(({ isBusy }) => isBusy);
+  }
+
+  /** Resolves when the input of the first fault may come. */
+  async arm(): Promise<void> {
+    const injection = this.#armNext();
+    if (injection instanceof RestartInjection || injection instanceof GarbageInjection) await injection.happen();
+  }
+
+  #armNext(): Injection | null {
+    const fault = this.faults[this.#armed.length];
+    if (!fault) return null;
+    const onFired = () => {
+      this.stage.onFired();
+      this.#armNext();
+    };
+    const injection = injectionOf(fault, { ...this.stage, onFired });
+    this.#armed.push(injection);
+    return injection;
+  }
+}
+
+function injectionOf(fault: Fault, stage: Stage): Injection {
+  switch (fault.kind) {
+    case 'statement':
+      return new StatementInjection(stage, fault);
+    case 'refusal':
+      return new RefusalInjection(stage, fault);
+    case 'server-restart':
+      return new RestartInjection(stage, fault);
+    case 'garbage':
+      return new GarbageInjection(stage, fault);
+    default:
+      return new ChangeInjection(stage, fault);
+  }
+}
+
+class RestartInjection extends Injection {
+  constructor(
+    stage: Stage,
+    readonly fault: ServerRestart,
+  ) {
+    super(stage);
+  }
+
+  /** A record comes while PostgreSQL is away. Any other input would only be turned away, so it waits. */
+  async happen(): Promise<void> {
+    const { bed } = this.stage;
+    const { server, input } = this.fault;
+    const comeBack = (server === 'kafka' ? bed.servers.port : bed.servers.proxy)?.goAway();
+    bed.journal.add({ kind: 'server', server, what: 'away' });
+    this.fires();
+    const absence = bed.pause(timing.away).then(() => {
+      comeBack?.();
+      bed.journal.add({ kind: 'server', server, what: 'back' });
+    });
+    this.goOn(absence);
+    if (server === 'kafka' || bed.service.input[input]?.kind === 'http') await absence;
+  }
+}
+
+class GarbageInjection extends Injection {
+  constructor(
+    stage: Stage,
+    readonly fault: Poison,
+  ) {
+    super(stage);
+  }
+
+  /** With the key or the headers of the input, an inbox could take the input for a copy of it. */
+  async happen(): Promise<void> {
+    const { bed } = this.stage;
+    const next = bed.service.input[this.fault.input] as SendInput;
+    bed.journal.add({ kind: 'garbage', topic: next.topic });
+    await bed.produce({ ...next, ...garbage, partition: bed.partitionOf(next), headers: [] });
+    this.fires();
+  }
+}

@@ -1,0 +1,207 @@
+import { present } from '../../base/assert.js';
+import type { TestBed } from '../bed/test-bed.js';
+import { commitsOf } from '../checkpoint.js';
+import { ordersOf, sharePartition, valuesOf } from '../inputs.js';
+import type { Question } from '../judge/difference.js';
+import { groupingQuestions } from '../judge/grouping.js';
+import type { Finding } from '../result.js';
+import { isPoison, type Overlap, type Schedule } from '../schedule.js';
+import type { State } from '../state.js';
+import { timing } from '../timing.js';
+import { Backlog } from './backlog.js';
+import type { Order } from './control-run.js';
+import { Goal } from './goal.js';
+import { findingOf, type Suspicion } from './last-chance.js';
+import { type PlayContext, Player, succeeded } from './player.js';
+import { fateOf } from './poison.js';
+import { addSecondCopy } from './second-copy.js';
+import { feedInOrder } from './without-fault.js';
+
+const mostOrders = 48;
+
+/** The inputs that come one at a time, before those that overlap. */
+function earlierOf({ inputs }: Overlap): number[] {
+  return [...Array(Math.max(...inputs)).keys()].filter((input) => !inputs.includes(input));
+}
+
+/** What a play with a refused record is held against: the same inputs without it. */
+export function orderWithout(feed: Overlap, refused: number): Order {
+  return { inputs: [...earlierOf(feed), ...feed.inputs.filter((input) => input !== refused)] };
+}
+
+/** Feeds a backlog or a race. The service must end where some order of these inputs ends without faults. */
+export class OverlapPlayer extends Player {
+  readonly #goal: Goal;
+  readonly #before: State;
+  /** The requests without a success. */
+  readonly #failed = new Set<number>();
+
+  constructor(
+    bed: TestBed,
+    schedule: Schedule,
+    context: PlayContext,
+    readonly feed: Overlap,
+  ) {
+    super(bed, schedule, context);
+    this.#goal = this.#goalOf(Math.max(...feed.inputs));
+    this.#before = this.#goalOf(Math.min(...feed.inputs)).before.state;
+  }
+
+  async play(): Promise<'same' | Suspicion> {
+    const { bed, feed, context } = this;
+    const { reference } = context;
+    const goal = this.#goal;
+    if (feed.copies === 2) await addSecondCopy(bed, reference, goal.stall, 'is-in');
+    // An input that waits for one of the race cannot come before it.
+    const isReady = await feedInOrder(bed, reference, earlierOf(feed));
+    if (!isReady || !(await (feed.way === 'race' ? this.#race() : this.#backlog()))) return 'same';
+    this.hasFedOtherwise = true;
+    const [fault] = this.schedule.faults;
+    if (isPoison(fault)) {
+      const expected = fault.kind === 'garbage' ? goal.after.state : context.endOf(orderWithout(feed, fault.input));
+      const poisoned = { goal, feed, poison: fault, before: this.#before, isBusy: () => this.faults?.isBusy ?? false };
+      const end = await fateOf(
+        { ...poisoned, expected: present(expected, 'control run') },
+        context.waitingAt(goal.input),
+      );
+      if ('finding' in end) return this.faults?.fired ? end : 'same';
+      this.fate = end;
+      return 'same';
+    }
+    for (const input of this.#failed) if (await this.repeatIfMay(this.#goalOf(input))) this.#failed.delete(input);
+    return this.#judge();
+  }
+
+  async #judge(): Promise<'same' | Suspicion> {
+    const { bed, feed, context } = this;
+    const [goal, before, orders] = [this.#goal, this.#before, this.#otherOrders()];
+    goal.otherEnds = orders.flatMap((order) => context.endOf(order) ?? []);
+    goal.accepts = (state) => this.#groupingOf(state) !== null;
+    const arrival = await this.reach(goal, true);
+    if (arrival === 'stalled' && goal.otherEnds.length < orders.length) {
+      const state = await bed.state();
+      const finding = findingOf(goal, before, state, (await bed.lack()) !== null);
+      return { finding, state, hasWaited: false, mayBeUndone: false, asksFor: orders };
+    }
+    const end = arrival === 'stalled' ? await this.lastChance(goal, before) : arrival;
+    if (typeof end === 'object') return { ...end, finding: this.#excused(end.finding) };
+    await this.lookCloser(goal, goal.after.state, feed.way === 'backlog' && this.#keepsOrder());
+    this.ask(this.#groupingOf(await bed.state()) ?? []);
+    return this.reordered ?? 'same';
+  }
+
+  /** Each of these returns whether the inputs have overlapped. */
+  async #backlog(): Promise<boolean> {
+    const { bed, feed } = this;
+    const [fault] = this.schedule.faults;
+    const backlog = new Backlog(bed, this.context.reference);
+    const armsAt = fault?.kind === 'garbage' ? fault.input : feed.inputs[0];
+    const staysUp = fault?.kind === 'garbage' || fault?.kind === 'error' || fault?.kind === 'refusal';
+    await backlog.build(feed.inputs, async (input) => {
+      if (input === armsAt) await this.arm(this.#goal, () => staysUp || backlog.free());
+      if (this.faults?.isBusy) await this.awaitService();
+      await this.#feed(input);
+    });
+    return true;
+  }
+
+  async #race(): Promise<boolean> {
+    const { bed } = this;
+    const [first = 0, second = 0] = this.feed.inputs;
+    await this.arm(this.#goal);
+    this.isFeeding = true;
+    const held = this.#feed(first);
+    // A failure of the run ends the waits below as well.
+    held.catch(() => {});
+    const mayCome = async () => (await bed.state()) && bed.journal.idleFor < this.#goalOf(first).stall;
+    await bed.waitWhile(async () => !this.faults?.fired && (await mayCome()), bed.service.patience + timing.tail);
+    const isHeld = Boolean(this.faults?.fired);
+    const hasSucceeded = isHeld && (await this.#feed(second, first === second, bed.second));
+    this.isFeeding = false;
+    if (!isHeld) return false;
+    if (((await held) || hasSucceeded) && first === second) this.#failed.clear();
+    return true;
+  }
+
+  async #feed(input: number, isRepeat = false, to = this.bed.first): Promise<boolean> {
+    const hasSucceeded = succeeded(await this.bed.feed(input, isRepeat, to), this.#goalOf(input));
+    if (!hasSucceeded) this.#failed.add(input);
+    return hasSucceeded;
+  }
+
+  #goalOf(input: number): Goal {
+    return new Goal(this.bed, this.context.reference, input);
+  }
+
+  /** All but the clean run's. A request without a success has happened wholly or not at all. */
+  #otherOrders(): Order[] {
+    const { feed, bed } = this;
+    const [earlier, inputs] = [earlierOf(feed), [...new Set(feed.inputs)].sort((one, other) => one - other)];
+    const subsets = [...this.#failed].reduce(
+      (sets, failed) => sets.flatMap((set) => [set, set.filter((input) => input !== failed)]),
+      [inputs],
+    );
+    const orders: Order[] = subsets
+      .flatMap((set) => [...ordersOf(bed.service, set).entries()])
+      .sort(([one], [other]) => one - other)
+      .map(([, order]) => ({ inputs: [...earlier, ...order] }))
+      .filter((order) => order.inputs.join() !== [...Array(this.#goal.input + 1).keys()].join());
+    // What the backlog does by itself is told by its own schedule.
+    const plain = feed.interleaves && !this.#isPlain ? [{ inputs: earlier, backlog: feed.inputs }] : [];
+    return [...plain, ...orders].slice(0, mostOrders);
+  }
+
+  /** Nothing but the overlap has happened to the service. */
+  get #isPlain(): boolean {
+    return this.schedule.faults.every(({ kind }) => kind === 'delay');
+  }
+
+  /** No order of whole inputs need explain steps that have interleaved. But they never keep an event from being sent. */
+  #excused(finding: Finding): Finding {
+    const { diagnosis, differences } = finding;
+    const outboxes = this.context.reference.judge.roles.tablesOf('outbox');
+    const isUnsent =
+      diagnosis.name === 'half-done' &&
+      !differences.some(({ place, kind }) => kind === 'missing' && outboxes.includes(place.name));
+    const isExcused =
+      this.feed.interleaves && this.#isPlain && !['stuck', 'parked'].includes(diagnosis.name) && !isUnsent;
+    return isExcused ? { ...finding, diagnosis: { name: 'interleaved' }, mayIgnore: [] } : finding;
+  }
+
+  /** Events may change places if their inputs may, or if an input's own event causes another. */
+  #keepsOrder(): boolean {
+    const { bed, feed } = this;
+    const { plays, habits } = this.context.reference;
+    const [first = 0] = feed.inputs;
+    const isQueue =
+      bed.service.input[first]?.kind === 'http' ||
+      feed.inputs.every((each) => sharePartition(bed.service, first, each));
+    const hasStages = feed.inputs.some((input) => {
+      const topics = (plays[0].checkpoints[input + 1]?.changes ?? []).flatMap(({ change }) =>
+        change.kind === 'produce' ? change.topic : [],
+      );
+      return topics.length > 1 && topics.some((topic) => habits.topics.includes(topic));
+    });
+    return isQueue && !hasStages;
+  }
+
+  /** Null unless the state differs from the clean run's, and only as batches do. */
+  #groupingOf(state: State): Question[] | null {
+    const { bed, feed } = this;
+    const { judge, plays } = this.context.reference;
+    const differences = feed.way === 'backlog' ? judge.compare(this.#goal.after.state, state) : [];
+    if (differences.length === 0) return null;
+    const clean = commitsOf(plays[0].checkpoints.slice(1, this.#goal.input + 2).flatMap(({ changes }) => changes));
+    const found = bed.journal.happenings.flatMap((each) => (each.kind === 'commit' ? [each.rows] : []));
+    const countIn = (commits: typeof clean, table: string) =>
+      commits.filter((rows) => rows.some((row) => row.table === table)).length;
+    const tables = differences.map(({ place }) => place.name);
+    const questions = groupingQuestions(differences, {
+      values: feed.inputs.flatMap((input) => valuesOf(bed.service.input[input])),
+      inputs: feed.inputs.length,
+      rarelyWritten: new Set(tables.filter((table) => countIn(found, table) < countIn(clean, table))),
+    });
+    const isSettled = questions?.some(({ entry }) => bed.service.compare.includes(entry));
+    return isSettled ? null : questions;
+  }
+}

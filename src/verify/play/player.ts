@@ -1,0 +1,128 @@
+import type { HttpResponse } from '../bed/http-input.js';
+import type { Ground } from '../bed/servers.js';
+import type { TestBed } from '../bed/test-bed.js';
+import { mayRepeat } from '../inputs.js';
+import type { Question } from '../judge/difference.js';
+import type { Reference } from '../reference.js';
+import { CannotVerify, type Fate, type Finding } from '../result.js';
+import type { Schedule } from '../schedule.js';
+import type { State } from '../state.js';
+import { outageAttempts, timing } from '../timing.js';
+import type { Turn } from '../turns.js';
+import type { Order } from './control-run.js';
+import { Faults } from './faults/faults.js';
+import type { Arrival, Goal } from './goal.js';
+import { findingOf, lastChance, outwait, type Suspicion, type Waiting } from './last-chance.js';
+import { reachPatiently } from './without-fault.js';
+
+export interface PlayContext {
+  readonly ground: Ground;
+  readonly reference: Reference;
+  readonly turn: Turn;
+  /** Whether a service that differs gets the patience before its restart too. */
+  readonly restartsLate: boolean;
+  /** Gets the index of the input whose goal the service has missed. */
+  waitingAt(input: number): Waiting;
+  /** Undefined until a control run has played that order. */
+  endOf(order: Order): State | undefined;
+}
+
+/** What the ways to feed the input have in common. */
+export abstract class Player {
+  revived: Finding | null = null;
+  fate: Fate | null = null;
+  readonly questions = new Map<string, Question>();
+  faults: Faults | null = null;
+  protected reordered: Suspicion | null = null;
+  /** Set once the feed itself has done what the clean run does not. */
+  protected hasFedOtherwise = false;
+  protected isFeeding = false;
+
+  constructor(
+    readonly bed: TestBed,
+    readonly schedule: Schedule,
+    readonly context: PlayContext,
+  ) {}
+
+  abstract play(): Promise<'same' | Suspicion>;
+
+  get hasFired(): boolean {
+    return this.hasFedOtherwise || (this.faults?.fired ?? 0) > 0;
+  }
+
+  protected arm({ bed, reference, stall }: Goal, onFired = () => {}): Promise<void> {
+    this.faults = new Faults(this.schedule.faults, { bed, reference, stall, onFired, isFeeding: () => this.isFeeding });
+    return this.faults.arm();
+  }
+
+  protected reach(goal: Goal, isCareful: boolean): Promise<Arrival> {
+    const reach = () => goal.reach(isCareful ? goal.reference.pace : 0, () => this.faults?.isBusy ?? false);
+    return reachPatiently(goal, reach, () => this.hasFired);
+  }
+
+  /** A client reconnects after a back-off of its own, so a restart of a server is followed by the patience at once. */
+  protected get restartsLate(): boolean {
+    return this.context.restartsLate || this.schedule.kind === 'restart' || this.schedule.kind === 'process';
+  }
+
+  protected async lastChance(goal: Goal, before: State): Promise<Exclude<Arrival, 'stalled'> | Suspicion> {
+    const { bed, context } = this;
+    const waiting = context.waitingAt(goal.input);
+    const alone = this.restartsLate ? await outwait(goal, waiting) : 'stalled';
+    if (alone !== 'stalled') return alone;
+    const differs = this.hasFired && (await goal.match()) === 'stalled';
+    const finding = differs ? findingOf(goal, before, await bed.state(), false) : null;
+    const end = await lastChance(goal, before, waiting);
+    if (typeof end !== 'object') this.revived ??= finding;
+    else if (end.finding.diagnosis.name === 'stuck' && (await bed.lack()) && (await bed.hasShownTriggers()))
+      throw new CannotVerify({ kind: 'sees-triggers' });
+    return end;
+  }
+
+  /** A state that is right may still raise a question, or have its events in another order. */
+  protected async lookCloser(goal: Goal, expected: State, mindsOrder = true): Promise<void> {
+    const { bed } = this;
+    const { judge } = goal.reference;
+    const state = await bed.state();
+    if (judge.compare(expected, state).length > 0) return;
+    this.ask(judge.questions(expected, state));
+    const differences = this.reordered || !mindsOrder ? [] : judge.reorderings(expected, state);
+    if (differences.length === 0) return;
+    const diagnosis = {
+      name: 'reordered',
+      isForbidden: differences.some(({ place }) => bed.service.ordered.includes(place.name)),
+    } as const;
+    const finding = { ...findingOf(goal, goal.before.state, state, false), diagnosis, differences };
+    this.reordered = { finding, state, hasWaited: false, mayBeUndone: false };
+  }
+
+  protected ask(questions: readonly Question[]): void {
+    for (const question of questions)
+      if (!this.questions.has(question.entry)) this.questions.set(question.entry, question);
+  }
+
+  /** A client sends an idempotent request until it succeeds, and any other only once. Returns whether it has. */
+  protected async repeatIfMay(goal: Goal): Promise<boolean> {
+    const input = this.bed.service.input[goal.input];
+    for (let left = outageAttempts; left > 0 && input && mayRepeat(input); left--) {
+      await this.awaitService();
+      if (succeeded(await this.bed.feed(goal.input, true), goal)) return true;
+    }
+    return false;
+  }
+
+  /** An outage lasts only as long as the attempts come, so they do not wait for its end. */
+  protected async awaitService(): Promise<void> {
+    const { bed } = this;
+    const isOutage = this.schedule.faults[0]?.kind === 'outage';
+    const isRestarting = async () => (!isOutage && this.faults?.isBusy) || (await bed.lack()) !== null;
+    await bed.pause(100);
+    await bed.waitWhile(async () => (await isRestarting()) && !bed.crashLoop(), timing.hold + bed.service.startTimeout);
+  }
+}
+
+/** Any 2xx is as good as another: a repeated request often gets 200 in place of 201. */
+export function succeeded(response: HttpResponse | null, { after }: Goal): boolean {
+  const classOf = (status: number | null) => (status !== null && status >= 200 && status < 300 ? 200 : status);
+  return response === null || classOf(response.status) === classOf(after.status);
+}

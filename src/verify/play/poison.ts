@@ -1,0 +1,80 @@
+// What becomes of a record that cannot be handled, and of the records beside it.
+
+import { ownValuesOf } from '../inputs.js';
+import type { Diagnosis, Difference } from '../judge/difference.js';
+import type { Fate } from '../result.js';
+import type { Overlap, Poison } from '../schedule.js';
+import type { State } from '../state.js';
+import { tablesNamed } from '../statement.js';
+import { garbage } from './faults/faults.js';
+import type { Goal } from './goal.js';
+import { findingOf, mostPatiences, type Suspicion, type Waiting } from './last-chance.js';
+
+export interface Poisoned {
+  readonly goal: Goal;
+  readonly feed: Overlap;
+  readonly poison: Poison;
+  /** Where the other records lead without it. */
+  readonly expected: State;
+  readonly before: State;
+  isBusy(): boolean;
+}
+
+/** Only a service that has gone on, and has done the other records, needs no patience. */
+export async function fateOf(poisoned: Poisoned, waiting: Waiting): Promise<Fate | Suspicion> {
+  const { goal, isBusy } = poisoned;
+  const { bed } = goal;
+  const { journal, service } = bed;
+  const latest = bed.now + service.startTimeout + mostPatiences * service.patience;
+  const end = () => Math.min(journal.activeAt, latest) + Math.max(goal.stall, service.patience);
+  let rests = false;
+  for (; ; await bed.pause(rests ? 250 : undefined)) {
+    const state = await bed.state();
+    if (isBusy() || (journal.idleFor < goal.stall && bed.now < latest)) continue;
+    const fate = judged(poisoned, state);
+    const hasGoneOn = 'name' in fate && fate.name !== 'blocks';
+    if (hasGoneOn || bed.now >= end()) return fate;
+    if (!rests) waiting.rests(end);
+    rests = true;
+  }
+}
+
+function judged({ goal, feed, poison, expected, before }: Poisoned, state: State): Fate | Suspicion {
+  const { bed, reference } = goal;
+  const { judge } = reference;
+  const differences = judge.compare(expected, state);
+  const inboxes = judge.roles.tablesOf('inbox');
+  const isInInbox = ({ place }: Difference) => place.kind === 'table' && inboxes.includes(place.name);
+  // The record may have done a part of its work before the write that is refused, so only that table tells of the others.
+  const isOfOthers = (each: Difference) =>
+    !isInInbox(each) && (poison.kind === 'garbage' || tablesNamed(poison.shape, [each.place.name]).length > 0);
+  const changed = differences.filter((each) => each.kind === 'changed' && isOfOthers(each));
+  const way = changed.length > 0 ? judge.diagnose({ before, expected, found: state }).name : null;
+  const missing = differences.filter(({ kind, count }) => kind === 'missing' && count.found < count.expected);
+  const copies = differences.filter((each) => each.kind === 'extra' && each.isCopy && isOfOthers(each));
+  const suspicion = (diagnosis: Diagnosis, shown: readonly Difference[]): Suspicion => {
+    const finding = { ...findingOf(goal, before, state, false), diagnosis, differences: shown, mayIgnore: [] };
+    return { finding, state, hasWaited: true, mayBeUndone: false };
+  };
+  if (copies.length > 0 || (way === 'doubled' && poison.kind === 'refusal'))
+    return suspicion({ name: 'doubled' }, [...copies, ...changed]);
+  const lacksWork = missing.length > 0 || way === 'lost';
+  // A group that keeps its offsets elsewhere always has a lag.
+  if (bed.crashLoop() || goal.lags().length > 0 || (lacksWork && bed.journal.kafka.lags().length > 0))
+    return { name: 'blocks' };
+  const kept = differences.filter((each) => each.kind === 'extra' || (each.kind === 'changed' && isInInbox(each)));
+  if (!lacksWork) {
+    const hasIt = ({ item }: Difference) => item.some(([, text]) => text?.includes(garbage.value));
+    const place = (kept.find((each) => !judge.isTouched(each.place)) ?? kept.find(isInInbox) ?? kept.find(hasIt))
+      ?.place;
+    return place ? { name: 'parks', place } : { name: 'drops' };
+  }
+  const others = feed.inputs.filter((input) => poison.kind === 'garbage' || input !== poison.input);
+  const values = others
+    .flatMap((input) => ownValuesOf(bed.service, input))
+    .filter((each) => Number.isNaN(Number(each)));
+  const forms = values.flatMap((value) => [value, Buffer.from(value).toString('hex')]);
+  const holder = kept.find(({ item }) => item.some(([, text]) => forms.some((value) => text?.includes(value))));
+  if (kept.some((each) => each.kind === 'changed') || (holder && isInInbox(holder))) return { name: 'blocks' };
+  return suspicion(holder ? { name: 'parked', place: holder.place } : { name: 'lost' }, [...missing, ...changed]);
+}

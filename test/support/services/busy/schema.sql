@@ -1,0 +1,10 @@
+CREATE TABLE inbox (event_id text PRIMARY KEY);
+CREATE TABLE accounts (name text PRIMARY KEY, balance int NOT NULL);
+INSERT INTO accounts VALUES ('anna', 100), ('boris', 100);
+CREATE TABLE payments (id text, account text, amount int, status text);
+CREATE TABLE batches (size int, total int);
+CREATE TABLE dead_letters (value text PRIMARY KEY);
+CREATE TABLE outbox (id bigserial PRIMARY KEY, payload jsonb NOT NULL, sent_at timestamptz, due timestamptz DEFAULT now(),
+  transaction xid8 DEFAULT pg_current_xact_id());
+CREATE TABLE relay_position (id bigint, transaction xid8);
+INSERT INTO relay_position VALUES (0, '0');
