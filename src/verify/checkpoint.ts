@@ -46,6 +46,8 @@ export interface CleanPlay {
   readonly topicGuesses: readonly string[];
   /** By topic and partition. */
   readonly recordCounts: ReadonlyMap<string, readonly number[]>;
+  /** The topics to which it produces with acks=0. */
+  readonly withoutAcks: readonly string[];
   readonly sessions: number;
   /** The last lines of the service's output. */
   readonly log: readonly string[];

@@ -78,6 +78,8 @@ async function playInputs(bed: TestBed, options: CleanOptions, checkpoints: Chec
   checkpoints.push(await comeToRest(bed, -1, pace + (isSecond ? timing.secondRunLater : 0), []));
   const shift = options.shifts ? await shiftOf(bed) : null;
   const [early, exitsAtStart] = [habitsOf(bed), journal.exits.length];
+  // A topic that only the start reads, such as one of snapshots, does not show whether the service is up.
+  journal.kafka.fetchedLately.clear();
   for (const index of ground.service.input.keys()) {
     onInput(index);
     const response = await bed.feed(index);
@@ -96,12 +98,14 @@ async function playInputs(bed: TestBed, options: CleanOptions, checkpoints: Chec
     ...{ checkpoints, end, shift, startMilliseconds, longestPause, readsSnapshots },
     lags: journal.kafka.lags(),
     habits: late,
-    hasLateReader: late.topics.length > early.topics.length || late.readers.length > early.readers.length,
+    hasLateReader:
+      late.topics.some((topic) => !early.topics.includes(topic)) || late.readers.length > early.readers.length,
     idleWrites: tablesWritten(idle, 2),
     idleCommits: commitsOf(idle),
     polled: journal.tablesAsked(end.tables),
     topicGuesses: await topicGuesses(bed, checkpoints),
     recordCounts: new Map(late.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
+    withoutAcks: [...journal.kafka.withoutAcks].sort(),
     sessions: bed.servers.proxy?.sessions() ?? 0,
     log: bed.log(),
   };
@@ -155,7 +159,8 @@ export function changedTables(judge: Judge, before: State, after: State): string
 }
 
 function habitsOf({ journal: { kafka } }: TestBed): Habits {
-  return { readers: kafka.readers().filter(({ group }) => kafka.isStable(group)), topics: kafka.fetchedTopics() };
+  const topics = kafka.fetchedTopics().filter((topic) => kafka.fetchedLately.has(topic));
+  return { readers: kafka.readers().filter(({ group }) => kafka.isStable(group)), topics };
 }
 
 /** Waits for silence. A consumer that has not committed gets longer, unless it did not commit before either. */

@@ -3,7 +3,9 @@
 import type { Service } from '../service/service.js';
 import type { Lag } from './bed/kafka-view.js';
 import type { Checkpoint, CleanPlay } from './checkpoint.js';
+import { groupBy } from './judge/groups.js';
 import type { Judge } from './judge/judge.js';
+import { copiesEntry } from './judge/roles/user-list.js';
 import { CannotVerify, type CleanWarning } from './result.js';
 import type { State } from './state.js';
 
@@ -37,7 +39,7 @@ export function unhandledRecord(
   return null;
 }
 
-export function cleanWarningsOf(service: Service, { checkpoints, lags }: CleanPlay, judge: Judge): CleanWarning[] {
+export function cleanWarningsOf(service: Service, { checkpoints, lags, end }: CleanPlay, judge: Judge): CleanWarning[] {
   const outboxes = service.elsewhere.relay ? [] : judge.roles.tablesOf('unsent-outbox');
   const behind = service.elsewhere.offsets
     ? []
@@ -45,10 +47,22 @@ export function cleanWarningsOf(service: Service, { checkpoints, lags }: CleanPl
   const readers = new Map(behind.map((lag) => [JSON.stringify([lag.group, lag.topic]), lag]));
   return [
     ...outboxes.map((table) => ({ kind: 'unsent-outbox', table }) as const),
+    ...repeatsOf(service, checkpoints[0]?.state ?? end, end),
     ...[...readers.values()].map(
       ({ group, topic, hasCommitted }) => ({ kind: 'uncommitted', group, topic, hasCommitted }) as const,
     ),
   ];
+}
+
+/** The judge counts the copies of an event once, so a relay that never marks its row would pass. A heartbeat needs no input. */
+function repeatsOf({ input, ignore }: Service, start: State, end: State): CleanWarning[] {
+  const isLeftOut = (topic: string) =>
+    ignore.includes(topic) || ignore.includes(copiesEntry(topic)) || start.records.some((each) => each.topic === topic);
+  return [...groupBy(end.records, ({ topic }) => topic)].flatMap(([topic, records]) => {
+    const same = groupBy(records, ({ key, value }) => JSON.stringify([key, value]));
+    const copies = [...same.values()].reduce((most, { length }) => Math.max(most, length), 0);
+    return copies > Math.max(2, input.length) && !isLeftOut(topic) ? { kind: 'sent-again', topic, copies } : [];
+  });
 }
 
 /** Two runs without faults differ after an input. If one only lacks work of the other, that is a finding. */

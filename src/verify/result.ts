@@ -120,6 +120,8 @@ export interface CleanRun {
 /** Something in the clean run that is wrong, unless it happens elsewhere. */
 export type CleanWarning =
   | { readonly kind: 'unsent-outbox'; readonly table: string }
+  /** One event has gone out more often than there are inputs. */
+  | { readonly kind: 'sent-again'; readonly topic: string; readonly copies: number }
   /** The group has handled records of the topic, and has not committed them. */
   | { readonly kind: 'uncommitted'; readonly group: string; readonly topic: string; readonly hasCommitted: boolean };
 
@@ -136,6 +138,8 @@ export type Hint =
   | { readonly kind: 'no-second-record'; readonly topic: string }
   /** The service needs the topic and does not create it, so we do. */
   | { readonly kind: 'topic-created'; readonly topic: string }
+  /** The service produces with acks=0, so it never learns of a lost record. */
+  | { readonly kind: 'no-acks'; readonly topic: string }
   /** The relay of this outbox marks no row, and no two inputs can add to it at once. */
   | { readonly kind: 'no-free-pair'; readonly table: string }
   /** The input changes this table in a commit that no schedule can single out. */

@@ -39,7 +39,7 @@ export interface Overlap {
    */
   readonly way: 'backlog' | 'race';
   readonly inputs: readonly number[];
-  /** A second copy runs from the start. In a race it gets the second request. */
+  /** A second copy is up when they come. In a race it gets the second request. */
   readonly copies: 1 | 2;
   /** An input takes several transactions, and another may see it between them. A right service then need not end as any order does. */
   readonly interleaves: boolean;

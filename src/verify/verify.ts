@@ -48,7 +48,8 @@ export async function verify(
   const onRefused = (each: Refused) => {
     // The details of a broken request may change from retry to retry.
     const key = 'detail' in each.refusal ? each.refusal.reason : JSON.stringify(each.refusal);
-    if (refused.size < mostRefusals) refused.set(`${each.server} ${key}`, each);
+    // A server that is being closed refuses everything.
+    if (refused.size < mostRefusals && !signal.aborted) refused.set(`${each.server} ${key}`, each);
   };
   let [reference, clean, schedules]: [Reference | null, CleanRun | null, readonly Schedule[]] = [null, null, []];
   try {
@@ -175,7 +176,11 @@ function watchProgress(runner: ScheduleRunner, options: VerifyOptions, counts: (
     used = performance.eventLoopUtilization();
     const [done, total] = counts();
     const left = Math.max(0, ...[...waits].map((end) => end() - ground.clock.now()));
-    const waiting = { differing: unconfirmed.size, waiting: waits.size, secondsLeft: Math.ceil(left / 1000) };
+    const waiting = {
+      differing: unconfirmed.size,
+      waiting: waits.size,
+      secondsLeft: Math.max(1, Math.ceil(left / 1000)),
+    };
     options.onProgress({ phase: 'schedules', done, total, ...waiting });
   }, 250);
 }

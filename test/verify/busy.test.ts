@@ -50,6 +50,7 @@ slow.describe('a busy service', () => {
       ['dead-letter-write', records, 'outage-1+1d', 'lost', 'parked'],
       ['overtakes', requests(), 'backlog-4', 'reordered'],
       ['listen', requests(), 'restart-postgres', 'needs-restart'],
+      ['wake-up', requests(), 'race-3', 'needs-restart'],
       ['overdraft', requests(), 'race-1', 'doubled'],
       ['repeat', requests(true), 'race-3', 'doubled'],
     ] as const) {
@@ -74,6 +75,10 @@ slow.describe('a busy service', () => {
       const ends = ['blocks', 'drops', 'drops-batch'].map((name) => verdicts(busy(name, records), 'poison-1'));
       expect(await Promise.all(ends)).toEqual([{ blocks: 'poison-1' }, { drops: 'poison-1' }, { lost: 'poison-1' }]);
     });
+
+    slow.test('blocks as long as it tries a refused record, even if its offsets are ahead', async () =>
+      expect(await verdicts(busy('blocks-in-memory', records), 'poison-2')).toEqual({ blocks: 'poison-2' }),
+    );
 
     slow.test('gets a question for one summary row of a backlog, and has no second COMMIT for a fault', async () =>
       expect(await verdicts(busy('summary', records, patient), 'backlog-1 backlog-4')).toEqual({

@@ -86,6 +86,12 @@ slow.describe('a service', () => {
         expect((await cleanRun(name)).warnings).toEqual([{ kind: 'unsent-outbox', table: 'outbox' }]),
       );
 
+    slow.test('gets a warning if it sends one event again and again', async () =>
+      expect((await cleanRun('never-marks')).warnings).toEqual([
+        { kind: 'sent-again', topic: 'out', copies: expect.any(Number) },
+      ]),
+    );
+
     slow.test('gets a warning if it never commits, and is told what Kafka has refused', async () =>
       expect(await cleanRun('old-commit')).toMatchObject({
         warnings: [{ kind: 'uncommitted', group: 'cases', topic: 'in', hasCommitted: false }],
@@ -102,6 +108,17 @@ slow.describe('a service', () => {
       expect(await cleanRun('topic-in-env', { env: { EVENTS: 'order-events' } })).toMatchObject({
         hints: [{ kind: 'topic-created', topic: 'order-events' }],
         warnings: [],
+      }),
+    );
+
+    slow.test('is not asked for input to a topic that only its start reads', async () =>
+      expect((await cleanRun('reads-at-start')).hints).toEqual([]),
+    );
+
+    slow.test('is told that it produces with acks=0', async () =>
+      expect((await cleanRun('cleanup', { env: { ACKS: '0' } })).hints).toContainEqual({
+        kind: 'no-acks',
+        topic: 'out',
       }),
     );
 

@@ -49,6 +49,7 @@ export type FindingCode =
   | 'without-fault'
   | 'unsent-outbox'
   | 'uncommitted'
+  | 'sent-again'
   | 'unused-entry'
   | 'cannot-verify'
   | 'bug';

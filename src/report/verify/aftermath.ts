@@ -1,10 +1,9 @@
 import { recordText } from '../../model/place-text.js';
 import { recordName } from '../../model/record.js';
 import { changeOf, commitOf } from '../../verify/change.js';
-import { ownValuesOf } from '../../verify/inputs.js';
 import type { Happening, Played } from '../../verify/result.js';
 import { type Overlap, overlaps } from '../../verify/schedule.js';
-import { aroundFault, changeText, inputText, isInputAt, serverNames } from './phrases.js';
+import { aroundFault, changeText, inputText, isInputAt, ownerOf, serverNames } from './phrases.js';
 import type { View } from './view.js';
 
 const mostLinks = { afterFault: 8, ofOverlap: 14 };
@@ -41,21 +40,10 @@ function overlapLinkOf(happening: Happening, feed: Overlap, view: View): string 
   if (happening.kind === 'fetched') return story.brief.fetchedUpTo(recordText(happening, view.lang));
   if (happening.kind === 'fault' && happening.fault === 'held')
     return story.brief.held(changeText(happening.change, view));
-  const [link, owner] = [linkOf(happening, new Set(), view), ownerOf(happening, feed, view)];
+  const [link, owner] = [linkOf(happening, new Set(), view), ownerOf(happening, feed, view.service)];
   if (link === null) return null;
   if (happening.kind === 'response' && isRace) return story.brief.responseTo(link, happening.index + 1);
   return owner === null ? link : story.ofInput(link, owner + 1);
-}
-
-/** The only input whose own values a commit has written. */
-function ownerOf(happening: Happening, { inputs }: Overlap, { service }: View): number | null {
-  if (happening.kind !== 'commit') return null;
-  const written = new Set(happening.rows.flatMap(({ after }) => after ?? []));
-  const isText = (value: string) => Number.isNaN(Number(value));
-  const owners = inputs.filter((input) =>
-    ownValuesOf(service, input).some((value) => isText(value) && written.has(value)),
-  );
-  return owners.length === 1 ? (owners[0] ?? null) : null;
 }
 
 function chainOf(links: string[], most: number, view: View): string[] {

@@ -77,7 +77,8 @@ function triedLines(played: readonly Played[], view: View): string[] {
     const count = fired.get(kind)?.length ?? 0;
     return count === 0 ? [] : words.kinds[kind] + (count > 1 ? ` ×${count}` : '');
   });
-  const untried = scheduleKinds.flatMap((kind) => (fired.has(kind) ? [] : words.kinds[kind]));
+  const suspected = new Set(played.flatMap((each) => (nameOf(each) === 'suspected' ? each.schedule.kind : [])));
+  const untried = scheduleKinds.flatMap((kind) => (fired.has(kind) || suspected.has(kind) ? [] : words.kinds[kind]));
   const hasPlainRequest = service.input.some((input) => input.kind === 'http' && !input.idempotent);
   return [
     words.tried(kinds.join(', ')),

@@ -3,54 +3,9 @@
 import { changeOf } from '../../verify/change.js';
 import type { CleanRun, Finding, Happening, Played } from '../../verify/result.js';
 import { type Change, type Fault, overlaps, type Schedule, siteOf } from '../../verify/schedule.js';
-import type { cures } from '../../wording/en/verify-cures.js';
-import { aroundFault, commitsOffsetInHold, isSameChange } from './phrases.js';
+import type { Cure } from './cure-lessons.js';
+import { aroundFault, commitsOffsetInHold, isSameChange, ownerOf } from './phrases.js';
 import type { Subject } from './view.js';
-
-export type Cure = keyof typeof cures;
-
-export const lessonByCure: Readonly<Record<Cure, string>> = {
-  'no-inbox': 'processed-events',
-  'kafka-transaction': 'exactly-once-and-a-database',
-  'read-uncommitted': 'consume-transform-produce',
-  'marker-last': 'reserved-twice',
-  'select-then-insert': 'select-then-insert-race',
-  'repeated-request': 'commit-without-answer',
-  'new-id': 'fresh-id-per-publish',
-  'idempotency-key': 'transactional-outbox',
-  'starts-at-latest': 'crash-before-first-commit',
-  'auto-commit': 'offset-before-commit',
-  'offset-first': 'offset-before-commit',
-  'marker-first': 'split-transaction-bug',
-  'gives-up': 'storage-unavailable',
-  skipped: 'unknown-holds-checkpoint',
-  'false-success': 'commit-never-arrived',
-  'in-memory': 'no-shared-transaction',
-  'marks-first': 'relay-marks-first',
-  'no-ack': 'published-on-paper',
-  'claim-stays': 'claim-before-work',
-  'dual-write': 'dual-write-four-outcomes',
-  'fails-on-repeat': 'duplicate-900',
-  'never-recovers': 'storage-unavailable',
-  leftover: 'claim-before-work',
-  parked: 'storage-unavailable',
-  'took-for-refusal': 'storage-unavailable',
-  'not-repeatable': 'commit-without-answer',
-  overtakes: 'two-relays-skip-locked',
-  'stops-trying': 'storage-unavailable',
-  'no-reconnect': 'storage-unavailable',
-  'lost-update': 'select-then-insert-race',
-  'check-then-act': 'select-then-insert-race',
-  cursor: 'sequence-gap',
-  unordered: 'two-relays-skip-locked',
-  'sends-in-background': 'published-on-paper',
-  shutdown: 'highest-offset-wins',
-  revoked: 'second-consumer-joins',
-  'dead-letter-write': 'dead-letter-topic',
-  'poison-blocks': 'poison-record',
-  'poison-drops': 'dead-letter-topic',
-  'poison-spreads': 'poison-record',
-};
 
 interface Case {
   readonly finding: Finding;
@@ -78,7 +33,7 @@ export function cureOf(
   const { input, before, after } = aroundFault(schedule, happenings, finding.input);
   // A difference that has come before the fault says nothing about it.
   if (before.length === 0 && after.length === 0) return null;
-  if (outcome.kind === 'needs-restart') return schedule.kind === 'restart' ? 'no-reconnect' : 'stops-trying';
+  if (outcome.kind === 'needs-restart') return ofStandstill(schedule);
   const usual = clean.sites.flatMap((site) => (site.input === input ? site.change : []));
   const isDownstream = differsDownstream(finding, usual, clean);
   const isRequest = service.input[input]?.kind === 'http' && !isDownstream;
@@ -88,8 +43,15 @@ export function cureOf(
   const found: Case = { finding, schedule, how, clean, isRequest, usual, lasted, before, after };
   const { diagnosis } = finding;
   if (diagnosis.name === 'interleaved') return null;
+  if (losesWithoutAcks(found)) return 'acks-0';
+  if (diagnosis.name === 'doubled' && holdsWorker(found)) return 'unlocked-worker';
   if (how === 'garbage' || how === 'refusal') return diagnosis.name === 'doubled' ? ofDoubled(found) : 'poison-spreads';
   if (schedule.kind === 'recovery' && diagnosis.name !== 'parked') return ofRecovery(found);
+  const { feed } = schedule;
+  const owners =
+    overlaps(feed) && feed.way === 'backlog' ? happenings.flatMap((each) => ownerOf(each, feed, service) ?? []) : [];
+  const firsts = [...new Set(owners)];
+  if (diagnosis.name === 'different' && firsts.some((owner, at) => owner < (firsts[at - 1] ?? 0))) return 'unordered';
   // The inbox has every record, so all were handled, and no fault has cost one.
   const isAllHandled = clean.inboxes.length > 0 && finding.differences.every(({ kind }) => kind === 'changed');
   if (how === 'delay' || how === 'backlog' || (overlaps(schedule.feed) && diagnosis.name === 'lost' && isAllHandled))
@@ -122,6 +84,28 @@ export function cureOf(
   }
 }
 
+/** The fault has met a produce or the broker, and records of a topic with acks=0 are missing. */
+function losesWithoutAcks({ schedule, finding, clean }: Case): boolean {
+  const isUnacked = (name: string) => clean.hints.some((hint) => hint.kind === 'no-acks' && hint.topic === name);
+  const meetsKafka = siteOf(schedule)?.change.kind === 'produce' || schedule.id === 'restart-kafka';
+  const isLost = finding.differences.every(({ kind, place }) => kind === 'missing' && isUnacked(place.name));
+  return meetsKafka && finding.differences.length > 0 && isLost;
+}
+
+/** Two copies run, and the COMMIT that is held marks a row of the inbox, which an earlier one has inserted. */
+function holdsWorker({ schedule, how, clean }: Case): boolean {
+  const change = siteOf(schedule)?.change;
+  const hasCopies = how === 'takeover' || how === 'join' || (overlaps(schedule.feed) && schedule.feed.copies === 2);
+  const writes = change?.kind === 'commit' ? change.writes : [];
+  return hasCopies && writes.some(({ table, kind }) => kind !== 'insert' && clean.inboxes.includes(table));
+}
+
+function ofStandstill({ kind, faults: [first] }: Schedule): Cure | null {
+  if (kind === 'restart') return 'no-reconnect';
+  if (kind === 'race' || (kind === 'backlog' && !first)) return 'missed-wake-up';
+  return kind === 'rebalance' || kind === 'process' ? null : 'stops-trying';
+}
+
 /** Null if the service does what it is meant to do. */
 export function cureOfFate({ schedule, outcome }: Played): Cure | null {
   if (outcome.kind !== 'poison' || outcome.isMeant) return null;
@@ -147,7 +131,9 @@ function ofOverlap(found: Case): Cure | null {
   if (diagnosis.name === 'half-done' && diagnosis.event === 'lost' && !lacksRow)
     return usesOutbox(found) && how === 'delay' ? 'cursor' : null;
   if (inTables.length > 0 && inTables.every(({ kind }) => kind === 'changed')) return 'lost-update';
-  return how === 'delay' && inTables.some(({ kind }) => kind === 'extra') ? 'check-then-act' : null;
+  return how === 'delay' && differences.some(({ place, kind }) => place.kind === 'table' && kind === 'extra')
+    ? 'check-then-act'
+    : null;
 }
 
 function ofRecovery({ schedule, finding: { diagnosis }, clean }: Case): Cure | null {
@@ -194,7 +180,8 @@ function ofDoubled(found: Case): Cure | null {
   if (marker < 0) return usual.some(({ kind }) => kind === 'commit-transaction') ? 'kafka-transaction' : 'no-inbox';
   const work = usual.findIndex((change) => writesAny(change, tablesOfWork(found)));
   if (work >= 0 && work < marker && how !== 'twice') return 'marker-last';
-  return how === 'takeover' ? 'select-then-insert' : null;
+  const held = siteOf(found.schedule)?.change;
+  return how === 'takeover' && held && writesAny(held, clean.inboxes) ? 'select-then-insert' : null;
 }
 
 function ofLost(found: Case): Cure | null {
@@ -206,7 +193,7 @@ function ofLost(found: Case): Cure | null {
   if (offset >= 0 && !isRequest && !lasted.slice(0, offset).some(isCommit)) return 'offset-first';
   const goesOn = changesIn(after).some(isOffset);
   const hasRetried = after.some((each) => each.kind === 'fault' && each.fault === 'error');
-  if (!isRequest && goesOn && (hasRetried || (how === 'outage' && !lasted.some(isCommit)))) return 'gives-up';
+  if (!isRequest && goesOn && hasRetried) return 'gives-up';
   if (lasted.some(isCommit)) {
     const rest = usual.slice(lasted.length).filter((change) => makesDifference(change, found));
     if (rest.some(isCommit) && offset < 0) return 'marker-first';
@@ -215,7 +202,7 @@ function ofLost(found: Case): Cure | null {
   const isSuccess = (each: Happening) => each.kind === 'response' && each.status !== null && each.status < 300;
   if (isRequest) return [...before, ...after].some(isSuccess) ? 'false-success' : null;
   if (!goesOn) return null;
-  return ['error', 'lost-request', 'lost-reply'].includes(how) ? 'skipped' : 'in-memory';
+  return ['error', 'outage', 'lost-request', 'lost-reply'].includes(how) ? 'skipped' : 'in-memory';
 }
 
 function ofLostEvent(found: Case): Cure | null {

@@ -69,6 +69,8 @@ export function hintText(hint: Hint, view: View): string {
       return advice.noSecondRecord(hint.topic);
     case 'topic-created':
       return advice.topicCreated(hint.topic);
+    case 'no-acks':
+      return advice.noAcks(hint.topic);
     case 'no-free-pair':
       return advice.noFreePair(hint.table);
     case 'commit-without-fault':
@@ -78,7 +80,7 @@ export function hintText(hint: Hint, view: View): string {
 
 function hintCure(hint: Hint, view: View): string[] {
   const { words, service, subject } = view;
-  if (!('topic' in hint) || hint.kind === 'topic-created') return [];
+  if (!('topic' in hint) || hint.kind === 'topic-created' || hint.kind === 'no-acks') return [];
   const { topic } = hint;
   const record = (key: string | null, id: string) => [
     'input:',

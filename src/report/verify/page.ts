@@ -7,7 +7,8 @@ import type { CastMember, Change, Moment, Picture, PictureEnd } from '../../pict
 import type { CleanRun, Played } from '../../verify/result.js';
 import type { Table } from '../../verify/state.js';
 import { renderHtml } from '../html/page.js';
-import { cureOf, cureOfFate, lessonByCure } from './cure.js';
+import { cureOf, cureOfFate } from './cure.js';
+import { lessonByCure } from './cure-lessons.js';
 import { differencesByPlace } from './differences.js';
 import { actors, database, type Localize, momentsOf, shownRow } from './moments.js';
 import { fateText, meaningOf, outcomeSentence, weightOf } from './outcome.js';

@@ -1,7 +1,9 @@
 // Short phrases for a change, an input and a schedule.
 
 import { present } from '../../base/assert.js';
+import type { Service } from '../../service/service.js';
 import { changeOf, keyOf } from '../../verify/change.js';
+import { ownValuesOf } from '../../verify/inputs.js';
 import type { Happening } from '../../verify/result.js';
 import {
   type Change,
@@ -77,6 +79,17 @@ export function aroundFault(
     before: happenings.slice(Math.max(0, happenings.findIndex(isInputAt(input, false))), at),
     after: happenings.slice(at + 1),
   };
+}
+
+/** The only input whose own values a commit has written. */
+export function ownerOf(happening: Happening, { inputs }: Overlap, service: Service): number | null {
+  if (happening.kind !== 'commit') return null;
+  const written = new Set(happening.rows.flatMap(({ after }) => after ?? []));
+  const isText = (value: string) => Number.isNaN(Number(value));
+  const owners = inputs.filter((input) =>
+    ownValuesOf(service, input).some((value) => isText(value) && written.has(value)),
+  );
+  return owners.length === 1 ? (owners[0] ?? null) : null;
 }
 
 /** Whether an offset was committed while the change was held. */

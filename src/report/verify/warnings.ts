@@ -1,6 +1,7 @@
 // The warnings that belong to no schedule, and the questions.
 
 import type { Question } from '../../verify/judge/difference.js';
+import { copiesEntry } from '../../verify/judge/roles/user-list.js';
 import type { CleanWarning, Compared, Refused } from '../../verify/result.js';
 import { proxyRefusalText } from '../serve/commit-lines.js';
 import { refusalText, serveWordings } from '../serve/port-narrator.js';
@@ -21,6 +22,11 @@ export function warningLines({ sentence, details }: Warning, view: View): string
 
 export function cleanWarning(warning: CleanWarning, view: View): Warning {
   const { advice } = view.words;
+  if (warning.kind === 'sent-again') {
+    const line = view.code([listLine('ignore', [copiesEntry(warning.topic)], view)]);
+    const details = [...view.prose(advice.markFails), ...line];
+    return { code: warning.kind, sentence: advice.sentAgain(warning.topic, warning.copies), details };
+  }
   const [sentence, text, line] =
     warning.kind === 'unsent-outbox'
       ? [advice.unsentOutbox(warning.table), advice.relayElsewhere, 'relay: elsewhere']

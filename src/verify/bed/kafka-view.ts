@@ -41,6 +41,10 @@ export class KafkaView {
   readonly records: LogRecord[] = [];
   /** Whether a client has asked for the list of all topics. It may then never name one that is missing. */
   listsTopics = false;
+  /** The topics that have been fetched since this set was last cleared. */
+  readonly fetchedLately = new Set<string>();
+  /** The topics to which the service produces with acks=0. */
+  readonly withoutAcks = new Set<string>();
   readonly #topics = new Map<string, Log[]>();
   readonly #readers = new Map<string, Reader>();
   readonly #stableGroups = new Set<string>();
@@ -95,6 +99,7 @@ export class KafkaView {
   asked(topic: string, partition: number, offset: number): void {
     const log = this.#topics.get(topic)?.[partition];
     if (!log) return;
+    this.fetchedLately.add(topic);
     const { lowest = offset, highest = offset } = log.asked ?? {};
     log.asked = { lowest: Math.min(lowest, offset), highest: Math.max(highest, offset) };
   }

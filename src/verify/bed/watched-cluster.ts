@@ -68,6 +68,8 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
       );
     const meaning = meaningOf(request, topicName);
     const changes = meaning ? changesOf(meaning, watcher.view) : [];
+    if (request.api === 'Produce' && request.body.acks === 0)
+      for (const { topic } of meaning?.partitions ?? []) watcher.view.withoutAcks.add(topic);
     const reply = await connection.send(request);
     if (changes.length > 0 && firstErrorOf(reply) === null) for (const change of changes) watcher.changed(change);
     return reply;

@@ -35,6 +35,8 @@ const sum = (texts: readonly string[]): number => texts.reduce((total, text) => 
 function isMerged(group: readonly Difference[], { values, inputs }: Batching): boolean {
   const [{ count } = { count: { found: 0, expected: 0 } }] = group;
   if (count.found === 0 || count.found >= count.expected) return false;
+  // An event or a call that is simply gone may be told from the others only by an id or by bytes.
+  if (group.every(({ kind, place }) => kind === 'missing' && place.kind !== 'table')) return false;
   const sideOf = (side: 'expected' | 'found', kind: Difference['kind']): Item =>
     group.flatMap((each) =>
       each.kind === 'changed'

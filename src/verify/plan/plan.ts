@@ -52,7 +52,7 @@ export function planOf(service: Service, reference: Reference): { clean: CleanRu
     ),
     ...numbered('two-copies', service.hasCopies ? at('takeover', mayHandleRecord) : []),
     ...numbered('backlog', backlogs.backlog),
-    ...numbered('race', [...racePlans(planning), ...backlogs.race]),
+    ...numbered('race', [...backlogs.race, ...racePlans(planning)]),
     ...numbered('statement', statementPlans(planning)),
     ...numbered('deploy', [...backlogs.deploy, ...ofWork.map((site) => alone({ kind: 'sigterm', site }))]),
     ...numbered('rebalance', backlogs.rebalance),
@@ -107,6 +107,7 @@ function cleanRunOf(planning: Planning): CleanRun {
     inboxes: roles.tablesOf('inbox'),
     outboxes: roles.tablesOf('outbox', 'unsent-outbox'),
     hints: [
+      ...reference.plays[0].withoutAcks.map((topic) => ({ kind: 'no-acks', topic }) as const),
       ...hintsOf(service, reference),
       ...created.map(({ name }) => ({ kind: 'topic-created', topic: name }) as const),
       ...unbroken(sites, reference),

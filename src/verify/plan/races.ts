@@ -40,7 +40,10 @@ export function racePlans(planning: Planning): Plan[] {
     const [held] = isFirst ? commitsOf(planning, index) : [];
     return held ? planOf({ held, other: index }, widest) : [];
   });
-  return [...ofPairs, ...ofRepeats.slice(0, most.pairs)];
+  // A worker that is busy with the end of one input may miss the signal of the next.
+  const last = service.input.length > 1 ? planning.sites.byInput[0]?.at(-1)?.site : undefined;
+  const isNews = last && (planning.sites.byInput[0]?.length ?? 0) > 1;
+  return [...ofPairs, ...ofRepeats.slice(0, most.pairs), ...(isNews ? [planOf({ held: last, other: 1 }, 1)] : [])];
 }
 
 /** The outboxes whose relay marks no row, if no two inputs can add to them at once. Such a relay may pass a late row. */

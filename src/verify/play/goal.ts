@@ -17,9 +17,9 @@ export class Goal {
   readonly stall: number;
   /** Set for a request without a success, which may also have done nothing at all. */
   mayBeUndone = false;
-  /** For inputs that overlap: where their other orders end, and whether yet another state is right. */
+  /** For inputs that overlap: where their other orders end. */
   otherEnds: readonly State[] = [];
-  accepts: (state: State) => boolean = () => false;
+  #accepts: (state: State) => boolean = () => false;
   #judged: { readonly state: State; readonly match: Arrival } | null = null;
 
   /** `input` is -1 for the state before the first. */
@@ -35,6 +35,10 @@ export class Goal {
     this.stall = Math.max(least, 1.5 * this.after.milliseconds + reference.pace);
   }
 
+  alsoAccept(isRight: (state: State) => boolean): void {
+    [this.#accepts, this.#judged] = [isRight, null];
+  }
+
   /** By the state alone. */
   async match(): Promise<Arrival> {
     const state = await this.bed.state();
@@ -42,7 +46,7 @@ export class Goal {
       const equals = (expected: State) =>
         expected.tables.every(({ name }) => state.tables.some((table) => table.name === name)) &&
         this.reference.judge.compare(expected, state).length === 0;
-      const isRight = [this.after.state, ...this.otherEnds].some(equals) || this.accepts(state);
+      const isRight = [this.after.state, ...this.otherEnds].some(equals) || this.#accepts(state);
       this.#judged = { state, match: isRight ? 'handled' : equals(this.before.state) ? 'undone' : 'stalled' };
     }
     return this.#judged.match === 'undone' && !this.mayBeUndone ? 'stalled' : this.#judged.match;

@@ -51,9 +51,9 @@ export class OverlapPlayer extends Player {
     const { bed, feed, context } = this;
     const { reference } = context;
     const goal = this.#goal;
-    if (feed.copies === 2) await addSecondCopy(bed, reference, goal.stall, 'is-in');
     // An input that waits for one of the race cannot come before it.
     const isReady = await feedInOrder(bed, reference, earlierOf(feed));
+    if (isReady && feed.copies === 2) await addSecondCopy(bed, reference, goal.stall, 'is-in');
     if (!isReady || !(await (feed.way === 'race' ? this.#race() : this.#backlog()))) return 'same';
     this.hasFedOtherwise = true;
     const [fault] = this.schedule.faults;
@@ -61,7 +61,7 @@ export class OverlapPlayer extends Player {
       const expected = fault.kind === 'garbage' ? goal.after.state : context.endOf(orderWithout(feed, fault.input));
       const poisoned = { goal, feed, poison: fault, before: this.#before, isBusy: () => this.faults?.isBusy ?? false };
       const end = await fateOf(
-        { ...poisoned, expected: present(expected, 'control run') },
+        { ...poisoned, lastHitAt: () => this.faults?.lastHitAt ?? 0, expected: present(expected, 'control run') },
         context.waitingAt(goal.input),
       );
       if ('finding' in end) return this.faults?.fired ? end : 'same';
@@ -76,8 +76,10 @@ export class OverlapPlayer extends Player {
     const { bed, feed, context } = this;
     const [goal, before, orders] = [this.#goal, this.#before, this.#otherOrders()];
     goal.otherEnds = orders.flatMap((order) => context.endOf(order) ?? []);
-    goal.accepts = (state) => this.#groupingOf(state) !== null;
-    const arrival = await this.reach(goal, true);
+    let arrival = await this.reach(goal, true);
+    // Work that is under way may look like a batch, so only a service at rest gets that benefit.
+    goal.alsoAccept((state) => this.#groupingOf(state) !== null);
+    if (arrival === 'stalled' && (await goal.match()) === 'handled') arrival = await this.reach(goal, true);
     if (arrival === 'stalled' && goal.otherEnds.length < orders.length) {
       const state = await bed.state();
       const finding = findingOf(goal, before, state, (await bed.lack()) !== null);

@@ -6,6 +6,7 @@ import type { Fate } from '../result.js';
 import type { Overlap, Poison } from '../schedule.js';
 import type { State } from '../state.js';
 import { tablesNamed } from '../statement.js';
+import { timing } from '../timing.js';
 import { garbage } from './faults/faults.js';
 import type { Goal } from './goal.js';
 import { findingOf, mostPatiences, type Suspicion, type Waiting } from './last-chance.js';
@@ -18,6 +19,8 @@ export interface Poisoned {
   readonly expected: State;
   readonly before: State;
   isBusy(): boolean;
+  /** When the record has last been refused. */
+  lastHitAt(): number;
 }
 
 /** Only a service that has gone on, and has done the other records, needs no patience. */
@@ -26,7 +29,7 @@ export async function fateOf(poisoned: Poisoned, waiting: Waiting): Promise<Fate
   const { bed } = goal;
   const { journal, service } = bed;
   const latest = bed.now + service.startTimeout + mostPatiences * service.patience;
-  const end = () => Math.min(journal.activeAt, latest) + Math.max(goal.stall, service.patience);
+  const end = () => Math.min(journal.activeAt, latest) + goal.stall + Math.max(timing.stall, service.patience);
   let rests = false;
   for (; ; await bed.pause(rests ? 250 : undefined)) {
     const state = await bed.state();
@@ -39,7 +42,7 @@ export async function fateOf(poisoned: Poisoned, waiting: Waiting): Promise<Fate
   }
 }
 
-function judged({ goal, feed, poison, expected, before }: Poisoned, state: State): Fate | Suspicion {
+function judged({ goal, feed, poison, expected, before, lastHitAt }: Poisoned, state: State): Fate | Suspicion {
   const { bed, reference } = goal;
   const { judge } = reference;
   const differences = judge.compare(expected, state);
@@ -59,9 +62,9 @@ function judged({ goal, feed, poison, expected, before }: Poisoned, state: State
   if (copies.length > 0 || (way === 'doubled' && poison.kind === 'refusal'))
     return suspicion({ name: 'doubled' }, [...copies, ...changed]);
   const lacksWork = missing.length > 0 || way === 'lost';
-  // A group that keeps its offsets elsewhere always has a lag.
-  if (bed.crashLoop() || goal.lags().length > 0 || (lacksWork && bed.journal.kafka.lags().length > 0))
-    return { name: 'blocks' };
+  // The offsets may be ahead of the work, or may be kept elsewhere, so that the group always has a lag.
+  const isWaiting = lastHitAt() > bed.journal.activeAt + goal.stall || bed.journal.kafka.lags().length > 0;
+  if (bed.crashLoop() || goal.lags().length > 0 || (lacksWork && isWaiting)) return { name: 'blocks' };
   const kept = differences.filter((each) => each.kind === 'extra' || (each.kind === 'changed' && isInInbox(each)));
   if (!lacksWork) {
     const hasIt = ({ item }: Difference) => item.some(([, text]) => text?.includes(garbage.value));

@@ -72,6 +72,9 @@ export const advice = {
 
   unsentOutbox: (table: string) =>
     `The table ${table} looks like an outbox, but without faults it has rows that leave in no event or call. So their relay is not tested.`,
+  sentAgain: (topic: string, copies: number) =>
+    `Without faults, the service has sent one event to ${topic} ${copies} times.`,
+  markFails: 'Usually the relay fails to mark the row, and sends it in every round. If the repeats are meant, say so:',
   relayElsewhere:
     'Start the relay in "processes", and declare its topics in "topics". If it runs elsewhere on purpose, say so.',
   uncommitted: (group: string, topic: string, hasCommitted: boolean) =>
@@ -90,6 +93,7 @@ export const advice = {
     `No record of ${topic} has another behind it in its partition, so a consumer that skips a failed record would pass.`,
   commitWithoutFault: (table: string) =>
     `A COMMIT that writes only ${table} gets no fault: the service makes it without input too, or not in every run.`,
+  noAcks: (topic: string) => `The service produces to ${topic} with acks=0, so it never learns that a record was lost.`,
   noFreePair: (table: string) =>
     `The relay marks no row of ${table}, so it may pass one that commits late. No two inputs can show that: they wait for the same row, or share a partition. Add one about another order or customer, and for records give the topic two partitions.`,
   addRecord: 'Add a second record with the same key and another id.',

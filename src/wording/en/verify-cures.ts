@@ -36,6 +36,10 @@ export const cures = {
     'Usually the relay marks or deletes the outbox row before it sends. Send first, and mark the row after the ack.',
   'no-ack':
     "Usually the relay marks the outbox row without waiting for the broker's ack, or ignores its error. Mark the row only after the ack.",
+  'acks-0':
+    'With acks=0 the broker sends no reply, so a record that meets an error or a closed connection looks sent. Set acks=all.',
+  'unlocked-worker':
+    'Usually the workers of both copies pick the same waiting row. Pick it with SELECT ... FOR UPDATE SKIP LOCKED, in the transaction that does the work and marks it.',
   'claim-stays':
     'Usually the relay has claimed the outbox row and never returns to it. Let a claim expire. If yours expires later than verify waits, raise --patience.',
   'dual-write':
@@ -56,6 +60,8 @@ export const cures = {
     'Usually the work is not tried again after an error: a loop has ended, or waits for ever. Retry it, or let the process exit.',
   'no-reconnect':
     'Usually a connection is opened once and never again, as one for LISTEN or a lock. Open it again when it closes, and then look for the work that has come meanwhile.',
+  'missed-wake-up':
+    'Usually a worker waits for a signal, and the signal comes while it is still busy. Look for work once more before each wait, or give the wait a time limit.',
   'lost-update':
     'Usually the handler reads a row and writes back what it has worked out, while another does the same. Let the UPDATE do the sum, or read with SELECT ... FOR UPDATE.',
   'check-then-act':
@@ -63,7 +69,7 @@ export const cures = {
   cursor:
     'Usually the relay remembers the highest id or time that it has sent, and a row that commits later has a lower one. Mark each row as sent, or read only below pg_snapshot_xmin.',
   unordered:
-    'Usually the rows of a batch are read without ORDER BY, or are handled side by side. Handle those with one key in turn, oldest first.',
+    'Usually the items of a batch are handled side by side, or are read without ORDER BY. Handle those with one key in turn, oldest first.',
   'sends-in-background':
     'Usually the handler does not wait for its send, and the offset is committed while the message is still in memory. Wait for the ack, or flush, before the commit.',
   shutdown:

@@ -42,7 +42,9 @@ async function expectVerdict(name: string, round: number): Promise<void> {
   expect({ code, named }, out + err).toEqual({ code: findings.length > 0 ? 1 : 0, named: findings });
 }
 
-for (const name of names.length > 0 ? names.filter((each) => !each.startsWith('labelled')) : Object.keys(services)) {
+for (const name of names.length > 0
+  ? names.filter((each) => !/^(?:labelled|reported)/.test(each))
+  : Object.keys(services)) {
   if (isBuildOnly) test(`${name} builds`, () => build(name));
   const verdict = services[name]?.findings.join(', ') || 'passes';
   for (let round = 1; !isBuildOnly && round <= repeat; round++) {

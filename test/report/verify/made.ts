@@ -200,6 +200,7 @@ export interface Sketch {
   readonly fate?: Fate;
   /** Unless given, they follow from the kind. */
   readonly feed?: Feed;
+  readonly hints?: CleanRun['hints'];
   readonly faults?: (site: Site) => Fault[];
 }
 
@@ -238,7 +239,7 @@ export function made(sketch: Sketch) {
     numbered: sites,
     inboxes: ['inbox'],
     outboxes: ['outbox'],
-    hints: [],
+    hints: sketch.hints ?? [],
     warnings: [],
   };
   return { played, finding, clean };

@@ -38,6 +38,15 @@ export const overlapSketches = {
       does.produce(),
     ],
   },
+  'missed-wake-up': {
+    ...{ ...lostRecord, id: 'race-2', kind: 'race', at: 1, outcome: 'needs-restart' },
+    feed: { ...race, inputs: [0, 1], copies: 1 },
+    faults: (site) => [{ kind: 'delay', site }],
+    steps: [
+      [...does.record(), does.commit(rows.marked), does.fault(offset, 'held'), ...does.record(1)],
+      [does.fault(offset, 'released'), does.offset(), ...does.service('stopped', 'restarted'), does.fetch(1)],
+    ],
+  },
   'lost-update': {
     ...lostRecord,
     ...{ id: 'race-1', kind: 'race', differences: [differs.field('reserved', '3', '5')] },

@@ -10,7 +10,8 @@ import { junitReporter } from '../../../src/report/reporters/junit.js';
 import { tapReporter } from '../../../src/report/reporters/tap.js';
 import { additionLines, ignoreAddition } from '../../../src/report/verify/addition.js';
 import { summaryOf } from '../../../src/report/verify/cases.js';
-import { cureOf, cureOfFate, lessonByCure } from '../../../src/report/verify/cure.js';
+import { cureOf, cureOfFate } from '../../../src/report/verify/cure.js';
+import { lessonByCure } from '../../../src/report/verify/cure-lessons.js';
 import { schedulePicture } from '../../../src/report/verify/page.js';
 import { TextReport } from '../../../src/report/verify/text-report.js';
 import { type Ending, statusOf } from '../../../src/report/verify/verdict.js';
@@ -57,6 +58,7 @@ const clean: CleanRun = {
 };
 const warnings: CleanRun['warnings'] = [
   { kind: 'unsent-outbox', table: 'outbox' },
+  { kind: 'sent-again', topic: 'order-events', copies: 31 },
   ...[false, true].map(
     (hasCommitted) => ({ kind: 'uncommitted', group: 'stock', topic: 'orders', hasCommitted }) as const,
   ),
@@ -240,7 +242,7 @@ test('with --strict, each kind of warning fails, in the exit code and in the rep
     'passed passed',
     'passed failed question',
     'passed failed parked',
-    'passed failed unsent-outbox uncommitted uncommitted',
+    'passed failed unsent-outbox sent-again uncommitted uncommitted',
     'passed failed refused',
   ]);
 });

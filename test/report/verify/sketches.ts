@@ -1,8 +1,9 @@
-import type { Cure } from '../../../src/report/verify/cure.js';
+import type { Cure } from '../../../src/report/verify/cure-lessons.js';
 import { changes, differs, does, rows, type Sketch } from './made.js';
 import { overlapSketches } from './overlap-sketches.js';
 
 const { work, marker, marked, claim, offset, order, withOutbox, mark, produce, call } = changes;
+const worker = { kind: 'commit', writes: [{ table: 'inbox', kind: 'update' }, ...work.writes] } as const;
 const kill = does.service('killed', 'restarted');
 const restart = does.service('stopped', 'restarted');
 const consumer = { id: '1a', kind: 'kill', usual: [work, offset] } as const;
@@ -284,6 +285,19 @@ export const sketches: Readonly<Record<Cure, Sketch>> = {
     differences: [
       differs.field('note', `${'long '.repeat(40)}second`, `${'long '.repeat(40)}first`),
       differs.field('tags[0].name', null, ' a\u001b[2J\n'),
+    ],
+  },
+  'acks-0': {
+    ...{ ...lostEvent, id: '3b', kind: 'lost-request', usual: [withOutbox, produce, mark], at: 1 },
+    hints: [{ kind: 'no-acks', topic: 'order-events' }],
+    steps: [placed, does.fault(produce, 'lost-request'), does.commit(rows.mark)],
+  },
+  'unlocked-worker': {
+    ...{ ...doubled, id: 'two-copies-2', kind: 'two-copies', usual: [marker, offset, worker], at: 2 },
+    steps: [
+      [...does.record(), does.commit(rows.marker), does.offset(), does.fault(worker, 'held')],
+      [...does.service('frozen', 'second-copy', 'thawed'), does.fault(worker, 'released')],
+      [does.commit([...rows.again, { table: 'inbox', kind: 'update', before: ['e1'], after: ['e1'] }])],
     ],
   },
   ...overlapSketches,

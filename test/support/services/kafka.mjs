@@ -19,7 +19,7 @@ export function connectProducer() {
 }
 
 export function sendRecord(topic, record) {
-  return producer.send({ topic, messages: [record] });
+  return producer.send({ topic, messages: [record], acks: Number(process.env.ACKS ?? -1) });
 }
 
 export function publish(topic, key, value) {

@@ -33,6 +33,11 @@ test.each<[string, State, State, string[]?]>([
   ['one row with half of the sum', totals([1, 30], [1, 50]), totals([1, 50])],
   ['one call with one of the two', sent(['anna'], ['boris']), sent(['boris'])],
   ['a counter that two commits have raised by one', counter(2), counter(1)],
+  [
+    'a missing event without a value of the input',
+    state(event('out', 'a', 'paid'), event('out', 'b', 'paid')),
+    state(event('out', 'a', 'paid')),
+  ],
   ['a missing row', payments(['anna', 30], ['boris', 50]), payments(['anna', 30]), ['payments']],
   ['a smaller amount', payments(['anna', 80]), payments(['anna', 30]), ['payments']],
   [

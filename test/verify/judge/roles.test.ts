@@ -37,6 +37,17 @@ it.each([
   expect([roles.tablesOf('outbox'), roles.tablesOf('unsent-outbox')]).toEqual([[name], []]);
 });
 
+it.each([
+  [{ user: 'anna' }, ['outbox']],
+  [{ note: 'ping' }, []],
+])('an outbox that only points to its payment is sent if a call has a value of that payment: %j', (body, sent) => {
+  const outbox = (at: Value) => table('outbox: id key ->payments.id, sent_at timestamptz', ['e1', at]);
+  const payment = table('payments: id key, user, amount int8', ['e1', 'anna', 30]);
+  const end = (run: number) => state(payment, outbox(stamp(run)), call('POST /drafts', body));
+  const commits = [commit([], [payment, outbox(null)]), commit([payment, outbox(null)], end(1).tables)];
+  expect(judgeOf(end, { given, commits, polled: ['outbox'] }).judge.roles.tablesOf('outbox')).toEqual(sent);
+});
+
 describe.each(['outbox', 'ishodyashie', 'исходящие'])('an outbox called %s', (name) => {
   const payload = (run: number) => ({ id: uuid(run), user: 'anna' });
   const outbox = (column: string, run: number, sent: Value, value: Value) =>

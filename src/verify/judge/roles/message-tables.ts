@@ -106,12 +106,24 @@ export class MessageTables {
       const isJoined = rows.some(({ insertedWith }) => insertedWith.some(isQueue));
       const isTailed = isPolled && !isMarked && !isJoined && isBesideWork && !observed.isUpdated(table);
       const source = isTailed ? 'likeness' : isOutboxName(table.name) ? 'name' : null;
-      return isSent && source ? ({ kind: 'outbox', source, isPure: false } as const) : null;
+      const isPointer = isRelayed && rows.every((row) => this.pointsToSent(row, taken));
+      return (isSent || isPointer) && source ? ({ kind: 'outbox', source, isPure: false } as const) : null;
     }
     const isPure = holdsAll
       ? rows.every(({ last }) => !this.hasAmountBesideDocument(last)) || (isRelayed && isBesideWork)
       : isBesideWork;
     return { kind: isSent ? 'outbox' : 'unsent-outbox', source: 'observation', isPure } as const;
+  }
+
+  /** Whether the row shares a value with one that was inserted with it, and that one with a sent message. */
+  private pointsToSent({ last, insertedWith }: NewRow, taken: ReadonlyMap<Entry, number>): boolean {
+    const { messages, observed } = this;
+    const share = (one: Entry, other: Entry) =>
+      [...messages.linksOf(one)].some((link) => messages.linksOf(other).has(link));
+    const subject = insertedWith.flatMap(
+      (name) => observed.newRows.get(name)?.find((row) => share(last, row.last)) ?? [],
+    );
+    return subject.some((row) => messages.sentWith(row.last).some((sent) => !taken.has(sent) && share(row.last, sent)));
   }
 
   private otherOf(table: Table, rows: readonly NewRow[]): Omit<MessageTable, 'rows'> | null {

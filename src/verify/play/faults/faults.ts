@@ -26,6 +26,10 @@ export class Faults {
     return this.#armed.filter(({ hasFired }) => hasFired).length;
   }
 
+  get lastHitAt(): number {
+    return this.#armed[0]?.lastHitAt ?? 0;
+  }
+
   get isBusy(): boolean {
     return this.#armed.some(({ isBusy }) => isBusy);
   }

@@ -15,6 +15,7 @@ export interface Stage {
 /** One fault of a schedule, from the moment at which it is armed. */
 export abstract class Injection {
   hasFired = false;
+  lastHitAt = 0;
   /** While this is set the fault is still at work, and nothing may be judged. */
   isBusy = false;
 
@@ -22,6 +23,7 @@ export abstract class Injection {
 
   /** Call it each time that the fault hits. Returns whether that is the first time. */
   protected fires(): boolean {
+    this.lastHitAt = this.stage.bed.now;
     if (this.hasFired) return false;
     this.hasFired = true;
     this.stage.bed.journal.active();

@@ -82,6 +82,15 @@ export const consumers = {
     }),
   }),
   blocks: (isFixed) => ({ batch: inTurn(isFixed ? orElse(park) : book) }),
+  // The offsets are committed at once, and the records wait in memory.
+  'blocks-in-memory'() {
+    let queue = Promise.resolve();
+    return {
+      async batch(messages) {
+        queue = queue.then(() => inTurn(book)(messages));
+      },
+    };
+  },
   drops: () => ({ batch: inTurn(orElse(() => {})) }),
   // One bad record ends the whole fetch.
   'drops-batch': () => ({

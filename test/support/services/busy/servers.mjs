@@ -75,6 +75,18 @@ export const servers = {
       );
     return { request: place, relay };
   },
+  // The flag is cleared after the pass, so a row that comes during it is forgotten.
+  'wake-up'(isFixed) {
+    let hasNews = true;
+    const relay = () =>
+      every(100, async () => {
+        if (!hasNews) return;
+        if (isFixed) hasNews = false;
+        await drain();
+        if (!isFixed) hasNews = false;
+      });
+    return { relay, request: (body) => place(body).finally(() => (hasNews = true)) };
+  },
   // Both withdrawals see enough money. In the twin, whichever comes second is declined.
   overdraft: (isFixed) => ({
     request: (body) =>

@@ -27,6 +27,10 @@ function burn(milliseconds) {
 const others = {
   'no-relay': { ...withOutbox, relay: undefined },
   'marks-only': { ...withOutbox, relay: (ask) => relay(ask, async () => {}) },
+  'never-marks': {
+    ...withOutbox,
+    relay: (ask, send) => relay((text, ...values) => (text.startsWith('UPDATE') ? [] : ask(text, ...values)), send),
+  },
   'topic-in-env': { ...withOutbox, relay: listing(() => process.env.EVENTS) },
   'topic-in-code': { ...withOutbox, relay: listing(() => 'order-events') },
   replication: {
@@ -55,6 +59,19 @@ const others = {
       const count = existsSync(file) ? Number(readFileSync(file, 'utf8')) : 0;
       writeFileSync(file, String(count + 1));
       if (event.id === 'e1' || count % 2 === 0) await withOrders.handle(ask, event);
+    },
+  },
+  // Its start reads a topic of snapshots, and then leaves it.
+  'reads-at-start': {
+    ...withOrders,
+    async start() {
+      const { kafka } = await import('../kafka.mjs');
+      const reader = kafka.consumer({ groupId: randomUUID(), maxWaitTimeInMs: 50 });
+      const hasFetched = new Promise((resolve) => reader.on(reader.events.FETCH, resolve));
+      await reader.connect();
+      await reader.subscribe({ topic: 'snapshots' });
+      await Promise.all([reader.run({ eachMessage() {} }), hasFetched]);
+      await reader.disconnect();
     },
   },
   'slow-start': { ...withOrders, start: () => burn(4000) },

@@ -1,0 +1,16 @@
+setup: [./schema.sql]
+topics:
+  order-events: { partitions: 3 }
+env: { FIXED: '1' }
+processes:
+  service:
+    run: node main.mjs
+input:
+  - http:
+      post: /orders
+      json: { id: o1, customer: anna, total: 70 }
+      idempotent: true
+  - http:
+      post: /orders
+      json: { id: o2, customer: ben, total: 25 }
+      idempotent: true

@@ -1,0 +1,19 @@
+setup: [./schema.sql]
+topics:
+  application-events: { partitions: 3, ordered: true }
+processes:
+  service:
+    run: node main.mjs
+input:
+  - http:
+      post: /applications/status
+      json: { change_id: c1, id: a1, status: submitted }
+      idempotent: true
+  - http:
+      post: /applications/status
+      json: { change_id: c2, id: a1, status: signed }
+      idempotent: true
+  - http:
+      post: /applications/status
+      json: { change_id: c3, id: a1, status: approved }
+      idempotent: true
