@@ -33,6 +33,7 @@ export function findMeanings(input: string, language: Language): readonly Term[]
   // The id of a schedule, such as outage-2, stands for its kind.
   const wanted = normalizeName(input)
     .replace(/:$/, '')
+    .replace(/^.+\+\d[ad]$/, 'recovery')
     .replace(
       /^(hold|outage|two-copies|backlog|race|statement|deploy|rebalance|process|poison)-\d+$|^(restart)-(?:postgres|kafka)$/,
       '$1$2',

@@ -4,7 +4,7 @@ import type { Ground } from './bed/servers.js';
 import { startService } from './bed/start-service.js';
 import { type Habits, TestBed } from './bed/test-bed.js';
 import { type Checkpoint, type CleanPlay, commitsOf, isSameReader } from './checkpoint.js';
-import { unhandledRecord } from './clean-verdict.js';
+import { restlessness, unhandledRecord } from './clean-verdict.js';
 import { shiftSequences } from './database/shift-sequences.js';
 import type { Judge } from './judge/judge.js';
 import { guessTopics, MissingTopics, tellsOfUnknownTopic, UnnamedTopic } from './missing-topics.js';
@@ -197,7 +197,7 @@ async function comeToRest(bed: TestBed, input: number, pace: number, lagging: re
       const changes = input < 0 ? journal.takeChanges() : [];
       const tables = tablesWritten(changes, 3);
       if (tables.length > 0) throw new Restless(tables, commitsOf(changes));
-      throw new CannotVerify({ kind: 'never-quiet', input, differences: bed.judge.compare(previous, state) });
+      throw restlessness(service, input, bed.judge.compare(previous, state));
     }
     if (bed.now - begun < limit / 2) previous = state;
     await bed.pause();

@@ -3,6 +3,8 @@
 import type { Service } from '../service/service.js';
 import type { Lag } from './bed/kafka-view.js';
 import type { Checkpoint, CleanPlay } from './checkpoint.js';
+import { valuesOf } from './inputs.js';
+import type { Difference } from './judge/difference.js';
 import { groupBy } from './judge/groups.js';
 import type { Judge } from './judge/judge.js';
 import { copiesEntry } from './judge/roles/user-list.js';
@@ -63,6 +65,14 @@ function repeatsOf({ input, ignore }: Service, start: State, end: State): CleanW
     const copies = [...same.values()].reduce((most, { length }) => Math.max(most, length), 0);
     return copies > Math.max(2, input.length) && !isLeftOut(topic) ? { kind: 'sent-again', topic, copies } : [];
   });
+}
+
+/** What keeps changing may be background work. It is not if it is ever more copies of something with a value of the input. */
+export function restlessness(service: Service, input: number, differences: readonly Difference[]): CannotVerify {
+  const values = valuesOf(service.input[input]).filter((value) => Number.isNaN(Number(value)));
+  const isRepeat = (each: Difference) =>
+    each.kind === 'extra' && each.isCopy && each.item.some(([, text]) => values.includes(text ?? ''));
+  return new CannotVerify({ kind: differences.some(isRepeat) ? 'work-repeats' : 'never-quiet', input, differences });
 }
 
 /** Two runs without faults differ after an input. If one only lacks work of the other, that is a finding. */

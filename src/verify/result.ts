@@ -145,7 +145,7 @@ export type Hint =
   /** The input changes this table in a commit that no schedule can single out. */
   | { readonly kind: 'commit-without-fault'; readonly table: string };
 
-/** Why the run without faults gives nothing to compare with. `unhandled` and `work-varies` are failures of the service. */
+/** Why the run without faults gives nothing to compare with. `unhandled`, `work-varies` and `work-repeats` are failures of the service. */
 export type Obstacle =
   | { readonly kind: 'setup-failed'; readonly step: string; readonly detail: string }
   | { readonly kind: 'port-taken'; readonly port: number }
@@ -162,7 +162,9 @@ export type Obstacle =
   /** No input has changed a table, a topic or a stub. `statuses` are those of the requests. */
   | { readonly kind: 'nothing-changed'; readonly statuses: readonly number[] }
   | {
-      readonly kind: 'never-quiet' /** -1 before the first. */;
+      /** With `work-repeats`, what keeps changing is the work of the input, done again and again. */
+      readonly kind: 'never-quiet' | 'work-repeats';
+      /** -1 before the first. */
       readonly input: number;
       readonly differences: readonly Difference[];
     }

@@ -20,6 +20,9 @@ describe.each(LANGUAGES)('in %s', (language) => {
 
   test('the id of a schedule leads to its kind', () => {
     expect(found('two-copies-1')).toEqual(['verify-schedule two-copies']);
+    expect(['race-2', 'restart-kafka', '3d+1a'].map((id) => found(id).join())).toEqual(
+      ['race', 'restart', 'recovery'].map((kind) => expect.stringContaining(`verify-schedule ${kind}`)),
+    );
   });
 
   test('a word keeps its other meanings, which come first', () => {

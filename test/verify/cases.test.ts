@@ -131,6 +131,7 @@ slow.describe('a service', () => {
       ['replication', { kind: 'refused', server: 'postgres', refusal: { reason: 'replication' } }, {}],
       ['poison', { kind: 'unhandled', input: 1, group: 'cases', topic: 'in' }, {}],
       ['by-chance', { kind: 'work-varies' }, { env: { MARK_FILE: join(folder, 'count') }, patience: 1500 }],
+      ['copies-for-ever', { kind: 'work-repeats', input: 0 }, { patience: 1000 }],
       ['endless-start', { kind: 'still-starting' }, { startTimeout: 1500 }],
     ] as const)
       slow.test(`stops as ${obstacle.kind}: ${name}`, () =>

@@ -196,7 +196,9 @@ function ofLost(found: Case): Cure | null {
   if (!isRequest && goesOn && hasRetried) return 'gives-up';
   if (lasted.some(isCommit)) {
     const rest = usual.slice(lasted.length).filter((change) => makesDifference(change, found));
-    if (rest.some(isCommit) && offset < 0) return 'marker-first';
+    // A relay that has marked its row after the failure has not taken anything for done: it has not noticed.
+    const isMarkedAfter = changesIn(after).some((change) => writesAny(change, found.clean.outboxes));
+    if (rest.some(isCommit) && offset < 0) return isMarkedAfter && how !== 'kill' ? null : 'marker-first';
     return rest.length > 0 && !rest.some(isCommit) && !usesOutbox(found) ? 'dual-write' : null;
   }
   const isSuccess = (each: Happening) => each.kind === 'response' && each.status !== null && each.status < 300;

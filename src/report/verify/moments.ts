@@ -214,6 +214,8 @@ class Drawer {
     if (what === 'killed' || what === 'stopped' || what === 'terminated')
       changes.push(...this.#positions.splice(0).map((each) => ({ ...each, offset: null })));
     if (what === 'thawed') return { actor, changes, notes: [this.local(({ words }) => words.story.page.bothCopies)] };
+    if (what === 'second-copy' && this.#service === actors.first)
+      return { actor, changes, notes: [this.local(({ words }) => words.story.page.whichCopy)] };
     const held = what === 'killed' ? this.#held?.message : undefined;
     if (!held) return { actor, changes };
     this.#held = null;

@@ -39,7 +39,7 @@ function variablesFor(log: readonly string[]) {
 }
 
 /** Whether the service is at fault, and not the way in which it is verified. */
-export const isFinding = ({ kind }: Obstacle): boolean => kind === 'unhandled' || kind === 'work-varies';
+export const isFinding = ({ kind }: Obstacle): boolean => ['unhandled', 'work-varies', 'work-repeats'].includes(kind);
 
 export function obstacleSentence({ obstacle, log }: CannotVerify, view: View): string {
   const { what } = explain(obstacle, log, view);
@@ -189,6 +189,12 @@ function explainRun(
         what: words.neverQuiet(obstacle.input < 0 ? null : inputText(obstacle.input, view)),
         evidence: listed(words.keepsChanging, obstacle.differences, view),
         advice: [[words.ignoreBackground, ignoring(obstacle.differences, view)]],
+      };
+    case 'work-repeats':
+      return {
+        what: words.workRepeats(inputText(obstacle.input, view)),
+        evidence: listed(words.keepsChanging, obstacle.differences, view),
+        advice: [[words.findLoop]],
       };
     case 'clean-runs-differ':
     case 'work-varies':

@@ -73,7 +73,7 @@ export class Journal {
   }
 
   add(happening: Untimed<Happening>): void {
-    if (happening.kind === 'input') this.#firstInputAt ??= this.clock.now();
+    if (['input', 'backlog', 'server'].includes(happening.kind)) this.#firstInputAt ??= this.clock.now();
     if (happening.kind === 'fetched') this.#hasFetched = true;
     if (this.#firstInputAt === null || this.happenings.length >= most.happenings) return;
     this.happenings.push({ ...happening, at: Math.round(this.clock.now() - this.#firstInputAt) });

@@ -118,7 +118,10 @@ function parkingOf({ mismatches, entries, roles }: Evidence, lacksWork: boolean)
     mismatches.flatMap(({ kind, fact }) => (kind === 'missing' ? [] : JSON.stringify(fact.entry.item))),
   );
   const isNamed = ({ place }: Entry) => roles.kindOf(place) === 'dead-letters';
+  // A row that says "failed" in an event which has gone out is an answer, and no work that waits.
+  const hasAnswered = mismatches.some(({ kind, fact }) => kind === 'changed' && fact.entry.place.kind === 'topic');
   const isParked = (entry: Entry) => {
+    if (hasAnswered && roles.kindOf(entry.place) === 'outbox') return false;
     const isWaiting = waiting.has(JSON.stringify(entry.item));
     return (lacksWork || (isWaiting && (isNamed(entry) || entry.table !== null))) && roles.isParked(entry, isWaiting);
   };
@@ -128,11 +131,14 @@ function parkingOf({ mismatches, entries, roles }: Evidence, lacksWork: boolean)
 /** The service has answered a passing error with another final status: the work is neither forgotten nor kept. */
 function isRefusal(mismatch: Mismatch, evidence: Evidence): boolean {
   const { entry } = mismatch.fact;
+  const areWords = ({ expected, found }: Change) =>
+    [expected, found].every((cell) => /^[\p{L}_. -]{2,40}$/u.test(cell?.leaf.text ?? ''));
+  if (mismatch.kind === 'changed' && entry.place.kind === 'topic') return mismatch.changes.some(areWords);
   if (mismatch.kind !== 'changed' || entry.table === null || holdsMessages(entry.place, evidence)) return false;
   const old = rowIn(evidence.before, mismatch.expected.entry);
   return mismatch.changes.some(
     ({ expected, found, path }) =>
-      [expected, found].every((cell) => /^[\p{L}_ -]{2,40}$/u.test(cell?.leaf.text ?? '')) &&
+      areWords({ expected, found, path }) &&
       found !== undefined &&
       found.leaf.text !== old?.leaves.find((leaf) => leaf.path === path)?.text &&
       !found.leaf.text?.startsWith(expected?.leaf.text ?? '') &&

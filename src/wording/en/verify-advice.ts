@@ -55,6 +55,9 @@ export const advice = {
   sharedState:
     'If the runs share something, such as Redis or a file, play them one at a time, and clear it in the setup.',
   workVaries: 'Work is lost or doubled without any fault: of two runs with the same input, one lacks work of the other',
+  workRepeats: (input: string) =>
+    `Work is doubled without any fault: the service does that of ${input} again and again`,
+  findLoop: 'Look for a row that is never marked as done, or for a message that causes itself.',
   findRace:
     'The same input must cause the same work. Look for work that is not awaited, for a race, or for a choice by chance.',
   unhandled: (input: string) => `Stuck without any fault, at ${input}`,

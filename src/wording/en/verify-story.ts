@@ -109,6 +109,7 @@ export const story = {
   page: {
     summary: 'The real service ran this schedule. The picture shows what its servers saw.',
     bothCopies: 'The servers cannot tell the two copies apart, so the picture draws all later work from the first.',
+    whichCopy: 'The servers cannot tell the two copies apart, so the picture may draw the work of one from the other.',
     same: 'The service ends where it ends without faults.',
     again: 'Play this schedule again.',
     lesson: 'The lesson about this mistake.',

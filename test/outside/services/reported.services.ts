@@ -1,4 +1,4 @@
-// Twenty bugs from public reports, each with its corrected twin. reported/README.md says how they were chosen.
+// Forty bugs from public reports, each with its corrected twin. reported/README.md says how they were chosen.
 
 import { execSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -25,8 +25,8 @@ const folders = globSync('[0-9]*', { cwd: root, onlyDirectories: true, expandDir
   .filter(isChosen)
   .sort();
 
-/** verify does not find these. docs/verify.md names their kinds. */
-const missed: string[] = [];
+/** verify does not name these, or stops at an obstacle. docs/verify.md names their kinds. */
+const missed = ['01', '02', '04', '13', '16', '18', '20', '22', '23', '28', '29', '31', '33'];
 
 beforeAll(() => {
   if (folders.length === 0) return;

@@ -141,6 +141,7 @@ const obstacles: readonly (readonly [Obstacle, string[]?])[] = [
   [{ kind: 'request-failed', input: 2, status: 500, body: '{"error":"no such host"}' }],
   [{ kind: 'nothing-changed', statuses: [404, 404] }],
   [{ kind: 'nothing-changed', statuses: [] }],
+  [{ kind: 'work-repeats', input: 0, differences: [differs.extra('table', 'orders')] }],
   [{ kind: 'never-quiet', input: -1, differences: [] }],
   [{ kind: 'never-quiet', input: 0, differences: Array(5).fill(differs.extra('table', 'ticks')) }],
   [{ kind: 'clean-runs-differ', differences: [differs.field('courier', 'bob', 'eve')] }],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { call, commit, event, judgeOf, judgeWith, stamp, state, table, uuid } from './states.js';
+import { call, commit, emptied, event, judgeOf, judgeWith, stamp, state, table, uuid } from './states.js';
 
 describe('a consumer that reserves stock', () => {
   const stock = (marks: string[], reserved: number | null, run = 3) =>
@@ -187,4 +187,19 @@ it('a number of the input is not listed as renamed because its row is extra', ()
   const { judge, before, expected, lines, setAside } = judgeOf(() => accounts([1, 7]), { given: ['/accounts/7'] });
   judge.compare(before, expected);
   expect([lines(accounts([2, 7])), setAside()]).toEqual([[], ['accounts.id sequence']]);
+});
+
+it('takes a failure that has been published for an answer, and not for parked work', () => {
+  const end = (run: number, status = 'completed', balance = 70) => {
+    const payload = { id: uuid(run), user: 'anna', type: `payment.${status}` };
+    return state(
+      table('accounts: user key, balance int4', ['anna', balance]),
+      table('payments: id key, status', ['e1', status]),
+      table('outbox: id serial key, type, payload jsonb', [1, payload.type, payload]),
+      event('out', 'anna', payload),
+    );
+  };
+  const before = state(table('accounts: user key, balance int4', ['anna', 100]), ...emptied(end(1)).tables.slice(1));
+  const { judge } = judgeOf(end, { start: before, given: ['{"id":"e1","user":"anna","amount":30}'] });
+  expect(judge.diagnose({ before, expected: end(1), found: end(3, 'failed', 100) })).toEqual({ name: 'different' });
 });

@@ -74,6 +74,13 @@ const others = {
       await reader.disconnect();
     },
   },
+  // A job copies each order into the mailbox, and never notes that it has.
+  'copies-for-ever': {
+    ...withOrders,
+    sql: `${withOrders.sql} CREATE TABLE mailbox (customer text);`,
+    jobPeriod: 100,
+    job: (ask) => ask('INSERT INTO mailbox SELECT customer FROM orders'),
+  },
   'slow-start': { ...withOrders, start: () => burn(4000) },
   'endless-start': { ...withOrders, start: () => burn(600_000) },
   // After one error it hangs for ever, and the process stays alive.
