@@ -72,8 +72,15 @@ slow.describe('a busy service', () => {
     );
 
     slow.test('is told apart by what becomes of the record that it cannot handle', async () => {
-      const ends = ['blocks', 'drops', 'drops-batch'].map((name) => verdicts(busy(name, records), 'poison-1'));
-      expect(await Promise.all(ends)).toEqual([{ blocks: 'poison-1' }, { drops: 'poison-1' }, { lost: 'poison-1' }]);
+      const ends = ['blocks', 'drops', 'drops-batch', 'parks-one'].map((name) =>
+        verdicts(busy(name, records), 'poison-1'),
+      );
+      expect(await Promise.all(ends)).toEqual([
+        { blocks: 'poison-1' },
+        { drops: 'poison-1' },
+        { lost: 'poison-1' },
+        { lost: 'poison-1' },
+      ]);
     });
 
     slow.test('blocks as long as it tries a refused record, even if its offsets are ahead', async () =>
@@ -85,6 +92,10 @@ slow.describe('a busy service', () => {
         'question batches': 'backlog-1',
         'no-occasion': 'backlog-4',
       }),
+    );
+
+    slow.test('gets only a warning if a request sees another between two of its transactions', async () =>
+      expect(await verdicts(busy('saga', requests(), patient), 'backlog-1')).toEqual({ interleaved: 'backlog-1' }),
     );
 
     slow.test('may turn away one request of a race', async () =>

@@ -2,9 +2,10 @@
 
 import { ownValuesOf } from '../inputs.js';
 import type { Diagnosis, Difference } from '../judge/difference.js';
+import type { Judge } from '../judge/judge.js';
 import type { Fate } from '../result.js';
 import type { Overlap, Poison } from '../schedule.js';
-import type { State } from '../state.js';
+import type { State, Table } from '../state.js';
 import { tablesNamed } from '../statement.js';
 import { timing } from '../timing.js';
 import { garbage } from './faults/faults.js';
@@ -42,6 +43,20 @@ export async function fateOf(poisoned: Poisoned, waiting: Waiting): Promise<Fate
   }
 }
 
+/** Beside a dead letter, any work that is missing would count as parked. */
+function withoutParked(judge: Judge, state: State, expected: State): State {
+  const topics = [...new Set(state.records.map(({ topic }) => topic))];
+  const usual = topics.filter((name) => judge.isTouched({ kind: 'topic', name }));
+  const isAside = ({ name }: Table) => !judge.isTouched({ kind: 'table', name });
+  return {
+    ...state,
+    tables: state.tables.map((table) =>
+      isAside(table) ? (expected.tables.find(({ name }) => name === table.name) ?? table) : table,
+    ),
+    records: state.records.filter(({ topic }) => usual.includes(topic)),
+  };
+}
+
 function judged({ goal, feed, poison, expected, before, lastHitAt }: Poisoned, state: State): Fate | Suspicion {
   const { bed, reference } = goal;
   const { judge } = reference;
@@ -52,7 +67,8 @@ function judged({ goal, feed, poison, expected, before, lastHitAt }: Poisoned, s
   const isOfOthers = (each: Difference) =>
     !isInInbox(each) && (poison.kind === 'garbage' || tablesNamed(poison.shape, [each.place.name]).length > 0);
   const changed = differences.filter((each) => each.kind === 'changed' && isOfOthers(each));
-  const way = changed.length > 0 ? judge.diagnose({ before, expected, found: state }).name : null;
+  const way =
+    changed.length > 0 ? judge.diagnose({ before, expected, found: withoutParked(judge, state, expected) }).name : null;
   const missing = differences.filter(({ kind, count }) => kind === 'missing' && count.found < count.expected);
   const copies = differences.filter((each) => each.kind === 'extra' && each.isCopy && isOfOthers(each));
   const suspicion = (diagnosis: Diagnosis, shown: readonly Difference[]): Suspicion => {

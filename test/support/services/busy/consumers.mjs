@@ -99,6 +99,15 @@ export const consumers = {
         for (const message of messages) if (!(await orElse(() => 'bad')(message).then((end) => end !== 'bad'))) return;
       }),
   }),
+  // The bad record is kept, but the rest of its fetch is not done, and no inbox shows that.
+  'parks-one': () => ({
+    async batch(messages) {
+      for (const message of messages) {
+        if (!String(message.value).startsWith('{')) return park(message).then(() => {});
+        await add(pool, JSON.parse(message.value));
+      }
+    },
+  }),
   // After three attempts the record goes to a topic, and an error of that send is only logged.
   'dead-letter-write': (isFixed) => ({
     batch: inTurn((message) =>

@@ -118,6 +118,20 @@ export const servers = {
         return 201;
       }),
   }),
+  // It is right. The first request asks for a payment, which its own consumer makes; the second cancels or refunds it.
+  saga: () => ({
+    request: (body) =>
+      body.id === 'e1'
+        ? place(body)
+        : pool
+            .query("UPDATE payments SET status = CASE status WHEN 'paid' THEN 'refunded' ELSE 'cancelled' END")
+            .then(() => 201),
+    relay: () =>
+      every(100, async () => {
+        for (const row of await unsent()) await publish('in', 'anna', row.payload).then(() => markSent(row));
+      }),
+    batch: () => pool.query("UPDATE payments SET status = 'paid' WHERE status = 'new'").then(() => {}),
+  }),
   // The request hands its row to the relay's process by NOTIFY, and the relay's start looks for no older rows.
   'hand-over': () => ({ request: place }),
   'hand-over-relay'(isFixed) {
