@@ -27,7 +27,7 @@ export function isKey({ kind }: Term): boolean {
   return kind === 'key' || kind === 'service-key' || kind === 'course-key';
 }
 
-/** All meanings of a word. Terms that have it only as an alias come last, unless it is otherwise only a key. */
+/** All meanings of a word. Terms that have it only as an alias come last, unless it is otherwise only a key or a kind of schedule. */
 export function findMeanings(input: string, language: Language): readonly Term[] {
   // A key that is copied from a file may come with its colon.
   // The id of a schedule, such as outage-2, stands for its kind.
@@ -46,7 +46,8 @@ export function findMeanings(input: string, language: Language): readonly Term[]
       term.otherNames.some((name) => normalizeName(name) === wanted) ||
       inGlossary.some(({ kind, name }) => kind === term.kind && name === term.name),
   );
-  const isAliasFirst = named.every(isKey) && !input.endsWith(':');
+  const isBare = wanted === normalizeName(input);
+  const isAliasFirst = isBare && named.every((term) => isKey(term) || term.kind === 'verify-schedule');
   return [...new Set(isAliasFirst ? [...aliased, ...named] : [...named, ...aliased])];
 }
 

@@ -161,7 +161,7 @@ export const serviceFile = mapping({
     'Write 1 if two copies of the service never run at once, not even during a deployment.',
     integer(1, 1000),
   ),
-  poison: key(
+  'on-poison': key(
     'What the service is meant to do with a record that it cannot handle, if it does not keep it: "blocks" or "drops".',
     oneOf('knob-value', ['blocks', 'drops']),
   ),

@@ -61,7 +61,7 @@ export class ServiceLinker {
       ordered: (read.topics ?? []).flatMap(({ name, value }) => (value.ordered?.value ? name.value : [])),
       elsewhere: { relay: read.relay !== undefined, offsets: read.offsets !== undefined },
       hasCopies: read.copies?.value !== 1,
-      poison: read.poison?.value ?? null,
+      poison: read['on-poison']?.value ?? null,
       isolate: read.isolate?.value ?? false,
       postgres: {
         port: this.#port(postgres?.port),

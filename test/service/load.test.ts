@@ -40,7 +40,7 @@ compare: [orders.version]
 relay: elsewhere
 offsets: elsewhere
 copies: 1
-poison: drops
+on-poison: drops
 isolate: true
 patience: 5s
 start-timeout: 2min

@@ -102,7 +102,7 @@ export function outcomeDetails(played: Played, clean: CleanRun, view: View): str
     const cure = cureOfFate(played);
     const fate = view.prose(fateText(outcome.fate, view));
     if (!cure) return fate;
-    const line = additionLines({ lines: [`poison: ${outcome.fate.name}`] }, view);
+    const line = additionLines({ lines: [`on-poison: ${outcome.fate.name}`] }, view);
     return [...fate, ...view.prose(`${words.cures[cure]} ${words.ifMeant}`), ...line, ...commandsFor(cure)];
   }
   const finding = outcome.kind === 'out-of-time' ? outcome.unconfirmed : outcome.finding;

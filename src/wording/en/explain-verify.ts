@@ -15,9 +15,9 @@ export const verify = {
     parked:
       'The service has given up on the work, but has kept it, as in a dead-letter topic or a row with the status "failed". That is fine if an alert fires and the work can be replayed. This is a warning.',
     blocked:
-      'A record that cannot be handled holds up its partition: the service tries it again and again, or keeps exiting. This is a warning, unless the service file says "poison: blocks".',
+      'A record that cannot be handled holds up its partition: the service tries it again and again, or keeps exiting. This is a warning, unless the service file says "on-poison: blocks".',
     dropped:
-      'A record that cannot be handled is skipped, and is not put aside. This is a warning, unless the service file says "poison: drops".',
+      'A record that cannot be handled is skipped, and is not put aside. This is a warning, unless the service file says "on-poison: drops".',
     kept: 'A record that cannot be handled is stored, as in a dead-letter topic, and the other records are done. This is a pass.',
     interleaved:
       'Inputs that take several transactions have overlapped, and have ended as no order of whole inputs does. A right service may do so, as when an order is cancelled before its reservation. This is a warning.',

@@ -22,6 +22,7 @@ describe('explain', () => {
   test('a term with the lessons that mention it', async () => {
     const { out } = await cli(['explain', 'poison']);
     expect(out).toMatch(/^poison record · word\n/);
+    expect(out).toContain('\npoison · kind of schedule in verify\n');
     expect(out).toContain('run poison-record\n\nIt also comes up in these lessons:\n  dead-letter-topic · ');
   });
 
