@@ -30,6 +30,9 @@ const mustFire: readonly Schedule['kind'][] = [
   'two-copies',
 ];
 
+/** With no more turns than these, long waits would hold up the first finding. */
+const roomyTurns = 4;
+
 /** So often a play may end early to ask for other orders. Which ones it needs depends on the requests that fail in it. */
 const mostAsks = 4;
 
@@ -70,17 +73,17 @@ export class ScheduleRunner {
           fault.site.change.kind === 'commit' &&
           ['hold', 'takeover', 'delay', 'join'].includes(fault.kind),
       );
-    // A record that blocks sits out the patience, so the others run meanwhile.
-    const isLong = ({ kind }: Schedule) => Number(kind === 'poison');
-    await this.#runTogether(
-      schedules.filter((each) => !isApart(each)).sort((one, other) => isLong(other) - isLong(one)),
-    );
+    await this.#runTogether(schedules.filter((each) => !isApart(each)));
     for (const schedule of schedules.filter(isApart)) await this.#runTogether([schedule]);
   }
 
   /** Each difference must show again. Of those that look alike, only the first in the plan must do so alone. */
   async #runTogether(schedules: readonly Schedule[]): Promise<void> {
-    const plays = schedules.map((schedule) => ({ schedule, play: this.#playFirst(schedule).catch(this.fail) }));
+    // A record that blocks sits out the patience, so it begins first if others can run meanwhile.
+    const isEarly = ({ kind }: Schedule) => kind === 'poison' && this.turns.limits.live > roomyTurns;
+    const begin = (schedule: Schedule) => this.#playFirst(schedule).catch(this.fail);
+    const early = new Map(schedules.filter(isEarly).map((schedule) => [schedule, begin(schedule)]));
+    const plays = schedules.map((schedule) => ({ schedule, play: early.get(schedule) ?? begin(schedule) }));
     const confirmations: Promise<unknown>[] = [];
     for (const { schedule, play } of plays) {
       const first = await play;
@@ -182,15 +185,18 @@ export class ScheduleRunner {
   async #play(schedule: Schedule, priority: Priority, restartsLate = false): Promise<TimedPlay> {
     const { feed, faults } = schedule;
     const { judge } = this.reference;
-    if (overlaps(feed) && faults[0]?.kind === 'refusal') await this.#controls.play(orderWithout(feed, faults[0].input));
-    let play = await this.#playOnce(schedule, priority, restartsLate);
+    const control = overlaps(feed) && faults[0]?.kind === 'refusal' ? orderWithout(feed, faults[0].input) : null;
+    // A play that has waited for a control run does not queue again.
+    const next = priority === 'usual' ? 'first' : priority;
+    if (control) await this.#controls.play(control, priority);
+    let play = await this.#playOnce(schedule, control ? next : priority, restartsLate);
     for (let asks = 1; play.end !== 'same' && play.end.asksFor; asks++) {
       const { asksFor, state, finding } = play.end;
       const ends = await Promise.all(asksFor.map((order) => this.#controls.play(order)));
       const isSettled = finding.diagnosis.name !== 'stuck';
       if (isSettled && ends.some((end) => judge.compare(end, state).length === 0)) return { ...play, end: 'same' };
       if (asks === mostAsks) return { ...play, end: 'same', hasFired: false };
-      play = await this.#playOnce(schedule, priority === 'usual' ? 'first' : priority, restartsLate);
+      play = await this.#playOnce(schedule, next, restartsLate);
     }
     const { end, hasFired } = play;
     if (end === 'same' || end.finding.diagnosis.name === 'reordered') return play;

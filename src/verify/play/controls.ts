@@ -2,7 +2,7 @@ import type { Ground } from '../bed/servers.js';
 import type { Reference } from '../reference.js';
 import type { State } from '../state.js';
 import { timing } from '../timing.js';
-import type { Turns } from '../turns.js';
+import type { Priority, Turns } from '../turns.js';
 import { type Order, playControl, playOrder } from './control-run.js';
 
 /** The runs without faults that a difference is held against. Each is played once, when a difference first asks for it. */
@@ -26,10 +26,10 @@ export class Controls {
     );
   }
 
-  play(order: Order): Promise<State> {
+  play(order: Order, priority: Priority = 'first'): Promise<State> {
     const key = JSON.stringify(order);
     return this.#once(key, async () => {
-      const end = await this.turns.take('first', (turn) => playOrder(this.ground, this.reference, turn, order));
+      const end = await this.turns.take(priority, (turn) => playOrder(this.ground, this.reference, turn, order));
       this.#ends.set(key, end);
       return end;
     });

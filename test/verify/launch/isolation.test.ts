@@ -139,10 +139,13 @@ describeOnLinux('in a namespace', () => {
 
   test('the loopback device comes up without the program ip', () =>
     inFolder(async (folder) => {
-      const routes = new Map([[21_001, addressOf(await listening((socket) => socket.end('hello')))]]);
+      const routes = new Map([[21_001, addressOf(await listening((socket) => socket.pipe(socket)))]]);
       const namespace = await Namespace.open(folder, routes, { ...findPrograms(), ip: null });
       closers.push(() => namespace.close());
-      expect(`${await once((await namespace.connect(21_001)) as Socket, 'data')}`).toBe('hello');
+      const socket = (await namespace.connect(21_001)) as Socket;
+      socket.write('hello');
+      closers.push(() => socket.destroy());
+      expect(`${await once(socket, 'data')}`).toBe('hello');
     }));
 
   test('localhost resolves for a client that asks only for the configured kinds of address', async () => {
