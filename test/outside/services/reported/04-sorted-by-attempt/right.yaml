@@ -1,7 +1,7 @@
 setup: [./schema.sql]
 topics:
   application-events: { partitions: 3, ordered: true }
-env: { FIXED: '1' }
+env: { FIXED: "1" }
 processes:
   service:
     run: node main.mjs

@@ -1,7 +1,7 @@
 setup: [./schema.sql]
 topics:
   session-steps: { partitions: 3, ordered: true }
-env: { FIXED: '1' }
+env: { FIXED: "1" }
 processes:
   service:
     run: ${env.REPORTED_BUILD}/bin/17-worker-pool

@@ -1,7 +1,7 @@
 setup: [./schema.sql]
 stubs:
   partner: {}
-env: { FIXED: '1' }
+env: { FIXED: "1" }
 processes:
   service:
     run: ${env.REPORTED_BUILD}/bin/18-slow-send-blocks-all

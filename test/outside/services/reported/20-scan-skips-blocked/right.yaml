@@ -1,7 +1,7 @@
 setup: [./schema.sql]
 topics:
   quotes: { partitions: 3, ordered: true }
-env: { FIXED: '1' }
+env: { FIXED: "1" }
 processes:
   service:
     run: ${env.REPORTED_BUILD}/bin/20-scan-skips-blocked

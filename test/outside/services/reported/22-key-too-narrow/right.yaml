@@ -1,7 +1,7 @@
 setup: [./schema.sql]
 topics:
   lineage: { partitions: 3, ordered: true }
-env: { FIXED: '1' }
+env: { FIXED: "1" }
 processes:
   service:
     run: ${env.REPORTED_BUILD}/venv/bin/python -B main.py

@@ -2,7 +2,7 @@ setup: [./schema.sql]
 topics:
   cart-items: { partitions: 3 }
   cart-snapshots: { partitions: 1 }
-env: { FIXED: '1' }
+env: { FIXED: "1" }
 processes:
   service:
     run: ${env.REPORTED_BUILD}/venv/bin/python -B main.py

@@ -1,5 +1,5 @@
 setup: [./schema.sql]
-env: { FIXED: '1' }
+env: { FIXED: "1" }
 processes:
   service:
     run: node main.mjs

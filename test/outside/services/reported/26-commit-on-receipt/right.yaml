@@ -1,7 +1,7 @@
 setup: [./schema.sql]
 topics:
   payments: { partitions: 3 }
-env: { FIXED: '1' }
+env: { FIXED: "1" }
 processes:
   service:
     run: ${env.REPORTED_BUILD}/bin/26-commit-on-receipt

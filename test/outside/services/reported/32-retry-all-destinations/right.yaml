@@ -1,7 +1,7 @@
 setup: [./schema.sql]
 stubs:
   analytics: {}
-env: { FIXED: '1' }
+env: { FIXED: "1" }
 processes:
   service:
     run: ${env.REPORTED_BUILD}/bin/32-retry-all-destinations

@@ -1,7 +1,7 @@
 setup: [./schema.sql]
 topics:
   builds: { partitions: 3 }
-env: { FIXED: '1' }
+env: { FIXED: "1" }
 processes:
   service:
     run: node main.mjs

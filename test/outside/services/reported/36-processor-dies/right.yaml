@@ -1,5 +1,5 @@
 setup: [./schema.sql]
-env: { FIXED: '1' }
+env: { FIXED: "1" }
 processes:
   service:
     run: ${env.REPORTED_BUILD}/venv/bin/python -B main.py

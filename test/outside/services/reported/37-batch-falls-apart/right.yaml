@@ -1,7 +1,7 @@
 setup: [./schema.sql]
 stubs:
   bank: {}
-env: { FIXED: '1' }
+env: { FIXED: "1" }
 processes:
   service:
     run: node main.mjs

@@ -1,7 +1,7 @@
 setup: [./schema.sql]
 topics:
   ticket-sales: { partitions: 3 }
-env: { FIXED: '1' }
+env: { FIXED: "1" }
 processes:
   service:
     run: ${env.REPORTED_BUILD}/bin/38-resume-one-ahead
