@@ -32,7 +32,9 @@ export class SerialPlayer extends Player {
       if (this.hasFired && schedule.kind === 'restart') await this.#awaitListener();
       goal.mayBeUndone = !succeeded(await bed.feed(index), goal) && !(await this.repeatIfMay(goal));
       const isLast = index === bed.service.input.length - 1;
-      let arrival = await this.reach(goal, isFaulted || isLast);
+      // A restart that cuts off the reply to the last COMMIT sets off a retry, which may hide a dead connection.
+      const mustRest = schedule.kind === 'restart' && fault !== undefined && inputOf(fault) === index + 1;
+      let arrival = await this.reach(goal, isFaulted || isLast || mustRest);
       if (repeats && arrival === 'handled') {
         this.hasFedOtherwise = true;
         await bed.feed(index, true);
