@@ -39,6 +39,7 @@ export async function writeBundles(): Promise<void> {
       },
     ),
     bundleScript('src/page/main.tsx', 'dist/page/player.js'),
+    bundleScript('src/page/verification/main.tsx', 'dist/page/verification.js'),
     bundleScript('src/page/course/course.ts', 'dist/page/course.js'),
     bundleScript('src/page/site/service-worker.ts', 'dist/lab/service-worker.js'),
   ]);

@@ -1,9 +1,9 @@
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { decodeText } from '../base/encoding.js';
 import { bundledCourseId } from '../course/course.js';
 import { type CourseProgress, isObject, toProgress } from '../course/progress.js';
 import { LANGUAGES, type Language } from '../model/text.js';
+import { statePath, writeState } from './files/state-folder.js';
 
 export interface TerminalProgress extends CourseProgress {
   /** The id of the lesson that was last chosen in the menu. */
@@ -55,24 +55,19 @@ export function inMemoryProgress(): ProgressStore {
 }
 
 /**
- * Stores progress in the user's state folder (XDG Base Directory Specification). File errors must not break a lesson:
+ * Stores progress in the user's state folder. File errors must not break a lesson:
  * an unreadable file counts as empty, and if writing fails, the progress stays in memory.
  */
 export function openProgressFile(environment: NodeJS.ProcessEnv): ProgressStore {
-  const { XDG_STATE_HOME, HOME, LOCALAPPDATA } = environment;
-  const home = XDG_STATE_HOME || (HOME && join(HOME, '.local', 'state')) || LOCALAPPDATA;
-  if (!home) return inMemoryProgress();
-  const path = join(home, 'inbox-sim', 'progress.json');
+  const path = statePath(environment, 'progress.json');
+  if (path === null) return inMemoryProgress();
   let unsaved: Progress | null = null;
   return {
     // The menu's lessons and other terminals write the file too.
     read: () => unsaved ?? readProgress(path),
     write: (progress) => {
       try {
-        mkdirSync(dirname(path), { recursive: true });
-        const tempPath = `${path}.${process.pid}`;
-        writeFileSync(tempPath, `${JSON.stringify({ version: 1, ...progress }, null, 2)}\n`);
-        renameSync(tempPath, path);
+        writeState(path, { version: 1, ...progress });
         unsaved = null;
       } catch {
         unsaved = progress;

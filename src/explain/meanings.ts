@@ -14,8 +14,8 @@ export function allMeanings(language: Language): readonly Term[] {
   const terms = [
     ...termsIn(language),
     ...grammarTerms(explainWordings[language]),
-    ...serviceTerms(explainWordings[language]),
     ...verifyTerms(explainWordings[language]),
+    ...serviceTerms(explainWordings[language]),
     ...courseTerms(language),
     ...programValueTerms(language),
     ...settingTerms(language),
@@ -40,7 +40,9 @@ export function findMeanings(input: string, language: Language): readonly Term[]
     );
   const all = allMeanings(language);
   const inGlossary = findTerms(wanted, language);
-  const named = all.filter(({ name }) => normalizeName(name) === wanted);
+  const exact = all.filter(({ name }) => normalizeName(name) === wanted);
+  // The trigger of a known bug only borrows its word.
+  const named = exact.filter(({ kind, places }) => kind !== 'value' || !places?.[0]?.startsWith('known.'));
   const aliased = all.filter(
     (term) =>
       term.otherNames.some((name) => normalizeName(name) === wanted) ||
@@ -48,7 +50,7 @@ export function findMeanings(input: string, language: Language): readonly Term[]
   );
   const isBare = wanted === normalizeName(input);
   const isAliasFirst = isBare && named.every((term) => isKey(term) || term.kind === 'verify-schedule');
-  return [...new Set(isAliasFirst ? [...aliased, ...named] : [...named, ...aliased])];
+  return [...new Set([...(isAliasFirst ? aliased : []), ...named, ...aliased, ...exact])];
 }
 
 /** The names to suggest for a mistyped word. */

@@ -26,11 +26,12 @@ export function serviceTerms({ service, innerKeys: listKeys }: ExplainWording): 
     const text = service.keys[`${owner}.${name}`] ?? service.keys[name] ?? description ?? '';
     const places = parents.map((path) => [...path, name].join('.'));
     const paragraphs = [text, ...(innerKeys.length > 0 ? [listKeys(innerKeys.join(', '))] : [])];
+    const isOutcome = owner === 'known' && name === 'is';
     const valueTerm = (value: string) =>
       plainTerm(
-        'value',
+        isOutcome ? 'verify-outcome' : 'value',
         value,
-        [text],
+        isOutcome ? [] : [text],
         places.map((place) => `${place}: ${value}`),
       );
     return [plainTerm('service-key', name, paragraphs, places), ...values.map(valueTerm)];

@@ -22,6 +22,7 @@ import {
   text,
   trueOrFalse,
 } from '../scenario/yaml/rules.js';
+import { knownOutcomes, triggers } from './service.js';
 import { expected } from './texts.js';
 import { anyText, data, dataOrNull, json, payload, wait } from './values.js';
 
@@ -125,6 +126,18 @@ const topic = mapping({
 
 const elsewhere = oneOf('knob-value', ['elsewhere']);
 
+const knownBug = mapping({
+  is: requiredKey(
+    'The outcomes with which the bug shows, such as lost.',
+    oneOrMore(oneOf('knob-value', knownOutcomes)),
+  ),
+  in: key('The tables, topics and stubs that differ.', oneOrMore(text)),
+  after: requiredKey(
+    'What sets it off: kill, error, repeat, overlap or poison.',
+    oneOrMore(oneOf('knob-value', triggers)),
+  ),
+});
+
 export const serviceFile = mapping({
   setup: key(
     'What prepares the database, in order: SQL files, folders of migrations and commands.',
@@ -164,6 +177,10 @@ export const serviceFile = mapping({
   'on-poison': key(
     'What the service is meant to do with a record that it cannot handle, if it does not keep it: "blocks" or "drops".',
     oneOf('knob-value', ['blocks', 'drops']),
+  ),
+  known: key(
+    'The bugs that you live with, one to a line, as the report offers them. They do not fail.',
+    list(knownBug),
   ),
   isolate: key(
     'With "true", each copy of the service runs in a network of its own, and reaches only the servers of verify. Needs Linux.',

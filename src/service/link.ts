@@ -62,6 +62,11 @@ export class ServiceLinker {
       elsewhere: { relay: read.relay !== undefined, offsets: read.offsets !== undefined },
       hasCopies: read.copies?.value !== 1,
       poison: read['on-poison']?.value ?? null,
+      known: (read.known ?? []).map((bug) => ({
+        is: bug.is.map(({ value }) => value),
+        in: (bug.in ?? []).map(({ value }) => value),
+        after: bug.after.map(({ value }) => value),
+      })),
       isolate: read.isolate?.value ?? false,
       postgres: {
         port: this.#port(postgres?.port),

@@ -34,6 +34,8 @@ export interface Service {
   readonly hasCopies: boolean;
   /** What the user says is meant to become of a record that cannot be handled. */
   readonly poison: 'blocks' | 'drops' | null;
+  /** The bugs that the team lives with. */
+  readonly known: readonly KnownBug[];
   /** Each copy runs in a network namespace of its own. */
   readonly isolate: boolean;
   /** `port` is set if the service has it written into its code. */
@@ -44,6 +46,23 @@ export interface Service {
   /** How long a start may take, in milliseconds. */
   readonly startTimeout: number;
   readonly parallel: boolean;
+}
+
+/** The outcomes that a line of `known` may name. */
+export const knownOutcomes = [
+  ...(['lost', 'doubled', 'half-done', 'stuck', 'different'] as const),
+  ...(['reordered', 'parked', 'interleaved', 'needs-restart'] as const),
+];
+
+/** What sets a bug off. */
+export const triggers = ['kill', 'error', 'repeat', 'overlap', 'poison'] as const;
+
+/** It describes one bug by facts alone, which neither the ids of schedules nor a guess of the cause can change. */
+export interface KnownBug {
+  readonly is: readonly (typeof knownOutcomes)[number][];
+  /** The tables, topics and stubs that may differ. */
+  readonly in: readonly string[];
+  readonly after: readonly (typeof triggers)[number][];
 }
 
 export interface Command {

@@ -27,6 +27,8 @@ export interface CleanPlay {
   readonly lags: readonly Lag[];
   readonly habits: Habits;
   readonly startMilliseconds: number;
+  /** The silence after which it has taken an input for handled. */
+  readonly pace: number;
   /** Null if it has begun like any other run. */
   readonly shift: Shift | null;
   /** Whether a consumer has come only after the first input, which it may have missed. */
@@ -49,8 +51,9 @@ export interface CleanPlay {
   /** The topics to which it produces with acks=0. */
   readonly withoutAcks: readonly string[];
   readonly sessions: number;
-  /** The last lines of the service's output. */
+  /** The last lines of the service's output, and all that are kept. */
   readonly log: readonly string[];
+  readonly wholeLog: readonly string[];
 }
 
 export function isSameReader(one: Reader, other: Reader): boolean {

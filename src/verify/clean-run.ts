@@ -25,10 +25,12 @@ export class Restless extends Error {
 export interface CleanOptions {
   readonly judge: Judge;
   readonly habits: Habits;
-  /** The silence after which an input counts as handled. */
+  /** The silence after which an input counts as handled, unless the idle service shows a slower poll. */
   readonly pace: number;
-  /** The same for the first input. */
+  /** The least one for the first input. */
   readonly coldPace: number;
+  /** How long to watch the idle service before the first input. */
+  readonly watch: number;
   /** How long to go on watching after the last input. */
   readonly tail: number;
   /** The second run begins its input later, and ends with a restart that shows what a start writes. */
@@ -68,14 +70,14 @@ async function topicGuesses(bed: TestBed, [first]: readonly Checkpoint[]): Promi
 }
 
 async function playInputs(bed: TestBed, options: CleanOptions, checkpoints: Checkpoint[]): Promise<CleanPlay> {
-  const { pace, coldPace, tail, isSecond, onInput } = options;
+  const { coldPace, tail, isSecond, onInput } = options;
   const { journal, ground } = bed;
   const begun = bed.now;
   await startService(bed);
   const startMilliseconds = bed.now - begun;
   await bed.watchTables();
   journal.active();
-  checkpoints.push(await comeToRest(bed, -1, pace + (isSecond ? timing.secondRunLater : 0), []));
+  const pace = await watchIdle(bed, options, checkpoints);
   const shift = options.shifts ? await shiftOf(bed) : null;
   const [early, exitsAtStart] = [habitsOf(bed), journal.exits.length];
   // A topic that only the start reads, such as one of snapshots, does not show whether the service is up.
@@ -85,7 +87,8 @@ async function playInputs(bed: TestBed, options: CleanOptions, checkpoints: Chec
     const response = await bed.feed(index);
     if (response && (response.status === null || response.status >= 500))
       throw new CannotVerify({ kind: 'request-failed', input: index, ...response });
-    const checkpoint = await comeToRest(bed, index, index === 0 ? coldPace : pace, checkpoints.at(-1)?.lagging ?? []);
+    const silence = index === 0 ? Math.max(pace, coldPace) : pace;
+    const checkpoint = await comeToRest(bed, index, silence, checkpoints.at(-1)?.lagging ?? []);
     checkpoints.push({ ...checkpoint, status: response?.status ?? null });
   }
   onInput(ground.service.input.length);
@@ -95,7 +98,7 @@ async function playInputs(bed: TestBed, options: CleanOptions, checkpoints: Chec
   if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
   const [late, end, idle] = [habitsOf(bed), await bed.state(), journal.takeChanges()];
   const play = {
-    ...{ checkpoints, end, shift, startMilliseconds, longestPause, readsSnapshots },
+    ...{ checkpoints, end, shift, startMilliseconds, pace, longestPause, readsSnapshots },
     lags: journal.kafka.lags(),
     habits: late,
     hasLateReader:
@@ -108,9 +111,25 @@ async function playInputs(bed: TestBed, options: CleanOptions, checkpoints: Chec
     withoutAcks: [...journal.kafka.withoutAcks].sort(),
     sessions: bed.servers.proxy?.sessions() ?? 0,
     log: bed.log(),
+    wholeLog: bed.first.copy.log(Number.POSITIVE_INFINITY),
   };
   return { ...play, startWrites: isSecond ? await tablesOfStart(bed, checkpoints, pace) : [] };
 }
+
+/** Adds the first checkpoint. Returns the pace, which a poll that has shown meanwhile makes slower. */
+async function watchIdle(bed: TestBed, { pace, watch, isSecond }: CleanOptions, checkpoints: Checkpoint[]) {
+  const { journal } = bed;
+  // The pauses of a migration are not those of a poll.
+  journal.statements.clear();
+  const start = await comeToRest(bed, -1, Math.max(pace, watch) + (isSecond ? timing.secondRunLater : 0), []);
+  checkpoints.push(start);
+  const pauses = journal.statementsAbout(start.state.tables).map(({ longestPause }) => longestPause);
+  const [first, second] = timing.firstPaces;
+  return Math.max(pace, paceFor(Math.max(0, ...pauses)) + (isSecond ? second - first : 0));
+}
+
+/** The silence that outlasts such a pause, also when that is a little longer the next time. */
+export const paceFor = (pause: number): number => Math.round(1.25 * pause) + 200;
 
 async function shiftOf({ servers: { database } }: TestBed): Promise<Shift> {
   return { offsets: shiftedOffset, sequences: database ? await shiftSequences(database.upstream.address) : [] };

@@ -2,7 +2,7 @@ import { present } from '../base/assert.js';
 import type { Ground } from './bed/servers.js';
 import type { Habits } from './bed/test-bed.js';
 import { type CleanPlay, commitsOf } from './checkpoint.js';
-import { type CleanOptions, playClean, Restless } from './clean-run.js';
+import { type CleanOptions, paceFor, playClean, Restless } from './clean-run.js';
 import { disagreement } from './clean-verdict.js';
 import { Judge, type JudgeOptions } from './judge/judge.js';
 import { MissingTopics, tellsOfUnknownTopic, UnnamedTopic } from './missing-topics.js';
@@ -19,6 +19,8 @@ export interface Reference {
   /** The silence after which the service has nothing more to do. */
   readonly pace: number;
   readonly idleWrites: readonly string[];
+  /** Whether a run with higher sequences and offsets has ended like one without. */
+  readonly mayShift: boolean;
   /** The entries of questions that the clean runs raise between themselves, so that no fault is to blame. */
   readonly unsteady: readonly string[];
 }
@@ -73,10 +75,11 @@ class CleanRuns {
   async play(): Promise<[CleanPlay, CleanPlay] | null> {
     const [[pace = 0, slower = 0], [tail, secondTail], shifts] = [this.#paces, this.#tails, this.#shifts];
     const coldPace = Math.max(slower, Math.min(timing.coldPace, this.#fullTail / 2));
+    const watch = Math.min(timing.idleWatch, tail / 2);
     const inputs = this.ground.service.input.length;
     const onInput = (input: number) => this.onProgress({ phase: 'clean-run', input, inputs });
-    const playing = (options: Omit<CleanOptions, 'judge' | 'habits'>) => (signal: AbortSignal) =>
-      playClean({ ...this.ground, signal }, { judge: this.#judgeOf([]), habits: this.#habits, ...options });
+    const playing = (options: Omit<CleanOptions, 'judge' | 'habits' | 'watch'>) => (signal: AbortSignal) =>
+      playClean({ ...this.ground, signal }, { judge: this.#judgeOf([]), habits: this.#habits, watch, ...options });
     const second = playing({ pace: slower, coldPace, tail: secondTail, isSecond: true, shifts, onInput() {} });
     try {
       const [one, other] = await both(
@@ -108,7 +111,8 @@ class CleanRuns {
   /** Null if the runs must be played again. @throws CannotVerify */
   judge(plays: readonly [CleanPlay, CleanPlay], isLast: boolean): Reference | null {
     const [first, second] = plays;
-    const [[pace = 0], fullTail, { patience }] = [this.#paces, this.#fullTail, this.ground.service];
+    const [{ pace }, fullTail, { patience }] = [first, this.#fullTail, this.ground.service];
+    this.#paces = [pace, second.pace];
     this.#learn(plays);
     const judge = this.#judgeOf(plays);
     const pairs = first.checkpoints.map(({ state }, index) => ({
@@ -118,7 +122,8 @@ class CleanRuns {
     }));
     const differing = pairs.find(({ expected, found }) => judge.compare(expected, found).length > 0);
     const pauses = differing ? second.checkpoints.map(({ longestPause }) => longestPause) : [];
-    const needed = Math.round(1.25 * Math.max(first.longestPause, ...pauses));
+    const longest = Math.max(first.longestPause, ...pauses);
+    const needed = Math.round(1.25 * longest);
     const hasLateReader = plays.some((play) => play.hasLateReader);
     const isExplained = hasLateReader || needed > pace;
     if (!differing && (!isExplained || isLast)) {
@@ -142,7 +147,7 @@ class CleanRuns {
         kind: 'clean-runs-differ',
         differences: judge.compare(differing.expected, differing.found),
       });
-    const next = isExplained ? Math.max(pace, needed + 200) : fullTail;
+    const next = isExplained ? Math.max(pace, paceFor(longest)) : fullTail;
     this.#paces = [next, next + 600];
     // A tail that was long enough has shown the pauses. Work counts as missing only after the patience.
     this.#tails =
@@ -214,6 +219,7 @@ class CleanRuns {
       habits: this.#habits,
       pace: this.#paces[0] ?? 0,
       idleWrites: this.#idleWrites,
+      mayShift: this.#shifts,
       unsteady,
     };
   }

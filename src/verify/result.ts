@@ -12,8 +12,8 @@ export type Happening = { readonly at: number } & (
   | { readonly kind: 'input'; readonly index: number; readonly isRepeat: boolean; readonly toSecond?: true }
   | { readonly kind: 'garbage'; readonly topic: string }
   | { readonly kind: 'backlog'; readonly what: 'grows' | 'is-free' }
-  /** `status` is null if no reply has come. */
-  | { readonly kind: 'response'; readonly index: number; readonly status: number | null }
+  /** `status` is null if no reply has come, and `body` then says why. */
+  | { readonly kind: 'response'; readonly index: number; readonly status: number | null; readonly body: string }
   | { readonly kind: 'broker'; readonly event: BrokerEvent }
   /** The service has got records, up to `offset`. */
   | { readonly kind: 'fetched'; readonly topic: string; readonly partition: number; readonly offset: number }
@@ -68,6 +68,8 @@ export interface Finding {
   readonly mayIgnore: readonly string[];
   /** The last lines of the service's output. */
   readonly log: readonly string[];
+  /** Its first lines after the fault that it never prints without one. */
+  readonly news: readonly string[];
 }
 
 /** What has become of a record that cannot be handled, if no other record has come to harm. */
@@ -79,7 +81,7 @@ export type Outcome =
   | { readonly kind: 'poison'; readonly fate: Fate; readonly isMeant: boolean }
   /** The service has ended right, and has given the fault no occasion: one COMMIT for a whole backlog has no second. */
   | { readonly kind: 'no-occasion' }
-  /** It has shown twice. `parked`, `interleaved`, and `reordered` where order is not demanded, are warnings; the others are failures. */
+  /** It has shown twice, here or in a schedule like it. `parked`, `interleaved`, and `reordered` where order is not demanded, are warnings; the others are failures. */
   | { readonly kind: 'finding'; readonly finding: Finding }
   /** The difference has outlasted the patience, and has gone only after we restarted the service. */
   | { readonly kind: 'needs-restart'; readonly finding: Finding }
@@ -110,6 +112,8 @@ export interface CleanRun {
   readonly groups: readonly { readonly group: string; readonly topics: readonly string[] }[];
   /** The sites that get schedules. The ids of the first begin with 1. */
   readonly numbered: readonly Site[];
+  /** For each input: the status of its response, and the shapes of the statements with which the service writes. */
+  readonly inputs: readonly { readonly status: number | null; readonly writes: readonly string[] }[];
   /** The tables with one row for each message. */
   readonly inboxes: readonly string[];
   readonly outboxes: readonly string[];
@@ -191,7 +195,7 @@ export class CannotVerify extends Error {
 export type Progress =
   | { readonly phase: 'setup' | 'starting' }
   | { readonly phase: 'clean-run'; readonly input: number; readonly inputs: number }
-  /** `waiting` schedules differ and sit out the patience; the longest of them has `secondsLeft`. */
+  /** `waiting` schedules sit out the patience, the longest for `longestWait` more milliseconds. `left` is a guess for the whole run. */
   | {
       readonly phase: 'schedules';
       readonly done: number;
@@ -199,12 +203,21 @@ export type Progress =
       /** They have differed once, and are yet to be played alone. */
       readonly differing: number;
       readonly waiting: number;
-      readonly secondsLeft: number;
+      readonly longestWait: number;
+      readonly left: number;
     };
 
 export interface VerifyOptions {
-  /** The ids of the schedules to play; null for all. */
+  /** The ids and the kinds of the schedules to play; null for all. */
   readonly replay: readonly string[] | null;
+  /** Ends after the clean run. */
+  readonly onlyLists?: boolean;
+  /** One schedule of each kind. */
+  readonly isQuick?: boolean;
+  /** Whether a schedule is played; all are unless given. */
+  readonly picks?: (schedule: Schedule) => boolean;
+  /** Whether a running copy may serve the next schedule. Unless given, it may if the service starts slowly. */
+  readonly reuse?: boolean;
   /** `index` is from 1. */
   readonly shard: { readonly index: number; readonly count: number } | null;
   /** The total time, in milliseconds. */
@@ -218,18 +231,23 @@ export interface VerifyOptions {
   /** The real one unless given. */
   readonly clock?: Clock;
   onProgress(progress: Progress): void;
-  /** With the schedules that will be played. */
-  onCleanRun(clean: CleanRun, schedules: readonly Schedule[]): void;
+  /** With the schedules that will be played, and all that could. */
+  onCleanRun(clean: CleanRun, schedules: readonly Schedule[], plan: readonly Schedule[]): void;
   /** With further schedules, which the played ones have called for. */
   onFollowUps(schedules: readonly Schedule[]): void;
   /** Just before the verification ends, in whatever way. */
   onCompared(compared: Compared): void;
+  /** A schedule has differed once. This is how it ends if the run ends now. */
+  onSuspected(played: Played): void;
   /** Once for each schedule, when its outcome is final. */
   onPlayed(played: Played): void;
 }
 
 export class UnknownSchedule extends Error {
-  constructor(readonly schedules: readonly Schedule[]) {
+  constructor(
+    readonly id: string,
+    readonly schedules: readonly Schedule[],
+  ) {
     super('unknown schedule');
   }
 }
@@ -240,9 +258,11 @@ export interface Compared {
   readonly unusedEntries: readonly { readonly list: 'ignore' | 'compare'; readonly entry: string }[];
   /** What our servers have turned away, each reason once. */
   readonly refused: readonly Refused[];
+  /** How many schedules have passed on a copy that had served another. */
+  readonly reuses: number;
 }
 
-export const nothingCompared: Compared = { setAside: [], unusedEntries: [], refused: [] };
+export const nothingCompared: Compared = { setAside: [], unusedEntries: [], refused: [], reuses: 0 };
 
 export interface Verification {
   /** Null if the budget has ended before it. */

@@ -1,6 +1,7 @@
 // A schedule is a way to feed the input, and a list of faults.
 
 import type { RowChange } from '../model/sql.js';
+import type { KnownBug } from '../service/service.js';
 
 /** A lasting change, by its meaning. */
 export type Change =
@@ -106,6 +107,20 @@ export const overlaps = (feed: Feed): feed is Overlap => 'inputs' in feed;
 export const isPoison = (fault: Fault | undefined): fault is Poison =>
   fault?.kind === 'garbage' || fault?.kind === 'refusal';
 export const inputOf = (fault: Fault): number => ('site' in fault ? fault.site.input : fault.input);
+
+type Trigger = KnownBug['after'][number];
+
+const triggerByFault: Readonly<Record<Fault['kind'], Trigger>> = {
+  ...({ kill: 'kill', 'kill-process': 'kill', hold: 'kill', sigterm: 'kill' } as const),
+  ...({ 'lost-request': 'error', 'lost-reply': 'error', error: 'error', outage: 'error' } as const),
+  ...({ statement: 'error', 'server-restart': 'error', garbage: 'poison', refusal: 'poison' } as const),
+  ...({ delay: 'overlap', takeover: 'overlap', join: 'overlap', leave: 'overlap' } as const),
+};
+
+/** What sets a difference off in the schedule. */
+export function triggerOf({ feed, faults: [fault] }: Schedule): Trigger {
+  return fault ? triggerByFault[fault.kind] : feed.way === 'twice' ? 'repeat' : 'overlap';
+}
 
 /** The change that the first fault meets, if it meets one. */
 export function siteOf({ faults: [first] }: Schedule): Site | null {

@@ -10,6 +10,8 @@ export const timing = {
   firstPaces: [400, 1000],
   /** The least silence after the first input of the slower clean run. A service is slowest at its first work. */
   coldPace: 4000,
+  /** How long a clean run watches the idle service before its first input, which shows a poll of a second. */
+  idleWatch: 2300,
   /** The second clean run begins its input so much later, so that the two read other seconds from the clock. */
   secondRunLater: 1500,
   /** How long the clean run goes on watching after its last input. Relays poll more often than this. */
@@ -28,6 +30,8 @@ export const timing = {
   away: 1500,
   /** How long a backlog waits at most before each of its two gates, the fetch and the outbox. */
   gate: 2000,
+  /** A start that takes longer is worth saving, so a running copy serves further schedules. */
+  slowStart: 1500,
   request: 30_000,
   /** A consumer's requests queue behind its fetch, so no fetch waits longer than this. */
   fetchWait: 100,

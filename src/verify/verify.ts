@@ -1,34 +1,33 @@
-import { availableParallelism, freemem } from 'node:os';
-import { performance } from 'node:perf_hooks';
 import { schedulesSharePort } from '../service/fixed-ports.js';
 import type { Service } from '../service/service.js';
 import type { Ground } from './bed/servers.js';
 import { realClock } from './clock.js';
 import type { Databases } from './database/databases.js';
 import { openLauncher } from './launch/launcher.js';
+import { followLoad, limitsFor, reportProgress } from './pacing.js';
+import { chosen, chosenRecoveries, isAsked, mostTellingFirst } from './plan/choice.js';
 import { planOf } from './plan/plan.js';
-import { parentOf, recoveriesOf } from './plan/recoveries.js';
+import { recoveriesOf } from './plan/recoveries.js';
+import { Plays } from './play/plays.js';
+import { mayReuse, RunningCopies } from './play/running-copies.js';
 import { learnReference, type Reference } from './reference.js';
-import {
-  type CleanRun,
-  type Played,
-  type Refused,
-  UnknownSchedule,
-  type Verification,
-  type VerifyOptions,
-} from './result.js';
+import type { CleanRun, Played, Refused, Verification, VerifyOptions } from './result.js';
 import type { Schedule } from './schedule.js';
 import { ScheduleRunner, unplayed } from './schedule-runner.js';
-import { type TurnLimits, Turns } from './turns.js';
+import { Turns } from './turns.js';
 
 const outOfTime = new Error('the budget has ended');
 const finished = new Error('the verification has ended');
-/** What a process is taken to need. */
-const processBytes = 400 * 1024 * 1024;
-const mostLive = 32;
 const mostRefusals = 20;
-/** Of our own time, the share of work beyond which the services wait for us. */
-const busyShare = 0.7;
+
+/** What a verification has come to so far. */
+interface Run {
+  clean: CleanRun | null;
+  /** Those that the user has asked for. */
+  schedules: readonly Schedule[];
+  readonly played: Map<string, Played>;
+  copies: RunningCopies | null;
+}
 
 /**
  * Plays the service without faults, and then once for each schedule of the plan, and of the recoveries that these show.
@@ -43,7 +42,7 @@ export async function verify(
   const signal = AbortSignal.any([options.signal, ended.signal]);
   const budget = setTimeout(() => ended.abort(outOfTime), Math.min(options.budget, 2 ** 31 - 1));
   const launcher = await openLauncher();
-  const played = new Map<string, Played>();
+  const run: Run = { clean: null, schedules: [], played: new Map(), copies: null };
   const refused = new Map<string, Refused>();
   const onRefused = (each: Refused) => {
     // The details of a broken request may change from retry to retry.
@@ -51,7 +50,7 @@ export async function verify(
     // A server that is being closed refuses everything.
     if (refused.size < mostRefusals && !signal.aborted) refused.set(`${each.server} ${key}`, each);
   };
-  let [reference, clean, schedules]: [Reference | null, CleanRun | null, readonly Schedule[]] = [null, null, []];
+  let reference: Reference | null = null;
   try {
     options.onProgress({ phase: 'setup' });
     const postgres = databases && { databases, template: await templateFor(service, databases) };
@@ -64,38 +63,8 @@ export async function verify(
       onRefused,
       clock: options.clock ?? realClock,
     };
-    const isParallel = runsSideBySide(service, options);
-    reference = await learnReference(ground, isParallel, options.onProgress);
-    const plan = planOf(service, reference);
-    const isAsked = ({ id }: Schedule) => options.replay?.includes(id) ?? true;
-    const first = chosen(plan.schedules, options);
-    [clean, schedules] = [plan.clean, first.filter(isAsked)];
-    options.onCleanRun(clean, schedules);
-    const turns = new Turns(isParallel ? limitsFor(ground, reference, options) : { live: 1, working: 1, starting: 1 });
-    const onPlayed = (each: Played) => {
-      played.set(each.schedule.id, each);
-      if (isAsked(each.schedule)) options.onPlayed(each);
-    };
-    const runner = new ScheduleRunner(reference.ground, reference, turns, onPlayed, (error) => ended.abort(error));
-    // At once, because the clean-up may take longer than the caller waits.
-    signal.addEventListener('abort', () => runner.unconfirmed.forEach(onPlayed));
-    const progress = watchProgress(runner, options, () => [
-      schedules.filter(({ id }) => played.has(id)).length,
-      schedules.length,
-    ]);
-    try {
-      await runner.run(first);
-      signal.throwIfAborted();
-      const inOrder = first.flatMap(({ id }) => played.get(id) ?? []);
-      const followUps = followUpsOf(inOrder, plan, reference, options);
-      schedules = [...schedules, ...followUps];
-      if (followUps.length > 0) options.onFollowUps(followUps);
-      await runner.run(followUps);
-    } finally {
-      clearInterval(progress);
-    }
-    ended.abort(finished);
-    await runner.end();
+    reference = await learnReference(ground, runsSideBySide(service, options), options.onProgress);
+    await playPlan(planOf(service, reference), reference, run, options, (reason) => ended.abort(reason));
     signal.throwIfAborted();
   } catch (error) {
     options.signal.throwIfAborted();
@@ -108,6 +77,7 @@ export async function verify(
       setAside: judge?.setAside() ?? [],
       unusedEntries: judge?.roles.unusedEntries() ?? [],
       refused: [...refused.values()],
+      reuses: run.copies?.reuses ?? 0,
     });
     await launcher.close();
   }
@@ -116,8 +86,59 @@ export async function verify(
     options.onPlayed(each);
     return each;
   };
-  const all = schedules.map((schedule) => played.get(schedule.id) ?? cutShort(schedule));
-  return { clean, played: all };
+  return { clean: run.clean, played: run.schedules.map((each) => run.played.get(each.id) ?? cutShort(each)) };
+}
+
+/** `end` aborts the ground's signal. When this settles, nothing runs any more. */
+async function playPlan(
+  plan: ReturnType<typeof planOf>,
+  reference: Reference,
+  run: Run,
+  options: VerifyOptions,
+  end: (reason: unknown) => void,
+): Promise<void> {
+  const { service, signal } = reference.ground;
+  const telling = mostTellingFirst(plan.schedules, plan.clean, service);
+  const first = chosen(plan.schedules, telling, options);
+  const asked = first.filter((each) => isAsked(each, options));
+  [run.clean, run.schedules] = [plan.clean, options.onlyLists ? [] : asked];
+  options.onCleanRun(plan.clean, asked, plan.schedules);
+  if (options.onlyLists) return;
+  const reuses = mayReuse(reference, options.reuse);
+  const isParallel = runsSideBySide(service, options);
+  const turns = new Turns(
+    isParallel ? limitsFor(reference, options.workers, reuses) : { live: 1, working: 1, starting: 1 },
+  );
+  run.copies = new RunningCopies(reference, reuses);
+  const onPlayed = (each: Played) => {
+    run.played.set(each.schedule.id, each);
+    if (isAsked(each.schedule, options)) options.onPlayed(each);
+  };
+  const onSuspected = (each: Played) => isAsked(each.schedule, options) && options.onSuspected(each);
+  const runner = new ScheduleRunner(new Plays(reference, turns, run.copies), { onPlayed, onSuspected, fail: end });
+  // At once, because the clean-up may take longer than the caller waits.
+  signal.addEventListener('abort', () => runner.unconfirmed.forEach(onPlayed));
+  const recoveries = () => {
+    if (signal.aborted) return [];
+    const played = first.flatMap(({ id }) => run.played.get(id) ?? []);
+    const isNamed = options.replay?.some((name) => name.includes('+')) ?? false;
+    const found = chosenRecoveries(recoveriesOf(played, plan.clean, reference, isNamed), plan.schedules, options);
+    run.schedules = [...run.schedules, ...found];
+    if (found.length > 0) options.onFollowUps(found);
+    return found;
+  };
+  const counts = (): [number, number] => [
+    run.schedules.filter(({ id }) => run.played.has(id)).length,
+    run.schedules.length,
+  ];
+  const timers = [reportProgress(runner, counts, options.onProgress), ...(options.workers ? [] : [followLoad(turns)])];
+  await runner.run(
+    telling.filter((each) => first.includes(each)),
+    recoveries,
+  );
+  for (const timer of timers) clearInterval(timer);
+  end(finished);
+  await runner.plays.end();
 }
 
 /** The SQL files with which the setup begins run only once. */
@@ -134,53 +155,4 @@ async function templateFor({ setup }: Service, databases: Databases) {
 /** Two schedules cannot share a fixed port, or the topics of a real cluster. */
 function runsSideBySide(service: Service, options: VerifyOptions): boolean {
   return service.parallel && !schedulesSharePort(service) && options.kafka === null && options.workers !== 1;
-}
-
-function limitsFor({ service, postgres }: Ground, { plays }: Reference, { workers }: VerifyOptions): TurnLimits {
-  const cores = availableParallelism();
-  // A pool may grow under faults, and a schedule may have two copies of the service.
-  const sessions = 2 * Math.max(...plays.map((play) => play.sessions)) + 4;
-  const byConnections = (postgres?.databases.maxConnections ?? Number.POSITIVE_INFINITY) / sessions;
-  const byMemory = freemem() / (processBytes * service.processes.length);
-  const live = Math.max(1, Math.floor(Math.min(workers ?? Math.min(mostLive, byMemory), byConnections)));
-  return { live, working: workers ?? 6 * cores, starting: cores };
-}
-
-function chosen(schedules: readonly Schedule[], { replay, shard }: VerifyOptions): readonly Schedule[] {
-  if (replay === null) return schedules.filter((_, at) => !shard || at % shard.count === shard.index - 1);
-  // The change of a recovery is known only when its first fault has been played.
-  const ids = replay.map(parentOf);
-  if (ids.some((id) => !schedules.some((schedule) => schedule.id === id))) throw new UnknownSchedule(schedules);
-  return schedules.filter(({ id }) => ids.includes(id));
-}
-
-/** @throws UnknownSchedule */
-function followUpsOf(
-  played: readonly Played[],
-  plan: ReturnType<typeof planOf>,
-  reference: Reference,
-  { replay }: VerifyOptions,
-) {
-  const found = recoveriesOf(played, plan.clean, reference, replay !== null);
-  const known = [...plan.schedules, ...found];
-  if (replay?.some((id) => !known.some((each) => each.id === id))) throw new UnknownSchedule(known);
-  return found.filter(({ id }) => replay?.includes(id) ?? true);
-}
-
-/** Also holds further schedules back while this process is busy. */
-function watchProgress(runner: ScheduleRunner, options: VerifyOptions, counts: () => [done: number, total: number]) {
-  const { waits, unconfirmed, ground, turns } = runner;
-  let used = performance.eventLoopUtilization();
-  return setInterval(() => {
-    if (options.workers === null) turns.setBusy(performance.eventLoopUtilization(used).utilization > busyShare);
-    used = performance.eventLoopUtilization();
-    const [done, total] = counts();
-    const left = Math.max(0, ...[...waits].map((end) => end() - ground.clock.now()));
-    const waiting = {
-      differing: unconfirmed.size,
-      waiting: waits.size,
-      secondsLeft: Math.max(1, Math.ceil(left / 1000)),
-    };
-    options.onProgress({ phase: 'schedules', done, total, ...waiting });
-  }, 250);
 }

@@ -66,6 +66,7 @@ test('a command line describes a service of one process', async () => {
     elsewhere: { relay: false, offsets: false },
     hasCopies: true,
     poison: null,
+    known: [],
     isolate: false,
     postgres: { port: null, connects: 'at-start' },
     kafka: { port: null },

@@ -1,9 +1,11 @@
 // What the runner makes of its plays. No service runs: the turns hand out prepared plays.
 
 import { expect, test } from 'vitest';
-import type { Ground } from '../../src/verify/bed/servers.js';
+import type { KnownBug } from '../../src/service/service.js';
 import type { Suspicion } from '../../src/verify/play/last-chance.js';
 import type { Play } from '../../src/verify/play/play-schedule.js';
+import { Plays as Player } from '../../src/verify/play/plays.js';
+import { RunningCopies } from '../../src/verify/play/running-copies.js';
 import type { Reference } from '../../src/verify/reference.js';
 import { CannotVerify, type Finding } from '../../src/verify/result.js';
 import type { Schedule } from '../../src/verify/schedule.js';
@@ -37,11 +39,13 @@ function endingIn(found: State, diagnosis?: Finding['diagnosis'], mayBeUndone = 
     hasReadAborted: false,
     mayIgnore: [],
     log: [],
+    news: [],
   };
   return { ...same, end: { finding, state: found, hasWaited: true, mayBeUndone } };
 }
 
 const doubled = endingIn(stock(4));
+const lost = endingIn(start);
 const noStart = endingIn(clean, { name: 'stuck', how: 'no-start' });
 const revived: Play = { ...same, revived: (endingIn(start).end as Suspicion).finding };
 const asking = (play: Play): Play => ({ ...play, end: { ...(play.end as Suspicion), asksFor: [{ inputs: [1, 0] }] } });
@@ -58,6 +62,8 @@ interface Plays {
   readonly earlier?: readonly State[];
   /** Where the other order of the inputs ends. */
   readonly swapped?: State;
+  readonly known?: readonly KnownBug[];
+  readonly live?: number;
 }
 
 async function outcomesOf({
@@ -67,6 +73,8 @@ async function outcomesOf({
   control = [clean],
   earlier = [],
   swapped,
+  known = [],
+  live = 2,
 }: Plays): Promise<string[]> {
   const queues = { usual: [...usual], alone: [...alone], first: [...again] };
   const controls = [control, earlier];
@@ -75,16 +83,19 @@ async function outcomesOf({
       ? swapped
       : (String(use).includes('playControl') ? controls : queues[priority]).shift();
   const outcomes: string[] = [];
-  const runner = new ScheduleRunner(
-    { service: shop('right') } as Ground,
-    { judge, plays: [{ checkpoints: [{ state: start }, { state: clean }] }] } as unknown as Reference,
-    { limits: { live: 2 }, take } as unknown as Turns,
-    ({ schedule, outcome }) => {
+  const reference = {
+    ground: { service: shop('right', { known }), signal: new AbortController().signal },
+    ...{ judge, plays: [{ checkpoints: [{ state: start }, { state: clean }] }] },
+  } as unknown as Reference;
+  const turns = { limits: { live }, take } as unknown as Turns;
+  const runner = new ScheduleRunner(new Player(reference, turns, new RunningCopies(reference, false)), {
+    onPlayed({ schedule, outcome }) {
       const name = 'finding' in outcome ? [outcome.finding.diagnosis.name] : [];
       outcomes.push([`${schedule.id}:`, outcome.kind, ...name].join(' '));
     },
-    (error) => void outcomes.push(error instanceof CannotVerify ? error.obstacle.kind : String(error)),
-  );
+    onSuspected() {},
+    fail: (error) => void outcomes.push(error instanceof CannotVerify ? error.obstacle.kind : String(error)),
+  });
   await runner.run(
     usual.map((_, at): Schedule => ({ id: `${at + 1}`, kind: 'twice', feed: { way: 'twice' }, faults: [] })),
   );
@@ -105,10 +116,14 @@ test.each<[string, Plays, string[]]>([
     { usual: [asking(doubled)], swapped: stock(3), again: [doubled], alone: [doubled] },
     ['1: finding doubled'],
   ],
-  ['one that comes without a fault too is none', { usual: [doubled], control: [clean, stock(4)] }, ['1: same']],
+  [
+    'one that comes without a fault too is none',
+    { usual: [doubled], alone: [doubled], control: [clean, stock(4)] },
+    ['1: same'],
+  ],
   [
     'a failed request may leave the late work of the input before it',
-    { usual: [endingIn(stock(1), undefined, true)], earlier: [start, stock(1)] },
+    { live: 1, usual: [endingIn(stock(1), undefined, true)], earlier: [start, stock(1)] },
     ['1: same'],
   ],
   [
@@ -117,9 +132,29 @@ test.each<[string, Plays, string[]]>([
     ['1: finding lost'],
   ],
   [
-    'an equal difference is played again too, beside others',
-    { usual: [doubled, doubled, doubled], alone: [doubled], again: [doubled, same] },
-    ['1: finding doubled', '2: finding doubled', '3: not-confirmed doubled'],
+    'an equal difference needs no second play of its own',
+    { usual: [doubled, doubled, doubled], alone: [doubled] },
+    ['1: finding doubled', '2: finding doubled', '3: finding doubled'],
+  ],
+  [
+    'but does if the first has not shown again',
+    { usual: [doubled, doubled], alone: [same, doubled] },
+    ['1: not-confirmed doubled', '2: finding doubled'],
+  ],
+  [
+    'once a failure has shown alone, another is played again beside others',
+    { usual: [doubled, lost], alone: [doubled], again: [lost] },
+    ['1: finding doubled', '2: finding lost'],
+  ],
+  [
+    'a play beside others does not count if none has shown alone',
+    { usual: [doubled, lost], alone: [same, same], again: [lost] },
+    ['1: not-confirmed doubled', '2: not-confirmed lost'],
+  ],
+  [
+    'with a known bug, each failure must show alone',
+    { usual: [doubled, lost], alone: [doubled, same], known: [{ is: ['doubled'], in: ['stock'], after: ['repeat'] }] },
+    ['1: finding doubled', '2: not-confirmed lost'],
   ],
   [
     'a service that needs our restart again gets a warning',
@@ -129,7 +164,7 @@ test.each<[string, Plays, string[]]>([
   ['one that comes right without it passes', { usual: [revived], again: [same] }, ['1: same']],
   [
     'a second play that ends in another way confirms nothing for the others',
-    { usual: [noStart, noStart], alone: [doubled, same] },
+    { usual: [noStart, noStart], alone: [doubled], again: [same] },
     ['1: finding doubled', '2: not-confirmed stuck'],
   ],
   [

@@ -47,6 +47,7 @@ export function shop(mode: string, changed: Partial<Service> = {}): Service {
     elsewhere: { relay: false, offsets: false },
     hasCopies: true,
     poison: null,
+    known: [],
     isolate: false,
     sources: [],
     postgres: { port: null, connects: 'at-start' },
@@ -85,7 +86,14 @@ export async function caseOf(name: string, changed: Partial<Service> = {}): Prom
 }
 
 export function verified(service: Service, databases: Databases, changed: Partial<VerifyOptions> = {}) {
-  const quiet = { onProgress() {}, onCleanRun() {}, onFollowUps() {}, onCompared() {}, onPlayed() {} };
+  const quiet = {
+    onProgress() {},
+    onCleanRun() {},
+    onFollowUps() {},
+    onCompared() {},
+    onSuspected() {},
+    onPlayed() {},
+  };
   const all = { replay: null, shard: null, budget: 230_000, workers: null, kafka: null };
   return verify(service, databases, { ...all, signal: new AbortController().signal, ...quiet, ...changed });
 }

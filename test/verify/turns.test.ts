@@ -1,14 +1,17 @@
 import { setImmediate as tick } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { type Priority, type Turn, type TurnLimits, Turns } from '../../src/verify/turns.js';
+import { type Priority, type Turn, type TurnLimits, Turns, type Wish } from '../../src/verify/turns.js';
 
 function turnsWith(limits: Partial<TurnLimits>) {
   const turns = new Turns({ live: 9, working: 9, starting: 9, ...limits });
   const running = new Map<string, { turn: Turn; end(): void }>();
-  const take = (name: string, priority: Priority = 'usual') =>
+  const take = (name: string, priority: Priority = 'usual', wish: Wish = {}) =>
     void turns
-      .take(priority, (turn) => new Promise<void>((end) => running.set(name, { turn, end })))
-      .then(() => running.delete(name));
+      .take(priority, (turn) => new Promise<void>((end) => running.set(name, { turn, end })), wish)
+      .then(
+        () => running.delete(name),
+        () => {},
+      );
   return {
     turns,
     take,
@@ -59,4 +62,28 @@ test('a schedule that is played alone goes first, when no other works', async ()
   expect(await now()).toBe('b alone');
   of('alone').turn.rest();
   expect(await now()).toBe('b alone c');
+});
+
+test('an idle processor makes room for one more schedule at a time, and a full one takes it back', async () => {
+  const { take, of, now, turns } = turnsWith({ working: 1 });
+  for (const name of 'abcd') take(name);
+  turns.setSpare(true);
+  expect(await now()).toBe('a b');
+  turns.setSpare(false);
+  of('a').end();
+  expect(await now()).toBe('b');
+});
+
+test('a schedule that may wait goes last, and one that is called off holds nobody up', async () => {
+  const { take, of, now } = turnsWith({ working: 2 });
+  const end = new AbortController();
+  take('a');
+  take('alone', 'alone', { signal: end.signal });
+  take('again', 'usual', { mayWait: () => true });
+  take('b');
+  expect(await now()).toBe('a');
+  end.abort();
+  expect(await now()).toBe('a b');
+  of('a').end();
+  expect(await now()).toBe('b again');
 });

@@ -149,6 +149,17 @@ export class Broker implements Endpoint {
     replies.flush(now);
   }
 
+  /**
+   * Empties all partitions, whose offsets go on, and removes the committed offsets that `keeps` does not pick. No real
+   * broker does the latter for a group with members.
+   */
+  forget(keeps: (group: string, topic: string) => boolean): void {
+    const { topics, offsets, coordinator } = this.#state;
+    for (const { name } of topics.all()) for (const log of this.partitions(name)) log.deleteBefore(log.highWatermark);
+    for (const { group } of coordinator.groups().map((each) => each.view()))
+      for (const committed of offsets.of(group)) if (!keeps(group, committed.topic)) offsets.delete(group, committed);
+  }
+
   /** The transactions that have begun and are not decided. */
   openTransactions(): readonly { readonly transactionalId: string; readonly clientId: string }[] {
     const open = this.#state.transactions.all().filter(({ state }) => state === 'Ongoing');

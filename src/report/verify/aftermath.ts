@@ -6,10 +6,11 @@ import { type Overlap, overlaps } from '../../verify/schedule.js';
 import { aroundFault, changeText, inputText, isInputAt, ownerOf, serverNames } from './phrases.js';
 import type { View } from './view.js';
 
-const mostLinks = { afterFault: 8, ofOverlap: 14 };
+const mostLinks = { untilFault: 5, afterFault: 8, ofOverlap: 14 };
 
 /** What the service has done after the fault, as a short chain. Inputs that overlap get their whole story. */
-export function storyOf({ schedule, happenings }: Played, lastInput: number, view: View): string {
+export function storyOf(played: Played, lastInput: number, view: View): string {
+  const { schedule, happenings } = played;
   const { words } = view;
   const { feed } = schedule;
   const { input, before, after } = aroundFault(schedule, happenings, lastInput);
@@ -18,6 +19,10 @@ export function storyOf({ schedule, happenings }: Played, lastInput: number, vie
     const links = after.flatMap((each) => linkOf(each, read, view) ?? []);
     return `${words.at(inputText(input, view))} ${words.afterwards} ${chainOf(links, mostLinks.afterFault, view).join(' → ')}.`;
   }
+  return `${words.inOrder} ${overlapChainOf(played, feed, view).join(' → ')}.`;
+}
+
+function overlapChainOf({ schedule, happenings }: Played, feed: Overlap, view: View): string[] {
   const told = happenings.slice(Math.max(0, happenings.findIndex(isInputAt(feed.inputs[0] ?? 0, false))));
   const links = told.flatMap((each) => overlapLinkOf(each, feed, view) ?? []);
   // The heading has named the only COMMIT in full.
@@ -30,7 +35,32 @@ export function storyOf({ schedule, happenings }: Played, lastInput: number, vie
       ? commits
       : [];
   if (only) for (const [at, link] of links.entries()) links[at] = link.replace(only, 'COMMIT');
-  return `${words.inOrder} ${chainOf(links, mostLinks.ofOverlap, view).join(' → ')}.`;
+  return chainOf(links, mostLinks.ofOverlap, view);
+}
+
+/** The same from the faulted input on, as one chain. */
+export function shortStoryOf(played: Played, lastInput: number, view: View): string {
+  const { schedule, happenings } = played;
+  if (overlaps(schedule.feed)) return overlapChainOf(played, schedule.feed, view).join(' → ');
+  const { before, after } = aroundFault(schedule, happenings, lastInput);
+  const fault = happenings[happenings.length - after.length - 1];
+  const read = new Set<string>();
+  const linksOf = (some: readonly Happening[]) =>
+    some.flatMap((each) => faultLinkOf(each, view) ?? linkOf(each, read, view) ?? []);
+  const begin = linksOf([...before, ...(fault ? [fault] : [])]);
+  // The first read of a record is no news.
+  const first = before.find((each) => each.kind === 'fetched');
+  const known = first && view.words.story.brief.fetched(recordText(first, view.lang), false);
+  const lead = begin.filter((link) => link !== known);
+  const links = [...(lead.length > mostLinks.untilFault ? [lead[0] ?? '', '…', ...lead.slice(-3)] : lead)];
+  return [...links, ...chainOf(linksOf(after), mostLinks.afterFault - 1, view)].join(' → ');
+}
+
+function faultLinkOf(happening: Happening, view: View): string | null {
+  if (happening.kind !== 'fault' || happening.fault === 'error' || happening.fault === 'released') return null;
+  const { brief } = view.words.story;
+  if (happening.fault === 'lost-reply') return brief.lostReply;
+  return (happening.fault === 'held' ? brief.held : brief.lostRequest)(changeText(happening.change, view));
 }
 
 function overlapLinkOf(happening: Happening, feed: Overlap, view: View): string | null {

@@ -4,8 +4,10 @@ import { visible } from '../../text/visible.js';
 import type { Schedule } from '../../verify/schedule.js';
 import type { SkippedCase, SuiteSummary } from '../reporters/reporter.js';
 import type { CaseResult, FindingCode } from '../reporters/result.js';
+import { bugsOf, weightAmong } from './bugs.js';
 import { obstacleDetails, obstacleSentence } from './obstacle.js';
-import { causeOf, nameOf, outcomeDetails, outcomeSentence, weightOf } from './outcome.js';
+import { nameOf, outcomeSentence } from './outcome.js';
+import { outcomeDetails } from './outcome-details.js';
 import { scheduleText } from './phrases.js';
 import { type Ending, shortfallOf, statusOf } from './verdict.js';
 import type { View } from './view.js';
@@ -26,25 +28,30 @@ export function summaryOf(ending: Ending, view: View): SuiteSummary {
   });
   const [results, skipped]: [CaseResult[], SkippedCase[]] = [[], []];
   const { isStrict } = view.subject;
-  const firsts = new Map<string | null, string>();
+  const bugs = bugsOf(played, clean, view.subject);
   for (const each of played) {
     const { schedule, milliseconds } = each;
-    const [code, weight] = [nameOf(each), weightOf(each)];
+    const [code, weight] = [nameOf(each), weightAmong(bugs, each)];
     const questions = each.questions.flatMap((question) => questionDetails(question, view));
     const text = textOf(outcomeSentence(each, view), [
       ...(clean ? outcomeDetails(each, clean, view) : []),
       ...questions,
     ]);
-    const cause =
-      code === 'question'
-        ? each.questions.map(({ entry }) => entry).join()
-        : clean && causeOf(each, clean, view.subject);
-    if (cause && !firsts.has(cause)) firsts.set(cause, schedule.id);
-    const causeKey = code === 'out-of-time' ? code : (firsts.get(cause) ?? schedule.id);
+    const cause = bugs.find(({ shown }) => shown.includes(each))?.clearest.schedule.id;
+    const asked = code === 'question' ? each.questions.map(({ entry }) => entry).join() : null;
+    const causeKey = code === 'out-of-time' ? code : (cause ?? asked ?? schedule.id);
     const findings = code === 'same' ? [] : [{ ...findingOf(code, text, causeKey), brief: schedule.id }];
-    const status = weight === 'warning' ? 'failed' : weight;
-    if (weight === 'warning' && !isStrict) skipped.push({ ...caseOf(schedule), code, text });
-    else results.push({ ...caseOf(schedule), status, snapshot: null, findings, durationMs: Math.round(milliseconds) });
+    const durationMs = Math.round(milliseconds);
+    if (weight === 'known') skipped.push({ ...caseOf(schedule), code: weight, text: view.words.bug.known(text) });
+    else if (weight === 'warning' && !isStrict) skipped.push({ ...caseOf(schedule), code, text });
+    else
+      results.push({
+        ...caseOf(schedule),
+        status: weight === 'warning' ? 'failed' : weight,
+        snapshot: null,
+        findings,
+        durationMs,
+      });
   }
   for (const { code, sentence, details } of [
     ...(clean?.warnings.map((each) => cleanWarning(each, view)) ?? []),

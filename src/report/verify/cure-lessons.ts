@@ -4,6 +4,7 @@ export type Cure = keyof typeof cures;
 
 export const lessonByCure: Readonly<Record<Cure, string>> = {
   'no-inbox': 'processed-events',
+  'inbox-ignored': 'processed-events',
   'kafka-transaction': 'exactly-once-and-a-database',
   'read-uncommitted': 'consume-transform-produce',
   'marker-last': 'reserved-twice',

@@ -180,6 +180,7 @@ function ofDoubled(found: Case): Cure | null {
   if (marker < 0) return usual.some(({ kind }) => kind === 'commit-transaction') ? 'kafka-transaction' : 'no-inbox';
   const work = usual.findIndex((change) => writesAny(change, tablesOfWork(found)));
   if (work >= 0 && work < marker && how !== 'twice') return 'marker-last';
+  if (how === 'twice' && work === marker) return 'inbox-ignored';
   const held = siteOf(found.schedule)?.change;
   return how === 'takeover' && held && writesAny(held, clean.inboxes) ? 'select-then-insert' : null;
 }

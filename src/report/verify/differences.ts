@@ -40,6 +40,17 @@ export function differenceLines(differences: readonly Difference[], view: View):
   ]);
 }
 
+/** One difference with its place, not yet escaped. */
+export function differenceText(difference: Difference, view: View): string {
+  const { place, count, kind } = difference;
+  const { words } = view;
+  const counts =
+    kind === 'changed' || count.found === count.expected
+      ? ''
+      : `${words.count(place.kind, count.found, count.expected)}; `;
+  return `${words.place(place)}: ${counts}${itemOf(difference, view).text}`;
+}
+
 function itemOf(difference: Difference, view: View): PlaceDifferences['items'][number] {
   const { words } = view;
   const item = itemText(difference.item);

@@ -6,9 +6,8 @@ import { ignoreEntriesFor } from '../../verify/judge/roles/user-list.js';
 import type { CannotVerify, Obstacle } from '../../verify/result.js';
 import { type Addition, additionLines, ignoreAddition, splitSend, variableAddition, yamlText } from './addition.js';
 import { differenceLines } from './differences.js';
-import { inputText } from './phrases.js';
+import { inputText, refusedText } from './phrases.js';
 import { cut, type View } from './view.js';
-import { refusedText } from './warnings.js';
 
 type Advice = readonly [text: string, addition?: Addition];
 

@@ -2,9 +2,9 @@
 
 import { groupBy } from '../../verify/judge/groups.js';
 import type { CleanRun, Hint } from '../../verify/result.js';
-import type { Schedule } from '../../verify/schedule.js';
+import { type Schedule, scheduleKinds } from '../../verify/schedule.js';
 import { additionLines, splitSend, yamlText } from './addition.js';
-import { inputContent, inputText, siteText } from './phrases.js';
+import { inputContent, inputText, scheduleText, siteText } from './phrases.js';
 import type { View } from './view.js';
 import { cleanWarning, warningLines } from './warnings.js';
 
@@ -12,21 +12,50 @@ const shown = { numbers: 5, hints: 6 };
 
 export function cleanRunLines(clean: CleanRun, schedules: readonly Schedule[], view: View): string[] {
   const { words, subject } = view;
-  const { shard } = subject;
-  const hints = clean.hints.slice(0, shown.hints);
-  const restOfHints = clean.hints.length - hints.length;
+  const { shard, isVerbose } = subject;
+  const planned = isVerbose
+    ? words.planned(schedules.length)
+    : words.plannedBriefly(clean.sites.length, schedules.length);
+  const before = [...(isVerbose ? changeLines(clean, view) : []), ...remarkLines(clean, view)];
   return [
-    '',
-    ...view.prose(words.cleanRun, 0),
+    ...(before.length > 0 ? [...before, ''] : []),
+    ...view.prose([...(shard ? [words.shard(shard.index, shard.count)] : []), planned].join(' '), 0),
+  ];
+}
+
+/** What `--list` prints. */
+export function listLines(clean: CleanRun, schedules: readonly Schedule[], view: View): string[] {
+  const { words } = view;
+  return [
     ...changeLines(clean, view),
-    ...clean.warnings.flatMap((each) => ['', ...warningLines(cleanWarning(each, view), view)]),
-    ...hints.flatMap((hint) => ['', ...view.item(`${words.note} ${hintText(hint, view)}`, 0), ...hintCure(hint, view)]),
-    ...(restOfHints > 0 ? view.prose(`… ${words.more(restOfHints)}`) : []),
+    ...remarkLines(clean, view),
     '',
-    ...view.prose(
-      [...(shard ? [words.shard(shard.index, shard.count)] : []), words.planned(schedules.length)].join(' '),
-      0,
-    ),
+    ...view.prose(words.listed(schedules.length), 0),
+    ...scheduleLines(schedules, view),
+  ];
+}
+
+export function scheduleLines(schedules: readonly Schedule[], view: View): string[] {
+  const width = Math.max(0, ...schedules.map(({ id }) => id.length));
+  const byKind = groupBy(schedules, ({ kind }) => kind);
+  return scheduleKinds.flatMap((kind) => {
+    const rows = (byKind.get(kind) ?? []).flatMap((each) =>
+      view
+        .prose(scheduleText(each, view), width + 6)
+        .map((row, at) => (at === 0 ? `    ${each.id.padEnd(width)}${row.slice(width + 4)}` : row)),
+    );
+    return rows.length > 0 ? [`  ${view.paint.heading(kind)}`, ...rows] : [];
+  });
+}
+
+function remarkLines({ warnings, hints }: CleanRun, view: View): string[] {
+  const { words } = view;
+  return [
+    ...warnings.flatMap((each) => ['', ...warningLines(cleanWarning(each, view), view)]),
+    ...hints
+      .slice(0, shown.hints)
+      .flatMap((hint) => ['', ...view.item(`${words.note} ${hintText(hint, view)}`, 0), ...hintCure(hint, view)]),
+    ...(hints.length > shown.hints ? view.prose(`… ${words.more(hints.length - shown.hints)}`) : []),
   ];
 }
 
@@ -48,6 +77,8 @@ function changeLines({ sites, numbered }: CleanRun, view: View): string[] {
     (index) => `${changes.has(index)} ${inputContent(index, view, false)}`,
   );
   return [
+    '',
+    ...view.prose(words.cleanRun, 0),
     ...[...byInput].flatMap(([index, own]) => [
       ...view.item(heading([index])),
       ...own.flatMap(([at, site]) => view.data(`${String(at + 1).padStart(width)}  ${siteText(site, view)}`, 4)),

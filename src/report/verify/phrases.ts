@@ -4,7 +4,7 @@ import { present } from '../../base/assert.js';
 import type { Service } from '../../service/service.js';
 import { changeOf, keyOf } from '../../verify/change.js';
 import { ownValuesOf } from '../../verify/inputs.js';
-import type { Happening } from '../../verify/result.js';
+import type { Happening, Refused } from '../../verify/result.js';
 import {
   type Change,
   type Fault,
@@ -14,6 +14,8 @@ import {
   type Schedule,
   type Site,
 } from '../../verify/schedule.js';
+import { proxyRefusalText } from '../serve/commit-lines.js';
+import { refusalText, serveWordings } from '../serve/port-narrator.js';
 import { cut, type View } from './view.js';
 
 const shown = { tables: 4, name: 60, key: 24, statement: 70 };
@@ -158,6 +160,11 @@ function faultText(fault: Fault, schedule: Schedule, view: View, happenings: rea
     default:
       return story.at[fault.kind](change);
   }
+}
+
+export function refusedText(refused: Refused, { lang }: View): string {
+  const words = serveWordings[lang];
+  return refused.server === 'kafka' ? refusalText(refused.refusal, words) : proxyRefusalText(refused.refusal, words);
 }
 
 export const serverNames = { postgres: 'PostgreSQL', kafka: 'Kafka' } as const;

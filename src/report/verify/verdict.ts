@@ -1,9 +1,10 @@
+import type { KnownBug } from '../../service/service.js';
 import type { CaseStatus } from '../../suite/case-status.js';
 import { durationText } from '../../text/duration.js';
 import type { CannotVerify, CleanRun, Compared, Played } from '../../verify/result.js';
 import type { Schedule } from '../../verify/schedule.js';
+import { bugsOf, weightAmong } from './bugs.js';
 import { isFinding } from './obstacle.js';
-import { weightOf } from './outcome.js';
 import type { Subject, View } from './view.js';
 
 /** All that is known when a verification ends, in whatever way. */
@@ -21,17 +22,27 @@ export function hasFired({ outcome }: Played): boolean {
 }
 
 /** The number of warnings that belong to no schedule. */
-export function otherWarningsOf({ clean, refused, unusedEntries }: Ending): number {
-  return (clean?.warnings.length ?? 0) + refused.length + unusedEntries.length;
+export function otherWarningsOf(ending: Ending, subject: Subject): number {
+  const { clean, refused, unusedEntries } = ending;
+  return (clean?.warnings.length ?? 0) + refused.length + unusedEntries.length + staleLinesOf(ending, subject).length;
+}
+
+/** The lines of `known` that accept no bug. Only a run of all schedules can tell. */
+export function staleLinesOf({ clean, played, stoppedBy }: Ending, subject: Subject): KnownBug[] {
+  const isPart = subject.replay !== null || subject.part !== null || (subject.shard?.count ?? 1) > 1;
+  if (isPart || !clean || stoppedBy !== null || played.some(({ outcome }) => outcome.kind === 'out-of-time')) return [];
+  const bugs = bugsOf(played, clean, subject);
+  return subject.service.known.filter((line) => !bugs.some(({ known }) => known === line));
 }
 
 /** A finding beats the end of the budget, and a run in which no fault has fired is no pass. */
-export function statusOf(ending: Ending, { isStrict }: Pick<Subject, 'isStrict'>): CaseStatus {
+export function statusOf(ending: Ending, subject: Subject): CaseStatus {
   const { clean, played, stoppedBy } = ending;
   if (stoppedBy !== null && stoppedBy !== 'interrupt') return isFinding(stoppedBy.obstacle) ? 'failed' : 'invalid';
-  const found = played.map(weightOf);
+  const bugs = bugsOf(played, clean, subject);
+  const found = played.map((each) => weightAmong(bugs, each));
   if (found.includes('failed')) return 'failed';
-  if (isStrict && (found.includes('warning') || otherWarningsOf(ending) > 0)) return 'failed';
+  if (subject.isStrict && (found.includes('warning') || otherWarningsOf(ending, subject) > 0)) return 'failed';
   if (clean === null || stoppedBy !== null || found.includes('inconclusive')) return 'inconclusive';
   return played.some(hasFired) ? 'passed' : 'invalid';
 }

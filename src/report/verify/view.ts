@@ -23,7 +23,11 @@ export interface Invocation {
 export interface Subject {
   readonly service: Service;
   readonly given: Invocation;
-  readonly replay: string | null;
+  /** Ids and kinds. */
+  readonly replay: readonly string[] | null;
+  /** Set if only such a part of the schedules is played. */
+  readonly part: 'quick' | 'failed' | null;
+  readonly isVerbose: boolean;
   readonly shard: { readonly index: number; readonly count: number } | null;
   /** In milliseconds. */
   readonly budget: number;

@@ -1,12 +1,14 @@
 // The warnings that belong to no schedule, and the questions.
 
 import type { Question } from '../../verify/judge/difference.js';
+import { groupBy } from '../../verify/judge/groups.js';
 import { copiesEntry } from '../../verify/judge/roles/user-list.js';
-import type { CleanWarning, Compared, Refused } from '../../verify/result.js';
-import { proxyRefusalText } from '../serve/commit-lines.js';
-import { refusalText, serveWordings } from '../serve/port-narrator.js';
+import type { CleanWarning, Played } from '../../verify/result.js';
 import { additionLines, listLine } from './addition.js';
 import { differenceLines } from './differences.js';
+import { knownText } from './known.js';
+import { refusedText } from './phrases.js';
+import { type Ending, staleLinesOf } from './verdict.js';
 import type { View } from './view.js';
 
 export interface Warning {
@@ -16,7 +18,9 @@ export interface Warning {
   readonly details: readonly string[];
 }
 
-export function warningLines({ sentence, details }: Warning, view: View): string[] {
+const shownIds = 3;
+
+export function warningLines({ sentence, details }: Omit<Warning, 'code'>, view: View): string[] {
   return [...view.item(`! ${sentence}`, 0).map(view.paint.warning), ...details];
 }
 
@@ -38,13 +42,9 @@ export function cleanWarning(warning: CleanWarning, view: View): Warning {
   return { code: warning.kind, sentence, details: [...view.prose(text), ...additionLines({ lines: [line] }, view)] };
 }
 
-export function refusedText(refused: Refused, { lang }: View): string {
-  const words = serveWordings[lang];
-  return refused.server === 'kafka' ? refusalText(refused.refusal, words) : proxyRefusalText(refused.refusal, words);
-}
-
 /** They are known only at the end. */
-export function lateWarnings({ refused, unusedEntries }: Compared, view: View): Warning[] {
+export function lateWarnings(ending: Ending, view: View): Warning[] {
+  const { refused, unusedEntries } = ending;
   const { words } = view;
   return [
     ...refused.map(
@@ -53,7 +53,27 @@ export function lateWarnings({ refused, unusedEntries }: Compared, view: View): 
     ...unusedEntries.map(
       ({ list, entry }) => ({ code: 'unused-entry', sentence: words.unusedEntry(entry, list) }) as const,
     ),
+    ...staleLinesOf(ending, view.subject).map(
+      (line) => ({ code: 'unused-entry', sentence: words.bug.staleLine(knownText(line)) }) as const,
+    ),
   ].map((warning) => ({ ...warning, details: [] }));
+}
+
+/** A paragraph for each question, however many schedules raise it. */
+export function questionLines(played: readonly Played[], view: View): string[][] {
+  const asked = played.flatMap(({ schedule, questions }) =>
+    questions.map((question) => ({ id: schedule.id, question })),
+  );
+  return [...groupBy(asked, ({ question }) => question.entry).values()].flatMap((some) => {
+    const ids = view
+      .few(
+        some.map(({ id }) => id),
+        shownIds,
+      )
+      .join(', ');
+    const sentence = `${view.words.names.question} (${ids}): ${view.words.question.heading}`;
+    return some[0] ? [warningLines({ sentence, details: questionDetails(some[0].question, view) }, view)] : [];
+  });
 }
 
 /** Both values, and the two lines that settle the question. */

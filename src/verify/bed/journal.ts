@@ -7,6 +7,7 @@ import type { Call, State } from '../state.js';
 import { shapeOf, tablesNamed } from '../statement.js';
 import { timing } from '../timing.js';
 import { KafkaView } from './kafka-view.js';
+import { LogNews } from './log-news.js';
 import type { Exit } from './supervisor.js';
 
 type Untimed<Each> = Each extends unknown ? Omit<Each, 'at'> : never;
@@ -38,6 +39,7 @@ export interface JournalStatement extends Statement {
 /** All that the servers have seen of the service in one schedule. Times are those of the clock. */
 export class Journal {
   readonly kafka = new KafkaView();
+  readonly news = new LogNews();
   readonly calls: Call[] = [];
   /** From the first input on. */
   readonly happenings: Happening[] = [];
@@ -74,6 +76,9 @@ export class Journal {
 
   add(happening: Untimed<Happening>): void {
     if (['input', 'backlog', 'server'].includes(happening.kind)) this.#firstInputAt ??= this.clock.now();
+    if (happening.kind === 'service' && happening.what === 'stopped') this.news.end();
+    if (happening.kind === 'service' && happening.what === 'killed') this.news.restarts();
+    if (happening.kind === 'service' && happening.what === 'terminated') this.news.restarts();
     if (happening.kind === 'fetched') this.#hasFetched = true;
     if (this.#firstInputAt === null || this.happenings.length >= most.happenings) return;
     this.happenings.push({ ...happening, at: Math.round(this.clock.now() - this.#firstInputAt) });
@@ -158,6 +163,16 @@ export class Journal {
       [...this.statements.keys()].join(' '),
       tables.map(({ name }) => name),
     );
+  }
+
+  /** The next schedule begins on the same copy. */
+  clear(): void {
+    for (const list of [this.calls, this.happenings, this.deleted, this.exits, this.#changes]) list.length = 0;
+    this.takeStatements();
+    this.statements.clear();
+    [this.#firstInputAt, this.#hasFetched, this.sqlErrors] = [null, false, 0];
+    this.version++;
+    this.active();
   }
 
   serviceStarts(): void {

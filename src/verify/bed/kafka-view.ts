@@ -136,6 +136,24 @@ export class KafkaView {
     }
   }
 
+  hasCommitted(group: string, topic: string): boolean {
+    return this.#logs(topic).some(({ committed }) => committed.has(group));
+  }
+
+  /** Follows a broker that has forgotten its records, and the offsets that `keeps` does not pick. */
+  forget(keeps: (group: string, topic: string) => boolean): void {
+    this.records.length = 0;
+    this.#hasSkipped = false;
+    for (const [topic, logs] of this.#topics)
+      for (const log of logs) {
+        for (const group of log.committed.keys()) if (!keeps(group, topic)) log.committed.delete(group);
+        log.asked &&= { lowest: log.end, highest: log.asked.highest };
+        // A consumer that goes on has skipped nothing.
+        log.resumed = new Set(this.readers().map(({ group }) => group));
+        [log.lastDirtyRead, log.firstAborted] = [-1, Number.POSITIVE_INFINITY];
+      }
+  }
+
   /** Whether a group without a committed offset has begun behind records that it had never handled. */
   get startsAtLatest(): boolean {
     const skips = (group: string, { asked, resumed }: Log) => !resumed.has(group) && (asked?.lowest ?? 0) > 0;
@@ -171,7 +189,7 @@ export class KafkaView {
     return this.readers().flatMap((reader) =>
       this.#logs(reader.topic).flatMap(({ end, committed, asked }, partition) => {
         const records = end - (committed.get(reader.group) ?? asked?.lowest ?? 0);
-        const hasCommitted = this.#logs(reader.topic).some((log) => log.committed.has(reader.group));
+        const hasCommitted = this.hasCommitted(reader.group, reader.topic);
         const isFetched = (asked?.highest ?? 0) >= end;
         return records > 0 ? [{ ...reader, partition, records, isFetched, hasCommitted }] : [];
       }),

@@ -1,3 +1,4 @@
+import { present } from '../../base/assert.js';
 import { Broker } from '../../kafka/broker/broker.js';
 import type { Service } from '../../service/service.js';
 import { ArmedFaults } from '../../wire/armed-faults.js';
@@ -65,6 +66,8 @@ export class Servers {
   /** They open when the servers close. */
   readonly gates = [this.#login, this.fetches];
   #cluster!: Cluster;
+  /** Null behind a real cluster. */
+  #broker: Broker | null = null;
   readonly #topics = new Map<string, Promise<void>>();
   readonly #closers: (() => unknown)[] = [];
 
@@ -106,6 +109,15 @@ export class Servers {
   /** Lets all that faults hold go on, or ends it without an effect. */
   endHolds(how: 'release' | 'drop'): void {
     for (const faults of [this.port.faults, this.proxy?.faults, this.callFaults]) faults?.[how]();
+  }
+
+  /** Removes all faults, gates and records, and the committed offsets that `keeps` does not pick. */
+  forget(keeps: (group: string, topic: string) => boolean): void {
+    for (const faults of [this.port.faults, this.proxy?.faults, this.callFaults]) faults?.disarm();
+    this.watchers.length = 0;
+    for (const gate of this.gates.splice(2)) gate.open();
+    present(this.#broker, 'simulated broker').forget(keeps);
+    this.journal.kafka.forget(keeps);
   }
 
   get members(): number {
@@ -152,7 +164,8 @@ export class Servers {
     const { service, realKafka, signal } = this.ground;
     const { journal } = this;
     const real = realKafka && (await forwardedCluster(realKafka));
-    this.#cluster = real ?? simulatedCluster(new Broker(brokerSettings, Date.now()));
+    this.#broker = real ? null : new Broker(brokerSettings, Date.now());
+    this.#cluster = real ?? simulatedCluster(present(this.#broker, 'broker'));
     this.#closers.push(() => this.#cluster.close());
     const cluster = watchedCluster(this.#cluster, {
       view: journal.kafka,

@@ -10,6 +10,7 @@ import { acceptsConnections, type HttpResponse, sendRequest } from './http-input
 import { Journal } from './journal.js';
 import type { Reader } from './kafka-view.js';
 import { type Ground, Servers } from './servers.js';
+import { setUp } from './set-up.js';
 import { type Exit, Supervisor } from './supervisor.js';
 
 const logLines = 12;
@@ -21,10 +22,12 @@ export interface Habits {
   readonly topics: readonly string[];
 }
 
-/** The service with servers of its own, for one run. */
+/** The service with servers of its own, for one run, or for one after another. */
 export class TestBed {
   readonly journal: Journal;
   readonly servers: Servers;
+  /** Whether it has served an earlier schedule. */
+  isReused = false;
   /** The first takes the requests. */
   readonly #copies: Supervisor[] = [];
   readonly #failed = new AbortController();
@@ -34,7 +37,7 @@ export class TestBed {
   #isFrozen = false;
   #isClosed = false;
 
-  private constructor(
+  constructor(
     readonly ground: Ground,
     readonly judge: Judge,
     readonly habits: Habits,
@@ -44,21 +47,28 @@ export class TestBed {
   }
 
   /** Opens the servers, runs the setup, and ends everything after `use`. */
-  static async with<Result>(ground: Ground, judge: Judge, habits: Habits, use: (bed: TestBed) => Promise<Result>) {
+  static with<Result>(ground: Ground, judge: Judge, habits: Habits, use: (bed: TestBed) => Promise<Result>) {
     const bed = new TestBed(ground, judge, habits);
-    try {
-      ground.signal.throwIfAborted();
-      await bed.servers.open();
-      await bed.#setUp(await bed.#addCopy());
-      return await use(bed);
-    } catch (error) {
-      throw error instanceof CannotVerify && error.log.length === 0
-        ? new CannotVerify(error.obstacle, bed.log())
-        : error;
-    } finally {
-      bed.#isClosed = true;
-      await Promise.all(bed.#copies.map((each) => each.close())).finally(() => bed.servers.close());
-    }
+    return bed.run(() => bed.open().then(() => use(bed))).finally(() => bed.close());
+  }
+
+  async open(): Promise<void> {
+    this.ground.signal.throwIfAborted();
+    await this.servers.open();
+    await setUp(await this.#addCopy(), this.servers);
+  }
+
+  /** Gives an obstacle the end of the log. */
+  run<Result>(work: () => Promise<Result>): Promise<Result> {
+    return work().catch((error: unknown) => {
+      const lacksLog = error instanceof CannotVerify && error.log.length === 0;
+      throw lacksLog ? new CannotVerify(error.obstacle, this.log()) : error;
+    });
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.all(this.#copies.map((each) => each.close())).finally(() => this.servers.close());
   }
 
   get service(): Service {
@@ -183,7 +193,7 @@ export class TestBed {
     let response: HttpResponse | null = null;
     if (input.kind === 'send') await this.produce(input);
     else response = await sendRequest(input, to.copy, this.ground.signal);
-    if (response) this.journal.add({ kind: 'response', index, status: response.status });
+    if (response) this.journal.add({ kind: 'response', index, ...response });
     this.journal.active();
     await this.pause(0);
     return response;
@@ -277,18 +287,5 @@ export class TestBed {
     else this.#copies.push(added);
     await this.pause(0);
     return added;
-  }
-
-  /** A command may prepare more than the database, so every run repeats the setup from the first command on. */
-  async #setUp({ copy }: Supervisor): Promise<void> {
-    const { setup, postgres } = this.service;
-    const firstCommand = setup.findIndex(({ kind }) => kind === 'run');
-    for (const step of firstCommand < 0 ? [] : setup.slice(firstCommand)) {
-      if (step.kind === 'run') await copy.runSetup(step, this.ground.signal);
-      else await this.servers.database?.runFiles(step.files);
-    }
-    this.journal.serviceStarts();
-    this.journal.kafkaRequests = 0;
-    if (postgres.connects === 'at-start') this.servers.awaitLogin();
   }
 }

@@ -6,6 +6,7 @@ import type { TypedResult } from '../../postgres/server-ids.js';
 import { literal } from '../../postgres/sql/quote.js';
 import type { Upstream } from '../../wire/postgres-proxy/upstream.js';
 import type { Table } from '../state.js';
+import { type KeptRows, keepRows, restoreRows } from './kept-rows.js';
 import { OwnSession } from './own-session.js';
 import { rollBackPrepared } from './roll-back-prepared.js';
 import { runFile, type SqlFile } from './run-file.js';
@@ -82,6 +83,16 @@ export class Database {
     if (this.#isBehind) await this.#watchOnce();
     const read = () => this.#use((connection) => this.#reader.read(connection, this.upstream.address));
     return this.#whileLocked(read, mayBeLocked);
+  }
+
+  /** Null if a table was locked. */
+  keepRows(): Promise<KeptRows | null> {
+    return this.#use(keepRows);
+  }
+
+  /** Returns whether it could. */
+  restoreRows(kept: KeptRows): Promise<boolean> {
+    return this.#use((connection) => restoreRows(connection, kept));
   }
 
   /** Whether a statement of the service can see our triggers in the catalog. */

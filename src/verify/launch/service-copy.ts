@@ -165,6 +165,11 @@ export class ServiceCopy {
     return this.#log.last(lines);
   }
 
+  /** Returns a function that gives the first lines since this call. */
+  followLog(): () => string[] {
+    return this.#log.follow();
+  }
+
   close(): Promise<void> {
     this.#closed ??= Promise.all([this.kill(), this.#prepared]).then(async () => {
       await this.#namespace?.close();

@@ -27,6 +27,7 @@ interface Source {
 export class ServiceLog {
   readonly #sources = new Map<string, Source>();
   #lines: string[] = [];
+  #followed: string[] | null = null;
 
   /** Makes a pipe at each path. Its lines begin with `prefix`. @throws CannotVerify */
   async open(pipes: readonly { readonly path: string; readonly prefix: string }[]): Promise<void> {
@@ -64,6 +65,17 @@ export class ServiceLog {
     return lines.slice(Math.max(0, lines.length - Math.min(count, keptLines)));
   }
 
+  /** Keeps the next lines, however many follow them. The function that it returns gives those so far. */
+  follow(): () => string[] {
+    this.last(0);
+    const lines: string[] = [];
+    this.#followed = lines;
+    return () => {
+      this.last(0);
+      return [...lines];
+    };
+  }
+
   /** The lines stay readable. */
   close(): void {
     for (const [path, { socket }] of this.#sources) {
@@ -87,6 +99,8 @@ export class ServiceLog {
   #add(source: Source, bytes: Buffer): void {
     const lines = (source.rest + source.decoder.write(bytes)).split('\n');
     source.rest = (lines.pop() ?? '').slice(0, lineChars + 1);
+    const room = this.#followed ? keptLines - this.#followed.length : 0;
+    this.#followed?.push(...lines.slice(0, room).flatMap((line) => shown(source.prefix, line)));
     for (const line of lines.slice(-keptLines)) this.#lines.push(...shown(source.prefix, line));
     if (this.#lines.length > 2 * keptLines) this.#lines = this.#lines.slice(-keptLines);
   }

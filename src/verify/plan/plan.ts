@@ -104,6 +104,10 @@ function cleanRunOf(planning: Planning): CleanRun {
   );
   return {
     ...{ sites, groups, numbered: chosen.map(({ site }) => site) },
+    inputs: reference.plays[0].checkpoints.slice(1).map(({ status, statements }) => ({
+      status,
+      writes: statements.flatMap(({ kind, shape }) => (kind === 'write' ? shape : [])),
+    })),
     inboxes: roles.tablesOf('inbox'),
     outboxes: roles.tablesOf('outbox', 'unsent-outbox'),
     hints: [

@@ -12,6 +12,8 @@ const mostChanges = 3;
 /** The id of the schedule that a recovery has been found in, or the id itself. */
 export const parentOf = (id: string): string => id.replace(/\+\d+[a-z]$/, '');
 
+export const mayRecover = ({ kind }: Schedule): boolean => ['error', 'outage', 'statement', 'poison'].includes(kind);
+
 /** `3d+1a` is `3d` with a kill at the first change of its recovery. Unless `inEach`, a change gets its faults only in the first schedule that has it. */
 export function recoveriesOf(
   played: readonly Played[],
@@ -39,8 +41,7 @@ export function recoveriesOf(
 /** The changes that the clean run never makes, and what a relay writes to its outbox between a failed send and the next. */
 function recoveryOf({ schedule, outcome, happenings }: Played, { sites, outboxes }: CleanRun): Change[] {
   const isParked = outcome.kind === 'finding' && outcome.finding.diagnosis.name === 'parked';
-  const hasFailed = ['error', 'outage', 'statement', 'poison'].includes(schedule.kind);
-  if (!hasFailed || !(isParked || outcome.kind === 'same' || outcome.kind === 'poison')) return [];
+  if (!mayRecover(schedule) || !(isParked || outcome.kind === 'same' || outcome.kind === 'poison')) return [];
   const first = happenings.findIndex(
     ({ kind }) => kind === 'fault' || kind === 'statement-fault' || kind === 'garbage',
   );

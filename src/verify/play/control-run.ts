@@ -1,10 +1,8 @@
-import type { Ground } from '../bed/servers.js';
-import { TestBed } from '../bed/test-bed.js';
-import type { Reference } from '../reference.js';
 import type { State } from '../state.js';
 import type { Turn } from '../turns.js';
 import { Backlog } from './backlog.js';
-import { comeToRest, feedInOrder, startLikeCleanRun } from './without-fault.js';
+import type { RunningCopies } from './running-copies.js';
+import { comeToRest, feedInOrder } from './without-fault.js';
 
 /** A service that never stops changing would fill the memory. */
 const mostStates = 200;
@@ -13,10 +11,10 @@ const mostStates = 200;
  * The states that the service goes through without any fault, if it is left alone after an input. A schedule that has
  * waited may be in one of them: a clean-up has run, or an order has expired.
  */
-export function playControl(ground: Ground, reference: Reference, turn: Turn, input: number, milliseconds: number) {
-  const { judge, habits } = reference;
-  return TestBed.with(ground, judge, habits, async (bed): Promise<State[]> => {
-    await startLikeCleanRun(bed, reference, turn);
+export function playControl(copies: RunningCopies, turn: Turn, input: number, milliseconds: number) {
+  const { reference } = copies;
+  const { judge } = reference;
+  return copies.useOnce(turn, async (bed): Promise<State[]> => {
     await feedInOrder(bed, reference, [...Array(input + 1).keys()]);
     turn.rest();
     const states = new Map<string, State>();
@@ -35,9 +33,9 @@ export interface Order {
 }
 
 /** Where the service ends without any fault if its inputs come in another order, or some not at all. */
-export function playOrder(ground: Ground, reference: Reference, turn: Turn, { inputs, backlog }: Order) {
-  return TestBed.with(ground, reference.judge, reference.habits, async (bed): Promise<State> => {
-    await startLikeCleanRun(bed, reference, turn);
+export function playOrder(copies: RunningCopies, turn: Turn, { inputs, backlog }: Order) {
+  const { reference } = copies;
+  return copies.useOnce(turn, async (bed): Promise<State> => {
     await feedInOrder(bed, reference, inputs);
     if (backlog) await new Backlog(bed, reference).build(backlog, (input) => bed.feed(input));
     await comeToRest(bed, reference, (backlog ?? inputs).at(-1) ?? -1, 'for-good');

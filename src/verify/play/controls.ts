@@ -1,9 +1,9 @@
-import type { Ground } from '../bed/servers.js';
 import type { Reference } from '../reference.js';
 import type { State } from '../state.js';
 import { timing } from '../timing.js';
 import type { Priority, Turns } from '../turns.js';
 import { type Order, playControl, playOrder } from './control-run.js';
+import type { RunningCopies } from './running-copies.js';
 
 /** The runs without faults that a difference is held against. Each is played once, when a difference first asks for it. */
 export class Controls {
@@ -11,25 +11,25 @@ export class Controls {
   readonly #ends = new Map<string, State>();
 
   constructor(
-    readonly ground: Ground,
     readonly reference: Reference,
     readonly turns: Turns,
+    readonly copies: RunningCopies,
   ) {}
 
   /** The states that the service goes through if it is left alone after the input, for a whole patience if `isLong`. */
   after(input: number, isLong: boolean): Promise<State[]> {
-    const { ground, reference } = this;
-    const { patience } = ground.service;
+    const { reference, copies } = this;
+    const { patience } = reference.ground.service;
     const milliseconds = (isLong ? patience : 0) + Math.min(patience, timing.tail);
     return this.#once(`${input} ${isLong}`, () =>
-      this.turns.take('first', (turn) => playControl(ground, reference, turn, input, milliseconds)),
+      this.turns.take('first', (turn) => playControl(copies, turn, input, milliseconds)),
     );
   }
 
   play(order: Order, priority: Priority = 'first'): Promise<State> {
     const key = JSON.stringify(order);
     return this.#once(key, async () => {
-      const end = await this.turns.take(priority, (turn) => playOrder(this.ground, this.reference, turn, order));
+      const end = await this.turns.take(priority, (turn) => playOrder(this.copies, turn, order));
       this.#ends.set(key, end);
       return end;
     });

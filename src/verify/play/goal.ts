@@ -1,4 +1,5 @@
 import { present } from '../../base/assert.js';
+import type { HttpResponse } from '../bed/http-input.js';
 import type { Lag } from '../bed/kafka-view.js';
 import type { TestBed } from '../bed/test-bed.js';
 import { type Checkpoint, isSameReader } from '../checkpoint.js';
@@ -8,6 +9,9 @@ import { timing } from '../timing.js';
 
 /** `handled` and `undone` are right ends. `stalled` is none yet. */
 export type Arrival = 'handled' | 'undone' | 'stalled';
+
+/** A copy that has served an earlier schedule has not gone straight to its goal, so only a fresh one can tell why. */
+export class NeedsFreshStart extends Error {}
 
 /** Where the service must be after an input. */
 export class Goal {
@@ -77,8 +81,15 @@ export class Goal {
       if (isBusy()) continue;
       if (match !== 'stalled' && isCommitted && !lack && idle >= needed) return match;
       const isRestless = now - begun > service.startTimeout + service.patience;
-      if (idle > this.stall || journal.idleFor > service.startTimeout || bed.crashLoop() || isRestless)
-        return 'stalled';
+      if (idle <= this.stall && journal.idleFor <= service.startTimeout && !bed.crashLoop() && !isRestless) continue;
+      if (bed.isReused) throw new NeedsFreshStart();
+      return 'stalled';
     }
   }
+}
+
+/** Any 2xx is as good as another: a repeated request often gets 200 in place of 201. */
+export function succeeded(response: HttpResponse | null, { after }: Goal): boolean {
+  const classOf = (status: number | null) => (status !== null && status >= 200 && status < 300 ? 200 : status);
+  return response === null || classOf(response.status) === classOf(after.status);
 }

@@ -47,11 +47,26 @@ export async function outwait(goal: Goal, waiting: Waiting): Promise<Arrival> {
   return 'stalled';
 }
 
+/** No lease or back-off takes back work that is done twice. A second row in an inbox or outbox may still go. */
+export async function doubledWork(goal: Goal, before: State): Promise<Suspicion | null> {
+  const { bed, reference, mayBeUndone } = goal;
+  const state = await bed.state();
+  const finding = findingOf(goal, before, state, false);
+  const { diagnosis, differences } = finding;
+  const ofMessages = reference.judge.roles.tablesOf('inbox', 'outbox', 'unsent-outbox');
+  const isFinal =
+    diagnosis.name === 'doubled' &&
+    differences.every(({ kind }) => kind !== 'missing') &&
+    differences.some(({ place }) => place.kind !== 'table' || !ofMessages.includes(place.name));
+  return isFinal && (await goal.match()) === 'stalled' ? { finding, state, hasWaited: false, mayBeUndone } : null;
+}
+
 /** Silence is not the end: a stalled service is restarted, and then gets the patience for its leases and back-offs. */
 export async function lastChance(
   goal: Goal,
   before: State,
   waiting: Waiting,
+  onPatience: (suspicion: Suspicion) => void,
 ): Promise<Exclude<Arrival, 'stalled'> | Suspicion> {
   const { bed, reference, mayBeUndone } = goal;
   const { journal, service } = bed;
@@ -78,6 +93,7 @@ export async function lastChance(
       if (isSilent) waiting.silent.add(signatureOf(finding));
       return { finding, state, hasWaited: true, mayBeUndone };
     }
+    if (restingSince === null && match === 'stalled') onPatience({ finding, state, hasWaited: false, mayBeUndone });
     if (restingSince === null) waiting.rests(end);
     restingSince ??= bed.now;
   }
@@ -109,5 +125,6 @@ export function findingOf(goal: Goal, before: State, found: State, isDown: boole
   const isPhantom = hasReadAborted && (plain.name === 'doubled' || plain.name === 'different');
   const diagnosis: Finding['diagnosis'] = isPhantom ? { name: 'half-done', event: 'phantom' } : plain;
   const mayIgnore = stuck ? [] : reference.judge.mayIgnore(expected, found);
-  return { diagnosis, input, differences, startsAtLatest, hasReadAborted, mayIgnore, log: bed.log() };
+  const news = bed.journal.news.beside(reference.plays.flatMap(({ wholeLog }) => wholeLog));
+  return { diagnosis, input, differences, startsAtLatest, hasReadAborted, mayIgnore, log: bed.log(), news };
 }

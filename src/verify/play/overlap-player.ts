@@ -4,15 +4,14 @@ import { commitsOf } from '../checkpoint.js';
 import { ordersOf, sharePartition, valuesOf } from '../inputs.js';
 import type { Question } from '../judge/difference.js';
 import { groupingQuestions } from '../judge/grouping.js';
-import type { Finding } from '../result.js';
 import { isPoison, type Overlap, type Schedule } from '../schedule.js';
 import type { State } from '../state.js';
 import { timing } from '../timing.js';
 import { Backlog } from './backlog.js';
 import type { Order } from './control-run.js';
-import { Goal } from './goal.js';
+import { Goal, succeeded } from './goal.js';
 import { findingOf, type Suspicion } from './last-chance.js';
-import { type PlayContext, Player, succeeded } from './player.js';
+import { type PlayContext, Player } from './player.js';
 import { fateOf } from './poison.js';
 import { addSecondCopy } from './second-copy.js';
 import { feedInOrder } from './without-fault.js';
@@ -54,6 +53,7 @@ export class OverlapPlayer extends Player {
     // An input that waits for one of the race cannot come before it.
     const isReady = await feedInOrder(bed, reference, earlierOf(feed));
     if (isReady && feed.copies === 2) await addSecondCopy(bed, reference, goal.stall, 'is-in');
+    bed.journal.news.begin(bed.first.copy);
     if (!isReady || !(await (feed.way === 'race' ? this.#race() : this.#backlog()))) return 'same';
     this.hasFedOtherwise = true;
     const [fault] = this.schedule.faults;
@@ -86,7 +86,7 @@ export class OverlapPlayer extends Player {
       return { finding, state, hasWaited: false, mayBeUndone: false, asksFor: orders };
     }
     const end = arrival === 'stalled' ? await this.lastChance(goal, before) : arrival;
-    if (typeof end === 'object') return { ...end, finding: this.#excused(end.finding) };
+    if (typeof end === 'object') return end;
     await this.lookCloser(goal, goal.after.state, feed.way === 'backlog' && this.#keepsOrder());
     this.ask(this.#groupingOf(await bed.state()) ?? []);
     return this.reordered ?? 'same';
@@ -159,7 +159,8 @@ export class OverlapPlayer extends Player {
   }
 
   /** No order of whole inputs need explain steps that have interleaved. But they never keep an event from being sent. */
-  #excused(finding: Finding): Finding {
+  protected override named(suspicion: Suspicion): Suspicion {
+    const { finding } = suspicion;
     const { diagnosis, differences } = finding;
     const outboxes = this.context.reference.judge.roles.tablesOf('outbox');
     const isUnsent =
@@ -167,7 +168,8 @@ export class OverlapPlayer extends Player {
       !differences.some(({ place, kind }) => kind === 'missing' && outboxes.includes(place.name));
     const isExcused =
       this.feed.interleaves && this.#isPlain && !['stuck', 'parked'].includes(diagnosis.name) && !isUnsent;
-    return isExcused ? { ...finding, diagnosis: { name: 'interleaved' }, mayIgnore: [] } : finding;
+    if (!isExcused) return suspicion;
+    return { ...suspicion, finding: { ...finding, diagnosis: { name: 'interleaved' }, mayIgnore: [] } };
   }
 
   /** Events may change places if their inputs may, or if an input's own event causes another. */

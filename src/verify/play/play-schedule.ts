@@ -1,14 +1,27 @@
-import { TestBed } from '../bed/test-bed.js';
+import type { Ground } from '../bed/servers.js';
+import type { TestBed } from '../bed/test-bed.js';
 import type { Question } from '../judge/difference.js';
 import type { Fate, Finding, Happening } from '../result.js';
-import { overlaps, type Schedule } from '../schedule.js';
+import { isPoison, overlaps, type Schedule } from '../schedule.js';
 import type { State } from '../state.js';
+import type { Turn } from '../turns.js';
 import { Goal } from './goal.js';
 import type { Suspicion } from './last-chance.js';
 import { OverlapPlayer } from './overlap-player.js';
-import type { PlayContext } from './player.js';
+import type { PlayContext, Player } from './player.js';
+import type { RunningCopies } from './running-copies.js';
 import { FedTooEarly, SerialPlayer } from './serial-player.js';
-import { startLikeCleanRun } from './without-fault.js';
+
+export interface ScheduleContext extends PlayContext {
+  readonly copies: RunningCopies;
+  readonly turn: Turn;
+  /** Set if the play needs a fresh start. */
+  readonly fresh: Ground | null;
+  /** The entries of the questions that fresh starts have raised. */
+  readonly asked: ReadonlySet<string>;
+  /** The service still differs after its restart, and the patience begins. */
+  onSuspicion(play: Play): void;
+}
 
 export interface Play {
   readonly end: 'same' | Suspicion;
@@ -24,29 +37,42 @@ export interface Play {
   readonly happenings: readonly Happening[];
 }
 
-/** Starts the service, feeds it the input in the schedule's way, and injects the schedule's faults. */
-export async function playSchedule(schedule: Schedule, context: PlayContext, feedsAhead = true): Promise<Play> {
-  const { ground, reference, turn } = context;
+/** Feeds the service the input in the schedule's way, and injects the schedule's faults. */
+export async function playSchedule(schedule: Schedule, context: ScheduleContext, feedsAhead = true): Promise<Play> {
+  const { reference, copies, turn, fresh } = context;
+  const play = async (bed: TestBed, start: State) => {
+    const player = overlaps(schedule.feed)
+      ? new OverlapPlayer(bed, schedule, context, schedule.feed)
+      : new SerialPlayer(bed, schedule, context, feedsAhead);
+    player.onSuspicion = (suspicion) => context.onSuspicion(playOf(player, start, suspicion));
+    return playOf(player, start, await player.play());
+  };
+  const isPlainPass = ({ end, hasFired, faults, revived, fate, questions }: Play) =>
+    end === 'same' &&
+    hasFired &&
+    faults === schedule.faults.length &&
+    !revived &&
+    fate?.name !== 'blocks' &&
+    questions.every(({ entry }) => context.asked.has(entry));
+  // A record that cannot be handled never leads straight to a goal.
+  const own = fresh ?? (isPoison(schedule.faults[0]) ? reference.ground : null);
   try {
-    return await TestBed.with(ground, reference.judge, reference.habits, async (bed) => {
-      const start = await startLikeCleanRun(bed, reference, turn);
-      const player = overlaps(schedule.feed)
-        ? new OverlapPlayer(bed, schedule, context, schedule.feed)
-        : new SerialPlayer(bed, schedule, context, feedsAhead);
-      const end = await player.play();
-      // What differs before the first input differs without any fault.
-      const early = reference.judge
-        .questions(new Goal(bed, reference, -1).after.state, start)
-        .map(({ entry }) => entry);
-      const questions = [...player.questions.values()].filter(
-        ({ entry }) => ![...early, ...reference.unsteady].includes(entry),
-      );
-      const { hasFired, revived, fate } = player;
-      const faults = player.faults?.fired ?? 0;
-      return { end, hasFired, faults, revived, fate, questions, start, happenings: [...bed.journal.happenings] };
-    });
+    return await copies.use(turn, { play, isPlainPass }, own);
   } catch (error) {
-    if (error instanceof FedTooEarly) return playSchedule(schedule, context, false);
+    if (error instanceof FedTooEarly)
+      return playSchedule(schedule, { ...context, fresh: own ?? reference.ground }, false);
     throw error;
   }
+}
+
+function playOf(player: Player, start: State, end: Play['end']): Play {
+  const { bed, context, hasFired, revived, fate } = player;
+  const { reference } = context;
+  // What differs before the first input differs without any fault.
+  const early = reference.judge.questions(new Goal(bed, reference, -1).after.state, start).map(({ entry }) => entry);
+  const questions = [...player.questions.values()].filter(
+    ({ entry }) => ![...early, ...reference.unsteady].includes(entry),
+  );
+  const faults = player.faults?.fired ?? 0;
+  return { end, hasFired, faults, revived, fate, questions, start, happenings: [...bed.journal.happenings] };
 }

@@ -1,5 +1,3 @@
-import type { HttpResponse } from '../bed/http-input.js';
-import type { Ground } from '../bed/servers.js';
 import type { TestBed } from '../bed/test-bed.js';
 import { mayRepeat } from '../inputs.js';
 import type { Question } from '../judge/difference.js';
@@ -8,17 +6,14 @@ import { CannotVerify, type Fate, type Finding } from '../result.js';
 import type { Schedule } from '../schedule.js';
 import type { State } from '../state.js';
 import { outageAttempts, timing } from '../timing.js';
-import type { Turn } from '../turns.js';
 import type { Order } from './control-run.js';
 import { Faults } from './faults/faults.js';
-import type { Arrival, Goal } from './goal.js';
-import { findingOf, lastChance, outwait, type Suspicion, type Waiting } from './last-chance.js';
+import { type Arrival, type Goal, succeeded } from './goal.js';
+import { doubledWork, findingOf, lastChance, outwait, type Suspicion, type Waiting } from './last-chance.js';
 import { reachPatiently } from './without-fault.js';
 
 export interface PlayContext {
-  readonly ground: Ground;
   readonly reference: Reference;
-  readonly turn: Turn;
   /** Whether a service that differs gets the patience before its restart too. */
   readonly restartsLate: boolean;
   /** Gets the index of the input whose goal the service has missed. */
@@ -33,6 +28,7 @@ export abstract class Player {
   fate: Fate | null = null;
   readonly questions = new Map<string, Question>();
   faults: Faults | null = null;
+  onSuspicion: (suspicion: Suspicion) => void = () => {};
   protected reordered: Suspicion | null = null;
   /** Set once the feed itself has done what the clean run does not. */
   protected hasFedOtherwise = false;
@@ -68,15 +64,22 @@ export abstract class Player {
   protected async lastChance(goal: Goal, before: State): Promise<Exclude<Arrival, 'stalled'> | Suspicion> {
     const { bed, context } = this;
     const waiting = context.waitingAt(goal.input);
+    const doubled = this.hasFired ? await doubledWork(goal, before) : null;
+    if (doubled) return this.named(doubled);
     const alone = this.restartsLate ? await outwait(goal, waiting) : 'stalled';
     if (alone !== 'stalled') return alone;
     const differs = this.hasFired && (await goal.match()) === 'stalled';
     const finding = differs ? findingOf(goal, before, await bed.state(), false) : null;
-    const end = await lastChance(goal, before, waiting);
+    const end = await lastChance(goal, before, waiting, (each) => this.hasFired && this.onSuspicion(this.named(each)));
     if (typeof end !== 'object') this.revived ??= finding;
     else if (end.finding.diagnosis.name === 'stuck' && (await bed.lack()) && (await bed.hasShownTriggers()))
       throw new CannotVerify({ kind: 'sees-triggers' });
-    return end;
+    return typeof end === 'object' ? this.named(end) : end;
+  }
+
+  /** A way to feed may know a better name for a difference. */
+  protected named(suspicion: Suspicion): Suspicion {
+    return suspicion;
   }
 
   /** A state that is right may still raise a question, or have its events in another order. */
@@ -119,10 +122,4 @@ export abstract class Player {
     await bed.pause(100);
     await bed.waitWhile(async () => (await isRestarting()) && !bed.crashLoop(), timing.hold + bed.service.startTimeout);
   }
-}
-
-/** Any 2xx is as good as another: a repeated request often gets 200 in place of 201. */
-export function succeeded(response: HttpResponse | null, { after }: Goal): boolean {
-  const classOf = (status: number | null) => (status !== null && status >= 200 && status < 300 ? 200 : status);
-  return response === null || classOf(response.status) === classOf(after.status);
 }

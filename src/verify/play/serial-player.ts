@@ -1,9 +1,9 @@
 import type { TestBed } from '../bed/test-bed.js';
 import { kindOf, mayRepeat } from '../inputs.js';
 import { inputOf, type Schedule } from '../schedule.js';
-import { type Arrival, Goal } from './goal.js';
+import { type Arrival, Goal, succeeded } from './goal.js';
 import { findingOf, type Suspicion } from './last-chance.js';
-import { type PlayContext, Player, succeeded } from './player.js';
+import { type PlayContext, Player } from './player.js';
 
 /** An input that came early has got another answer, so the order of the inputs matters to this service. */
 export class FedTooEarly extends Error {}
@@ -37,6 +37,7 @@ export class SerialPlayer extends Player {
       let arrival = await this.reach(goal, isFaulted || isLast || mustRest);
       if (repeats && arrival === 'handled') {
         this.hasFedOtherwise = true;
+        bed.journal.news.begin(bed.first.copy);
         await bed.feed(index, true);
         arrival = await this.reach(goal, true);
       }

@@ -2,6 +2,8 @@
 export const cures = {
   'no-inbox':
     'Usually the handler has no inbox. Insert the id of the event into a table with a unique key, in the transaction that does the work, and skip the work if the id is there.',
+  'inbox-ignored':
+    'The handler writes an inbox, and still does a repeat again. Usually it does not look whether its INSERT has added a row, or the key is not the id of the event.',
   'kafka-transaction':
     'A Kafka transaction covers only records and offsets: after an abort the input comes again, and the rows are still there. The usual cure is an inbox: insert the id of the event under a unique key, in the database transaction that does the work.',
   'read-uncommitted':

@@ -58,6 +58,8 @@ export const story = {
     fetchedUpTo: (record: string) => `reads up to ${record}`,
     responseTo: (response: string, input: number) => `${response} to input ${input}`,
     held: (change: string) => `${change} is held up`,
+    lostRequest: (change: string) => `${change} is lost`,
+    lostReply: 'the reply is lost',
     away: (server: string) => `${server} is away`,
     back: (server: string) => `${server} is back`,
     garbage: 'the bad record',

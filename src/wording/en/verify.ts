@@ -1,17 +1,19 @@
 import type { Place, SetAside } from '../../verify/judge/difference.js';
 import { pluralize } from './pluralize.js';
 import { advice } from './verify-advice.js';
+import { bug } from './verify-bug.js';
 import { cures } from './verify-cures.js';
 import { story } from './verify-story.js';
 
 const schedules = (count: number) => pluralize(count, 'schedule');
 const items: Readonly<Record<Place['kind'], string>> = { table: 'row', topic: 'event', stub: 'call' };
 
-type Counts = Readonly<Record<'all' | 'failed' | 'warned' | 'passed' | 'suspected' | 'unplayed', number>>;
+type Counts = Readonly<Record<'all' | 'failed' | 'warned' | 'passed' | 'known' | 'suspected' | 'unplayed', number>>;
 
 /** The texts of `verify`. Each line as a whole is escaped, so callers pass names as they are. */
 export const verify = {
   advice,
+  bug,
   cures,
   story,
 
@@ -23,6 +25,15 @@ export const verify = {
   more: (count: number) => `and ${count} more`,
   planned: (count: number) =>
     `${schedules(count)} will play the input again: with a fault, as a backlog or in a race. An id such as 1a begins with the number of its change. The service must end where some order of its inputs ends without faults.`,
+  plannedBriefly: (changes: number, count: number) =>
+    `The input causes ${pluralize(changes, 'lasting change')}. ${schedules(count)} will play it again, with faults.`,
+  listed: (count: number) => `${schedules(count)}, by kind. --replay takes their ids, and the name of a kind.`,
+  noFailures: 'Nothing has failed last time, so all schedules are played.',
+  parts: {
+    quick: 'This was a quick run: one schedule of each kind. Run all before you trust a pass.',
+    failed:
+      'This run has played only what failed last time, and what is new among those kinds. Run all before you trust a pass.',
+  },
   followUps: (count: number) =>
     `After some faults the service has made changes of its own. ${schedules(count)} more will put a second fault there.`,
   shard: (index: number, count: number) => `This is shard ${index} of ${count}.`,
@@ -80,7 +91,7 @@ export const verify = {
       'The service has come right only because verify restarted it after the patience. Until then it differed as shown. In production nothing may restart a process that is alive.',
     'not-fired': 'The change did not come this time, so the schedule has shown nothing.',
     'no-occasion': 'The service has ended right, but has given the fault no occasion.',
-    'out-of-time': 'It differed once, but the run ended before it was played again. So it does not count yet.',
+    'out-of-time': 'It differed once, but the run ended before that was confirmed. So it does not count yet.',
     impossible:
       'Two copies cannot share a fixed port. Let the service take its port from PORT, or on Linux add --isolate.',
   },
@@ -156,14 +167,17 @@ export const verify = {
   notTried: (kinds: string) =>
     `Not tried: ${kinds === '' ? '' : `${kinds}; `}two faults that have nothing to do with each other; three inputs in a race; faults in more than two inputs of a kind, or in more than three equal changes of an input.`,
   notRepeated: 'A request without "idempotent: true" was sent only once.',
+  reused: (count: number) =>
+    `The service starts slowly, so ${schedules(count)} ran on a copy that had served another. --fresh starts it for each.`,
   simulatedBroker:
     'Kafka was simulated: a group starts without the initial delay, a dead member leaves at once, and a fetch waits at most 100 ms.',
   realBroker: 'Kafka was real, but a dead member left its group at once, and a fetch waited at most 100 ms.',
-  total: ({ all, failed, warned, passed, suspected, unplayed }: Counts) =>
+  total: ({ all, failed, warned, passed, known, suspected, unplayed }: Counts) =>
     `${[
       `${failed} failed`,
       `${warned} with a warning`,
       `${passed} passed`,
+      ...(known > 0 ? [`${known} with a known bug`] : []),
       ...(suspected > 0 ? [`${suspected} suspected`] : []),
       ...(unplayed > 0 ? [`${unplayed} not played`] : []),
     ].join(', ')}, of ${schedules(all)}.`,
@@ -184,8 +198,9 @@ export const verify = {
     cleanRun: (input: number, inputs: number) => `Without faults: input ${input} of ${inputs}`,
     tail: 'Without faults: watching for late changes',
     schedules: (done: number, total: number) => `Schedules: ${done} of ${total} done`,
+    left: (seconds: number) => `about ${seconds < 90 ? `${seconds} s` : `${Math.round(seconds / 60)} min`} left`,
     differing: (count: number) => `${count} to confirm`,
-    waiting: (count: number, seconds: number) => `${count} waiting, up to ${seconds} s more`,
+    waiting: (count: number) => `${count} in the patience`,
     cleaningUp: 'Cleaning up',
     elapsed: (seconds: number) => `${seconds} s`,
     longWait: (patience: string) =>
@@ -194,11 +209,10 @@ export const verify = {
 
   needsUnix: 'verify stops and freezes processes with Unix signals; on Windows, run it in WSL',
   unquoted: (command: string) => `put the whole command in quotes: ${command}`,
-  htmlNeedsReplay: '--format html shows one schedule; add --replay with its id, such as --replay 1a',
   unknownSchedule: (id: string) => `this service has no schedule "${id}"; it has these:`,
   notStored: (topic: string, error: string) => `cannot put the input into the topic ${topic}: ${error}`,
   onlyNewTopics: 'verify touches only what it has created, so the cluster must not have this topic yet.',
-  pageWritten: (path: string) => `Open ${path} in a browser to see this schedule.`,
+  pageWritten: (path: string) => `Open ${path} in a browser to step through it.`,
 };
 
 export type VerifyWording = typeof verify;

@@ -57,6 +57,8 @@ export const story = {
     fetchedUpTo: (record) => `читает записи по ${record}`,
     responseTo: (response, input) => `${response} на вход ${input}`,
     held: (change) => `${change} задержан`,
+    lostRequest: (change) => `${change} не доходит`,
+    lostReply: 'ответ теряется',
     away: (server) => `${server}: связи нет`,
     back: (server) => `${server}: связь есть`,
     garbage: 'битая запись',

@@ -1,6 +1,7 @@
 import type { VerifyWording } from '../en/verify.js';
 import { pluralize } from './pluralize.js';
 import { advice } from './verify-advice.js';
+import { bug } from './verify-bug.js';
 import { cures } from './verify-cures.js';
 import { story } from './verify-story.js';
 
@@ -13,6 +14,7 @@ const items = {
 
 export const verify = {
   advice,
+  bug,
   cures,
   story,
 
@@ -24,6 +26,16 @@ export const verify = {
   more: (count) => `и ещё ${count}`,
   planned: (count) =>
     `Дальше ${pluralize(count, 'расписание', 'расписания', 'расписаний')}: те же входные данные со сбоем, очередью или гонкой. Id вроде 1a начинается с номера изменения. Итог должен быть таким же, как без сбоев при каком-нибудь порядке входов.`,
+  plannedBriefly: (changes, count) =>
+    `Изменений без сбоев: ${changes}. Дальше ${pluralize(count, 'расписание', 'расписания', 'расписаний')} со сбоями.`,
+  listed: (count) =>
+    `${pluralize(count, 'расписание', 'расписания', 'расписаний')} по видам. --replay принимает их id и названия видов.`,
+  noFailures: 'В прошлый раз ошибок не было, поэтому выполняются все расписания.',
+  parts: {
+    quick: 'Это был быстрый прогон: по одному расписанию каждого вида. Прежде чем верить успеху, выполните все.',
+    failed:
+      'Выполнено только то, что не прошло в прошлый раз, и новые расписания тех же видов. Прежде чем верить успеху, выполните все.',
+  },
   followUps: (count) =>
     `После некоторых сбоев сервис делал особые изменения. Ещё ${pluralize(count, 'расписание', 'расписания', 'расписаний')}: второй сбой на них.`,
   shard: (index, count) => `Это шард ${index} из ${count}.`,
@@ -81,7 +93,7 @@ export const verify = {
       'Сервис пришёл к верному итогу только потому, что verify, не дождавшись, перезапустил его. До этого были отличия, показанные ниже. В проде живой процесс сам не перезапустится.',
     'not-fired': 'В этот раз такого изменения не было, поэтому расписание ничего не показало.',
     'no-occasion': 'Итог верный, но сервис не дал повода для этого сбоя.',
-    'out-of-time': 'Итог разошёлся один раз, но до повтора дело не дошло. Поэтому расхождение пока не засчитано.',
+    'out-of-time': 'Итог разошёлся один раз, но подтвердить это не успели. Поэтому расхождение пока не засчитано.',
     impossible:
       'Две копии не могут слушать один порт. Пусть сервис берёт порт из PORT, а в Linux можно добавить --isolate.',
   },
@@ -159,14 +171,17 @@ export const verify = {
   notTried: (kinds) =>
     `Не проверено: ${kinds === '' ? '' : `${kinds}; `}два не связанных сбоя сразу; гонка трёх входов; сбои дальше двух первых однотипных входов и трёх первых одинаковых изменений одного входа.`,
   notRepeated: 'Запрос без "idempotent: true" отправлялся только один раз.',
+  reused: (count) =>
+    `Сервис запускается долго, поэтому часть расписаний (${count}) шла на уже работающей копии. С --fresh он запускается для каждого.`,
   simulatedBroker:
     'Вместо Kafka работал симулятор: группа стартует без начальной задержки, упавший участник исключается сразу, fetch ждёт не дольше 100 мс.',
   realBroker: 'Kafka была настоящей, но упавший участник исключался из группы сразу, а fetch ждал не дольше 100 мс.',
-  total: ({ all, failed, warned, passed, suspected, unplayed }) =>
+  total: ({ all, failed, warned, passed, known, suspected, unplayed }) =>
     `${[
       `С ошибкой: ${failed}`,
       `с предупреждением: ${warned}`,
       `успешно: ${passed}`,
+      ...(known > 0 ? [`с известным багом: ${known}`] : []),
       ...(suspected > 0 ? [`под подозрением: ${suspected}`] : []),
       ...(unplayed > 0 ? [`не выполнено: ${unplayed}`] : []),
     ].join(', ')}. Всего расписаний: ${all}.`,
@@ -186,8 +201,9 @@ export const verify = {
     cleanRun: (input, inputs) => `Без сбоев: вход ${input} из ${inputs}`,
     tail: 'Без сбоев: ждём поздних изменений',
     schedules: (done, total) => `Расписания: готово ${done} из ${total}`,
+    left: (seconds) => `ещё около ${seconds < 90 ? `${seconds} с` : `${Math.round(seconds / 60)} мин`}`,
     differing: (count) => `на перепроверке ${count}`,
-    waiting: (count, seconds) => `в ожидании ${count}, ещё до ${seconds} с`,
+    waiting: (count) => `в ожидании ${count}`,
     cleaningUp: 'Убираем за собой',
     elapsed: (seconds) => `${seconds} с`,
     longWait: (patience) =>
@@ -196,9 +212,8 @@ export const verify = {
 
   needsUnix: 'verify останавливает и замораживает процессы сигналами Unix; в Windows запускайте его в WSL',
   unquoted: (command) => `возьмите всю команду в кавычки: ${command}`,
-  htmlNeedsReplay: '--format html показывает одно расписание; добавьте --replay с его id, например --replay 1a',
   unknownSchedule: (id) => `у этого сервиса нет расписания "${id}"; есть такие:`,
   notStored: (topic, error) => `не удалось записать входные данные в топик ${topic}: ${error}`,
   onlyNewTopics: 'verify трогает только то, что создал сам, поэтому такого топика в кластере быть не должно.',
-  pageWritten: (path) => `Откройте ${path} в браузере, чтобы увидеть это расписание.`,
+  pageWritten: (path) => `Откройте ${path} в браузере, чтобы пройти всё по шагам.`,
 } satisfies VerifyWording;

@@ -1,6 +1,8 @@
 // The figures of docs/performance.md. One measurement can give several figures.
 
 const time = (name, limit) => ({ name, unit: 'ms', limit });
+/** It is mostly the timers of a service, which no machine makes faster. So its limit is in seconds. */
+const wait = (name, seconds) => ({ name, unit: 'ms', seconds });
 const memory = (name, limit) => ({ name, unit: 'MiB', limit });
 
 /**
@@ -61,8 +63,22 @@ export const measurements = [
     figures: [time('serve-start', 0.1), memory('serve-memory', 0.333)],
   },
   { file: 'serve.mjs', run: 'serveRecords', seconds: 15, figures: [time('serve-records', 2)] },
-  { file: 'verify.mjs', run: 'verifySchedule', seconds: 20, figures: [time('verify-schedule', 1.5)] },
-  { file: 'verify.mjs', run: 'verifyWhole', seconds: 30, figures: [time('verify')] },
+  {
+    file: 'verify.mjs',
+    run: 'verifyGo',
+    seconds: 300,
+    figures: [
+      ...[wait('verify', 90), wait('verify-quick', 30), wait('verify-suspicion', 15), wait('verify-finding', 15)],
+      time('verify-wrong', 1),
+    ],
+  },
+  { file: 'verify.mjs', run: 'verifyIsolated', seconds: 240, figures: [wait('verify-isolated', 240)] },
+  {
+    file: 'verify.mjs',
+    run: 'verifySpring',
+    seconds: 300,
+    figures: [time('spring-verify', 40), time('spring-quick', 10)],
+  },
 ];
 
 /** The measurements that `--short` leaves out: they need Go or Java, or use only what other measurements and the tests use. */
@@ -75,8 +91,9 @@ export const notInShort = [
   'check',
   'serveStart',
   'serveRecords',
-  'verifySchedule',
-  'verifyWhole',
+  'verifyGo',
+  'verifyIsolated',
+  'verifySpring',
 ];
 
 export const figures = measurements.flatMap((measurement) => measurement.figures);

@@ -24,12 +24,13 @@ function amountOf(pairs, side, unit) {
 
 export const ownTable = tableOf(
   { Figure: 18, Pairs: 5, Measured: 9, Floor: 9, Ratio: 8, Limit: 12 },
-  ({ unit, limit }, pairs) => {
+  ({ unit, limit, seconds }, pairs) => {
     const cells = [String(pairs.length), amountOf(pairs, 0, unit)];
-    if (limit === undefined || pairs.length === 0) return cells;
+    if ((limit ?? seconds) === undefined || pairs.length === 0) return cells;
     const ratio = median(pairs.map(([measured, floor]) => measured / floor));
     const shown = ratio < 0.001 ? ratio.toExponential(1) : digits(ratio);
-    return [...cells, amountOf(pairs, 1, unit), shown, `${ratio > limit ? 'BEYOND ' : ''}${limit}`];
+    const isBeyond = seconds ? median(pairs.map(([measured]) => measured)) > 1000 * seconds : ratio > limit;
+    return [...cells, amountOf(pairs, 1, unit), shown, `${isBeyond ? 'BEYOND ' : ''}${limit ?? `${seconds} s`}`];
   },
 );
 

@@ -1,91 +1,100 @@
-// `inbox-sim verify` on the Go example, beside the same service alone on a real PostgreSQL and a real Kafka.
-import { execFileSync, spawn } from 'node:child_process';
+// `inbox-sim verify` on the example services, each beside its own clean runs or its own start.
+import { execSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { Kafka, logLevel, Partitioners } from 'kafkajs';
-import pg from 'pg';
-import { parse } from 'yaml';
-import { startOnThisMachine } from '../../../dist/cli/local-postgres/this-machine.js';
-import { freePorts, prepareKafka } from '../clients/kafka/real-kafka.mjs';
+import { createInterface } from 'node:readline';
 import { temporaryFolder } from './checkouts.mjs';
-import { measureCommand, median, pathOf, timed } from './process.mjs';
+import { bin, median, pathOf } from './process.mjs';
 
-const folder = temporaryFolder();
-cpSync(pathOf('../../../examples/service-go'), folder, { recursive: true });
-execFileSync('go', ['build', '-o', 'bin/shop'], { cwd: folder });
-const file = join(folder, 'service.yaml');
-const { topics, input } = parse(readFileSync(file, 'utf8'));
+const patience = 70_000;
 
-const verify = (...flags) => measureCommand(['verify', file, '--yes', ...flags]);
-
-async function until(isTrue) {
-  const signal = AbortSignal.timeout(30_000);
-  while (!(await isTrue().catch(() => false))) await sleep(5, null, { signal });
+/** A built copy of an example. Each edit is a file, a text in it, and what replaces that. */
+function built(example, build, edits) {
+  const folder = temporaryFolder();
+  cpSync(pathOf(`../../../examples/${example}`), folder, { recursive: true });
+  for (const [file, from, to] of edits) {
+    const text = readFileSync(join(folder, file), 'utf8');
+    if (!text.includes(from)) throw new Error(`${file} no longer has ${from}`);
+    writeFileSync(
+      join(folder, file),
+      text.replace(from, () => to),
+    );
+  }
+  execSync(build, { cwd: folder, stdio: ['ignore', 2, 2] });
+  return folder;
 }
 
-/** The milliseconds until the service is up, and those in which it handles the input, one item after another. */
-async function playAlone(url, brokers) {
-  const kafka = new Kafka({ brokers: [brokers], logLevel: logLevel.NOTHING });
-  const [admin, producer] = [kafka.admin(), kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner })];
-  const db = new pg.Client(url);
-  await Promise.all([admin.connect(), producer.connect(), db.connect()]);
-  await db.query('DROP SCHEMA public CASCADE; CREATE SCHEMA public');
-  await db.query(readFileSync(join(folder, 'migrations/001_shop.sql'), 'utf8'));
-  const named = Object.entries(topics).map(([topic, { partitions }]) => ({ topic, numPartitions: partitions }));
-  await until(() => admin.createTopics({ topics: named }).then(() => true));
-  const [port] = await freePorts(1);
-  const env = { DATABASE_URL: url, KAFKA_BROKERS: brokers, PORT: String(port) };
-  const child = spawn(join(folder, 'bin/shop'), { env, stdio: 'ignore' });
-  const closed = once(child, 'close');
-  process.on('exit', () => child.kill());
-  const start = await timed(() =>
-    until(async () => (await admin.describeGroups(['shop'])).groups[0].state === 'Stable'),
+const goService = (seconds, ...edits) =>
+  built('service-go', 'go build -o bin/shop', [
+    ['relay.go', '"log/slog"', '"log/slog"\n\t"time"'],
+    ['relay.go', 'for wait(ctx) {', `for tick := time.Tick(${seconds} * time.Second); ctx.Err() == nil; <-tick {`],
+    ...edits,
+  ]);
+
+/** The milliseconds until the clean runs have ended, until the first sign of a bug, the first finding, and the end. */
+async function verify(folder, exitCode, ...flags) {
+  const [begun, times, lines] = [performance.now(), {}, []];
+  const env = { ...process.env, XDG_STATE_HOME: folder };
+  const args = [bin, 'verify', 'service.yaml', '--yes', '--lang', 'en', ...flags];
+  const child = spawn(process.execPath, args, { cwd: folder, env, stdio: ['ignore', 'pipe', 'ignore'] });
+  const marks = { clean: /^The input causes/, sign: /^[○✗] /, finding: /^✗ / };
+  createInterface(child.stdout).on('line', (line) => {
+    lines.push(line);
+    for (const [name, mark] of Object.entries(marks)) if (mark.test(line)) times[name] ??= performance.now() - begun;
+  });
+  const [code] = await once(child, 'close');
+  if (code !== exitCode) throw new Error(`verify exited with ${code}:\n${lines.join('\n')}`);
+  return { ...times, whole: performance.now() - begun };
+}
+
+/** The wrong twin does not look at the result of its inbox, and goes on after an error. */
+export function verifyGo({ repeat }) {
+  const right = goService(1);
+  const wrong = goService(
+    1,
+    ['payments.go', 'if err != nil || inserted.RowsAffected() == 0 {', 'if _ = inserted; err != nil {'],
+    ['payments.go', '\t\twait(ctx)\n', '\t\treturn true\n'],
   );
-  const work = await timed(async () => {
-    for (const { http, send } of input) {
-      if (http) {
-        await fetch(`http://127.0.0.1:${port}${http.post}`, { method: 'POST', body: JSON.stringify(http.json) });
-        await until(async () => (await db.query('SELECT FROM outbox WHERE sent_at IS NULL')).rowCount === 0);
-        continue;
-      }
-      const messages = [{ key: send.key, value: JSON.stringify(send.value) }];
-      const [{ partition, baseOffset }] = await producer.send({ topic: send.topic, messages });
-      const isCommitted = (each) => each.partition === partition && Number(each.offset) > Number(baseOffset);
-      await until(async () => (await admin.fetchOffsets({ groupId: 'shop' }))[0].partitions.some(isCommitted));
-    }
-  });
-  child.kill();
-  await closed;
-  await admin.deleteTopics({ topics: Object.keys(topics) });
-  await Promise.all([admin.disconnect(), producer.disconnect(), db.end()]);
-  return { start, work };
-}
-
-async function timesAlone() {
-  const postgres = await startOnThisMachine(20);
-  const broker = await (await prepareKafka(folder))();
-  const plays = [];
-  for (let round = 0; round < 4; round++)
-    plays.push(await playAlone(`${postgres.url}?sslmode=disable`, broker.brokers));
-  await Promise.all([broker.stop(), postgres.stop()]);
-  // The first round warms the broker.
-  const of = (key) => median(plays.slice(1).map((play) => play[key]));
-  return { start: of('start'), work: of('work') };
-}
-
-export async function verifySchedule({ repeat }) {
-  const { start, work } = await timesAlone();
   return repeat(async () => {
-    const { printed } = await verify('--workers', '1', '--shard', '1/5', '--reporter', 'json');
-    const singles = JSON.parse(printed).cases.filter(({ name }) => /^\d+[a-d]:/.test(name));
-    const mean = (of) => singles.reduce((sum, each) => sum + of(each), 0) / singles.length;
-    const floorOf = ({ name }) => work + start * (/^\d+a/.test(name) ? 2 : 1);
-    return { 'verify-schedule': [mean(({ durationMs }) => durationMs), mean(floorOf)] };
+    const [all, quick, bugs] = [await verify(right, 0), await verify(right, 0, '--quick'), await verify(wrong, 1)];
+    return {
+      verify: [all.whole, all.clean],
+      'verify-quick': [quick.whole, quick.clean],
+      'verify-suspicion': [bugs.sign - bugs.clean, bugs.clean],
+      'verify-finding': [bugs.finding - bugs.clean, bugs.clean],
+      'verify-wrong': [bugs.whole, all.whole + patience],
+    };
   });
 }
 
-export function verifyWhole({ repeat }) {
-  return repeat(async () => ({ verify: [(await verify()).milliseconds] }));
+export function verifyIsolated({ repeat }) {
+  const ports = 'isolate: true\npostgres: { port: 5432 }\nkafka: { port: 9092 }\n';
+  const folder = goService(
+    5,
+    ['service.yaml', 'shop: { run: ./bin/shop }', 'shop: { run: ./bin/shop, port: 8080 }'],
+    ['service.yaml', '\ninput:', `\n${ports}\ninput:`],
+  );
+  return repeat(async () => {
+    const { whole, clean } = await verify(folder, 0);
+    return { 'verify-isolated': [whole, clean] };
+  });
+}
+
+/** Spring tells how long it has taken to start. Here nothing runs beside it. */
+async function springStart(folder) {
+  const file = readFileSync(join(folder, 'service.yaml'), 'utf8');
+  writeFileSync(join(folder, 'service.yaml'), file.replace('shop.jar', 'shop.jar >>starts.log'));
+  await verify(folder, 0, '--list', '--workers', '1').finally(() => writeFileSync(join(folder, 'service.yaml'), file));
+  const seconds = readFileSync(join(folder, 'starts.log'), 'utf8').match(/(?<=process running for )[\d.]+/g);
+  return 1000 * median(seconds.map(Number));
+}
+
+export function verifySpring({ repeat }) {
+  const folder = built('service-spring', 'mvn -q -B package', []);
+  return repeat(async () => {
+    const start = await springStart(folder);
+    const [all, quick] = [await verify(folder, 0), await verify(folder, 0, '--quick')];
+    return { 'spring-verify': [all.whole, start], 'spring-quick': [quick.whole, start] };
+  });
 }

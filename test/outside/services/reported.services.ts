@@ -42,7 +42,16 @@ beforeAll(() => {
 
 /** The names of the outcomes that the end of the report lists, without those of a record that cannot be handled. */
 async function verdictOf(folder: string, file: string) {
-  const { code, out, err } = await inboxSim(join(root, folder), 'verify', file, '--yes', '--patience', '4s', ...flags);
+  const { code, out, err } = await inboxSim(
+    join(root, folder),
+    'verify',
+    file,
+    '--yes',
+    '--verbose',
+    '--patience',
+    '4s',
+    ...flags,
+  );
   const warnings = [...out.matchAll(/^ {2}! (?!Blocked|Dropped).*|^! .*The run itself has/gm)].map(([line]) => line);
   return { code, warnings, report: out + err };
 }

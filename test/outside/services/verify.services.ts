@@ -38,7 +38,7 @@ async function expectVerdict(name: string, round: number): Promise<void> {
   const { findings } = services[name]!;
   const { code, out, err } = await inboxSim(cwd, 'verify', 'service.yaml', '--yes', ...flags);
   writeFileSync(join(cwd, `report-${round}.txt`), out + err);
-  const named = [...new Set(out.match(/(?<=^✗ )[^:(\n]+(?= \()/gm))];
+  const named = [...new Set(out.match(/(?<=^✗ Bug(?: \d+)?: ).+?(?= in |$)/gm))];
   expect({ code, named }, out + err).toEqual({ code: findings.length > 0 ? 1 : 0, named: findings });
 }
 

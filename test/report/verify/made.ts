@@ -40,6 +40,7 @@ export const service: Service = {
   elsewhere: { relay: false, offsets: false },
   hasCopies: true,
   poison: null,
+  known: [],
   isolate: false,
   sources: [],
   postgres: { port: null, connects: 'at-start' },
@@ -63,6 +64,8 @@ export const ofFile: Subject = {
   service,
   given: { target: 'service.yaml', send: [], setup: [] },
   replay: null,
+  part: null,
+  isVerbose: false,
   shard: null,
   budget: 1_800_000,
   isStrict: false,
@@ -128,7 +131,7 @@ export const does = {
     does.fetch(index + Number(isRepeat)),
   ],
   request: { kind: 'input', index: 2, isRepeat: false } as Step,
-  response: (status: number | null): Step => ({ kind: 'response', index: 2, status }),
+  response: (status: number | null): Step => ({ kind: 'response', index: 2, status, body: '' }),
   commit: (written: readonly RowChange[]): Step => ({ kind: 'commit', rows: written }),
   offset: (offset = 1): Step => ({
     kind: 'broker',
@@ -223,6 +226,7 @@ export function made(sketch: Sketch) {
     hasReadAborted: false,
     mayIgnore: [],
     log: [],
+    news: [],
     ...more,
   };
   const played: Played = {
@@ -237,6 +241,10 @@ export function made(sketch: Sketch) {
     sites,
     groups: [{ group: 'stock', topics: ['orders'] }],
     numbered: sites,
+    inputs: [
+      ...Array(2).fill({ status: null, writes: ['UPDATE stock SET reserved = reserved + $1 WHERE product = $2'] }),
+      { status: 201, writes: ['INSERT INTO orders (id) VALUES ($1)', 'INSERT INTO outbox (payload) VALUES ($1)'] },
+    ],
     inboxes: ['inbox'],
     outboxes: ['outbox'],
     hints: sketch.hints ?? [],

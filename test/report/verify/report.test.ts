@@ -9,6 +9,8 @@ import { jsonReporter } from '../../../src/report/reporters/json.js';
 import { junitReporter } from '../../../src/report/reporters/junit.js';
 import { tapReporter } from '../../../src/report/reporters/tap.js';
 import { additionLines, ignoreAddition } from '../../../src/report/verify/addition.js';
+import { bugParagraphs } from '../../../src/report/verify/bug-lines.js';
+import { bugsOf } from '../../../src/report/verify/bugs.js';
 import { summaryOf } from '../../../src/report/verify/cases.js';
 import { cureOf, cureOfFate } from '../../../src/report/verify/cure.js';
 import { lessonByCure } from '../../../src/report/verify/cure-lessons.js';
@@ -32,6 +34,7 @@ import { isWider } from '../../support/line-width.js';
 import { changes, differs, does, made, ofCommand, ofFile, rows, sitesOf } from './made.js';
 import { sketches } from './sketches.js';
 
+const verbose: Subject = { ...ofFile, isVerbose: true };
 const { played: doubled, finding } = made(sketches['no-inbox']);
 const withOutcome = (id: string, outcome: Outcome): Played => ({
   ...doubled,
@@ -255,11 +258,11 @@ test('reordered events fail only on a topic that is called ordered', () => {
 });
 
 test('two findings that differ alike are joined only if they have the same cause', () => {
-  const report = new TextReport(new View(ofFile, 'en'));
-  const told = (['skipped', 'starts-at-latest', 'skipped'] as const).map((cure) =>
-    report.played(made(sketches[cure]).played, clean),
+  const report = new TextReport(new View(verbose, 'en'));
+  const told = (['skipped', 'starts-at-latest', 'skipped'] as const).map((cure, at) =>
+    report.played(made({ ...sketches[cure], id: `${at}x` }).played, clean),
   );
-  expect(told.map((text) => /\(.*?\)/.exec(text)?.[0])).toEqual(['(1d)', '(hold-1)', '(1d, like 1d)']);
+  expect(told.map((text) => /\(.*?\)/.exec(text)?.[0])).toEqual(['(0x)', '(1x)', '(2x, like 0x)']);
 });
 
 test.each<[string, Partial<(typeof sketches)['parked']>, string | null]>([
@@ -324,8 +327,13 @@ test('a service with a stub is not told to get one', () => {
 
 describe.each(LANGUAGES)('in %s', (lang) => {
   const report = (subject = ofFile) => new TextReport(new View(subject, lang));
-  const told = (sketch: (typeof sketches)['parked'], subject = ofFile) =>
-    report(subject).played(made(sketch).played, made(sketch).clean);
+  const told = (sketch: (typeof sketches)['parked']) => {
+    const { played, clean: run } = made(sketch);
+    const view = new View(ofFile, lang);
+    return `${bugParagraphs(bugsOf([played], run, ofFile), run, view)
+      .flat()
+      .join('\n')}\n`;
+  };
 
   test('every cure', () =>
     expectTranscript(
@@ -335,7 +343,18 @@ describe.each(LANGUAGES)('in %s', (lang) => {
 
   test('every ending and hint', () =>
     expectTranscript(`endings.${lang}`, [
-      ['a whole report', whole({ ...everyOutcome, clean: { ...clean, hints, warnings } }, ofFile, lang)],
+      ['a whole report', whole(everyOutcome, ofFile, lang)],
+      ['a verbose one', whole({ ...everyOutcome, clean: { ...clean, hints, warnings } }, verbose, lang)],
+      [
+        'a list',
+        report().list(
+          clean,
+          Object.values(sketches)
+            .filter((_, at) => at % 6 === 0)
+            .map((each) => made(each).played.schedule),
+        ),
+      ],
+      ['a quick pass on running copies', whole(endingOf([same], { reuses: 1 }), { ...ofFile, part: 'quick' }, lang)],
       [
         'the hints of a command, in a shard',
         report({ ...ofCommand, shard: { index: 1, count: 4 } }).cleanRun({ ...clean, hints }, []),
@@ -366,7 +385,7 @@ describe.each(LANGUAGES)('in %s', (lang) => {
       'no-ack',
       'fails-on-repeat',
     ] as const;
-    const replay = (played: Played) => whole(endingOf([played]), { ...ofFile, replay: played.schedule.id }, lang);
+    const replay = (played: Played) => whole(endingOf([played]), { ...ofFile, replay: [played.schedule.id] }, lang);
     return expectTranscript(`replays.${lang}`, [
       ...cures.map((cure) => [cure, replay(made(sketches[cure]).played)] as const),
       ['same', replay(same)],

@@ -22,6 +22,12 @@ export const sketches: Readonly<Record<Cure, Sketch>> = {
     ...doubled,
     steps: [does.record(), does.commit(rows.work), kill, does.fetch(), does.commit(rows.again), does.offset(), restart],
   },
+  'inbox-ignored': {
+    ...consumer,
+    ...doubled,
+    ...{ id: 'twice', kind: 'twice', usual: [marked, offset] },
+    steps: [does.record(), does.commit(rows.marked), does.offset(), does.record(0, true), does.commit(rows.again)],
+  },
   'marker-last': {
     ...consumer,
     ...doubled,

@@ -16,6 +16,7 @@ import {
 } from './stock.mjs';
 
 const UNIQUE_VIOLATION = '23505';
+const seen = new Set();
 
 /** Repeats `work` until it succeeds, and only then commits the offset. */
 function commitAfter(work) {
@@ -49,6 +50,11 @@ export const consumers = {
 
   // Doubles.
   'no-inbox': { handle: commitAfter((event) => reserve(pool, event)), tables: [stockTable] },
+  // Its inbox is a set in its memory.
+  remembers: {
+    tables: [stockTable],
+    handle: commitAfter((event) => (seen.has(event.id) ? null : reserve(pool, event).then(() => seen.add(event.id)))),
+  },
   'call-without-key': { handle: commitAfter((event) => chargeAndReserve(event, {})) },
   'select-then-insert': {
     tables: [stockTable, 'inbox (event_id text NOT NULL)'],

@@ -33,6 +33,7 @@ export function serviceWith(parts: Partial<Service>): Service {
     elsewhere: { relay: false, offsets: false },
     hasCopies: true,
     poison: null,
+    known: [],
     isolate: false,
     sources: [],
     postgres: { port: null, connects: 'at-start' },

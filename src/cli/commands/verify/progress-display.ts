@@ -7,7 +7,7 @@ import { StatusLine } from '../../terminal/status-line.js';
 /** A log gets a line this often, in place of the status line. */
 const logMilliseconds = 30_000;
 /** A shorter wait needs no explanation. */
-const longWaitSeconds = 15;
+const longWaitMilliseconds = 15_000;
 
 /** Shows on stderr what a verification is doing. */
 export class ProgressDisplay {
@@ -24,7 +24,7 @@ export class ProgressDisplay {
   update(progress: Progress): void {
     const { view } = this;
     this.#text = progressText(progress, view);
-    if (progress.phase !== 'schedules' || progress.secondsLeft < longWaitSeconds || this.#hasExplainedWait) return;
+    if (progress.phase !== 'schedules' || progress.longestWait < longWaitMilliseconds || this.#hasExplainedWait) return;
     this.#hasExplainedWait = true;
     this.clear();
     const note = view.words.progress.longWait(durationText(view.service.patience, view.lang));
@@ -63,10 +63,11 @@ function progressText(progress: Progress, view: View): string {
   if (progress.phase === 'clean-run')
     return progress.input < progress.inputs ? words.cleanRun(progress.input + 1, progress.inputs) : words.tail;
   if (progress.phase !== 'schedules') return words[progress.phase];
-  const { done, total, differing, waiting, secondsLeft } = progress;
+  const { done, total, differing, waiting, left } = progress;
   return [
     words.schedules(done, total),
+    words.left(Math.max(5, 5 * Math.ceil(left / 5000))),
     ...(differing > 0 ? [words.differing(differing)] : []),
-    ...(waiting > 0 ? [words.waiting(waiting, secondsLeft)] : []),
+    ...(waiting > 0 ? [words.waiting(waiting)] : []),
   ].join('; ');
 }

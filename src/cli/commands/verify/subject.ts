@@ -26,6 +26,8 @@ export function subjectOf(service: Service, given: Invocation, flags: VerifyFlag
     service,
     given,
     replay: flags.replay ?? null,
+    part: flags.quick ? 'quick' : flags.failed ? 'failed' : null,
+    isVerbose: flags.verbose ?? false,
     shard: flags.shard ?? null,
     budget: flags.budget,
     isStrict: flags.strict ?? false,

@@ -2,7 +2,7 @@ import { UsageError } from '../../../app/errors.js';
 import { serverErrorText } from '../../../app/words.js';
 import { ServerUnavailable } from '../../../postgres/server/unavailable.js';
 import { serveWordings } from '../../../report/serve/port-narrator.js';
-import { scheduleText } from '../../../report/verify/phrases.js';
+import { scheduleLines } from '../../../report/verify/opening.js';
 import type { View } from '../../../report/verify/view.js';
 import { visible } from '../../../text/visible.js';
 import { UnknownSchedule } from '../../../verify/result.js';
@@ -22,6 +22,6 @@ export function explainVerifyError(error: unknown, view: View): unknown {
     return new UsageError([words.notStored(error.topic, error.message), ...note].join('\n'));
   }
   if (!(error instanceof UnknownSchedule)) return error;
-  const lines = error.schedules.flatMap((each) => view.item(`${each.id}: ${scheduleText(each, view)}`));
-  return new UsageError([words.unknownSchedule(visible(subject.replay ?? '')), ...lines].join('\n'));
+  const lines = scheduleLines(error.schedules, view);
+  return new UsageError([words.unknownSchedule(visible(error.id)), ...lines].join('\n'));
 }

@@ -20,7 +20,13 @@ export interface VerifyFlags extends Pick<TestFlags, 'reporter' | 'force' | 'lan
   readonly budget: number;
   readonly workers?: number;
   readonly shard?: { readonly index: number; readonly count: number };
-  readonly replay?: string;
+  readonly list?: boolean;
+  readonly quick?: boolean;
+  readonly failed?: boolean;
+  /** Ids and kinds. */
+  readonly replay?: readonly string[];
+  readonly verbose?: boolean;
+  readonly fresh?: boolean;
   readonly strict?: boolean;
   readonly isolate?: boolean;
   readonly yes?: boolean;
@@ -35,7 +41,7 @@ const most = { budget: 24 * 3_600_000, workers: 64, shards: 1000 };
 export function defineVerify(program: Command): Command {
   const { help } = words();
   const own = help.verify;
-  const examples = ["'./stock' --send orders=events.jsonl", 'service.yaml', 'service.yaml --replay 3c'];
+  const examples = ["'./stock' --send orders=events.jsonl", 'service.yaml --quick', 'service.yaml --replay 3c'];
   return program
     .command('verify')
     .summary(own.about)
@@ -50,7 +56,12 @@ export function defineVerify(program: Command): Command {
     .addOption(new Option('--budget <duration>', own.budget).argParser(parseBudget).default(defaultBudget, '30m'))
     .option('--workers <n>', own.workers, (text) => parseInteger(text, [1, most.workers]))
     .option('--shard <i/n>', own.shard, parseShard)
-    .addOption(new Option('--replay <id>', own.replay).conflicts('shard'))
+    .addOption(new Option('--list', own.list).conflicts(['format', 'reporter']))
+    .addOption(new Option('--quick', own.quick).conflicts(['failed', 'replay']))
+    .addOption(new Option('--failed', own.failed).conflicts(['replay', 'shard']))
+    .addOption(new Option('--replay <ids>', own.replay).argParser(parseIds).conflicts('shard'))
+    .option('--verbose', own.verbose)
+    .option('--fresh', own.fresh)
     .option('--strict', own.strict)
     .option('--isolate', own.isolate)
     .option('--yes', own.yes)
@@ -71,6 +82,11 @@ function parseBudget(text: string): number {
   const milliseconds = parseDuration(text);
   if (milliseconds && milliseconds <= most.budget) return milliseconds;
   throw new InvalidArgumentError(words().usage.duration(formatDuration(most.budget)));
+}
+
+function parseIds(text: string, earlier: readonly string[] = []): string[] {
+  const ids = text.split(/[\s,]+/).filter((id) => id !== '');
+  return [...earlier, ...(ids.length > 0 ? ids : [text])];
 }
 
 function parseShard(text: string): NonNullable<VerifyFlags['shard']> {

@@ -15,8 +15,8 @@ import type { VerifyFlags } from './verify-flags.js';
 export interface VerifyOutputs {
   /** Writes the next piece of each report for people. */
   print(piece: (report: TextReport) => string): void;
-  /** Writes the end of all reports, and flushes them. @throws UsageError if writing fails. */
-  finish(ending: Ending): Promise<void>;
+  /** Writes the end of all reports, and flushes them. A list has no end. @throws UsageError if writing fails. */
+  finish(ending: Ending | null): Promise<void>;
   abandon(): void;
 }
 
@@ -54,10 +54,10 @@ export function openVerifyOutputs(subject: Subject, flags: VerifyFlags, lang: La
   const openPage = () =>
     flags.out === undefined ? standardOutput(process.stdout) : namedOutput('--out', flags.out, rules);
   const page: Output | null = isPage ? openPage() : null;
-  const finishPage = async ({ clean, played: [played] }: Ending) => {
-    if (!page || !clean || !played?.start) return;
-    const { renderSchedulePage } = await import('../../../report/verify/page.js');
-    page.write(renderSchedulePage(played, clean, subject, lang));
+  const finishPage = async (ending: Ending) => {
+    if (!page) return;
+    const { renderEnding } = await import('../../../report/verify/page/document.js');
+    page.write(renderEnding(ending, subject, lang));
     await page.finish();
     const { out } = flags;
     if (out !== undefined) print(({ view }) => `\n${view.prose(view.words.pageWritten(out), 0).join('\n')}\n`);
@@ -68,6 +68,7 @@ export function openVerifyOutputs(subject: Subject, flags: VerifyFlags, lang: La
   return {
     print,
     async finish(unmasked) {
+      if (!unmasked) return void (await Promise.all(texts.map(({ output }) => output.finish())));
       print((report) => report.end(unmasked));
       const ending = mask(unmasked);
       await finishPage(ending);

@@ -5,9 +5,8 @@ import { type Ending, statusOf } from '../../../report/verify/verdict.js';
 import { View, verifyWordings } from '../../../report/verify/view.js';
 import { shellWord } from '../../../text/visible.js';
 import type { Databases } from '../../../verify/database/databases.js';
-import { CannotVerify, type Compared, nothingCompared, type Played } from '../../../verify/result.js';
-import type { Schedule } from '../../../verify/schedule.js';
-import { unplayed } from '../../../verify/schedule-runner.js';
+import { CannotVerify } from '../../../verify/result.js';
+import { type Schedule, scheduleKinds } from '../../../verify/schedule.js';
 import { verify as verifyService } from '../../../verify/verify.js';
 import { localServer } from '../../engine.js';
 import { exitCodeByStatus } from '../../exit-codes.js';
@@ -17,7 +16,9 @@ import { writeStderr } from '../../stderr.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import { diagnosticLayoutOf, displayOf, languageOf } from '../../terminal/terminal.js';
 import { guardRealData } from './confirm-dangers.js';
+import { LastFailures } from './last-failures.js';
 import { ProgressDisplay } from './progress-display.js';
+import { RunListener } from './run-listener.js';
 import { invocationOf, subjectOf, verifyCommand } from './subject.js';
 import { tellRewrites } from './tell-rewrites.js';
 import { TimeLimit, within } from './time-limit.js';
@@ -25,28 +26,38 @@ import { explainVerifyError } from './verify-errors.js';
 import type { VerifyFlags } from './verify-flags.js';
 import { openVerifyOutputs, type VerifyOutputs } from './verify-outputs.js';
 
-/** `args` is a service file or a command, and by mistake the words of a command. Returns the exit code. */
-export async function verify(args: readonly string[], flags: VerifyFlags): Promise<number> {
+/** Such as `3c`, `race-1`, `3d+1a` or `race`. */
+const isId = (word: string) =>
+  new RegExp(`^(?:\\d+[a-d]|(?:${scheduleKinds.join('|')})(?:-\\w+)?)(?:\\+\\d+[a-z])?,?$`).test(word);
+
+/** `all` is a service file or a command, further ids of `--replay`, and by mistake the words of a command. Returns the exit code. */
+export async function verify(all: readonly string[], typed: VerifyFlags): Promise<number> {
+  const ids = typed.replay && !all.every(isId) ? all.filter(isId) : [];
+  const args = all.filter((each) => !ids.includes(each));
+  const flags = typed.replay ? { ...typed, replay: [...typed.replay, ...ids.map((id) => id.replace(',', ''))] } : typed;
   const lang = languageOf(flags.lang, process.stdout, process.env);
   const words = verifyWordings[lang];
   if (process.platform === 'win32') throw new UsageError(words.needsUnix);
   if (args.length > 1)
     throw new UsageError(words.unquoted(verifyCommand(invocationOf(args.map(shellWord).join(' '), flags), flags)));
-  if (flags.format === 'html' && flags.replay === undefined) throw new UsageError(words.htmlNeedsReplay);
   const given = invocationOf(present(args[0], 'service'), flags);
   const messages = { layout: diagnosticLayoutOf(process.stderr, process.env), onWarnings: writeStderr };
   const service = await withoutSignalHandlers(() =>
     loadServiceOrFail({ ...given, patience: flags.patience, isolate: flags.isolate }, messages),
   );
-  const subject = subjectOf(service, given, flags);
+  const last = new LastFailures(subjectOf(service, given, flags), process.env);
+  const subject = subjectOf(service, given, { ...flags, failed: flags.failed === true && !last.isEmpty });
   const onStderr = new View(subject, lang, { ...displayOf(process.stderr, process.env, false), color: 0 });
   const outputs = openVerifyOutputs(subject, flags, lang);
   try {
     // On a busy machine, loading the program takes many seconds of the budget. A question to the user takes none.
     const budget = Math.max(0, subject.budget - (ownsProcess() ? performance.now() : 0));
     await guardRealData(onStderr, flags.yes === true);
+    if (flags.failed && last.isEmpty) writeStderr(`${onStderr.prose(words.noFailures, 0).join('\n')}\n`);
     outputs.print((report) => report.begin());
-    const { ending, failure } = await playAll(flags, budget, outputs, onStderr);
+    const { ending, plan, failure } = await playAll(flags, budget, last, outputs, onStderr);
+    if (flags.list && ending.clean && !failure) return await outputs.finish(null).then(() => exitCodeByStatus.passed);
+    last.remember(ending, plan);
     if (!failure || ending.clean) await outputs.finish(ending);
     if (failure) throw failure;
     return ending.stoppedBy === 'interrupt'
@@ -67,35 +78,31 @@ const dropMilliseconds = 120_000;
 
 interface Run {
   readonly ending: Ending;
+  /** All schedules, whether they were asked for or not. */
+  readonly plan: readonly Schedule[];
   /** The error that has ended the run or its clean-up. It is told after the summary of what was played. */
   readonly failure?: unknown;
 }
 
 /** Prints the findings as they come. When it settles, all that it has started is gone, or goes with this process. */
-async function playAll(flags: VerifyFlags, budget: number, outputs: VerifyOutputs, onStderr: View): Promise<Run> {
-  const { service, replay, shard } = onStderr.subject;
+async function playAll(
+  flags: VerifyFlags,
+  budget: number,
+  last: LastFailures,
+  outputs: VerifyOutputs,
+  onStderr: View,
+): Promise<Run> {
+  const { service, replay, shard, part } = onStderr.subject;
   const postgres = flags.postgres ?? localServer;
   const signal = interruptSignal();
   const limit = new TimeLimit(budget, signal);
   const progress = new ProgressDisplay(onStderr);
-  const played = new Map<string, Played>();
-  let plan: Pick<Ending, 'clean' | 'schedules'> = { clean: null, schedules: [] };
-  let compared: Compared = nothingCompared;
+  const seen = new RunListener(outputs, progress, signal, flags.list === true);
   let databases: Databases | null = null;
   let closing: Promise<unknown> | null = null;
-  let isOver = false;
   /** Resolves to the error, if there is one. */
   const close = () => (closing ??= Promise.resolve(databases?.close()).catch((error: unknown) => error));
-  const soFar = (stoppedBy: Ending['stoppedBy']): Ending => {
-    const rest = (schedule: Schedule) => (stoppedBy === null ? unplayed(schedule, { kind: 'out-of-time' }) : []);
-    return {
-      ...plan,
-      ...compared,
-      played: plan.schedules.flatMap((each) => played.get(each.id) ?? rest(each)),
-      stoppedBy,
-    };
-  };
-  let run: Run;
+  let run: Omit<Run, 'plan'>;
   try {
     if (service.postgres.connects !== 'never') databases = await openServiceDatabases(postgres, limit.signal);
     limit.signal.throwIfAborted();
@@ -103,43 +110,22 @@ async function playAll(flags: VerifyFlags, budget: number, outputs: VerifyOutput
     // This ends every wait for the server, and spares each schedule the drop of its own database.
     limit.signal.addEventListener('abort', close);
     const verifying = verifyService(service, databases, {
-      replay: replay === null ? null : [replay],
-      ...{ shard, budget: limit.left, signal, workers: flags.workers ?? null, kafka: flags.kafka ?? null },
-      onProgress(each) {
-        if (isOver) return;
-        if (signal.aborted) progress.cleansUp();
-        else progress.update(each);
-      },
-      onCleanRun(clean, schedules) {
-        plan = { clean, schedules };
-        progress.clear();
-        outputs.print((report) => report.cleanRun(clean, schedules));
-      },
-      onFollowUps(schedules) {
-        plan = { ...plan, schedules: [...plan.schedules, ...schedules] };
-        progress.clear();
-        outputs.print((report) => report.followUps(schedules));
-      },
-      onCompared(each) {
-        compared = each;
-      },
-      onPlayed(each) {
-        if (isOver) return;
-        played.set(each.schedule.id, each);
-        progress.clear();
-        outputs.print((report) => report.played(each, present(plan.clean, 'clean run')));
-      },
+      ...{ replay, shard, isQuick: part === 'quick', onlyLists: flags.list === true },
+      ...(part === 'failed' && { picks: (schedule: Schedule) => last.picks(schedule) }),
+      ...(flags.fresh && { reuse: false }),
+      ...{ budget: limit.left, signal, workers: flags.workers ?? null, kafka: flags.kafka ?? null },
+      ...seen.callbacks,
     });
     const verification = await limit.awaitWork(verifying, windDownMilliseconds);
     if (!verification) limit.signal.throwIfAborted();
-    run = { ending: { ...soFar(null), ...verification } };
+    run = { ending: { ...seen.soFar(null), ...verification } };
   } catch (error) {
-    if (signal.aborted) run = { ending: soFar('interrupt') };
-    else if (error instanceof CannotVerify) run = { ending: soFar(error) };
-    else if (limit.signal.aborted) run = { ending: soFar(null) };
-    else run = { ending: soFar('interrupt'), failure: error };
+    if (signal.aborted) run = { ending: seen.soFar('interrupt') };
+    else if (error instanceof CannotVerify) run = { ending: seen.soFar(error) };
+    else if (limit.signal.aborted) run = { ending: seen.soFar(null) };
+    else run = { ending: seen.soFar('interrupt'), failure: error };
   }
-  isOver = true;
+  seen.isOver = true;
   progress.cleansUp();
   // The keeper of a throw-away server removes its files without us, so the budget need not wait for that.
   const mayLeave = postgres === localServer && !signal.aborted;
@@ -149,5 +135,5 @@ async function playAll(flags: VerifyFlags, budget: number, outputs: VerifyOutput
   limit.cancel();
   progress.end();
   tellRewrites(databases?.rewrites.all ?? [], onStderr);
-  return { ...run, failure: run.failure ?? leftBehind };
+  return { ...run, plan: seen.plan, failure: run.failure ?? leftBehind };
 }

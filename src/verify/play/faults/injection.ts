@@ -23,10 +23,12 @@ export abstract class Injection {
 
   /** Call it each time that the fault hits. Returns whether that is the first time. */
   protected fires(): boolean {
-    this.lastHitAt = this.stage.bed.now;
+    const { bed } = this.stage;
+    this.lastHitAt = bed.now;
     if (this.hasFired) return false;
     this.hasFired = true;
-    this.stage.bed.journal.active();
+    bed.journal.active();
+    bed.journal.news.begin(bed.first.copy);
     this.stage.onFired();
     return true;
   }

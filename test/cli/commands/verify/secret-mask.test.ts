@@ -55,7 +55,7 @@ test('a value in a row is in no report of a finding, nor on its page', () =>
     const leaking: typeof played = JSON.parse(
       JSON.stringify({ ...played, happenings: [] }).replaceAll('"tea"', `"${token}"`),
     );
-    const subject = { ...ofFile, service: withToken, replay: '1a' };
+    const subject = { ...ofFile, service: withToken, replay: ['1a'] };
     const ending = {
       clean,
       schedules: [leaking.schedule],
@@ -63,6 +63,7 @@ test('a value in a row is in no report of a finding, nor on its page', () =>
       stoppedBy: null,
       setAside: [],
       unusedEntries: [],
+      reuses: 0,
       refused: [],
     };
     const reporter = (['default', 'junit', 'json'] as const).map((name) => ({

@@ -43,7 +43,8 @@ test.each([
   ['./a --send orders=e.jsonl --patience soon', '--patience needs a duration'],
   ['./a --send orders=e.jsonl --replay 1a --shard 1/2', 'cannot be used with'],
   ['./a --send orders=e.jsonl --out a.txt --reporter tap', 'cannot be used with'],
-  ['./a --send orders=e.jsonl --format html', '--format html shows one schedule; add --replay'],
+  ['./a --send orders=e.jsonl --quick --failed', 'cannot be used with'],
+  ['./a --send orders=e.jsonl --list --format html', 'cannot be used with'],
   ['./a --send orders=e.jsonl --out e.jsonl --force', 'e.jsonl'],
   ['./a', 'the service needs input; add --send TOPIC=FILE'],
   ['node a.js --send orders=e.jsonl', "in quotes: inbox-sim verify 'node a.js' --send orders=e.jsonl"],
@@ -73,18 +74,16 @@ test('errors of the servers and of --replay are usage errors', () => {
   const errors = [
     new ClusterUnavailable('tls', 'k:1', 'closed'),
     new NotStored('orders', 'TOPIC_AUTHORIZATION_FAILED'),
-    new UnknownSchedule([
+    new UnknownSchedule('9z', [
       made(sketches['no-inbox']).played.schedule,
       { id: 'twice', kind: 'twice', feed: { way: 'twice' }, faults: [] },
     ]),
   ];
-  expect(
-    errors.map((error) => explainVerifyError(error, new View({ ...ofFile, replay: '9z', hasRealKafka: true }, 'en'))),
-  ).toEqual(
+  expect(errors.map((error) => explainVerifyError(error, new View({ ...ofFile, hasRealKafka: true }, 'en')))).toEqual(
     [
       'cannot use the Kafka at k:1: it wants TLS; name a PLAINTEXT listener (closed)',
       'cannot put the input into the topic orders: TOPIC_AUTHORIZATION_FAILED\nverify touches only what it has created, so the cluster must not have this topic yet.',
-      'this service has no schedule "9z"; it has these:\n  1a: the service is killed right after COMMIT (UPDATE stock)\n  twice: each input comes twice',
+      'this service has no schedule "9z"; it has these:\n  kill\n    1a     the service is killed right after COMMIT (UPDATE stock)\n  twice\n    twice  each input comes twice',
     ].map((message) => new UsageError(message)),
   );
 });
@@ -125,15 +124,15 @@ describe('a danger', () => {
 });
 
 test.each([
-  [true, 250, '[0 s] Schedules: 3 of 9 done; 1 to confirm; 2 waiting, up to 64 s more'],
-  [false, 30_000, '[30 s] Schedules: 3 of 9 done; 1 to confirm; 2 waiting, up to 64 s more\n'],
+  [true, 250, '[0 s] Schedules: 3 of 9 done; about 2 min left; 1 to confirm; 2 in the patience'],
+  [false, 30_000, '[30 s] Schedules: 3 of 9 done; about 2 min left; 1 to confirm; 2 in the patience\n'],
 ])('progress explains the long wait once (on a terminal: %s)', (isTTY, milliseconds, line) => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
   vi.stubEnv('TERM', 'xterm');
   const stderr = replaceStream('stderr', isTTY);
   const progress = new ProgressDisplay(view);
-  for (const secondsLeft of [65, 64])
-    progress.update({ phase: 'schedules', done: 3, total: 9, differing: 1, waiting: 2, secondsLeft });
+  for (const longestWait of [65_000, 64_000])
+    progress.update({ phase: 'schedules', done: 3, total: 9, differing: 1, waiting: 2, longestWait, left: 110_000 });
   vi.advanceTimersByTime(milliseconds);
   const text: string = stderr.read();
   progress.end();
@@ -161,12 +160,13 @@ slow.test(
         { cwd },
       );
       expect({ code, err: err.replaceAll(/^\[\d+ s\].*\n/gm, '') }).toEqual({ code: 1, err: '' });
-      expect(out.split('\n').filter((line) => /^ *[✗~]|Lesson/.test(line))).toEqual([
+      expect(out.split('\n').filter((line) => /^[○✗]|^ *(?:Difference|Lesson)/.test(line))).toEqual([
+        '○ Suspected (1a): the service is killed right after COMMIT (INSERT stock),',
         '✗ Doubled (1a): the service is killed right after COMMIT (INSERT stock),',
-        '      ~ product=tea: reserved is 4 instead of 2',
-        '  Lesson: inbox-sim run processed-events',
-        '  ✗ Doubled: 1a',
-        '✗ 1 failed, 0 with a warning, 0 passed, of 1 schedule.',
+        '✗ Bug: Doubled in stock',
+        '  Difference  table stock: product=tea: reserved is 4 instead of 2',
+        '  Lesson      inbox-sim run processed-events',
+        '✗ 1 bug. 1 failed, 0 with a warning, 0 passed, of 1 schedule.',
       ]);
       expect(JSON.parse(readFileSync(join(cwd, 'out/report.json'), 'utf8'))).toMatchObject({
         totals: { failed: 1, passed: 0, skipped: 0 },

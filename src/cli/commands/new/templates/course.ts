@@ -61,15 +61,15 @@ jobs:
   test:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
         with:
           node-version: 22
       - run: npm install
       # ${t('To compare whole runs too, commit lessons/__snapshots__ and remove --no-snapshots.', 'Чтобы сверять прогоны целиком, закоммитьте lessons/__snapshots__ и уберите --no-snapshots.')}
       - run: npx inbox-sim test ${flags} --no-snapshots --reporter default --reporter github
       - run: npx inbox-sim site public ${flags}
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: public
   publish:
@@ -85,6 +85,6 @@ jobs:
       url: \${{ steps.pages.outputs.page_url }}
     steps:
       - id: pages
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
 `;
 }

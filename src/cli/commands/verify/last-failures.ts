@@ -1,0 +1,88 @@
+// What `--failed` plays. An edit may renumber the changes, so a schedule is remembered by what it does.
+
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { bugsOf, weightAmong } from '../../../report/verify/bugs.js';
+import { nameOf } from '../../../report/verify/outcome.js';
+import type { Ending } from '../../../report/verify/verdict.js';
+import type { Subject } from '../../../report/verify/view.js';
+import { parentOf } from '../../../verify/plan/recoveries.js';
+import type { Schedule } from '../../../verify/schedule.js';
+import { statePath, writeState } from '../../files/state-folder.js';
+
+/** Hashes only, because a schedule may name a value of the input. */
+interface Stored {
+  /** Each begins with its kind. */
+  readonly failed: readonly string[];
+  /** Those of the plan that have not failed. */
+  readonly others: readonly string[];
+}
+
+const hashOf = (data: unknown): string =>
+  createHash('sha256')
+    .update(JSON.stringify(data, (key, value: unknown) => (key === 'next' ? undefined : value)))
+    .digest('hex')
+    .slice(0, 16);
+
+const keyOf = ({ kind, feed, faults }: Schedule): string => `${kind} ${hashOf([feed, faults])}`;
+
+/** A file that cannot be read counts as empty, and one that cannot be written is no reason to fail. */
+export class LastFailures {
+  readonly #path: string | null;
+  readonly #stored: Stored;
+
+  constructor(
+    private readonly subject: Subject,
+    environment: NodeJS.ProcessEnv,
+  ) {
+    const { service, given } = subject;
+    const name = hashOf(service.file === null ? [service.folder, given] : resolve(service.file));
+    this.#path = statePath(environment, 'verify', `${name}.json`);
+    this.#stored = read(this.#path);
+  }
+
+  get isEmpty(): boolean {
+    return this.#stored.failed.length === 0;
+  }
+
+  /** A mend may have replaced the change at which a schedule has failed, so a new one of its kind is played too. */
+  picks(schedule: Schedule): boolean {
+    const { failed, others } = this.#stored;
+    const key = keyOf(schedule);
+    return (
+      failed.includes(key) || (!others.includes(key) && failed.some((each) => each.startsWith(`${schedule.kind} `)))
+    );
+  }
+
+  /** What this run has not played stays as it was. */
+  remember({ clean, schedules, played }: Ending, plan: readonly Schedule[]): void {
+    if (!clean || this.#path === null) return;
+    const bugs = bugsOf(played, clean, this.subject);
+    const ended = played.filter((each) => nameOf(each) !== 'out-of-time');
+    const failing = ['failed', 'inconclusive', ...(this.subject.isStrict ? ['warning'] : [])];
+    // A recovery is found only by playing its first fault.
+    const ids = ended.flatMap((each) =>
+      failing.includes(weightAmong(bugs, each)) ? [each.schedule.id, parentOf(each.schedule.id)] : [],
+    );
+    const hasFailed = (each: Schedule) =>
+      ids.includes(each.id) || (this.picks(each) && !ended.some(({ schedule }) => schedule.id === each.id));
+    const all = [...new Set([...plan, ...schedules])];
+    const [failed, others] = [true, false].map((fails) => all.filter((each) => hasFailed(each) === fails).map(keyOf));
+    try {
+      writeState(this.#path, { version: 1, failed, others });
+    } catch {
+      // The next run then plays all.
+    }
+  }
+}
+
+function read(path: string | null): Stored {
+  const textsOf = (list: unknown) => (Array.isArray(list) ? list.filter((each) => typeof each === 'string') : []);
+  try {
+    const { failed, others } = JSON.parse(readFileSync(path ?? '', 'utf8')) as Record<string, unknown>;
+    return { failed: textsOf(failed), others: textsOf(others) };
+  } catch {
+    return { failed: [], others: [] };
+  }
+}

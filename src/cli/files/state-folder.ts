@@ -1,0 +1,19 @@
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+/** In our part of the user's state folder (XDG Base Directory Specification); null if there is none. */
+export function statePath(
+  { XDG_STATE_HOME, HOME, LOCALAPPDATA }: NodeJS.ProcessEnv,
+  ...names: string[]
+): string | null {
+  const home = XDG_STATE_HOME || (HOME && join(HOME, '.local', 'state')) || LOCALAPPDATA;
+  return home ? join(home, 'inbox-sim', ...names) : null;
+}
+
+/** Another process sees the old file or the new one. @throws Node's error */
+export function writeState(path: string, data: unknown): void {
+  mkdirSync(dirname(path), { recursive: true });
+  const tempPath = `${path}.${process.pid}`;
+  writeFileSync(tempPath, `${JSON.stringify(data, null, 2)}\n`);
+  renameSync(tempPath, path);
+}

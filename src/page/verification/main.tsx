@@ -1,0 +1,12 @@
+import '../theme.css';
+import { render } from 'preact';
+import { unpackJson } from '../../document/packed-json.js';
+import type { VerificationData } from '../../report/html/verification-data.js';
+import { Report } from './report.js';
+import { Verification } from './verification.js';
+import './report.css';
+import './map.css';
+
+const data = unpackJson(JSON.parse(document.getElementById('data')?.textContent ?? '')) as VerificationData;
+const report = new Report(document.getElementById('report') as HTMLElement);
+render(<Verification data={data} report={report} />, document.getElementById('app') as HTMLElement);

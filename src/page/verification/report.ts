@@ -1,0 +1,56 @@
+import type { Language } from '../../model/text.js';
+
+/** The report that the file holds as markup, once for each language. */
+export class Report {
+  readonly #versions: readonly HTMLElement[];
+  /** Where the reader has left for a story. */
+  #place: { readonly top: number; readonly control: HTMLElement } | null = null;
+
+  constructor(readonly root: HTMLElement) {
+    const holders = [root, ...[...document.querySelectorAll('template')].map(({ content }) => content)];
+    this.#versions = holders.flatMap((holder) => holder.querySelector('main') ?? []);
+    root.dataset.scripted = '';
+    root.addEventListener('click', ({ target }) => {
+      const link = (target as Element).closest('a');
+      if (link?.dataset.story) this.#rememberPlace(link);
+      else if (link?.dataset.schedule) this.#pointAt(link.dataset.schedule);
+    });
+  }
+
+  show(lang: Language): void {
+    const { root } = this;
+    const version = this.#versions.find((each) => each.lang === lang);
+    const hadFocus = root.contains(document.activeElement);
+    if (version && !root.contains(version)) {
+      root.replaceChildren(version);
+      if (hadFocus) version.querySelector<HTMLElement>('[data-language]')?.focus({ preventScroll: true });
+    }
+    document.documentElement.lang = lang;
+    document.title = `${root.querySelector('h1')?.textContent} · inbox-sim`;
+    if (!root.hidden) return;
+    root.hidden = false;
+    scrollTo(0, this.#place?.top ?? 0);
+    this.#place?.control.focus({ preventScroll: true });
+  }
+
+  hide(): void {
+    if (this.root.hidden) return;
+    this.root.hidden = true;
+    scrollTo(0, 0);
+  }
+
+  #rememberPlace(link: HTMLElement): void {
+    const note = link.closest<HTMLElement>('[popover]');
+    note?.hidePopover?.();
+    this.#place = { top: scrollY, control: note ? (note.previousElementSibling as HTMLElement) : link };
+  }
+
+  /** Marks a schedule in the list of its bug. */
+  #pointAt(id: string): void {
+    for (const item of this.root.querySelectorAll<HTMLElement>('[data-shown]')) {
+      const isChosen = item.dataset.shown === id;
+      item.setAttribute('aria-current', String(isChosen));
+      if (isChosen) item.closest('details')?.setAttribute('open', '');
+    }
+  }
+}

@@ -1,0 +1,45 @@
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import type { Language } from '../../model/text.js';
+import type { Picture } from '../../picture/picture.js';
+import type { VerificationData } from '../../report/html/verification-data.js';
+import { PlayerView } from '../player/player.js';
+import { type Address, useAddress } from '../player/use-address.js';
+import { languageOf, usePlayback } from '../player/use-playback.js';
+import type { Report } from './report.js';
+
+const backLabels = { en: 'All results', ru: 'Все результаты' };
+
+/** The player needs the whole window and the arrow keys, so a story takes the place of the report. */
+export function Verification({ data, report }: { data: VerificationData; report: Report }) {
+  const [address, update] = useAddress();
+  // The links of the report name no language.
+  const chosen = useRef(data.lang);
+  const lang = languageOf(address, { traces: [], lang: chosen.current });
+  chosen.current = lang;
+  const story = data.stories.find(({ id }) => id === address.run);
+  useLayoutEffect(() => (story ? report.hide() : report.show(lang)), [story, lang]);
+  return story ? <Story key={story.id} {...story} {...{ lang, address, update }} /> : null;
+}
+
+interface StoryProps {
+  readonly id: string;
+  readonly picture: Picture;
+  readonly lang: Language;
+  readonly address: Address;
+  update(change: Address): void;
+}
+
+function Story({ id, picture, lang, address, update }: StoryProps) {
+  const runs = useMemo(() => [{ id, lesson: id, variant: '', branch: '', picture }], [picture]);
+  const playback = usePlayback({ traces: [], lang }, { runs, address, update });
+  useLayoutEffect(
+    () => document.querySelector<HTMLElement>('[data-action="next"]')?.focus({ preventScroll: true }),
+    [],
+  );
+  const home = (
+    <a class="link" href={`#lang=${lang}`} data-action="report">
+      <span aria-hidden="true">←</span> {backLabels[lang]}
+    </a>
+  );
+  return <PlayerView playback={playback} home={home} />;
+}

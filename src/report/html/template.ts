@@ -1,0 +1,19 @@
+import { escapeHtml } from './markup.js';
+
+/** Finished markup, which {@link html} does not escape again. */
+export class Markup {
+  constructor(readonly text: string) {}
+}
+
+export type Content = Markup | string | number | false | null | undefined | readonly Content[];
+
+/** Escapes every value that is not {@link Markup}. An attribute needs quotes around its value. */
+export function html(parts: TemplateStringsArray, ...values: readonly Content[]): Markup {
+  return new Markup(parts.map((part, at) => part.replace(/\n\s*/g, '\n') + textOf(values[at])).join(''));
+}
+
+function textOf(content: Content): string {
+  if (content instanceof Markup) return content.text;
+  if (content === false || content === null || content === undefined) return '';
+  return typeof content === 'object' ? content.map(textOf).join('') : escapeHtml(String(content));
+}

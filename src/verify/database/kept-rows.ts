@@ -1,0 +1,42 @@
+// Puts the rows of all tables back under a running service. Sequences go on.
+
+import type { ServerConnection } from '../../postgres/server/connection.js';
+import { isUserTable } from './user-tables.js';
+
+/** For each table that holds rows itself: its name, the columns that can be written, and its rows as an array. */
+export type KeptRows = readonly { readonly table: string; readonly columns: string; readonly rows: string }[];
+
+const tablesQuery = `SELECT c.oid::regclass::text, (SELECT coalesce(string_agg(quote_ident(attname), ', ' ORDER BY attnum), '')
+    FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND attgenerated = '')
+  FROM pg_class c WHERE ${isUserTable} AND c.relkind = 'r' ORDER BY c.oid`;
+
+/** Null if a table was locked. */
+export async function keepRows(connection: ServerConnection): Promise<KeptRows | null> {
+  const tables = (await connection.runInternal(tablesQuery)).rows;
+  const selects = tables.map(([table]) => `SELECT ARRAY(SELECT (t.*)::${table} FROM ONLY ${table} t)::text`);
+  const { results, failure } = await connection.script(
+    ['BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY', ...selects, 'COMMIT'].join('; '),
+  );
+  if (failure) return connection.runInternal('ROLLBACK').then(() => null);
+  return tables.map(([table, columns], at) => ({
+    ...{ table: table ?? '', columns: columns ?? '' },
+    rows: results[at + 1]?.rows[0]?.[0] ?? '{}',
+  }));
+}
+
+/**
+ * In one transaction, in which no trigger of the service fires and no foreign key is checked. False if a row was locked,
+ * the tables are others now, or the user may not switch triggers off.
+ */
+export async function restoreRows(connection: ServerConnection, kept: KeptRows): Promise<boolean> {
+  const now = await keepRows(connection);
+  const shapeOf = (some: KeptRows) => JSON.stringify(some.map(({ table, columns }) => [table, columns]));
+  if (!now || shapeOf(now) !== shapeOf(kept)) return false;
+  let { failure } = await connection.script('BEGIN; SET LOCAL session_replication_role = replica');
+  for (const { table, columns, rows } of kept.filter((each, at) => each.rows !== now[at]?.rows)) {
+    const insert = `INSERT INTO ${table} (${columns}) OVERRIDING SYSTEM VALUE SELECT ${columns} FROM unnest($1::${table}[])`;
+    failure ??= (await connection.script(`DELETE FROM ONLY ${table}`)).failure;
+    failure ??= (await connection.statement(insert, [rows])).failure;
+  }
+  return !(await connection.script(failure ? 'ROLLBACK' : 'COMMIT')).failure && !failure;
+}

@@ -1,0 +1,115 @@
+// One play of a schedule, with the runs without faults that its difference must be held against.
+
+import type { Reference } from '../reference.js';
+import { overlaps, type Schedule } from '../schedule.js';
+import type { Priority, Turn, Turns, Wish } from '../turns.js';
+import { Controls } from './controls.js';
+import type { Suspicion } from './last-chance.js';
+import { orderWithout } from './overlap-player.js';
+import { type Play, playSchedule } from './play-schedule.js';
+import type { RunningCopies } from './running-copies.js';
+
+export type TimedPlay = Play & { readonly milliseconds: number };
+
+/** Only a `usual` play may get a copy that runs already. */
+export interface How extends Wish {
+  readonly priority: Priority;
+  readonly restartsLate?: boolean;
+  /** Comes as soon as the play differs, before the patience and the control runs. */
+  onSuspicion?(play: TimedPlay): void;
+}
+
+/** So often a play may end early to ask for other orders. Which ones it needs depends on the requests that fail in it. */
+const mostAsks = 4;
+
+export class Plays {
+  /** When each long wait will end. */
+  readonly waits = new Set<() => number>();
+  readonly #silent = new Set<string>();
+  readonly #asked = new Set<string>();
+  readonly #controls: Controls;
+  readonly #begun: Promise<unknown>[] = [];
+
+  constructor(
+    readonly reference: Reference,
+    readonly turns: Turns,
+    readonly copies: RunningCopies,
+  ) {
+    this.#controls = new Controls(reference, turns, copies);
+  }
+
+  /** Call it after the signal is aborted. A control run may still be waiting for a schedule that has come right. */
+  async end(): Promise<void> {
+    await Promise.all([this.#controls.end(), ...this.#begun]);
+    await this.copies.close();
+  }
+
+  async play(schedule: Schedule, how: How): Promise<TimedPlay> {
+    const { feed, faults } = schedule;
+    const { judge } = this.reference;
+    const control = overlaps(feed) && faults[0]?.kind === 'refusal' ? orderWithout(feed, faults[0].input) : null;
+    // A play that has waited for a control run does not queue again.
+    const next: How = { ...how, priority: how.priority === 'usual' ? 'first' : how.priority };
+    if (control) await this.#controls.play(control, how.priority);
+    let play = await this.#playOnce(schedule, control ? next : how);
+    for (let asks = 1; play.end !== 'same' && play.end.asksFor; asks++) {
+      const { asksFor, state, finding } = play.end;
+      const ends = await Promise.all(asksFor.map((order) => this.#controls.play(order)));
+      const isSettled = finding.diagnosis.name !== 'stuck';
+      if (isSettled && ends.some((end) => judge.compare(end, state).length === 0)) return { ...play, end: 'same' };
+      if (asks === mostAsks) return { ...play, end: 'same', hasFired: false };
+      play = await this.#playOnce(schedule, next);
+    }
+    const { end, hasFired } = play;
+    for (const { entry } of play.questions) this.#asked.add(entry);
+    if (end === 'same') return play;
+    how.onSuspicion?.(play);
+    if (end.finding.diagnosis.name === 'reordered') return play;
+    const isHarmless = end.finding.diagnosis.name === 'stuck' ? !hasFired : await this.#needsNoFault(end);
+    return isHarmless ? { ...play, end: 'same' } : play;
+  }
+
+  #playOnce(schedule: Schedule, how: How): Promise<TimedPlay> {
+    const { reference, copies, turns } = this;
+    const { ground } = reference;
+    const { priority, signal, restartsLate = false } = how;
+    const own = signal ? { ...ground, signal: AbortSignal.any([ground.signal, signal]) } : ground;
+    const use = async (turn: Turn) => {
+      const begun = ground.clock.now();
+      const timed = (play: Play) => ({ ...play, milliseconds: ground.clock.now() - begun });
+      const waits: (() => number)[] = [];
+      const waitingAt = (input: number) => ({
+        silent: this.#silent,
+        rests: (end: () => number) => {
+          waits.push(end);
+          this.waits.add(end);
+          if (turns.limits.live > 1 && schedule.kind !== 'poison') this.#controls.after(input, true).catch(() => {});
+          turn.rest();
+        },
+      });
+      const context = {
+        ...{ reference, copies, turn, restartsLate, waitingAt, asked: this.#asked },
+        fresh: priority === 'usual' ? null : own,
+        endOf: this.#controls.endOf.bind(this.#controls),
+        onSuspicion: (play: Play) => how.onSuspicion?.(timed(play)),
+      };
+      try {
+        return timed(await playSchedule(schedule, context));
+      } finally {
+        for (const end of waits) this.waits.delete(end);
+      }
+    };
+    const play = turns.take(priority, use, how);
+    this.#begun.push(play.then(() => {}).catch(() => {}));
+    return play;
+  }
+
+  /** Whether a run without faults that waits as long comes to this state. A failed request may count as never sent. */
+  async #needsNoFault({ finding: { input }, state, hasWaited, mayBeUndone }: Suspicion): Promise<boolean> {
+    const controls = [
+      this.#controls.after(input, hasWaited),
+      ...(mayBeUndone ? [this.#controls.after(input - 1, false)] : []),
+    ];
+    return (await Promise.all(controls)).flat().some((each) => this.reference.judge.compare(each, state).length === 0);
+  }
+}

@@ -1,0 +1,69 @@
+// Schedules on a copy that has served another must end as they do after a fresh start.
+
+import { beforeAll, describe, expect } from 'vitest';
+import type { Service } from '../../src/service/service.js';
+import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
+import { startServer } from '../support/embedded-server.js';
+import { slow } from '../support/slow.js';
+import { shop, verdictsOf, verified } from './shop.js';
+
+slow.describe('on a running copy', () => {
+  let databases: Databases;
+  beforeAll(async () => {
+    const server = await startServer();
+    databases = await openDatabases(server.url, { ownsServer: true });
+    return () => databases.close().finally(() => server.stop());
+  });
+
+  /** One at a time, so that each schedule but the first gets the copy of the one before it. */
+  async function played(service: Service, ids: string) {
+    let reuses = 0;
+    const onCompared = (compared: { reuses: number }) => (reuses = compared.reuses);
+    const verification = await verified(service, databases, {
+      replay: ids.split(' '),
+      workers: 1,
+      reuse: true,
+      onCompared,
+    });
+    return { ...verdictsOf(verification), reuses };
+  }
+
+  describe.concurrent('a service', { timeout: 240_000 }, () => {
+    slow.test('that is right passes, also after a kill and a second copy', async () => {
+      const ids = '1a 1c 3d twice two-copies-1 backlog-1';
+      expect(await played(shop('right', { patience: 3000 }), ids)).toEqual({ same: ids, reuses: 5 });
+    });
+
+    slow.test('that begins at the newest offset still loses its first record', async () =>
+      expect(await played(shop('latest'), '1b 1c hold-1')).toEqual({ same: '1b 1c', lost: 'hold-1', reuses: 1 }),
+    );
+
+    slow.test('that remembers its inputs gets fresh starts, and is caught', async () =>
+      expect(await played(shop('remembers'), '1b 2b 1c')).toEqual({ doubled: '1c', same: '1b 2b', reuses: 0 }),
+    );
+
+    slow.test('that runs alone gets none', async () =>
+      expect(await played(shop('right', { parallel: false }), '1c 2d')).toEqual({ same: '1c 2d', reuses: 0 }),
+    );
+  });
+
+  slow.test('the rows come back as they were, without a trigger or a foreign key in the way', async () => {
+    const database = await databases.create(null);
+    const run = (text: string) => database.runFiles([{ path: 'a.sql', text }]);
+    await run(`CREATE TABLE "a b" (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, t text[], j jsonb, f float8,
+        twice int GENERATED ALWAYS AS (2 * id) STORED);
+      CREATE TABLE child (t int REFERENCES "a b", at date) PARTITION BY LIST (t);
+      CREATE TABLE child_all PARTITION OF child DEFAULT;
+      CREATE TABLE audit (id serial);
+      INSERT INTO "a b" (t, j, f) VALUES ('{"x,\\"y",NULL}', '{"a": "(\\\\)"}', 0.1 + 0.2), (NULL, NULL, NULL);
+      INSERT INTO child VALUES (1, '2026-01-02');
+      CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO audit DEFAULT VALUES; RETURN NULL; END';
+      CREATE TRIGGER note AFTER INSERT OR DELETE ON "a b" FOR EACH ROW EXECUTE FUNCTION note();`);
+    await database.watch();
+    const [before, kept] = [await database.tables(), await database.keepRows()];
+    await run(`INSERT INTO "a b" (f) VALUES (1); UPDATE child SET t = 3; DELETE FROM "a b" WHERE id = 1`);
+    expect([await database.restoreRows(kept!), await database.tables()]).toEqual([true, before]);
+    await run('ALTER TABLE audit ADD what text');
+    expect(await database.restoreRows(kept!)).toBe(false);
+  });
+});
