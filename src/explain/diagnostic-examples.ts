@@ -14,6 +14,12 @@ const statusColumn = (pending: string) =>
 
 const transactional = 'actors:\n  P1: {producer: {transactional.id: p1}}\nsteps:\n';
 
+const handler = (last: string) =>
+  `processes:\n  history:\n    program: handler\n    database: history\n    group: history\n    code: |\n      SELECT :event_id\n      ${last}\nsteps:\n  - run: history`;
+
+const challenge = (solution: string) =>
+  `challenge:\n  goal: Commit the offset.\n  solution: ${solution}\n${handler('SELECT 2')}`;
+
 const compacted = (more: string) =>
   `topics:\n  tickets:\n    partitions: 1\n    config: {cleanup.policy: compact${more}}\nsteps:\n  - advance: 1h\n  - run: history`;
 
@@ -22,6 +28,8 @@ export const diagnosticExamples: Readonly<Record<DiagnosticCode, Example>> = {
     wrong: 'teaches: Remember: an offset is no proof',
     right: 'teaches: "Remember: an offset is no proof"',
   },
+  'wrong-code': { wrong: handler('if inserted'), right: handler('commit offset') },
+  'wrong-challenge': { wrong: challenge('{}'), right: challenge('{code: {history: commit offset}}') },
   'too-deep': { wrong: `title: ${'['.repeat(101)}`, right: 'title: The same event arrives twice' },
   empty: { wrong: '# nothing yet', right: 'steps:\n  - run: history' },
   'unknown-key': { wrong: 'steps:\n  - ruun: history', right: 'steps:\n  - run: history' },

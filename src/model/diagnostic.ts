@@ -5,6 +5,9 @@ import type { Operation, StepModifier } from './names.js';
 import type { MistakenWord, TransactionOrder } from './not-a-step.js';
 import type { RefusalCode, ServerOnlyCode } from './refusal.js';
 import type { LocalText } from './text.js';
+import type { YamlProblem } from './yaml-problem.js';
+
+export type { YamlProblem };
 
 /** A range of a scenario's text: offsets in UTF-16 units, end exclusive. */
 export interface Span {
@@ -30,30 +33,6 @@ export interface LookAlike {
 export type OddCharacter = 'blank' | 'unseen' | 'colon' | 'dash' | 'fence';
 
 type NoArgs = Readonly<Record<never, never>>;
-
-/** Why a text is not accepted as YAML. */
-export type YamlProblem =
-  | 'key-does-not-fit'
-  | 'key-over-lines'
-  | 'no-colon'
-  | 'colon-in-text'
-  | 'key-without-value'
-  | 'key-of-parts'
-  | 'item-without-dash'
-  | 'same-key-twice'
-  | 'indentation'
-  | 'tab'
-  | 'unclosed-quote'
-  | 'unclosed-bracket'
-  | 'text-start'
-  | 'alias'
-  | 'tag'
-  | 'merge-key'
-  | 'nul'
-  | 'surrogate'
-  | 'several-documents'
-  | 'out-of-place'
-  | 'other';
 
 /** Why a fault cannot apply to an operation. */
 export type ImpossibleFault =
@@ -151,6 +130,9 @@ export interface ErrorArgs {
     readonly other: string;
     readonly why: LocalText;
   };
+  /** `line` counts within the code of a program, from 1. */
+  readonly 'wrong-code': { readonly line: number; readonly why: LocalText };
+  readonly 'wrong-challenge': { readonly why: LocalText };
   /** These two occur only in a service file. `src/service/texts.ts` has their reasons. */
   readonly 'wrong-template': { readonly found: string; readonly why: LocalText };
   readonly 'unusable-file': { readonly file: string; readonly why: FileProblem | LocalText };
@@ -257,6 +239,8 @@ const errors: Readonly<Record<keyof ErrorArgs, true>> = {
   'not-simulated': true,
   'conflicting-settings': true,
   'knobs-conflict': true,
+  'wrong-code': true,
+  'wrong-challenge': true,
   'wrong-template': true,
   'unusable-file': true,
 };

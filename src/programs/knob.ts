@@ -6,6 +6,7 @@ import type { LocalText } from '../model/text.js';
 export type KnobRange =
   | { readonly kind: 'words'; readonly words: Readonly<Record<string, LocalText>> }
   | { readonly kind: 'whole'; readonly least: number; readonly most: number }
+  | { readonly kind: 'code' }
   | { readonly kind: 'duration' }
   | { readonly kind: 'instant' };
 
@@ -23,6 +24,7 @@ export type KnobValues = Readonly<Record<string, string>>;
 
 /** Formats a value as a scenario would write it. */
 export function knobText({ range }: Knob, value: string): string {
+  if (range.kind === 'code') return value.trim().replace(/;?\s*\n\s*/g, '; ');
   return range.kind === 'duration' ? formatDuration(Number(value)) : value;
 }
 

@@ -66,7 +66,7 @@ export interface Program {
   /** The program's named statements. Faults, `until` and reports use these names. */
   readonly statements: Readonly<Record<StatementName, NamedStatement>>;
   readonly sends: Sends;
-  /** The fields of a client request. Absent if the program takes no requests. */
+  /** The fields of a client request. Empty if any will do, and absent if the program takes no requests. */
   readonly request?: readonly string[];
   readonly defaultVariant: string;
   readonly variants: readonly ProgramVariant[];

@@ -4,6 +4,7 @@ import type { Fault } from '../model/fault.js';
 import type { FileLine } from '../model/file-line.js';
 import type { InvariantName, Operation, Outcome } from '../model/names.js';
 import type { LocalText, Quiz } from '../model/text.js';
+import type { Challenge } from './challenge.js';
 import type { SharedSetup } from './expand/shared-setup.js';
 import type { StateExpectation, StepExpectation } from './expectation.js';
 import type {
@@ -28,6 +29,7 @@ export interface Scenario {
   /** False if the file has no title, and the id stands in. */
   readonly hasTitle: boolean;
   readonly teaches: LocalText | null;
+  readonly challenge?: Challenge;
   readonly databases: readonly DatabaseSpec[];
   readonly topics: readonly TopicSpec[];
   readonly events: readonly EventSpec[];

@@ -32,6 +32,8 @@ export interface CreatedDatabase {
 }
 
 /**
+ * Returns what gives the tables their roles. That sends queries, so call it only when all databases exist: the
+ * explorer's cache takes the state at the first query for the start.
  * @throws ScenarioFailed if PostgreSQL rejects the definition, or a role names a missing table or column.
  * @throws SetupStopped if the definition exceeds a limit or crashes PostgreSQL.
  */
@@ -40,15 +42,18 @@ export async function createDatabase(
   definition: Definition,
   server: DatabaseServer,
   replication: Replication,
-): Promise<CreatedDatabase> {
-  if (spec.replica) return createReplica(spec.name, spec.replica, server, replication);
+): Promise<() => Promise<CreatedDatabase>> {
+  const replica = spec.replica && (await createReplica(spec.name, spec.replica, server, replication));
+  if (replica) return async () => replica;
   const database = await runDefinition(spec, definition.sql, server);
+  for (const binding of definition.bindings) checkBinding(spec, binding, database.initial);
+  return () => withRoles(spec, definition, database);
+}
+
+async function withRoles(spec: DatabaseSpec, definition: Definition, database: Database): Promise<CreatedDatabase> {
   const tables = database.initial;
   const bindings: RoleBinding[] = [];
-  for (const binding of definition.bindings) {
-    checkBinding(spec, binding, tables);
-    bindings.push(await withTypedPendingValues(binding, spec, database));
-  }
+  for (const binding of definition.bindings) bindings.push(await withTypedPendingValues(binding, spec, database));
   const info = tables.map(({ table, columns }) => ({
     name: table,
     columns,

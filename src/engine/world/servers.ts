@@ -166,12 +166,11 @@ export class Servers implements ProcessWorld {
     await postgres?.reset();
     for (const { name, partitions, config, replicas } of topics)
       this.broker.createTopic(name, partitions, config, this.#clock, replicas);
-    const created = [];
-    for (const spec of databases) {
-      const each = await createDatabase(spec, definitionOf(spec), present(postgres, 'PostgreSQL'), this.replication);
-      this.#databases.set(spec.name, each.database);
-      created.push(each);
-    }
+    const [defined, created] = [[], []] as [(() => Promise<CreatedDatabase>)[], CreatedDatabase[]];
+    for (const spec of databases)
+      defined.push(await createDatabase(spec, definitionOf(spec), present(postgres, 'PostgreSQL'), this.replication));
+    for (const withRoles of defined) created.push(await withRoles());
+    for (const { database } of created) this.#databases.set(database.name, database);
     return created;
   }
 

@@ -98,6 +98,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
       cached || this.#databaseCount === this.#backing.databases.length,
       `database ${name} differs from the cached one`,
     );
+    assert(cached || !this.#initial, `database ${name} is created after the first query`);
     const { initial } = cached ?? (await this.#backing.define(name, definition));
     this.#databaseCount++;
     return {

@@ -152,7 +152,8 @@ function processText(spec: ProcessSpec, wording: Wording): string {
   const { name, program, variant, database, consumer, topic, producer, knobs } = spec;
   const changedKnobs = programOf(spec).knobs.flatMap((knob) => {
     const value = knobs[knob.name];
-    return value === undefined || value === knob.initial ? [] : [`${knob.name} ${knobText(knob, value)}`];
+    if (value === undefined || value === knob.initial) return [];
+    return `${knob.name} ${knobText(knob, value)}`;
   });
   const parts = [
     `program ${program}`,

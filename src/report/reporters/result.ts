@@ -36,6 +36,7 @@ export type FindingCode =
   | RunFinding['code']
   | 'postgres'
   | 'snapshot'
+  | 'challenge'
   | 'unlike-runs'
   | 'diagnostic'
   | 'unreadable'

@@ -5,7 +5,17 @@ import type { PortName, Program } from '../../programs/program.js';
 import { programs } from '../../programs/registry.js';
 import { type Entry, type Field, list, mapping, optional, required } from '../yaml/collections.js';
 import { type Located, pairsOf, sourceOf } from '../yaml/reader.js';
-import { described, duration, instant, integer, oneOf, type Read, type Rule, trueOrFalse } from '../yaml/rules.js';
+import {
+  described,
+  duration,
+  instant,
+  integer,
+  oneOf,
+  type Read,
+  type Rule,
+  text,
+  trueOrFalse,
+} from '../yaml/rules.js';
 import { config } from './config.js';
 import { databaseName, name, partition, topicName } from './names.js';
 
@@ -56,7 +66,7 @@ function knobRule({ range, summary }: Knob): Rule<Located<string>> {
       ? oneOf('knob-value', Object.keys(range.words))
       : range.kind === 'whole'
         ? integer(range.least, range.most)
-        : { duration, instant }[range.kind];
+        : { duration, instant, code: text }[range.kind];
   return {
     ...described(`${summary.en[0]?.toUpperCase()}${summary.en.slice(1)}.`, rule),
     read: (node, reader) => {

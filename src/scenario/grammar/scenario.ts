@@ -18,6 +18,7 @@ import {
 } from '../yaml/collections.js';
 import { type Located, spanOf } from '../yaml/reader.js';
 import { described, duration, integer, matching, type Read, type Rule, sqlValue, text } from '../yaml/rules.js';
+import { challenge } from './challenge.js';
 import { config } from './config.js';
 import { invariantName, orDataInvariant } from './data-invariant.js';
 import { definitionFields } from './definitions.js';
@@ -130,6 +131,9 @@ export const scenario = mapping({
   id: required(matching(/^[a-z0-9][a-z0-9-]{0,63}$/, 'scenario-id'), noName),
   title: optional(localText),
   teaches: optional(localText),
+  challenge: optional(
+    described('Makes the scenario a goal to win: the student breaks it, or mends its code.', challenge),
+  ),
   databases: optional(entries(databaseName, database)),
   topics: optional(
     entries(

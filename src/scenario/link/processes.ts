@@ -6,7 +6,9 @@ import type { ReadProcess } from '../grammar/process.js';
 import type { ReadScenario } from '../grammar/scenario.js';
 import type { ProcessSpec } from '../setup.js';
 import type { Entry } from '../yaml/collections.js';
+import type { Reader } from '../yaml/reader.js';
 import { checkReserved, linkConsumer } from './actors.js';
+import { checkCode } from './challenge.js';
 import { linkConfig } from './config.js';
 import { requireDeadLetter } from './groups.js';
 import { checkSharedDatabases } from './shared-databases.js';
@@ -67,6 +69,7 @@ function linkProcess({ name, value }: Entry<ReadProcess>, symbols: SymbolTable):
   const knobs: KnobValues = Object.fromEntries(value.knobs.map((knob) => [knob.name.value, knob.value.value]));
   const resolved = resolveVariant(program, value.variant?.value ?? null, knobs);
   checkKnobs(value, program, resolved, symbols);
+  if (program.knobs.some(({ range }) => range.kind === 'code')) requireCode(value, reader);
   if (value.variant && consumer && resolved.variant.sends?.produce)
     requireDeadLetter(value.variant, name.value, consumer.group, symbols);
   return {
@@ -79,6 +82,12 @@ function linkProcess({ name, value }: Entry<ReadProcess>, symbols: SymbolTable):
     producer: linkConfig('producer', value.producer, reader),
     knobs,
   };
+}
+
+function requireCode({ knobs, program }: ReadProcess, reader: Reader): void {
+  const code = knobs.find(({ name }) => name.value === 'code')?.value;
+  if (code) checkCode(code, program.value, reader);
+  else reader.report('missing-key', program.span, { keys: ['code'] });
 }
 
 function checkVariant(

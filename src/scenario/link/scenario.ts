@@ -17,6 +17,7 @@ import { toLocalText } from '../yaml/collections.js';
 import type { Reader } from '../yaml/reader.js';
 import { unsignedInteger } from '../yaml/rules.js';
 import { linkActors } from './actors.js';
+import { linkChallenge } from './challenge.js';
 import { linkConfig } from './config.js';
 import { linkDataInvariant } from './data-invariants.js';
 import { linkDatabases, type ReadFile } from './databases.js';
@@ -60,7 +61,7 @@ export class Linker {
     symbols.databases = symbols.databases.map((database) => withAddedTables(database, symbols.processes));
     symbols.actors = linkActors(read, symbols);
     symbols.actors = [...symbols.actors, ...this.#findImplicitProducers().map(implicitProducer)];
-    return {
+    const scenario: Scenario = {
       id: read.id.value,
       hash: hashOf(files),
       title: read.title ? toLocalText(read.title) : { en: read.id.value, ru: read.id.value },
@@ -74,6 +75,7 @@ export class Linker {
       broker: symbols.broker,
       ...this.#linkVariants(),
     };
+    return read.challenge ? { ...scenario, challenge: linkChallenge(read.challenge, scenario, reader) } : scenario;
   }
 
   #linkVariants(): Pick<Scenario, 'branches' | 'variants'> {

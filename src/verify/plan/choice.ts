@@ -15,6 +15,7 @@ const favourites: Partial<Record<Schedule['kind'], (site: Site, isRequest: boole
   'lost-request': ({ change }) => change.kind === 'produce' || change.kind === 'call',
   'lost-reply': ({ change }, isRequest) => change.kind === 'commit' && isRequest,
   error: ({ change }, isRequest) => change.kind === 'commit' && !isRequest,
+  outage: ({ change }, isRequest) => change.kind === 'commit' && !isRequest,
   backlog: ({ change, input }, _, { feed }) => isWork(change) && overlaps(feed) && input === feed.inputs[0],
 };
 

@@ -83,6 +83,8 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
     `"${value === null ? setting : `${setting}: ${value}`}" is not simulated: ${parts.notSimulated[reason]}`,
   'conflicting-settings': ({ conflict }) => parts.conflict[conflict],
   'knobs-conflict': ({ program, knob, other, why }) => `${program} cannot combine "${knob}" with "${other}": ${why.en}`,
+  'wrong-code': ({ line, why }) => `in line ${line} of the code: ${why.en}`,
+  'wrong-challenge': ({ why }) => why.en,
   'wrong-template': ({ found, why }) => `cannot fill in ${found}: ${why.en}`,
   'unusable-file': ({ file, why }) =>
     `cannot use ${file}: ${typeof why === 'string' ? parts.fileProblem[why] : why.en}`,

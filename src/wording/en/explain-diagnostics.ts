@@ -151,6 +151,14 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     means: 'Each setting is valid, but Kafka rejects the combination.',
     why: 'A real client would not start with these settings, so there is nothing to simulate.',
   },
+  'wrong-code': {
+    means: 'A line in the code of a handler, an endpoint or a poller is neither SQL nor one of its own few words.',
+    why: 'The program could only guess what the line should do.',
+  },
+  'wrong-challenge': {
+    means: 'The solution of the challenge does not fit its kind, or names something that the scenario lacks.',
+    why: 'A student could not be judged, or could not be shown the solution.',
+  },
   'knobs-conflict': {
     means: 'Each knob is valid, but the program cannot use both.',
     why: 'The program would have to ignore one of them, and the run would differ from what the scenario says.',

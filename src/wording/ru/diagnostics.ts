@@ -96,6 +96,8 @@ export const ru = {
     'conflicting-settings': ({ conflict }) => parts.conflict[conflict],
     'knobs-conflict': ({ program, knob, other, why }) =>
       `в программе ${program} нельзя сочетать «${knob}» и «${other}»: ${why.ru}`,
+    'wrong-code': ({ line, why }) => `в строке ${line} кода: ${why.ru}`,
+    'wrong-challenge': ({ why }) => why.ru,
     'fault-never-fires': describeUnreachableFault,
     'never-produced': ({ event }) => `событие «${event}» не отправляет ни один шаг; отправьте его или уберите`,
     'postgres-spelling': ({ found, right }) =>

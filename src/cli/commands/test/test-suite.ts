@@ -20,6 +20,7 @@ import { exitCodeByStatus } from '../../exit-codes.js';
 import { interruptSignal, unlessAborted, withoutSignalHandlers } from '../../interrupt.js';
 import { isInCi } from '../../terminal/terminal.js';
 import { bugText } from '../../version.js';
+import { withFlaws } from './challenge-case.js';
 import { findObsoleteSnapshots, removeSnapshots, snapshotFileOf } from './snapshot-files.js';
 import { frameOf, loadSuite, type SuiteEntry } from './suite-files.js';
 import { openSuiteOutputs, type SuiteOutputs } from './suite-outputs.js';
@@ -112,6 +113,7 @@ async function runEntry(
       played,
       wordings[lang],
     );
+    if (suiteCase.scenario.challenge && !flags.program) return await withFlaws(result, entry, lang, server);
     return flags.program ? withRunCommand(result, entry, flags, lang) : result;
   } catch (error) {
     const line = (error as { readonly line?: number | null }).line ?? null;

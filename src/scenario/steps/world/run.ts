@@ -117,7 +117,7 @@ function linkRequest(
 ): Request | undefined {
   if (!keys) return reader.wrongValue(process.span, { is: 'service', process: process.value }, process.value);
   const given = request.map(({ name }) => name);
-  const unknown = given.filter(({ value }) => !keys.includes(value));
+  const unknown = given.filter(({ value }) => keys.length > 0 && !keys.includes(value));
   for (const name of unknown) reader.unknownKey(name, keys);
   if (unknown.length > 0) return undefined;
   const missing = keys.filter((key) => !given.some(({ value }) => value === key));

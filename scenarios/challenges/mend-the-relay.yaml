@@ -1,0 +1,117 @@
+id: mend-the-relay
+title:
+  en: Mend the relay
+  ru: Почините relay
+teaches:
+  en: >-
+    First send, then mark. A crash in between sends the event twice, and the inbox of billing skips the copy.
+  ru: >-
+    Сначала отправить, потом пометить. После падения между этими шагами событие уйдёт дважды, и inbox в billing
+    пропустит копию.
+
+challenge:
+  goal:
+    en: >-
+      shop writes its outbox correctly, and an order can still go unpaid. Change relay so that every order is paid
+      exactly once.
+    ru: >-
+      shop правильно пишет в outbox, но заказ всё равно может остаться неоплаченным. Измените relay так, чтобы каждый
+      заказ был оплачен ровно один раз.
+  hints:
+    - en: >-
+        A row with sent = true is never selected again. Is it really sent when it gets that mark?
+      ru: >-
+        Строку с sent = true больше никто не выберет. Правда ли она уже отправлена, когда получает эту пометку?
+    - en: >-
+        Swap UPDATE and "send". A repeat does no harm, because billing has an inbox.
+      ru: >-
+        Поменяйте местами UPDATE и «send». Повтор не страшен: у billing есть inbox.
+  solution:
+    code:
+      relay: |
+        SELECT event_id, customer, amount FROM outbox WHERE NOT sent ORDER BY event_id
+        for each row
+          send
+          UPDATE outbox SET sent = true WHERE event_id = :event_id
+        end
+
+databases:
+  shop:
+    schema: |
+      CREATE TABLE orders (event_id text PRIMARY KEY, customer text, amount integer);
+      CREATE TABLE outbox (event_id text PRIMARY KEY, customer text, amount integer, sent boolean NOT NULL DEFAULT false);
+    roles: { source: { table: outbox, pending: { sent: false } } }
+  billing:
+    schema: |
+      CREATE TABLE payments (event_id text, customer text, amount integer);
+      CREATE TABLE inbox (event_id text PRIMARY KEY);
+    roles: { effect: payments }
+topics:
+  orders: { partitions: 1 }
+groups:
+  billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
+processes:
+  shop:
+    program: endpoint
+    database: shop
+    topic: orders
+    code: |
+      BEGIN
+      INSERT INTO orders VALUES (:event_id, :customer, :amount)
+      INSERT INTO outbox VALUES (:event_id, :customer, :amount)
+      COMMIT
+  relay:
+    program: poller
+    database: shop
+    topic: orders
+    code: |
+      SELECT event_id, customer, amount FROM outbox WHERE NOT sent ORDER BY event_id
+      for each row
+        UPDATE outbox SET sent = true WHERE event_id = :event_id
+        send
+      end
+  billing:
+    program: handler
+    database: billing
+    group: billing
+    code: |
+      BEGIN
+      INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+      if row
+        INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      end
+      COMMIT
+      commit offset
+invariants:
+  - copy-matches-source:
+      name: every-order-is-paid
+      copy: billing.payments
+      source: shop.orders
+      key: event_id
+  - one-row-per-event
+  - drained
+
+branches:
+  main:
+    title: { en: Boris, ru: Борис }
+    steps:
+      - run: { process: shop, request: { event_id: order-2, customer: Boris, amount: 300 } }
+      - run: relay
+      - run: billing
+    end:
+      tables:
+        shop.orders:
+          - { event_id: order-2, customer: Boris, amount: 300 }
+  other-orders:
+    title: { en: Other orders, ru: Другие заказы }
+    steps:
+      - run: { process: shop, request: { event_id: order-7, customer: Vera, amount: 200 } }
+      - run: { process: shop, request: { event_id: order-8, customer: Vera, amount: 200 } }
+      - run: relay
+      - run: billing
+      - run: billing
+    end:
+      tables:
+        shop.orders:
+          - { event_id: order-7, customer: Vera, amount: 200 }
+          - { event_id: order-8, customer: Vera, amount: 200 }

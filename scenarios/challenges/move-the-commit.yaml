@@ -1,0 +1,91 @@
+id: move-the-commit
+title:
+  en: Move the COMMIT
+  ru: Передвиньте COMMIT
+teaches:
+  en: >-
+    A marker says that the work is done. That is true only if both are stored by one COMMIT.
+  ru: >-
+    Маркер означает, что работа сделана. Это правда, только если их сохраняет один COMMIT.
+
+challenge:
+  goal:
+    en: >-
+      Nobody pays twice here, but after a crash somebody may not pay at all. Make every order be paid exactly once.
+    ru: >-
+      Здесь никто не платит дважды, зато после падения кто-то может не заплатить вовсе. Сделайте так, чтобы каждый
+      заказ был оплачен ровно один раз.
+  hints:
+    - en: >-
+        Attack the code as it is, and see what the inbox holds when billing starts again.
+      ru: >-
+        Атакуйте код как есть и посмотрите, что лежит в inbox, когда billing запускается снова.
+    - en: >-
+        The payment comes after COMMIT, so it is outside the transaction. Move the line COMMIT below "end".
+      ru: >-
+        Платёж идёт после COMMIT, то есть вне транзакции. Перенесите строку COMMIT ниже «end».
+  solution:
+    schema:
+      billing:
+    code:
+      billing: |
+        BEGIN
+        INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+        if row
+          INSERT INTO payments VALUES (:event_id, :customer, :amount)
+        end
+        COMMIT
+        commit offset
+
+databases:
+  billing:
+    schema: |
+      CREATE TABLE payments (event_id text, customer text, amount integer);
+      CREATE TABLE inbox (event_id text PRIMARY KEY);
+    roles: { effect: payments }
+topics:
+  orders: { partitions: 1 }
+events:
+  order-1: { topic: orders, value: { event_id: order-1, customer: Anna, amount: 500 } }
+  order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
+  vera-1: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
+  vera-2: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+groups:
+  billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
+processes:
+  billing:
+    program: handler
+    database: billing
+    group: billing
+    code: |
+      BEGIN
+      INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+      COMMIT
+      if row
+        INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      end
+      commit offset
+invariants:
+  - once-per-fact:
+      name: every-order-is-paid-once
+      table: billing.payments
+      fact: [event_id, customer, amount]
+      topic: orders
+  - one-row-per-event
+  - drained
+
+branches:
+  main:
+    title: { en: Anna and Boris, ru: Анна и Борис }
+    steps:
+      - shop: { produce: order-1 }
+      - shop: { produce: order-2 }
+      - run: billing
+      - run: billing
+  other-orders:
+    title: { en: Other orders, ru: Другие заказы }
+    steps:
+      - shop: { produce: vera-1 }
+      - shop: { produce: vera-2 }
+      - run: billing
+      - run: billing

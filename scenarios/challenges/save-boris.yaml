@@ -1,0 +1,95 @@
+id: save-boris
+title:
+  en: Save Boris
+  ru: Спасите Бориса
+teaches:
+  en: >-
+    The record still comes twice. But a key refuses the second marker, and the payment goes with the first.
+  ru: >-
+    Запись по-прежнему приходит дважды. Но второй маркер не пускает ключ, а платёж пишется только вместе с первым.
+
+challenge:
+  goal:
+    en: >-
+      Change billing so that every order is paid exactly once, wherever it crashes. The table inbox is there, and
+      nothing uses it yet.
+    ru: >-
+      Измените billing так, чтобы каждый заказ был оплачен ровно один раз, где бы он ни упал. Таблица inbox уже есть,
+      но пока не используется.
+  hints:
+    - en: >-
+        Store the id of the event first: INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING. For a repeat,
+        this inserts no row.
+      ru: >-
+        Сначала запишите id события: INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING. При повторе этот
+        запрос не вставит строку.
+    - en: >-
+        Charge only if that INSERT has added a row. Put the payment between the lines "if row" and "end".
+      ru: >-
+        Списывайте деньги, только если этот INSERT добавил строку. Поставьте платёж между строками «if row» и «end».
+    - en: >-
+        The marker and the payment must last together. Put BEGIN before both and COMMIT after both, and commit the
+        offset last.
+      ru: >-
+        Маркер и платёж должны сохраниться вместе. Поставьте BEGIN перед обоими, COMMIT после обоих, а offset
+        коммитьте последним.
+  solution:
+    schema:
+      billing:
+    code:
+      billing: |
+        BEGIN
+        INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+        if row
+          INSERT INTO payments VALUES (:event_id, :customer, :amount)
+        end
+        COMMIT
+        commit offset
+
+databases:
+  billing:
+    schema: |
+      CREATE TABLE payments (event_id text, customer text, amount integer);
+      CREATE TABLE inbox (event_id text PRIMARY KEY);
+    roles: { effect: payments }
+topics:
+  orders: { partitions: 1 }
+events:
+  order-1: { topic: orders, value: { event_id: order-1, customer: Anna, amount: 500 } }
+  order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
+  vera-1: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
+  vera-2: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+groups:
+  billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
+processes:
+  billing:
+    program: handler
+    database: billing
+    group: billing
+    code: |
+      INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      commit offset
+invariants:
+  - once-per-fact:
+      name: every-order-is-paid-once
+      table: billing.payments
+      fact: [event_id, customer, amount]
+      topic: orders
+  - one-row-per-event
+  - drained
+
+branches:
+  main:
+    title: { en: Anna and Boris, ru: Анна и Борис }
+    steps:
+      - shop: { produce: order-1 }
+      - shop: { produce: order-2 }
+      - run: billing
+      - run: billing
+  other-orders:
+    title: { en: Other orders, ru: Другие заказы }
+    steps:
+      - shop: { produce: vera-1 }
+      - shop: { produce: vera-2 }
+      - run: billing
+      - run: billing

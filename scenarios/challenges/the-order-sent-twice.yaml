@@ -1,0 +1,104 @@
+id: the-order-sent-twice
+title:
+  en: The order that is sent twice
+  ru: Заказ, отправленный дважды
+teaches:
+  en: >-
+    An offset names a record, and one event can be in several records. Only the id of the event recognizes every
+    repeat.
+  ru: >-
+    Offset — это номер записи, а одно событие может лежать в нескольких записях. Любой повтор узнаётся только по id
+    события.
+
+challenge:
+  goal:
+    en: >-
+      shop has sent Boris's order twice. billing has an inbox, and Boris still pays twice. Make every order be paid
+      exactly once.
+    ru: >-
+      shop отправил заказ Бориса дважды. У billing есть inbox, но Борис всё равно платит два раза. Сделайте так, чтобы
+      каждый заказ был оплачен ровно один раз.
+  hints:
+    - en: >-
+        Look at the two copies of order-2 in the log. What is the same in both, and what differs?
+      ru: >-
+        Посмотрите на две копии order-2 в логе. Что у них общее, а что разное?
+    - en: >-
+        The inbox remembers :offset. Let it remember :event_id, in a column of the type text.
+      ru: >-
+        Сейчас inbox запоминает :offset. Пусть запоминает :event_id в колонке типа text.
+  solution:
+    schema:
+      billing: |
+        CREATE TABLE payments (event_id text, customer text, amount integer);
+        CREATE TABLE inbox (event_id text PRIMARY KEY);
+    code:
+      billing: |
+        BEGIN
+        INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+        if row
+          INSERT INTO payments VALUES (:event_id, :customer, :amount)
+        end
+        COMMIT
+        commit offset
+
+databases:
+  billing:
+    schema: |
+      CREATE TABLE payments (event_id text, customer text, amount integer);
+      CREATE TABLE inbox (record_offset bigint PRIMARY KEY);
+    roles: { effect: payments }
+topics:
+  orders: { partitions: 1 }
+events:
+  order-1: { topic: orders, value: { event_id: order-1, customer: Anna, amount: 500 } }
+  order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
+  vera-1: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
+  vera-2: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+groups:
+  billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
+processes:
+  billing:
+    program: handler
+    database: billing
+    group: billing
+    code: |
+      BEGIN
+      INSERT INTO inbox VALUES (:offset) ON CONFLICT DO NOTHING
+      if row
+        INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      end
+      COMMIT
+      commit offset
+invariants:
+  - once-per-fact:
+      name: every-order-is-paid-once
+      table: billing.payments
+      fact: [event_id, customer, amount]
+      topic: orders
+  - one-row-per-event
+  - drained
+
+branches:
+  main:
+    title: { en: Anna and Boris, ru: Анна и Борис }
+    steps:
+      - shop: { produce: order-1 }
+      - shop: { produce: order-2 }
+      - shop: { produce: order-2 }
+      - run: billing
+      - run: billing
+      - run: billing
+    end:
+      violates: [every-order-is-paid-once, one-row-per-event]
+  other-orders:
+    title: { en: Other orders, ru: Другие заказы }
+    steps:
+      - shop: { produce: vera-1 }
+      - shop: { produce: vera-2 }
+      - shop: { produce: vera-1 }
+      - run: billing
+      - run: billing
+      - run: billing
+    end:
+      violates: [every-order-is-paid-once, one-row-per-event]

@@ -1,0 +1,93 @@
+id: work-and-bookmark
+title:
+  en: Work and bookmark
+  ru: Работа и закладка
+teaches:
+  en: >-
+    A committed offset tells Kafka never to bring the record again. So it comes last, and the inbox takes care of the
+    repeats.
+  ru: >-
+    Закоммиченный offset говорит Kafka больше не приносить эту запись. Поэтому он идёт последним, а с повторами
+    справится inbox.
+
+challenge:
+  goal:
+    en: >-
+      billing has an inbox and one transaction, and can still lose a payment. Make every order be paid exactly once.
+    ru: >-
+      У billing есть и inbox, и общая транзакция, но платёж всё равно может потеряться. Сделайте так, чтобы каждый
+      заказ был оплачен ровно один раз.
+  hints:
+    - en: >-
+        BEGIN and COMMIT cover only PostgreSQL. If billing crashes before COMMIT, which of its lines is not undone?
+      ru: >-
+        BEGIN и COMMIT действуют только на PostgreSQL. Если billing упадёт до COMMIT, какая из его строк не отменится?
+    - en: >-
+        Swap the lines "commit offset" and COMMIT.
+      ru: >-
+        Поменяйте местами строки «commit offset» и COMMIT.
+  solution:
+    schema:
+      billing:
+    code:
+      billing: |
+        BEGIN
+        INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+        if row
+          INSERT INTO payments VALUES (:event_id, :customer, :amount)
+        end
+        COMMIT
+        commit offset
+
+databases:
+  billing:
+    schema: |
+      CREATE TABLE payments (event_id text, customer text, amount integer);
+      CREATE TABLE inbox (event_id text PRIMARY KEY);
+    roles: { effect: payments }
+topics:
+  orders: { partitions: 1 }
+events:
+  order-1: { topic: orders, value: { event_id: order-1, customer: Anna, amount: 500 } }
+  order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
+  vera-1: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
+  vera-2: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+groups:
+  billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
+processes:
+  billing:
+    program: handler
+    database: billing
+    group: billing
+    code: |
+      BEGIN
+      INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
+      if row
+        INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      end
+      commit offset
+      COMMIT
+invariants:
+  - once-per-fact:
+      name: every-order-is-paid-once
+      table: billing.payments
+      fact: [event_id, customer, amount]
+      topic: orders
+  - one-row-per-event
+  - drained
+
+branches:
+  main:
+    title: { en: Anna and Boris, ru: Анна и Борис }
+    steps:
+      - shop: { produce: order-1 }
+      - shop: { produce: order-2 }
+      - run: billing
+      - run: billing
+  other-orders:
+    title: { en: Other orders, ru: Другие заказы }
+    steps:
+      - shop: { produce: vera-1 }
+      - shop: { produce: vera-2 }
+      - run: billing
+      - run: billing

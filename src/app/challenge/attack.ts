@@ -1,0 +1,163 @@
+// "Mend it": the explorer attacks a student's code.
+
+import { parseDocument } from 'yaml';
+import { platform } from '#platform';
+import { present } from '../../base/assert.js';
+import { type Run, runBranch } from '../../engine/run.js';
+import { ScenarioFailed, SetupStopped } from '../../engine/scenario-failed.js';
+import { StepRefused } from '../../engine/step-player.js';
+import { explore, type Progress } from '../../explore/explore.js';
+import type { LocalText } from '../../model/text.js';
+import { type DatabaseServer, EngineRefusal, LimitExceeded } from '../../postgres/database.js';
+import type { Challenge } from '../../scenario/challenge.js';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import { eventsOf } from '../../trace/steps.js';
+import { boundOf } from '../explore.js';
+import type { LoadedScenario } from '../load.js';
+import { type Mended, Mistake, mend, mistakeInRun, mistakeInSetup, type Texts } from './mended.js';
+import { challengeTexts } from './texts.js';
+
+/** Plain data. */
+export type Attack =
+  /** The search was complete. `schedules` is a whole number of any size. */
+  | { readonly kind: 'won'; readonly schedules: string }
+  /** The branch of `source` plays the shortest attack. With `isOtherInput`, the first branch has held. */
+  | {
+      readonly kind: 'lost';
+      readonly source: string;
+      readonly branch: string | null;
+      readonly faults: number;
+      readonly isOtherInput: boolean;
+    }
+  /** The code cannot run. `line` counts within the part, from 1. */
+  | { readonly kind: 'mistake'; readonly part: string | null; readonly line: number | null; readonly why: LocalText }
+  /** Neither won nor lost. */
+  | { readonly kind: 'undecided'; readonly why: LocalText };
+
+export interface AttackOptions {
+  readonly signal?: AbortSignal;
+  /** With the number of schedules played so far. */
+  onProgress?(played: number): void;
+}
+
+/** In schedules played. Once an attack has succeeded, the search only looks for a shorter one. */
+const most = { played: 30_000, afterViolation: 150 };
+const progressMilliseconds = 80;
+
+/** Every branch is played without faults, and then searched. The later ones hold other input. */
+export async function attack(
+  loaded: LoadedScenario,
+  texts: Texts,
+  server: DatabaseServer,
+  options: AttackOptions = {},
+): Promise<Attack> {
+  let mended: Mended | null = null;
+  try {
+    mended = mend(loaded, texts);
+    return await new Attacker(mended, server, options).all();
+  } catch (thrown) {
+    const error = thrown instanceof ScenarioFailed && mended ? mistakeInSetup(thrown, mended.scenario) : thrown;
+    if (error instanceof Mistake) return { kind: 'mistake', part: error.part, line: error.line, why: error.why };
+    if (error instanceof StepRefused) return cannotPlay(error.refusal.reason);
+    if (error instanceof EngineRefusal) return cannotPlay(error.reason);
+    if (error instanceof SetupStopped || error instanceof LimitExceeded) return cannotPlay('limit');
+    throw error;
+  }
+}
+
+const cannotPlay = (reason: string): Attack => ({ kind: 'undecided', why: challengeTexts.cannotPlay(reason) });
+
+class Attacker {
+  readonly #challenge: Challenge & { readonly kind: 'mend' };
+  #played = 0;
+  #schedules = 0n;
+  #reportedAt = 0;
+
+  constructor(
+    readonly mended: Mended,
+    readonly server: DatabaseServer,
+    readonly options: AttackOptions,
+  ) {
+    const { challenge } = mended.scenario;
+    this.#challenge = present(challenge?.kind === 'mend' ? challenge : null, 'challenge to mend');
+  }
+
+  /** A loss in a later branch counts even if an earlier one is undecided. */
+  async all(): Promise<Attack> {
+    let open: Attack | null = null;
+    for (const branch of this.mended.scenario.branches) {
+      const end = await this.#one(branch);
+      if (end?.kind === 'lost') return end;
+      open ??= end;
+    }
+    return open ?? { kind: 'won', schedules: String(this.#schedules) };
+  }
+
+  /** Null if the branch holds. */
+  async #one(branch: BranchSpec): Promise<Attack | null> {
+    const { source, scenario } = this.mended;
+    const { faults, maxFaults, copies } = this.#challenge;
+    const lost = (text: string, name: string | null, count: number): Attack => ({
+      ...{ kind: 'lost', source: this.#shown(text), branch: name, faults: count },
+      isOtherInput: branch !== scenario.branches[0],
+    });
+    // `violates` describes the start.
+    const calm = await this.#play(scenario, { ...branch, end: { ...branch.end, violates: null } });
+    if (eventsOf(calm.trace, 'run-stopped').length > 0) return cannotPlay('limit');
+    const lacksWork = eventsOf(calm.trace, 'expectation').some(({ met }) => !met);
+    if (lacksWork || calm.invariants.some(({ verdict }) => verdict === 'violated')) return lost(source, branch.name, 0);
+    const base = { source, scenario, branch: branch.name, variant: null, processes: copies };
+    const { signal } = this.options;
+    const search = await explore(base, this.server, {
+      bound: boundOf({ faults, maxFaults }),
+      shouldStop: this.#stopper(),
+      signal,
+    });
+    [this.#played, this.#schedules] = [this.#played + search.played, this.#schedules + search.schedules];
+    const { counterexample } = search;
+    if (counterexample) {
+      await this.#play(counterexample.scenario, counterexample.run.branch);
+      return lost(counterexample.text, null, counterexample.faults);
+    }
+    const [refusal] = search.refused.keys();
+    if (signal?.aborted) return { kind: 'undecided', why: challengeTexts.stopped };
+    if (refusal || search.ends.some(({ violated }) => violated.length > 0)) return cannotPlay(refusal ?? 'other');
+    if (!search.complete) return { kind: 'undecided', why: challengeTexts.tooLarge };
+    const idle = calm.invariants.find(({ verdict, applies }) => applies && verdict === 'not-exercised');
+    return idle ? { kind: 'undecided', why: challengeTexts.unchecked(idle.name) } : null;
+  }
+
+  /** @throws Mistake */
+  async #play(scenario: Scenario, branch: BranchSpec): Promise<Run> {
+    let messages: ReadonlyMap<number, string> = new Map();
+    const run = await runBranch(scenario, branch, this.server, {
+      onStart: (world) => {
+        messages = world.recorder.serverMessages;
+      },
+    });
+    const mistake = mistakeInRun(run, messages, this.mended.scenario);
+    if (mistake) throw mistake;
+    return run;
+  }
+
+  #stopper(): (progress: Progress) => Promise<boolean> {
+    let foundAt = Number.POSITIVE_INFINITY;
+    return async ({ played, foundViolation }) => {
+      if (foundViolation) foundAt = Math.min(foundAt, played);
+      if (platform.host.milliseconds() - this.#reportedAt >= progressMilliseconds) {
+        this.options.onProgress?.(this.#played + played);
+        await platform.host.nextTurn();
+        this.#reportedAt = platform.host.milliseconds();
+      }
+      return this.options.signal?.aborted === true || played >= Math.min(most.played, foundAt + most.afterViolation);
+    };
+  }
+
+  /** As an ordinary scenario with the title of the challenge. The author's texts are about the start. */
+  #shown(source: string): string {
+    const document = parseDocument(source);
+    for (const key of ['challenge', 'teaches']) document.delete(key);
+    document.set('title', this.mended.scenario.title);
+    return document.toString({ lineWidth: 0 });
+  }
+}

@@ -1,0 +1,159 @@
+// The scenario of a challenge with a student's texts in it.
+
+import { isMap, parseDocument, Scalar } from 'yaml';
+import { present } from '../../base/assert.js';
+import type { Run } from '../../engine/run.js';
+import type { ScenarioFailed } from '../../engine/scenario-failed.js';
+import { isWarning } from '../../model/diagnostic.js';
+import { textOffset } from '../../model/sql.js';
+import type { LocalText } from '../../model/text.js';
+import { tokensOf } from '../../postgres/sql/lexer.js';
+import { CodeProblem, type CodeRole, parseCode, statementsOf } from '../../programs/written/code.js';
+import { diagnosticSentence } from '../../report/errors/diagnostics.js';
+import { problemText } from '../../report/errors/failures.js';
+import type { Part } from '../../scenario/challenge.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
+import { eventsOf } from '../../trace/steps.js';
+import { wordings } from '../../wording/wordings.js';
+import { type LoadedScenario, parseFile } from '../load.js';
+import { challengeTexts } from './texts.js';
+
+/** By the id of a part. One that is missing stays as at the start. */
+export type Texts = Readonly<Record<string, string>>;
+
+/** The code cannot run at all. `line` counts within the part, from 1. */
+export class Mistake extends Error {
+  constructor(
+    readonly part: string | null,
+    readonly line: number | null,
+    readonly why: LocalText,
+  ) {
+    super(why.en);
+  }
+}
+
+export interface Mended {
+  readonly source: string;
+  readonly scenario: Scenario;
+}
+
+const mostCharacters = 4000;
+const lineAt = (text: string, offset: number) => text.slice(0, offset).split('\n').length;
+
+/** A phone and a word processor put in quotes and spaces of their own. */
+export function asTyped(text: string): string {
+  return text
+    .replace(/\r\n?/g, '\n')
+    .replace(/[‘’]/g, "'")
+    .replace(/[“”«»]/g, '"')
+    .replace(/(?<=^|\s)—/g, '--')
+    .replace(/[^\S\n]/g, ' ')
+    .replace(/[^\P{C}\n]/gu, '');
+}
+
+/** @throws Mistake */
+export function mend({ file, scenario }: LoadedScenario, texts: Texts): Mended {
+  const document = parseDocument(normalizeSource(file.text));
+  const parts = present(scenario.challenge, 'challenge').parts.filter(({ solution }) => solution !== null);
+  for (const part of parts) {
+    const text = asTyped(texts[part.id] ?? part.start);
+    check(part, text, scenario);
+    // With these ends, no text is empty, or is taken for a path or for the name of a built-in schema.
+    const value = Object.assign(new Scalar(`${text}\n;\n--\n`), { type: 'BLOCK_LITERAL' });
+    const path = [part.kind === 'code' ? 'processes' : 'databases', part.of];
+    for (const node of [path.slice(0, 1), path].map((each) => document.getIn(each))) if (isMap(node)) node.flow = false;
+    document.setIn([...path, part.kind], value);
+  }
+  const source = document.toString({ lineWidth: 0 });
+  const loaded = parseFile({ ...file, text: source });
+  if (loaded.kind === 'scenario') return { source, scenario: loaded.scenario };
+  const problem = present(
+    loaded.diagnostics.find(({ code }) => !isWarning(code)),
+    'diagnostic',
+  );
+  const why = { en: diagnosticSentence(problem, 'en'), ru: diagnosticSentence(problem, 'ru') };
+  const written = parseDocument(source);
+  for (const { id, kind, of } of parts) {
+    const [start = 0, end = 0] =
+      (written.getIn([kind === 'code' ? 'processes' : 'databases', of, kind], true) as Scalar).range ?? [];
+    const { start: at } = problem.span;
+    if (at >= start && at < end) throw new Mistake(id, lineAt(source, at) - lineAt(source, start) || null, why);
+  }
+  throw new Mistake(null, null, aboutTables(why));
+}
+
+function check({ id, kind, of }: Part, text: string, { processes }: Scenario): void {
+  if (text.length > mostCharacters) throw new Mistake(id, null, challengeTexts.tooLong(mostCharacters));
+  try {
+    if (kind === 'code') parseCode(text, processes.find(({ name }) => name === of)?.program as CodeRole);
+  } catch (error) {
+    throw error instanceof CodeProblem ? new Mistake(id, error.line, error.why) : error;
+  }
+}
+
+function aboutTables({ en, ru }: LocalText): LocalText {
+  return { en: challengeTexts.needed(en, false), ru: challengeTexts.needed(ru, true) };
+}
+
+/** PostgreSQL has refused the schema, or an invariant has not found its table. */
+export function mistakeInSetup({ subject, problem, statement }: ScenarioFailed, { databases }: Scenario): Mistake {
+  const why = { en: problemText(problem, wordings.en), ru: problemText(problem, wordings.ru) };
+  const database = databases.find(({ name }) => subject === `databases: ${name}`);
+  if (database?.schema.kind !== 'custom' || problem.kind.startsWith('no-'))
+    return new Mistake(null, null, aboutTables(why));
+  const { sql } = database.schema;
+  const start = statement ? sql.indexOf(statement.text) : -1;
+  const offset = statement && start >= 0 ? start + textOffset(statement.text, statement.position ?? 1) : null;
+  const last = sql.replace(/\s*;\s*--\s*$/, '').length;
+  return new Mistake(`schema:${database.name}`, offset === null ? null : lineAt(sql, Math.min(offset, last)), why);
+}
+
+/** An error of these classes is in the statement itself, so no retry helps. */
+const wrongStatement = /^(?:42|0A|3F)/;
+const shapeOf = (text: string) => text.replace(/\$\d+|(?<!:):\w+/g, '?');
+
+/** The first statement that PostgreSQL has not understood. `messages` are its own, by the id of the operation. */
+export function mistakeInRun(
+  { trace }: Run,
+  messages: ReadonlyMap<number, string>,
+  scenario: Scenario,
+): Mistake | null {
+  const failed = eventsOf(trace, 'operation').find(
+    ({ error, fault }) => !fault && wrongStatement.test(error?.code ?? ''),
+  );
+  // A copy has the name of its process, and a number.
+  const process = scenario.processes.findLast(
+    ({ name }) => failed?.actor === name || failed?.actor.startsWith(`${name}-`),
+  );
+  if (!failed?.sql || process?.knobs.code === undefined) return null;
+  const { text } = failed.sql;
+  const statement = statementsOf(parseCode(process.knobs.code, process.program as CodeRole)).find(
+    (each) => shapeOf(each.text) === shapeOf(text),
+  );
+  const offset = textOffset(text, failed.error?.position ?? 1);
+  const line = statement ? statement.line + lineAt(text, offset) - 1 : null;
+  const [colon, name] = tokensOf(text.slice(offset));
+  const why =
+    colon?.text === ':' && name
+      ? noValue(name.text, process.name, scenario)
+      : challengeTexts.postgres(messages.get(failed.id) ?? failed.error?.code ?? '');
+  return new Mistake(`code:${process.name}`, line, why);
+}
+
+function noValue(name: string, process: string, scenario: Scenario): LocalText {
+  const known = fieldsOf(process, scenario).map((each) => `:${each}`);
+  return known.length > 0 ? challengeTexts.noValue(name, known.join(', ')) : challengeTexts.noField(name);
+}
+
+/** The names that the records or the requests of a process give to its code. */
+export function fieldsOf(process: string, { branches, processes, events }: Scenario): string[] {
+  const requests = (branches[0]?.steps ?? []).flatMap((step) => (step.action === 'run' && step.request ? [step] : []));
+  if (!processes.find(({ name }) => name === process)?.consumer)
+    return Object.keys(requests.find(({ actor }) => actor === process)?.request ?? {});
+  try {
+    return Object.keys(events[0] ? Object(JSON.parse(events[0].value ?? '')) : (requests[0]?.request ?? {}));
+  } catch {
+    return ['value'];
+  }
+}

@@ -1,0 +1,79 @@
+// "Break it": a student's faults, and whether they reach the goal.
+
+import { present } from '../../base/assert.js';
+import { type Run, runBranch } from '../../engine/run.js';
+import type { FaultKind } from '../../model/fault.js';
+import type { DatabaseServer } from '../../postgres/database.js';
+import type { Challenge, Move } from '../../scenario/challenge.js';
+import { possibleFaults } from '../../stepping/by-hand.js';
+import type { FaultEdit, Point } from '../../stepping/edit.js';
+import { type EditedRun, uneditedRun, withEdit } from '../../stepping/edited-run.js';
+import type { OperationDone } from '../../trace/event.js';
+import type { LoadedScenario } from '../load.js';
+
+export type BreakChallenge = Challenge & { readonly kind: 'break' };
+
+export interface MoveTarget {
+  readonly at: Point;
+  readonly operation: OperationDone;
+  readonly faults: readonly FaultKind[];
+}
+
+/** The first branch, before any move. */
+export async function startOf({ scenario, file }: LoadedScenario, server: DatabaseServer): Promise<EditedRun> {
+  const branch = present(scenario.branches[0], 'branch');
+  const base = { source: file.text, scenario, branch: branch.name, variant: null, processes: 1 };
+  return uneditedRun(base, await runBranch(scenario, branch, server, { withPicture: true }));
+}
+
+/** The operations of processes that have no fault yet. An actor only brings the input. */
+export function targetsOf({ points, scenario }: EditedRun, { faults }: Pick<Challenge, 'faults'>): MoveTarget[] {
+  return points.flatMap(({ at, operation }) => {
+    if (at === 'end' || !operation || operation.fault) return [];
+    const own = possibleFaults(operation.name).filter((kind) => faults.includes(kind));
+    return own.length > 0 && scenario.processes.some(({ name }) => name === operation.actor)
+      ? { at, operation, faults: own }
+      : [];
+  });
+}
+
+export function editOf({ step, actor, operation, occurrence, fault }: Move): FaultEdit {
+  return { kind: 'fault', at: { step, actor, operation, nth: occurrence }, fault };
+}
+
+export function violatesGoal({ invariants }: Run, { invariant }: BreakChallenge): boolean {
+  return invariants.some(({ name, verdict }) => name === invariant && verdict === 'violated');
+}
+
+/** Edits may come from a link, so one that the challenge does not allow spoils the win. */
+export function scoreOf(
+  edited: EditedRun,
+  challenge: BreakChallenge,
+): { readonly isWon: boolean; readonly moves: number } {
+  const made = edited.edits.flatMap(({ edit, leftOut }) => (leftOut === null ? edit : []));
+  const isFair = made.every(
+    (edit) =>
+      edit.kind === 'fault' &&
+      (edit.fault === null || challenge.faults.includes(edit.fault)) &&
+      edited.scenario.processes.some(({ name }) => name === edit.at.actor),
+  );
+  const faults = new Set(edited.points.flatMap(({ operation }) => (operation?.fault ? operation.id : [])));
+  return { isWon: isFair && violatesGoal(edited.run, challenge), moves: Math.min(faults.size, made.length) };
+}
+
+/** A list of at most `count` further moves that wins; null if there is none. */
+export async function winningMoves(
+  from: EditedRun,
+  challenge: BreakChallenge,
+  count: number,
+  server: DatabaseServer,
+): Promise<FaultEdit[] | null> {
+  if (violatesGoal(from.run, challenge)) return [];
+  for (const { at, faults } of count > 0 ? targetsOf(from, challenge) : [])
+    for (const fault of faults) {
+      const edit: FaultEdit = { kind: 'fault', at, fault };
+      const rest = await winningMoves(await withEdit(from, edit, server), challenge, count - 1, server);
+      if (rest) return [edit, ...rest];
+    }
+  return null;
+}

@@ -1,0 +1,48 @@
+// What `test` demands of a challenge: its start does not win, and its author's solution does.
+
+import { present } from '../../base/assert.js';
+import type { LocalText } from '../../model/text.js';
+import type { DatabaseServer } from '../../postgres/database.js';
+import type { Challenge } from '../../scenario/challenge.js';
+import { withEdit } from '../../stepping/edited-run.js';
+import type { LoadedScenario } from '../load.js';
+import { type Attack, attack } from './attack.js';
+import type { Texts } from './mended.js';
+import { type BreakChallenge, editOf, scoreOf, startOf, violatesGoal, winningMoves } from './moves.js';
+import { challengeTexts } from './texts.js';
+
+export function solutionOf({ parts }: Challenge): Texts {
+  return Object.fromEntries(parts.flatMap(({ id, solution }) => (solution === null ? [] : [[id, solution]])));
+}
+
+/** Empty if the challenge is sound. */
+export async function flawsOf(loaded: LoadedScenario, server: DatabaseServer): Promise<LocalText[]> {
+  const challenge = present(loaded.scenario.challenge, 'challenge');
+  if (challenge.kind === 'break') return flawsOfMoves(loaded, challenge, server);
+  const [start, solved] = [await attack(loaded, {}, server), await attack(loaded, solutionOf(challenge), server)];
+  const ofStart = start.kind === 'won' ? challengeTexts.startWins : challengeTexts.startCannotRun;
+  return [
+    ...(start.kind === 'lost' ? [] : [withReason(ofStart, start)]),
+    ...(solved.kind === 'won' ? [] : [withReason(challengeTexts.solutionLoses, solved)]),
+  ];
+}
+
+function withReason(text: LocalText, end: Attack): LocalText {
+  if (!('why' in end)) return text;
+  const place = end.kind === 'mistake' && end.part ? `${end.part}${end.line === null ? '' : `:${end.line}`}: ` : '';
+  return { en: `${text.en}\n${place}${end.why.en}`, ru: `${text.ru}\n${place}${end.why.ru}` };
+}
+
+async function flawsOfMoves(loaded: LoadedScenario, challenge: BreakChallenge, server: DatabaseServer) {
+  const start = await startOf(loaded, server);
+  if (violatesGoal(start.run, challenge)) return [challengeTexts.startWins];
+  let solved = start;
+  for (const move of challenge.solution) solved = await withEdit(solved, editOf(move), server);
+  const isWhole = solved.edits.every(({ leftOut }) => leftOut === null);
+  if (!isWhole || !scoreOf(solved, challenge).isWon) return [challengeTexts.solutionLoses];
+  const shorter = await winningMoves(start, challenge, challenge.solution.length - 1, server);
+  const written = shorter?.map(
+    ({ at, fault }) => `{ step: ${at.step}, operation: ${at.operation}, occurrence: ${at.nth}, fault: ${fault} }`,
+  );
+  return written ? [challengeTexts.shorter(written.join(', '))] : [];
+}

@@ -1,0 +1,23 @@
+import type { Language } from '../../../model/text.js';
+import type { DatabaseServer } from '../../../postgres/database.js';
+import type { CaseResult } from '../../../report/reporters/result.js';
+import type { SuiteEntry } from './suite-files.js';
+
+/** A challenge also fails if its start wins, or its author's solution does not. */
+export async function withFlaws(
+  result: CaseResult,
+  { source, suiteCase }: SuiteEntry & { readonly kind: 'case' },
+  lang: Language,
+  server: DatabaseServer,
+): Promise<CaseResult> {
+  const { flawsOf } = await import('../../../app/challenge/soundness.js');
+  const file = { target: source.target, path: source.path, name: source.file, text: source.lineIndex.text };
+  const flaws = await flawsOf({ scenario: suiteCase.scenario, file, lang, warnings: '' }, server);
+  if (flaws.length === 0) return result;
+  const findings = flaws.map(({ [lang]: text }) => ({ code: 'challenge', line: null, text, frame: [] }) as const);
+  return {
+    ...result,
+    status: result.status === 'invalid' ? 'invalid' : 'failed',
+    findings: [...result.findings, ...findings],
+  };
+}

@@ -1,0 +1,23 @@
+/** Why a text is not accepted as YAML. */
+export type YamlProblem =
+  | 'key-does-not-fit'
+  | 'key-over-lines'
+  | 'no-colon'
+  | 'colon-in-text'
+  | 'key-without-value'
+  | 'key-of-parts'
+  | 'item-without-dash'
+  | 'same-key-twice'
+  | 'indentation'
+  | 'tab'
+  | 'unclosed-quote'
+  | 'unclosed-bracket'
+  | 'text-start'
+  | 'alias'
+  | 'tag'
+  | 'merge-key'
+  | 'nul'
+  | 'surrogate'
+  | 'several-documents'
+  | 'out-of-place'
+  | 'other';

@@ -1,0 +1,115 @@
+import { readdirSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { attack } from '../../../src/app/challenge/attack.js';
+import type { Texts } from '../../../src/app/challenge/mended.js';
+import { loadFile } from '../../../src/app/load.js';
+import { readScenario } from '../../../src/app/scenario-files.js';
+import { runBranch } from '../../../src/engine/run.js';
+import { root } from '../../project/docs/pages.js';
+import { openServer } from '../../support/server.js';
+import { slow } from '../../support/slow.js';
+import { billing, charge, mark, solutions, usual } from './solutions.js';
+
+const server = openServer();
+const folder = `${root}/scenarios/challenges`;
+const load = (id: string) => loadFile(readScenario(`${folder}/${id}.yaml`), 'en');
+const attacked = (id: string, texts: Texts) => attack(load(id), texts, server);
+
+test('every bundled "mend it" has three right solutions and three wrong ones here', () => {
+  const ids = readdirSync(folder).flatMap((name) => (name.endsWith('.yaml') ? name.slice(0, -5) : []));
+  const tested = Object.entries(solutions).filter(([, all]) =>
+    Object.values(all).every((some) => Object.keys(some).length >= 3),
+  );
+  expect(tested.map(([id]) => id).sort()).toEqual(ids.filter((id) => load(id).scenario.challenge?.kind === 'mend'));
+});
+
+describe.each(Object.entries(solutions))('in %s', (id, { right, wrong }) => {
+  for (const [end, some] of Object.entries({ won: right, lost: wrong }))
+    for (const [name, texts] of Object.entries(some))
+      slow.test(
+        `${name} is ${end}`,
+        async () => expect(await attacked(id, texts)).toMatchObject({ kind: end }),
+        60_000,
+      );
+});
+
+test('a loss is a scenario that shows the attack, and says if it needs other orders', async () => {
+  const told = async (texts: Texts) => {
+    const end = await attacked('save-boris', texts);
+    if (end.kind !== 'lost') return end;
+    const { scenario } = loadFile({ target: '', path: '', name: '', text: end.source }, 'en');
+    const branch = scenario.branches.find(({ name }) => name === end.branch)!;
+    const { invariants } = await runBranch(scenario, branch, server);
+    return [
+      scenario.challenge,
+      end.faults,
+      end.isOtherInput,
+      invariants.find(({ verdict }) => verdict === 'violated')?.name,
+    ];
+  };
+  expect([await told({}), await told(solutions['save-boris']!.wrong['only the orders that it has seen']!)]).toEqual([
+    [undefined, 1, false, expect.any(String)],
+    [undefined, 0, true, expect.any(String)],
+  ]);
+}, 60_000);
+
+test.each<[Texts, string]>([
+  [billing(['BEGIN', 'if row', 'COMMIT']), 'code:billing 2 "if row" needs a line "end"'],
+  [
+    billing(['', 'INSRT INTO payments', 'commit offset']),
+    'code:billing 2 PostgreSQL says: syntax error at or near "INSRT"',
+  ],
+  [
+    billing([mark, 'INSERT INTO payments', '  VALUES (:id)']),
+    'code:billing 3 :id has no value here; there are :event_id, :customer, :amount,',
+  ],
+  [
+    billing([...usual.slice(0, 4), 'else', 'SELECT 1 FROM inbx', ...usual.slice(4)]),
+    'code:billing 6 PostgreSQL says: relation "inbx" does not exist',
+  ],
+  [billing(["COPY payments TO PROGRAM 'x'"]), 'code:billing 1 the simulator does not run'],
+  [billing(usual, 'CREATE TABLE payments (event_id text);\nCREATE TABLE inbox (event_id txet);'), 'schema:billing 2 '],
+  [billing(usual, ''), 'null null the tables that are judged must stay'],
+  [billing(usual, './secret.sql'), ''],
+  [billing(['x'.repeat(5000)]), 'code:billing null the text may have at most 4000 characters'],
+])('a mistake names its place: %j', async (texts, start) => {
+  const end = await attacked('save-boris', texts);
+  expect(end.kind === 'mistake' ? `${end.part} ${end.line} ${end.why.en}`.slice(0, start.length) : end).toBe(start);
+});
+
+slow.test(
+  'code as a phone types it wins, and no text becomes YAML',
+  async () => {
+    const typed = ['Begin', '— a note: #1', ...usual.slice(1), 'Select\u00a0‘\ninvariants: []’'].join('\r\n');
+    expect(await attacked('save-boris', { 'code:billing': ` \t${typed}`, 'code:nobody': 'x' })).toMatchObject({
+      kind: 'won',
+    });
+  },
+  60_000,
+);
+
+slow.test(
+  'a solution that the embedded PostgreSQL cannot play is told so',
+  async () => {
+    const code = [
+      'BEGIN ISOLATION LEVEL SERIALIZABLE',
+      'SELECT 1 FROM inbox WHERE event_id = :event_id',
+      'if no row',
+      mark,
+      charge,
+      'end',
+      'COMMIT',
+      'commit offset',
+    ];
+    expect(await attacked('two-billings', billing(code))).toEqual({
+      kind: 'undecided',
+      why: { en: expect.stringContaining('only at READ COMMITTED'), ru: expect.any(String) },
+    });
+  },
+  60_000,
+);
+
+test('a search that is stopped is no win', async () => {
+  const end = await attack(load('save-boris'), billing(usual), server, { signal: AbortSignal.abort() });
+  expect(end.kind).toBe('undecided');
+});
