@@ -34,8 +34,9 @@ slow.describe('on a running copy', () => {
       expect(await played(shop('right', { patience: 3000 }), ids)).toEqual({ same: ids, reuses: 5 });
     });
 
+    // `twice` comes first, and leaves its copy with a committed offset.
     slow.test('that begins at the newest offset still loses its first record', async () =>
-      expect(await played(shop('latest'), '1b 1c hold-1')).toEqual({ same: '1b 1c', lost: 'hold-1', reuses: 1 }),
+      expect(await played(shop('latest'), 'twice hold-1')).toEqual({ same: 'twice', lost: 'hold-1', reuses: 0 }),
     );
 
     slow.test('that remembers its inputs gets fresh starts, and is caught', async () =>

@@ -76,6 +76,13 @@ function codeOf(text: string, role: CodeRole): Code {
   return present(parsed.get(text), 'code');
 }
 
+const codeKnob: Program['knobs'][number] = {
+  name: 'code',
+  summary: { en: 'the lines that the program runs', ru: 'строки, которые выполняет программа' },
+  initial: null,
+  range: { kind: 'code' },
+};
+
 function written(
   role: CodeRole,
   summary: LocalText,
@@ -88,10 +95,9 @@ function written(
     newMemory: () => ({ lastWork: '', busyPasses: 0 }),
     unit: (ports, memory, { code = '' }) => unit(ports, codeOf(code, role), memory),
   });
-  const what = { en: 'the lines that the program runs', ru: 'строки, которые выполняет программа' };
   return {
     ...{ name: role, summary, ...own, statements: {}, defaultVariant: variant.name, variants: [variant] },
-    knobs: [{ name: 'code', summary: what, initial: null, range: { kind: 'code' } }],
+    knobs: [codeKnob],
     sends: { begin: null, sql: null, commit: null, rollback: null, ...own.sends },
   };
 }
