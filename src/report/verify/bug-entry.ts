@@ -142,7 +142,7 @@ function statementOf({ schedule }: Played, finding: Finding, clean: CleanRun): s
   const tables = [...differing.filter((table) => written.includes(table)), ...written];
   const hasVerb = (shape: string, table: string) =>
     change?.kind !== 'commit' ||
-    change.writes.some((write) => write.table === table && shape.toLowerCase().includes(write.kind));
+    change.writes.some((write) => write.table === table && shape.toLowerCase().split(/\W/).includes(write.kind));
   return tables.flatMap((table) =>
     writes.filter((shape) => tablesNamed(shape, [table]).length > 0 && hasVerb(shape, table)),
   )[0];

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadServiceOrFail } from '../../../src/app/load-service.js';
 import { LANGUAGES } from '../../../src/model/text.js';
-import { entryOf } from '../../../src/report/verify/bug-entry.js';
+import { entryOf, evidenceOf } from '../../../src/report/verify/bug-entry.js';
 import { bugsOf } from '../../../src/report/verify/bugs.js';
 import { summaryOf } from '../../../src/report/verify/cases.js';
 import { knownOf, knownText } from '../../../src/report/verify/known.js';
@@ -96,6 +96,13 @@ test('an entry has the balance first, the statement, the answer and the log', ()
     'request: POST /orders {} / answered 200 with an empty body; without faults 201',
     'log: WARN the connection is broken',
   ]);
+});
+
+test('the statement of an UPDATE is not an INSERT that names updated_at', () => {
+  const writes = ['INSERT INTO stock (product, updated_at) VALUES ($1, $2)', 'UPDATE stock SET reserved = $1'];
+  const inputs = clean.inputs.map((input) => ({ ...input, writes }));
+  const [sql] = evidenceOf(doubled, { ...clean, inputs }, new View(ofFile, 'en'));
+  expect(sql?.lines).toEqual([writes[1]]);
 });
 
 test.each(LANGUAGES)('two bugs with all their facts fit on a screen of 120 x 40 in %s', (lang) => {
