@@ -5,20 +5,75 @@ title:
   ru: Как ломается обмен сообщениями
 about:
   en: >-
-    A reply is lost, a consumer crashes, an event arrives twice. Each lesson shows one failure step by step, recorded on
-    real PostgreSQL and a simulated Kafka.
+    A reply is lost, a consumer crashes, an event arrives twice. The path takes one evening, about 90 minutes: watch each
+    failure on real PostgreSQL and a simulated Kafka, then cause it or mend it yourself.
   ru: >-
-    Теряется ответ, падает консьюмер, событие приходит дважды. В каждом уроке по шагам разобран один сбой, записанный на
-    настоящем PostgreSQL и симуляторе Kafka.
+    Теряется ответ, падает консьюмер, событие приходит дважды. Маршрут рассчитан на один вечер, около 90 минут: вы увидите
+    каждый сбой на настоящем PostgreSQL и симуляторе Kafka, а потом сами устроите его или почините код.
+
+path:
+  - lesson: kafka-from-zero
+    minutes: 8
+    challenge: make-boris-pay-twice
+  - lesson: inbox-saves-boris
+    minutes: 9
+    challenge: save-boris
+  - lesson: duplicate-900
+    minutes: 7
+    challenge: the-order-sent-twice
+  - lesson: marker-without-payment
+    minutes: 8
+    challenge: move-the-commit
+  - lesson: commit-lost-in-network
+    minutes: 8
+    challenge: twice-without-a-crash
+  - lesson: bookmark-before-payment
+    minutes: 8
+    challenge: work-and-bookmark
+    homework:
+      - title:
+          en: Your handler, graded by check
+          ru: Свой обработчик и его проверка через check
+        text:
+          en: >-
+            The template gives you the signature of a handler and a check that fails. Write the handler, so that it
+            stores each event exactly once. check plays the lessons on your code and names each mistake. You are done when
+            everything passes. There are also the templates homework-typescript, homework-python and homework-java; each
+            prints its own commands.
+          ru: >-
+            В шаблоне есть только сигнатура обработчика, и проверка пока не проходит. Напишите обработчик, который
+            сохраняет каждое событие ровно один раз. check прогонит уроки на вашем коде и назовёт каждую ошибку. Задание
+            выполнено, когда проходят все проверки. Есть также шаблоны homework-typescript, homework-python и
+            homework-java; каждый сам подскажет нужные команды.
+        commands:
+          - inbox-sim new --template homework-go
+          - go build -o /dev/null ./history
+          - inbox-sim check 'go run ./history'
+  - lesson: order-without-event
+    minutes: 7
+    challenge: lose-an-order
+  - lesson: outbox-keeps-the-order
+    minutes: 9
+    challenge: keep-every-order
+  - lesson: relay-sends-again
+    minutes: 8
+    challenge: mend-the-relay
+  - lesson: two-billings-race
+    minutes: 10
+    challenge: two-billings
+  - lesson: poison-record
+    minutes: 8
+    challenge: get-past-the-bad-order
 
 chapters:
   - id: twice
     title:
       en: The same event twice
       ru: Событие приходит дважды
+    audience:
+      en: For you if you have to choose what makes two events the same.
+      ru: Тем, кому предстоит решать, какие события считать одинаковыми.
     lessons:
-      - kafka-from-zero
-      - duplicate-900
       - two-events-901
       - crash-before-offset-commit
       - same-key-different-events
@@ -29,6 +84,9 @@ chapters:
     title:
       en: One transaction or two
       ru: Одна транзакция или две
+    audience:
+      en: For you if your handler commits more than once, or writes to two stores.
+      ru: Тем, у кого обработчик делает несколько коммитов или пишет в два хранилища.
     lessons:
       - split-transaction-bug
       - history-first-refused
@@ -40,8 +98,10 @@ chapters:
     title:
       en: Lost replies and the offset
       ru: Потерянные ответы и offset
+    audience:
+      en: For you if you write the code that handles errors and commits offsets.
+      ru: Тем, кто сам пишет обработку ошибок и коммит offset.
     lessons:
-      - commit-lost-in-network
       - commit-never-arrived
       - commit-without-answer
       - unknown-holds-checkpoint
@@ -51,6 +111,9 @@ chapters:
     title:
       en: Redelivery and its limits
       ru: Когда возможна повторная доставка
+    audience:
+      en: For you if you reset offsets, set retention or clean up an inbox.
+      ru: Тем, кто сбрасывает offset, настраивает retention или чистит inbox.
     lessons:
       - offset-before-commit
       - manual-seek-recovers
@@ -64,8 +127,10 @@ chapters:
     title:
       en: Records that cannot be handled
       ru: Записи, которые не удаётся обработать
+    audience:
+      en: For you if you need retries or a dead-letter topic.
+      ru: Тем, кому нужны ретраи или dead-letter-топик.
     lessons:
-      - poison-record
       - skip-on-error
       - dead-letter-topic
       - retry-topic
@@ -74,6 +139,9 @@ chapters:
     title:
       en: Concurrent consumers
       ru: Гонки между консьюмерами
+    audience:
+      en: For you if several consumers write to one database.
+      ru: Тем, у кого несколько консьюмеров пишут в одну базу.
     lessons:
       - select-then-insert-race
       - concurrent-duplicate
@@ -84,6 +152,9 @@ chapters:
     title:
       en: Dual writes and the outbox
       ru: Двойная запись и outbox
+    audience:
+      en: For you if your team believes that a retry can replace an outbox.
+      ru: Тем, чья команда считает, что вместо outbox хватит ретраев.
     lessons:
       - dual-write-four-outcomes
       - retry-is-not-the-cure
@@ -93,6 +164,9 @@ chapters:
     title:
       en: From the outbox to Kafka
       ru: Из outbox в Kafka
+    audience:
+      en: For you if you write a relay, or choose between polling and CDC.
+      ru: Тем, кто пишет relay или выбирает между опросом таблицы и CDC.
     lessons:
       - relay-crash-after-ack
       - republish-not-acked
@@ -108,6 +182,9 @@ chapters:
     title:
       en: Idempotent consumers
       ru: Идемпотентные консьюмеры
+    audience:
+      en: For you if your handler changes a balance or a stock instead of adding rows.
+      ru: Тем, чей обработчик меняет баланс или остатки, а не добавляет строки.
     lessons:
       - processed-events
       - reserved-twice
@@ -116,6 +193,9 @@ chapters:
     title:
       en: Kafka's own answers
       ru: Что умеет сама Kafka
+    audience:
+      en: For you if you rely on Kafka's transactions, compaction or replicas.
+      ru: Тем, кто полагается на транзакции, compaction или реплики Kafka.
     lessons:
       - consume-transform-produce
       - exactly-once-and-a-database
@@ -129,6 +209,9 @@ chapters:
     title:
       en: Reading your own writes
       ru: Как увидеть свои изменения
+    audience:
+      en: For you if your users do not see what they have just saved.
+      ru: Тем, чьи пользователи не видят то, что только что сохранили.
     lessons:
       - stale-dashboard
       - read-from-write-side
@@ -146,22 +229,6 @@ twins:
   - [stale-dashboard, read-from-write-side]
 
 homework:
-  - title:
-      en: Your handler, graded by check
-      ru: Свой обработчик и его проверка через check
-    text:
-      en: >-
-        Create the example consumer, delete the body of ProcessHistoryOnce in history/process.go, and write your own.
-        check plays the lessons on your code and names each mistake. You are done when everything passes. There are also
-        the templates typescript, python and java; each prints its own commands.
-      ru: >-
-        Создайте пример консьюмера, удалите тело ProcessHistoryOnce в history/process.go и напишите своё. check прогонит
-        уроки на вашем коде и назовёт каждую ошибку. Задание выполнено, когда проходят все проверки. Есть также шаблоны
-        typescript, python и java; каждый сам подскажет нужные команды.
-    commands:
-      - inbox-sim new --template go
-      - go build -o /dev/null ./history
-      - inbox-sim check 'go run ./history'
   - title:
       en: Your service, tested by verify
       ru: Свой сервис и его проверка через verify

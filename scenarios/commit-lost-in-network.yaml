@@ -67,11 +67,11 @@ steps:
         history: { tickets.status.v1: { 1: 0 } }
     say:
       en: >-
-        We see the rows, but history saw only an error. It leaves the offset at 0: if the rows were missing, moving on
-        would lose the event.
+        We see the rows, but history saw only an error, so its result is "unknown". It leaves the offset at 0: if the
+        rows were missing, moving on would lose the event.
       ru: >-
-        Нам видно, что строки на месте, но history получил только ошибку. Offset он не двигает: если бы строк не оказалось, событие бы
-        потерялось.
+        Нам видно, что строки на месте, но history получил только ошибку, и его результат — unknown («неизвестно»).
+        Offset он не двигает: если бы строк не оказалось, событие бы потерялось.
   - restart: history
     say:
       en: A restart is one way to get the record again.

@@ -39,8 +39,12 @@ steps:
   - shop: { produce: order-7 }
   - billing: init-transactions
     say:
-      en: billing makes an invoice of each order. First it registers its transactional.id, which it keeps across restarts.
-      ru: billing делает из каждого заказа счёт. Сначала он регистрирует свой transactional.id, который при рестарте не меняется.
+      en: >-
+        billing makes an invoice of each order. First it registers its transactional.id, which it keeps across restarts.
+        The epoch counts these registrations, and Kafka accepts writes only with the latest one.
+      ru: >-
+        billing делает из каждого заказа счёт. Сначала он регистрирует свой transactional.id, который при рестарте не
+        меняется. Эпоха — это номер регистрации: Kafka принимает записи только с последней эпохой.
   - billing: { do: read }
     expect: { records: [order-7] }
   - billing: begin-transaction

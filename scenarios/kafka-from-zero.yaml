@@ -5,14 +5,12 @@ title:
 teaches:
   en: >-
     An offset is the number of a record in the log. A consumer first does its work and then commits the offset. If it
-    crashes in between, it gets the same record again, and Boris pays twice. A sender that crashes causes repeats too.
-    Both causes have one cure, the inbox: a table of handled event ids, with which the consumer skips a repeat. The
-    next lesson shows it at work.
+    crashes in between, it gets the same record again, and Boris pays twice. The cure is the inbox: a table of handled
+    event ids, with which the consumer skips a repeat. In the next lesson it saves Boris.
   ru: >-
     Offset — это номер записи в логе. Консьюмер сначала делает работу, а потом коммитит offset. Если он упадёт между
-    этими шагами, то получит ту же запись снова, и Борис заплатит дважды. Повторы бывают и из-за падения отправителя.
-    Причины две, а решение одно — inbox: таблица с id обработанных событий, по которой консьюмер узнаёт и пропускает
-    повтор. В следующем уроке вы увидите её в деле.
+    этими шагами, то получит ту же запись снова, и Борис заплатит дважды. Решение — inbox: таблица с id обработанных
+    событий, по которой консьюмер узнаёт и пропускает повтор. В следующем уроке она спасёт Бориса.
 
 databases:
   billing:
@@ -29,40 +27,41 @@ actors:
   billing: { database: billing, group: billing }
 invariants:
   - one-row-per-event
+  - no-lost-event
 define:
   charge: INSERT INTO payments VALUES (${order.event}, ${order.value.customer}, ${order.value.amount})
 
 steps:
   - say:
       en: >-
-        Two programs work together: shop takes orders, and billing charges the customers. They talk through Kafka, a
-        server that stores messages until they are needed.
+        shop takes orders, and billing charges the customers. They talk through Kafka, a broker: a server that stores
+        messages. shop sends them, so it is a producer; billing reads them, so it is a consumer.
       ru: >-
-        Вместе работают две программы: shop принимает заказы, а billing списывает за них деньги. Общаются они через
-        Kafka — сервер, который хранит сообщения.
+        shop принимает заказы, billing списывает за них деньги. Между ними стоит Kafka — брокер, то есть сервер, который
+        хранит сообщения. shop их отправляет (он продюсер), а billing читает (он консьюмер).
   - shop: { produce: order-1 }
     say:
       en: >-
-        Anna places an order, and shop reports it. Such a message is called an event. Its id is order-1. Kafka gives it
-        a number, its offset, counting from 0.
+        Anna places an order, and shop reports it. Such a message is called an event. Its id is order-1. Kafka stores it
+        as a record, and gives it a number, its offset, counting from 0.
       ru: >-
-        Анна оформила заказ, и shop об этом сообщает. Такое сообщение называется событием. Его id — order-1. Kafka даёт
-        ему порядковый номер — offset. Счёт идёт с нуля.
+        Анна оформила заказ, и shop об этом сообщает. Такое сообщение называется событием. Его id — order-1. Kafka
+        сохраняет его как запись и даёт ей порядковый номер — offset. Счёт идёт с нуля.
   - shop: { produce: order-2 }
     say:
       en: >-
-        Boris orders too. Messages about orders go to the topic "orders", where Kafka adds each to the end of a list,
+        Boris orders too. Records about orders go to the topic "orders", where Kafka adds each to the end of a list,
         the log.
       ru: >-
-        Борис тоже сделал заказ. Сообщения о заказах идут в топик orders. Там Kafka дописывает их в конец списка,
+        Борис тоже сделал заказ. Записи о заказах идут в топик orders. Там Kafka дописывает их в конец списка,
         который называют логом.
   - say:
       en: >-
-        An entry of the log is a record: Anna's is at offset 0, Boris's at offset 1. A topic can have several logs,
-        called partitions. This topic has one.
+        Anna's record is at offset 0, and Boris's at offset 1. A topic can have several logs, called partitions. This
+        topic has one.
       ru: >-
-        Элемент лога — это запись: у записи Анны offset 0, у записи Бориса — 1. Логов в топике может быть несколько, их
-        называют партициями. Здесь партиция одна.
+        У записи Анны offset 0, у записи Бориса — 1. Логов в топике может быть несколько, их называют партициями. Здесь
+        партиция одна.
   - billing: { fetch: 1 }
     as: order
     expect: { records: [order-1], log: { orders: { 0: [order-1, order-2] } } }
@@ -79,8 +78,8 @@ steps:
         en: Reading changes nothing in the log.
         ru: От чтения лог не меняется.
     say:
-      en: A program that reads records is called a consumer.
-      ru: Программа, которая читает записи, называется консьюмером.
+      en: billing keeps its position, the offset that it will read next, in its own memory.
+      ru: Свою позицию — offset следующей записи — billing держит в памяти.
   - billing: { do: charge }
     say:
       en: billing charges Anna. Each payment is a row in a table of its own database, which Kafka does not see.
@@ -88,11 +87,11 @@ steps:
   - billing: { commit-offset: 1 }
     say:
       en: >-
-        Then billing saves a bookmark in Kafka: "continue at offset 1". This is called committing the offset. Kafka knows
-        nothing else about its progress.
+        Then billing saves a bookmark in Kafka: "continue at offset 1". This is called committing the offset. Kafka keeps
+        it under a name, the group (here billing), and knows nothing else about the progress.
       ru: >-
-        Затем billing сохраняет в Kafka закладку: «продолжать с offset 1». Это и называется «закоммитить offset». Больше
-        Kafka о его работе ничего не знает.
+        Затем billing сохраняет в Kafka закладку: «продолжать с offset 1». Это и называется «закоммитить offset». Kafka
+        хранит её под именем группы (здесь billing), а больше о его работе ничего не знает.
   - billing: { fetch: 1 }
     as: order
     expect: { records: [order-2] }
@@ -145,11 +144,11 @@ steps:
         события, например order-2. Такую строку называют маркером.
   - say:
       en: >-
-        With an inbox, billing stores the marker and the payment in one transaction, so a crash leaves both or neither.
-        In step 13 it would have found order-2 in the inbox and skipped the record. Boris would have paid once.
+        With an inbox, billing stores a marker along with each payment. In step 13 it would have found order-2 there and
+        skipped the record. Boris would have paid once.
       ru: >-
-        С inbox маркер и платёж пишутся в одной транзакции: после падения останутся либо оба, либо ничего. На шаге 13
-        billing нашёл бы order-2 в inbox и пропустил бы запись. Борис заплатил бы один раз.
+        Если у billing есть inbox, вместе с каждым платежом он сохраняет маркер. На шаге 13 он нашёл бы там order-2 и
+        пропустил бы запись. Борис заплатил бы один раз.
 
 end:
   tables:

@@ -5,10 +5,12 @@ title:
 teaches:
   en: >-
     A poison record fails on every attempt. A group has one offset for a whole partition, so while billing retries that
-    record, every order behind it waits. Only other partitions go on.
+    record, every order behind it waits. Only other partitions go on. The way out is to set the record aside where a
+    person will find it, and only then to commit the offset.
   ru: >-
     На ядовитой записи (poison pill) каждая попытка кончается ошибкой. Offset у группы один на всю партицию, поэтому,
-    пока billing повторяет эту запись, все заказы за ней ждут. Работают только другие партиции.
+    пока billing повторяет эту запись, все заказы за ней ждут. Работают только другие партиции. Выход — отложить
+    запись туда, где её найдёт человек, и только потом закоммитить offset.
 
 databases:
   billing:
@@ -37,8 +39,12 @@ define:
 steps:
   - shop: { produce: order-1 }
     say:
-      en: A bug in shop has written the amount as "500 EUR" instead of a number.
-      ru: Из-за бага в shop вместо числа в сумму попала строка «500 EUR».
+      en: >-
+        Until now, trying again (a retry) has always helped billing. But today a bug in shop has written the amount of
+        Anna's order as "500 EUR" instead of a number.
+      ru: >-
+        До сих пор billing всегда выручала повторная попытка (retry). Но сегодня из-за бага в shop в сумму заказа Анны
+        вместо числа попала строка «500 EUR».
   - shop: { produce: order-2 }
   - shop: { produce: order-3 }
     say:
@@ -83,6 +89,9 @@ steps:
     expect: { records: [order-3] }
   - billing: { do: charge }
   - billing: { commit-offset: { partition: 1, offset: 1 } }
+    say:
+      en: The number of records from the bookmark to the end of a partition is called its lag. Here it is now 0.
+      ru: Число записей от закладки до конца партиции называют лагом. В этой партиции он теперь нулевой.
   - check: { lag: { billing: { orders: { 0: 2, 1: 0 } } } }
     ask:
       question:

@@ -2,6 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
+import { bundledPath } from './app/catalogue.js';
 import { Bug } from './base/assert.js';
 import { writeBundles } from './build/bundles.js';
 import { catalogueEntry } from './course/catalogue-entry.js';
@@ -20,13 +21,13 @@ import { serviceSchema } from './service/schema.js';
 const root = new URL('../', import.meta.url);
 
 removeUnusedOutput();
-const scenarios = loadLessons();
-const lessons = scenarios.map(catalogueEntry);
-writeJson('scenarios.json', lessons);
-writeJson('course.json', readCourse(lessons));
+const lessons = loadFolder('scenarios');
+const entries = [...lessons, ...loadFolder('scenarios/challenges')].map(catalogueEntry);
+writeJson('scenarios.json', entries);
+writeJson('course.json', readCourse(entries));
 writeJson(
   'lesson-texts.json',
-  scenarios.map((scenario) => ({ id: scenario.id, texts: textsOf(scenario) })),
+  lessons.map((scenario) => ({ id: scenario.id, texts: textsOf(scenario) })),
 );
 writeJson('course.schema.json', courseSchema());
 writeJson('scenario.schema.json', scenarioSchema());
@@ -57,16 +58,17 @@ function findDeclarations(file: string, found = new Set<string>()): ReadonlySet<
   return found;
 }
 
-function loadLessons(): Scenario[] {
-  return readdirSync(new URL('scenarios/', root))
+function loadFolder(folder: string): Scenario[] {
+  return readdirSync(new URL(`${folder}/`, root))
     .filter((file) => file.endsWith('.yaml'))
     .sort()
     .map((file): Scenario => {
-      const text = readFileSync(new URL(`scenarios/${file}`, root), 'utf8');
+      const path = `${folder}/${file}`;
+      const text = readFileSync(new URL(path, root), 'utf8');
       const loaded = loadScenario(text);
-      if (loaded.kind === 'diagnostics')
-        throw new Bug(`\n${renderDiagnostics(`scenarios/${file}`, text, loaded.diagnostics, 'en')}`);
-      if (`${loaded.scenario.id}.yaml` !== file) throw new Bug(`scenarios/${file} has the id ${loaded.scenario.id}`);
+      if (loaded.kind === 'diagnostics') throw new Bug(`\n${renderDiagnostics(path, text, loaded.diagnostics, 'en')}`);
+      const expectedPath = bundledPath(catalogueEntry(loaded.scenario));
+      if (expectedPath !== path) throw new Bug(`${path} belongs at ${expectedPath}`);
       return loaded.scenario;
     });
 }

@@ -5,10 +5,15 @@ const { files } = platform;
 
 let entries: readonly CatalogueEntry[] | null = null;
 
-/** The lessons, from the index that the build writes. */
+/** The lessons and the challenges, from the index that the build writes. */
 export function catalogue(): readonly CatalogueEntry[] {
   if (entries) return entries;
   const json = new TextDecoder().decode(files.read(files.packagePath('dist/scenarios.json')));
   entries = JSON.parse(json) as readonly CatalogueEntry[];
   return entries;
+}
+
+/** The file of a bundled lesson or challenge, from the root of the package. */
+export function bundledPath({ id, challenge }: Pick<CatalogueEntry, 'id' | 'challenge'>): string {
+  return `scenarios/${challenge ? 'challenges/' : ''}${id}.yaml`;
 }

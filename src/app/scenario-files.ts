@@ -7,7 +7,7 @@ import type { ReadFile } from '../scenario/link/databases.js';
 import { nearest } from '../scenario/yaml/nearest.js';
 import { normalizeSource } from '../scenario/yaml/normalize-source.js';
 import { visible } from '../text/visible.js';
-import { catalogue } from './catalogue.js';
+import { bundledPath, catalogue } from './catalogue.js';
 import { courseWords } from './course-words.js';
 import { UsageError } from './errors.js';
 import { fileErrorText, words } from './words.js';
@@ -25,19 +25,20 @@ export interface ScenarioFile {
   readonly attached?: Readonly<Record<string, string>>;
 }
 
-/** Reads a lesson by its id, or any scenario by its path. @throws UsageError */
+/** Reads a lesson or a challenge by its id, or any scenario by its path. @throws UsageError */
 export function readScenario(target: string): ScenarioFile {
   if (/[/\\]|\.ya?ml$/i.test(target))
     return { target, path: target, name: visible(target), text: readText(target, target) };
   const own = ownCourse()?.lessonPaths;
   const ownPath = own?.get(target);
   if (ownPath !== undefined) return { ...readScenario(ownPath), target };
-  const known = catalogue().map(({ id }) => id);
-  if (known.includes(target) || trials.includes(target)) {
-    const name = `${known.includes(target) ? 'scenarios' : 'trials'}/${target}.yaml`;
+  const entry = catalogue().find(({ id }) => id === target);
+  if (entry || trials.includes(target)) {
+    const name = entry ? bundledPath(entry) : `trials/${target}.yaml`;
     const path = files.packagePath(name);
     return { target, path, name, text: readText(path, name) };
   }
+  const known = catalogue().map(({ id }) => id);
   const near = nearest(target, [...new Set([...(own?.keys() ?? []), ...known])]);
   const path = files.exists(target) ? `./${visible(target)}` : null;
   const hint = overlooksCourse() ? `\n${courseWords().maybeOwn}` : '';

@@ -53,12 +53,42 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
     .addHelpText('after', exitCodesHelp('run'));
   // Only commands created after this call inherit these settings.
   program.exitOverride().configureOutput({ writeErr: writeStderr });
+  program.commandsGroup(help.program.groups.learn);
   setUpHelp(program);
   program.hook('preAction', async (_, command) => {
     if (command.options.some(({ long }) => long === '--lang'))
       setLanguage(languageOf(command.opts<{ lang?: string }>().lang, process.stdout, process.env));
     await useCourse(command);
   });
+  addLearning(program, setExitCode);
+
+  program.commandsGroup(help.program.groups.teach);
+  defineSite(program).action(async (folder: string, flags: ForceFlag) =>
+    setExitCode(await (await import('./commands/pages/site.js')).site(folder, flags)),
+  );
+  defineResults(program).action(async (paths: string[], flags: ResultsFlags) =>
+    setExitCode(await (await import('./commands/course/results.js')).results(paths, flags)),
+  );
+  addAuthoringCommands(program, setExitCode);
+
+  program.commandsGroup(help.program.groups.test);
+  defineCheck(program).action(async (command: string, lessons: string[], flags: CheckFlags) =>
+    setExitCode(await (await import('./commands/check/check.js')).check(command, lessons, flags)),
+  );
+  defineVerify(program).action(async (_: string, flags: VerifyFlags, { args }: Command) =>
+    setExitCode(await (await import('./commands/verify/verify.js')).verify(args, flags)),
+  );
+  defineServe(program).action(async (scenario: string | undefined, flags: ServeFlags) =>
+    setExitCode(await (await import('./commands/serve/serve.js')).serve(scenario, flags)),
+  );
+  addExplore(program, setExitCode);
+  addTest(program, setExitCode);
+  addCourseOption(program);
+  return program;
+}
+
+function addLearning(program: Command, setExitCode: (code: number) => void): void {
+  const { help } = words();
   addMenu(program, setExitCode);
   addRun(program, setExitCode);
   defineOpen(program).action(async (target: string | undefined, flags: OpenFlags) =>
@@ -88,29 +118,9 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
     );
 
   addCompare(program, setExitCode);
-  addExplore(program, setExitCode);
   definePlay(program).action(async (scenario: string | undefined, flags: PlayFlags) =>
     setExitCode(await (await import('./commands/play/play.js')).play(scenario, flags)),
   );
-  defineCheck(program).action(async (command: string, lessons: string[], flags: CheckFlags) =>
-    setExitCode(await (await import('./commands/check/check.js')).check(command, lessons, flags)),
-  );
-  defineVerify(program).action(async (_: string, flags: VerifyFlags, { args }: Command) =>
-    setExitCode(await (await import('./commands/verify/verify.js')).verify(args, flags)),
-  );
-  defineServe(program).action(async (scenario: string | undefined, flags: ServeFlags) =>
-    setExitCode(await (await import('./commands/serve/serve.js')).serve(scenario, flags)),
-  );
-  defineSite(program).action(async (folder: string, flags: ForceFlag) =>
-    setExitCode(await (await import('./commands/pages/site.js')).site(folder, flags)),
-  );
-  defineResults(program).action(async (paths: string[], flags: ResultsFlags) =>
-    setExitCode(await (await import('./commands/course/results.js')).results(paths, flags)),
-  );
-  addAuthoringCommands(program, setExitCode);
-  addTest(program, setExitCode);
-  addCourseOption(program);
-  return program;
 }
 
 function addRun(program: Command, setExitCode: (code: number) => void): void {

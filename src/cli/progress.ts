@@ -12,7 +12,7 @@ export interface TerminalProgress extends CourseProgress {
 
 /** What is kept between sessions. The bundled course is at the top level, where earlier releases look for it. */
 export interface Progress extends TerminalProgress {
-  /** Absent until a language is chosen in the menu. */
+  /** Absent until a language is chosen in the menu, or with the `--lang` of `run` or of the menu. */
   readonly lang?: Language;
   /** The other courses, by their ids. */
   readonly courses?: Readonly<Record<string, TerminalProgress>>;

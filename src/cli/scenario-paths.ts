@@ -6,7 +6,7 @@ import { courseWords } from '../app/course-words.js';
 import { UsageError } from '../app/errors.js';
 import { readScenario, type ScenarioFile } from '../app/scenario-files.js';
 import { fileErrorText, words } from '../app/words.js';
-import { lessonsOf } from '../course/course.js';
+import { entriesOf } from '../course/course.js';
 import { ownCourse, resolveLesson } from '../course/current-course.js';
 import { trials } from '../grade/lessons.js';
 import { kindOfFile } from '../scenario/expand/definitions.js';
@@ -15,12 +15,12 @@ import { visible } from '../text/visible.js';
 
 /**
  * Expands folders and glob patterns into files, without duplicates. Any other target, such as a lesson id or a missing
- * file, passes through for `readTarget` to handle. With no targets, returns all lessons of the course.
+ * file, passes through for `readTarget` to handle. With no targets, returns all lessons and challenges.
  * @throws UsageError if a folder or a pattern has no scenarios, or if only service and course files are left and skipped.
  */
 export function expandTargets(targets: readonly string[], others: 'skip' | 'keep' = 'skip'): string[] {
   const own = ownCourse();
-  if (targets.length === 0) return (own ? lessonsOf(own.course) : catalogue()).map(({ id }) => resolveLesson(id));
+  if (targets.length === 0) return (own ? entriesOf(own.course) : catalogue()).map(({ id }) => resolveLesson(id));
   const files = new Map<string, string>();
   for (const path of targets.map(resolveLesson).flatMap(expandTarget)) {
     const realPath = existsSync(path) ? realpathSync(path) : path;

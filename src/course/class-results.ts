@@ -1,5 +1,5 @@
 import { type Course, lessonsOf } from './course.js';
-import { type CourseProgress, type Score, scoreOf } from './progress.js';
+import { type CheckScore, type CourseProgress, type Score, scoreOf } from './progress.js';
 import { cleanName, type Results } from './results-file.js';
 
 export interface LessonResult extends Score {
@@ -13,6 +13,11 @@ export interface CourseResult extends Score {
   readonly lessons: readonly LessonResult[];
   /** Answers to questions that the course no longer has in these words. They do not count. */
   readonly outdated: number;
+  /** How many challenges the course has. */
+  readonly challenges: number;
+  /** The ids of those that the student has won, in the course's order. */
+  readonly wins: readonly string[];
+  readonly check: CheckScore | null;
 }
 
 export interface StudentResult extends CourseResult {
@@ -27,7 +32,8 @@ export interface HandedIn {
   readonly results: Results;
 }
 
-export function courseResult(course: Course, progress: CourseProgress): CourseResult {
+/** `challenges` has the ids of the course's challenges. Other wins do not count. */
+export function courseResult(course: Course, progress: CourseProgress, challenges: readonly string[]): CourseResult {
   const done = new Set(progress.done);
   const all = lessonsOf(course);
   const lessons = all.map(({ id, questions }) => ({ id, isRead: done.has(id), ...scoreOf(progress, questions) }));
@@ -40,18 +46,44 @@ export function courseResult(course: Course, progress: CourseProgress): CourseRe
     ...score,
     outdated: Object.keys(progress.answers ?? {}).length - score.answered,
     lessons,
+    challenges: challenges.length,
+    wins: challenges.filter((id) => progress.wins?.includes(id)),
+    check: progress.check ?? null,
   };
 }
 
 /** One result for each name, in alphabetical order. The order of the files changes no score. */
-export function classResults(course: Course, files: readonly HandedIn[]): StudentResult[] {
+export function classResults(
+  course: Course,
+  files: readonly HandedIn[],
+  challenges: readonly string[],
+): StudentResult[] {
+  return byStudent(files).map((own) => studentResult(course, own, challenges));
+}
+
+/** The answers of each student, however many files hold them. */
+export function classAnswers(files: readonly HandedIn[]): ReadonlyMap<string, number>[] {
+  return byStudent(files).map(answersIn);
+}
+
+/** Groups of names with the same words in another order. They may be one student, but only the teacher knows. */
+export function reorderedNames(students: readonly StudentResult[]): string[][] {
+  const byWords = new Map<string, string[]>();
+  for (const { name } of students) {
+    const key = nameKey(name).split(/[ ,]+/).sort().join(' ');
+    byWords.set(key, [...(byWords.get(key) ?? []), name]);
+  }
+  return [...byWords.values()].filter((names) => names.length > 1);
+}
+
+function byStudent(files: readonly HandedIn[]): HandedIn[][] {
   const byName = new Map<string, HandedIn[]>();
   for (const file of files) {
     const key = nameKey(file.results.name);
     byName.set(key, byName.get(key) ?? []);
     byName.get(key)?.push(file);
   }
-  return [...byName].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, own]) => studentResult(course, own));
+  return [...byName].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, own]) => own);
 }
 
 /** The ids of the lessons with answers that no longer count, in alphabetical order. Removed lessons are among them. */
@@ -69,6 +101,8 @@ export function supersedes(newer: Results, older: Results): boolean {
     newer.course === older.course &&
     nameKey(newer.name) === nameKey(older.name) &&
     older.done.every((id) => newer.done.includes(id)) &&
+    (older.wins ?? []).every((id) => newer.wins?.includes(id)) &&
+    (older.check === undefined || newer.check !== undefined) &&
     Object.entries(older.answers ?? {}).every(([key, given]) => newer.answers?.[key] === given)
   );
 }
@@ -84,16 +118,33 @@ function nameKey(name: string): string {
 /** No question has an answer with this number. */
 const conflicting = -1;
 
-function studentResult(course: Course, files: readonly HandedIn[]): StudentResult {
+function answersIn(files: readonly HandedIn[]): Map<string, number> {
   const answers = new Map<string, number>();
   for (const [key, given] of files.flatMap(({ results }) => Object.entries(results.answers ?? {})))
     answers.set(key, (answers.get(key) ?? given) === given ? given : conflicting);
-  const progress = { done: files.flatMap(({ results }) => results.done), answers: Object.fromEntries(answers) };
+  return answers;
+}
+
+/** Files have no time, so the best result stands for the last. */
+function bestCheck(files: readonly HandedIn[]): CheckScore | undefined {
+  return files
+    .flatMap(({ results }) => results.check ?? [])
+    .sort((one, other) => other.passed / other.total - one.passed / one.total || other.total - one.total)[0];
+}
+
+function studentResult(course: Course, files: readonly HandedIn[], challenges: readonly string[]): StudentResult {
+  const [answers, check] = [answersIn(files), bestCheck(files)];
+  const progress = {
+    done: files.flatMap(({ results }) => results.done),
+    answers: Object.fromEntries(answers),
+    wins: files.flatMap(({ results }) => results.wins ?? []),
+    ...(check && { check }),
+  };
   const questions = lessonsOf(course).flatMap((lesson) => lesson.questions);
   return {
     name: files[0]?.results.name ?? '',
     files: files.map(({ file }) => file),
     conflicts: questions.filter(({ key }) => answers.get(key) === conflicting).length,
-    ...courseResult(course, progress),
+    ...courseResult(course, progress, challenges),
   };
 }

@@ -7,6 +7,15 @@ export interface CourseProgress {
   readonly done: readonly string[];
   /** The first answer to each question, by the question's key. Answers count from 1. */
   readonly answers?: Readonly<Record<string, number>>;
+  /** The ids of the challenges that were won, in that order. */
+  readonly wins?: readonly string[];
+  /** The last result of a whole `check`. */
+  readonly check?: CheckScore;
+}
+
+export interface CheckScore {
+  readonly passed: number;
+  readonly total: number;
 }
 
 export interface Score {
@@ -17,14 +26,27 @@ export interface Score {
 
 /** Keeps what has the right form in a stored value, which anything may have changed. */
 export function toProgress(stored: unknown): CourseProgress {
-  const { done, answers } = isObject(stored) ? stored : { done: [], answers: {} };
+  const { done, answers, wins, check }: Readonly<Record<string, unknown>> = isObject(stored) ? stored : {};
   const valid = Object.entries(isObject(answers) ? answers : {}).filter(
     (entry): entry is [string, number] => entry[0].includes('/') && Number.isInteger(entry[1]) && Number(entry[1]) > 0,
   );
+  const won = toIds(wins);
   return {
-    done: Array.isArray(done) ? [...new Set(done.filter((id) => typeof id === 'string'))] : [],
+    done: toIds(done),
     ...(valid.length > 0 && { answers: Object.fromEntries(valid) }),
+    ...(won.length > 0 && { wins: won }),
+    ...(isCheckScore(check) && { check: { passed: check.passed, total: check.total } }),
   };
+}
+
+function toIds(stored: unknown): string[] {
+  return Array.isArray(stored) ? [...new Set(stored.filter((id) => typeof id === 'string'))] : [];
+}
+
+function isCheckScore(stored: unknown): stored is CheckScore {
+  if (!isObject(stored) || !Number.isSafeInteger(stored.passed) || !Number.isSafeInteger(stored.total)) return false;
+  const [passed, total] = [Number(stored.passed), Number(stored.total)];
+  return total > 0 && passed >= 0 && passed <= total;
 }
 
 export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
@@ -38,6 +60,19 @@ export function withDone<Progress extends CourseProgress>(progress: Progress, le
 /** A second try changes nothing, because the first has shown the right answer. */
 export function withAnswer<Progress extends CourseProgress>(progress: Progress, key: string, given: number): Progress {
   return progress.answers?.[key] ? progress : { ...progress, answers: { ...progress.answers, [key]: given } };
+}
+
+export function withWin<Progress extends CourseProgress>(progress: Progress, id: string): Progress {
+  return progress.wins?.includes(id) ? progress : { ...progress, wins: [...(progress.wins ?? []), id] };
+}
+
+/** Replaces the earlier result, even a better one. */
+export function withCheck<Progress extends CourseProgress>(
+  progress: Progress,
+  { passed, total }: CheckScore,
+): Progress {
+  const isSame = progress.check?.passed === passed && progress.check.total === total;
+  return isSame ? progress : { ...progress, check: { passed, total } };
 }
 
 export function scoreOf({ answers = {} }: CourseProgress, questions: readonly CourseQuestion[]): Score {

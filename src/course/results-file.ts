@@ -15,8 +15,10 @@ export interface Results extends CourseProgress {
 export type ResultsProblem = 'not-results' | 'answers-file' | 'newer' | 'no-name';
 
 /** Holds the student's choices, but not which of them are right. */
-export function renderResultsFile({ course, name, done, answers = {} }: Results): string {
-  return `${JSON.stringify({ format, version: 1, course, name: cleanName(name), done, answers }, null, 2)}\n`;
+export function renderResultsFile({ course, name, done, answers = {}, wins = [], check }: Results): string {
+  const optional = { ...(wins.length > 0 && { wins }), ...(check && { check }) };
+  const stored = { format, version: 1, course, name: cleanName(name), done, answers, ...optional };
+  return `${JSON.stringify(stored, null, 2)}\n`;
 }
 
 export function parseResultsFile(text: string): Results | ResultsProblem {

@@ -17,6 +17,32 @@ export const expected = {
       `the id of a bundled lesson (${similar ? `did you mean ${similar}?` : 'see "inbox-sim list --all"'}) or, for your own lesson, the path of its file, such as lessons/my-lesson.yaml`,
       `id встроенного урока (${similar ? `может быть, ${similar}?` : 'см. "inbox-sim list --all"'}), а для своего урока — путь к его файлу, например lessons/my-lesson.yaml`,
     ),
+  challenge: expect(
+    'the id of a bundled challenge, or the path of a file such as challenges/my-challenge.yaml',
+    'id встроенной задачи или путь к файлу, например challenges/my-challenge.yaml',
+  ),
+  knownChallenge: (similar: string | undefined) =>
+    expect(
+      `the id of a bundled challenge (${similar ? `did you mean ${similar}?` : 'see "inbox-sim list path"'}) or, for your own challenge, the path of its file`,
+      `id встроенной задачи (${similar ? `может быть, ${similar}?` : 'см. "inbox-sim list path"'}), а для своей задачи — путь к её файлу`,
+    ),
+  notChallenge: expect(
+    'a lesson (a challenge belongs in "path", under the key "challenge" of a stop)',
+    'урок (задачу указывают в "path", в ключе "challenge" одного из этапов)',
+  ),
+  notLesson: expect(
+    'a challenge, which is a scenario with the key "challenge"',
+    'задача, то есть сценарий с ключом "challenge"',
+  ),
+  notOnPath: expect(
+    'a lesson that is not on the path (the chapters hold only the other lessons)',
+    'урок не из маршрута (в главах перечисляют только остальные уроки)',
+  ),
+  someStop: expect('at least one stop with "lesson" and "minutes"', 'хотя бы один этап с ключами "lesson" и "minutes"'),
+  fewerChallenges: expect(
+    `at most ${courseLimits.challenges} challenges`,
+    `не больше ${courseLimits.challenges} задач`,
+  ),
   someChapter: expect('at least one chapter', 'хотя бы одна глава'),
   someLesson: expect('at least one lesson', 'хотя бы один урок'),
   fewerLessons: expect(

@@ -27,11 +27,19 @@ export interface PageData {
 export interface PageCourse {
   readonly id: string;
   readonly index: string;
-  readonly lessons: readonly { readonly id: string; readonly title: LocalText; readonly address: string }[];
-  /** The id of the page's lesson. */
+  /** With the challenges, in reading order. */
+  readonly lessons: readonly {
+    readonly id: string;
+    readonly title: LocalText;
+    readonly address: string;
+    readonly challenge?: 'break' | 'mend';
+  }[];
+  /** The id of the page's lesson or challenge. */
   readonly lesson: string;
+  /** If true, the first of `next` continues the path. */
+  readonly isOnPath?: boolean;
   /** Those of the page's lesson. */
   readonly questions: readonly { readonly key: string; readonly signature: string }[];
-  /** What follows the page's lesson: its twin, the next lesson or the homework. */
+  /** What follows the page's lesson: its challenge, its twin, the next lesson or the homework. */
   readonly next: PictureEnd['next'];
 }

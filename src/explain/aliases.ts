@@ -8,6 +8,9 @@ import type { Word } from '../wording/en/explain-words.js';
 export const aliases: Readonly<Partial<Record<Word | Identifier | Outcome | InvariantName, readonly string[]>>> = {
   relay: ['publisher', 'паблишер', 'публикатор', 'публикатор outbox', 'outbox publisher'],
   'committed offset': ['сохранённый offset', 'offset commit', 'commit-offset', 'коммит offset'],
+  branch: ['ветки', 'ветку', 'ветке', 'веток', 'концовка'],
+  batch: ['batches', 'батчи', 'батча', 'батче', 'батчей', 'пачка', 'пакет'],
+  handler: ['обработчика', 'обработчики', 'хендлер'],
   outcome: ['исход'],
   'idempotent consumer': [
     'идемпотентный консюмер',
@@ -87,7 +90,6 @@ export const aliases: Readonly<Partial<Record<Word | Identifier | Outcome | Inva
   'source of truth': ['write side', 'write model', 'сторона записи', 'модель записи'],
   polling: ['poll', 'поллинг', 'опрос'],
   wal: ['write-ahead log', 'LSN', 'журнал предзаписи'],
-  ProcessHistoryOnce: ['handler', 'обработчик'],
   ErrNoRows: ['sql.ErrNoRows', 'Scan', 'QueryRowContext'],
   'ON CONFLICT': ['ON CONFLICT DO NOTHING', 'DO NOTHING', 'RETURNING'],
   event_id: ['EventID', 'gen_random_uuid'],

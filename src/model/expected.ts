@@ -151,6 +151,7 @@ export const NAME_KINDS = [
   'slot',
   'lesson',
   'chapter',
+  'challenge',
   'topic-of-group',
   'broker',
   'transactional-id',

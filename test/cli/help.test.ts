@@ -74,3 +74,13 @@ test.each([
   const { code, out, err } = await cli(line.split(' '), { env: { INBOX_SIM_LANG: 'ru' } });
   expect([code, out, err]).toEqual([2, '', `ошибка: ${message}\n`]);
 });
+
+test('the help lists every command in one of three groups', async () => {
+  const groups = (await cli(['--help'])).out.split('\n\n').slice(3, 6);
+  expect(groups.map((group) => group.match(/^\S.*|(?<=^ {2})\w+/gm)?.join(' '))).toEqual([
+    'Learn: menu run open list show explain compare play help',
+    'Teach: site results validate new schema',
+    'Test your code: check verify serve explore test',
+  ]);
+  expect(commands).toHaveLength(18);
+});

@@ -75,7 +75,7 @@ test.each([
   ['fetch', ['step fetch', 'operation fetch', 'word consumer']],
   ['tryInbox', ['identifier TryInbox', 'operation tryInbox']],
   ['restart:', ['step restart', 'verify-schedule restart', 'word crash']],
-  ['occurrence', ['key occurrence', 'key occurrence']],
+  ['occurrence', ['key occurrence', 'key occurrence', 'key occurrence']],
   ['earliest', ['value earliest']],
   ['tickets', ['value tickets']],
   ['billing', ['program billing', 'value billing']],

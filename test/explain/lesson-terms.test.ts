@@ -28,6 +28,7 @@ test.each([
   ['атомарность', 'transaction'],
   ['консюмер', 'consumer'],
   ['консьюмер', 'consumer'],
+  ['ветка', 'branch'],
   ['ретрай', 'retry'],
   ['poison', 'poison-record'],
   ['ядовитые записи', 'poison-record'],
@@ -50,6 +51,10 @@ test.each(['OutcomeApplied', 'OutcomeAlreadyApplied', 'OutcomeUnknown', 'ErrNoRo
     for (const language of LANGUAGES) expect(renderTerms(findTerms(name, language), language, 80)).toContain(name);
   },
 );
+
+test('"батч" finds the word before the knob of that name', () => {
+  expect(findTerms('батч', 'ru')).toMatchObject([{ kind: 'word', name: 'batch' }, { kind: 'knob' }]);
+});
 
 test('the column event_id and the knob event-id are different terms', () => {
   expect(findTerms('event-id', 'en')).toMatchObject([{ kind: 'knob' }]);

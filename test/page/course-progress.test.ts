@@ -1,6 +1,12 @@
 import { expect, test } from 'vitest';
 import { courseQuestions } from '../../src/course/questions.js';
-import { rememberAnswer, rememberRead, suggestionsIn } from '../../src/page/course/lesson-page.js';
+import {
+  onwardLink,
+  rememberAnswer,
+  rememberRead,
+  rememberWin,
+  suggestionsIn,
+} from '../../src/page/course/lesson-page.js';
 import { StoredProgress } from '../../src/page/course/stored-progress.js';
 
 const both = (text: string) => ({ en: text, ru: text });
@@ -53,4 +59,25 @@ test('the course of the page names the next lesson, whatever the simulator sugge
   const bundled = { text: both(''), command: 'inbox-sim run z', lesson: 'z' };
   expect(suggestionsIn(course, [compare, bundled])).toEqual([compare, ...next]);
   expect(suggestionsIn(undefined, [compare, bundled])).toEqual([compare, bundled]);
+});
+
+const lessons = [
+  { id: 'a', title: both('A'), address: 'a.html' },
+  { id: 'b', title: both('B'), address: 'b.html', challenge: 'mend' as const },
+];
+
+test('a challenge is won and never read, and a lesson is never won', () => {
+  const store = new StoredProgress('spring', storageWith());
+  for (const lesson of ['a', 'b'])
+    for (const remember of [rememberRead, rememberWin]) remember({ ...course, lessons, lesson }, store);
+  expect(store.read()).toMatchObject({ done: ['a'], wins: ['b'] });
+});
+
+test.each([
+  [next[0]!, 'b.html#lang=en', 'Challenge'],
+  [{ text: both(''), command: 'inbox-sim list homework' }, 'index.html#lang=en&to=homework', 'Homework'],
+  [{ text: both(''), command: 'inbox-sim list deeper' }, 'index.html#lang=en&to=path_end', 'Finish'],
+  [{ text: both(''), command: 'inbox-sim new my-scenario' }, 'index.html#lang=en&to=your_results', 'Results'],
+])('on the path, Next follows suggestion %#', (first, href, label) => {
+  expect(onwardLink({ ...course, lessons, isOnPath: true, next: [first] }, 'en')).toMatchObject({ href, label });
 });

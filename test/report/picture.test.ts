@@ -69,6 +69,7 @@ test('asks before the operation that answers, and suggests what to try', async (
   ]);
   expect(moments.filter(({ say }) => say).map(({ label }) => label.en)).toEqual(['what is stored', 'restart']);
   expect(end.next.map(({ lesson, variant }) => variant ?? lesson)).toEqual([
+    'twice-without-a-crash',
     'unknown-advances',
     'commit-never-arrived',
   ]);

@@ -18,6 +18,13 @@ export function bundledIds(): string[] {
     .sort();
 }
 
+export function bundledChallengeIds(): string[] {
+  return readdirSync(new URL('challenges/', folder))
+    .filter((file) => file.endsWith('.yaml'))
+    .map((file) => file.replace('.yaml', ''))
+    .sort();
+}
+
 /** The ids in the order of the course. */
 export function courseIds(): string[] {
   return lessonsOf(bundledCourse()).map(({ id }) => id);

@@ -5,6 +5,8 @@ import { pathWithInboxSim, runHere } from './cli.js';
 export interface TerminalOptions {
   readonly cwd: string;
   readonly columns?: number;
+  /** Only for a simulated terminal. */
+  readonly rows?: number;
   /** Where the program keeps its progress. */
   readonly state?: string;
   readonly env?: NodeJS.ProcessEnv;
@@ -71,7 +73,7 @@ export class SimulatedTerminal extends Terminal {
 
   constructor(args: readonly string[], options: TerminalOptions) {
     super();
-    const screen = new Screen(options.columns ?? 80, (text) => this.see(text));
+    const screen = new Screen(options.columns ?? 80, options.rows ?? 24, (text) => this.see(text));
     const streams = { stdin: this.#keyboard, stdout: screen, stderr: screen };
     this.ended = runHere(args, streams, { cwd: options.cwd, env: terminalEnvironment(options) }).finally(() => {
       this.#isOver = true;
@@ -126,12 +128,12 @@ class Keyboard extends PassThrough {
 
 class Screen extends Writable {
   readonly isTTY = true;
-  readonly rows = 24;
   /** Node checks this property, so that a piped stream does not end the standard output. */
   readonly _isStdio = true;
 
   constructor(
     readonly columns: number,
+    readonly rows: number,
     readonly see: (text: string) => void,
   ) {
     super({ decodeStrings: false });

@@ -1,6 +1,5 @@
 // "Mend it": the explorer attacks a student's code.
 
-import { parseDocument } from 'yaml';
 import { platform } from '#platform';
 import { present } from '../../base/assert.js';
 import { type Run, runBranch } from '../../engine/run.js';
@@ -11,6 +10,7 @@ import type { LocalText } from '../../model/text.js';
 import { type DatabaseServer, EngineRefusal, LimitExceeded } from '../../postgres/database.js';
 import type { Challenge } from '../../scenario/challenge.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import { withKeys } from '../../scenario/yaml/rewrite.js';
 import { eventsOf } from '../../trace/steps.js';
 import { boundOf } from '../explore.js';
 import type { LoadedScenario } from '../load.js';
@@ -155,9 +155,6 @@ class Attacker {
 
   /** As an ordinary scenario with the title of the challenge. The author's texts are about the start. */
   #shown(source: string): string {
-    const document = parseDocument(source);
-    for (const key of ['challenge', 'teaches']) document.delete(key);
-    document.set('title', this.mended.scenario.title);
-    return document.toString({ lineWidth: 0 });
+    return withKeys(source, { challenge: null, teaches: null, title: this.mended.scenario.title });
   }
 }

@@ -1,6 +1,5 @@
 // The scenario of a challenge with a student's texts in it.
 
-import { isMap, parseDocument, Scalar } from 'yaml';
 import { present } from '../../base/assert.js';
 import type { Run } from '../../engine/run.js';
 import type { ScenarioFailed } from '../../engine/scenario-failed.js';
@@ -13,7 +12,7 @@ import { diagnosticSentence } from '../../report/errors/diagnostics.js';
 import { problemText } from '../../report/errors/failures.js';
 import type { Part } from '../../scenario/challenge.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
+import { rangeOf, withBlocks } from '../../scenario/yaml/rewrite.js';
 import { eventsOf } from '../../trace/steps.js';
 import { wordings } from '../../wording/wordings.js';
 import { type LoadedScenario, parseFile } from '../load.js';
@@ -39,6 +38,7 @@ export interface Mended {
 }
 
 const mostCharacters = 4000;
+const pathOf = ({ kind, of }: Part) => [kind === 'code' ? 'processes' : 'databases', of, kind];
 const lineAt = (text: string, offset: number) => text.slice(0, offset).split('\n').length;
 
 /** A phone and a word processor put in quotes and spaces of their own. */
@@ -54,18 +54,14 @@ export function asTyped(text: string): string {
 
 /** @throws Mistake */
 export function mend({ file, scenario }: LoadedScenario, texts: Texts): Mended {
-  const document = parseDocument(normalizeSource(file.text));
   const parts = present(scenario.challenge, 'challenge').parts.filter(({ solution }) => solution !== null);
-  for (const part of parts) {
+  const blocks = parts.map((part) => {
     const text = asTyped(texts[part.id] ?? part.start);
     check(part, text, scenario);
     // With these ends, no text is empty, or is taken for a path or for the name of a built-in schema.
-    const value = Object.assign(new Scalar(`${text}\n;\n--\n`), { type: 'BLOCK_LITERAL' });
-    const path = [part.kind === 'code' ? 'processes' : 'databases', part.of];
-    for (const node of [path.slice(0, 1), path].map((each) => document.getIn(each))) if (isMap(node)) node.flow = false;
-    document.setIn([...path, part.kind], value);
-  }
-  const source = document.toString({ lineWidth: 0 });
+    return [pathOf(part), `${text}\n;\n--\n`] as const;
+  });
+  const source = withBlocks(file.text, blocks);
   const loaded = parseFile({ ...file, text: source });
   if (loaded.kind === 'scenario') return { source, scenario: loaded.scenario };
   const problem = present(
@@ -73,12 +69,10 @@ export function mend({ file, scenario }: LoadedScenario, texts: Texts): Mended {
     'diagnostic',
   );
   const why = { en: diagnosticSentence(problem, 'en'), ru: diagnosticSentence(problem, 'ru') };
-  const written = parseDocument(source);
-  for (const { id, kind, of } of parts) {
-    const [start = 0, end = 0] =
-      (written.getIn([kind === 'code' ? 'processes' : 'databases', of, kind], true) as Scalar).range ?? [];
+  for (const part of parts) {
+    const [start, end] = rangeOf(source, pathOf(part));
     const { start: at } = problem.span;
-    if (at >= start && at < end) throw new Mistake(id, lineAt(source, at) - lineAt(source, start) || null, why);
+    if (at >= start && at < end) throw new Mistake(part.id, lineAt(source, at) - lineAt(source, start) || null, why);
   }
   throw new Mistake(null, null, aboutTables(why));
 }

@@ -32,10 +32,21 @@ export function shownPicture(played: PlayedSpec): Picture {
 
 export function verdictOf({ original, edited: { run } }: PlayedSpec): EditVerdict {
   const [before, violated, held] = [namesOf(original, 'violated'), namesOf(run, 'violated'), namesOf(run, 'holds')];
-  if (violated.length > 0) return violated.every((name) => before.includes(name)) ? 'still-violated' : 'violated';
+  const known = harmsOf(original);
+  if (violated.length > 0) return harmsOf(run).every((harm) => known.includes(harm)) ? 'still-violated' : 'violated';
   if (isStopped(run)) return 'stopped';
   if (held.length === 0) return 'unchecked';
   return before.length > 0 && before.every((name) => held.includes(name)) ? 'mended' : 'holds';
+}
+
+/** The violated invariants with the events that they name: the same invariant may now be broken for another event. */
+function harmsOf({ invariants }: Run): string[] {
+  return invariants
+    .filter(({ applies, verdict }) => applies && verdict === 'violated')
+    .flatMap(({ name, evidence }) => [
+      name,
+      ...evidence.flatMap(({ args }) => ('event' in args ? `${name} ${args.event}` : [])),
+    ]);
 }
 
 export function namesOf({ invariants }: Run, wanted: 'holds' | 'violated'): string[] {

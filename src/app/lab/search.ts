@@ -77,6 +77,7 @@ export async function search(
   const { complete, counterexample } = exploration;
   const name = exploredName(base);
   const verdict = verdictOfSearch(exploration);
+  const shown = 'lesson' in source ? withoutAuthorHints(exploration) : exploration;
   return {
     verdict,
     endedBy:
@@ -85,10 +86,15 @@ export async function search(
         : !complete && latest.played >= budget
           ? 'budget'
           : null,
-    report: { en: explorationView(name, exploration, 'en'), ru: explorationView(name, exploration, 'ru') },
+    report: { en: explorationView(name, shown, 'en'), ru: explorationView(name, shown, 'ru') },
     counterexample: counterexample?.text ?? null,
     wrongVariant: verdict === 'holds' ? findWrongVariant(exploration) : null,
   };
+}
+
+/** The reader of a lesson has no file whose lines could be changed. */
+function withoutAuthorHints(exploration: Exploration): Exploration {
+  return { ...exploration, actors: exploration.actors.map((actor) => ({ ...actor, hints: [] })) };
 }
 
 function verdictOfSearch(exploration: Exploration): SearchResult['verdict'] {

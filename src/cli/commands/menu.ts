@@ -1,15 +1,16 @@
 import { spawn } from 'node:child_process';
 import { courseLessonTexts } from '../../app/lesson-texts.js';
 import { setLanguage, words } from '../../app/words.js';
-import { type CatalogueEntry, lessonsOf } from '../../course/course.js';
+import { type CatalogueEntry, type Chapter, isChallenge, lessonsOf } from '../../course/course.js';
 import { currentCourse } from '../../course/current-course.js';
+import { minutesOf, placeOnPath } from '../../course/path.js';
 import { scoreOf, withDone } from '../../course/progress.js';
 import { resultsFileName } from '../../course/results-file.js';
 import { searchLessons } from '../../explain/lesson-search.js';
 import type { Language } from '../../model/text.js';
-import { toOneLine } from '../../model/text.js';
 import { renderHomework } from '../../report/listing/lesson-list.js';
-import { shellWord, visible } from '../../text/visible.js';
+import { shellWord } from '../../text/visible.js';
+import { pathWordings } from '../../wording/path-wordings.js';
 import { exitCodes } from '../exit-codes.js';
 import { ignoreCtrlCDuring } from '../interrupt.js';
 import { launcher } from '../launcher.js';
@@ -17,7 +18,9 @@ import { changeProgress, inMemoryProgress, openProgressFile, type ProgressStore,
 import { PromptCancelled, unlessLeft } from '../terminal/prompt-cancelled.js';
 import { type Choice, createPrompter, type Prompter } from '../terminal/prompter.js';
 import { languageOf } from '../terminal/terminal.js';
+import { rememberLanguage } from './course/chosen-language.js';
 import { listOptions } from './course/list.js';
+import { chapterChoices, lessonChoice, lineOf, pathChoices } from './course/menu-choices.js';
 import { askName } from './course/own-results.js';
 
 export interface MenuFlags {
@@ -33,6 +36,7 @@ export async function menu(flags: MenuFlags): Promise<number> {
   const progress = flags.progress ? openProgressFile(process.env) : inMemoryProgress();
   const lang = languageOf(flags.lang, process.stdout, process.env, progress);
   setLanguage(lang);
+  rememberLanguage(flags);
   const session = new Menu(createPrompter(flags.plain === true), progress, lang, flags);
   try {
     while (await session.runNextAction());
@@ -44,6 +48,8 @@ export async function menu(flags: MenuFlags): Promise<number> {
 }
 
 type LessonMode = 'run' | 'predict' | 'step' | 'explore' | 'open';
+
+type Action = () => Promise<unknown> | false;
 
 class Menu {
   readonly #course = currentCourse();
@@ -60,12 +66,13 @@ class Menu {
   async runNextAction(): Promise<boolean> {
     const texts = words().menu;
     const { done } = this.#progress();
-    const next = this.#lessons.find(({ id }) => !done.includes(id));
+    const next = this.#place().next ?? this.#lessons.find(({ id }) => !done.includes(id));
+    const nameNext = next && isChallenge(next) ? pathWordings[this.lang].menu.nextChallenge : texts.next;
     const homework =
       this.#course.homework.length > 0 ? [{ value: async () => this.#showHomework(), name: texts.homework }] : [];
-    const choices: Choice<() => Promise<unknown> | false>[] = [
-      ...(next ? [{ value: () => this.#openLesson(next), name: texts.next(this.#titleOf(next)) }] : homework),
-      { value: () => this.#browseCourse(), name: texts.course },
+    const choices: Choice<Action>[] = [
+      ...(next ? [{ value: () => this.#openLesson(next), name: nameNext(this.#titleOf(next)) }] : homework),
+      ...this.#waysToBrowse(),
       { value: () => this.#search(), name: texts.search },
       { value: () => this.#spawnCommand(['play']), name: texts.sandbox },
       { value: () => this.#explore(), name: texts.explore },
@@ -74,8 +81,7 @@ class Menu {
       { value: async () => this.#switchLanguage(this.lang === 'en' ? 'ru' : 'en'), name: texts.language },
       { value: () => false, name: texts.quit },
     ];
-    const message = `${texts.mainPrompt} (${texts.done(this.#lessons.filter(({ id }) => done.includes(id)).length, this.#lessons.length)})`;
-    const action = await this.prompter.choose(message, choices);
+    const action = await this.prompter.choose(`${texts.mainPrompt} (${this.#status()})`, choices);
     return (await unlessLeft(Promise.resolve(action()))) !== false;
   }
 
@@ -83,15 +89,33 @@ class Menu {
     return progressIn(this.progress.read(), this.#course.id);
   }
 
-  #titleOf({ title }: CatalogueEntry): string {
-    return visible(toOneLine(title[this.lang]));
+  #place() {
+    return placeOnPath(this.#course.path ?? [], this.#progress());
   }
 
-  /** Such as 2.3. The id is not shown, because some ids give the lesson's answer away. */
-  #numberOf(entry: CatalogueEntry): string {
-    const { chapters } = this.#course;
-    const at = chapters.findIndex(({ lessons }) => lessons.includes(entry));
-    return `${at + 1}.${(chapters[at]?.lessons.indexOf(entry) ?? 0) + 1}`;
+  /** The lessons that are done: those of the path, if there is one. */
+  #status(): string {
+    const { path } = this.#course;
+    const { next, minutesLeft } = this.#place();
+    if (path && !next) return pathWordings[this.lang].finished;
+    const { done } = this.#progress();
+    const lessons = path?.map(({ lesson }) => lesson) ?? this.#lessons;
+    const count = words().menu.done(lessons.filter(({ id }) => done.includes(id)).length, lessons.length);
+    return path ? `${count}, ${pathWordings[this.lang].left(minutesLeft)}` : count;
+  }
+
+  #waysToBrowse(): Choice<Action>[] {
+    const { path, chapters } = this.#course;
+    if (!path) return [{ value: () => this.#browse(this.#lessons), name: words().menu.course }];
+    const { menu, size } = pathWordings[this.lang];
+    return [
+      { value: () => this.#browsePath(), name: menu.path(size(path.length, minutesOf(path))) },
+      ...(chapters.length > 0 ? [{ value: () => this.#browseChapters(), name: menu.deeper }] : []),
+    ];
+  }
+
+  #titleOf({ title }: CatalogueEntry): string {
+    return lineOf(title, this.lang);
   }
 
   #showHomework(): void {
@@ -99,8 +123,8 @@ class Menu {
   }
 
   async #saveResults(): Promise<void> {
-    const { done, answers } = this.#progress();
-    if (done.length === 0 && !answers) return void (await this.#spawnCommand(['results']));
+    const { done, answers, wins, check } = this.#progress();
+    if (done.length === 0 && !answers && !wins && !check) return void (await this.#spawnCommand(['results']));
     const name = await askName(this.prompter);
     await this.#spawnCommand(['results', '--save', resultsFileName({ course: this.#course.id, name }), '--name', name]);
   }
@@ -111,9 +135,29 @@ class Menu {
     this.progress.write({ ...this.progress.read(), lang });
   }
 
-  async #browseCourse(): Promise<void> {
-    const entry = await this.#chooseLesson(this.#lessons);
+  async #browse(lessons: readonly CatalogueEntry[]): Promise<void> {
+    const entry = await this.#chooseLesson(lessons);
     if (entry) await this.#openLesson(entry);
+  }
+
+  async #browsePath(): Promise<void> {
+    const chosen = await this.prompter.choose<CatalogueEntry | 'homework' | null>(
+      pathWordings[this.lang].menu.whichStop,
+      [...pathChoices(this.#course, this.#progress(), this.lang), { value: null, name: words().menu.back }],
+      this.#place().next ?? this.#lessons[0],
+    );
+    if (chosen === 'homework') this.#showHomework();
+    else if (chosen) await this.#openLesson(chosen);
+  }
+
+  async #browseChapters(): Promise<void> {
+    const progress = this.#progress();
+    const chapter = await this.prompter.choose<Chapter | null>(
+      pathWordings[this.lang].menu.whichChapter,
+      [...chapterChoices(this.#course, progress, this.lang), { value: null, name: words().menu.back }],
+      this.#course.chapters.find(({ lessons }) => lessons.some(({ id }) => id === progress.last)),
+    );
+    if (chapter) await this.#browse(chapter.lessons);
   }
 
   async #explore(): Promise<void> {
@@ -129,19 +173,15 @@ class Menu {
     const query = await this.prompter.input(wordToSearch, undefined, (text) =>
       find(text).length > 0 ? null : nothingFound,
     );
-    const entry = await this.#chooseLesson(find(query));
-    if (entry) await this.#openLesson(entry);
+    await this.#browse(find(query));
   }
 
   /** Returns null if the user goes back. */
   #chooseLesson(entries: readonly CatalogueEntry[]): Promise<CatalogueEntry | null> {
     const { back, whichLesson } = words().menu;
-    const { done, last } = this.#progress();
-    const choices = entries.map((entry) => ({
-      value: entry,
-      name: `${done.includes(entry.id) ? '✓' : ' '} ${this.#numberOf(entry)} ${this.#titleOf(entry)}`,
-    }));
-    const lastChosen = entries.find(({ id }) => id === last) ?? null;
+    const progress = this.#progress();
+    const choices = entries.map((entry) => lessonChoice(this.#course, entry, progress, this.lang));
+    const lastChosen = entries.find(({ id }) => id === progress.last) ?? null;
     return this.prompter.choose<CatalogueEntry | null>(
       whichLesson,
       [...choices, { value: null, name: back }],
@@ -151,6 +191,8 @@ class Menu {
 
   async #openLesson(entry: CatalogueEntry): Promise<void> {
     const { id } = entry;
+    // Only the challenge itself knows whether it was won.
+    if (isChallenge(entry)) return void (await this.#spawnCommand(['run', id]));
     const { whichMode, modes, back } = words().menu;
     const all = (Object.keys(modes) as LessonMode[]).map((mode) => ({ value: mode, name: modes[mode] }));
     const { answered, questions } = scoreOf(this.#progress(), entry.questions);

@@ -51,6 +51,7 @@ export class Pager {
   /** The exclusive end index of each block in `#lines`. */
   readonly #blockEnds: number[] = [];
   #shown = 0;
+  #waitsForKey = false;
 
   constructor(
     readonly write: (text: string) => void,
@@ -60,7 +61,8 @@ export class Pager {
     readonly freeRows = 1,
   ) {}
 
-  add(block: string): void {
+  /** What follows a question waits for a key even if the screen has room, because it gives the answer away. */
+  add(block: string, isQuestion = false): void {
     if (block === '') return;
     if (this.prompt === null) {
       this.write(block);
@@ -68,7 +70,8 @@ export class Pager {
     }
     for (const line of block.slice(0, -1).split('\n')) this.#lines.push(line);
     this.#blockEnds.push(this.#lines.length);
-    if (this.#lines.length <= this.#height) this.#showUpTo(this.#lines.length);
+    if (!this.#waitsForKey && this.#lines.length <= this.#height) this.#showUpTo(this.#lines.length);
+    this.#waitsForKey ||= isQuestion;
   }
 
   /** Pages through the rest. Returns whether the user reached the end. @throws PromptCancelled on Ctrl-C. */

@@ -13,6 +13,8 @@ export interface Choice<T> {
   readonly name: string;
   /** Replaces a long name once it is chosen. */
   readonly short?: string;
+  /** A sentence on the choice, shown while the cursor is on it. */
+  readonly description?: string;
   /** The reason why the choice is disabled. */
   readonly disabled?: string | false;
 }
@@ -22,7 +24,8 @@ export interface Choice<T> {
  * Esc or `q`. A word may start with `q`, so in a line of text it counts only alone and with Enter.
  */
 export interface Prompter {
-  choose<T>(message: string, choices: readonly Choice<T>[], defaultValue?: T | null): Promise<T>;
+  /** `mark` replaces the green tick that stands before the choice once it is made. */
+  choose<T>(message: string, choices: readonly Choice<T>[], defaultValue?: T | null, mark?: string): Promise<T>;
   /** Reads a line. Asks again as long as `findProblem` returns an error message. */
   input(message: string, defaultText?: string, findProblem?: (text: string) => string | null): Promise<string>;
 }
@@ -42,10 +45,11 @@ function asksToLeave(text: string): boolean {
 }
 
 const menuPrompter: Prompter = {
-  choose: <T>(message: string, all: readonly Choice<T>[], defaultValue?: T | null) => {
+  choose: <T>(message: string, all: readonly Choice<T>[], defaultValue?: T | null, mark?: string) => {
     const { keys, unavailable } = words().prompts;
     const choices = all.map(({ disabled, ...choice }) => ({ ...choice, disabled: disabled ? `(${disabled})` : false }));
-    const theme = { style: { keysHelpTip: () => keys }, i18n: { disabledError: unavailable } };
+    const prefix = mark ? { prefix: { done: mark } } : {};
+    const theme = { style: { keysHelpTip: () => keys }, i18n: { disabledError: unavailable }, ...prefix };
     const preselected = defaultValue == null ? {} : { default: defaultValue as NoInfer<T> };
     const config = { message, choices, theme, pageSize: menuLines, loop: false, ...preselected };
     return runPrompt((context) => select<T>(config, context), asksToLeave);
@@ -101,7 +105,9 @@ class LinePrompter implements Prompter {
 
   async choose<T>(message: string, choices: readonly Choice<T>[], defaultValue?: T | null): Promise<T> {
     const enabled = choices.filter(({ disabled }) => !disabled);
-    const listed = enabled.map(({ name }, index) => `${index + 1} ${name}`);
+    const listed = enabled.map(
+      ({ name, description }, index) => `${index + 1} ${name}${description ? `\n   ${description}` : ''}`,
+    );
     const isNumber = (text: string) => /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= enabled.length;
     const { number, leaveMenu, unavailable } = words().prompts;
     const defaultIndex = Math.max(

@@ -2,6 +2,7 @@
 
 import { cleanName, renderResultsFile, resultsFileName } from '../../course/results-file.js';
 import type { Language } from '../../model/text.js';
+import { showPath } from './path-progress.js';
 import { type PageProgress, StoredProgress } from './stored-progress.js';
 
 const en = {
@@ -11,7 +12,7 @@ const en = {
   next: 'Continue:',
   needsName: 'Type your name.',
   saved: (file: string) => `Your browser saves ${file}. Send this file to your teacher.`,
-  forget: 'Forget what you have read and answered in this course?',
+  forget: 'Forget what you have read, answered and won in this course?',
 };
 
 const ru: typeof en = {
@@ -21,7 +22,7 @@ const ru: typeof en = {
   next: 'Продолжить:',
   needsName: 'Введите имя.',
   saved: (file) => `Браузер сохраняет файл ${file}. Отправьте его преподавателю.`,
-  forget: 'Стереть отметки о прочитанных уроках и ваши ответы в этом курсе?',
+  forget: 'Стереть отметки о прочитанных уроках, решённых задачах и ваши ответы в этом курсе?',
 };
 
 const course = document.querySelector('main')?.dataset.course ?? '';
@@ -56,16 +57,18 @@ export function showProgress(): void {
     progress,
     lessons.flatMap(({ keys }) => keys),
   );
-  const hasBegun = lessons.some(isRead) || answers !== '';
+  const path = showPath(progress);
+  const hasBegun = lessons.some(isRead) || answers !== '' || path?.hasBegun === true;
   const totals = [words().lessons(lessons.filter(isRead).length, lessons.length), answers].filter(Boolean).join(' · ');
   for (const each of document.querySelectorAll('.totals')) each.textContent = hasBegun ? totals : '';
+  if (path && hasBegun) find('.intro .totals').textContent = path.summary;
   const canStore = store.canStore();
   for (const note of document.querySelectorAll<HTMLElement>('.no-storage')) note.hidden = canStore;
   find('.nothing-yet').hidden = hasBegun || !canStore;
   form.hidden = !hasBegun;
   status.textContent = '';
   nameField.value ||= progress.name;
-  showStart(hasBegun ? lessons.find((lesson) => !isRead(lesson))?.card.querySelector('a') : null);
+  showStart(hasBegun ? (path?.next ?? lessons.find((lesson) => !isRead(lesson))?.card.querySelector('a')) : null);
 }
 
 function answersText({ answers = {}, right }: PageProgress, keys: readonly string[]): string {

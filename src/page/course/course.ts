@@ -3,6 +3,7 @@
 import { LANGUAGES } from '../../model/text.js';
 import { showProgress, watchProgress } from './contents-progress.js';
 import './course.css';
+import './path.css';
 
 // From a disk or in a sandboxed frame, the lessons have no laboratory.
 if (!origin.startsWith('http')) document.querySelector('.invitation')?.remove();

@@ -1,6 +1,6 @@
 // What the page of a lesson does for its course.
 
-import { withAnswer, withDone } from '../../course/progress.js';
+import { withAnswer, withDone, withWin } from '../../course/progress.js';
 import { signatureOf } from '../../course/questions.js';
 import type { PageCourse } from '../../document/page-data.js';
 import type { Language } from '../../model/text.js';
@@ -8,7 +8,16 @@ import type { PictureEnd, PictureQuestion } from '../../picture/picture.js';
 import { StoredProgress } from './stored-progress.js';
 
 export function rememberRead(course: PageCourse, store = new StoredProgress(course.id)): void {
-  store.change((progress) => withDone(progress, course.lesson));
+  if (!isChallengePage(course)) store.change((progress) => withDone(progress, course.lesson));
+}
+
+/** Stores that the reader has won the page's challenge. Does nothing in any other page. */
+export function rememberWin(course: PageCourse | undefined, store = course && new StoredProgress(course.id)): void {
+  if (course && isChallengePage(course)) store?.change((progress) => withWin(progress, course.lesson));
+}
+
+function isChallengePage({ lessons, lesson }: PageCourse): boolean {
+  return lessons.some(({ id, challenge }) => id === lesson && challenge);
 }
 
 /** `choice` is an index. A question that the reader has written or changed in the laboratory does not count. */
@@ -31,7 +40,9 @@ export function rememberAnswer(
 
 /** The simulator in the browser knows only the bundled course, so the page's own course names the other lessons. */
 export function suggestionsIn(course: PageCourse | undefined, ofRun: PictureEnd['next']): PictureEnd['next'] {
-  return course ? [...ofRun.filter((next) => !leadsOn(next)), ...course.next] : ofRun;
+  if (!course) return ofRun;
+  const here = ofRun.filter((next) => !leadsOn(next));
+  return course.isOnPath ? [...course.next, ...here] : [...here, ...course.next];
 }
 
 function leadsOn({ lesson, variant, command }: PictureEnd['next'][number]): boolean {
@@ -39,25 +50,58 @@ function leadsOn({ lesson, variant, command }: PictureEnd['next'][number]): bool
 }
 
 const labels = {
+  challenge: { en: 'Challenge', ru: 'К задаче' },
+  lesson: { en: 'Next lesson', ru: 'След. урок' },
   homework: { en: 'Homework', ru: 'К заданию' },
+  path_end: { en: 'Finish', ru: 'Завершить' },
   your_results: { en: 'Results', ru: 'Результаты' },
 };
+
+/** The sections of the contents that stand for commands. */
+const sections = new Map<string, keyof typeof labels>([
+  ['inbox-sim list homework', 'homework'],
+  ['inbox-sim list deeper', 'path_end'],
+]);
 
 function linkTo({ index }: PageCourse, section: keyof typeof labels, lang: Language) {
   return { href: `${index}#lang=${lang}&to=${section}`, label: labels[section][lang] };
 }
 
-/** The link for a suggestion that leads to the homework; null for any other. */
-export function homeworkLink(course: PageCourse | undefined, { command }: PictureEnd['next'][number], lang: Language) {
-  return course && command === 'inbox-sim list homework' ? linkTo(course, 'homework', lang) : null;
+/** The link for a suggestion that leads to the homework or to the end of the path; null for any other. */
+export function sectionLink(course: PageCourse | undefined, { command }: PictureEnd['next'][number], lang: Language) {
+  const section = sections.get(command);
+  return course && section ? linkTo(course, section, lang) : null;
 }
 
-/** Where Next leads from the last lesson of a course; null in any other page. */
+export interface PathLink {
+  readonly href: string;
+  /** Fits a button. */
+  readonly label: string;
+  /** That of the lesson or the challenge, or else the label. */
+  readonly title: string;
+  /** Says why the link is next. */
+  readonly text: string;
+}
+
+/** Where the path leads from the page's lesson or challenge, the main link first. Empty outside the path. */
+export function pathLinks(course: PageCourse | undefined, lang: Language): PathLink[] {
+  if (!course?.isOnPath) return [];
+  return course.next.map((next) => {
+    const text = next.text[lang];
+    const page = course.lessons.find(({ id }) => id === next.lesson);
+    const link = page
+      ? { href: `${page.address}#lang=${lang}`, label: labels[page.challenge ? 'challenge' : 'lesson'][lang] }
+      : (sectionLink(course, next, lang) ?? linkTo(course, 'your_results', lang));
+    return { ...link, title: page?.title[lang] ?? link.label, text };
+  });
+}
+
+/** Where Next leads on the path, and from the last lesson of a course; null in any other page. */
 export function onwardLink(course: PageCourse | undefined, lang: Language) {
+  const [onPath] = pathLinks(course, lang);
+  if (onPath) return onPath;
   if (!course || course.lessons.at(-1)?.id !== course.lesson) return null;
-  return linkTo(
-    course,
-    course.next.some((next) => homeworkLink(course, next, lang)) ? 'homework' : 'your_results',
-    lang,
+  return (
+    course.next.flatMap((next) => sectionLink(course, next, lang) ?? [])[0] ?? linkTo(course, 'your_results', lang)
   );
 }

@@ -13,7 +13,7 @@ function stateOf({ scene }: View, { kind, id }: CastMember) {
   return kind === 'broker' && !scene.isBrokerUp ? 'down' : (scene.states.get(id) ?? 'running');
 }
 
-export function Card({ view, member }: CardProps) {
+export function Card({ view, member, isLater }: CardProps & { readonly isLater?: boolean }) {
   const { moment } = view;
   const title = titleOf(view, member);
   const isActive = moment?.actor === member.id || moment?.message?.to === member.id;
@@ -25,6 +25,7 @@ export function Card({ view, member }: CardProps) {
       data-member={member.id}
       data-state={stateOf(view, member)}
       data-active={isActive}
+      data-later={isLater}
     >
       <Badge view={view} member={member} />
       <div class="place-title">

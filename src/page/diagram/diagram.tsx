@@ -11,8 +11,8 @@ import './card.css';
 import './diagram.css';
 import './narrow.css';
 
-/** The participants and servers at one moment. */
-export function Diagram({ view }: { view: View }) {
+/** The participants and servers at one moment. Those in `later` are hidden, but keep their room. */
+export function Diagram({ view, later }: { view: View; later: readonly string[] }) {
   const { picture, columns, room, lang } = view;
   const { at } = view.scene;
   // Only a step forward is animated: after a jump or a step back, nothing has travelled.
@@ -41,11 +41,11 @@ export function Diagram({ view }: { view: View }) {
               style={{ '--column': String(2 * index + 1) }}
             >
               {members.map((member) => (
-                <Card key={member.id} view={view} member={member} />
+                <Card key={member.id} view={view} member={member} isLater={later.includes(member.id)} />
               ))}
             </div>
           ))}
-          <Wires view={view} />
+          <Wires view={view} later={later} />
         </div>
         <IdleDatabases view={view} />
       </div>

@@ -7,7 +7,7 @@ import { type Box, loopOf, type Point, routeOf, spread } from './route.js';
 import type { View } from './view.js';
 
 /** Lies over the cards and connects them: a thin line for each pair that talks, and arrows for the messages. */
-export function Wires({ view }: { view: View }) {
+export function Wires({ view, later }: { view: View; later: readonly string[] }) {
   const { picture, columns, scene, moment, lang } = view;
   const ref = useRef<HTMLDivElement>(null);
   const [boxes, setBoxes] = useState(new Map<string | null, Box>());
@@ -42,6 +42,7 @@ export function Wires({ view }: { view: View }) {
   const busy = [...active, ...(copy ? [{ route: copy }] : [])].flatMap(gapsOf);
   // A thin line in a gap with arrows could run through their labels.
   const idle = picture.moments
+    .filter(({ actor, message }) => !later.some((id) => id === actor || id === message?.to))
     .flatMap(wireOf)
     .filter((wire) => gapsOf(wire).every((x) => busy.every((other) => Math.abs(other - x) > gap)));
   return (

@@ -1,5 +1,5 @@
 import type { PictureEnd } from '../../picture/picture.js';
-import { homeworkLink, suggestionsIn } from '../course/lesson-page.js';
+import { sectionLink, suggestionsIn } from '../course/lesson-page.js';
 import { Prose, Term } from '../popup/terms.js';
 import { branchesOf, branchName, type Run, variantsOf } from './runs.js';
 import type { Playback } from './use-playback.js';
@@ -17,6 +17,8 @@ export function End({ playback, run, side }: { playback: Playback; run: Run; sid
   const worstFirst = invariants.toSorted((one, other) => order.indexOf(one.verdict) - order.indexOf(other.verdict));
   // Why an invariant had nothing to check matters to an author, but hardly to a reader who has changed the run.
   const folded = run.original ? invariants.filter(({ verdict }) => verdict === 'not-exercised') : [];
+  // A violation has its own note that it is on purpose.
+  const repeatsVerdict = teaches && invariants.some(({ verdict }) => verdict === 'violated');
   return (
     <>
       <div class="end" data-end data-changed={Boolean(run.original)}>
@@ -26,7 +28,15 @@ export function End({ playback, run, side }: { playback: Playback; run: Run; sid
             <Prose text={teaches} />
           </p>
         )}
-        <p class={teaches ? 'narration-note' : 'end-lesson'}>{summary[lang]}</p>
+        {!repeatsVerdict && <p class={teaches ? 'narration-note' : 'end-lesson'}>{summary[lang]}</p>}
+        {nextBranch && run.picture.end.teaches && (
+          <details class="end-conclusion">
+            <summary>{words.conclusion}</summary>
+            <p class="end-lesson">
+              <Prose text={run.picture.end.teaches} />
+            </p>
+          </details>
+        )}
         {problems.map((problem) => (
           <p class="end-problem">{problem[lang]}</p>
         ))}
@@ -80,20 +90,21 @@ function Suggestions({ playback }: { playback: Playback }) {
   const branch = branches
     .slice(branches.findIndex((each) => each.branch === run.branch) + 1)
     .find((each) => each !== other);
+  const branchOffer = branch && (
+    <li>
+      <button type="button" class="link" onClick={() => show(branch)}>
+        {words.nextBranch} {branchName(branch, lang)}
+      </button>
+    </li>
+  );
   return (
     <div class="end-next">
       <h3>{words.tryNext}</h3>
       <ul>
-        {branch && (
-          <li>
-            <button type="button" class="link" onClick={() => show(branch)}>
-              {words.nextBranch} {branchName(branch, lang)}
-            </button>
-          </li>
-        )}
+        {!course?.isOnPath && branchOffer}
         {suggestionsIn(course, run.picture.end.next)
           .filter(({ variant }) => !other || variant !== other.variant)
-          .filter((next) => next.lesson || !offers || homeworkLink(course, next, lang))
+          .filter((next) => next.lesson || !offers || sectionLink(course, next, lang))
           .filter(({ variant }) => variant || !playback.nextBranch)
           .map((next) => (
             <li key={next.command}>
@@ -101,15 +112,16 @@ function Suggestions({ playback }: { playback: Playback }) {
               <p>{next.text[lang]}</p>
             </li>
           ))}
+        {course?.isOnPath && branchOffer}
         {offers?.map(({ label, text, open }) => (
-          <li key={label}>
-            <button type="button" class="link" onClick={open}>
+          <li key={label} class="end-short">
+            <button type="button" class="link" title={text} onClick={open}>
               {label}
             </button>
             <p>{text}</p>
           </li>
         ))}
-        <li>
+        <li class="end-short">
           <button type="button" class="link" onClick={() => go(0)}>
             {words.again}
           </button>
@@ -122,11 +134,11 @@ function Suggestions({ playback }: { playback: Playback }) {
 /** A link if the page or its course has the run; otherwise the command that plays it. */
 function Target({ playback, next }: { playback: Playback; next: PictureEnd['next'][number] }) {
   const { lang, words, runs, run, course, variants, show } = playback;
-  const homework = homeworkLink(course, next, lang);
-  if (homework)
+  const section = sectionLink(course, next, lang);
+  if (section)
     return (
-      <a class="link" href={homework.href}>
-        {homework.label}
+      <a class="link" href={section.href}>
+        {section.label}
       </a>
     );
   const here = variantsOf(runs, run).find(({ lesson, variant }) => lesson === next.lesson && variant === next.variant);

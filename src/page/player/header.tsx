@@ -49,11 +49,11 @@ function Controls({ playback }: { playback: Playback }) {
     if (focused && !focused.isConnected) next.current?.focus({ preventScroll: true });
   });
   const last = screens.length - 1;
-  const isFinished = index === last && !nextBranch;
+  const isFinished = index === last && (!nextBranch || Boolean(playback.course));
   const lesson = isFinished && nextLesson(playback);
   const afterCourse = isFinished && !playback.other ? onwardLink(playback.course, lang) : null;
-  const address = lesson ? `${lesson.address}#lang=${lang}` : afterCourse?.href;
-  const onward = lesson ? 'lesson' : index === last && nextBranch && 'branch';
+  const address = afterCourse?.href ?? (lesson ? `${lesson.address}#lang=${lang}` : undefined);
+  const onward = lesson ? 'lesson' : index === last && !isFinished && 'branch';
   return (
     <nav class="controls" aria-label={words.controls}>
       <button type="button" data-action="back" aria-disabled={index === 0} onClick={() => go(index - 1)}>
@@ -71,6 +71,7 @@ function Controls({ playback }: { playback: Playback }) {
         type="button"
         ref={next}
         data-action="next"
+        data-minor={Boolean(playback.question?.quiz)}
         aria-disabled={index === last && !onward && !address}
         onClick={address ? () => location.assign(address) : playback.next}
       >

@@ -2,6 +2,7 @@ import './player.css';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { PageData } from '../../document/page-data.js';
+import { entrancesOf } from '../../picture/entrances.js';
 import { inHindsight, lastLateBreach } from '../../picture/hindsight.js';
 import { Diagram } from '../diagram/diagram.js';
 import { Request } from '../diagram/request.js';
@@ -91,6 +92,8 @@ function Side({ playback, run, side }: { playback: Playback; run: Run; side: num
   // Once the reader has passed the question, the moment that causes a loss need not keep quiet about it.
   const known = seen >= told ? hindsight : run.picture;
   const view = useView({ picture: at < told ? known : run.picture, at, lang });
+  const entrances = useMemo(() => entrancesOf(run.picture), [run]);
+  const later = [...entrances].flatMap(([id, from]) => (from > seen && !run.original ? id : []));
   const name = words.side('AB'.charAt(side));
   const onSelect = (target: number) => jump(screens.findIndex((each) => each.at[side] === target));
   return (
@@ -103,10 +106,10 @@ function Side({ playback, run, side }: { playback: Playback; run: Run; side: num
       </div>
       <div class="side-place">
         {other && <p class="side-name">{`${name}: ${runName(runs, run, lang)}`}</p>}
-        <Diagram key={run.id} view={view} />
+        <Diagram key={run.id} view={view} later={later} />
       </div>
       <div class="side-time">
-        <Timeline key={run.id} {...{ at, lang }} picture={known} reached={seen} onSelect={onSelect} />
+        <Timeline key={run.id} {...{ at, lang, later }} picture={known} reached={seen} onSelect={onSelect} />
       </div>
     </section>
   );

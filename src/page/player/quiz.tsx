@@ -35,7 +35,7 @@ export function Question({ playback: { lang, words, answer }, question: { text, 
 export function Answer({ playback: { lang, words, answers }, question, at }: Props & { at: number }) {
   const { quiz } = question;
   if (!quiz) return <p class="quiz-answer">{question.text[lang]}</p>;
-  const chosen = answers[questionKey(question, at)];
+  const { choice: chosen, isLate } = answers[questionKey(question, at)] ?? {};
   const result = chosen === undefined ? 'skipped' : chosen === quiz.right ? 'right' : 'wrong';
   return (
     <div class="quiz-answer" data-result={result}>
@@ -53,6 +53,7 @@ export function Answer({ playback: { lang, words, answers }, question, at }: Pro
           <Prose text={quiz.because} />
         </p>
       )}
+      {isLate && <p class="narration-note">{words.lateAnswer}</p>}
     </div>
   );
 }

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import type { PageData } from '../../document/page-data.js';
 import { LANGUAGES, type Language } from '../../model/text.js';
 import { rememberAnswer, rememberRead } from '../course/lesson-page.js';
@@ -29,13 +29,19 @@ interface RunSource {
   };
 }
 
+export interface GivenAnswer {
+  readonly choice: number;
+  /** The reader had seen the right answer, so this one does not count. */
+  readonly isLate: boolean;
+}
+
 export function languageOf(address: Address, page: PageData): Language {
   return LANGUAGES.find((each) => each === address.lang) ?? page.lang;
 }
 
 /** The player's state and the actions that change it. */
 export function usePlayback(page: PageData, { runs, address, update, variants, offers, invitation }: RunSource) {
-  const [answers, setAnswers] = useState<Readonly<Record<string, number>>>({});
+  const [answers, setAnswers] = useState<Readonly<Record<string, GivenAnswer>>>({});
   const lang = languageOf(address, page);
   const run = (runs.find(({ id }) => id === address.run) ?? runs[0]) as Run;
   const other = runs.find(({ id }) => id === address.vs && id !== run.id);
@@ -59,17 +65,19 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
     other ? undefined : branchAfter(runs, run, distance),
   );
   const fork = useMemo(() => previousBranch && String(sharedMoments(previousBranch, run)), [previousBranch, run]);
-  const isRead = screen.kind === 'end' && !nextBranch;
-  useLayoutEffect(() => {
-    if (isRead && page.course) rememberRead(page.course);
-  }, [isRead]);
+  const shownAnswers = useShownAnswers(sides, screen);
+  const forward = () => {
+    // A jump to the end does not read the lesson. Its other branches are optional.
+    if (screens[index + 1]?.kind === 'end' && page.course) rememberRead(page.course);
+    go(index + 1);
+  };
   return {
     ...{ lang, words: labels[lang], course: page.course, runs, variants, offers, run, other, sides },
     ...{ screens, screen, index, reached, answers, question, go, show, nextBranch },
     /** Whether this is the last screen that the branch shares with the one before it. */
     isAtFork: screen.id === fork,
-    /** Leads on from the end of a branch into the next one. */
-    next: () => (screen.kind === 'end' && nextBranch ? show(nextBranch) : go(index + 1)),
+    /** Outside a course, leads on from the end of a branch into the next one. */
+    next: () => (screen.kind === 'end' && nextBranch && !page.course ? show(nextBranch) : forward()),
     invitation: invitation ?? labels[lang].invitation,
     /** The screen of the first difference between the sides; -1 if there is none. */
     parting: screens.findIndex(({ id }) => id === parting),
@@ -79,8 +87,9 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
     },
     answer(choice: number) {
       if (!question?.quiz?.answers[choice]) return;
-      setAnswers({ ...answers, [question.key]: choice });
-      if (page.course) rememberAnswer(page.course, question, choice);
+      const isLate = shownAnswers.has(question.key);
+      setAnswers({ ...answers, [question.key]: { choice, isLate } });
+      if (page.course && !isLate) rememberAnswer(page.course, question, choice);
       go(index + 1);
     },
     setLanguage: (chosen: Language) => update({ lang: chosen }),
@@ -99,6 +108,16 @@ function useReached(sides: readonly Run[], screen: Screen): number[] {
     reached.set(run, count);
     return count;
   });
+}
+
+/** The keys of the questions whose right answers the reader has seen. */
+function useShownAnswers(sides: readonly Run[], screen: Screen): ReadonlySet<string> {
+  const [shown] = useState(() => new Set<string>());
+  for (const [side, at] of screen.at.entries()) {
+    const question = screen.kind === 'moment' && sides[side]?.picture.moments[at - 1]?.question;
+    if (question) shown.add(questionKey(question, at));
+  }
+  return shown;
 }
 
 function questionOf(sides: readonly Run[], screen: Screen) {

@@ -30,12 +30,15 @@ interface TimelineProps {
   readonly at: number;
   /** Later moments are not drawn, because they would give the answers away. */
   readonly reached: number;
+  /** The ids of the lanes that stay empty for now. */
+  readonly later: readonly string[];
   readonly lang: Language;
   readonly onSelect: (at: number) => void;
 }
 
-export function Timeline({ picture, at: wanted, reached, lang, onSelect }: TimelineProps) {
-  const layout = useMemo(() => layOut(picture, lang, DEPTH), [picture, lang]);
+export function Timeline({ picture, at: wanted, reached, later, lang, onSelect }: TimelineProps) {
+  const whole = useMemo(() => layOut(picture, lang, DEPTH), [picture, lang]);
+  const layout = withoutLanes(whole, later);
   const { width, height, columns } = layout;
   const at = Math.min(wanted, picture.moments.length);
   const drawn = Math.max(at, reached);
@@ -60,7 +63,7 @@ export function Timeline({ picture, at: wanted, reached, lang, onSelect }: Timel
   };
   return (
     <div class="time">
-      <LaneNames layout={layout} />
+      <LaneNames layout={whole} later={later} />
       <Clock moments={picture.moments.slice(0, at)} lang={lang} />
       <div
         class="time-scroller"
@@ -99,6 +102,13 @@ export function Timeline({ picture, at: wanted, reached, lang, onSelect }: Timel
   );
 }
 
+function withoutLanes(layout: Layout, ids: readonly string[]): Layout {
+  if (ids.length === 0) return layout;
+  const heights = layout.lanes.flatMap(({ id, y }) => (ids.includes(id) ? y : []));
+  const isShown = ({ y }: { readonly y: number }) => !heights.includes(y);
+  return { ...layout, lanes: layout.lanes.filter(isShown), spans: layout.spans.filter(isShown) };
+}
+
 /** The keys of a slider. Page Up and Page Down move by a whole step. */
 function targetOfKey(key: string, at: number, { columns, brackets }: Layout): number | undefined {
   const end = columns.length - 1;
@@ -129,11 +139,16 @@ function Clock({ moments, lang }: { readonly moments: readonly Moment[]; readonl
   );
 }
 
-function LaneNames({ layout }: { readonly layout: Layout }) {
+function LaneNames({ layout, later }: { readonly layout: Layout; readonly later: readonly string[] }) {
   return (
     <div class="time-names">
-      {layout.lanes.map(({ name, detail, y }) => (
-        <div key={y} style={{ marginTop: `${y - 10}px` }} title={`${name} ${detail}`}>
+      {layout.lanes.map(({ id, name, detail, y }) => (
+        <div
+          key={y}
+          class={later.includes(id) ? 'time-later' : undefined}
+          style={{ marginTop: `${y - 10}px` }}
+          title={`${name} ${detail}`}
+        >
           <b>{visible(name)}</b>
           <span>{visible(detail)}</span>
         </div>

@@ -91,7 +91,7 @@ function written(
 ): Program {
   const variant = asVariant<Memory>({
     ...{ name: 'as-written', correct: true, claims: [] },
-    summary: { en: 'does what its code says', ru: 'делает то, что написано в коде' },
+    summary: { en: `the ${role} does what its code says`, ru: `${role} делает то, что написано в его коде` },
     newMemory: () => ({ lastWork: '', busyPasses: 0 }),
     unit: (ports, memory, { code = '' }) => unit(ports, codeOf(code, role), memory),
   });

@@ -22,6 +22,18 @@ export interface StepSummary {
   readonly faults: readonly string[];
 }
 
+/** The heading above the steps. */
+export function shortestTitle({ run, faults, schedule: { steps } }: Counterexample, { exploration }: Wording): string {
+  return faults === 0 && hasCrash(run)
+    ? exploration.shortestWithCrash(steps.length)
+    : exploration.shortest(faults, steps.length);
+}
+
+/** A `crash` step of the scenario is not counted as a fault, but it is one to the reader. */
+function hasCrash({ trace }: Counterexample['run']): boolean {
+  return eventsOf(trace, 'process').some(({ state }) => state === 'crashed');
+}
+
 /** Summarizes the schedule's steps. Omits those that the engine appends, such as the drain. */
 export function summarizeSteps(
   { run, scenario, schedule }: Counterexample,
@@ -80,6 +92,6 @@ export function violationTexts(
     visible(`✗ ${failed.process}: ${programFailureText(failed, wording)}`),
   );
   const mistakes = ownMistakesOf(run).map(({ kind }) => describeMistake(kind, 'mistake', wording));
-  const notes = [...(faults === 0 ? [exploration.noFault] : []), ...mistakes];
+  const notes = [...(faults === 0 ? [hasCrash(run) ? exploration.ownCrash : exploration.noFault] : []), ...mistakes];
   return [...new Set(findings), ...failures, ...notes];
 }

@@ -2,7 +2,7 @@ import type { Language } from '../../model/text.js';
 import { visible } from '../../text/visible.js';
 import { wordings } from '../../wording/wordings.js';
 import { logLines } from '../findings/own-program.js';
-import { summarizeSteps, violationTexts } from './counterexample.js';
+import { shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
 import { footnotesOf, matrixOf } from './matrix.js';
 import { describeMistake } from './mistakes.js';
 import { coverageTexts, formatCount, headingOf, notFoundText, verdictText } from './summary.js';
@@ -26,13 +26,12 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
         return ends.some(({ violated }) => violated.length > 0)
           ? [escapeMarkdown(`${name}: ${notFoundText(exploration, wording)}`)]
           : [];
-      const { faults, schedule } = counterexample;
       const steps = summarizeSteps(counterexample, callSites, wording, lang).map((step, index) => {
         const details = [step.operations, ...step.faults].filter((each) => each !== '').join(' — ');
         return `${index + 1}. ${escapeMarkdown(step.heading)}${details === '' ? '' : `: ${escapeMarkdown(details)}`}`;
       });
       return [
-        `### ${escapeMarkdown(`${name}: ${texts.shortest(faults, schedule.steps.length)}`)}`,
+        `### ${escapeMarkdown(`${name}: ${shortestTitle(counterexample, wording)}`)}`,
         steps.join('\n'),
         ...[texts.drained, ...violationTexts(counterexample, ends, wording)].map(escapeMarkdown),
         logLines(counterexample.run, wording)

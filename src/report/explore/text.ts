@@ -8,7 +8,7 @@ import { fits, type GridRow, grid } from '../../text/table.js';
 import { visible } from '../../text/visible.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
 import { logLines } from '../findings/own-program.js';
-import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
+import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
 import { fitMatrix, footnotesOf, type Matrix, matrixOf } from './matrix.js';
 import { describeMistake } from './mistakes.js';
 import { coverageTexts, formatCount, headingOf, notFoundText, verdictOf, verdictText } from './summary.js';
@@ -137,8 +137,7 @@ function counterexampleLines(
     return hasViolation ? ['', ...paragraph(notFoundText(exploration, wording), 0, columns).map(paint.warning)] : [];
   }
   const steps = stepLines(summarizeSteps(counterexample, exploration.callSites, wording, context.lang), context);
-  const { shortest } = wording.exploration;
-  const heading = shortest(counterexample.faults, counterexample.schedule.steps.length);
+  const heading = shortestTitle(counterexample, wording);
   return [
     '',
     ...paragraph(several ? `${name}: ${heading}` : heading, 0, columns).map(paint.heading),

@@ -1,7 +1,7 @@
 import type { Exploration } from '../../explore/explore.js';
 import type { Language } from '../../model/text.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
-import { type StepSummary, summarizeSteps, violationTexts } from './counterexample.js';
+import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
 import { footnotesOf, type Matrix, matrixOf } from './matrix.js';
 import { coverageTexts, formatCount, headingOf, notFoundText, verdictText } from './summary.js';
 
@@ -35,7 +35,7 @@ export function explorationView(name: string, exploration: Exploration, lang: La
       ' ',
     ),
     shortest: counterexample && {
-      title: texts.shortest(counterexample.faults, counterexample.schedule.steps.length),
+      title: shortestTitle(counterexample, wording),
       steps: summarizeSteps(counterexample, callSites, wording, lang),
       findings: [texts.drained, ...violationTexts(counterexample, ends, wording)],
     },

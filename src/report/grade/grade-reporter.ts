@@ -93,7 +93,7 @@ function totalLines(summary: SuiteSummary, trials: readonly string[], { lang, pa
   return [
     ...paragraph(totals(count(false), count(true), schedules), 0, columns).map(colourOf(worstStatus(results), paint)),
     ...(endedBy ? paragraph(wordings[lang].suite.notRun[endedBy](notRun.length), 0, columns).map(paint.warning) : []),
-    ...(endedBy === 'no-start' ? [] : paragraph(notTested, 0, columns).map(paint.quiet)),
+    ...(endedBy === 'no-start' || endedBy === 'not-written' ? [] : paragraph(notTested, 0, columns).map(paint.quiet)),
   ];
 }
 

@@ -1,6 +1,8 @@
-import type { Chapter, Course, Homework } from '../../course/course.js';
+import { type Chapter, type Course, lessonsOf } from '../../course/course.js';
 import { maxNameLength } from '../../course/results-file.js';
-import { LANGUAGES, type Language, type LocalText, toOneLine } from '../../model/text.js';
+import { LANGUAGES, type Language, type LocalText } from '../../model/text.js';
+import { inBoth, lessonAddress, lessonAttributes, lessonLink } from './course-markup.js';
+import { backToPath, pathParts } from './course-path.js';
 import { escapeHtml, htmlDocument, type PageCode } from './markup.js';
 
 const labels = {
@@ -33,19 +35,13 @@ const invitations = {
   search: { en: 'Search for a bug', ru: 'Найти баг' },
 } satisfies Record<string, LocalText>;
 
-export function lessonAddress(id: string): string {
-  return `${id}.html`;
-}
-
 /**
  * The course's table of contents. It holds both languages; `src/page/course` shows one of them, and fills in the
  * reader's progress. It shows neither what a lesson teaches nor its id, because they may answer its questions.
  */
-export function renderCourseIndex(
-  { id, title, about, chapters, homework }: Course,
-  lang: Language,
-  code: PageCode,
-): string {
+export function renderCourseIndex(course: Course, lang: Language, code: PageCode, install = ''): string {
+  const { id, title, about, chapters, homework } = course;
+  const path = pathParts(course);
   const buttons = LANGUAGES.map(
     (each) => `<button type="button" lang="${each}" aria-pressed="${each === lang}">${labels.language[each]}</button>`,
   );
@@ -53,29 +49,29 @@ export function renderCourseIndex(
     (chapter) =>
       `<li><a href="#${chapter.id}">${inBoth(chapter.title)} <small data-chapter="${chapter.id}"></small></a></li>`,
   );
-  const first = chapters[0]?.lessons[0]?.id ?? '';
+  const first = lessonsOf(course)[0]?.id ?? '';
   // A fault or a search shows little in a lesson that has only written steps.
-  const withProgram = chapters.flatMap(({ lessons }) => lessons).find(({ variants }) => variants.length > 0)?.id;
+  const withProgram = lessonsOf(course).find(({ variants }) => variants.length > 0)?.id;
   // The page's own ids have an underscore, which the id of a chapter cannot have.
   const body = `<header><b>inbox-sim</b>${buttons.join('')}</header>
-<main data-course="${id}">
+<main data-course="${id}"${path ? ' class="with-path"' : ''}>
 <div class="intro">
 <h1>${inBoth(title)}</h1>
 ${about ? `<p>${inBoth(about)}</p>` : ''}
 <p class="no-storage" role="note" hidden>${inBoth(labels.noStorage)}</p>
 <a class="start" data-lesson href="${lessonAddress(first)}">${inBoth(labels.start)}</a>
 <a class="totals" href="#your_results"></a>
-${invitation(withProgram ?? first)}
+${path ? '' : invitation(withProgram ?? first)}
 </div>
 <nav aria-labelledby="all_chapters">
-<h2 id="all_chapters">${inBoth(labels.chapters)}</h2>
+${path?.navigation ?? `<h2 id="all_chapters">${inBoth(labels.chapters)}</h2>`}
 <ol>${links.join('\n')}</ol>
 ${homework.length > 0 ? `<a href="#homework">${inBoth(labels.homework)}</a>` : ''}
 <a href="#your_results">${inBoth(labels.results)}</a>
 </nav>
-<div>${chapters.map((chapter, index) => chapterSection(chapter, index + 1)).join('\n')}
-${homework.length > 0 ? homeworkSection(homework) : ''}
-${resultsSection}</div>
+<div>${path ? `${path.sections}\n${invitation(withProgram ?? first)}\n` : ''}${chapters.map((chapter, index) => chapterSection(chapter, index + 1)).join('\n')}
+${homework.length > 0 ? homeworkSection(course) : ''}
+${install}${resultsSection}</div>
 </main>`;
   return htmlDocument({ lang, title: title[lang], body, ...code });
 }
@@ -89,28 +85,25 @@ function invitation(lesson: string): string {
 
 function chapterSection(chapter: Chapter, number: number): string {
   const cards = chapter.lessons.map(
-    (
-      { id, title, questions },
-      index,
-    ) => `<li data-id="${id}" data-questions="${questions.map(({ key }) => key).join(' ')}">
-<h3><a data-lesson href="${lessonAddress(id)}">${inBoth(title)}</a></h3>
+    (lesson, index) => `<li ${lessonAttributes(lesson)}>
+<h3>${lessonLink(lesson)}</h3>
 <p class="state"></p>
 <small>${number}.${index + 1}</small>
 </li>`,
   );
   return `<section id="${chapter.id}">
 <h2>${number}. ${inBoth(chapter.title)}</h2>
-<ol>${cards.join('\n')}</ol>
+${chapter.audience ? `<p class="audience">${inBoth(chapter.audience)}</p>\n` : ''}<ol>${cards.join('\n')}</ol>
 </section>`;
 }
 
-function homeworkSection(homework: readonly Homework[]): string {
-  const tasks = homework.map(
-    ({ title, text, commands }) => `<li>
+function homeworkSection(course: Course): string {
+  const tasks = course.homework.map(
+    ({ title, text, commands }, index) => `<li>
 <h3>${inBoth(title)}</h3>
 <p>${inBoth(text)}</p>
 ${commands.length > 0 ? `<pre>${commands.map((command) => `<code>${escapeHtml(command)}</code>`).join('\n')}</pre>` : ''}
-</li>`,
+${backToPath(course, index)}</li>`,
   );
   return `<section id="homework" class="homework">
 <h2>${inBoth(labels.homework)}</h2>
@@ -130,8 +123,3 @@ const resultsSection = `<section id="your_results" class="results">
 </form>
 <p role="status"></p>
 </section>`;
-
-function inBoth(text: LocalText): string {
-  if (text.en === text.ru) return escapeHtml(toOneLine(text.en));
-  return LANGUAGES.map((lang) => `<span lang="${lang}">${escapeHtml(toOneLine(text[lang]))}</span>`).join('');
-}

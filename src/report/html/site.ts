@@ -1,12 +1,14 @@
 // The files of a site. `inbox-sim site` writes them and `inbox-sim open` serves them.
 
 import { platform } from '#platform';
-import { type Course, lessonsOf } from '../../course/course.js';
+import { type Course, entriesOf } from '../../course/course.js';
 import type { PageCourse, PageData } from '../../document/page-data.js';
 import type { Language } from '../../model/text.js';
-import { formats, sentence } from '../picture/local-text.js';
-import { suggestLessons } from '../story/suggestions.js';
-import { lessonAddress, renderCourseIndex } from './course-index.js';
+import { sentence } from '../picture/local-text.js';
+import { nextInChapters, nextOnPath } from '../story/course-suggestions.js';
+import { renderCourseIndex } from './course-index.js';
+import { lessonAddress } from './course-markup.js';
+import { installSection, packageAddress } from './install-section.js';
 import { labCode, plainCode } from './markup.js';
 import { type OfflineFiles, serviceWorkerAddress } from './offline.js';
 import { readBundle, renderPage } from './page.js';
@@ -31,28 +33,37 @@ export interface CourseOptions {
   readonly assets: LabAssets;
   /** Whether a browser downloads all lessons for offline use. Otherwise it keeps those that the reader opens. */
   readonly storesAllLessons: boolean;
+  /** Makes the package that the contents offer to install. A browser does not store it for offline use. */
+  readonly pack?: () => Promise<Uint8Array>;
 }
 
 export const indexAddress = 'index.html';
 
-/** The index and a page for each lesson. A lesson is played only when its page is asked for. */
+/** The index and a page for each lesson and challenge. A lesson is played only when its page is asked for. */
 export function courseSite(
   contents: Course,
-  { lang, assets, storesAllLessons }: CourseOptions,
+  { lang, assets, storesAllLessons, pack }: CourseOptions,
   play: (lesson: string) => Promise<LabScenario>,
 ): Site {
   const [lab, index] = [laboratory(assets), sharedCode('course')];
-  const lessons = lessonsOf(contents).map(({ id, title }) => ({ id, title, address: lessonAddress(id) }));
+  const lessons = entriesOf(contents).map(({ id, title, challenge }) => ({
+    id,
+    title,
+    address: lessonAddress(id),
+    ...(challenge && { challenge }),
+  }));
   const site = new Map([...lab.files, ...index.files]);
-  for (const { id, questions } of lessonsOf(contents)) {
+  for (const { id, questions } of entriesOf(contents)) {
     const course = (): PageCourse => ({
       ...{ id: contents.id, index: indexAddress, lessons, lesson: id },
       questions: questions.map(({ key, signature }) => ({ key, signature })),
       next: whatFollows(contents, id),
+      ...(nextOnPath(contents, id, lang).length > 0 && { isOnPath: true }),
     });
     site.set(lessonAddress(id), async () => lab.render(await play(id), { lang, course: course() }));
   }
-  site.set(indexAddress, () => renderCourseIndex(contents, lang, plainCode(index.code)));
+  if (pack) site.set(packageAddress, pack);
+  site.set(indexAddress, () => renderCourseIndex(contents, lang, plainCode(index.code), pack && installSection()));
   const pages = [indexAddress, ...lessons.map(({ address }) => address)];
   return site.set(serviceWorkerAddress, () =>
     serviceWorker({
@@ -65,8 +76,9 @@ export function courseSite(
 }
 
 function whatFollows(course: Course, id: string): PageCourse['next'] {
-  return suggestLessons(course, id, formats.en).map(({ command }, index) => ({
-    text: sentence((format) => suggestLessons(course, id, format)[index]?.why ?? ''),
+  const all = (language: Language) => [...nextOnPath(course, id, language), ...nextInChapters(course, id, language)];
+  return all('en').map(({ command }, index) => ({
+    text: sentence(({ language }) => all(language)[index]?.why ?? ''),
     command: `inbox-sim ${command}`,
     ...(command.startsWith('run ') && { lesson: command.slice('run '.length) }),
   }));

@@ -2,26 +2,16 @@
 
 import { type CatalogueEntry, type Chapter, type Course, lessonsOf } from '../../course/course.js';
 import { type Language, toOneLine } from '../../model/text.js';
-import { graphemesOf, hanging, padEnd, paragraph, widthOf } from '../../text/layout.js';
-import { type ColourLevel, paintFor } from '../../text/paint.js';
+import { hanging, paragraph } from '../../text/layout.js';
+import { paintFor } from '../../text/paint.js';
 import { visible } from '../../text/visible.js';
 import { courseWordings } from '../../wording/course-wordings.js';
-
-export interface ListOptions {
-  readonly language: Language;
-  readonly columns: number;
-  readonly color: ColourLevel;
-  /** The ids of the lessons to mark as read. */
-  readonly done: readonly string[];
-  readonly isLong?: boolean | undefined;
-  /** Turns arguments into a command for this course. */
-  toCommand(args: string): string;
-  /** Starts a command of the homework as the user starts inbox-sim. */
-  readonly launcher: string;
-}
+import { pathWordings } from '../../wording/path-wordings.js';
+import { firstThatFits, type Hint, hintLines, type ListOptions, lessonLines, shorten, toText } from './list-layout.js';
+import { deeperLines, pathOverviews, renderPath } from './path-list.js';
 
 /** The lessons in course order, as JSON. */
-export function renderCatalogueJson(chapters: readonly Chapter[], language: Language): string {
+export function renderCatalogueJson(chapters: readonly Pick<Chapter, 'id' | 'lessons'>[], language: Language): string {
   const list = chapters.flatMap((chapter) =>
     chapter.lessons.map(({ id, title, teaches, variants }) => ({
       id,
@@ -36,20 +26,39 @@ export function renderCatalogueJson(chapters: readonly Chapter[], language: Lang
 
 /** Every lesson, and then the homework. */
 export function renderCatalogue(course: Course, options: ListOptions): string {
-  const parts = course.chapters.map((chapter) => renderChapter(course, chapter, options));
+  const parts = [
+    ...(course.path ? [renderPath(course, options)] : []),
+    ...(course.path && course.chapters.length > 0 ? [toText(deeperLines(course, options))] : []),
+    ...course.chapters.map((chapter) => renderChapter(course, chapter, options)),
+  ];
   return [...parts, ...(course.homework.length > 0 ? [renderHomework(course, options)] : [])].join('\n');
 }
 
 export function renderChapter(course: Course, chapter: Chapter, options: ListOptions): string {
-  const { language, columns, color, done, isLong } = options;
+  const { language, columns, color } = options;
   const heading = `${course.chapters.indexOf(chapter) + 1}. ${toOneLine(chapter.title[language])}`;
   return toText([
     ...paragraph(heading, 0, columns).map(paintFor(color).heading),
-    ...chapter.lessons.flatMap(({ id, title, teaches }) => {
-      const [first = '', ...rest] = hanging(`${id} · ${toOneLine(title[language])}`, 3, columns);
-      const lines = [done.includes(id) ? ` ✓${first.slice(2)}` : first, ...rest];
-      return isLong ? ['', ...lines, ...paragraph(toOneLine(teaches[language]), 5, columns)] : lines;
-    }),
+    ...(chapter.audience
+      ? paragraph(toOneLine(chapter.audience[language]), 3, columns).map(paintFor(color).quiet)
+      : []),
+    ...chapter.lessons.flatMap((lesson) => lessonLines(lesson, options)),
+  ]);
+}
+
+/** The chapters with the sentences on who needs them, and without their lessons. */
+export function renderDeeper(course: Course, options: ListOptions): string {
+  const { language, columns, color } = options;
+  const { heading, quiet } = paintFor(color);
+  return toText([
+    ...deeperLines(course, options),
+    '',
+    ...course.chapters.flatMap(({ title, audience }, index) => [
+      ...paragraph(`${index + 1}. ${toOneLine(title[language])}`, 0, columns).map(heading),
+      ...(audience ? paragraph(toOneLine(audience[language]), 3, columns).map(quiet) : []),
+    ]),
+    '',
+    ...hintLines([[courseWordings[language].list.chapter, 'list 1']], options),
   ]);
 }
 
@@ -69,23 +78,24 @@ export function renderHomework({ homework }: Course, { language, columns, color,
 
 /**
  * The course in at most `rows` lines, if its chapters fit at all. Lists the lessons of all chapters if there is room,
- * or else those of the chapter with the next lesson.
+ * or else those of the chapter with the next lesson. Until a path is finished, it takes their place.
  */
 export function renderOverview(course: Course, options: ListOptions, rows: number): string {
+  const ofPath = pathOverviews(course, options);
+  if (ofPath) return firstThatFits(ofPath, rows);
   const next = lessonsOf(course).find(({ id }) => !options.done.includes(id));
   const current = course.chapters.filter(({ lessons }) => lessons.some((lesson) => lesson === next));
   const layouts = [course.chapters, current, []].map((open) => overviewLines(course, open, next, options));
-  const tight = layouts.map((lines) => lines.filter((line) => line !== ''));
-  const all = layouts.flatMap((lines, index) => [lines, tight[index] ?? lines]);
-  return toText(all.find((lines) => lines.length <= rows) ?? all.at(-1) ?? []);
+  return firstThatFits(layouts, rows);
 }
 
 function overviewLines(
   course: Course,
   open: readonly Chapter[],
   next: CatalogueEntry | undefined,
-  { language, columns, color, done, toCommand }: ListOptions,
+  options: ListOptions,
 ): string[] {
+  const { language, columns, color, done } = options;
   const [paint, texts] = [paintFor(color), courseWordings[language].list];
   const countDone = (lessons: readonly CatalogueEntry[]) => lessons.filter(({ id }) => done.includes(id)).length;
   const withNote = (text: string, note: string, colour = (line: string) => line) =>
@@ -105,32 +115,17 @@ function overviewLines(
   });
   const closed = course.chapters.findIndex((chapter) => !open.includes(chapter));
   const tasks = course.homework.map(({ title }) => toOneLine(title[language])).join('; ');
-  const hints: (readonly [string, string])[] = [
+  const hints: Hint[] = [
     ...(next ? [[texts.next, `run ${next.id}`] as const] : []),
     ...(closed < 0 ? [] : [[texts.chapter, `list ${closed + 1}`] as const, [texts.all, 'list --all'] as const]),
     ...(tasks === '' ? [] : [[texts.tasks, 'list homework'] as const]),
   ];
-  const width = Math.max(0, ...hints.map(([label]) => label.length));
   return [
     withNote(toOneLine(course.title[language]), texts.done(countDone(all), all.length), paint.heading),
+    ...(course.path ? [paint.good(shorten(`✓ ${pathWordings[language].finished}`, columns))] : []),
     '',
     ...chapters,
     '',
-    ...hints.map(([label, args]) => `${padEnd(label, width)} ${paint.code(toCommand(args))}`),
+    ...hintLines(hints, options),
   ];
-}
-
-function shorten(text: string, columns: number): string {
-  const whole = visible(text);
-  if (widthOf(whole) <= columns) return whole;
-  let start = '';
-  for (const grapheme of graphemesOf(whole)) {
-    if (widthOf(start + grapheme) >= columns) break;
-    start += grapheme;
-  }
-  return `${start.trimEnd()}…`;
-}
-
-function toText(lines: readonly string[]): string {
-  return `${lines.join('\n')}\n`;
 }

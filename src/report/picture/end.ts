@@ -10,6 +10,7 @@ import { mistakeTexts } from '../findings/own-program.js';
 import type { Report } from '../report.js';
 import { missingIdTexts } from '../story/missing-ids.js';
 import { parkedTexts } from '../story/parked.js';
+import { runVerdictText } from '../story/run-verdict.js';
 import { suggestionsFor } from '../story/suggestions.js';
 import { evidenceTexts, invariantReasons } from '../story/verdicts.js';
 import { formats, sentence, sentences } from './local-text.js';
@@ -22,7 +23,9 @@ export function endOf(report: Report, run: Run): PictureEnd {
     .flatMap((ended) => ended.blocked)
     .join(', ');
   return {
-    summary: sentence(({ wording }) => (hasOwnProgram ? wording.programReport.verdict : wording.run)[run.verdict]),
+    summary: sentence(({ wording }) =>
+      hasOwnProgram ? wording.programReport.verdict[run.verdict] : runVerdictText([run], wording),
+    ),
     invariants: run.invariants
       .filter(({ applies }) => applies)
       .map((invariant) => verdictOf(invariant, run, hasOwnProgram)),

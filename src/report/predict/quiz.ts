@@ -104,8 +104,7 @@ export function feedbackLines(
   } = format;
   if (given === right) return format.prose(`✓ ${prediction.right} ${toSentence(because)}`).map(paint.good);
   const answer = toSentence(options.find(({ code }) => code === right)?.words ?? right);
-  const lines = format.prose(
-    `${given === null ? '○' : '✗'} ${prediction.correctAnswer(answer)} ${toSentence(because)}`,
-  );
-  return lines.map(given === null ? paint.warning : paint.bad);
+  const solution = `${prediction.correctAnswer(answer)} ${toSentence(because)}`;
+  if (given === null) return format.prose(`○ ${solution}`).map(paint.warning);
+  return [...format.prose(`✗ ${prediction.wrong}`).map(paint.bad), ...format.prose(solution)];
 }

@@ -86,11 +86,12 @@ function endLines(summary: SuiteSummary, layout: Layout): string[] {
 
 function failureLines(result: CaseResult, layout: Layout): string[] {
   const { wording, paint, columns } = layout;
-  const { name, file, status, findings } = result;
+  const { name, file, status, findings, hint } = result;
   const heading = `${signs[status]} ${visible(name)} · ${wording.suite.status[status]}`;
   return [
     ...paragraph(heading, 0, columns).map(colourOf(status, paint)),
     ...groupByCause(findings).flatMap((cause) => causeLines(cause, file, layout)),
+    ...(hint ? paragraph(hint, 2, columns).map(paint.quiet) : []),
   ];
 }
 

@@ -21,7 +21,7 @@ export interface SuiteSummary {
   readonly results: readonly CaseResult[];
   /** Cases skipped because the suite ended early; `endedBy` says why. */
   readonly notRun: readonly Pick<CaseResult, 'name' | 'file'>[];
-  readonly endedBy: 'interrupted' | 'bail' | 'no-start' | 'obstacle' | null;
+  readonly endedBy: 'interrupted' | 'bail' | 'no-start' | 'not-written' | 'obstacle' | null;
   /** Only `verify` has them. They are among the planned cases, and not among the results. */
   readonly skipped?: readonly SkippedCase[];
   /** Snapshot files that belong to no scenario. */

@@ -1,5 +1,6 @@
 import { limits } from '../../base/limits.js';
 import { overallVerdict } from '../../engine/run.js';
+import { ownProgramsOf } from '../../scenario/own-programs.js';
 import { lineDifference } from '../../stored/problems/line-difference.js';
 import type { RunFinding } from '../../stored/problems/run-findings.js';
 import { scenarioLine } from '../../stored/snapshot/snapshot.js';
@@ -23,6 +24,8 @@ export interface CaseResult {
   /** Null if no snapshot was compared: the case failed before that, or snapshots are off. */
   readonly snapshot: SnapshotResult['kind'] | null;
   readonly findings: readonly Finding[];
+  /** Advice on a failed case, which only the reports for people show. */
+  readonly hint?: string;
   /** Wall-clock time; absent if nothing ran. */
   readonly durationMs?: number;
 }
@@ -80,13 +83,25 @@ export function toCaseResult(source: CaseSource, played: PlayedCase, wording: Wo
   if (snapshotProblem) findings.push(snapshotProblem);
   const [note] = runs.flatMap(({ invariants }) => comparisonNotes(invariants, wording));
   if (note) findings.push({ code: 'note', line: null, text: visible(note) });
+  const hint = violatesHint(suiteCase, played, wording);
   return {
+    ...(hint && { hint }),
     name: suiteCase.name,
     file,
     status: statusOf(played),
     snapshot: snapshot.kind === 'ignored' ? null : snapshot.kind,
     findings: findings.map((finding) => ({ ...finding, frame: finding.line === null ? [] : frame(finding.line) })),
   };
+}
+
+/** An own program must mend its violations, so it gets no hint on how to expect them. */
+function violatesHint({ scenario, variant }: SuiteCase, { runs }: PlayedCase, { suite }: Wording): string | null {
+  const violated = runs
+    .map(({ invariants }) => invariants.filter(({ verdict }) => verdict === 'violated'))
+    .find((invariants) => invariants.some(({ announced }) => !announced));
+  if (!violated || ownProgramsOf(scenario).size > 0) return null;
+  const list = `[${violated.map(({ name }) => name).join(', ')}]`;
+  return visible(suite.violatesHint(`violates: ${variant === null ? list : `{${variant}: ${list}}`}`));
 }
 
 function statusOf({ runs, snapshot, mismatch }: PlayedCase): CaseStatus {

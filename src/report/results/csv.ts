@@ -20,6 +20,7 @@ export function renderResultsCsv(
   const { columns, outOf } = courseWordings[language].results;
   const lessons = lessonsOf(course);
   const questions = lessons.flatMap((lesson) => lesson.questions).length;
+  const challenges = students[0]?.challenges ?? 0;
   const heading = [
     columns.name,
     outOf(columns.read, lessons.length),
@@ -28,6 +29,9 @@ export function renderResultsCsv(
     columns.percent,
     columns.outdated,
     columns.files,
+    ...(challenges > 0 ? [outOf(columns.won, challenges)] : []),
+    columns.checkPassed,
+    columns.checkTotal,
     ...lessons.flatMap(({ id, questions: { length } }) => [
       `${id}: ${columns.read}`,
       ...(length > 0 ? [`${id}: ${outOf(columns.right, length)}`] : []),
@@ -41,6 +45,9 @@ export function renderResultsCsv(
     percent(student.right, student.questions),
     student.outdated,
     student.files.length,
+    ...(challenges > 0 ? [student.wins.length] : []),
+    student.check?.passed ?? null,
+    student.check?.total ?? null,
     ...student.lessons.flatMap((lesson) => [
       Number(lesson.isRead),
       ...(lesson.questions > 0 ? [lesson.answered > 0 ? lesson.right : null] : []),

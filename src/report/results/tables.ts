@@ -1,5 +1,7 @@
 import type { CourseResult, StudentResult } from '../../course/class-results.js';
 import { type Course, lessonsOf } from '../../course/course.js';
+import type { CheckScore } from '../../course/progress.js';
+import type { WrongAnswer } from '../../course/wrong-answers.js';
 import { type Language, toOneLine } from '../../model/text.js';
 import { padEnd, paragraph, widthOf, wrap } from '../../text/layout.js';
 import { type ColourLevel, paintFor } from '../../text/paint.js';
@@ -16,21 +18,34 @@ export function percent(part: number, whole: number): number | null {
   return whole === 0 ? null : Math.floor((100 * part) / whole);
 }
 
-/** The students, and then every lesson of the course. */
+/** The students, and then every lesson of the course, with its most common wrong answer below it. */
 export function renderClassTable(
   course: Course,
   students: readonly StudentResult[],
+  wrongAnswers: readonly WrongAnswer[],
   language: Language,
   display: Display,
 ): string {
-  const { columns, size } = courseWordings[language].results;
+  const { columns, size, wrongAnswer } = courseWordings[language].results;
   const lessons = lessonsOf(course);
-  const byStudent = students.map(({ name, read, answered, right, questions }) => [
+  const hasChallenges = students.some(({ challenges }) => challenges > 0);
+  const studentHeading = [
+    columns.name,
+    columns.read,
+    columns.answered,
+    columns.right,
+    columns.percent,
+    ...(hasChallenges ? [columns.won] : []),
+    columns.check,
+  ];
+  const byStudent = students.map(({ name, read, answered, right, questions, wins, challenges, check }) => [
     name,
     read,
     answered,
     right,
     percent(right, questions),
+    ...(hasChallenges ? [`${wins.length}/${challenges}`] : []),
+    checkCell(check),
   ]);
   const byLesson = lessons.map(({ id }, index) => {
     const results = students.flatMap((student) => student.lessons[index] ?? []);
@@ -39,13 +54,17 @@ export function renderClassTable(
     const right = results.reduce((sum, each) => sum + each.right, 0);
     return [id, readBy, answered, right];
   });
+  const notes = lessons.map(({ id }) => {
+    const wrong = wrongAnswers.find(({ lesson }) => lesson === id);
+    return wrong && wrongAnswer(toOneLine(wrong.question[language]), toOneLine(wrong.answer[language]), wrong.chosenBy);
+  });
   return paragraphs([
     [
       ...titleLines(course, language, display),
       size(students.length, lessons.length, lessons.flatMap(({ questions }) => questions).length),
     ],
-    table([columns.name, columns.read, columns.answered, columns.right, columns.percent], byStudent, display),
-    table([columns.lesson, columns.readBy, columns.answered, columns.right], byLesson, display),
+    table(studentHeading, byStudent, display),
+    table([columns.lesson, columns.readBy, columns.answered, columns.right], byLesson, display, notes),
   ]);
 }
 
@@ -54,27 +73,50 @@ export function renderOwnResults(course: Course, own: CourseResult, language: La
   const rows = own.lessons
     .filter(({ isRead, answered }) => isRead || answered > 0)
     .map(({ id, isRead, answered, questions, right }) => [id, isRead ? '✓' : null, `${answered}/${questions}`, right]);
-  const totals = texts.own(own.read, own.lessons.length, own.answered, own.questions, own.right);
+  const totals = [
+    texts.own(own.read, own.lessons.length, own.answered, own.questions, own.right),
+    ...(own.challenges > 0 ? [texts.ownWins(own.wins.length, own.challenges)] : []),
+    ...(own.check ? [texts.ownCheck(own.check.passed, own.check.total)] : []),
+  ];
   return paragraphs([
     titleLines(course, language, display),
     table([columns.lesson, columns.read, columns.answered, columns.right], rows, display),
-    paragraph(rows.length > 0 ? totals : texts.nothingYet, 0, display.columns),
+    table(
+      [columns.challenge, columns.won],
+      own.wins.map((id) => [id, '✓']),
+      display,
+    ),
+    (isEmpty(own) ? [texts.nothingYet] : totals).flatMap((line) => paragraph(line, 0, display.columns)),
   ]);
 }
 
-export function renderResultsJson(course: Course, students: readonly StudentResult[]): string {
-  return `${JSON.stringify({ format: 'inbox-sim/class', version: 1, course: course.id, students }, null, 2)}\n`;
+export function isEmpty({ read, answered, wins, check }: CourseResult): boolean {
+  return read + answered + wins.length === 0 && check === null;
+}
+
+function checkCell(check: CheckScore | null): string | null {
+  return check && `${check.passed}/${check.total}`;
+}
+
+export function renderResultsJson(
+  course: Course,
+  students: readonly StudentResult[],
+  wrongAnswers: readonly WrongAnswer[],
+): string {
+  const document = { format: 'inbox-sim/class', version: 1, course: course.id, students, wrongAnswers };
+  return `${JSON.stringify(document, null, 2)}\n`;
 }
 
 function titleLines({ title }: Course, language: Language, { columns, color }: Display): string[] {
   return paragraph(toOneLine(title[language]), 0, columns).map(paintFor(color).heading);
 }
 
-/** The first column is text and wraps. The others are aligned to the right. */
+/** The first column is text and wraps. The others are aligned to the right. A note goes below the row with its index. */
 function table(
   heading: readonly string[],
   rows: readonly (readonly (string | number | null)[])[],
   { columns, color }: Display,
+  notes: readonly (string | undefined)[] = [],
 ): string[] {
   if (rows.length === 0) return [];
   const all = [heading, ...rows].map((row) => row.map((cell) => visible(String(cell ?? '-'))));
@@ -85,7 +127,9 @@ function table(
   return all.flatMap(([text = '', ...numbers], row) => {
     const [start = '', ...rest] = wrap(text, first);
     const line = [padEnd(start, first), ...numbers.map((cell, index) => cell.padStart(widths[index] ?? 0))].join('  ');
-    return [row === 0 ? paintFor(color).quiet(line) : line, ...rest];
+    const { quiet } = paintFor(color);
+    const note = notes[row - 1];
+    return [row === 0 ? quiet(line) : line, ...rest, ...(note ? paragraph(visible(note), 2, columns).map(quiet) : [])];
   });
 }
 

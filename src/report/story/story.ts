@@ -20,6 +20,7 @@ import type { ReportOptions } from '../report.js';
 import { branchHeading, branchTable } from './branches.js';
 import { dataFlowLines } from './data-flow.js';
 import { commandNotes, diagnosisLines } from './own-program.js';
+import { runVerdictText } from './run-verdict.js';
 import { SharedSteps } from './shared-steps.js';
 import { headingLines, statementLines, stepLines } from './step.js';
 import { initialKafkaLines, storeLines } from './stores.js';
@@ -192,7 +193,7 @@ export class Story {
     const isExpected = verdict === 'as-announced';
     // The refusal of a branch is the last word.
     if (isExpected && runs.length < scenario.branches.length) return '';
-    const verdictText = (this.#hasOwnProgram ? wording.programReport.verdict : wording.run)[verdict];
+    const verdictText = this.#hasOwnProgram ? wording.programReport.verdict[verdict] : runVerdictText(runs, wording);
     const conclusion = [
       ...(isExpected && scenario.teaches && overriddenProcesses(scenario, options.variant).size === 0
         ? format.prose(scenario.teaches[options.lang])

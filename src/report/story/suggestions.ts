@@ -1,20 +1,13 @@
-import { type Course, lessonsOf } from '../../course/course.js';
 import { currentCourse } from '../../course/current-course.js';
 import { runningVariants } from '../../engine/participants/running-variants.js';
 import type { Run } from '../../engine/run.js';
 import { programOf } from '../../programs/registry.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { shellWord } from '../../text/visible.js';
-import { courseWordings } from '../../wording/course-wordings.js';
 import type { Formatter } from '../formatter.js';
 import type { Report } from '../report.js';
 import { branchNumber, branchTitle } from './branches.js';
-
-export interface Suggestion {
-  /** Without the leading `inbox-sim`. */
-  readonly command: string;
-  readonly why: string;
-}
+import { nextInChapters, nextOnPath, type Suggestion } from './course-suggestions.js';
 
 /** The commands to suggest after a report. `shown` holds the runs that it printed in full. */
 export function suggestionsFor(
@@ -44,9 +37,11 @@ export function suggestionsFor(
   }
   if (failed) return shown.includes(failed) ? stepping : [branch(failed)];
   const later = runs[runs.findLastIndex((run) => shown.includes(run)) + 1];
+  const isNamedById = options.target === scenario.id;
   const all = [
+    ...(isNamedById ? nextOnPath(currentCourse(), scenario.id, format.language) : []),
     ...(later ? [branch(later)] : suggestComparison(scenario, target, options.variant, format)),
-    ...(options.target === scenario.id ? suggestLessons(currentCourse(), scenario.id, format) : []),
+    ...(isNamedById ? nextInChapters(currentCourse(), scenario.id, format.language) : []),
   ];
   return all.length > 0 ? all : stepping;
 }
@@ -84,24 +79,4 @@ function suggestComparison(
     ];
   }
   return [];
-}
-
-export function suggestLessons(
-  course: Course,
-  id: string,
-  { words: { suggestions }, language }: Formatter,
-): Suggestion[] {
-  const lessons = lessonsOf(course).map((lesson) => lesson.id);
-  if (!lessons.includes(id)) return [];
-  const twin = course.twins.find((pair) => pair.includes(id))?.find((other) => other !== id);
-  const next = lessons[lessons.indexOf(id) + 1];
-  const afterCourse =
-    course.homework.length > 0
-      ? { command: 'list homework', why: courseWordings[language].homeworkNext }
-      : { command: 'new my-scenario', why: suggestions.newScenario };
-  return [
-    ...(twin ? [{ command: `run ${twin}`, why: suggestions.twin(twin === next) }] : []),
-    ...(next === undefined ? [afterCourse] : []),
-    ...(next && next !== twin ? [{ command: `run ${next}`, why: suggestions.next }] : []),
-  ];
 }

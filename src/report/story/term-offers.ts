@@ -1,3 +1,4 @@
+import { lessonsOf } from '../../course/course.js';
 import { currentCourse } from '../../course/current-course.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { widthOf } from '../../text/layout.js';
@@ -21,6 +22,29 @@ const basicTerms = [
   'inbox',
 ] as const;
 
+/** The lessons that explain terms in their own text. The lessons after them in a course do not offer these again. */
+const explainedIn: Readonly<Record<string, readonly GlossaryTerm[]>> = {
+  'kafka-from-zero': [...basicTerms, 'committed offset', 'marker', 'invariant'],
+  'order-without-event': ['dual write'],
+  'outbox-keeps-the-order': ['outbox', 'relay'],
+  'poison-record': ['poison record', 'lag'],
+};
+
+/** A newcomer may run these before any other lesson. */
+const entryLessons = ['kafka-from-zero', 'duplicate-900'];
+
+function termsMetBefore(id: string): GlossaryTerm[] {
+  if (entryLessons.includes(id)) return [];
+  const course = currentCourse();
+  const ids = lessonsOf(course).map((lesson) => lesson.id);
+  const earlier = ids.slice(0, Math.max(0, ids.indexOf(id)));
+  const isLater = course.chapters.slice(1).some(({ lessons }) => lessons.some((lesson) => lesson.id === id));
+  return [
+    ...(isLater ? basicTerms : []),
+    ...earlier.flatMap((each) => (Object.hasOwn(explainedIn, each) && explainedIn[each]) || []),
+  ];
+}
+
 /** The line ends in this column at most, like the results of steps. */
 const lastColumn = 80;
 
@@ -43,9 +67,7 @@ export class TermOffers {
     { id, processes, actors }: Scenario,
     readonly format: Formatter,
   ) {
-    const later = currentCourse().chapters.slice(1);
-    const isLater = later.some(({ lessons }) => lessons.some((lesson) => lesson.id === id));
-    this.#known = new Set([...everydayTerms, ...(isLater ? basicTerms : [])]);
+    this.#known = new Set([...everydayTerms, ...termsMetBefore(id)]);
     this.#names = new Set([...processes, ...actors].map(({ name }) => name));
   }
 

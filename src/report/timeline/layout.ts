@@ -20,7 +20,12 @@ const MAX_LABEL = 170;
 export interface Layout {
   readonly width: number;
   readonly height: number;
-  readonly lanes: readonly { readonly name: string; readonly detail: string; readonly y: number }[];
+  readonly lanes: readonly {
+    readonly id: string;
+    readonly name: string;
+    readonly detail: string;
+    readonly y: number;
+  }[];
   readonly columns: readonly Column[];
   readonly spans: readonly Span[];
   readonly brackets: readonly Bracket[];

@@ -4,10 +4,11 @@ import { pluralize } from './pluralize.js';
 export const en = {
   help: {
     course: 'use this course file instead of the bundled course',
-    chapter: 'show only this chapter: its number, its id or "homework"',
+    chapter: 'show only this chapter: its number, its id, "path", "deeper" or "homework"',
     all: 'show every lesson, even if the list does not fit the screen',
     long: 'also say what each lesson teaches; this gives answers away',
     noProgress: 'do not remember this lesson and your answers',
+    noCheckProgress: 'do not keep the result with your progress',
     results: 'show or save your results, or make a table of a class',
     details:
       'Without a folder, results shows what you have read and answered in the terminal, and --save writes that to a file for your teacher. With a folder of such files, it makes a table of the class.',
@@ -38,8 +39,8 @@ export const en = {
     chapter: 'A chapter:',
     all: 'All lessons:',
     tasks: 'Homework:',
-    noChapter: (name: string, count: number, hasHomework: boolean) =>
-      `there is no chapter "${name}"; choose a number from 1 to ${count}${hasHomework ? ', or homework' : ''}`,
+    noChapter: (name: string, count: number, parts: readonly string[]) =>
+      `there is no chapter "${name}"; choose ${[...(count > 0 ? [`a number from 1 to ${count}`] : []), ...parts].join(', or ')}`,
   },
 
   results: {
@@ -53,12 +54,22 @@ export const en = {
       percent: 'right, %',
       outdated: 'outdated answers',
       files: 'files',
+      challenge: 'challenge',
+      won: 'won',
+      check: 'check',
+      checkPassed: 'check: passed',
+      checkTotal: 'check: total',
     },
     outOf: (column: string, all: number) => `${column} (of ${all})`,
     size: (students: number, lessons: number, questions: number) =>
       [pluralize(students, 'student'), pluralize(lessons, 'lesson'), pluralize(questions, 'question')].join(', '),
     own: (read: number, lessons: number, answered: number, questions: number, right: number) =>
       `Lessons read: ${read} of ${lessons}. Questions answered: ${answered} of ${questions}. Right: ${right}.`,
+    ownWins: (won: number, all: number) => `Challenges won: ${won} of ${all}.`,
+    ownCheck: (passed: number, total: number) => `Your last check: ${passed} of ${total} passed.`,
+    checkKept: 'This result is kept with your progress. To see it or hand it in:',
+    wrongAnswer: (question: string, answer: string, students: number) =>
+      `Most common wrong answer (${pluralize(students, 'student')}): "${answer}", to "${question}"`,
     nothingYet:
       'Nothing is read or answered yet. The terminal remembers the lessons that you take in the menu or with "run", and the answers of --predict. The browser keeps its own results: save them on the page with the contents.',
     howToSave: 'To save a file for your teacher:',
@@ -94,6 +105,8 @@ export const en = {
       `it belongs to the course "${found}", not to "${wanted}"; name that course's file with --course`,
     conflicts: (name: string, count: number, files: string) =>
       `warning: the files of ${name} differ in ${pluralize(count, 'answer')}, counted as wrong: ${files}. If these are two students, change "name" in one file.`,
+    reordered: (names: readonly string[]) =>
+      `warning: ${names.map((name) => `"${name}"`).join(' and ')} have separate rows. If this is one student, make "name" the same in the files.`,
     outdated: (count: number, students: number, lessons: string) =>
       `warning: not counted: ${pluralize(count, 'answer')} of ${pluralize(students, 'student')} to questions that were changed or removed since, in: ${lessons}`,
   },

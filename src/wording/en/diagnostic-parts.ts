@@ -208,6 +208,7 @@ export const parts = {
     setting: 'setting',
     lesson: 'lesson',
     chapter: 'chapter',
+    challenge: 'challenge',
     'topic-of-group': 'subscribed topic',
     broker: 'broker',
     'transactional-id': 'transactional.id',

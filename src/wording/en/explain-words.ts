@@ -33,6 +33,18 @@ export const words = {
     name: 'verdict',
     text: 'The result of a check. An invariant holds, is violated (with evidence), or is not-exercised if the run gave it nothing to check. A whole run ended as the scenario says (as-announced), ended differently (not-as-announced), or is inconclusive because something planned never happened.',
   },
+  branch: {
+    name: 'branch',
+    text: 'One of several endings of a scenario. All branches begin with the same steps, and then something else happens in each. "run" shows the first one, and --branch chooses another.',
+  },
+  batch: {
+    name: 'batch',
+    text: 'Several records that travel or are processed together. A producer sends records to Kafka in batches, a consumer gets a batch with one fetch, and a relay takes a batch of rows from the outbox. A crash in the middle of a batch can repeat all of it.',
+  },
+  handler: {
+    name: 'handler',
+    text: 'The code that a consumer runs for each record. It does the work, such as storing a payment. In the lessons about the support desk it is ProcessHistoryOnce.',
+  },
   variant: {
     name: 'variant',
     text: 'One implementation of a program, either correct or wrong on purpose: inbox, no-inbox, split-inbox-first and so on. Try one with "inbox-sim run <scenario> --variant no-inbox".',

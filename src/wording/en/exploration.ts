@@ -68,10 +68,14 @@ export const exploration = {
     unknown: '?: not all schedules with this fault were tried',
   },
   allMasked:
-    'It breaks even without a fault, and no single fault violates a further invariant. Fix that first: it hides what the faults do.',
+    'It breaks even without an added fault, and no single fault violates a further invariant. Fix that first: it hides what the faults do.',
 
   shortest: (faults: number, steps: number) =>
     `The shortest way to break it: ${faults === 0 ? 'no fault' : pluralize(faults, 'fault')}, ${pluralize(steps, 'step')}`,
+  /** These two stand instead of `shortest` and `noFault` if the scenario's own steps have a crash. */
+  shortestWithCrash: (steps: number) =>
+    `The shortest way to break it: the scenario's own crash, ${pluralize(steps, 'step')}`,
+  ownCrash: 'The crash that the scenario already has is enough: the search added no fault.',
   drained: 'Then every process restarts and runs until idle.',
   /** Follows a violation that appears only after the final restart. */
   afterRestart: ' (after the restart)',

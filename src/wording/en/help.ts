@@ -13,6 +13,7 @@ export const help = {
     version: 'print the version',
     helpOption: 'show this help',
     helpCommand: 'show the arguments and options of a command',
+    groups: { learn: 'Learn:', teach: 'Teach:', test: 'Test your code:' },
     startHere: 'Start here:',
     otherLanguage: 'Help in Russian: inbox-sim --help --lang ru',
   },

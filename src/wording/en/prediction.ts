@@ -61,6 +61,7 @@ export const prediction = {
   /** Answer labels, keyed by question kind and answer code. Numeric answers need no label. */
   option,
   right: 'Right.',
+  wrong: 'Wrong.',
   /** Shown after a wrong or missing answer. */
   correctAnswer: (answer: string) => `The answer is: ${answer}`,
   /** Explains the correct answer. Keyed by question kind and answer code, or by kind alone for numeric answers. */

@@ -93,6 +93,8 @@ export const en = {
     'not-as-announced': 'The run did not end as the scenario says.',
     inconclusive: 'The run is inconclusive.',
   } satisfies Record<RunVerdict, string>,
+  /** Stands instead of the verdict beside a violation that the scenario expects. */
+  brokenOnPurpose: 'This is the failure that the scenario sets out to show.',
   unmetInRebalance: (group: string, expected: string, owners: string) =>
     `group ${group} is still rebalancing (expected ${expected}${owners && `; not yet revoked from ${owners}`}). Use "advance" to let it finish; each member must poll to rejoin.`,
   unmetRows: (line: number, subject: string) =>

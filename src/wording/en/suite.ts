@@ -10,8 +10,11 @@ const status: Readonly<Record<CaseStatus, string>> = {
   bug: 'stopped by a bug',
 };
 
-const notRun: Readonly<Record<'interrupted' | 'bail' | 'no-start' | 'obstacle', (count: number) => string>> = {
+const notRun: Readonly<
+  Record<'interrupted' | 'bail' | 'no-start' | 'not-written' | 'obstacle', (count: number) => string>
+> = {
   interrupted: (count) => `Interrupted: ${count} did not run.`,
+  'not-written': (count) => `The handler is still the template's, so ${count} did not run.`,
   'no-start': (count) => `The program did not answer its first record, so ${count} did not run.`,
   obstacle: (count) => `The service cannot be verified, so ${count} did not run.`,
   bail: (count) => `Stopped at the first case that did not pass (--bail): ${count} did not run.`,
@@ -41,6 +44,8 @@ export const suite = {
 
   /** Between a cause and the findings that are grouped with it. */
   consequences: 'Probably for the same reason:',
+  violatesHint: (yaml: string) =>
+    `If the scenario is meant to show this violation, list it in end.violates, as in "${yaml}".`,
   failures: 'not passed',
   totals: (counts: StatusCounts, notRun: number) => {
     const all = Object.values(counts).reduce((sum, count) => sum + count, notRun);

@@ -4,10 +4,11 @@ import { pluralize } from './pluralize.js';
 export const ru: CourseWording = {
   help: {
     course: 'взять курс из этого файла вместо встроенного',
-    chapter: 'показать одну главу: её номер, id или "homework"',
+    chapter: 'показать одну главу: её номер, id, "path", "deeper" или "homework"',
     all: 'показать все уроки, даже если список не помещается на экран',
     long: 'добавить вывод каждого урока; в нём есть ответы на вопросы',
     noProgress: 'не запоминать этот урок и ваши ответы',
+    noCheckProgress: 'не сохранять результат в вашем прогрессе',
     results: 'показать или сохранить свои результаты, собрать таблицу группы',
     details:
       'Без папки results показывает, что вы прочитали и как ответили в терминале, а --save сохраняет это в файл для преподавателя. Из папки с такими файлами results собирает таблицу группы.',
@@ -37,8 +38,8 @@ export const ru: CourseWording = {
     chapter: 'Одна глава:',
     all: 'Все уроки:',
     tasks: 'Задание:',
-    noChapter: (name, count, hasHomework) =>
-      `главы «${name}» нет; укажите номер от 1 до ${count}${hasHomework ? ' или homework' : ''}`,
+    noChapter: (name, count, parts) =>
+      `главы «${name}» нет; укажите ${[...(count > 0 ? [`номер от 1 до ${count}`] : []), ...parts].join(' или ')}`,
   },
 
   results: {
@@ -52,6 +53,11 @@ export const ru: CourseWording = {
       percent: 'верных, %',
       outdated: 'устаревших ответов',
       files: 'файлов',
+      challenge: 'задача',
+      won: 'решено',
+      check: 'check',
+      checkPassed: 'check: пройдено',
+      checkTotal: 'check: всего',
     },
     outOf: (column, all) => `${column} (из ${all})`,
     size: (students, lessons, questions) =>
@@ -62,6 +68,11 @@ export const ru: CourseWording = {
       ].join(', '),
     own: (read, lessons, answered, questions, right) =>
       `Прочитано уроков: ${read} из ${lessons}. Ответов на вопросы: ${answered} из ${questions}, верных: ${right}.`,
+    ownWins: (won, all) => `Решено задач: ${won} из ${all}.`,
+    ownCheck: (passed, total) => `Последний check: пройдено ${passed} из ${total}.`,
+    checkKept: 'Результат сохранён в вашем прогрессе. Посмотреть или сдать его:',
+    wrongAnswer: (question, answer, students) =>
+      `Самый частый неверный ответ (${pluralize(students, 'студент', 'студента', 'студентов')}): «${answer}» на вопрос «${question}»`,
     nothingYet:
       'Пока нет ни прочитанных уроков, ни ответов. Терминал запоминает уроки, пройденные через меню или "run", и ответы в --predict. У браузера результаты свои: сохраните их на странице с оглавлением.',
     howToSave: 'Сохранить файл для преподавателя:',
@@ -95,6 +106,8 @@ export const ru: CourseWording = {
     otherCourse: (found, wanted) => `он от курса «${found}», а не «${wanted}»; укажите файл того курса в --course`,
     conflicts: (name, count, files) =>
       `предупреждение: в файлах с именем ${name} расходятся ответы (${count}), они засчитаны как неверные: ${files}. Если это два разных студента, измените "name" в одном из файлов.`,
+    reordered: (names) =>
+      `предупреждение: ${names.map((name) => `«${name}»`).join(' и ')} попали в разные строки. Если это один студент, сделайте "name" в файлах одинаковым.`,
     outdated: (count, students, lessons) =>
       `предупреждение: не засчитаны ответы на вопросы, которые с тех пор изменены или удалены (ответов: ${count}, студентов: ${students}); уроки: ${lessons}`,
   },

@@ -199,6 +199,7 @@ export const parts = {
     setting: 'настройки',
     lesson: 'урока',
     chapter: 'главы',
+    challenge: 'задачи',
     'topic-of-group': 'у группы топика',
     broker: 'брокера',
     'transactional-id': 'продюсера с transactional.id',

@@ -13,6 +13,7 @@ export const help = {
     version: 'показать версию',
     helpOption: 'показать эту справку',
     helpCommand: 'показать аргументы и опции команды',
+    groups: { learn: 'Учиться:', teach: 'Преподавать:', test: 'Проверять свой код:' },
     startHere: 'С чего начать:',
     otherLanguage: 'Справка на английском: inbox-sim --help --lang en',
   },

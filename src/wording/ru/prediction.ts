@@ -31,6 +31,7 @@ export const prediction = {
     'offset none': 'никакой',
   },
   right: 'Верно.',
+  wrong: 'Неверно.',
   correctAnswer: (answer) => `Правильный ответ: ${answer}`,
   because: {
     'try-inbox true': 'Маркера этого события в inbox не было, теперь он есть, ещё не закоммиченный',

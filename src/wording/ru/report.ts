@@ -79,6 +79,7 @@ export const ru = {
     'not-as-announced': 'Запуск закончился не так, как описано в сценарии.',
     inconclusive: 'Вывод сделать нельзя.',
   },
+  brokenOnPurpose: 'Именно эту поломку сценарий и должен был показать.',
   unmetInRebalance: (group, expected, owners) =>
     `в группе ${group} ещё идёт ребаланс (ожидалось ${expected}${owners && `; ещё не отозваны у ${owners}`}). Дождитесь его конца шагом "advance"; каждый участник должен сделать poll.`,
   unmetRows: (line, subject) => `строка ${line}: ${placeText(subject, 'ru', 'alone')} (- ожидалось, + получено):`,

@@ -27,6 +27,8 @@ export const suite = {
   sameId: (id, other) => `id "${id}" уже занят в ${other}; поменяйте один из них, иначе результаты не различить`,
 
   consequences: 'Вероятно, по той же причине:',
+  violatesHint: (yaml) =>
+    `Если сценарий и должен показать это нарушение, укажите его в end.violates, например: "${yaml}".`,
   failures: 'не прошли',
   totals: (counts, notRun) => {
     const all = Object.values(counts).reduce((sum, count) => sum + count, notRun);
@@ -45,6 +47,7 @@ export const suite = {
   isObsolete: 'для этого снимка нет сценария; его удалит --prune',
   notRun: {
     interrupted: (count) => `Прервано: не запускалось ${count}.`,
+    'not-written': (count) => `Обработчик пока из шаблона. Не запускалось: ${count}.`,
     'no-start': (count) => `Программа не ответила на первую же запись. Не запускалось: ${count}.`,
     obstacle: (count) => `Сервис не удаётся проверить, поэтому не запущено: ${count}.`,
     bail: (count) => `Остановлено на первом непрошедшем тесте (--bail): не запускалось ${count}.`,

@@ -37,6 +37,14 @@ function withSteps(steps: string) {
 }
 
 describe('an edited run', () => {
+  it('does not take a new harm for the violation that the lesson shows', async () => {
+    const source = { lesson: 'kafka-from-zero' };
+    const lost: Edit = { kind: 'fault', at: point(6, 'sql', 1, 'billing'), fault: 'lost-request' };
+    expect((await shown({ source, edits: [lost] })).picture.end.summary.en).toBe('Your changes broke it.');
+    const harmless: Edit = { ...lost, fault: 'lost-reply' };
+    expect((await shown({ source, edits: [harmless] })).picture.end.summary.en).toContain('as it was without');
+  });
+
   it('takes a fault on each operation of a Kafka transaction', async () => {
     const source = { text: readFileSync('test/page/kafka-parts.yaml', 'utf8') };
     const { targets } = await shown({ source });

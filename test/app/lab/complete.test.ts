@@ -105,7 +105,8 @@ describe('completion', () => {
     for (const { id } of catalogue()) {
       const { text } = readScenario(id);
       for (const { path, key, start, end } of keysIn(text)) {
-        if (chosenByAuthor.test(path) || seen.has(path)) continue;
+        const isOwnRequest = text.includes('program: endpoint') && path.includes('/request/');
+        if (chosenByAuthor.test(path) || isOwnRequest || seen.has(path)) continue;
         const lang = seen.add(path).size % 2 ? 'en' : 'ru';
         const { suggestions } = await complete(
           { text: text.slice(0, start) + text.slice(end), offset: start },
@@ -123,7 +124,7 @@ describe('completion', () => {
 
 /** Declarations of names, partition numbers, and data. */
 const chosenByAuthor =
-  /^(databases|topics|events|groups|processes|actors|branches|define|variants)\/[^/]+$|\/\d+$|\/(value|rows|headers|memory|sessions|tables\/[^/]+)\//;
+  /^(databases|topics|events|groups|processes|actors|branches|define|variants|challenge\/solution\/\w+)\/[^/]+$|\/\d+$|\/(value|rows|headers|memory|sessions|pending|tables\/[^/]+)\//;
 
 function keysIn(text: string) {
   const keys: { path: string; key: string; start: number; end: number }[] = [];

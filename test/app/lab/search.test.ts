@@ -34,6 +34,12 @@ test('reports the same words and numbers as the command', async () => {
   expect(result).toMatchObject({ verdict: 'breaks', endedBy: null, wrongVariant: null });
 });
 
+test("calls a lesson's own crash a crash, and gives its reader no advice on lines", async () => {
+  const { report } = await searched({ source: { lesson: 'kafka-from-zero' } });
+  expect(report.en.shortest?.title).toContain("the scenario's own crash");
+  expect(JSON.stringify(report.en)).not.toMatch(/\bline \d|without any fault/i);
+});
+
 test('offers a wrong variant if the program holds, and never says that a wrong one holds', async () => {
   const variant = 'split-inbox-first';
   expect(await searched({ faults: [] })).toMatchObject({ verdict: 'holds', wrongVariant: { name: variant } });

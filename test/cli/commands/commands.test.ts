@@ -353,28 +353,11 @@ describe('help and version', () => {
 
   test('help lists the existing commands and no others', async () => {
     const { out } = await cli(['--help']);
-    const commands = out.slice(out.indexOf('Commands:'));
-    const named = [...commands.matchAll(/^ {2}([a-z]+) /gm)].map(([, name]) => name);
-    expect(named).toEqual([
-      'menu',
-      'run',
-      'open',
-      'list',
-      'show',
-      'explain',
-      'compare',
-      'explore',
-      'play',
-      'check',
-      'verify',
-      'serve',
-      'site',
-      'results',
-      'validate',
-      'new',
-      'schema',
-      'test',
-      'help',
+    const groups = out.slice(out.indexOf('Learn:'), out.indexOf('Start here:')).trim().split('\n\n');
+    expect(groups.map((group) => group.match(/^\S.*:|(?<=^ {2})[a-z]+/gm)?.join(' '))).toEqual([
+      'Learn: menu run open list show explain compare play help',
+      'Teach: site results validate new schema',
+      'Test your code: check verify serve explore test',
     ]);
   });
 

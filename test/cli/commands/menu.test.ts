@@ -15,15 +15,19 @@ import { writeFiles } from '../../support/write-files.js';
 
 const entries = {
   next: 0,
-  course: 1,
-  search: 2,
-  sandbox: 3,
-  explore: 4,
-  homework: 5,
-  results: 6,
-  language: 7,
-  quit: 8,
+  path: 1,
+  deeper: 2,
+  search: 3,
+  sandbox: 4,
+  explore: 5,
+  homework: 6,
+  results: 7,
+  language: 8,
+  quit: 9,
 } as const;
+
+/** A course without a path has one entry for all its lessons. */
+const withoutPath = { search: entries.search - 1, results: entries.results - 1 };
 
 describe('inbox-sim without a command', () => {
   test('prints its help if there is no terminal', async () => {
@@ -35,18 +39,18 @@ describe('inbox-sim without a command', () => {
   slow.test('leads to the next lesson, and remembers it and the place in the course', async () => {
     await inFolder(async (cwd) => {
       const terminal = new OnTerminal([], { cwd });
-      await terminal.shown(/\(0 of \d+ lessons done\)[\s\S]*next lesson: Kafka from zero[\s\S]*↑ ↓/);
+      await terminal.shown(/\(0 of 11 lessons done, about 90 min left\)[\s\S]*next lesson: Kafka from zero[\s\S]*↑ ↓/);
       terminal.choose(entries.next);
       await terminal.shown(/Kafka from zero.*\. How do you want to take it\?[\s\S]*↑ ↓/);
       // Up from the quiz, to watch it.
       terminal.press('\u001b[A\r');
       await terminal.shown(/\$ inbox-sim run kafka-from-zero[\s\S]*q quit/);
       terminal.press('a');
-      await terminal.shown(/\(1 of \d+ lessons done\)[\s\S]*The same event arrives twice[\s\S]*↑ ↓/);
+      await terminal.shown(/\(1 of 11 lessons done, about 86 min left\)[\s\S]*next challenge: [\s\S]*↑ ↓/);
       const progress = readFileSync(join(cwd, 'inbox-sim/progress.json'), 'utf8');
       expect(JSON.parse(progress)).toEqual({ version: 1, done: ['kafka-from-zero'], last: 'kafka-from-zero' });
-      terminal.choose(entries.course);
-      await terminal.shown(/❯ ✓ 1\.1 Kafka from zero[\s\S]*↑ ↓/);
+      terminal.choose(entries.path);
+      await terminal.shown(/✓ 1\. Kafka from zero[\s\S]*❯ +☆ Challenge[\s\S]*↑ ↓/);
       terminal.press('\u0003');
       expect(await terminal.ended).toBe(130);
     });
@@ -87,6 +91,19 @@ describe('inbox-sim without a command', () => {
   });
 
   test.each([
+    [[], /Что будем делать\?[\s\S]*↑ ↓/],
+    [['--no-progress'], /What would you like to do\?[\s\S]*↑ ↓/],
+  ])('after run --lang ru with %j, it opens with %s', (flags, prompt) =>
+    inFolder(async (cwd) => {
+      await new SimulatedTerminal(['run', 'duplicate-900', '--lang', 'ru', '--no-pager', ...flags], { cwd }).ended;
+      const terminal = new SimulatedTerminal([], { cwd });
+      await terminal.shown(prompt);
+      terminal.press('q');
+      expect(await terminal.ended).toBe(0);
+    }),
+  );
+
+  test.each([
     ['poison', 'ядовитая', 'poison-record'],
     ['dlq', 'DLQ', 'dead-letter-topic'],
     ['rebalance', 'ребаланс', 'second-consumer-joins'],
@@ -99,7 +116,7 @@ describe('inbox-sim without a command', () => {
       writeFiles(cwd, { ...ownCourseFiles, 'lessons/last.yaml': ownLesson('last', 'Что будет после ребалансировки?') });
       const terminal = new SimulatedTerminal(['--course', 'course.yaml'], { cwd });
       await terminal.shown(/quit[\s\S]*↑ ↓/);
-      terminal.choose(entries.search);
+      terminal.choose(withoutPath.search);
       await terminal.shown(/Search for/);
       terminal.press('rebalance\r');
       await terminal.shown(/2\.2 Lesson last[\s\S]*↑ ↓/);
@@ -114,7 +131,8 @@ describe('inbox-sim without a command', () => {
       const mainMenu = /What would you like to do\?[\s\S]*sandbox[\s\S]*↑ ↓/;
       await terminal.shown(mainMenu);
       for (const [entry, question, key] of [
-        [entries.course, /Which lesson\?[\s\S]*↑ ↓/, 'q'],
+        [entries.path, /Where on the path\?[\s\S]*↑ ↓/, 'q'],
+        [entries.deeper, /Which chapter\?[\s\S]*For you if[\s\S]*↑ ↓/, 'q'],
         [entries.search, /Search for/, '\u001b'],
       ] as const) {
         terminal.choose(entry);
@@ -137,7 +155,7 @@ describe('inbox-sim without a command', () => {
         [/\(0 of 5 lessons done\)\n1 next lesson: Lesson first[\s\S]*\[1\]: /, '1'],
         [/How do you want to take it\?[\s\S]*\[2\]: /, ''],
         [/How many rows\?[\s\S]*\[1\]: /, '2'],
-        [/\(1 of 5 lessons done\)[\s\S]*\[1\]: /, String(entries.results + 1)],
+        [/\(1 of 5 lessons done\)[\s\S]*\[1\]: /, String(withoutPath.results + 1)],
         [/Your name.*: /, 'Анна П.'],
         [/Right: 1\.\nSaved to spring-Анна-П\.json[\s\S]*\[1\]: /, 'q'],
       ] as const) {
@@ -191,7 +209,7 @@ describe('inbox-sim without a command', () => {
         writeFileSync(join(cwd, 'inbox-sim'), '');
         const terminal = new OnTerminal(['--plain'], { cwd });
         await terminal.shown(
-          /\(0 of \d+ lessons done\)\n1 next lesson: Kafka from zero[\s\S]*A number from 1 to 9 \[1\]: /,
+          /\(0 of 11 lessons done, about 90 min left\)\n1 next lesson: Kafka from zero[\s\S]*A number from 1 to 10 \[1\]: /,
         );
         terminal.press('\r');
         await terminal.shown(
@@ -203,9 +221,9 @@ describe('inbox-sim without a command', () => {
           terminal.press('2\r');
         }
         await terminal.shown(
-          /Right answers: 1 of 2\.[\s\S]*\(1 of \d+ lessons done\)[\s\S]*A number from 1 to 9 \[1\]: /,
+          /Right answers: 1 of 2\.[\s\S]*\(1 of 11 lessons done, about 86 min left\)[\s\S]*A number from 1 to 10 \[1\]: /,
         );
-        terminal.press('9\r');
+        terminal.press('10\r');
         expect(await terminal.ended).toBe(0);
       });
     },

@@ -60,3 +60,12 @@ describe('a report that is longer than the screen', () => {
     expect(await terminal.shown(/Try next/)).not.toContain(keys);
   });
 });
+
+test.each([
+  ['kafka-from-zero', 30],
+  ['duplicate-900', 200],
+])('%s stops at its first question on a screen of %i rows', async (lesson, rows) => {
+  const terminal = new SimulatedTerminal(['run', lesson], { cwd: tmpdir(), columns: 100, rows });
+  const first = await terminal.shown(/q quit$|Try next/);
+  expect([first.includes('Question:'), first.includes('Answer:')]).toEqual([true, false]);
+});

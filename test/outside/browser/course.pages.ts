@@ -52,7 +52,7 @@ it('remembers each course apart, leads to the homework, and saves results that m
   expect(download.suggestedFilename()).toBe('spring-Анна-П.json');
   await download.saveAs(join(cwd, 'results/a.json'));
   const { out } = await cli(['results', 'results', '--course', 'spring.yaml'], { cwd });
-  expect(out).toMatch(/^Анна \/ П\. +2 +2 +1 +50$/m);
+  expect(out).toMatch(/^Анна \/ П\. +2 +2 +1 +50 +-$/m);
 
   await page.goto(`${address}autumn/`);
   expect(await states()).toEqual(['', '']);

@@ -11,8 +11,8 @@ import { courseFiles, traceOf } from './files.js';
 export async function writeSmallSite(folder: string, release = 1, lang: Language = 'en'): Promise<string> {
   const real = labAssets();
   const files = new Map([...real.files.keys()].map((name) => [name, courseFiles().get(real.folder + name)!]));
-  const course = bundledCourse();
-  const lessons = lessonsOf(course).filter(({ id }) => id === 'duplicate-900' || id === 'two-events-901');
+  const { path: _, ...course } = bundledCourse();
+  const lessons = lessonsOf(bundledCourse()).filter(({ id }) => id === 'duplicate-900' || id === 'two-events-901');
   const site = courseSite(
     { ...course, chapters: [{ id: 'twice', title: course.title, lessons }] },
     { lang, assets: { folder: `assets/lab-${release}/`, files }, storesAllLessons: true },

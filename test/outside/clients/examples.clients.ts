@@ -1,15 +1,18 @@
 // Runs only through main.mjs, because `npm test` must not need Go, Python or Java.
 
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { examples } from '../../../src/cli/commands/new/examples.js';
+import { splitAtHandler } from '../../../src/cli/commands/new/templates/homework.js';
 import type { ExampleName } from '../../../src/cli/commands/new/templates/template.js';
 import { gradedLessons, trials } from '../../../src/grade/lessons.js';
 import { mistakes } from '../../../src/wording/en/mistakes.js';
 import { codeBlocks, readText } from '../../project/docs/pages.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { edits } from './edits.js';
-import { buildProject, inboxSim, type Project } from './project.js';
+import { buildProject, inboxSim, newHomework, type Project, prepare } from './project.js';
 
 const { folder, languages, parts } = JSON.parse(process.env.INBOX_SIM_CLIENTS!) as {
   folder: string;
@@ -79,6 +82,22 @@ part('mistakes', (language) => {
       expect({ code, err, named: mistakesIn(out) }, out).toEqual({ code: 1, err: '', named: [edit.mistake] });
     });
   }
+});
+
+part('homework', (language) => {
+  test.concurrent(`homework-${language} builds and fails, and passes with the body of the example`, async () => {
+    const cwd = join(folder, `homework-${language}`);
+    const printed = await newHomework(cwd, language);
+    const check = async () => inboxSim(cwd, 'check', await prepare(cwd, printed), 'commit-lost-in-network');
+    const failed = await check();
+    expect(failed).toMatchObject({ code: 1, out: expect.stringContaining('The handler is not written yet') });
+    const { handler } = examples[language];
+    const path = join(cwd, 'history', handler);
+    const { before, signature, after } = splitAtHandler(language, readFileSync(path, 'utf8'));
+    const { body } = splitAtHandler(language, readText(`examples/${language}/${handler}`));
+    writeFileSync(path, [...before, signature, ...body, ...after].join('\n'));
+    expect(await check()).toMatchObject({ code: 0, err: '' });
+  });
 });
 
 if (languages.includes('go'))

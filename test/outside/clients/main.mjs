@@ -9,7 +9,17 @@ import { EXAMPLES } from '../../../dist/cli/commands/new/templates/template.js';
 import { clients, MissingTool } from './kafka/builds.mjs';
 import { prepareKafka } from './kafka/real-kafka.mjs';
 
-const exampleParts = ['build', 'lesson', 'poison', 'check', 'mistakes', 'manual', 'postgres', 'every-fault'];
+const exampleParts = [
+  'build',
+  'lesson',
+  'poison',
+  'check',
+  'mistakes',
+  'homework',
+  'manual',
+  'postgres',
+  'every-fault',
+];
 const clientNames = Object.keys(clients);
 const brokerKinds = ['simulated', 'real', 'forwarded'];
 const listed = (names) =>

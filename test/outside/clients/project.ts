@@ -14,9 +14,11 @@ export interface Project {
 
 /** Toolchains need the user's environment, but not what `npm run` adds about this package. */
 const env = { ...process.env, INIT_CWD: undefined, npm_config_local_prefix: undefined };
+/** Keeps the results of `check` out of the user's own progress. */
+const ownEnv = { ...env, XDG_STATE_HOME: '/dev/null' };
 
 export function inboxSim(cwd: string, ...args: string[]): Promise<Ended> {
-  return program([...args, '--lang', 'en'], { cwd, env });
+  return program([...args, '--lang', 'en'], { cwd, env: ownEnv });
 }
 
 /** Reuses a finished project in `cwd`. */
@@ -30,10 +32,23 @@ export async function buildProject(cwd: string, language: ExampleName, edit?: Ed
     const path = join(cwd, 'history', edit.file);
     writeFileSync(path, applyEdit(readFileSync(path, 'utf8'), edit));
   }
-  for (const command of printed.match(/(?<=^ {2}).+/gm)!.slice(0, -1)) await runInShell(cwd, command);
-  const start = / check '(.+)'/.exec(printed)![1]!;
+  const start = await prepare(cwd, printed);
   writeFileSync(startFile, start);
   return { cwd, start };
+}
+
+/** Runs the commands that `new` has printed, up to `check`. Returns the command that starts the program. */
+export async function prepare(cwd: string, printed: string): Promise<string> {
+  for (const command of printed.match(/(?<=^ {2}).+/gm)!.slice(0, -1)) await runInShell(cwd, command);
+  return / check '(.+)'/.exec(printed)![1]!;
+}
+
+/** Hands out the homework in Russian, which a compiler is likelier to refuse. Returns what `new` has printed. */
+export async function newHomework(cwd: string, language: ExampleName): Promise<string> {
+  rmSync(cwd, { recursive: true, force: true });
+  mkdirSync(cwd, { recursive: true });
+  const args = ['new', '--template', `homework-${language}`, '--lang', 'ru'];
+  return outputOf('inbox-sim new', await program(args, { cwd, env: ownEnv }));
 }
 
 /** @throws if the command fails. */

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { courseWords } from '../../../app/course-words.js';
 import type { LimitOptions } from '../../../app/limits.js';
 import { words } from '../../../app/words.js';
 import { SUITE_REPORTERS } from '../../../report/reporters/reporter.js';
@@ -11,6 +12,9 @@ export interface CheckFlags
   extends LimitOptions,
     Pick<TestFlags, 'bail' | 'workers' | 'reporter' | 'force' | 'lang' | 'postgres' | 'programTimeout'> {
   readonly everyFault?: boolean;
+  readonly course?: string;
+  /** False with `--no-progress`. */
+  readonly progress: boolean;
 }
 
 /** Adds the command `check`, still without its action. */
@@ -27,6 +31,7 @@ export function defineCheck(program: Command): Command {
       .option('--bail', grade.help.bail)
       .option('--workers <n>', help.test.workers, parseWorkers, 1)
       .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), parseReporter)
+      .option('--no-progress', courseWords().help.noCheckProgress)
       .addOption(forceOption())
       .addOption(programTimeoutOption()),
   )

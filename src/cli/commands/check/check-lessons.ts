@@ -32,10 +32,14 @@ import { loadAndWarn } from '../load.js';
 import { openSuiteOutputs } from '../test/suite-outputs.js';
 import { classifyError } from '../test/test-suite.js';
 import type { CheckFlags } from './check-flags.js';
+import { recordCheck } from './check-record.js';
+import { notWritten, unwrittenHandler } from './unwritten-handler.js';
 
 interface CheckRequest {
   readonly command: string;
   readonly lessons: readonly string[];
+  /** False if the user has named the lessons. */
+  readonly isWhole: boolean;
   readonly flags: CheckFlags;
   readonly lang: Language;
 }
@@ -57,7 +61,7 @@ export async function checkLessons(
   const signal = interruptSignal();
   const status = new StatusLine();
   const results: LessonResult[] = [];
-  const cannotStart = () => results[0]?.cannotStart === true;
+  const obstacle = () => obstacleIn(results[0]);
   const ended = new AbortController();
   try {
     const started = (await unlessAborted(Promise.all(engines), signal)) ?? [];
@@ -81,7 +85,7 @@ export async function checkLessons(
         status.clear();
         results.push(result);
         outputs.caseEnded(result);
-        if (cannotStart() || (flags.bail && result.status !== 'passed')) ended.abort();
+        if (obstacle() || (flags.bail && result.status !== 'passed')) ended.abort();
         return !ended.signal.aborted;
       },
       signal,
@@ -90,14 +94,21 @@ export async function checkLessons(
     ended.abort();
     status.clear();
     const notRun = loaded.slice(results.length).map(({ scenario, file }) => ({ name: scenario.id, file: file.name }));
-    const cause = cannotStart() ? 'no-start' : 'bail';
+    const cause = obstacle() ?? 'bail';
     const endedBy = signal.aborted ? 'interrupted' : notRun.length > 0 ? cause : null;
     outputs.end({ results, notRun, endedBy, obsolete: [], pruned: false });
     await outputs.finish();
+    if (request.isWhole && endedBy === null) recordCheck(results, flags);
     return signal.aborted ? (signal.reason as number) : exitCodeByStatus[worstStatus(results)];
   } finally {
     outputs.abandon();
   }
+}
+
+/** A failure of the first lesson that every other one would only repeat. */
+function obstacleIn(first: LessonResult | undefined): 'no-start' | 'not-written' | null {
+  if (first?.cannotStart) return 'no-start';
+  return first?.findings[0]?.causeKey === notWritten ? 'not-written' : null;
 }
 
 /** @throws UsageError if one command cannot stand in for the scenario's consumers. */
@@ -123,7 +134,8 @@ async function checkLesson(
       hasStarted: file.target !== lessons[0],
       onSchedule,
     });
-    return toLessonResult(lesson, grade, (variation) => commandToShow(request, loaded, variation), lang);
+    const result = toLessonResult(lesson, grade, (variation) => commandToShow(request, loaded, variation), lang);
+    return { ...result, ...unwrittenHandler(grade) };
   } catch (error) {
     const { status, code, text } = classifyError(error, file.name, lang, undefined);
     const refusal = error instanceof StepRefused ? error.refusal : null;

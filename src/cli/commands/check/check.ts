@@ -24,7 +24,7 @@ export async function check(command: string, named: readonly string[], flags: Ch
   const engines = startEngines(flags, Math.min(flags.workers, lessons.length));
   try {
     const { checkLessons } = await import('./check-lessons.js');
-    return await checkLessons({ command, lessons, flags, lang }, engines);
+    return await checkLessons({ command, lessons, isWhole: named.length === 0, flags, lang }, engines);
   } finally {
     await Promise.allSettled(engines.map(async (engine) => (await engine).close()));
   }

@@ -1,6 +1,6 @@
-import { lessonsOf } from '../../../course/course.js';
+import { challengesOf, lessonsOf } from '../../../course/course.js';
 import { currentCourse } from '../../../course/current-course.js';
-import { withAnswer, withDone } from '../../../course/progress.js';
+import { withAnswer, withDone, withWin } from '../../../course/progress.js';
 import { signatureOf, type WrittenQuestion } from '../../../course/questions.js';
 import { changeProgress, openProgressFile } from '../../progress.js';
 import { isInCi } from '../../terminal/terminal.js';
@@ -30,4 +30,11 @@ export function lessonRecordOf(target: string, flags: RunFlags): LessonRecord | 
       if (question) changeProgress(store, course.id, (progress) => withAnswer(progress, question.key, given));
     },
   };
+}
+
+/** Stores a win, if the target is the id of a challenge of the course. */
+export function recordWin(target: string, flags: Pick<RunFlags, 'progress'>): void {
+  const course = currentCourse();
+  if (flags.progress === false || isInCi(process.env) || !challengesOf(course).some(({ id }) => id === target)) return;
+  changeProgress(openProgressFile(process.env), course.id, (progress) => withWin(progress, target));
 }

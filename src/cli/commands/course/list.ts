@@ -3,14 +3,17 @@ import { UsageError } from '../../../app/errors.js';
 import { currentLanguage } from '../../../app/words.js';
 import type { Chapter, Course } from '../../../course/course.js';
 import { currentCourse } from '../../../course/current-course.js';
+import type { CourseProgress } from '../../../course/progress.js';
 import {
-  type ListOptions,
   renderCatalogue,
   renderCatalogueJson,
   renderChapter,
+  renderDeeper,
   renderHomework,
   renderOverview,
 } from '../../../report/listing/lesson-list.js';
+import type { ListOptions } from '../../../report/listing/list-layout.js';
+import { renderPath } from '../../../report/listing/path-list.js';
 import { visible } from '../../../text/visible.js';
 import { advisedCommand } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
@@ -20,12 +23,14 @@ import { openProgressFile, progressIn } from '../../progress.js';
 import { displayOf } from '../../terminal/terminal.js';
 import type { CourseFlags, ListFlags } from './course-flags.js';
 
+type Part = Chapter | 'path' | 'deeper' | 'homework';
+
 /** Prints the lessons in course order: on a terminal as much as fits the screen, and into a pipe all of them. */
 export async function list(name: string | undefined, flags: ListFlags): Promise<number> {
   const course = currentCourse();
   const part = name === undefined ? null : partOf(course, name);
   const output = standardOutput(process.stdout);
-  const chapters = part === null ? course.chapters : part === 'homework' ? [] : [part];
+  const chapters = chaptersOf(course, part);
   output.write(
     flags.format === 'json' ? renderCatalogueJson(chapters, currentLanguage()) : textOf(course, part, flags),
   );
@@ -33,12 +38,16 @@ export async function list(name: string | undefined, flags: ListFlags): Promise<
   return exitCodes.success;
 }
 
-function textOf(course: Course, part: Chapter | 'homework' | null, flags: ListFlags): string {
+function textOf(course: Course, part: Part | null, flags: ListFlags): string {
   const { isTTY, rows } = process.stdout;
   // A script gets the same bytes, whatever its user has read.
-  const done = isTTY ? progressIn(openProgressFile(process.env).read(), course.id).done : [];
-  const options = { ...listOptions(flags), done, isLong: flags.long };
+  const { done, wins }: CourseProgress = isTTY
+    ? progressIn(openProgressFile(process.env).read(), course.id)
+    : { done: [] };
+  const options = { ...listOptions(flags), done, wins, isLong: flags.long };
   if (part === 'homework') return renderHomework(course, options);
+  if (part === 'path') return renderPath(course, options);
+  if (part === 'deeper') return renderDeeper(course, options);
   if (part !== null) return renderChapter(course, part, options);
   // The shell's prompt takes the last row.
   return isTTY && !flags.all && !flags.long
@@ -56,9 +65,23 @@ export function listOptions({ course, lang }: CourseFlags): ListOptions {
   };
 }
 
-function partOf({ chapters, homework }: Course, name: string): Chapter | 'homework' {
-  if (name === 'homework' && homework.length > 0) return name;
-  const chapter = chapters.find((_, index) => String(index + 1) === name) ?? chapters.find(({ id }) => id === name);
-  if (chapter) return chapter;
-  throw new UsageError(courseWords().list.noChapter(visible(name), chapters.length, homework.length > 0));
+function partOf({ path, chapters, homework }: Course, name: string): Part {
+  const parts = [
+    ...(path ? ['path' as const] : []),
+    ...(path && chapters.length > 0 ? ['deeper' as const] : []),
+    ...(homework.length > 0 ? ['homework' as const] : []),
+  ];
+  const part =
+    parts.find((each) => each === name) ??
+    chapters.find((_, index) => String(index + 1) === name) ??
+    chapters.find(({ id }) => id === name);
+  if (part) return part;
+  throw new UsageError(courseWords().list.noChapter(visible(name), chapters.length, parts));
+}
+
+/** In JSON, the path is a chapter without its challenges. */
+function chaptersOf({ path = [], chapters }: Course, part: Part | null): readonly Pick<Chapter, 'id' | 'lessons'>[] {
+  const ofPath = { id: 'path', lessons: path.map(({ lesson }) => lesson) };
+  if (part === null) return [ofPath, ...chapters];
+  return typeof part === 'string' ? { path: [ofPath], deeper: chapters, homework: [] }[part] : [part];
 }

@@ -2,9 +2,11 @@ import { courseWords } from '../../../app/course-words.js';
 import { UsageError } from '../../../app/errors.js';
 import { currentLanguage } from '../../../app/words.js';
 import { courseResult, supersedes } from '../../../course/class-results.js';
+import { type Course, challengesOf } from '../../../course/course.js';
 import { currentCourse } from '../../../course/current-course.js';
+import type { CourseProgress } from '../../../course/progress.js';
 import { cleanName, renderResultsFile } from '../../../course/results-file.js';
-import { renderOwnResults } from '../../../report/results/tables.js';
+import { isEmpty, renderOwnResults } from '../../../report/results/tables.js';
 import { visible } from '../../../text/visible.js';
 import { advisedCommand } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
@@ -24,12 +26,15 @@ export async function ownResults(flags: ResultsFlags): Promise<number> {
   const forClass = (['out', 'format', 'separator'] as const).find((flag) => flags[flag] !== undefined);
   if (forClass) throw new UsageError(texts.needsFolder(`--${forClass}`));
   const course = currentCourse();
-  const progress = progressIn(openProgressFile(process.env).read(), course.id);
-  const own = courseResult(course, progress);
-  const isEmpty = own.read + own.answered === 0;
+  const progress = progressToHandIn(course);
+  const own = courseResult(
+    course,
+    progress,
+    challengesOf(course).map(({ id }) => id),
+  );
   let text = renderOwnResults(course, own, currentLanguage(), displayOf(process.stdout, process.env, false));
   if (flags.save !== undefined) {
-    if (isEmpty) throw new UsageError(texts.nothingYet);
+    if (isEmpty(own)) throw new UsageError(texts.nothingYet);
     const name = await nameOf(flags);
     if (name === null) return exitCodes.interrupted;
     const results = { ...progress, course: course.id, name };
@@ -43,7 +48,7 @@ export async function ownResults(flags: ResultsFlags): Promise<number> {
       file.abandon();
     }
     text += `${texts.saved(visible(flags.save))}\n`;
-  } else if (!isEmpty) {
+  } else if (!isEmpty(own)) {
     // If every student saved results.json, the files would overwrite each other in the teacher's folder.
     const args = `results --save ${texts.yourName.replaceAll(' ', '-')}.json --name "${texts.yourName}"`;
     text += `${texts.howToSave}\n  ${advisedCommand(args, flags)}\n`;
@@ -52,6 +57,12 @@ export async function ownResults(flags: ResultsFlags): Promise<number> {
   output.write(text);
   await output.finish();
   return exitCodes.success;
+}
+
+/** The homework of an own course usually shows `check` without `--course`, and that result goes to the bundled one. */
+function progressToHandIn({ id, homework }: Course): CourseProgress {
+  const all = openProgressFile(process.env).read();
+  return { ...(homework.length > 0 && all.check && { check: all.check }), ...progressIn(all, id) };
 }
 
 export function askName(prompter: Prompter): Promise<string> {

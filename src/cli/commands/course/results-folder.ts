@@ -38,7 +38,7 @@ export function readResults(file: string): Results | string | null {
   if (/\.(?:zip|rar|7z|tgz|gz|tar)$/i.test(file)) return problems.archive;
   try {
     const stats = statSync(file);
-    const text = (stats.isFile() && stats.size <= courseLimits.resultsBytes && decodeText(readFileSync(file))) || '';
+    const text = stats.isFile() && stats.size <= courseLimits.resultsBytes ? decode(readFileSync(file)) : '';
     const parsed = parseResultsFile(text);
     if (typeof parsed !== 'string') return parsed;
     // Mail and messengers rename files, so the content decides. The name only tells what was meant.
@@ -48,6 +48,11 @@ export function readResults(file: string): Results | string | null {
   } catch (error) {
     return fileErrorText(error);
   }
+}
+
+/** An editor on a Russian Windows may save the file again as "ANSI". */
+function decode(bytes: Uint8Array): string {
+  return decodeText(bytes) ?? new TextDecoder('windows-1251').decode(bytes);
 }
 
 /** In path order, each file once. Learning platforms export a folder for each student. @throws UsageError */

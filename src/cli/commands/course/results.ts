@@ -1,9 +1,14 @@
 import { extname } from 'node:path';
 import { courseWords } from '../../../app/course-words.js';
 import { UsageError } from '../../../app/errors.js';
+import { loadFile } from '../../../app/load.js';
+import { readScenario } from '../../../app/scenario-files.js';
 import { currentLanguage } from '../../../app/words.js';
-import { classResults, outdatedLessons, type StudentResult } from '../../../course/class-results.js';
+import { writtenQuestionsOf } from '../../../course/catalogue-entry.js';
+import { classResults, outdatedLessons, reorderedNames, type StudentResult } from '../../../course/class-results.js';
+import { challengesOf } from '../../../course/course.js';
 import { currentCourse } from '../../../course/current-course.js';
+import { commonWrongAnswers } from '../../../course/wrong-answers.js';
 import { renderResultsCsv } from '../../../report/results/csv.js';
 import { renderClassTable, renderResultsJson } from '../../../report/results/tables.js';
 import { shellWord, visible } from '../../../text/visible.js';
@@ -30,10 +35,18 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
   if (flags.separator && format !== 'csv') throw new UsageError(texts.separatorNeedsCsv);
   const [course, lang] = [currentCourse(), currentLanguage()];
   const { handedIn, inputs, warnings } = await withoutSignalHandlers(() => readResultsFolder(paths, course.id));
-  const students = classResults(course, handedIn);
+  const students = classResults(
+    course,
+    handedIn,
+    challengesOf(course).map(({ id }) => id),
+  );
   const changed = outdatedLessons(course, handedIn);
   for (const line of [...warnings, ...warningsAbout(students, changed)]) writeStderr(`${line}\n`);
   if (students.length === 0) throw new UsageError(texts.noFiles(visible(paths.join(', '))));
+  const wrongAnswers = () =>
+    commonWrongAnswers(course, handedIn, (id) =>
+      writtenQuestionsOf(loadFile(readScenario(id), lang).scenario.branches),
+    );
   const separator = flags.separator ?? (lang === 'ru' ? 'semicolon' : 'comma');
   const output =
     out === undefined
@@ -41,9 +54,17 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
       : namedOutput('--out', out, { ...flags, inputs: [...inputs, ...courseInputPaths()] });
   try {
     if (format === 'csv') output.write(renderResultsCsv(course, students, lang, separator));
-    else if (format === 'json') output.write(renderResultsJson(course, students));
+    else if (format === 'json') output.write(renderResultsJson(course, students, wrongAnswers()));
     else
-      output.write(renderClassTable(course, students, lang, displayOf(process.stdout, process.env, out !== undefined)));
+      output.write(
+        renderClassTable(
+          course,
+          students,
+          wrongAnswers(),
+          lang,
+          displayOf(process.stdout, process.env, out !== undefined),
+        ),
+      );
     await output.finish();
   } finally {
     output.abandon();
@@ -73,6 +94,7 @@ function warningsAbout(students: readonly StudentResult[], changed: readonly str
     ...students.flatMap(({ name, conflicts, files }) =>
       conflicts > 0 ? texts.conflicts(visible(name), conflicts, visible(files.join(', '))) : [],
     ),
+    ...reorderedNames(students).map((names) => texts.reordered(names.map(visible))),
     ...(outdated > 0 ? [texts.outdated(outdated, behind.length, visible(changed.join(', ')))] : []),
   ];
 }

@@ -1,12 +1,13 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
-import { words } from '../../../app/words.js';
+import { currentLanguage, words } from '../../../app/words.js';
 import { shellWord, visible } from '../../../text/visible.js';
 import { advisedCommand } from '../../advised-command.js';
 import { examples, goModuleFiles } from './examples.js';
 import { createFiles, isTaken } from './new-files.js';
-import type { ExampleName } from './templates/template.js';
+import { homeworkFile } from './templates/homework.js';
+import { type ExampleName, exampleOf, type HomeworkName } from './templates/template.js';
 
 export interface ExampleFlags {
   readonly dir: string;
@@ -16,7 +17,8 @@ export interface ExampleFlags {
 export const examplesFolder = new URL('../../../../examples/', import.meta.url);
 
 /** Copies an example into the new folder `id`. Returns the text to print: the files and the next commands. */
-export function newExample(name: ExampleName, id: string, flags: ExampleFlags): string {
+export function newExample(template: ExampleName | HomeworkName, id: string, flags: ExampleFlags): string {
+  const name = exampleOf(template);
   const folder = join(flags.dir, id);
   const isInGoModule = hasGoModule(realpathSync(flags.dir));
   const beside = name === 'go' && !isInGoModule ? goModuleFiles : [];
@@ -25,13 +27,21 @@ export function newExample(name: ExampleName, id: string, flags: ExampleFlags): 
   if (isTaken(folder)) throw new UsageError(words().fileExists(visible(folder)));
   const taken = moduleCopies.find(({ path }) => isTaken(path));
   if (taken) throw new UsageError(words().examples.moduleFileExists(visible(taken.path)));
-  createFiles(
-    copies.map(({ file, path }) => ({ path, content: readFileSync(new URL(`${name}/${file}`, examplesFolder)) })),
-  );
-  return [...copies.map(({ path }) => visible(path)), '', ...nextSteps(name, id, flags, isInGoModule)].join('\n');
+  const contentOf = (file: string) => {
+    const content = readFileSync(new URL(`${name}/${file}`, examplesFolder));
+    return template === name ? content : homeworkFile(name, file, String(content), currentLanguage());
+  };
+  createFiles(copies.map(({ file, path }) => ({ path, content: contentOf(file) })));
+  return [...copies.map(({ path }) => visible(path)), '', ...nextSteps(template, id, flags, isInGoModule)].join('\n');
 }
 
-function nextSteps(name: ExampleName, id: string, { dir, lang }: ExampleFlags, isInGoModule: boolean): string[] {
+function nextSteps(
+  template: ExampleName | HomeworkName,
+  id: string,
+  { dir, lang }: ExampleFlags,
+  isInGoModule: boolean,
+): string[] {
+  const name = exampleOf(template);
   const { folder, env } = seenFromShell(dir, id);
   const { commands, handler, needsRebuild } = examples[name];
   const { setup, start } = commands({ id, folder, isInGoModule });
@@ -41,7 +51,7 @@ function nextSteps(name: ExampleName, id: string, { dir, lang }: ExampleFlags, i
     texts.next,
     ...[...setup, check].map((command) => `  ${command}`),
     '',
-    texts.handler(visible(join(folder, handler))),
+    (template === name ? texts.handler : texts.task)(visible(join(folder, handler))),
     needsRebuild ? texts.buildAgain : texts.checkAgain,
   ];
 }

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { platform } from '#platform';
-import { catalogue } from '../../../app/catalogue.js';
+import { bundledPath, catalogue } from '../../../app/catalogue.js';
 import { extensionBundles } from '../../../postgres/sql/extensions.js';
 import type { LabAssets } from '../../../report/html/site.js';
 
@@ -25,7 +25,7 @@ export function labAssets(): LabAssets {
     'dist/scenarios.json',
     'dist/course.json',
     archive.replace(/tar$/, 'json'),
-    ...catalogue().map(({ id }) => `scenarios/${id}.yaml`),
+    ...catalogue().map(bundledPath),
   ];
   const manifest = JSON.stringify({
     pgliteVersion: platform.pgliteVersion(),

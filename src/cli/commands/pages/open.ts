@@ -6,9 +6,9 @@ import { declaredVariants, playVariants } from '../../../app/play-variants.js';
 import { readTraceFile } from '../../../app/trace-file.js';
 import { checkVariant } from '../../../app/variants.js';
 import { currentLanguage, words } from '../../../app/words.js';
-import { lessonsOf } from '../../../course/course.js';
+import { entriesOf } from '../../../course/course.js';
 import { currentCourse } from '../../../course/current-course.js';
-import { lessonAddress } from '../../../report/html/course-index.js';
+import { lessonAddress } from '../../../report/html/course-markup.js';
 import { playerSite, type Site, scenarioSite } from '../../../report/html/site.js';
 import { traceDocument } from '../../../report/json-trace.js';
 import { variantsOf } from '../../../suite/cases.js';
@@ -28,8 +28,8 @@ export async function open(target: string | undefined, flags: OpenFlags): Promis
   if (flags.variant && (isTrace || target === undefined)) throw new UsageError(words().pages.variantNeedsScenario);
   if (target === undefined) return openCourse('', flags);
   if (isTrace) return serve(playerSite({ traces: [readTraceFile(target)], lang: currentLanguage() }), '', flags);
-  const isLesson = lessonsOf(currentCourse()).some(({ id }) => id === target);
-  if (isLesson && !flags.variant) return openCourse(lessonAddress(target), flags);
+  const isInCourse = entriesOf(currentCourse()).some(({ id }) => id === target);
+  if (isInCourse && !flags.variant) return openCourse(lessonAddress(target), flags);
   return withCommand(target, flags, async ({ file, lang, engine }) => {
     const loaded = await loadAndWarn(file, lang);
     for (const variant of flags.variant ?? []) checkVariant(loaded.scenario, variant);

@@ -2,6 +2,7 @@ import { lstatSync, mkdirSync, readdirSync, readFileSync, rmdirSync, rmSync } fr
 import { dirname, join } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
+import { packageAddress } from '../../../report/html/install-section.js';
 import type { Content, Site } from '../../../report/html/site.js';
 import { visible } from '../../../text/visible.js';
 import type { ForceFlag } from '../../files/named-output.js';
@@ -50,13 +51,13 @@ function readList(folder: string): string[] {
   return lines.filter((line) => /^(?:[\w-]+\/)*\w[\w.-]*$/.test(line));
 }
 
-/** Null if the file is missing. The list counts only in the laboratory's folder: a user may have replaced a page. */
+/** Null if the file is missing. The list counts only for the laboratory and the package: a user may have replaced a page. */
 function ownerOf(folder: string, path: string, listed: readonly string[]): 'site' | 'user' | null {
   const file = join(folder, path);
   return withWriteError(file, () => {
     const stats = lstatSync(file, { throwIfNoEntry: false });
     if (stats === undefined) return null;
-    const isListed = path.startsWith('assets/lab-') && listed.includes(path);
+    const isListed = (path.startsWith('assets/lab-') || path === packageAddress) && listed.includes(path);
     return stats.isFile() && (isListed || readFileSync(file).includes(signature)) ? 'site' : 'user';
   });
 }

@@ -10,12 +10,13 @@ import { exitCodes } from '../../exit-codes.js';
 import type { ForceFlag } from '../../files/named-output.js';
 import { standardOutput } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
+import { packedPackage } from '../new/packed-package.js';
 import { labAssets } from './lab-assets.js';
 import { writeSite } from './site-folder.js';
 
 /** Plays the whole course and writes its pages. Returns the exit code. */
 export async function site(folder: string, flags: ForceFlag): Promise<number> {
-  const options = { lang: currentLanguage(), assets: labAssets(), storesAllLessons: true };
+  const options = { lang: currentLanguage(), assets: labAssets(), storesAllLessons: true, pack: packedPackage };
   const files = currentCourseSite(startEngine({}), options, writeStderr);
   const pages = [...files.keys()].filter((path) => path.endsWith('.html'));
   await writeSite(files, folder, flags, (path) => {

@@ -29,6 +29,9 @@ function terminalAnswers(plain: boolean): AnswerSource {
       prompter.choose(
         question,
         options.map(({ code, words }) => ({ value: code, name: words })),
+        null,
+        // A tick would say that the answer is right.
+        '›',
       ),
     close: () => {},
   };

@@ -18,7 +18,7 @@ export class HeldEvents {
 
   constructor(
     readonly story: Story,
-    readonly print: (text: string) => void,
+    readonly print: (text: string, isQuestion: boolean) => void,
   ) {
     this.#limit = needsForesight(story.scenario) ? maxHeldSteps : 0;
   }
@@ -41,7 +41,7 @@ export class HeldEvents {
     for (const event of events) {
       if (event.kind === 'world-began') this.#world = new WorldState();
       this.#world.apply(event);
-      for (const part of this.story.addEvent(event, this.#world)) this.print(part);
+      for (const [index, part] of this.story.addEvent(event, this.#world).entries()) this.print(part, index === 1);
     }
   }
 }

@@ -211,7 +211,7 @@ async function streamReport(context: RunContext): Promise<PlayedBranches & { rea
     output.write(text);
   };
   const pager = new Pager(write, pagerPrompt(flags, lang));
-  const held = new HeldEvents(story, (text) => pager.add(text));
+  const held = new HeldEvents(story, (text, isQuestion) => pager.add(text, isQuestion));
   // An interrupted run still shows how far it has come. A file is written whole or not at all.
   onInterrupt(() => {
     progress.end();

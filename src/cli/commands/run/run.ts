@@ -1,5 +1,6 @@
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
+import { rememberLanguage } from '../course/chosen-language.js';
 import { withCommand } from '../scenario-command.js';
 import type { RunFlags } from './run-flags.js';
 
@@ -7,6 +8,7 @@ import type { RunFlags } from './run-flags.js';
 export async function run(target: string, flags: RunFlags): Promise<number> {
   if (flags.step && !(process.stdin.isTTY && process.stdout.isTTY))
     throw new UsageError(words().needsTerminal('--step'));
+  rememberLanguage(flags);
   return withCommand(target, flags, async (command) => {
     const { runScenario } = await import('./run-scenario.js');
     return runScenario(command);

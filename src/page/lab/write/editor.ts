@@ -1,7 +1,7 @@
 import { closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirror/commands';
 import { yamlLanguage } from '@codemirror/lang-yaml';
-import { indentService } from '@codemirror/language';
+import { codeFolding, foldEffect, indentService, unfoldAll } from '@codemirror/language';
 import { setDiagnostics } from '@codemirror/lint';
 import { Compartment, EditorState, type Extension, type Text, Transaction } from '@codemirror/state';
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
@@ -17,6 +17,7 @@ import { type Complete, suggestions } from './suggestions.js';
 import { tabKey } from './tab-key.js';
 import { changedPart, indentAfter } from './text-edits.js';
 import { theme } from './theme.js';
+import { translationsIn } from './translations.js';
 
 export interface EditorOptions {
   readonly complete: Complete;
@@ -31,6 +32,7 @@ const language = new Compartment();
 /** CodeMirror for a scenario. Its text never has a BOM or CR, so the loader's offsets fit it. */
 export class Editor {
   readonly view: EditorView;
+  #lang: Language | null = null;
   readonly #save = () => saveHistory(this.view.state);
 
   constructor(host: HTMLElement, text: string, options: EditorOptions) {
@@ -64,12 +66,15 @@ export class Editor {
     if (!changes) return;
     const annotations = [isolateHistory.of('full'), Transaction.remote.of(by === 'page')];
     this.view.dispatch({ changes, annotations });
+    if (by === 'page') this.#foldTranslations();
   }
 
   setLanguage(lang: Language): void {
     const { editor, keys, phrases } = labels[lang];
     const attributes = EditorView.contentAttributes.of({ 'aria-label': `${editor}. ${keys}`, tabindex: '0' });
     this.view.dispatch({ effects: language.reconfigure([attributes, EditorState.phrases.of(phrases)]) });
+    this.#lang = lang;
+    this.#foldTranslations();
   }
 
   underline(problems: readonly TextProblem[], lang: Language): void {
@@ -111,6 +116,13 @@ export class Editor {
     this.view.destroy();
   }
 
+  /** A click or the cursor opens a folded text. */
+  #foldTranslations(): void {
+    if (!this.#lang) return;
+    unfoldAll(this.view);
+    this.view.dispatch({ effects: translationsIn(this.text, this.#lang).map((range) => foldEffect.of(range)) });
+  }
+
   #clamp(offset: number): number {
     return Math.min(offset, this.view.state.doc.length);
   }
@@ -119,7 +131,7 @@ export class Editor {
 function extensionsFor({ complete, onChange, onNotice, onFile }: EditorOptions): Extension {
   return [
     [yamlLanguage, theme, hangingIndent, shownStep, language.of([])],
-    [lineNumbers(), history(), closeBrackets(), highlightSpecialChars({ addSpecialChars: /\u00a0/ })],
+    [lineNumbers(), codeFolding(), history(), closeBrackets(), highlightSpecialChars({ addSpecialChars: /\u00a0/ })],
     suggestions(complete, () => onNotice('noSuggestions')),
     indentService.of((context, offset) =>
       context.simulatedBreak === null ? null : indentAfter(context.lineAt(offset, -1).text),

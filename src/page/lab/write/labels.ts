@@ -66,6 +66,11 @@ const ru: WriteLabels = {
     noSuggestions: 'Здесь подсказок нет. Попробуйте после «ключ: » или на новой строке.',
   },
   phrases: {
+    'folded code': 'свёрнутый перевод',
+    unfold: 'развернуть',
+    'Folded lines': 'Свёрнуты строки',
+    'Unfolded lines': 'Развёрнуты строки',
+    to: '—',
     Completions: 'Подсказки',
     'Control character': 'Управляющий символ',
     'Selection deleted': 'Выделенный текст удалён',

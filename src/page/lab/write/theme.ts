@@ -19,6 +19,7 @@ export const theme = [
     '.cm-content': { caretColor: 'var(--ink)' },
     '.cm-gutters': { background: 'var(--page)', color: 'var(--soft)', border: 'none' },
     '.cm-shown-step': { background: 'var(--changed-bg)', boxShadow: 'inset 3px 0 var(--changed)' },
+    '.cm-foldPlaceholder': { background: 'var(--page)', borderColor: 'var(--line)', color: 'var(--soft)' },
     '.cm-specialChar': { color: 'var(--lost)' },
     '.cm-lintRange-error': underline('wavy', 'lost'),
     '.cm-lintRange-warning': underline('dotted', 'unknown'),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { lessonsOf } from '../../../../src/course/course.js';
+import { entriesOf, lessonsOf } from '../../../../src/course/course.js';
 import { bundledCourse } from '../../../../src/course/current-course.js';
 import { LANGUAGES, toOneLine } from '../../../../src/model/text.js';
 import { renderCourseIndex } from '../../../../src/report/html/course-index.js';
@@ -17,12 +17,19 @@ describe.each(LANGUAGES)('in %s', (language) => {
   const options = { language, columns: 80, color: 0, done: [], launcher: 'inbox-sim', toCommand } as const;
 
   test('the overview fits 80 x 24 with the prompt, and names the next lesson, wherever the student is', () => {
-    for (const [count, next] of courseIds().entries()) {
-      const text = renderOverview(course, { ...options, done: courseIds().slice(0, count) }, 23);
+    const ids = entriesOf(course).map(({ id }) => id);
+    for (const [count, next] of ids.entries()) {
+      const text = renderOverview(course, { ...options, done: ids.slice(0, count), wins: ids.slice(0, count) }, 23);
       expect(text.split('\n').length).toBeLessThanOrEqual(24);
       expect(text.split('\n').filter((line) => line.length > 80)).toEqual([]);
       expect(text).toContain(`inbox-sim run ${next}\n`);
     }
+  });
+
+  test('a low screen shows the part of the path around the student', () => {
+    const text = renderOverview(course, { ...options, done: courseIds().slice(0, 6) }, 14);
+    expect(text.split('\n').length).toBeLessThanOrEqual(15);
+    expect(text).toMatch(/…\n[\s\S]* ✓ {2}6\. .* ▶ [\s\S]*…\n/);
   });
 
   test.each([50, 80])('the whole list fits %i columns', (columns) => {
@@ -51,6 +58,18 @@ test('a pipe gets a line for every lesson, and a chapter can be chosen', async (
   expect(await idsIn('2')).toEqual(second.lessons.map(({ id }) => id));
   expect(await idsIn(second.id)).toEqual(await idsIn('2'));
   expect(await cli(['list', '0'])).toMatchObject({ code: 2, err: expect.stringContaining('no chapter "0"') });
+});
+
+test('the path and the chapters can be listed apart, and JSON has every lesson once', async () => {
+  const themesIn = async (...args: string[]) =>
+    JSON.parse((await cli(['list', ...args, '--format', 'json'])).out).map(({ theme }: { theme: string }) => theme);
+  expect(await themesIn('path')).toEqual(Array(11).fill('path'));
+  expect(await themesIn()).toEqual([...(await themesIn('path')), ...(await themesIn('deeper'))]);
+  expect(await themesIn()).toHaveLength(courseIds().length);
+  expect((await cli(['list', 'path'])).out).toMatch(
+    /^The path: 11 lessons, about 90 minutes\n.*\n +☆ make-boris-pay-twice · [\s\S]*you may stop\.\n$/,
+  );
+  expect((await cli(['list', 'deeper'])).out.match(/^ {3}For you if/gm)).toHaveLength(course.chapters.length);
 });
 
 test('the bundled course fits a terminal without a flag', () =>

@@ -103,14 +103,15 @@ test('a class: two files of one student, other files, and an edited question', (
         "Spring
         3 students, 2 lessons, 2 questions
 
-        name          read  answered  right  right, %
-        Boris            1         1      0         0
-        Carl             1         1      0         0
-        алена орлова     1         2      2       100
+        name          read  answered  right  right, %  check
+        Boris            1         1      0         0      -
+        Carl             1         1      0         0      -
+        алена орлова     1         2      2       100      -
 
         lesson  read by  answered  right
         first         3         2      1
         last          0         2      1
+          Most common wrong answer (1 student): "None", to "How many rows?"
         "
       `);
       expect(err).toMatchInlineSnapshot(`
@@ -170,11 +171,11 @@ test('the CSV has a BOM and the separator of the language, and no name becomes a
     };
     const [heading, ...rows] = await read('--lang ru');
     expect(heading).toMatch(/^\ufeff"имя";"прочитано \(из 2\)";/);
-    expect(rows.map((row) => row.replace(';1;1;1;50;0;1;1;1;0;', ''))).toEqual([
+    expect(rows.map((row) => row.replace(';1;1;1;50;0;1;;;1;1;0;', ''))).toEqual([
       ...[`"'+7"`, `"'-x"`, `"'007"`, `"'12-05"`, '"2024"', `"'=1+1"`, `"'＝A1"`, `"'=cmd"`, `"'@SUM(A1)"`],
       ...[`"a;'=1,'""@b"`, '"x\\u{1b}[2J y"', ''],
     ]);
-    expect((await read('--lang en'))[1]).toBe(`"'+7",1,1,1,50,0,1,1,1,0,`);
+    expect((await read('--lang en'))[1]).toBe(`"'+7",1,1,1,50,0,1,,,1,1,0,`);
     expect((await read('--lang en --separator semicolon'))[1]).toBe(rows[0]);
     expect((await run('results r')).out).not.toContain('\u001b');
     expect((await run('results r --out r/0.json --force')).code).toBe(2);
@@ -188,6 +189,37 @@ test('a class of 300 with long names has a row for each, within 80 columns', () 
     expect([lines.filter((line) => line.startsWith('№')).length, lines.filter((line) => line.length > 80)]).toEqual([
       300,
       [],
+    ]);
+  });
+});
+
+test('names with their words in another order get a warning', () =>
+  withFiles(
+    { 'r/a.json': fileOf('Анна Петрова'), 'r/b.json': fileOf('петрова Анна'), 'r/c.json': fileOf('Анна') },
+    async (run) => {
+      expect((await run('results r')).err).toMatch(
+        /^warning: "Анна Петрова" and "петрова Анна" have separate rows.*\n$/,
+      );
+    },
+  ));
+
+test('a file in Windows-1251 counts', () =>
+  withFiles({ 'r/a.json': Buffer.from(fileOf('NAME').replace('NAME', '\xc0\xed\xed\xe0'), 'latin1') }, async (run) => {
+    expect(await run('results r')).toMatchObject({ code: 0, err: '', out: expect.stringContaining('\nАнна ') });
+  }));
+
+test('a lesson shows the wrong answer that most students chose, each student once', () => {
+  const answers = ['None', 'One', 'Two'];
+  const key = courseQuestions('first', [{ ...question, answers: answers.map(both) }])[0]?.key ?? '';
+  const given = Object.entries({ A: 1, a: 1, ' A': 1, B: 3, C: 3, D: 2, E: 2, F: 2, G: 9, H: 9, I: 9 });
+  const files = given.map(([name, answer], at) => [`r/${at}.json`, fileOf(name, { [key]: answer })]);
+  const lesson = ownLesson('first').replace('None, One', answers.join(', '));
+  return withFiles({ ...Object.fromEntries(files), 'lessons/first.yaml': lesson }, async (run) => {
+    expect((await run('results r')).out).toMatch(
+      /\nfirst .*\n {2}Most common wrong answer \(2 students\): "Two", to "How many rows\?"\nlast .*\n$/,
+    );
+    expect(JSON.parse((await run('results r --format json')).out).wrongAnswers).toEqual([
+      { lesson: 'first', question: question.text, answer: both('Two'), chosenBy: 2 },
     ]);
   });
 });

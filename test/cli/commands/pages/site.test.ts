@@ -102,3 +102,17 @@ test.each([
     expect([readdirSync(cwd), readFileSync(join(cwd, 'index.html'), 'utf8')]).toEqual([['index.html'], 'mine']);
   }),
 );
+
+test('a site offers its package, replaces it on the next run, and does not store it offline', () =>
+  inFolder(async (cwd) => {
+    writeFileSync(join(cwd, 'course.yaml'), 'title: T\nchapters: [{title: C, lessons: [duplicate-900]}]');
+    const read = (name: string) => readFileSync(join(cwd, 'public', name));
+    expect((await cli(['site', 'public', '--course', 'course.yaml'], { cwd })).code).toBe(0);
+    const node = JSON.parse(readFileSync('package.json', 'utf8')).engines.node.slice('>='.length);
+    for (const text of ['href="inbox-sim.tgz"', 'npm install -g ./inbox-sim.tgz', `Node.js ${node} `])
+      expect(String(read('index.html'))).toContain(text);
+    expect(gunzipSync(read('inbox-sim.tgz')).includes('package/bin')).toBe(true);
+    expect(String(read('inbox-sim-offline.js'))).not.toContain('.tgz');
+    await writeSite(new Map([['inbox-sim.tgz', () => bytes]]), join(cwd, 'public'), {}, () => {});
+    expect(read('inbox-sim.tgz')).toEqual(bytes);
+  }));

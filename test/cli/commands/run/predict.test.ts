@@ -63,3 +63,13 @@ describe('run --predict', () => {
     });
   });
 });
+
+test('a wrong answer gets no tick, and the right one no cross', () =>
+  inFolder(async (cwd) => {
+    const terminal = new SimulatedTerminal(['run', 'commit-lost-in-network', '--predict', '--tables', 'none'], { cwd });
+    await terminal.shown(/\? Your answer[\s\S]*↑ ↓/);
+    terminal.press('\r');
+    const shown = await terminal.shown(/The answer is/);
+    expect(shown).toMatch(/› Your answer[\s\S]*✗ Wrong\.\n +The answer is/);
+    expect(shown).not.toContain('✔');
+  }));

@@ -7,11 +7,19 @@ export type ScenarioTemplateName = (typeof SCENARIO_TEMPLATES)[number];
 export const EXAMPLES = ['go', 'typescript', 'python', 'java'] as const;
 export type ExampleName = (typeof EXAMPLES)[number];
 
-export const TEMPLATES = [...SCENARIO_TEMPLATES, ...EXAMPLES, 'service', 'course'] as const;
+/** An example without the body of its handler. */
+export const HOMEWORK = EXAMPLES.map((name) => `homework-${name}` as const);
+export type HomeworkName = (typeof HOMEWORK)[number];
+
+export const TEMPLATES = [...SCENARIO_TEMPLATES, ...EXAMPLES, 'service', 'course', ...HOMEWORK] as const;
 export type TemplateName = (typeof TEMPLATES)[number];
 
-export function isExample(template: TemplateName | undefined): template is ExampleName {
-  return EXAMPLES.some((name) => name === template);
+export function isExample(template: TemplateName | undefined): template is ExampleName | HomeworkName {
+  return [...EXAMPLES, ...HOMEWORK].some((name) => name === template);
+}
+
+export function exampleOf(template: ExampleName | HomeworkName): ExampleName {
+  return template.replace('homework-', '') as ExampleName;
 }
 
 /** Returns the scenario's YAML, without the `$schema` line. */

@@ -1,0 +1,104 @@
+id: bookmark-before-payment
+title:
+  en: The bookmark moves too early
+  ru: Закладка сдвинулась слишком рано
+teaches:
+  en: >-
+    A committed offset tells Kafka "do not give me this record again". If billing commits it before the work, a crash
+    loses the order. If it commits it after the work, a crash only repeats the order, and the inbox skips the repeat.
+    So the work comes first, and the bookmark last.
+  ru: >-
+    Коммит offset говорит Kafka: «эту запись мне больше не давай». Если сделать его до работы, при падении заказ
+    потеряется. Если после — заказ лишь придёт повторно, а повтор отсеет inbox. Поэтому сначала работа, потом
+    закладка.
+
+databases:
+  billing:
+    schema: |
+      CREATE TABLE inbox (event_id text PRIMARY KEY);
+      CREATE TABLE payments (event_id text, customer text, amount integer);
+      INSERT INTO inbox VALUES ('order-1');
+      INSERT INTO payments VALUES ('order-1', 'Anna', 500);
+    roles: { marker: inbox, effect: payments }
+topics:
+  orders: { partitions: 1, records: [order-1] }
+events:
+  order-1: { topic: orders, value: { event_id: order-1, customer: Anna, amount: 500 } }
+  order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
+groups:
+  billing: { topic: orders, reset: earliest, committed: { 0: 1 } }
+actors:
+  shop: {}
+  billing: { database: billing, group: billing }
+invariants:
+  - one-row-per-event
+  - no-lost-event
+define:
+  mark:
+    sql: INSERT INTO inbox VALUES (${order.event}) ON CONFLICT DO NOTHING RETURNING event_id
+    as: new_marker
+  charge:
+    sql: INSERT INTO payments VALUES (${order.event}, ${order.value.customer}, ${order.value.amount})
+    each: new_marker
+  bookmark: { commit-offset: "${order.next}" }
+
+steps:
+  - say:
+      en: >-
+        Back to the shop. At the support desk, a record came again because the bookmark had stayed behind. So why not
+        move the bookmark first, and have no repeats? billing tries that today.
+      ru: >-
+        Вернёмся в магазин. В службе поддержки запись пришла повторно, потому что закладка осталась на месте. Так,
+        может, двигать закладку сразу, и повторов не будет? Сегодня billing так и сделает.
+  - shop: { produce: order-2 }
+    say:
+      en: As before, Anna has paid, and Boris orders.
+      ru: Как и раньше, Анна уже заплатила, а Борис делает заказ.
+  - billing: { fetch: 1 }
+    as: order
+    expect: { records: [order-2] }
+  - billing: { do: bookmark }
+    say:
+      en: The bookmark now says "continue at offset 2". billing has the order only in its memory.
+      ru: Теперь на закладке написано «продолжать с offset 2». А заказ у billing пока только в памяти.
+  - billing: BEGIN
+  - billing: { do: mark }
+    expect: { rows: [[order-2]] }
+  - billing: { do: charge }
+    say:
+      en: The marker and the payment are in one transaction, as they should be.
+      ru: Маркер и платёж идут в одной транзакции, как и положено.
+  - billing: COMMIT
+    fault: crash-before
+    say:
+      en: The power fails before COMMIT. The database rolls back both rows.
+      ru: Питание отключается до COMMIT. База откатывает обе строки.
+  - restart: billing
+  - billing: { fetch: 1 }
+    as: order
+    expect: { records: [] }
+    ask:
+      question:
+        en: Boris has not paid, and his record is still in the log. billing asks Kafka for a record. What does it get?
+        ru: Борис не заплатил, его запись по-прежнему в логе. billing просит у Kafka запись. Что он получит?
+      answers:
+        - { en: Nothing, ru: Ничего }
+        - en: "Boris's order, since its transaction was rolled back"
+          ru: "Заказ Бориса: транзакция ведь откатилась"
+        - { en: "Boris's order, since it has no marker", ru: "Заказ Бориса: маркера ведь нет" }
+      right: 1
+      because:
+        en: Kafka does not see the database. It knows only the bookmark, which is past the order.
+        ru: Базу Kafka не видит. Она знает только закладку, а та стоит уже за заказом.
+  - say:
+      en: An inbox can skip a repeat, but it cannot bring back an order that never comes. A repeat is the lesser evil.
+      ru: Отсеять повтор inbox может, а вернуть заказ, который больше не придёт, — нет. Повтор — меньшее из зол.
+
+end:
+  tables:
+    billing.inbox: [[order-1]]
+    billing.payments: [[order-1, Anna, 500]]
+  offsets:
+    billing: { orders: { 0: 2 } }
+  log: { orders: { 0: [order-1, order-2] } }
+  violates: [no-lost-event]

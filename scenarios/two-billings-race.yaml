@@ -1,0 +1,119 @@
+id: two-billings-race
+title:
+  en: Two billings race for one order
+  ru: Два billing наперегонки
+teaches:
+  en: >-
+    Both consumers looked first and wrote afterwards, and both looked before either had committed. This is a race, and
+    it needs no crash. A SELECT reserves nothing, even in a transaction. A primary key does: the second INSERT of a
+    marker waits for the first transaction, and then finds the id taken.
+  ru: >-
+    Оба консьюмера сначала проверяли, а потом писали, и оба успели проверить до чужого COMMIT. Это гонка, и падения
+    для неё не нужны. SELECT ничего не занимает, даже в транзакции. А первичный ключ занимает: второй INSERT маркера
+    дождётся конца первой транзакции и увидит, что id уже есть.
+
+databases:
+  billing:
+    schema: |
+      CREATE TABLE inbox (event_id text);
+      CREATE TABLE payments (event_id text, customer text, amount integer);
+    roles: { marker: inbox, effect: payments }
+topics:
+  orders: { partitions: 2 }
+events:
+  order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
+groups:
+  billing: { topic: orders, reset: earliest, committed: { 0: 0, 1: 0 } }
+actors:
+  billing-1: { database: billing, group: billing, partitions: [0] }
+  billing-2: { database: billing, group: billing, partitions: [1] }
+invariants:
+  - one-row-per-event
+  - no-lost-event
+define:
+  look:
+    sql: SELECT 'new' AS verdict WHERE NOT EXISTS (SELECT FROM inbox WHERE event_id = ${order.event})
+    as: new_marker
+  mark:
+    sql: INSERT INTO inbox VALUES (${order.event})
+    each: new_marker
+  charge:
+    sql: INSERT INTO payments VALUES (${order.event}, ${order.value.customer}, ${order.value.amount})
+    each: new_marker
+  bookmark: { commit-offset: "${order.next}" }
+
+steps:
+  - relay: { produce: { event: order-2, partition: 0 } }
+    say:
+      en: >-
+        The shop has grown. The topic now has two partitions, each with its own bookmark, and a copy of billing reads
+        each. Consumers that share a topic like this are called a consumer group.
+      ru: >-
+        Магазин вырос. В топике теперь две партиции, у каждой своя закладка, и каждую читает своя копия billing.
+        Консьюмеры, которые так делят топик, называются группой (consumer group).
+  - relay: { produce: { event: order-2, partition: 1 } }
+    say:
+      en: As in the last lesson, the relay sends Boris's order twice. The repeat lands in the other partition.
+      ru: Как и в прошлом уроке, relay отправляет заказ Бориса дважды. Повтор попадает в другую партицию.
+  - billing-1: { fetch: 1 }
+    as: order
+    expect: { records: [order-2] }
+  - billing-2: { fetch: 1 }
+    as: order
+    expect: { records: [order-2] }
+    say:
+      en: Both consumers now hold the same order. They share one database.
+      ru: Теперь один и тот же заказ у обоих консьюмеров. База у них общая.
+  - billing-1: BEGIN
+  - billing-1: { do: look }
+    expect: { rows: [[new]] }
+    say:
+      en: >-
+        In this version of billing, inbox has no primary key. A SELECT looks for the marker instead, and answers "new"
+        if there is none.
+      ru: >-
+        В этой версии billing у inbox нет первичного ключа. Вместо него маркер ищет SELECT: если маркера нет, он
+        отвечает new.
+  - billing-1: { do: mark }
+  - billing-1: { do: charge }
+  - billing-2: BEGIN
+  - billing-2: { do: look }
+    expect: { rows: [[new]] }
+    ask:
+      question:
+        en: >-
+          billing-1 has inserted the marker, but has not sent COMMIT yet. billing-2 looks for that marker. What
+          happens?
+        ru: billing-1 вставил маркер, но ещё не отправил COMMIT. billing-2 ищет этот маркер. Что произойдёт?
+      answers:
+        - { en: It finds the marker and skips the order, ru: Найдёт маркер и пропустит заказ }
+        - { en: It finds nothing and takes the order for new, ru: Ничего не найдёт и сочтёт заказ новым }
+        - { en: It waits for billing-1, ru: Будет ждать billing-1 }
+      right: 2
+      because:
+        en: Until COMMIT, a row is visible only to the transaction that wrote it.
+        ru: До COMMIT строку видит только та транзакция, которая её записала.
+  - billing-1: COMMIT
+    say:
+      en: Now the marker is visible, but billing-2 has already looked.
+      ru: Теперь маркер виден, но billing-2 уже всё проверил.
+  - billing-2: { do: mark }
+    say:
+      en: Without a key, nothing stops a second marker.
+      ru: Без ключа второму маркеру ничто не мешает.
+  - billing-2: { do: charge }
+  - billing-2: COMMIT
+    say:
+      en: Boris pays twice. When the result depends on which program is faster, that is called a race.
+      ru: Борис платит дважды. Когда результат зависит от того, какая программа успеет раньше, это называют гонкой.
+  - billing-1: { do: bookmark }
+  - billing-2: { do: bookmark }
+
+end:
+  tables:
+    billing.inbox: [[order-2], [order-2]]
+    billing.payments: [[order-2, Boris, 300], [order-2, Boris, 300]]
+  offsets:
+    billing: { orders: { 0: 1, 1: 1 } }
+  log: { orders: { 0: [order-2], 1: [order-2] } }
+  violates: [one-row-per-event]

@@ -1,0 +1,18 @@
+import { courseWords } from '../../../app/course-words.js';
+import { currentCourse } from '../../../course/current-course.js';
+import { withCheck } from '../../../course/progress.js';
+import type { CaseResult } from '../../../report/reporters/result.js';
+import { advisedCommand } from '../../advised-command.js';
+import { changeProgress, openProgressFile } from '../../progress.js';
+import { writeStderr } from '../../stderr.js';
+import { isInCi } from '../../terminal/terminal.js';
+import type { CheckFlags } from './check-flags.js';
+
+/** Keeps the result of a whole `check` with the student's progress. */
+export function recordCheck(results: readonly CaseResult[], { progress, course, lang }: CheckFlags): void {
+  if (!progress || isInCi(process.env)) return;
+  const score = { passed: results.filter(({ status }) => status === 'passed').length, total: results.length };
+  changeProgress(openProgressFile(process.env), currentCourse().id, (before) => withCheck(before, score));
+  if (process.stderr.isTTY)
+    writeStderr(`${courseWords().results.checkKept}\n  ${advisedCommand('results', { course, lang })}\n`);
+}

@@ -1,0 +1,25 @@
+import { words } from '../../../app/words.js';
+import type { LessonGrade } from '../../../grade/grade.js';
+import type { Finding } from '../../../report/reporters/result.js';
+import { visible } from '../../../text/visible.js';
+import { eventsOf } from '../../../trace/steps.js';
+
+/** A homework template answers `unknown` with this and its file. It is ASCII, so no console encoding can spoil it. */
+export const notWritten = 'not written yet in ';
+
+/** Replaces the findings of a lesson if the handler is still the template's: its violations would explain nothing. */
+export function unwrittenHandler({ failure }: LessonGrade): { readonly findings: Finding[] } | null {
+  const [first] = eventsOf(failure?.run.trace ?? [], 'concluded').filter(({ reason }) =>
+    reason?.startsWith(notWritten),
+  );
+  if (!first?.reason) return null;
+  const { advice, symptom } = words().examples.unwritten;
+  const file = visible(first.reason.slice(notWritten.length));
+  const place = { line: null, frame: [] };
+  return {
+    findings: [
+      { ...place, code: 'program', text: symptom, causeKey: notWritten },
+      { ...place, code: 'mistake', text: advice(file) },
+    ],
+  };
+}

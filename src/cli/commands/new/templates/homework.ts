@@ -1,0 +1,62 @@
+// The homework is made from the examples when it is handed out, so the two cannot drift apart.
+
+import { posix } from 'node:path';
+import { Bug } from '../../../../base/assert.js';
+import type { Language } from '../../../../model/text.js';
+import { notWritten } from '../../check/unwritten-handler.js';
+import { examples } from '../examples.js';
+import { russianComments, taskLines } from './homework-texts.js';
+import type { ExampleName } from './template.js';
+
+interface Blank {
+  /** Occurs first in the line that declares the handler. */
+  readonly signature: string;
+  readonly comment: string;
+  /** The body that the student replaces. It answers `unknown` with this reason. */
+  body(reason: string): string;
+}
+
+const blanks: Readonly<Record<ExampleName, Blank>> = {
+  go: { signature: 'func ProcessHistoryOnce(', comment: '//', body: () => '\treturn OutcomeUnknown, errNotWritten' },
+  typescript: {
+    signature: 'function processHistoryOnce(',
+    comment: '//',
+    body: (reason) => `  throw new Error('${reason}');`,
+  },
+  python: { signature: 'def process_history_once(', comment: '#', body: (reason) => `    return "unknown: ${reason}"` },
+  java: {
+    signature: 'String processHistoryOnce(',
+    comment: '    //',
+    body: (reason) => `        return "unknown: ${reason}";`,
+  },
+};
+
+/** A file of the example `name` as the student gets it. */
+export function homeworkFile(name: ExampleName, file: string, source: string, language: Language): string {
+  const { handler } = examples[name];
+  const { comment, body } = blanks[name];
+  const reason = notWritten + posix.basename(handler);
+  let text = source.replaceAll('\r\n', '\n');
+  if (file === handler) {
+    const { before, signature, after } = splitAtHandler(name, text);
+    const task = taskLines(name, language).map((line) => `${comment} ${line}`.trimEnd());
+    text = [...before, ...task, signature, body(reason), ...after].join('\n');
+  }
+  // In the handler's file, the import of `errors` would stop the build as soon as the student has a solution.
+  if (name === 'go' && file === 'main.go') text += `\nvar errNotWritten = errors.New("${reason}")\n`;
+  return language === 'ru' ? russianComments.reduce((result, [en, ru]) => result.replaceAll(en, ru), text) : text;
+}
+
+/** The lines of a source around its handler, without the comment above it. Indentation tells where the body ends. */
+export function splitAtHandler(name: ExampleName, source: string) {
+  const lines = source.split('\n');
+  const at = lines.findIndex((line) => line.includes(blanks[name].signature));
+  const signature = lines[at];
+  if (signature === undefined) throw new Bug(`the example ${name} has no handler`);
+  const next = lines.findIndex(
+    (line, index) => index > at && line !== '' && line.search(/\S/) <= signature.search(/\S/),
+  );
+  const end = lines.findLastIndex((line, index) => index < next && line !== '') + 1;
+  const before = lines.slice(0, lines.lastIndexOf('', at) + 1);
+  return { before, signature, body: lines.slice(at + 1, end), after: lines.slice(end) };
+}

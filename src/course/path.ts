@@ -1,0 +1,44 @@
+// Where a student is on the path of a course. The page uses this file too, so it needs no platform.
+
+import type { CourseProgress } from './progress.js';
+
+interface Named {
+  readonly id: string;
+}
+
+/** As much of a stop as its progress depends on. */
+export interface Stop<Entry extends Named = Named> {
+  readonly lesson: Entry;
+  readonly minutes: number;
+  readonly challenges: readonly Entry[];
+}
+
+export interface PathPlace<Entry> {
+  /** A lesson or a challenge. Undefined once all are read and won. */
+  readonly next: Entry | undefined;
+  readonly hasBegun: boolean;
+  readonly minutesLeft: number;
+}
+
+export function minutesOf(path: readonly Stop[]): number {
+  return path.reduce((sum, { minutes }) => sum + minutes, 0);
+}
+
+/** A challenge that the student has passed by is next again only after the last lesson. */
+export function placeOnPath<Entry extends Named>(
+  path: readonly Stop<Entry>[],
+  { done, wins = [] }: Pick<CourseProgress, 'done' | 'wins'>,
+): PathPlace<Entry> {
+  const isRead = ({ lesson }: Stop) => done.includes(lesson.id);
+  const notWon = (stop: Stop<Entry> | undefined) => stop?.challenges.filter(({ id }) => !wins.includes(id)) ?? [];
+  const unread = path.findIndex((stop) => !isRead(stop));
+  const latest = path[(unread < 0 ? path.length : unread) - 1];
+  // The lesson and each of its challenges take equal shares of a stop's minutes.
+  const sharesLeft = (stop: Stop<Entry>) =>
+    (Number(!isRead(stop)) + notWon(stop).length) / (1 + stop.challenges.length);
+  return {
+    next: notWon(latest)[0] ?? path[unread]?.lesson ?? path.flatMap(notWon)[0],
+    hasBegun: path.some((stop) => sharesLeft(stop) < 1),
+    minutesLeft: Math.ceil(path.reduce((sum, stop) => sum + stop.minutes * sharesLeft(stop), 0)),
+  };
+}

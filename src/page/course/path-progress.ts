@@ -1,0 +1,35 @@
+// Shows the reader's place on the path in the contents.
+
+import { placeOnPath } from '../../course/path.js';
+import type { CourseProgress } from '../../course/progress.js';
+import type { Language } from '../../model/text.js';
+import { pathWordings } from '../../wording/path-wordings.js';
+
+const stops = [...document.querySelectorAll<HTMLElement>('.path [data-minutes]')].map((card) => ({
+  lesson: { id: card.dataset.id ?? '', element: card },
+  minutes: Number(card.dataset.minutes),
+  challenges: [...card.querySelectorAll<HTMLElement>('[data-challenge]')].map((element) => ({
+    id: element.dataset.challenge ?? '',
+    element,
+  })),
+}));
+
+/** Returns the link to what is next, and a sentence on what is left. Null for a course without a path. */
+export function showPath(progress: CourseProgress) {
+  if (stops.length === 0) return null;
+  const words = pathWordings[document.documentElement.lang as Language];
+  const { next, hasBegun, minutesLeft } = placeOnPath(stops, progress);
+  for (const { lesson, challenges } of stops) {
+    for (const entry of [lesson, ...challenges]) entry.element.toggleAttribute('data-next', entry === next);
+    for (const { id, element } of challenges) {
+      const isWon = progress.wins?.includes(id) === true;
+      element.toggleAttribute('data-won', isWon);
+      element.querySelector('b')?.replaceChildren(isWon ? words.won : '');
+    }
+  }
+  return {
+    hasBegun,
+    next: next?.element.querySelector('a'),
+    summary: next ? `${words.title}: ${words.left(minutesLeft)}` : words.finished,
+  };
+}

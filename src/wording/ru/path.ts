@@ -1,0 +1,32 @@
+import type * as en from '../en/path.js';
+import { pluralize } from './pluralize.js';
+
+export const path = {
+  title: 'Маршрут',
+  size: (lessons, minutes) =>
+    `${pluralize(lessons, 'урок', 'урока', 'уроков')}, около ${pluralize(minutes, 'минуты', 'минут', 'минут')}`,
+  left: (minutes) => `осталось около ${minutes} мин`,
+  minutes: (minutes) => `${minutes} мин`,
+  finished: 'Маршрут пройден. На этом можно остановиться.',
+  end: 'Конец маршрута: на этом можно остановиться.',
+  deeper: 'Глубже',
+  deeperSize: (chapters, lessons) =>
+    `${pluralize(lessons, 'урок', 'урока', 'уроков')} в ${pluralize(chapters, 'главе', 'главах', 'главах')}; выбирайте то, что нужно вам`,
+  beforeChallenge: 'Задача:',
+  challenge: 'задача',
+  won: 'решена',
+  homework: (task) => `Домашнее задание, на потом: ${task}`,
+  next: {
+    challenge: { break: 'ваш ход: устройте сбой сами', mend: 'ваш ход: почините код' },
+    lesson: (number, all) => `следующий урок маршрута, ${number} из ${all}`,
+    homework: 'уже можно взяться за домашнее задание или отложить его на потом',
+    end: 'это конец маршрута, можно остановиться; остальные главы читайте, когда понадобятся',
+  },
+  menu: {
+    path: (size) => `маршрут: ${size} ...`,
+    deeper: 'глубже: остальные главы ...',
+    nextChallenge: (title) => `следующая задача: ${title}`,
+    whichStop: 'Какой этап? В конце маршрута можно остановиться.',
+    whichChapter: 'Какая глава?',
+  },
+} satisfies typeof en.path;

@@ -1,0 +1,51 @@
+import { gunzipSync } from 'node:zlib';
+import { expect, test, vi } from 'vitest';
+import { fileOf } from '../../../../src/app/lab/source.js';
+import { recordWin } from '../../../../src/cli/commands/course/lesson-record.js';
+import { labAssets } from '../../../../src/cli/commands/pages/lab-assets.js';
+import { openProgressFile } from '../../../../src/cli/progress.js';
+import { bundledText } from '../../../support/bundled.js';
+import { cli, inFolder } from '../../../support/cli.js';
+import { ownCourseFiles } from '../../../support/course.js';
+import { writeFiles } from '../../../support/write-files.js';
+
+const files = {
+  ...ownCourseFiles,
+  'course.yaml': `title: Evening
+path:
+  - { lesson: lessons/first.yaml, minutes: 5, challenge: [challenges/mine.yaml, lose-an-order] }
+chapters: []
+`,
+  'challenges/mine.yaml': bundledText('challenges/make-boris-pay-twice').replace(/^id: .*/m, 'id: mine'),
+};
+
+test("a teacher's path leads to its challenges, and test plays them", () =>
+  inFolder(async (cwd) => {
+    writeFiles(cwd, files);
+    const run = (...args: string[]) => cli([...args, '--course', 'course.yaml'], { cwd });
+    expect((await run('run', 'first')).out).toContain('inbox-sim run mine --course course.yaml');
+    expect((await run('show', 'mine')).code).toBe(0);
+    expect((await run('test', '--list')).out).toMatch(/first[\s\S]*mine[\s\S]*lose-an-order/);
+  }));
+
+test('the commands and the laboratory find a bundled challenge by its id', async () => {
+  const name = 'scenarios/challenges/save-boris.yaml';
+  expect((await cli(['show', 'save-boris'])).code).toBe(0);
+  expect((await cli(['test', '--list'])).out).toContain('save-boris');
+  expect(fileOf({ lesson: 'save-boris' }).name).toBe(name);
+  const manifest = JSON.parse(String(gunzipSync(await labAssets().files.get('files.json.gz')!())));
+  expect(Object.keys(manifest.files)).toContain(name);
+});
+
+test('the terminal stores a win only for a challenge of the course, and not with --no-progress', () =>
+  inFolder(async (folder) => {
+    vi.stubEnv('XDG_STATE_HOME', folder).stubEnv('CI', undefined);
+    try {
+      recordWin('duplicate-900', { progress: true });
+      recordWin('lose-an-order', { progress: false });
+      recordWin('save-boris', { progress: true });
+    } finally {
+      vi.unstubAllEnvs();
+    }
+    expect(openProgressFile({ XDG_STATE_HOME: folder }).read().wins).toEqual(['save-boris']);
+  }));

@@ -1,0 +1,76 @@
+import { afterAll, describe, expect, test } from 'vitest';
+import { present } from '../../src/base/assert.js';
+import { screensOf } from '../../src/page/player/screens.js';
+import { entrancesOf } from '../../src/picture/entrances.js';
+import { pictureOf } from '../../src/report/picture/picture.js';
+import { renderText } from '../../src/report/story/render.js';
+import { bundledScenario } from '../support/bundled.js';
+import { played } from '../support/played.js';
+import { openServer } from '../support/server.js';
+
+const PATH = [
+  'kafka-from-zero',
+  'inbox-saves-boris',
+  'duplicate-900',
+  'marker-without-payment',
+  'commit-lost-in-network',
+  'bookmark-before-payment',
+  'order-without-event',
+  'outbox-keeps-the-order',
+  'relay-sends-again',
+  'two-billings-race',
+  'poison-record',
+];
+
+const server = openServer();
+afterAll(() => server.close());
+
+async function firstBranch(id: string) {
+  const scenario = bundledScenario(id);
+  const runs = await played(scenario, null, server, { withPicture: true });
+  const run = present(runs[0], 'run');
+  const report = { scenario, runs, options: { target: id, variant: null, lang: 'en' } } as const;
+  return { report, picture: pictureOf(report, run, present(run.sessions, 'session history')) };
+}
+
+describe.each(PATH)('%s', (id) => {
+  test('takes at most 25 presses, and asks a question with answers', async () => {
+    const { moments } = (await firstBranch(id)).picture;
+    const presses = screensOf([moments]).length - 1;
+    expect(presses).toBeLessThanOrEqual(25);
+    expect(moments.some(({ question }) => question?.quiz)).toBe(true);
+  });
+
+  test('shows both ends of each request', async () => {
+    const { picture } = await firstBranch(id);
+    const entrances = entrancesOf(picture);
+    const early = picture.moments.flatMap(({ actor, message }, index) =>
+      [actor, message?.to].filter((member) => (entrances.get(member ?? '') ?? 0) > index + 1),
+    );
+    expect(early).toEqual([]);
+  });
+});
+
+test('a participant enters when it first acts or is named', async () => {
+  const entrances = async (id: string) => Object.fromEntries(entrancesOf((await firstBranch(id)).picture));
+  expect(await entrances('kafka-from-zero')).toEqual({ 'db:billing': 6 });
+  expect(await entrances('outbox-keeps-the-order')).toEqual({ relay: 6, ':kafka': 6, billing: 10, 'db:billing': 11 });
+});
+
+test('explain is not offered for a word that an earlier lesson has explained', async () => {
+  const offers = async (id: string) =>
+    renderText((await firstBranch(id)).report, { color: 0, tables: 'changed', columns: 80, offersTerms: true })
+      .match(/(?<=inbox-sim explain ).*/g)
+      ?.join(' ') ?? '';
+  expect(await offers('outbox-keeps-the-order')).toContain('outbox');
+  expect(await offers('relay-sends-again')).not.toContain('outbox');
+  expect(await offers('poison-record')).not.toMatch(/invariant|marker/);
+});
+
+test('beside a violation, the verdict says that the scenario shows a failure', async () => {
+  const { report, picture } = await firstBranch('kafka-from-zero');
+  const sentence = 'This is the failure that the scenario sets out to show.';
+  expect(picture.end.summary.en).toBe(sentence);
+  expect(renderText(report, { color: 0, tables: 'changed', columns: 80 })).toContain(sentence);
+  expect((await firstBranch('inbox-saves-boris')).picture.end.summary.en).toBe('The run ended as the scenario says.');
+});

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { challengesOf, lessonsOf } from '../../../src/course/course.js';
+import { bundledCourse } from '../../../src/course/current-course.js';
+import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
+import { startOpen } from './files.js';
+import { Player } from './player.js';
+
+const open = useBrowser();
+
+it('leads from the contents over a lesson to its challenge, and shows the place on the path', async () => {
+  const { address } = await startOpen(['--port', '0']);
+  const page = await open(address, { viewport: phone });
+  const player = new Player(page);
+  await page.getByText('11 lessons, about 90 minutes').waitFor();
+  await page.getByRole('link', { name: 'Start the first lesson' }).click();
+  await player.part('next').waitFor();
+  await player.walkTo('end');
+  await player.part('next').click();
+  await page.waitForURL(/make-boris-pay-twice\.html/);
+
+  await page.goto(address);
+  expect(await page.locator('.start').getAttribute('href')).toBe(`${address}make-boris-pay-twice.html#lang=en`);
+  expect(await page.locator('.intro .totals').textContent()).toBe('The path: about 86 min left');
+  expect([await axeFindings(page), await sidewaysScroll(page)]).toEqual([[], 0]);
+
+  const path = { ...bundledCourse(), chapters: [] };
+  const [done, wins] = [lessonsOf(path), challengesOf(path)].map((entries) => entries.map(({ id }) => id));
+  await page.evaluate(`localStorage.setItem('inbox-sim:progress:inbox-sim', '${JSON.stringify({ done, wins })}')`);
+  await page.reload();
+  expect(await page.locator('[data-won]').count()).toBe(11);
+  expect(await page.locator('.intro .totals').textContent()).toBe('The path is finished. You may stop here.');
+});

@@ -1,0 +1,62 @@
+// What counts as reading a lesson, and what the page shows on the way.
+
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { cli } from '../../support/cli.js';
+import { writeFiles } from '../../support/write-files.js';
+import { laptop, useBrowser } from './browser.js';
+import { serve, tempFolder } from './files.js';
+import { Player } from './player.js';
+
+const open = useBrowser();
+
+async function openLesson(id: string, address = '') {
+  const cwd = tempFolder();
+  writeFiles(cwd, { 'own.yaml': `id: own\ntitle: Own\nchapters: [{title: One, lessons: [${id}, poison-record]}]` });
+  expect((await cli(['site', 'public', '--course', 'own.yaml'], { cwd })).code).toBe(0);
+  const page = await open(`${await serve(join(cwd, 'public'))}${id}.html${address}`, { viewport: laptop });
+  const player = new Player(page);
+  await player.part('next').waitFor();
+  const progress = async () =>
+    JSON.parse(await page.evaluate<string>('localStorage.getItem("inbox-sim:progress:own") ?? "{}"'));
+  return { page, player, progress };
+}
+
+it('does not count an answer that the page has shown, or a jump to the end', async () => {
+  const { page, player, progress } = await openLesson('kafka-from-zero');
+  await player.walkTo('answers');
+  expect(await player.part('next').getAttribute('data-minor')).toBe('true');
+  await player.part('next').click();
+  await player.part('back').click();
+  await player.part('answers').nth(1).click();
+  await page.getByText('this try does not count').waitFor();
+  await page.keyboard.press('End');
+  await player.part('end').waitFor();
+  expect(await progress()).toEqual({});
+});
+
+it('counts a lesson at the end of its first branch, and offers the others', async () => {
+  const { page, player, progress } = await openLesson('dual-write-four-outcomes');
+  await player.walkTo('end');
+  expect((await progress()).done).toEqual(['dual-write-four-outcomes']);
+  expect(await player.part('next').textContent()).toContain('Next lesson');
+  await page.getByRole('button', { name: /Another ending/ }).click();
+  await page.getByText('Branch 2 of 4').waitFor();
+});
+
+it('brings in each card and lane when the story needs it, and moves none', async () => {
+  const { page, player } = await openLesson('outbox-keeps-the-order');
+  const [relay, shop] = [page.locator('[data-member=relay]'), page.locator('[data-member=shop]')];
+  const lane = page.locator('.time-names b', { hasText: /^relay$/ });
+  const left = (await shop.boundingBox())?.x;
+  expect([await relay.isVisible(), await lane.isVisible()]).toEqual([false, false]);
+  await player.walkTo('answers');
+  expect([await relay.isVisible(), await lane.isVisible()]).toEqual([true, true]);
+  expect((await shop.boundingBox())?.x).toBe(left);
+});
+
+it('shows all of "What to try next" on a laptop', async () => {
+  const { page } = await openLesson('outbox-keeps-the-order', '#lang=ru&at=end');
+  const [list, text] = [await page.locator('.end-next').boundingBox(), await page.locator('.side-text').boundingBox()];
+  expect(list && text && list.y + list.height <= text.y + text.height + 1).toBe(true);
+});
