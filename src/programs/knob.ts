@@ -24,7 +24,6 @@ export type KnobValues = Readonly<Record<string, string>>;
 
 /** Formats a value as a scenario would write it. */
 export function knobText({ range }: Knob, value: string): string {
-  if (range.kind === 'code') return value.trim().replace(/;?\s*\n\s*/g, '; ');
   return range.kind === 'duration' ? formatDuration(Number(value)) : value;
 }
 

@@ -65,7 +65,10 @@ export async function attack(
   }
 }
 
-const cannotPlay = (reason: string): Attack => ({ kind: 'undecided', why: challengeTexts.cannotPlay(reason) });
+const cannotPlay = (reason: string): Attack => ({
+  kind: 'undecided',
+  why: reason === 'limit' ? challengeTexts.endless : challengeTexts.cannotPlay(reason),
+});
 
 class Attacker {
   readonly #challenge: Challenge & { readonly kind: 'mend' };

@@ -16,6 +16,10 @@ export const challengeTexts = {
       ru: `Встроенный PostgreSQL не может проиграть это решение: ${why.ru}. На настоящем сервере оно вполне может быть верным. Попробуйте другой способ.`,
     };
   },
+  endless: {
+    en: 'A statement or a loop does not end, or makes too much data, so there is no verdict.',
+    ru: 'Какой-то запрос или цикл не заканчивается или создаёт слишком много данных, поэтому вердикта нет.',
+  },
   tooLarge: {
     en: 'No attack has succeeded so far, but there are too many to try them all. Make the code shorter.',
     ru: 'Пока ни одна атака не удалась, но их слишком много, чтобы перебрать все. Сократите код.',

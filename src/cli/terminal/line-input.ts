@@ -10,6 +10,7 @@ export class LineInput {
   /** True on a terminal, and after the first line. */
   #waitsForever: boolean;
   #isClosed = false;
+  #peeked: string | null = null;
 
   constructor(stdin: NodeJS.ReadStream) {
     this.#waitsForever = stdin.isTTY === true;
@@ -21,9 +22,17 @@ export class LineInput {
     };
   }
 
+  /** Waits like {@link next}, but leaves the line to it. */
+  async hasLine(): Promise<boolean> {
+    this.#peeked = await this.next();
+    return this.#peeked !== null;
+  }
+
   /** Returns null at the end of the input, or if the first line times out. */
   async next(): Promise<string | null> {
-    if (this.#isClosed) return null;
+    const peeked = this.#peeked;
+    this.#peeked = null;
+    if (peeked !== null || this.#isClosed) return peeked;
     const line = this.#lines.next();
     const result = this.#waitsForever ? await line : await Promise.race([line, timeout(firstLineMilliseconds)]);
     this.#waitsForever = true;

@@ -3,6 +3,7 @@ import { PassThrough } from 'node:stream';
 import { input, select } from '@inquirer/prompts';
 import { words } from '../../app/words.js';
 import { paintFor } from '../../text/paint.js';
+import { visible } from '../../text/visible.js';
 import { exitCodes } from '../exit-codes.js';
 import { LineInput } from './line-input.js';
 import { PromptCancelled, PromptLeft } from './prompt-cancelled.js';
@@ -30,12 +31,22 @@ export interface Prompter {
   input(message: string, defaultText?: string, findProblem?: (text: string) => string | null): Promise<string>;
 }
 
+export interface TextPrompter extends Prompter {
+  /** Reads a long line, which begins as `text` where the terminal can edit it. */
+  edit(message: string, text: string): Promise<string>;
+}
+
 /** With `plain`, prompts never redraw the screen, which suits screen readers and slow connections. */
-export function createPrompter(plain: boolean): Prompter {
+export function createPrompter(plain: boolean): TextPrompter {
   return plain || process.env.TERM === 'dumb' ? new LinePrompter() : menuPrompter;
 }
 
-const menuLines = 12;
+/** Takes its answers from a pipe, and prints them, so that the output reads like a session. */
+export function pipedPrompter(lines: LineInput): TextPrompter {
+  return new LinePrompter(lines);
+}
+
+export const menuLines = 12;
 /** Arrow keys start with Esc too. Node's default wait for the rest, half a second, feels like a hang. */
 const escapeMilliseconds = 100;
 
@@ -44,7 +55,7 @@ function asksToLeave(text: string): boolean {
   return ['q', 'й', '\u001b'].includes(text.trim().toLowerCase());
 }
 
-const menuPrompter: Prompter = {
+const menuPrompter: TextPrompter = {
   choose: <T>(message: string, all: readonly Choice<T>[], defaultValue?: T | null, mark?: string) => {
     const { keys, unavailable } = words().prompts;
     const choices = all.map(({ disabled, ...choice }) => ({ ...choice, disabled: disabled ? `(${disabled})` : false }));
@@ -54,20 +65,28 @@ const menuPrompter: Prompter = {
     const config = { message, choices, theme, pageSize: menuLines, loop: false, ...preselected };
     return runPrompt((context) => select<T>(config, context), asksToLeave);
   },
-  input: async (message, defaultText, findProblem = () => null) => {
-    const validate = (text: string) => asksToLeave(text) || (findProblem(text) ?? true);
-    const { heading, quiet } = paintFor(displayOf(process.stdout, process.env, false).color);
-    const hint = quiet(`(${words().prompts.leaveText})`);
-    const style = { message: (text: string, status: string) => heading(text) + (status === 'done' ? '' : ` ${hint}`) };
-    const config = { message, validate, theme: { style }, ...(defaultText ? { default: defaultText } : {}) };
-    const text = await runPrompt(
-      (context) => input(config, context),
-      () => false,
-    );
-    if (asksToLeave(text)) throw new PromptLeft();
-    return text;
-  },
+  input: (message, defaultText, findProblem) => readText(message, defaultText, findProblem, false),
+  edit: (message, text) => readText(message, text, undefined, true),
 };
+
+async function readText(
+  message: string,
+  defaultText: string | undefined,
+  findProblem: ((text: string) => string | null) | undefined,
+  isEdited: boolean,
+): Promise<string> {
+  const validate = (text: string) => asksToLeave(text) || (findProblem?.(text) ?? true);
+  const { heading, quiet } = paintFor(displayOf(process.stdout, process.env, false).color);
+  const hint = quiet(`(${words().prompts.leaveText})`) + (isEdited ? '\n' : '');
+  const style = { message: (text: string, status: string) => heading(text) + (status === 'done' ? '' : ` ${hint}`) };
+  const config = { message, validate, theme: { style }, ...(defaultText ? { default: defaultText } : {}) };
+  const text = await runPrompt(
+    (context) => input({ ...config, prefill: isEdited ? 'editable' : 'tab' }, context),
+    () => false,
+  );
+  if (asksToLeave(text)) throw new PromptLeft();
+  return text;
+}
 
 async function runPrompt<T>(
   ask: (context: { readonly signal: AbortSignal }) => Promise<T>,
@@ -100,8 +119,12 @@ async function runPrompt<T>(
   }
 }
 
-class LinePrompter implements Prompter {
-  #lines: LineInput | null = null;
+class LinePrompter implements TextPrompter {
+  #lines: LineInput | null;
+
+  constructor(private readonly piped: LineInput | null = null) {
+    this.#lines = piped;
+  }
 
   async choose<T>(message: string, choices: readonly Choice<T>[], defaultValue?: T | null): Promise<T> {
     const enabled = choices.filter(({ disabled }) => !disabled);
@@ -128,11 +151,16 @@ class LinePrompter implements Prompter {
     return this.#read(`${message} (${words().prompts.leaveLine})`, defaultText, findProblem);
   }
 
+  edit(message: string, text: string): Promise<string> {
+    return this.input(message, text);
+  }
+
   async #read(message: string, defaultText: string, findProblem: (text: string) => string | null): Promise<string> {
     this.#lines ??= new LineInput(process.stdin);
     for (;;) {
       process.stdout.write(`${message}${defaultText === '' ? '' : ` [${defaultText}]`}: `);
       const line = await this.#lines.next();
+      if (this.piped) process.stdout.write(`${visible(line ?? '')}\n`);
       if (line === null) throw new PromptCancelled(exitCodes.success);
       if (asksToLeave(line)) throw new PromptLeft();
       const text = line.trim() || defaultText;

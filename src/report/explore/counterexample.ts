@@ -9,6 +9,8 @@ import { eventsOf, stepsOf } from '../../trace/steps.js';
 import { programFailureText } from '../../wording/program-failure.js';
 import type { Wording } from '../../wording/wordings.js';
 import { stepHeading } from '../narration/heading.js';
+import { operationName } from '../narration/reply.js';
+import { isWritten } from '../narration/written.js';
 import { stepOf } from '../story/verdicts.js';
 import { numberedOperation } from './matrix.js';
 import { describeMistake, ownMistakesOf } from './mistakes.js';
@@ -43,8 +45,10 @@ export function summarizeSteps(
 ): StepSummary[] {
   const sent = eventsOf(run.trace, 'operation').filter(({ arrived }) => !arrived);
   // Number a repeated operation, such as a second commit, the same way as `matrix.ts` does.
-  const nameOf = ({ id, actor, unit, name }: OperationDone) => {
+  const nameOf = (operation: OperationDone) => {
+    const { id, actor, unit, name } = operation;
     const program = scenario.processes.find((each) => each.name === actor)?.program ?? '';
+    if (name === 'sql' && isWritten(program)) return operationName(operation);
     const same = sent.filter((each) => each.actor === actor && each.unit === unit && each.name === name);
     return numberedOperation(
       { program, operation: name, occurrence: same.findIndex((each) => each.id === id) + 1 },

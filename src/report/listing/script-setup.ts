@@ -13,11 +13,12 @@ import { excerpt } from '../../text/excerpt.js';
 import { paragraph, widthOf } from '../../text/layout.js';
 import { visible } from '../../text/visible.js';
 import type { Wording } from '../../wording/wordings.js';
+import { isWritten } from '../narration/written.js';
 import { rowText } from './expectation-text.js';
 
 interface Entry {
   readonly text: string;
-  /** Lines of a schema, printed between the text and the details. */
+  /** Lines of a schema or of code, printed between the text and the details. */
   readonly sql?: readonly string[];
   readonly details: readonly string[];
 }
@@ -57,7 +58,13 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
         return { text: `${event.name}: ${parts.join(', ')}`, details: [value ?? script.tombstone] };
       }),
     ],
-    [script.processes, processes.map((process) => entry(processText(process, wording)))],
+    [
+      script.processes,
+      processes.map((process) => ({
+        ...entry(processText(process, wording)),
+        sql: process.knobs.code?.trimEnd().split('\n') ?? [],
+      })),
+    ],
     [script.actors, actors.map((actor) => entry(actorText(actor, wording)))],
     [
       script.customInvariants,
@@ -152,12 +159,12 @@ function processText(spec: ProcessSpec, wording: Wording): string {
   const { name, program, variant, database, consumer, topic, producer, knobs } = spec;
   const changedKnobs = programOf(spec).knobs.flatMap((knob) => {
     const value = knobs[knob.name];
-    if (value === undefined || value === knob.initial) return [];
+    if (value === undefined || value === knob.initial || knob.range.kind === 'code') return [];
     return `${knob.name} ${knobText(knob, value)}`;
   });
   const parts = [
     `program ${program}`,
-    `variant ${variant}`,
+    ...(isWritten(program) ? [] : [`variant ${variant}`]),
     ...(database === null ? [] : [`database ${database}`]),
     ...(consumer ? consumerParts(consumer, wording) : []),
     ...(topic === null ? [] : [`topic ${topic}`]),

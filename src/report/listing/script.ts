@@ -9,6 +9,7 @@ import { excerpt } from '../../text/excerpt.js';
 import { padEnd, paragraph } from '../../text/layout.js';
 import { wordings } from '../../wording/wordings.js';
 import { scenarioHeading } from '../narration/heading.js';
+import { isWritten } from '../narration/written.js';
 import { expectationTexts, stateTexts } from './expectation-text.js';
 import { setupLines } from './script-setup.js';
 import { stepText } from './step-text.js';
@@ -37,12 +38,17 @@ export function renderScript(scenario: Scenario, language: Language, columns: nu
   return `${lines.join('\n')}\n`;
 }
 
+/** A written program has nothing to choose: the setup lists its code. */
+function programsWithChoices(processes: Scenario['processes']) {
+  return programs.filter(({ name }) => !isWritten(name) && processes.some(({ program }) => program === name));
+}
+
 /** The variants of each program in the scenario; a star marks those that its processes run. */
 function variantLines({ processes }: Scenario, language: Language, columns: number): string[] {
   const wording = wordings[language];
   // A process can combine several variants, as in `a+b`.
   const active = new Set(processes.flatMap(({ variant }) => variant.split('+')));
-  const used = programs.filter(({ name }) => processes.some(({ program }) => program === name));
+  const used = programsWithChoices(processes);
   return used.flatMap(({ name: program, summary: description, variants }) => {
     const heading = used.length > 1 ? paragraph(`${program}: ${description[language]}`, 0, columns) : [];
     const lines = variants.flatMap(({ name, correct, summary }) => {
@@ -55,7 +61,7 @@ function variantLines({ processes }: Scenario, language: Language, columns: numb
 
 /** The knobs of each program in the scenario, with their possible values. */
 function knobLines({ processes }: Scenario, language: Language, columns: number): string[] {
-  const used = programs.filter(({ name }) => processes.some(({ program }) => program === name));
+  const used = programsWithChoices(processes);
   const lines = used.flatMap(({ name, knobs }) =>
     knobs.flatMap((knob) => {
       const { range, summary } = knob;

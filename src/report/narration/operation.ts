@@ -11,7 +11,8 @@ import type { Line, Moment, Request, StepContext } from './moment.js';
 import { partitionNote, recordList } from './places.js';
 import { causeOf, clientRefusalText, isImmediateSuccess, operationName, replyOf, replyText } from './reply.js';
 import { bothSides, isOneWay } from './sides.js';
-import { sqlValue } from './sql.js';
+import { sqlText, sqlValue } from './sql.js';
+import { runsWrittenCode } from './written.js';
 
 /** `caused` is the broker's reaction to a transactional call. */
 export function operationMoment(request: Request, context: StepContext, caused: readonly Moment[]): Moment {
@@ -44,9 +45,10 @@ export function operationMoment(request: Request, context: StepContext, caused: 
         aborted.length > 0
           ? [format.wording.kafka.skipsAborted(recordList(aborted, world, format), aborted.length)]
           : [];
+      const ended = endsCode(request) ? [format.wording.moments.world.endsCode(actor)] : [];
       return [
         ...caused.flatMap(({ brief }) => brief(format)),
-        ...[...skipped, ...recordNotes(request, format)].map((text): Line => ({ text, tone: 'quiet' })),
+        ...[...skipped, ...ended, ...recordNotes(request, format)].map((text): Line => ({ text, tone: 'quiet' })),
         ...(gap === null ? [] : [{ text: format.words.awaitsGap(actor, gap), tone: 'warning' } as const]),
       ];
     },
@@ -110,6 +112,18 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
   ];
 }
 
+/** For a consumer, the moment of its retry says so. */
+function endsCode({ operation: { actor, name, client }, world }: Request): boolean {
+  const hasFailed = (client === 'error' || client === 'no-reply') && name !== 'rollback';
+  return hasFailed && runsWrittenCode(actor, world) && world.processes.get(actor)?.group === null;
+}
+
+/** The reader of written code knows a statement by its text. */
+function fullName({ operation, world }: Request): string {
+  const { actor, sql } = operation;
+  return sql && runsWrittenCode(actor, world) ? sqlText(sql) : operationName(operation);
+}
+
 function successSentence(request: Request, format: Formatter): string {
   const { does } = format.wording.moments;
   const { operation, session } = request;
@@ -125,10 +139,10 @@ function successSentence(request: Request, format: Formatter): string {
   if (name === 'leave') return does.leave(session);
   if (name === 'fetch') return does.fetch(session, reply);
   if (name === 'effect') return does.effect(session, subject?.endsWith(reply) ? subject : `${subject} ${reply}`);
-  if (reply === '') return does.run(session, operationName(operation));
+  if (reply === '') return does.run(session, fullName(request));
   if (name === 'produce') return does.produce(session, subject ?? '', reply);
   if (name === 'commit-offset') return does.commitOffset(session, reply);
-  return `${does.run(session, operationName(operation))} → ${reply}`;
+  return `${does.run(session, fullName(request))} → ${reply}`;
 }
 
 /** Describes a failed, waiting or late operation. */
@@ -137,7 +151,7 @@ function failureSentence(request: Request, format: Formatter): string {
   const { operation, session } = request;
   const { client, server, blockedBy, fault, arrived, resumed, sql } = operation;
   const { words } = format;
-  const name = operationName(operation);
+  const name = fullName(request);
   if (client === 'waiting' && blockedBy) return does.wait(session, name, blockedBy.join(', '));
   if (client === 'not-sent' && operation.name === 'rollback') return does.cannotRollBack(session);
   if (isLocalCall(operation.name) && client === 'crashed') return `${session}: ${name}: ${causeOf(operation, format)}`;

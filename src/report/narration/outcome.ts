@@ -1,11 +1,14 @@
 import type { RecordConcluded } from '../../trace/event.js';
 import { runsOwnProgram } from '../../trace/own-program.js';
 import { checkpointStatus } from '../../trace/step-facts.js';
+import { alone } from './background.js';
 import type { Line, Moment, StepContext, Write } from './moment.js';
 import { errorText, operationName } from './reply.js';
+import { runsWrittenCode } from './written.js';
 
 /** What a consumer concludes about a record, and what that means for the committed offset. */
-export function outcomeMoment(event: RecordConcluded, { began, world, own, unit }: StepContext): Moment {
+export function outcomeMoment(event: RecordConcluded, { began, world, own, unit }: StepContext): Moment | null {
+  if (runsWrittenCode(event.process, world)) return retryMoment(event);
   const { process, outcome, record, reason, errorFrom } = event;
   const operations = unit(process, event.unit);
   const isActor = event.unit === 0;
@@ -49,4 +52,13 @@ export function outcomeMoment(event: RecordConcluded, { began, world, own, unit 
       return isSkipped ? [{ text: wording.checkpointPasses(status.past), tone: 'bad' }] : [];
     },
   };
+}
+
+/** Written code returns nothing, so only its retry is news. */
+function retryMoment(event: RecordConcluded): Moment | null {
+  if (event.outcome !== 'unknown') return null;
+  const text: Write<string> = (format) =>
+    format.wording.moments.world.retries(event.process, format.record(event.record));
+  const moment = alone(event, event.process, ({ wording }) => wording.moments.labels.retry, text);
+  return { ...moment, kind: 'outcome', brief: (format) => [{ text: text(format), tone: 'warning' }] };
 }

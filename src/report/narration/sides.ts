@@ -9,6 +9,7 @@ import type { Wording } from '../../wording/wordings.js';
 import type { Formatter } from '../formatter.js';
 import type { Request } from './moment.js';
 import { errorText, isEmptyTransaction, replyOf } from './reply.js';
+import { runsWrittenCode } from './written.js';
 
 export interface OperationFacts extends Request {
   /** The session's transaction after the operation. It is `lost` if it was rolled back because the session ended. */
@@ -79,6 +80,7 @@ export function clientKnows(facts: OperationFacts, format: Formatter): string {
     case 'no-reply':
       if (operation.name === 'fetch') return client.noRecords;
       if (operation.name === 'produce') return client.unknownRecord;
+      if (operation.name === 'sql' && runsWrittenCode(operation.actor, facts.world)) return client.unknown('SQL');
       return operation.name === 'commit' || operation.name === 'commit-transaction'
         ? client.unknownCommit
         : client.unknown(operation.name);

@@ -10,6 +10,7 @@ import { WorldState } from '../../trace/world-state.js';
 import { stepHeading } from '../narration/heading.js';
 import { isIdleDrain, Narrator } from '../narration/narrator.js';
 import { foresightOf } from '../narration/violation.js';
+import { isWritten } from '../narration/written.js';
 import type { Report } from '../report.js';
 import { branchTitle } from '../story/branches.js';
 import { withAuthor } from './author.js';
@@ -72,8 +73,9 @@ function variantSummary({ scenario, options }: Report, cast: ReadonlySet<string>
   const own = ownVariants(scenario)
     .filter(({ name }) => name === options.variant)
     .map((variant) => ({ variant, processes: [] }));
+  const named = scenario.processes.flatMap(({ name, program }) => (cast.has(name) && !isWritten(program) ? name : []));
   const running = runningVariants(scenario, options.variant)
-    .map(({ variant, processes }) => ({ variant, processes: processes.filter((name) => cast.has(name)) }))
+    .map(({ variant, processes }) => ({ variant, processes: processes.filter((name) => named.includes(name)) }))
     .filter(({ processes }) => processes.length > 0);
   const all = [...own, ...running];
   const notable = all.filter(({ variant }) => !variant.correct || variant.name === options.variant);

@@ -10,6 +10,7 @@ import type { Line, Moment, Request } from '../narration/moment.js';
 import type { NarratedStep } from '../narration/narrator.js';
 import { operationBrief } from '../narration/operation.js';
 import { sqlText } from '../narration/sql.js';
+import { runsWrittenCode } from '../narration/written.js';
 
 const shownCounts = limits.report;
 
@@ -127,9 +128,9 @@ function layOut({ text, tone, sign }: Line, prefix: string, format: Formatter): 
   return tone === 'done' || tone === 'plain' ? lines : lines.map(paint[tone]);
 }
 
-/** `--sql` shows a program's statements, except one-word ones such as COMMIT. An own program needs no flag. */
+/** `--sql` shows a program's statements, except one-word ones such as COMMIT. Own and written code needs no flag. */
 function sqlLines({ operation: { actor, unit, sql, arrived }, world }: Request, format: Formatter): string[] {
-  const isWanted = format.options.sql || runsOwnProgram(actor, world);
+  const isWanted = format.options.sql || runsOwnProgram(actor, world) || runsWrittenCode(actor, world);
   return isWanted && unit > 0 && sql?.text.includes(' ') && !arrived ? format.sql(sqlText(sql), indent + 2) : [];
 }
 

@@ -14,6 +14,7 @@ import type { NarratedStep } from '../narration/narrator.js';
 import { partitionNote, transactionNote } from '../narration/places.js';
 import { isImmediateSuccess, replyText } from '../narration/reply.js';
 import { sqlText } from '../narration/sql.js';
+import { runsWrittenCode } from '../narration/written.js';
 import { momentLines } from './moment-lines.js';
 
 /** Results are right-aligned to this column at most, to keep them near their headings on a wide terminal. */
@@ -102,7 +103,9 @@ function resultOf(step: NarratedStep, world: WorldState, format: Formatter): Hea
           ],
     );
   }
-  const outcomes = eventsOf(step.events, 'concluded').filter(({ process }) => process === actor);
+  const outcomes = eventsOf(step.events, 'concluded').filter(
+    ({ process }) => process === actor && !runsWrittenCode(process, world),
+  );
   const concluded = outcomes.length === 1 && subject.until !== 'idle' ? outcomes[0] : undefined;
   if (concluded) {
     events.push(concluded);

@@ -32,3 +32,10 @@ export interface RunFlags extends LimitOptions, ProgramFlags {
   /** False with `--no-progress`. */
   readonly progress?: boolean;
 }
+
+/** With one of these flags, a challenge is an ordinary scenario. */
+export function asksForReport(flags: RunFlags): boolean {
+  const { format, tables, variant, branch, sql, payloads, out, postgres, replay, predict, step, program } = flags;
+  const others = [variant, branch, sql, payloads, out, postgres, replay, predict, step, program];
+  return format !== 'text' || tables !== 'changed' || others.some((flag) => flag !== undefined);
+}

@@ -35,7 +35,7 @@ import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
 import { HeldEvents } from './held-events.js';
-import type { RunFlags } from './run-flags.js';
+import { asksForReport, type RunFlags } from './run-flags.js';
 import { RunProgress } from './run-progress.js';
 import type { Stepper } from './stepper.js';
 
@@ -53,6 +53,8 @@ interface RunContext {
 export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<number> {
   const { file, flags, lang } = command;
   const original = await loadAndWarn(file, lang, flags);
+  if (original.scenario.challenge && !asksForReport(flags))
+    return (await import('../challenge/challenge.js')).playChallenge(command, original);
   const written = flags.replay === undefined ? original : await loadReplay(original, flags.replay, flags);
   const loaded = applyProgramFlags(written, flags);
   const { scenario } = loaded;

@@ -1,0 +1,60 @@
+import type { Attack } from '../../../app/challenge/attack.js';
+import { loadFile } from '../../../app/load.js';
+import { present } from '../../../base/assert.js';
+import { runBranch } from '../../../engine/run.js';
+import { endTableLines, harmOf } from '../../../report/challenge/ending.js';
+import { partLines } from '../../../report/challenge/parts.js';
+import { storyLines } from '../../../report/challenge/short-story.js';
+import type { Challenge } from '../../../scenario/challenge.js';
+import type { Draft } from './draft.js';
+import type { GameContext } from './game.js';
+
+export type MendChallenge = Challenge & { readonly kind: 'mend' };
+
+export async function showAttack(
+  end: Attack,
+  challenge: MendChallenge,
+  draft: Draft,
+  context: GameContext,
+): Promise<void> {
+  const { screen, loaded } = context;
+  const { format } = screen;
+  const { paint, language } = format;
+  const texts = screen.texts.attack;
+  if (end.kind === 'lost') await showLoss(end, context);
+  else if (end.kind === 'undecided') screen.say(`○ ${texts.undecided} ${end.why[language]}`, paint.warning);
+  else if (end.kind === 'won')
+    screen.show([
+      ...format.item(`✓ ${texts.won(BigInt(end.schedules).toLocaleString(language))}`, 0).map(paint.good),
+      ...format.prose(texts.schedule(challenge.maxFaults), 2).map(paint.quiet),
+    ]);
+  else {
+    const part = challenge.parts.find(({ id }) => id === end.part);
+    if (part) screen.show(partLines(part, draft.textOf(part), loaded.scenario, format, end.line ?? undefined));
+    const place = end.line === null ? '' : `${screen.texts.editor.line(end.line)}: `;
+    screen.show([
+      ...format.item(`✗ ${texts.mistake}`, 0).map(paint.bad),
+      ...format.prose(place + end.why[language], 2),
+    ]);
+  }
+}
+
+async function showLoss(
+  end: Attack & { readonly kind: 'lost' },
+  { screen, loaded, server }: GameContext,
+): Promise<void> {
+  const { format } = screen;
+  const { lost, otherInput } = screen.texts.attack;
+  const { scenario } = loadFile({ ...loaded.file, text: end.source }, loaded.lang);
+  const branch = present(scenario.branches.find(({ name }) => name === end.branch) ?? scenario.branches[0], 'branch');
+  // `violates` describes the start.
+  const played = { ...branch, end: { ...branch.end, violates: null } };
+  const run = await runBranch(scenario, played, await server(), { withPicture: true });
+  screen.show([format.paint.heading(lost(end.faults)), ...storyLines(scenario, run, 'start', format)]);
+  screen.show(endTableLines(run, format));
+  const harm = harmOf(run, format);
+  screen.show([
+    ...(harm ? format.item(`✗ ${harm}`, 0).map(format.paint.bad) : []),
+    ...(end.isOtherInput ? format.prose(otherInput, 2) : []),
+  ]);
+}

@@ -1,0 +1,127 @@
+import {
+  type BreakChallenge,
+  editOf,
+  type MoveTarget,
+  scoreOf,
+  startOf,
+  targetsOf,
+} from '../../../app/challenge/moves.js';
+import { endTableLines, insteadOf } from '../../../report/challenge/ending.js';
+import { isSameUnit, operationLabel, placedLabel } from '../../../report/challenge/operations.js';
+import { goalLines, partLines } from '../../../report/challenge/parts.js';
+import { storyLines } from '../../../report/challenge/short-story.js';
+import { type EditedRun, withEdit } from '../../../stepping/edited-run.js';
+import type { OperationDone } from '../../../trace/event.js';
+import { eventsOf } from '../../../trace/steps.js';
+import type { Choice } from '../../terminal/prompter.js';
+import type { Game, GameContext } from './game.js';
+import { Hints } from './hints.js';
+import type { Action } from './screen.js';
+
+/** "Break it": the student puts faults on operations. */
+export class BreakGame implements Game {
+  isWon = false;
+  readonly #hints: Hints;
+  #start: EditedRun | null = null;
+  /** The run after each move. */
+  #moves: EditedRun[] = [];
+
+  constructor(
+    private readonly context: GameContext,
+    private readonly challenge: BreakChallenge,
+  ) {
+    this.#hints = new Hints(challenge, context.screen, () => this.#solutionLines());
+  }
+
+  get isOwnWork(): boolean {
+    return !this.#hints.hasShownSolution;
+  }
+
+  showStart(): undefined {
+    const { screen, loaded } = this.context;
+    screen.show(goalLines(loaded.scenario, this.challenge, screen.format));
+    for (const part of this.challenge.parts.filter(({ kind }) => kind === 'code'))
+      screen.show(partLines(part, part.start, loaded.scenario, screen.format));
+    screen.show(this.#hints.lines());
+  }
+
+  async chooseAction(): Promise<Action> {
+    const { screen } = this.context;
+    const { menu, moves } = screen.texts;
+    const current = this.#moves.at(-1) ?? (await this.#calmRun());
+    const operations = targetsOf(current, this.challenge).map(
+      (target, at, all): Choice<Action> => ({
+        value: () => this.#move(current, target),
+        name:
+          (isSameUnit(all[at - 1]?.operation, target.operation) ? '  ' : '') +
+          operationLabel(target.operation, screen.format),
+        short: this.#label(target.operation, current),
+      }),
+    );
+    const last = [
+      { value: () => this.showStart(), name: menu.overview },
+      { value: () => true, name: menu.quit },
+    ];
+    const { length } = this.#moves;
+    if (length === 0) return screen.choose(moves.where, [...operations, this.#hints.choice(), ...last]);
+    return screen.choose(moves.further, [
+      { value: () => this.#keepMoves(length - 1), name: moves.undo },
+      ...(length > 1 ? [{ value: () => this.#keepMoves(0), name: menu.restart }] : []),
+      this.#hints.choice(),
+      ...operations,
+      ...last,
+    ]);
+  }
+
+  async #calmRun(): Promise<EditedRun> {
+    this.#start ??= await startOf(this.context.loaded, await this.context.server());
+    return this.#start;
+  }
+
+  #label(operation: OperationDone, { run }: EditedRun): string {
+    return placedLabel(operation, eventsOf(run.trace, 'operation'), this.context.screen.format);
+  }
+
+  #keepMoves(count: number): undefined {
+    const { screen } = this.context;
+    this.#moves = this.#moves.slice(0, count);
+    screen.say(screen.texts.moves.undone(count));
+  }
+
+  async #move(current: EditedRun, { at, operation, faults }: MoveTarget): Promise<undefined> {
+    const { screen, server } = this.context;
+    const { format, texts } = screen;
+    const fault = await screen.choose(texts.moves.how, [
+      ...faults.map((kind) => ({ value: kind, name: texts.moves.faults[kind](operation.actor) })),
+      { value: null, name: texts.menu.back },
+    ]);
+    if (fault === null) return;
+    const next = await withEdit(current, { kind: 'fault', at, fault }, await server());
+    if (next.edits.at(-1)?.leftOut) return void screen.say(texts.moves.impossible, format.paint.warning);
+    this.#moves.push(next);
+    const { isWon, moves } = scoreOf(next, this.challenge);
+    this.isWon = isWon;
+    screen.show(storyLines(next.scenario, next.run, 'fault', format));
+    screen.show(endTableLines(next.run, format));
+    if (isWon) screen.say(`✓ ${texts.moves.won(moves, this.challenge.solution.length)}`, format.paint.good);
+    else
+      screen.say(
+        `○ ${texts.moves.missed(insteadOf(next.run, (await this.#calmRun()).run, format))}`,
+        format.paint.warning,
+      );
+  }
+
+  async #solutionLines(): Promise<string[]> {
+    const { format, texts } = this.context.screen;
+    const lines: string[] = [];
+    let current = await this.#calmRun();
+    for (const move of this.challenge.solution) {
+      const next = await withEdit(current, editOf(move), await this.context.server());
+      const operation = next.edits.at(-1)?.operation;
+      const label = operation ? this.#label(operation, current) : move.operation;
+      lines.push(...format.item(texts.moves.move(label, texts.moves.faults[move.fault](move.actor)), 0));
+      current = next;
+    }
+    return lines;
+  }
+}

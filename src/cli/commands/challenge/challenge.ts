@@ -1,0 +1,95 @@
+import type { LoadedScenario } from '../../../app/load.js';
+import { present } from '../../../base/assert.js';
+import { currentCourse } from '../../../course/current-course.js';
+import { Formatter } from '../../../report/formatter.js';
+import { nextOnPath } from '../../../report/story/course-suggestions.js';
+import { visible } from '../../../text/visible.js';
+import { advisedCommand, pathWord } from '../../advised-command.js';
+import { exitCodes } from '../../exit-codes.js';
+import { LineInput } from '../../terminal/line-input.js';
+import { pagerPrompt } from '../../terminal/pager.js';
+import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
+import { createPrompter, pipedPrompter } from '../../terminal/prompter.js';
+import { displayOf, isInCi } from '../../terminal/terminal.js';
+import { recordWin } from '../course/lesson-record.js';
+import { withReportOutput } from '../report-output.js';
+import type { RunFlags } from '../run/run-flags.js';
+import type { ScenarioCommand } from '../scenario-command.js';
+import { BreakGame } from './break-game.js';
+import { draftPath } from './draft.js';
+import { type Game, type GameContext, playToEnd } from './game.js';
+import { MendGame } from './mend-game.js';
+import { Screen } from './screen.js';
+
+type Command = ScenarioCommand<RunFlags>;
+
+/** `run` of a scenario with a challenge. Returns the exit code, which is inconclusive if the student leaves without a win. */
+export function playChallenge(command: Command, loaded: LoadedScenario): Promise<number> {
+  const { flags, lang } = command;
+  const { stdin, stdout, env } = process;
+  return withReportOutput(command, [], async (output) => {
+    const piped = stdin.isTTY ? null : new LineInput(stdin);
+    const isTerminal = !piped && stdout.isTTY === true && !isInCi(env);
+    const isPlain = !isTerminal || flags.plain === true || env.TERM === 'dumb';
+    const format = new Formatter(lang, { ...displayOf(stdout, env, false), tables: 'changed' });
+    const prompter = piped ? pipedPrompter(piped) : createPrompter(isPlain);
+    const screen = new Screen(format, output, prompter, isPlain, pagerPrompt(flags, lang));
+    const server = async () => (await command.engine).server;
+    const game = newGame({ loaded, screen, server }, isTerminal && flags.progress !== false);
+    try {
+      game.showStart();
+      if (!isTerminal) await screen.flush();
+      const isPlayed = isTerminal || (await piped?.hasLine());
+      if (isPlayed && piped) output.write('\n');
+      if (isPlayed) await playToEnd(game).catch(unlessQuit);
+      if (!isPlayed) showHowToPlay(command, screen);
+      else if (game.isWon) finishWin(command, loaded, game, screen);
+      else game.showFarewell?.();
+      await screen.flush().catch(unlessQuit);
+      await output.finish();
+      return isPlayed && !game.isWon ? exitCodes.inconclusive : exitCodes.success;
+    } finally {
+      piped?.close();
+    }
+  });
+}
+
+function newGame(context: GameContext, keepsDraft: boolean): Game {
+  const { scenario } = context.loaded;
+  const challenge = present(scenario.challenge, 'challenge');
+  if (challenge.kind === 'break') return new BreakGame(context, challenge);
+  return new MendGame(context, challenge, keepsDraft ? draftPath(scenario.id, challenge.parts) : null);
+}
+
+/** Esc, `q` and the end of the input are ways to quit. Ctrl-C is passed on. */
+function unlessQuit(error: unknown): void {
+  if (!(error instanceof PromptCancelled) || error.exitCode !== exitCodes.success) throw error;
+}
+
+/** Not wrapped, so that the user can copy it. */
+function commandLine(args: string, { lang, course }: RunFlags, { paint }: Formatter): string {
+  return `   ${paint.code(visible(advisedCommand(args, { lang, course })))}`;
+}
+
+function showHowToPlay({ file, flags }: Command, screen: Screen): void {
+  const { format, texts } = screen;
+  const run = `run ${pathWord(file.target)}`;
+  screen.show([
+    ...format.prose(texts.howToPlay, 0),
+    commandLine(run, flags, format),
+    ...format.prose(texts.howToWatch, 0),
+    commandLine(`${run} --branch 1`, flags, format),
+  ]);
+}
+
+function finishWin({ file, flags, lang }: Command, { scenario }: LoadedScenario, game: Game, screen: Screen): void {
+  const { format, texts } = screen;
+  if (game.isOwnWork) recordWin(file.target, flags);
+  if (scenario.teaches) screen.show(format.prose(scenario.teaches[lang], 0));
+  if (!game.isOwnWork) screen.say(texts.solution.notStored, format.paint.warning);
+  const next = nextOnPath(currentCourse(), file.target, lang).flatMap(({ command, why }) => [
+    commandLine(command, flags, format),
+    ...format.prose(why, 5).map(format.paint.quiet),
+  ]);
+  if (next.length > 0) screen.show([format.paint.heading(format.words.tryNext), ...next]);
+}

@@ -1,0 +1,71 @@
+import { createHash } from 'node:crypto';
+import { readFileSync, rmSync } from 'node:fs';
+import type { Texts } from '../../../app/challenge/mended.js';
+import { isObject } from '../../../course/progress.js';
+import type { Part } from '../../../scenario/challenge.js';
+import { statePath, writeState } from '../../files/state-folder.js';
+
+/** Challenges of two courses may share an id, and an author may change the start, so the name includes the start. */
+export function draftPath(id: string, parts: readonly Part[]): string | null {
+  const hash = createHash('sha256').update(JSON.stringify([id, parts.map(({ id, start }) => [id, start])]));
+  return statePath(
+    process.env,
+    'challenges',
+    `${id.replace(/[^\w-]/g, '_').slice(0, 60)}-${hash.digest('hex').slice(0, 8)}.json`,
+  );
+}
+
+/** A student's texts. Each change is written at once, so Ctrl-C loses nothing. A null path keeps them in memory. */
+export class Draft {
+  /** Only those that differ from the start. */
+  texts: Texts = {};
+  /** Whether the texts were changed after the solution had been shown. */
+  followsSolution = false;
+  isSaved = false;
+
+  constructor(
+    private readonly parts: readonly Part[],
+    readonly path: string | null,
+  ) {
+    try {
+      const stored: unknown = path === null ? null : JSON.parse(readFileSync(path, 'utf8'));
+      if (!isObject(stored) || !isObject(stored.texts)) return;
+      this.texts = this.#changedOf(stored.texts);
+      this.followsSolution = this.isChanged && stored.followsSolution === true;
+      this.isSaved = true;
+    } catch {
+      // An unreadable file counts as none.
+    }
+  }
+
+  get isChanged(): boolean {
+    return Object.keys(this.texts).length > 0;
+  }
+
+  textOf({ id, start }: Part): string {
+    return this.texts[id] ?? start;
+  }
+
+  change(texts: Texts, hasSeenSolution: boolean): void {
+    this.texts = this.#changedOf({ ...this.texts, ...texts });
+    this.followsSolution = this.isChanged && (this.followsSolution || hasSeenSolution);
+    if (this.path === null) return;
+    try {
+      if (this.isChanged)
+        writeState(this.path, { version: 1, texts: this.texts, followsSolution: this.followsSolution });
+      else rmSync(this.path, { force: true });
+      this.isSaved = true;
+    } catch {
+      this.isSaved = false;
+    }
+  }
+
+  #changedOf(texts: Readonly<Record<string, unknown>>): Texts {
+    return Object.fromEntries(
+      this.parts.flatMap(({ id, start }) => {
+        const text = texts[id];
+        return typeof text === 'string' && text.trimEnd() !== start.trimEnd() ? [[id, text]] : [];
+      }),
+    );
+  }
+}

@@ -1,0 +1,48 @@
+import type { Challenge } from '../../../scenario/challenge.js';
+import type { Choice } from '../../terminal/prompter.js';
+import type { Action, Screen } from './screen.js';
+
+/** Gives the hints one at a time, and then the solution. */
+export class Hints {
+  hasShownSolution = false;
+  #given = 0;
+
+  constructor(
+    private readonly challenge: Challenge,
+    private readonly screen: Screen,
+    private readonly solutionLines: () => Promise<string[]> | string[],
+  ) {}
+
+  /** The hints so far, or only the last `count` of them. */
+  lines(count = this.#given): string[] {
+    const { format, texts } = this.screen;
+    return this.challenge.hints
+      .map((hint, index) => format.prose(texts.hint(index + 1, hint[format.language]), 0).map(format.paint.question))
+      .slice(Math.max(0, this.#given - count), this.#given)
+      .flat();
+  }
+
+  choice(): Choice<Action> {
+    const { menu } = this.screen.texts;
+    const { length } = this.challenge.hints;
+    return this.#given < length
+      ? { value: () => this.#giveHint(), name: menu.hint(this.#given + 1, length) }
+      : { value: () => this.#showSolution(), name: menu.solution };
+  }
+
+  #giveHint(): undefined {
+    this.#given++;
+    this.screen.show(this.lines(1));
+  }
+
+  async #showSolution(): Promise<undefined> {
+    const { screen } = this;
+    const { heading, warning, question, no, yes } = screen.texts.solution;
+    if (!this.hasShownSolution) {
+      screen.say(warning, screen.format.paint.warning);
+      if (!(await screen.confirm(question, no, yes))) return;
+    }
+    this.hasShownSolution = true;
+    screen.show([screen.format.paint.heading(heading), ...(await this.solutionLines())]);
+  }
+}

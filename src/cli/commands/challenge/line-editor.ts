@@ -1,0 +1,118 @@
+import { asTyped, fieldsOf } from '../../../app/challenge/mended.js';
+import { meaningLines, reminderLines } from '../../../report/challenge/code-words.js';
+import { partLines, roleOf, splitLines } from '../../../report/challenge/parts.js';
+import type { Part } from '../../../scenario/challenge.js';
+import { unlessLeft } from '../../terminal/prompt-cancelled.js';
+import type { GameContext } from './game.js';
+import { indented } from './indentation.js';
+
+type Pick = number | 'append' | 'done' | 'explain';
+
+/** Changes one part with menus. The first menu is the text itself. */
+export class LineEditor {
+  #lines: readonly string[];
+  #cursor = 0;
+
+  constructor(
+    private readonly context: GameContext,
+    private readonly part: Part,
+    text: string,
+    /** Shown while the student types. */
+    private readonly hint: readonly string[],
+    private readonly onChange: (text: string) => void,
+  ) {
+    this.#lines = splitLines(text);
+  }
+
+  /** @throws PromptCancelled */
+  async run(): Promise<void> {
+    for (;;) {
+      const pick = await unlessLeft(this.#chooseLine());
+      if (pick === null || pick === 'done') return;
+      if (pick === 'explain') this.context.screen.show(this.#about(meaningLines));
+      else await unlessLeft(pick === 'append' ? this.#insert(this.#lines.length) : this.#actOn(pick));
+    }
+  }
+
+  #chooseLine(): Promise<Pick> {
+    const { screen } = this.context;
+    const { whichLine, append, done, explain } = screen.texts.editor;
+    // A plain menu numbers its entries itself.
+    const nameOf = (line: string, at: number) => (screen.isPlain ? line : `${String(at + 1).padStart(2)}  ${line}`);
+    return screen.choose<Pick>(
+      whichLine,
+      [
+        ...this.#lines.map((line, at) => ({ value: at, name: nameOf(line, at), short: line })),
+        { value: 'append', name: append },
+        { value: 'done', name: done },
+        ...(this.part.kind === 'code' ? [{ value: 'explain' as const, name: explain }] : []),
+      ],
+      screen.isPlain ? 'done' : Math.min(this.#cursor, this.#lines.length - 1),
+    );
+  }
+
+  async #actOn(at: number): Promise<void> {
+    const { screen } = this.context;
+    const { actions, whatToDo } = screen.texts.editor;
+    this.#cursor = at;
+    const action = await screen.choose<() => unknown>(whatToDo(at + 1), [
+      { value: () => this.#change(at), name: actions.change },
+      { value: () => this.#insert(at), name: actions.above },
+      { value: () => this.#insert(at + 1), name: actions.below },
+      { value: () => this.#move(at), name: actions.move },
+      { value: () => this.#set(this.#lines.toSpliced(at, 1), at), name: actions.delete },
+      { value: () => {}, name: screen.texts.menu.back },
+    ]);
+    await action();
+  }
+
+  async #change(at: number): Promise<void> {
+    const { screen } = this.context;
+    this.#showPlace(this.#lines, at);
+    const typed = await screen.edit(screen.texts.editor.line(at + 1), asTyped(this.#lines[at] ?? '').trim());
+    if (typed.trim() !== '') this.#set(this.#lines.with(at, asTyped(typed)), at);
+  }
+
+  async #insert(from: number): Promise<void> {
+    const { screen } = this.context;
+    this.#showPlace(this.#lines.toSpliced(from, 0, '…'), from);
+    for (let at = from; ; at++) {
+      const typed = await screen.edit(screen.texts.editor.newLine(at + 1), '');
+      if (typed.trim() === '') return;
+      this.#set(this.#lines.toSpliced(at, 0, asTyped(typed)), at);
+    }
+  }
+
+  async #move(from: number): Promise<void> {
+    const { screen } = this.context;
+    const { whereTo, above, toEnd } = screen.texts.editor;
+    const others = this.#lines.toSpliced(from, 1);
+    const places = [...others.map((line) => above(line.trim() || '—')), toEnd].map((name, value) => ({ name, value }));
+    const to = await screen.choose(whereTo, places, from);
+    this.#set(others.toSpliced(to, 0, this.#lines[from] ?? ''), to);
+  }
+
+  #showPlace(lines: readonly string[], at: number): void {
+    const { screen, loaded } = this.context;
+    const { format } = screen;
+    screen.show([
+      ...partLines(this.part, lines.join('\n'), loaded.scenario, format, at + 1),
+      ...this.#about(reminderLines).map(format.paint.quiet),
+      ...this.hint,
+    ]);
+  }
+
+  #about(write: typeof reminderLines): string[] {
+    const { part, context } = this;
+    const { scenario } = context.loaded;
+    return part.kind === 'code'
+      ? write(roleOf(part, scenario), fieldsOf(part.of, scenario), context.screen.format)
+      : [];
+  }
+
+  #set(lines: readonly string[], cursor: number): void {
+    this.#lines = this.part.kind === 'code' ? indented(lines) : lines;
+    this.#cursor = cursor;
+    this.onChange(this.#lines.join('\n'));
+  }
+}

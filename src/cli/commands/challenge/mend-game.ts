@@ -1,0 +1,153 @@
+import { attack } from '../../../app/challenge/attack.js';
+import { fieldsOf, type Texts } from '../../../app/challenge/mended.js';
+import { solutionOf } from '../../../app/challenge/soundness.js';
+import { meaningLines } from '../../../report/challenge/code-words.js';
+import { goalLines, partLines, roleOf } from '../../../report/challenge/parts.js';
+import type { Part } from '../../../scenario/challenge.js';
+import type { Choice } from '../../terminal/prompter.js';
+import { StatusLine } from '../../terminal/status-line.js';
+import { type MendChallenge, showAttack } from './attack-report.js';
+import { Draft } from './draft.js';
+import type { Game, GameContext } from './game.js';
+import { Hints } from './hints.js';
+import { LineEditor } from './line-editor.js';
+import { editInFile, ownEditor } from './own-editor.js';
+import type { Action } from './screen.js';
+
+/** "Mend it": the student changes the code, and the explorer attacks it. */
+export class MendGame implements Game {
+  isWon = false;
+  readonly #hints: Hints;
+  readonly #draft: Draft;
+  /** The parts that the student may change, the code first. */
+  readonly #open: readonly Part[];
+  #isAttacked = false;
+
+  constructor(
+    private readonly context: GameContext,
+    private readonly challenge: MendChallenge,
+    draftPath: string | null,
+  ) {
+    const open = challenge.parts.filter(({ solution }) => solution !== null);
+    this.#open = open.toSorted((one, other) => Number(one.kind === 'schema') - Number(other.kind === 'schema'));
+    this.#draft = new Draft(this.#open, draftPath);
+    this.#hints = new Hints(challenge, context.screen, () =>
+      open.flatMap((part) => (part.solution === part.start ? [] : this.#linesOf(part, part.solution ?? ''))),
+    );
+  }
+
+  get isOwnWork(): boolean {
+    return !this.#hints.hasShownSolution && !this.#draft.followsSolution;
+  }
+
+  /** Only the open parts and the tables that their code uses, so that the first screen holds it all. */
+  showStart(): void {
+    const { screen, loaded } = this.context;
+    const isOpen = (process: string) => this.#open.some(({ kind, of }) => kind === 'code' && of === process);
+    const isUsed = ({ kind, of }: Part) =>
+      kind === 'schema' && loaded.scenario.processes.some(({ name, database }) => database === of && isOpen(name));
+    screen.show(goalLines(loaded.scenario, this.challenge, screen.format));
+    screen.show(
+      this.challenge.parts.flatMap((part) => (part.solution !== null || isUsed(part) ? this.#linesOf(part) : [])),
+    );
+    if (this.#draft.isChanged) screen.say(screen.texts.editor.restored, screen.format.paint.quiet);
+  }
+
+  showFarewell(): void {
+    const { screen } = this.context;
+    if (this.#draft.isChanged && this.#draft.isSaved) screen.say(screen.texts.editor.kept);
+  }
+
+  chooseAction(): Promise<Action> {
+    const { screen } = this.context;
+    const { menu, editor, attack } = screen.texts;
+    const own = ownEditor();
+    const choices: (Choice<Action> | false)[] = [
+      { value: () => this.#attack(), name: attack.start },
+      ...this.#open.map((part) => ({ value: () => this.#edit(part), name: editor.change[part.kind](part.of) })),
+      own !== undefined && { value: () => this.#editInFile(own), name: editor.outside(own) },
+      this.#hints.choice(),
+      this.#hints.hasShownSolution && {
+        value: () => this.#replace(solutionOf(this.challenge)),
+        name: menu.takeSolution,
+      },
+      { value: () => this.#showAll(), name: menu.overview },
+      this.#draft.isChanged && { value: () => this.#restart(), name: menu.restart },
+      { value: () => true, name: menu.quit },
+    ];
+    const offered = choices.filter((choice) => choice !== false);
+    return screen.choose(menu.question, offered, offered[this.#isAttacked ? 1 : 0]?.value);
+  }
+
+  #linesOf(part: Part, text = this.#draft.textOf(part)): string[] {
+    return partLines(part, text, this.context.loaded.scenario, this.context.screen.format);
+  }
+
+  #showAll(): undefined {
+    const { screen, loaded } = this.context;
+    screen.show(goalLines(loaded.scenario, this.challenge, screen.format));
+    for (const part of this.challenge.parts) screen.show(this.#linesOf(part));
+    screen.show(this.#hints.lines());
+  }
+
+  async #attack(): Promise<undefined> {
+    const { screen, loaded, server } = this.context;
+    const { begun, progress } = screen.texts.attack;
+    const status = screen.isPlain ? null : new StatusLine(0);
+    if (!status) screen.say(begun);
+    await screen.flush();
+    status?.update(() => begun);
+    const end = await attack(loaded, this.#draft.texts, await server(), {
+      onProgress: (played) => status?.update(() => progress(played)),
+    }).finally(() => status?.clear());
+    this.#isAttacked = true;
+    this.isWon = end.kind === 'won';
+    await showAttack(end, this.challenge, this.#draft, this.context);
+  }
+
+  #save(texts: Texts): void {
+    this.#draft.change(texts, this.#hints.hasShownSolution);
+    this.#isAttacked = false;
+  }
+
+  #showChanged(parts: readonly Part[]): undefined {
+    const { screen } = this.context;
+    const { path, isChanged, isSaved } = this.#draft;
+    screen.show(parts.flatMap((part) => this.#linesOf(part)));
+    if (path !== null && isChanged && !isSaved) screen.say(screen.texts.editor.notKept, screen.format.paint.warning);
+  }
+
+  #replace(texts: Texts): undefined {
+    this.#save(texts);
+    this.#showChanged(this.#open.toReversed());
+  }
+
+  async #edit(part: Part): Promise<undefined> {
+    const save = (text: string) => this.#save({ [part.id]: text });
+    await new LineEditor(this.context, part, this.#draft.textOf(part), this.#hints.lines(1), save).run();
+    this.#showChanged([part]);
+  }
+
+  #editInFile(editor: string): undefined {
+    const { screen, loaded } = this.context;
+    const { format, texts } = screen;
+    const { scenario } = loaded;
+    const words = this.#open.flatMap((part) =>
+      part.kind === 'code' ? meaningLines(roleOf(part, scenario), fieldsOf(part.of, scenario), format) : [],
+    );
+    const notes = [this.challenge.goal[format.language], texts.editor.fileNote].flatMap((text) =>
+      format.prose(text, 0),
+    );
+    const before = Object.fromEntries(this.#open.map((part) => [part.id, this.#draft.textOf(part)]));
+    const after = editInFile(editor, [...notes, ...new Set(words)], before);
+    if (after) this.#replace(after);
+    else screen.say(texts.editor.failed(editor), format.paint.warning);
+  }
+
+  async #restart(): Promise<undefined> {
+    const { screen } = this.context;
+    const { sure, keep, discard } = screen.texts.editor;
+    if (await screen.confirm(sure, keep, discard))
+      this.#replace(Object.fromEntries(this.#open.map(({ id, start }) => [id, start])));
+  }
+}

@@ -1,0 +1,88 @@
+import { block, type Formatter } from '../../../report/formatter.js';
+import { graphemesOf, widthOf } from '../../../text/layout.js';
+import { visible } from '../../../text/visible.js';
+import { challengeWordings } from '../../../wording/challenge-wordings.js';
+import type { ChallengeWording } from '../../../wording/en/challenge.js';
+import type { Output } from '../../output.js';
+import { Pager } from '../../terminal/pager.js';
+import { PromptLeft } from '../../terminal/prompt-cancelled.js';
+import { type Choice, menuLines, type TextPrompter } from '../../terminal/prompter.js';
+
+/** Returns true to end the game. */
+export type Action = () => Promise<boolean | undefined> | boolean | undefined;
+
+/** An empty line, the question, and the two lines of key hints. */
+const rowsAroundMenu = 4;
+const menuMargin = 3;
+
+/** Holds text back until the next prompt, and pauses if that prompt would push it off the screen unread. */
+export class Screen {
+  readonly texts: ChallengeWording;
+  #blocks: string[] = [];
+
+  constructor(
+    readonly format: Formatter,
+    private readonly output: Output,
+    private readonly prompter: TextPrompter,
+    /** Whether menus are numbered lists, and nothing is redrawn. */
+    readonly isPlain: boolean,
+    /** The pager's line of key hints; null turns pauses off. */
+    private readonly pagerPrompt: string | null,
+  ) {
+    this.texts = challengeWordings[format.language];
+  }
+
+  show(lines: readonly string[]): void {
+    if (lines.length > 0) this.#blocks.push(block(lines));
+  }
+
+  say(text: string, paint = (line: string) => line): void {
+    this.show(this.format.item(text, 0).map(paint));
+  }
+
+  /** `freeRows` are needed below the text. @throws PromptCancelled */
+  async flush(freeRows = 1): Promise<void> {
+    const blocks = this.#blocks.splice(0);
+    const height = blocks.join('').split('\n').length - 1;
+    const { rows } = process.stdout;
+    // The first line is empty, and may scroll away.
+    const fits = height === 0 || height - 1 + freeRows <= rows;
+    const pager = new Pager(this.output.write, fits ? null : this.pagerPrompt, Math.max(1, rows - height));
+    for (const text of blocks) pager.add(text);
+    if (height > 0 && freeRows > 1) pager.add('\n');
+    if (!(await pager.finish())) throw new PromptLeft();
+  }
+
+  async choose<T>(question: string, choices: readonly Choice<T>[], preselected?: T): Promise<T> {
+    await this.flush(Math.min(choices.length, menuLines) + rowsAroundMenu);
+    const shown = choices.map(({ value, name, short = name }) => ({
+      value,
+      name: this.#cut(visible(name)),
+      short: visible(short.trim()),
+    }));
+    return this.prompter.choose(question, shown, preselected);
+  }
+
+  async confirm(question: string, no: string, yes: string): Promise<boolean> {
+    return this.choose(question, [
+      { value: false, name: no },
+      { value: true, name: yes },
+    ]);
+  }
+
+  async edit(question: string, text: string): Promise<string> {
+    await this.flush(rowsAroundMenu);
+    return this.prompter.edit(question, text);
+  }
+
+  #cut(text: string): string {
+    const width = this.format.columns - menuMargin;
+    if (widthOf(text) <= width) return text;
+    let kept = '';
+    for (const grapheme of graphemesOf(text)) {
+      if (widthOf(kept + grapheme) >= width) break;
+      kept += grapheme;
+    }
+    return `${kept}…`;
+  }
+}

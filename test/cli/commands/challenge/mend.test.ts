@@ -1,0 +1,124 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { challengeWordings } from '../../../../src/wording/challenge-wordings.js';
+import { cli, inFolder } from '../../../support/cli.js';
+import { slow } from '../../../support/slow.js';
+import { oneLine, Student, textPrompt, winsIn } from './student.js';
+
+const id = 'move-the-commit';
+const next = /run commit-lost-in-network|list homework/;
+
+describe.each(['en', 'ru'] as const)('"mend it" on a terminal, in %s', (lang) => {
+  const { menu, editor, attack, hint } = challengeWordings[lang];
+
+  it('is won after a loss, a hint, a mistake and a quit', { timeout: 120_000 }, () =>
+    inFolder(async (folder) => {
+      let student = new Student([id, '--lang', lang], folder);
+      expect(await student.read()).not.toMatch(/schema:|code:/);
+      const loss = await student.pick(attack.start);
+      expect(loss).toContain(attack.lost(1));
+      expect(oneLine(loss)).toMatch(/INSERT INTO inbox VALUES \('order-.'\).* ✗ .* event_id .* ✗ .*billing\.payments/);
+      expect(await student.pick('(1 ')).toContain(hint(1, ''));
+
+      await student.pick(editor.change.code('billing'));
+      await student.pick(editor.append, textPrompt);
+      await student.type('SELECT :nothing', textPrompt);
+      await student.type('');
+      await student.pick(editor.done);
+      const mistake = await student.pick(attack.start);
+      expect(mistake).toContain('▶ 8  SELECT :nothing');
+      expect(mistake).toContain(attack.mistake);
+      await student.pick(menu.quit, new RegExp(editor.kept));
+      expect(await student.terminal.ended).toBe(3);
+
+      student = new Student([id, '--lang', lang], folder);
+      expect(oneLine(await student.read())).toContain(`8 SELECT :nothing ${editor.restored}`);
+      await student.pick(editor.change.code('billing'));
+      await student.pick('SELECT :nothing');
+      await student.pick(editor.actions.delete);
+      await student.pick('3  COMMIT');
+      await student.pick(editor.actions.move);
+      await student.pick(editor.above('commit offset'));
+      await student.pick(editor.done);
+      expect(await student.pick(attack.start, next)).toContain(`✓ ${attack.won('#').split('#')[0]}`);
+      expect([await student.terminal.ended, winsIn(folder)]).toEqual([0, [id]]);
+    }),
+  );
+});
+
+const { menu, editor, attack, solution } = challengeWordings.en;
+
+it('a solution that was taken gives no stored win, even after a quit, until the student starts again', () =>
+  inFolder(async (folder) => {
+    let student = new Student([id], folder);
+    let screen = await student.read();
+    while (!screen.includes(menu.solution)) screen = await student.pick('Give me a hint');
+    await student.pick(menu.solution);
+    await student.pick(solution.yes);
+    await student.pick(menu.takeSolution);
+    student.terminal.press('\u0003');
+    expect(await student.terminal.ended).toBe(130);
+
+    student = new Student([id], folder);
+    await student.read();
+    expect(oneLine(await student.pick(attack.start, next))).toContain(solution.notStored);
+    expect([await student.terminal.ended, winsIn(folder)]).toEqual([0, []]);
+
+    student = new Student([id], folder);
+    await student.read();
+    await student.pick(menu.restart);
+    expect(await student.pick(editor.discard)).toContain('3  COMMIT');
+    student.terminal.press('q');
+    await student.terminal.ended;
+    expect(await new Student([id], folder).read()).not.toContain('from last time');
+  }));
+
+it('$EDITOR gets the parts without YAML, and --no-progress keeps nothing', () =>
+  inFolder(async (folder) => {
+    const script = `const fs = require('fs'), text = fs.readFileSync(process.argv[2], 'utf8');
+      fs.writeFileSync('seen.sql', text);
+      fs.writeFileSync(process.argv[2], text.replace('COMMIT\\nif', 'if').replace('\\nend\\n', '\\nend\\nCOMMIT\\n'));`;
+    writeFileSync(join(folder, 'editor.cjs'), script);
+    const student = new Student([id, '--no-progress'], folder, { EDITOR: 'node editor.cjs' });
+    await student.read();
+    expect(await student.pick(editor.outside('node editor.cjs'))).toContain('6  COMMIT');
+    expect(readFileSync(join(folder, 'seen.sql'), 'utf8')).toMatch(/:event_id, :customer[\s\S]*==\nCREATE TABLE/);
+    expect(await student.pick(attack.start, next)).toContain('You win!');
+    await student.terminal.ended;
+    expect(existsSync(join(folder, 'inbox-sim'))).toBe(false);
+  }));
+
+describe('with piped lines', () => {
+  const play = async (challenge: string, ...lines: string[]) =>
+    oneLine((await cli(['run', challenge], { input: `${lines.join('\n')}\n` })).out);
+
+  it('says that code fits only the first orders', async () => {
+    const line =
+      "INSERT INTO payments SELECT :event_id, :customer, :amount WHERE :customer <> 'Vera' ON CONFLICT DO NOTHING";
+    const table = 'CREATE TABLE payments (event_id text PRIMARY KEY, customer text, amount integer);';
+    const out = await play('save-boris', '2', '1', '1', line, '', '3', '1', '1', table, '', '1');
+    expect(out).toContain(`${attack.lost(0)} shop sends`);
+    expect(out).toContain(attack.otherInput);
+  });
+
+  it('says that code does no work', async () => {
+    const out = await play('keep-every-order', '2', '2', '5', '3', '5', '', '1');
+    expect(out).toContain('✗ The work is not done. shop.orders should have');
+  });
+
+  slow.test(
+    'calls what cannot be played neither a win nor a loss',
+    async () => {
+      const out = await play('two-billings', '2', '1', '1', 'BEGIN ISOLATION LEVEL SERIALIZABLE', '', '1');
+      expect(out).toContain(attack.undecided);
+    },
+    120_000,
+  );
+
+  it('tells a failure that repeats only once', async () => {
+    const out = await play('get-past-the-bad-order', '1');
+    expect(out.match(/not_null_violation/g)).toHaveLength(1);
+    expect(out).toContain('billing tries again and again');
+  });
+});
