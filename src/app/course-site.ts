@@ -2,14 +2,16 @@ import { currentCourse, ownCourse } from '../course/current-course.js';
 import { overallVerdict } from '../engine/run.js';
 import { type CourseOptions, courseSite, type LabScenario, type Site } from '../report/html/site.js';
 import { traceDocument } from '../report/json-trace.js';
+import type { Report } from '../report/report.js';
 import { variantsOf } from '../suite/cases.js';
 import { filesToAttach } from './attached-files.js';
 import { catalogue } from './catalogue.js';
 import { courseWords } from './course-words.js';
 import type { PostgresEngine } from './engine.js';
-import { loadFile } from './load.js';
+import { pageChallengeOf } from './lab/challenge-page.js';
+import { type LoadedScenario, loadFile } from './load.js';
 import { declaredVariants, playVariants } from './play-variants.js';
-import { readScenario, type ScenarioFile } from './scenario-files.js';
+import { readScenario } from './scenario-files.js';
 
 /** The site of the current course. Its lessons share one PostgreSQL, so they are played one at a time. */
 export function currentCourseSite(
@@ -26,21 +28,24 @@ export function currentCourseSite(
       if (refusal) warn(`${refusal.message}\n`);
       else if (reports.some(({ runs }) => overallVerdict(runs) !== 'as-announced'))
         warn(`${courseWords().unexpectedEnd(loaded.file.name)}\n`);
-      return {
-        traces: reports.map(traceDocument),
-        source: labSourceOf(loaded.file),
-        variants: variantsOf(loaded.scenario),
-        asWritten: true,
-      };
+      return labScenarioOf(loaded, reports, true);
     });
     previous = played.catch(() => {});
     return played;
   });
 }
 
+/** A challenge that is opened with a variant is an ordinary scenario. */
+export function labScenarioOf(loaded: LoadedScenario, reports: readonly Report[], asWritten: boolean): LabScenario {
+  const [traces, [first]] = [reports.map(traceDocument), reports];
+  const challenge = asWritten && first && pageChallengeOf(loaded, first, traces[0]?.picture);
+  const variants = variantsOf(loaded.scenario);
+  return { traces, source: labSourceOf(loaded), variants, asWritten, ...(challenge && { challenge }) };
+}
+
 /** The laboratory has the bundled lessons. Any other scenario comes with its page. */
-export function labSourceOf(file: ScenarioFile): LabScenario['source'] {
+function labSourceOf({ file, scenario }: LoadedScenario): LabScenario['source'] {
   const { target, text } = file;
   const isBundled = !ownCourse()?.lessonPaths.has(target) && catalogue().some(({ id }) => id === target);
-  return isBundled ? { lesson: target } : { text, files: filesToAttach(file) };
+  return isBundled && !scenario.challenge ? { lesson: target } : { text, files: filesToAttach(file) };
 }

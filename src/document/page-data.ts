@@ -1,6 +1,7 @@
 import type { Language, LocalText } from '../model/text.js';
 import type { PictureEnd } from '../picture/picture.js';
 import type { TraceDocument } from './document.js';
+import type { PageChallenge } from './page-challenge.js';
 
 /** What a page holds besides its code. The element `#data` has it packed: read it with `unpackJson`. */
 export interface PageData {
@@ -18,6 +19,8 @@ export interface PageData {
     readonly asWritten: boolean;
     /** The relative address of the laboratory's folder, with a final slash. */
     readonly assets: string;
+    /** Present if the scenario is a challenge. The page then shows no lesson. */
+    readonly challenge?: PageChallenge;
   };
   /** Present in the pages of a site. */
   readonly course?: PageCourse;

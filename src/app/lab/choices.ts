@@ -79,7 +79,7 @@ export function choicesOf(played: PlayedSpec, picture: Picture): Choices {
   return { branch: edited.base.branch, targets, gaps, changes, verdict, violation, notes: scriptNotes(played) };
 }
 
-function momentsOf({ moments }: Picture) {
+export function momentsOf({ moments }: Picture) {
   const operations = new Map<number | undefined, number>();
   const steps = new Map<number, number>();
   for (const [index, { step, message }] of moments.entries()) {

@@ -1,3 +1,4 @@
+import { attackCode, playMoves } from './challenge.js';
 import { complete } from './complete.js';
 import type { LabContext } from './context.js';
 import { diagnose } from './diagnose.js';
@@ -11,10 +12,12 @@ import { sourceText } from './source.js';
 
 /** What the page can ask of the simulator. Arguments, progress and results are plain data. */
 export const labMethods = {
+  attackCode,
   complete,
   diagnose,
   diagnoseRun,
   play,
+  playMoves,
   query,
   keep,
   report,

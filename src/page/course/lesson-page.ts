@@ -11,9 +11,25 @@ export function rememberRead(course: PageCourse, store = new StoredProgress(cour
   if (!isChallengePage(course)) store.change((progress) => withDone(progress, course.lesson));
 }
 
-/** Stores that the reader has won the page's challenge. Does nothing in any other page. */
+/** Stores that the reader has won the page's challenge. Does nothing in any other page, or after its solution. */
 export function rememberWin(course: PageCourse | undefined, store = course && new StoredProgress(course.id)): void {
-  if (course && isChallengePage(course)) store?.change((progress) => withWin(progress, course.lesson));
+  if (course && recordOf(course, store).isAtStake) store?.change((progress) => withWin(progress, course.lesson));
+}
+
+export function rememberSolution(
+  course: PageCourse | undefined,
+  store = course && new StoredProgress(course.id),
+): void {
+  if (course && recordOf(course, store).isAtStake)
+    store?.change((progress) => ({ ...progress, solutions: [...(progress.solutions ?? []), course.lesson] }));
+}
+
+/** What the progress says about the page's challenge. `isAtStake` means that a win would be stored now. */
+export function recordOf(course: PageCourse | undefined, store = course && new StoredProgress(course.id)) {
+  if (!course || !store || !isChallengePage(course)) return { isWon: false, hasSeenSolution: false, isAtStake: false };
+  const { wins = [], solutions = [] } = store.read();
+  const [isWon, hasSeenSolution] = [wins.includes(course.lesson), solutions.includes(course.lesson)];
+  return { isWon, hasSeenSolution, isAtStake: !isWon && !hasSeenSolution };
 }
 
 function isChallengePage({ lessons, lesson }: PageCourse): boolean {

@@ -5,6 +5,8 @@ export interface PageProgress extends CourseProgress {
   readonly right: readonly string[];
   /** The name in the last file of results. */
   readonly name: string;
+  /** The challenges whose solution the reader has opened. */
+  readonly solutions?: readonly string[];
 }
 
 type Store = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
@@ -24,11 +26,12 @@ export class StoredProgress {
   /** Empty if the storage is forbidden or damaged. */
   read(): PageProgress {
     const stored = this.attempt((storage): unknown => JSON.parse(storage.getItem(this.key) ?? '{}'));
-    const { right, name } = isObject(stored) ? stored : { right: [], name: '' };
+    const { right, name, solutions }: Readonly<Record<string, unknown>> = isObject(stored) ? stored : {};
     return {
       ...toProgress(stored),
       right: Array.isArray(right) ? right.filter((key) => typeof key === 'string') : [],
       name: typeof name === 'string' ? name : '',
+      ...(Array.isArray(solutions) && { solutions: solutions.filter((id) => typeof id === 'string') }),
     };
   }
 

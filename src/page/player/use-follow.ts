@@ -16,7 +16,7 @@ export function useFollow({ run, other, screen, isAtFork }: Playback): boolean {
   useLayoutEffect(() => {
     const text = document.querySelector('.side-text');
     // The timeline must stay under the reader's finger.
-    if (!text || (moment && document.activeElement?.closest('.time'))) return undefined;
+    if (!text?.clientWidth || (moment && document.activeElement?.closest('.time'))) return undefined;
     if (getComputedStyle(text).position === 'sticky') {
       const reveal = () => revealChanges(text.getBoundingClientRect().height);
       reveal();

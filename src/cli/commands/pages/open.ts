@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { currentCourseSite, labSourceOf } from '../../../app/course-site.js';
+import { currentCourseSite, labScenarioOf } from '../../../app/course-site.js';
 import { UsageError } from '../../../app/errors.js';
 import { renderNotes } from '../../../app/play.js';
 import { declaredVariants, playVariants } from '../../../app/play-variants.js';
@@ -10,8 +10,6 @@ import { entriesOf } from '../../../course/course.js';
 import { currentCourse } from '../../../course/current-course.js';
 import { lessonAddress } from '../../../report/html/course-markup.js';
 import { playerSite, type Site, scenarioSite } from '../../../report/html/site.js';
-import { traceDocument } from '../../../report/json-trace.js';
-import { variantsOf } from '../../../suite/cases.js';
 import { startEngine } from '../../engine.js';
 import { exitCodes } from '../../exit-codes.js';
 import { writeStderr } from '../../stderr.js';
@@ -36,12 +34,7 @@ export async function open(target: string | undefined, flags: OpenFlags): Promis
     const reports = await playVariants(loaded, await engine, flags.variant ?? declaredVariants(loaded.scenario));
     for (const { runs, refusal } of reports)
       writeStderr(renderNotes(loaded, runs) + (refusal ? `${refusal.message}\n` : ''));
-    const scenario = {
-      traces: reports.map(traceDocument),
-      source: labSourceOf(file),
-      variants: variantsOf(loaded.scenario),
-      asWritten: !flags.variant,
-    };
+    const scenario = labScenarioOf(loaded, reports, !flags.variant);
     return serve(scenarioSite(scenario, lang, labAssets()), '', flags);
   });
 }

@@ -1,0 +1,64 @@
+import { present } from '../../base/assert.js';
+import type { PageChallenge, PageOperation } from '../../document/page-challenge.js';
+import type { Picture } from '../../picture/picture.js';
+import type { Report } from '../../report/report.js';
+import { type Point, pointKey } from '../../stepping/edit.js';
+import { type EditedRun, uneditedRun } from '../../stepping/edited-run.js';
+import { fieldsOf } from '../challenge/mended.js';
+import { type BreakChallenge, editOf, targetsOf } from '../challenge/moves.js';
+import type { LoadedScenario } from '../load.js';
+import { momentsOf } from './choices.js';
+
+/** `picture` shows the first run of `report`. Undefined for any other scenario. */
+export function pageChallengeOf(
+  { scenario, file }: LoadedScenario,
+  { runs: [run] }: Pick<Report, 'runs'>,
+  picture: Picture | undefined,
+): PageChallenge | undefined {
+  const { challenge, teaches, processes } = scenario;
+  if (!challenge || !run || !picture) return undefined;
+  const parts = challenge.parts.map((part) => ({
+    ...part,
+    start: part.start.trimEnd(),
+    solution: part.solution?.trimEnd() ?? null,
+    program: (part.kind === 'code' && processes.find(({ name }) => name === part.of)?.program) || null,
+    fields: part.kind === 'code' ? fieldsOf(part.of, scenario) : [],
+  }));
+  const shared = { goal: challenge.goal, hints: challenge.hints, teaches, parts };
+  if (challenge.kind === 'mend') return { ...shared, kind: 'mend' };
+  const start = uneditedRun({ source: file.text, scenario, branch: run.branch.name, variant: null, processes: 1 }, run);
+  const solution = challenge.solution.map((move) => ({ at: placeOf(editOf(move).at), fault: move.fault }));
+  return { ...shared, kind: 'break', operations: operationsOf(start, challenge, picture), solution };
+}
+
+/** Those that can take a fault, and those that have one. */
+export function operationsOf(edited: EditedRun, challenge: BreakChallenge, picture: Picture): PageOperation[] {
+  const allowed = new Map(targetsOf(edited, challenge).map(({ at, faults }) => [pointKey(at), faults]));
+  const moments = momentsOf(picture);
+  const records = new Map<string, string | null>();
+  return edited.points.flatMap(({ at, operation }) => {
+    const moment = moments.ofOperation(operation);
+    if (at === 'end' || !operation || moment === null) return [];
+    const { message } = present(picture.moments[moment - 1], 'moment');
+    const unit = `${at.step} ${operation.actor} ${operation.unit}`;
+    if (operation.name === 'fetch') records.set(unit, valuesOf(message?.record?.value));
+    const [faults, fault] = [allowed.get(pointKey(at)) ?? [], operation.fault?.kind ?? null];
+    if (faults.length === 0 && !fault) return [];
+    const sql = (message?.to.startsWith('db:') && message.request) || null;
+    return { at: placeOf(at), moment, unit, record: records.get(unit) ?? null, sql, fault, faults };
+  });
+}
+
+function placeOf({ step, actor, operation, nth }: Point): PageOperation['at'] {
+  return { step, actor: present(actor, 'actor'), operation: present(operation, 'operation'), nth };
+}
+
+function valuesOf(value: string | null | undefined): string | null {
+  if (!value) return null;
+  try {
+    const values = value.startsWith('{') ? Object.values(JSON.parse(value)) : [value];
+    return values.map((each) => (typeof each === 'string' ? each : JSON.stringify(each))).join(', ');
+  } catch {
+    return value;
+  }
+}

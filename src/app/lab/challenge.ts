@@ -1,0 +1,84 @@
+// The judge of a challenge, with the picture of what it has found.
+
+import { present } from '../../base/assert.js';
+import { limits } from '../../base/limits.js';
+import type { PageMove, PageOperation } from '../../document/page-challenge.js';
+import { runBranch } from '../../engine/run.js';
+import type { LocalText } from '../../model/text.js';
+import type { Picture } from '../../picture/picture.js';
+import { sentence } from '../../report/picture/local-text.js';
+import { pictureOf } from '../../report/picture/picture.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { summarizeUnmet } from '../../stored/problems/difference.js';
+import { eventsOf } from '../../trace/steps.js';
+import { type Attack, attack } from '../challenge/attack.js';
+import { mend, type Texts } from '../challenge/mended.js';
+import { scoreOf } from '../challenge/moves.js';
+import type { PostgresEngine } from '../engine.js';
+import type { LoadedScenario } from '../load.js';
+import { operationsOf } from './challenge-page.js';
+import type { LabContext } from './context.js';
+import { leftOutNotices } from './edit-texts.js';
+import { shownPicture } from './edited-picture.js';
+import { explained, playSpec } from './played-spec.js';
+import type { Source } from './run-spec.js';
+import { loadSource } from './source.js';
+
+export interface MovesPlayed {
+  readonly isWon: boolean;
+  readonly moves: number;
+  readonly picture: Picture;
+  readonly operations: readonly PageOperation[];
+  /** A sentence for each move that does not fit this run. */
+  readonly notices: readonly LocalText[];
+}
+
+/** "Break it". @throws UsageError or NothingPlayed */
+export async function playMoves(
+  { source, moves }: { readonly source: Source; readonly moves: readonly PageMove[] },
+  context: LabContext,
+): Promise<MovesPlayed> {
+  const edits = moves.map((move) => ({ kind: 'fault' as const, ...move }));
+  const played = await playSpec({ source, variant: null, branch: null, edits }, context);
+  const { edited, loaded } = played;
+  const own = loaded.scenario.challenge;
+  const challenge = present(own?.kind === 'break' ? own : null, 'challenge to break');
+  const picture = shownPicture(played);
+  const operations = operationsOf(edited, challenge, picture);
+  return { ...scoreOf(edited, challenge), picture, operations, notices: leftOutNotices(edited) };
+}
+
+export interface CodeAttacked {
+  readonly end: Attack;
+  /** The shortest attack after a loss, and the run without faults after a win. */
+  readonly picture: Picture | null;
+  /** The first of the author's demands that this run does not meet. */
+  readonly unmet?: LocalText;
+}
+
+/** "Mend it". The progress is the number of schedules played. @throws UsageError or NothingPlayed */
+export async function attackCode(
+  { source, texts }: { readonly source: Source; readonly texts: Texts },
+  context: LabContext<number>,
+): Promise<CodeAttacked> {
+  const { lang, signal, onProgress } = context;
+  const loaded = loadSource(source, lang);
+  const engine = await context.engine({ withoutScenarioTimeout: true });
+  const end = await explained(attack(loaded, texts, engine.server, { signal, onProgress }), loaded);
+  if (end.kind === 'won') return { end, ...(await draw(loaded, mend(loaded, texts).scenario, null, engine)) };
+  if (end.kind !== 'lost') return { end, picture: null };
+  const { scenario } = loadSource({ ...('text' in source && source), text: end.source }, lang);
+  return { end, ...(await draw(loaded, scenario, end.branch, engine)) };
+}
+
+async function draw(loaded: LoadedScenario, scenario: Scenario, name: string | null, { server }: PostgresEngine) {
+  const branch = present(scenario.branches.find((each) => each.name === name) ?? scenario.branches[0], 'branch');
+  // `violates` describes the start.
+  const calm = { ...branch, end: { ...branch.end, violates: null } };
+  const run = await explained(runBranch(scenario, calm, server, { withPicture: true }), loaded);
+  const report = { scenario, runs: [run], options: { target: loaded.file.target, variant: null, lang: loaded.lang } };
+  const picture = pictureOf(report, run, present(run.sessions, 'session history'));
+  const failed = eventsOf(run.trace, 'expectation').find(({ met }) => !met);
+  const unmet = failed && sentence(({ wording }) => summarizeUnmet(failed, wording, limits.report));
+  return { picture, ...(unmet && { unmet }) };
+}

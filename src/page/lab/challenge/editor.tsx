@@ -1,0 +1,126 @@
+import './editor.css';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { PagePart } from '../../../document/page-challenge.js';
+import type { Words } from './labels.js';
+import { endOfLine, lineAt, withLineMoved } from './lines.js';
+
+interface Props {
+  readonly part: PagePart;
+  readonly text: string;
+  readonly words: Words;
+  /** `line` counts from 1. */
+  readonly mistake: { readonly line: number | null; readonly why: string } | null;
+  onChange(text: string): void;
+}
+
+/** A plain textarea over a hidden copy of its lines, which gives it its height, line numbers and marks. */
+export function Editor({ part, text, words, mistake, onChange }: Props) {
+  const { field, line, follow, choose, move } = useCurrentLine(text, onChange);
+  const id = `part-${part.id}`;
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (!event.altKey || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return;
+    event.preventDefault();
+    move(event.key === 'ArrowUp' ? -1 : 1);
+  };
+  return (
+    <div class="editor" data-part={part.id}>
+      <div class="editor-head">
+        <label class="lab-heading" for={id}>
+          {words.part[part.kind](part.of)}
+        </label>
+        {part.kind === 'code' && <LineButtons {...{ words, text, line, move }} />}
+      </div>
+      <div class="editor-text">
+        <div aria-hidden="true">
+          {text.split('\n').map((each, index) => (
+            <div
+              class="editor-line"
+              data-current={part.kind === 'code' && index === line}
+              data-wrong={index + 1 === mistake?.line}
+            >
+              <b onPointerDown={() => choose(index)}>{index + 1}</b>
+              <span>{each || ' '}</span>
+            </div>
+          ))}
+        </div>
+        <textarea
+          {...{ id, onKeyDown, autocapitalize: 'off', autocomplete: 'off', spellcheck: false }}
+          ref={field}
+          value={text}
+          aria-invalid={mistake !== null}
+          onInput={({ currentTarget }) => {
+            onChange(currentTarget.value);
+            follow();
+          }}
+          {...{ onClick: follow, onKeyUp: follow }}
+        />
+      </div>
+      {mistake && (
+        <p class="lab-notice" data-kind="error" data-result="mistake" role="alert" ref={reveal}>
+          <b>{mistake.line === null ? words.mistake : `${words.currentLine(mistake.line)}:`}</b> {mistake.why}
+        </p>
+      )}
+    </div>
+  );
+}
+
+const reveal = (element: Element | null) => element?.scrollIntoView({ block: 'nearest' });
+
+function useCurrentLine(text: string, onChange: Props['onChange']) {
+  const field = useRef<HTMLTextAreaElement>(null);
+  const caret = useRef<number | null>(null);
+  const [chosen, choose] = useState(0);
+  const line = Math.min(chosen, lineAt(text, text.length));
+  const follow = () => {
+    const { current } = field;
+    if (current && document.activeElement === current) choose(lineAt(current.value, current.selectionStart));
+  };
+  useLayoutEffect(() => {
+    // As a property, Safari takes "off" for true.
+    field.current?.setAttribute('autocorrect', 'off');
+    document.addEventListener('selectionchange', follow);
+    return () => document.removeEventListener('selectionchange', follow);
+  }, []);
+  useLayoutEffect(() => {
+    if (caret.current !== null && document.activeElement === field.current)
+      field.current?.setSelectionRange(caret.current, caret.current);
+    caret.current = null;
+  });
+  const move = (by: -1 | 1) => {
+    const moved = withLineMoved(text, line, by);
+    if (moved === null) return;
+    caret.current = endOfLine(moved, line + by);
+    choose(line + by);
+    onChange(moved);
+  };
+  return { field, line, follow, choose, move };
+}
+
+interface ButtonProps extends Pick<Props, 'words' | 'text'> {
+  readonly line: number;
+  move(by: -1 | 1): void;
+}
+
+/** They leave the focus where it is, so a phone neither opens nor closes its keyboard. */
+function LineButtons({ words, text, line, move }: ButtonProps) {
+  return (
+    <>
+      <span class="lab-hint">{words.currentLine(line + 1)}</span>
+      {([-1, 1] as const).map((by) => (
+        <button
+          key={by}
+          type="button"
+          class="lab-button"
+          data-action={by < 0 ? 'up' : 'down'}
+          title={by < 0 ? words.up : words.down}
+          aria-label={by < 0 ? words.up : words.down}
+          aria-disabled={withLineMoved(text, line, by) === null}
+          onMouseDown={(event) => event.preventDefault()}
+          onClick={() => move(by)}
+        >
+          {by < 0 ? '↑' : '↓'}
+        </button>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,107 @@
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import type { PagePart } from '../../../document/page-challenge.js';
+import { pathLinks } from '../../course/lesson-page.js';
+import { Prose } from '../../popup/terms.js';
+import type { Game } from './use-challenge.js';
+
+/** One hint at a time, and after them the solution, which is `children`. */
+export function Hints({ game, children }: { game: Game; children: ComponentChildren }) {
+  const { challenge, course, words, lang, work, record, changeWork, openSolution } = game;
+  const { hints } = challenge;
+  const [isSolutionOpen, setSolutionOpen] = useState(false);
+  const hasMore = work.hints < hints.length;
+  const [onward] = pathLinks(course, lang);
+  const next = () => {
+    if (hasMore) return changeWork({ hints: work.hints + 1 });
+    openSolution();
+    setSolutionOpen(true);
+  };
+  return (
+    <div class="challenge-hints lab-stack">
+      <div class="lab-stack" aria-live="polite">
+        {hints.slice(0, work.hints).map((hint, index) => (
+          <p class="lab-notice" data-hint>
+            <b>{index + 1}.</b> <Prose text={hint} />
+          </p>
+        ))}
+        {isSolutionOpen && (
+          <div class="lab-stack" data-part="solution">
+            <h3 class="lab-heading">{words.solution}</h3>
+            {children}
+          </div>
+        )}
+      </div>
+      {!hasMore && record.isAtStake && <p class="lab-hint">{words.costOfSolution}</p>}
+      <div class="lab-row">
+        {!isSolutionOpen && (
+          // A second click on the last hint must not open the solution.
+          <button
+            type="button"
+            class="lab-button"
+            data-action={hasMore ? 'hint' : 'solution'}
+            onClick={({ detail }) => (detail < 2 || hasMore ? next() : undefined)}
+          >
+            {hasMore ? words.hint(work.hints + 1, hints.length) : words.showSolution}
+          </button>
+        )}
+        {onward && (
+          <a class="link" data-action="skip" href={onward.href}>
+            {record.isWon ? onward.label : words.skip}
+          </a>
+        )}
+      </div>
+    </div>
+  );
+}
+
+export function FoldedPart({ game: { words }, part, isOpen }: { game: Game; part: PagePart; isOpen?: boolean }) {
+  return (
+    <details open={isOpen} data-part={part.id}>
+      <summary>
+        {words.part[part.kind](part.of)} <small>{words.readOnly}</small>
+      </summary>
+      <Listing text={part.start} />
+    </details>
+  );
+}
+
+export function Listing({ text }: { text: string }) {
+  return (
+    <div class="challenge-listing">
+      {text.split('\n').map((line) => (
+        <div>{line || ' '}</div>
+      ))}
+    </div>
+  );
+}
+
+/** The words of the code that the student may change. */
+export function Reminder({ game: { words }, parts }: { game: Game; parts: readonly PagePart[] }) {
+  const programs = [...new Set(parts.flatMap(({ program }) => program ?? []))];
+  const fields = [...new Set(parts.flatMap((part) => part.fields))];
+  if (programs.length === 0) return null;
+  const { sql, offset, send, ifRow, loop, on } = words.lines;
+  const own = [
+    ...(programs.includes('handler') ? [offset] : []),
+    ...(programs.some((each) => each !== 'handler') ? [send] : []),
+  ];
+  return (
+    <details class="challenge-reminder" data-part="reminder">
+      <summary>{words.reminder}</summary>
+      <ul>
+        {[sql, ...own, ifRow, loop, on].map(([line, meaning]) => (
+          <li>
+            <code>{line}</code> — {meaning}
+          </li>
+        ))}
+      </ul>
+      {fields.length > 0 && (
+        <p>
+          {words.names} <code>{fields.map((name) => `:${name}`).join(', ')}</code>
+        </p>
+      )}
+      <p>{[words.columns, ...programs.map((each) => words.afterError[each])].join(' ')}</p>
+    </details>
+  );
+}

@@ -1,0 +1,19 @@
+/** From 0. */
+export function lineAt(text: string, offset: number): number {
+  return text.slice(0, offset).split('\n').length - 1;
+}
+
+export function endOfLine(text: string, line: number): number {
+  return text.split('\n', line + 1).join('\n').length;
+}
+
+/** Swaps a line with its neighbour; null if it has none on that side. */
+export function withLineMoved(text: string, line: number, by: -1 | 1): string | null {
+  const lines = text.split('\n');
+  const [moved, other] = [lines[line], lines[line + by]];
+  if (moved === undefined || other === undefined) return null;
+  return lines
+    .with(line, other)
+    .with(line + by, moved)
+    .join('\n');
+}

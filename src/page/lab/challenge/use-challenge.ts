@@ -1,0 +1,72 @@
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { present } from '../../../base/assert.js';
+import type { PageChallenge } from '../../../document/page-challenge.js';
+import type { Picture } from '../../../picture/picture.js';
+import { recordOf, rememberSolution, rememberWin } from '../../course/lesson-page.js';
+import { useAddress } from '../../player/use-address.js';
+import { usePlayback } from '../../player/use-playback.js';
+import { LabClient } from '../client/client.js';
+import type { LabData } from '../state/run-set.js';
+import { labels } from './labels.js';
+import { type Caption, shownRun } from './shown.js';
+import { StoredWork, type Work } from './stored-work.js';
+
+/** What the parts of a challenge's page know and can do. */
+export type Game = ReturnType<typeof useChallenge>;
+
+export function useChallenge(data: LabData, challenge: PageChallenge) {
+  const { course, traces, lang, lab } = data;
+  const [client] = useState(() => new LabClient(new URL(lab.assets, location.href)));
+  const isEmbedded = new URLSearchParams(location.search).has('embed');
+  useEffect(() => {
+    if (!isEmbedded) client.start();
+  }, []);
+  const start = present(traces[0]?.picture, 'picture');
+  const first: Caption = challenge.kind === 'break' ? 'start' : 'startCode';
+  const [run, setRun] = useState(() => shownRun(start, first));
+  const [at, setAt] = useState('0');
+  const [view, setView] = useState<'task' | 'picture'>('task');
+  // Only the language is in the address: no link holds the run in the picture.
+  const [address, update] = useAddress();
+  // Without the course, the end of a run does not lead away from a challenge that is not won.
+  const playback = usePlayback(
+    { traces, lang },
+    {
+      runs: useMemo(() => [run], [run]),
+      address: { lang: address.lang ?? lang, at },
+      update(change) {
+        if (change.at) setAt(change.at);
+        if (change.lang) update({ lang: change.lang });
+      },
+    },
+  );
+  const [record, setRecord] = useState(() => recordOf(course));
+  return {
+    ...{ challenge, course, client, isEmbedded, playback, start, view, setView, record, goTo: setAt },
+    ...useWork(`inbox-sim:challenge:${course?.id ?? ''}:${traces[0]?.scenario.id}`),
+    ...{ lang: playback.lang, words: labels[playback.lang], source: lab.source },
+    show(picture: Picture, caption: Caption, screen: string | number) {
+      setRun(shownRun(picture, caption, start));
+      setAt(String(screen));
+    },
+    win() {
+      rememberWin(course);
+      setRecord(recordOf(course));
+    },
+    openSolution() {
+      rememberSolution(course);
+      setRecord(recordOf(course));
+    },
+  };
+}
+
+function useWork(key: string) {
+  const [store] = useState(() => new StoredWork(key));
+  const [work, setWork] = useState(() => store.read());
+  const [isStored, setStored] = useState(true);
+  const changeWork = (change: Partial<Work>) => {
+    setWork({ ...work, ...change });
+    setStored(store.write({ ...work, ...change }));
+  };
+  return { work, isStored, changeWork };
+}

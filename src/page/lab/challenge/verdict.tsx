@@ -1,0 +1,119 @@
+// The pieces of a result that both kinds of challenge share.
+
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { Picture } from '../../../picture/picture.js';
+import { sceneAt } from '../../../picture/scene.js';
+import { pathLinks } from '../../course/lesson-page.js';
+import { Prose } from '../../popup/terms.js';
+import { faultsIn } from './shown.js';
+import type { Game } from './use-challenge.js';
+
+const looks = {
+  won: ['done', '✓'],
+  lost: ['error', '✗'],
+  mistake: ['error', '!'],
+  missed: ['warning', '✗'],
+  undecided: ['warning', '?'],
+};
+const shownRows = 5;
+
+interface VerdictProps {
+  readonly end: keyof typeof looks;
+  readonly title: string;
+  /** The result comes into view whenever this changes; null leaves the page where it is. */
+  readonly result: unknown;
+  readonly children?: ComponentChildren;
+}
+
+export function Verdict({ end, title, result, children }: VerdictProps) {
+  const box = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (result) box.current?.scrollIntoView({ block: 'nearest' });
+  }, [result]);
+  const [kind, sign] = looks[end];
+  return (
+    <div class="lab-notice challenge-verdict" data-kind={kind} data-result={end} ref={box}>
+      <h3>
+        <span aria-hidden="true">{sign}</span> {title}
+      </h3>
+      {children}
+    </div>
+  );
+}
+
+/** What the challenge teaches, and the way on. */
+export function AfterWin({ game: { challenge, course, record, words, lang } }: { game: Game }) {
+  const [main, ...others] = pathLinks(course, lang);
+  return (
+    <>
+      {challenge.teaches && (
+        <p class="challenge-teaches">
+          <Prose text={challenge.teaches} />
+        </p>
+      )}
+      {record.hasSeenSolution && !record.isWon && <p data-part="not-counted">{words.notCounted}</p>}
+      {main && (
+        <a class="lab-button lab-primary" data-action="onward" href={main.href}>
+          {main.title === main.label ? main.label : `${main.label}: ${main.title}`} <span aria-hidden="true">→</span>
+        </a>
+      )}
+      {others.map(({ href, title }) => (
+        <a class="link" href={href}>
+          {title}
+        </a>
+      ))}
+    </>
+  );
+}
+
+/** The rows with which the run ends. */
+export function FinalRows({ game: { words }, picture }: { game: Game; picture: Picture }) {
+  const { tables } = sceneAt(picture, picture.moments.length);
+  return (
+    <div class="challenge-rows">
+      <p>{words.atEnd}</p>
+      <dl>
+        {tables.flatMap(({ name, rows }) => [
+          <dt>{name}</dt>,
+          <dd>
+            {rows.length === 0 && <i>{words.noRows}</i>}
+            {rows.slice(0, shownRows).map(({ values }) => (
+              <div>{values.map((value) => value ?? 'NULL').join(', ')}</div>
+            ))}
+            {rows.length > shownRows && <i>{words.moreRows(rows.length - shownRows)}</i>}
+          </dd>,
+        ])}
+      </dl>
+    </div>
+  );
+}
+
+/** Leads to the places of the run in the picture. */
+export function Watch({ game: { words, playback, goTo, setView } }: { game: Game }) {
+  const [fault] = faultsIn(playback.run.picture);
+  const places = [['start', '0'], ...(fault ? [['fault', String(fault)] as const] : []), ['end', 'end']] as const;
+  const watch = (screen: string) => {
+    goTo(screen);
+    if (matchMedia('(width < 1000px)').matches) setView('picture');
+  };
+  return (
+    <p class="lab-row">
+      {words.watch}
+      {places.map(([place, screen]) => (
+        <button key={place} type="button" class="link" data-watch={place} onClick={() => watch(screen)}>
+          {words.places[place]}
+        </button>
+      ))}
+    </p>
+  );
+}
+
+/** A wide window shows the picture anyway. */
+export function WatchRun({ game: { words, setView } }: { game: Game }) {
+  return (
+    <button type="button" class="link challenge-watch" data-action="picture" onClick={() => setView('picture')}>
+      {words.watchRun}
+    </button>
+  );
+}

@@ -1,0 +1,75 @@
+import { expect, it } from 'vitest';
+import { axeFindings, useBrowser } from './browser.js';
+import { readers, Student } from './challenge.js';
+import { serveLab } from './files.js';
+
+const open = useBrowser();
+const code = 'code:billing';
+
+async function studentAt(target: string, device: keyof typeof readers): Promise<Student> {
+  return new Student(await open(await serveLab(target), readers[device]), device);
+}
+
+it('shows the goal and the code of a file without the simulator, and nothing of a lesson', async () => {
+  const student = await studentAt('scenarios/challenges/save-boris.yaml', 'laptop');
+  const { page } = student;
+  await page.route('**/assets/**', (route, request) => request.resourceType() === 'fetch' || route.continue());
+  await page.reload();
+  await page.getByText('Loading PostgreSQL').waitFor();
+  expect(await student.editor(code).inputValue()).toMatch(/^INSERT INTO payments.*\ncommit offset$/);
+  expect(await page.locator('.lab-entries, .runs').count()).toBe(0);
+  await student.press(student.action('attack'));
+  await student.press(student.action('stop'));
+  expect(await student.end()).toBe('undecided');
+  expect(await axeFindings(page)).toEqual([]);
+});
+
+it('moves a line on a phone without a keyboard, keeps the text, and marks the line of a mistake', async () => {
+  const student = await studentAt('save-boris', 'phone');
+  const { page } = student;
+  const editor = student.editor(code);
+  const start = await editor.inputValue();
+  await student.press(page.locator(`[data-part="${code}"] .editor-line b`).nth(1));
+  await student.press(student.action('up'));
+  expect(await page.locator('textarea:focus').count()).toBe(0);
+  await page.reload();
+  expect(await editor.inputValue()).toBe(start.split('\n').reverse().join('\n'));
+  expect(
+    await editor.evaluate((field) => [
+      ...['autocapitalize', 'autocorrect', 'spellcheck'].map((name) => field.getAttribute(name)),
+      field.ownerDocument.defaultView?.getComputedStyle(field).fontSize,
+      field.scrollHeight - field.clientHeight,
+    ]),
+  ).toEqual([expect.stringMatching(/off|none/), 'off', 'false', '16px', 0]);
+
+  await student.write(code, 'BEGIN\n<b>INSRT</b>\nCOMMIT');
+  await page.keyboard.press('Alt+ArrowUp');
+  await page.keyboard.type(';');
+  expect(await editor.inputValue()).toBe('BEGIN\nCOMMIT;\n<b>INSRT</b>');
+  expect(await student.attack()).toBe('mistake');
+  expect(await page.locator('[data-wrong=true] b').textContent()).toBe('3');
+  expect(await axeFindings(page)).toEqual([]);
+  page.once('dialog', (dialog) => dialog.accept());
+  await student.press(student.action('restart'));
+  expect([await editor.inputValue(), await student.result.count()]).toEqual([start, 0]);
+});
+
+it.each(['make-boris-pay-twice', 'save-boris'])(
+  'shows a win after the solution of %s, and does not store it',
+  async (id) => {
+    const student = await studentAt(id, 'laptop');
+    const { page } = student;
+    await student.action('hint').waitFor();
+    for (let count = 1; (await student.action('hint').count()) > 0; count++) {
+      await student.press(student.action('hint'));
+      expect(await page.locator('[data-hint]').count()).toBe(count);
+    }
+    await page.getByText('a win here will not be stored').waitFor();
+    await student.press(student.action('solution'));
+    await student.press(student.action('use-solution'));
+    expect(await (id === 'save-boris' ? student.attack() : student.end())).toBe('won');
+    await page.getByText('this win is not stored').waitFor();
+    await student.action('onward').waitFor();
+    expect([await student.storedWins(), await axeFindings(page)]).toEqual([[], []]);
+  },
+);

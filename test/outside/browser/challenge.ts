@@ -1,0 +1,65 @@
+// Operates the page of a challenge as a student does.
+
+import type { Locator, Page } from 'playwright-core';
+import type { Move } from '../../../src/scenario/challenge.js';
+
+export const readers = {
+  laptop: { viewport: { width: 1366, height: 768 } },
+  phone: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
+};
+
+const timeout = 120_000;
+
+export class Student {
+  constructor(
+    readonly page: Page,
+    readonly device: keyof typeof readers,
+  ) {}
+
+  get result(): Locator {
+    return this.page.locator('[data-result]');
+  }
+
+  action(name: string): Locator {
+    return this.page.locator(`[data-action=${name}]`);
+  }
+
+  editor(part: string): Locator {
+    return this.page.locator(`[data-part="${part}"] textarea`);
+  }
+
+  press(target: Locator): Promise<void> {
+    return this.device === 'phone' ? target.tap() : target.click();
+  }
+
+  async waitForPostgres(): Promise<void> {
+    await this.page.locator('.engine-status[data-status=ready]').waitFor({ state: 'attached', timeout });
+  }
+
+  async write(part: string, text: string): Promise<void> {
+    await this.press(this.editor(part));
+    await this.page.keyboard.press('ControlOrMeta+a');
+    await this.page.keyboard.type(text);
+  }
+
+  async attack(): Promise<string | null> {
+    await this.press(this.action('attack'));
+    return this.end();
+  }
+
+  async move({ step, actor, operation, occurrence, fault }: Move): Promise<string | null> {
+    await this.press(this.page.locator(`[data-operation="${step} ${actor} ${operation} ${occurrence}"]`));
+    await this.press(this.page.locator(`[data-fault=${fault}]`));
+    await this.page.locator('.challenge-faults').waitFor({ state: 'detached', timeout });
+    return this.end();
+  }
+
+  end(): Promise<string | null> {
+    return this.result.getAttribute('data-result', { timeout });
+  }
+
+  async storedWins(): Promise<string[]> {
+    const stored = await this.page.evaluate<string | null>('localStorage.getItem("inbox-sim:progress:inbox-sim")');
+    return JSON.parse(stored ?? '{}').wins ?? [];
+  }
+}

@@ -1,0 +1,123 @@
+// INBOX_SIM_READERS=laptop-en,phone-ru chooses who plays, and INBOX_SIM_STOPS=3-5 which lessons with their challenges.
+
+import { loadavg } from 'node:os';
+import { expect, it } from 'vitest';
+import { loadFile } from '../../../src/app/load.js';
+import { readScenario } from '../../../src/app/scenario-files.js';
+import { present } from '../../../src/base/assert.js';
+import { bundledCourse } from '../../../src/course/current-course.js';
+import type { Language } from '../../../src/model/text.js';
+import type { Challenge } from '../../../src/scenario/challenge.js';
+import { pathWordings } from '../../../src/wording/path-wordings.js';
+import { sidewaysScroll, useBrowser } from './browser.js';
+import { readers, Student } from './challenge.js';
+import { serveLab } from './files.js';
+
+const open = useBrowser();
+const path = present(bundledCourse().path, 'path');
+const { INBOX_SIM_READERS: chosen, INBOX_SIM_STOPS: range = `1-${path.length}` } = process.env;
+const [first = 1, last = first] = range.split('-').map(Number);
+const stops = path.slice(first - 1, last);
+const cases = (
+  [
+    ['laptop', 'en'],
+    ['phone', 'ru'],
+    ['laptop', 'ru'],
+    ['phone', 'en'],
+  ] as const
+).filter((each) => chosen?.split(',').includes(each.join('-')) ?? true);
+
+it.for(cases)(`plays stops ${range} of the path on a %s in %s`, { timeout: 30 * 60_000 }, async ([device, lang]) => {
+  const page = await open(`${await serveLab('index')}#lang=${lang}`, readers[device]);
+  const student = new Student(page, device);
+  await student.press(page.locator(first === 1 ? '.start' : `.path [data-id="${stops[0]?.lesson.id}"] h3 a`));
+  for (const { lesson, challenges, homework } of stops) {
+    await page.waitForURL(`**/${lesson.id}.html*`);
+    const presses = await read(student);
+    console.log(`${device}-${lang} ${lesson.id}: ${presses} presses`);
+    expect.soft(presses, lesson.id).toBeLessThanOrEqual(25);
+    await student.press(student.action('next'));
+    for (const { id } of challenges) {
+      await page.waitForURL(`**/${id}.html*`);
+      await play(student, id, lang);
+      await student.press(student.action('onward'));
+    }
+    if (homework.length > 0) await student.press(page.locator('.back-to-path a'));
+  }
+  const following = path[last];
+  await page.waitForURL(following ? `**/${following.lesson.id}.html*` : '**/index.html*');
+  expect(await student.storedWins()).toEqual(stops.flatMap(({ challenges }) => challenges.map(({ id }) => id)));
+  if (stops.length === path.length)
+    await expect.poll(() => page.locator('.intro .totals').textContent()).toBe(pathWordings[lang].finished);
+});
+
+/** Returns the number of presses. */
+async function read(student: Student): Promise<number> {
+  const { page } = student;
+  await page.locator('.lab .place').waitFor();
+  let presses = 0;
+  for (; presses < 100 && (await page.locator('[data-end]').count()) === 0; presses++) {
+    const answer = page.locator('[data-answer="0"]');
+    await student.press((await answer.count()) > 0 ? answer : student.action('next'));
+  }
+  return presses;
+}
+
+async function play(student: Student, id: string, lang: Language): Promise<void> {
+  const { page } = student;
+  const { scenario } = loadFile(readScenario(id), lang);
+  const challenge = present(scenario.challenge, 'challenge');
+  const teaches = present(scenario.teaches, 'conclusion')[lang];
+  expect(await page.locator('.challenge-goal p').textContent()).toBe(challenge.goal[lang]);
+  const code = await page.locator('.editor-text, [open] .challenge-listing').first().boundingBox();
+  expect.soft((code?.y ?? Number.NaN) + (code?.height ?? 0), id).toBeLessThan(page.viewportSize()?.height ?? 0);
+  await student.waitForPostgres();
+
+  const loss = await timed(student, id, () => lose(student, challenge));
+  expect(loss, id).toBe(challenge.kind === 'break' ? 'missed' : 'lost');
+  await student.press(page.locator('[data-watch=end]'));
+  await page.locator('[data-end]').waitFor();
+  expect(await page.locator('#app').textContent()).not.toContain(teaches);
+  expect.soft(await sidewaysScroll(page), id).toBe(0);
+  if (student.device === 'phone') await student.press(student.action('task'));
+  expect(await student.storedWins()).not.toContain(id);
+
+  expect(await win(student, challenge, id), id).toBe('won');
+  expect(await student.result.textContent()).toContain(teaches);
+  expect.soft(await sidewaysScroll(page), id).toBe(0);
+}
+
+async function lose(student: Student, { kind }: Challenge): Promise<string | null> {
+  if (kind === 'mend') return student.attack();
+  await student.press(student.page.locator('[data-operation]').first());
+  await student.press(student.page.locator('[data-fault]').first());
+  return student.end();
+}
+
+async function win(student: Student, challenge: Challenge, id: string): Promise<string | null> {
+  if (challenge.kind === 'break') {
+    await student.press(student.action('undo'));
+    for (const move of challenge.solution) await student.move(move);
+    return student.end();
+  }
+  for (const { id: part, start, solution } of challenge.parts)
+    if (solution !== null && solution !== start) await student.write(part, solution.trimEnd());
+  return timed(student, id, () => student.attack());
+}
+
+/** On a busy machine the browser's processor time says more than the clock. */
+async function timed({ page }: Student, id: string, work: () => Promise<string | null>): Promise<string | null> {
+  const session = await present(page.context().browser(), 'browser').newBrowserCDPSession();
+  const used = async () => (await session.send('SystemInfo.getProcessInfo')).processInfo;
+  const [before, began] = [await used(), performance.now()];
+  const end = await work();
+  const seconds = (performance.now() - began) / 1000;
+  const processor = (await used()).reduce(
+    (sum, now) => sum + now.cpuTime - (before.find((each) => each.id === now.id)?.cpuTime ?? 0),
+    0,
+  );
+  await session.detach();
+  const load = loadavg()[0]?.toFixed(1);
+  console.log(`${id}: ${end} in ${seconds.toFixed(1)} s, ${processor.toFixed(1)} s of processor, at load ${load}`);
+  return end;
+}

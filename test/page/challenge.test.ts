@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { recordOf, rememberSolution, rememberWin } from '../../src/page/course/lesson-page.js';
+import { StoredProgress } from '../../src/page/course/stored-progress.js';
+import { endOfLine, lineAt, withLineMoved } from '../../src/page/lab/challenge/lines.js';
+import { StoredWork } from '../../src/page/lab/challenge/stored-work.js';
+
+const lessons = [{ id: 'b', title: { en: 'B', ru: 'B' }, address: 'b.html', challenge: 'mend' as const }];
+const course = { id: 'spring', index: 'index.html', lessons, lesson: 'b', questions: [], next: [] };
+
+function storageWith(items = new Map<string, string>()) {
+  return () => ({
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: (key: string, value: string) => void items.set(key, value),
+    removeItem: (key: string) => void items.delete(key),
+  });
+}
+
+test('a line changes places with its neighbour, and never leaves the text', () => {
+  const text = 'a\nbb\nc';
+  expect([withLineMoved(text, 1, -1), withLineMoved(text, 1, 1)]).toEqual(['bb\na\nc', 'a\nc\nbb']);
+  expect([withLineMoved(text, 0, -1), withLineMoved(text, 2, 1)]).toEqual([null, null]);
+  expect([endOfLine(text, 1), lineAt(text, 4), lineAt(text, 5)]).toEqual([4, 1, 2]);
+});
+
+test('a win after the solution is not stored until the progress is cleared, and one before it stays', () => {
+  const store = new StoredProgress('spring', storageWith());
+  for (const remember of [rememberSolution, rememberWin]) remember(course, store);
+  expect(recordOf(course, store)).toEqual({ isWon: false, hasSeenSolution: true, isAtStake: false });
+  store.clear();
+  for (const remember of [rememberWin, rememberSolution]) remember(course, store);
+  expect(recordOf(course, store)).toEqual({ isWon: true, hasSeenSolution: false, isAtStake: false });
+});
+
+test.each(['{', 'null', '{"texts":{"a":1},"hints":-1}'])('damaged work is no work: %s', (text) => {
+  expect(new StoredWork('key', storageWith(new Map([['key', text]]))).read()).toEqual({ texts: {}, hints: 0 });
+});
+
+test('a forbidden storage is reported', () => {
+  const store = new StoredWork('key', () => {
+    throw new Error('forbidden');
+  });
+  expect(store.write(store.read())).toBe(false);
+});
