@@ -4,9 +4,9 @@ title:
   ru: Почините relay
 teaches:
   en: >-
-    First send, then mark. A crash in between sends the event twice, and the inbox of billing skips the copy.
+    First send, then mark. A crash in between sends the event twice, and billing skips the copy.
   ru: >-
-    Сначала отправить, потом пометить. После падения между этими шагами событие уйдёт дважды, и inbox в billing
+    Сначала отправить, потом пометить. После падения между этими шагами событие уйдёт дважды, и billing
     пропустит копию.
 
 challenge:
@@ -23,9 +23,9 @@ challenge:
       ru: >-
         Строку с sent = true больше никто не выберет. Правда ли она уже отправлена, когда получает эту пометку?
     - en: >-
-        Swap UPDATE and "send". A repeat does no harm, because billing has an inbox.
+        Swap UPDATE and "send". A repeat does no harm, because billing skips an event_id that it has stored.
       ru: >-
-        Поменяйте местами UPDATE и «send». Повтор не страшен: у billing есть inbox.
+        Поменяйте местами UPDATE и «send». Повтор не страшен: billing пропускает event_id, который уже сохранил.
   solution:
     code:
       relay: |
@@ -43,8 +43,7 @@ databases:
     roles: { source: { table: outbox, pending: { sent: false } } }
   billing:
     schema: |
-      CREATE TABLE payments (event_id text, customer text, amount integer);
-      CREATE TABLE inbox (event_id text PRIMARY KEY);
+      CREATE TABLE payments (event_id text PRIMARY KEY, customer text, amount integer);
     roles: { effect: payments }
 topics:
   orders: { partitions: 1 }
@@ -75,12 +74,7 @@ processes:
     database: billing
     group: billing
     code: |
-      BEGIN
-      INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING
-      if row
-        INSERT INTO payments VALUES (:event_id, :customer, :amount)
-      end
-      COMMIT
+      INSERT INTO payments VALUES (:event_id, :customer, :amount) ON CONFLICT DO NOTHING
       commit offset
 invariants:
   - copy-matches-source:

@@ -11,10 +11,10 @@ teaches:
 challenge:
   goal:
     en: >-
-      Change billing so that every order is paid exactly once, wherever it crashes. The table inbox is there, and
+      Change billing so that every order is paid exactly once, whatever fails. The table inbox is there, and
       nothing uses it yet.
     ru: >-
-      Измените billing так, чтобы каждый заказ был оплачен ровно один раз, где бы он ни упал. Таблица inbox уже есть,
+      Измените billing так, чтобы каждый заказ был оплачен ровно один раз, какой бы сбой ни случился. Таблица inbox уже есть,
       но пока не используется.
   hints:
     - en: >-
