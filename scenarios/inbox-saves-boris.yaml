@@ -66,10 +66,10 @@ steps:
     say:
       en: >-
         First the marker. event_id is the primary key of inbox, so the table takes each id only once. RETURNING gives
-        back the inserted row: this order is new.
+        back the inserted row: this order is new. billing keeps that reply as new_marker.
       ru: >-
         Сначала маркер. event_id — первичный ключ inbox, поэтому каждый id попадёт в таблицу только один раз.
-        RETURNING возвращает вставленную строку: значит, заказ новый.
+        RETURNING возвращает вставленную строку: значит, заказ новый. Этот ответ billing запомнит как new_marker.
   - billing: { do: charge }
     say:
       en: The marker is new, so billing charges Boris.
@@ -111,8 +111,8 @@ steps:
         ru: Вторую строку не пускает первичный ключ, а DO NOTHING заменяет ошибку пустым ответом.
   - billing: { do: charge }
     say:
-      en: No row came back, so the order is a repeat. billing skips the payment.
-      ru: Строка не вернулась, значит, это повтор. Платёж billing пропускает.
+      en: No row came back, so new_marker is empty and the order is a repeat. billing skips the payment.
+      ru: Строка не вернулась, и в new_marker пусто. Значит, это повтор. Платёж billing пропускает.
   - billing: COMMIT
   - billing: { do: bookmark }
     say:

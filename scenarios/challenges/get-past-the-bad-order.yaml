@@ -14,15 +14,17 @@ challenge:
   goal:
     en: >-
       Boris's order has no amount. billing tries it for ever, and any later order would wait. Keep such an order in
-      bad_orders, and let every good order be paid exactly once.
+      bad_orders, and let every good order be paid exactly once. Two new things help: the lines after "on bad data" run
+      if PostgreSQL refuses a value, and :value is the whole record.
     ru: >-
       В заказе Бориса нет суммы. billing будет пробовать его бесконечно, а все следующие заказы — ждать. Сохраняйте такие
-      заказы в bad_orders, а каждый хороший пусть будет оплачен ровно один раз.
+      заказы в bad_orders, а каждый хороший пусть будет оплачен ровно один раз. Помогут две новые вещи: строки после
+      «on bad data» выполняются, если PostgreSQL отверг значение, а :value — это вся запись целиком.
   hints:
     - en: >-
-        The lines after "on bad data" run if PostgreSQL refuses the values themselves. Add that line at the end.
+        Leave the code as it is, and add the line "on bad data" at its end.
       ru: >-
-        Строки после «on bad data» выполняются, если PostgreSQL отверг сами значения. Добавьте эту строку в конец.
+        Не трогайте готовый код, а в его конец добавьте строку «on bad data».
     - en: >-
         Below it, store the record: INSERT INTO bad_orders VALUES (:event_id, :value). Then commit the offset.
       ru: >-

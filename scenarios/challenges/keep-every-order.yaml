@@ -4,9 +4,11 @@ title:
   ru: Сохраните каждый заказ
 teaches:
   en: >-
-    The order and its event are now one write to one database. Sending has become a job that can be tried again.
+    The order and its event are now one write to one database. Sending has become a job that can be tried again,
+    and shop needs no "send" of its own.
   ru: >-
-    Теперь заказ и событие о нём — одна запись в одну базу. А отправка стала работой, которую можно повторять.
+    Теперь заказ и событие о нём — одна запись в одну базу. А отправка стала работой, которую можно повторять,
+    и свой «send» shop больше не нужен.
 
 challenge:
   goal:

@@ -4,18 +4,21 @@ title:
   ru: Спасите Бориса
 teaches:
   en: >-
-    The record still comes twice. But a key refuses the second marker, and the payment goes with the first.
+    The record still comes twice, so the code must recognise it. The safest way is a key that refuses the second marker.
+    A check with SELECT holds only while one copy of billing runs.
   ru: >-
-    Запись по-прежнему приходит дважды. Но второй маркер не пускает ключ, а платёж пишется только вместе с первым.
+    Запись по-прежнему приходит дважды. Значит, код должен её узнать. Надёжнее всего ключ, который не пустит второй
+    маркер. Проверка через SELECT работает, только пока запущена одна копия billing.
 
 challenge:
   goal:
     en: >-
       Change billing so that every order is paid exactly once, whatever fails. The table inbox is there, and
-      nothing uses it yet.
+      nothing uses it yet. Lines between "if row" and "end" run only if the last statement has added or found a row.
     ru: >-
       Измените billing так, чтобы каждый заказ был оплачен ровно один раз, какой бы сбой ни случился. Таблица inbox уже есть,
-      но пока не используется.
+      но пока не используется. Строки между «if row» и «end» выполняются, только если последний запрос добавил или
+      нашёл строку.
   hints:
     - en: >-
         Store the id of the event first: INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING. For a repeat,

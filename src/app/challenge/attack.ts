@@ -14,13 +14,22 @@ import { withKeys } from '../../scenario/yaml/rewrite.js';
 import { eventsOf } from '../../trace/steps.js';
 import { boundOf } from '../explore.js';
 import type { LoadedScenario } from '../load.js';
-import { type Mended, Mistake, mend, mistakeInRun, mistakeInSetup, type Texts } from './mended.js';
+import {
+  lastingError,
+  type Mended,
+  Mistake,
+  mend,
+  mistakeInRun,
+  mistakeInSetup,
+  openTransactionIn,
+  type Texts,
+} from './mended.js';
 import { challengeTexts } from './texts.js';
 
 /** Plain data. */
 export type Attack =
-  /** The search was complete. `schedules` is a whole number of any size. */
-  | { readonly kind: 'won'; readonly schedules: string }
+  /** The search was complete. `schedules` is a whole number of any size. `remark` tells of a weakness. */
+  | { readonly kind: 'won'; readonly schedules: string; readonly remark?: LocalText }
   /** The branch of `source` plays the shortest attack. With `isOtherInput`, the first branch has held. */
   | {
       readonly kind: 'lost';
@@ -28,6 +37,8 @@ export type Attack =
       readonly branch: string | null;
       readonly faults: number;
       readonly isOtherInput: boolean;
+      /** The error that keeps the code from going on, if there is one. */
+      readonly why?: LocalText;
     }
   /** The code cannot run. `line` counts within the part, from 1. */
   | { readonly kind: 'mistake'; readonly part: string | null; readonly line: number | null; readonly why: LocalText }
@@ -93,22 +104,24 @@ class Attacker {
       if (end?.kind === 'lost') return end;
       open ??= end;
     }
-    return open ?? { kind: 'won', schedules: String(this.#schedules) };
+    const remark = openTransactionIn(this.mended.scenario);
+    return open ?? { kind: 'won', schedules: String(this.#schedules), ...(remark && { remark }) };
   }
 
   /** Null if the branch holds. */
   async #one(branch: BranchSpec): Promise<Attack | null> {
     const { source, scenario } = this.mended;
     const { faults, maxFaults, copies } = this.#challenge;
-    const lost = (text: string, name: string | null, count: number): Attack => ({
+    const lost = (text: string, name: string | null, count: number, why: LocalText | null): Attack => ({
       ...{ kind: 'lost', source: this.#shown(text), branch: name, faults: count },
-      isOtherInput: branch !== scenario.branches[0],
+      ...{ isOtherInput: branch !== scenario.branches[0], ...(why && { why }) },
     });
     // `violates` describes the start.
-    const calm = await this.#play(scenario, { ...branch, end: { ...branch.end, violates: null } });
+    const [calm, error] = await this.#play(scenario, { ...branch, end: { ...branch.end, violates: null } });
     if (eventsOf(calm.trace, 'run-stopped').length > 0) return cannotPlay('limit');
     const lacksWork = eventsOf(calm.trace, 'expectation').some(({ met }) => !met);
-    if (lacksWork || calm.invariants.some(({ verdict }) => verdict === 'violated')) return lost(source, branch.name, 0);
+    if (lacksWork || calm.invariants.some(({ verdict }) => verdict === 'violated'))
+      return lost(source, branch.name, 0, error);
     const base = { source, scenario, branch: branch.name, variant: null, processes: copies };
     const { signal } = this.options;
     const search = await explore(base, this.server, {
@@ -119,8 +132,8 @@ class Attacker {
     [this.#played, this.#schedules] = [this.#played + search.played, this.#schedules + search.schedules];
     const { counterexample } = search;
     if (counterexample) {
-      await this.#play(counterexample.scenario, counterexample.run.branch);
-      return lost(counterexample.text, null, counterexample.faults);
+      const [, why] = await this.#play(counterexample.scenario, counterexample.run.branch);
+      return lost(counterexample.text, null, counterexample.faults, why);
     }
     const [refusal] = search.refused.keys();
     if (signal?.aborted) return { kind: 'undecided', why: challengeTexts.stopped };
@@ -131,7 +144,7 @@ class Attacker {
   }
 
   /** @throws Mistake */
-  async #play(scenario: Scenario, branch: BranchSpec): Promise<Run> {
+  async #play(scenario: Scenario, branch: BranchSpec): Promise<[Run, lastingError: LocalText | null]> {
     let messages: ReadonlyMap<number, string> = new Map();
     const run = await runBranch(scenario, branch, this.server, {
       onStart: (world) => {
@@ -140,7 +153,7 @@ class Attacker {
     });
     const mistake = mistakeInRun(run, messages, this.mended.scenario);
     if (mistake) throw mistake;
-    return run;
+    return [run, lastingError(run, messages, this.mended.scenario)];
   }
 
   #stopper(): (progress: Progress) => Promise<boolean> {

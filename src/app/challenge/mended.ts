@@ -7,12 +7,19 @@ import { isWarning } from '../../model/diagnostic.js';
 import { textOffset } from '../../model/sql.js';
 import type { LocalText } from '../../model/text.js';
 import { tokensOf } from '../../postgres/sql/lexer.js';
-import { CodeProblem, type CodeRole, parseCode, statementsOf } from '../../programs/written/code.js';
+import {
+  CodeProblem,
+  type CodeRole,
+  leavesTransactionOpen,
+  parseCode,
+  statementsOf,
+} from '../../programs/written/code.js';
 import { diagnosticSentence } from '../../report/errors/diagnostics.js';
 import { problemText } from '../../report/errors/failures.js';
 import type { Part } from '../../scenario/challenge.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { rangeOf, withBlocks } from '../../scenario/yaml/rewrite.js';
+import type { OperationDone } from '../../trace/event.js';
 import { eventsOf } from '../../trace/steps.js';
 import { wordings } from '../../wording/wordings.js';
 import { type LoadedScenario, parseFile } from '../load.js';
@@ -86,6 +93,14 @@ function check({ id, kind, of }: Part, text: string, { processes }: Scenario): v
   }
 }
 
+/** Such code wins only because the end of the code rolls back. */
+export function openTransactionIn({ processes }: Scenario): LocalText | null {
+  const open = processes.find(
+    ({ knobs: { code }, program }) => code !== undefined && leavesTransactionOpen(parseCode(code, program as CodeRole)),
+  );
+  return open ? challengeTexts.openTransaction(open.name) : null;
+}
+
 function aboutTables({ en, ru }: LocalText): LocalText {
   return { en: challengeTexts.needed(en, false), ru: challengeTexts.needed(ru, true) };
 }
@@ -105,22 +120,36 @@ export function mistakeInSetup({ subject, problem, statement }: ScenarioFailed, 
 
 /** An error of these classes is in the statement itself, so no retry helps. */
 const wrongStatement = /^(?:42|0A|3F)/;
-const shapeOf = (text: string) => text.replace(/\$\d+|(?<!:):\w+/g, '?');
+const shapeOf = (text: string) => text.replace(/\$\d+(?:::text(?=\s+is\s))?|(?<!:):\w+/gi, '?');
 
-/** The first statement that PostgreSQL has not understood. `messages` are its own, by the id of the operation. */
-export function mistakeInRun(
-  { trace }: Run,
-  messages: ReadonlyMap<number, string>,
-  scenario: Scenario,
-): Mistake | null {
+/** PostgreSQL's own, by the id of the operation. */
+type Messages = ReadonlyMap<number, string>;
+
+/** The first statement that PostgreSQL has not understood. */
+export function mistakeInRun({ trace }: Run, messages: Messages, scenario: Scenario): Mistake | null {
   const failed = eventsOf(trace, 'operation').find(
     ({ error, fault }) => !fault && wrongStatement.test(error?.code ?? ''),
   );
+  return failed ? mistakeAt(failed, messages, scenario) : null;
+}
+
+/** The statement at which the work is stuck: its last two tries have failed. */
+export function lastingError({ trace, invariants }: Run, messages: Messages, scenario: Scenario): LocalText | null {
+  const statements = eventsOf(trace, 'operation').filter(({ name }) => name === 'sql');
+  const failed = statements.findLast(({ error, fault }) => error && !fault);
+  const tries = statements.filter(({ actor, sql }) => actor === failed?.actor && sql?.text === failed.sql?.text);
+  const isStuck = invariants.some(({ name, verdict }) => name === 'drained' && verdict === 'violated');
+  if (!failed || !isStuck || tries.at(-1) !== failed || !tries.at(-2)?.error) return null;
+  const mistake = mistakeAt(failed, messages, scenario);
+  return mistake?.line ? challengeTexts.failsAgain(mistake.line, failed.actor, mistake.why) : null;
+}
+
+function mistakeAt(failed: OperationDone, messages: Messages, scenario: Scenario): Mistake | null {
   // A copy has the name of its process, and a number.
   const process = scenario.processes.findLast(
-    ({ name }) => failed?.actor === name || failed?.actor.startsWith(`${name}-`),
+    ({ name }) => failed.actor === name || failed.actor.startsWith(`${name}-`),
   );
-  if (!failed?.sql || process?.knobs.code === undefined) return null;
+  if (!failed.sql || process?.knobs.code === undefined) return null;
   const { text } = failed.sql;
   const statement = statementsOf(parseCode(process.knobs.code, process.program as CodeRole)).find(
     (each) => shapeOf(each.text) === shapeOf(text),
@@ -146,7 +175,8 @@ export function fieldsOf(process: string, { branches, processes, events }: Scena
   if (!processes.find(({ name }) => name === process)?.consumer)
     return Object.keys(requests.find(({ actor }) => actor === process)?.request ?? {});
   try {
-    return Object.keys(events[0] ? Object(JSON.parse(events[0].value ?? '')) : (requests[0]?.request ?? {}));
+    const record = events[0] ? Object(JSON.parse(events[0].value ?? '')) : (requests[0]?.request ?? {});
+    return [...new Set([...Object.keys(record), 'value'])];
   } catch {
     return ['value'];
   }

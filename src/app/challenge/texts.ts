@@ -42,6 +42,14 @@ export const challengeTexts = {
     ru: `у :${name} здесь нет значения; оно есть только у колонок, которые вернул один из прежних запросов`,
   }),
   postgres: (message: string) => ({ en: `PostgreSQL says: ${message}`, ru: `PostgreSQL отвечает: ${message}` }),
+  openTransaction: (process: string) => ({
+    en: `But on one way through the code of ${process}, BEGIN meets neither COMMIT nor ROLLBACK. Here the end of the code rolls back for you. In a real program, the transaction would stay open and keep its locks.`,
+    ru: `Но на одном из путей в коде ${process} после BEGIN нет ни COMMIT, ни ROLLBACK. Здесь транзакцию за вас откатывает конец кода. В настоящей программе она осталась бы открытой и держала бы блокировки.`,
+  }),
+  failsAgain: (line: number, process: string, why: { readonly en: string; readonly ru: string }) => ({
+    en: `Line ${line} fails at every try, so ${process} gets no further. ${why.en}`,
+    ru: `Строка ${line} падает при каждой попытке, поэтому ${process} застрял. ${why.ru}`,
+  }),
   needed: (problem: string, isRussian: boolean) =>
     isRussian
       ? `таблицы, по которым судят, должны остаться: ${problem}`

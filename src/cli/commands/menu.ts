@@ -15,8 +15,9 @@ import { exitCodes } from '../exit-codes.js';
 import { ignoreCtrlCDuring } from '../interrupt.js';
 import { launcher } from '../launcher.js';
 import { changeProgress, inMemoryProgress, openProgressFile, type ProgressStore, progressIn } from '../progress.js';
+import { Pager, pagerPrompt } from '../terminal/pager.js';
 import { PromptCancelled, unlessLeft } from '../terminal/prompt-cancelled.js';
-import { type Choice, createPrompter, type Prompter } from '../terminal/prompter.js';
+import { type Choice, createPrompter, menuLines, type Prompter } from '../terminal/prompter.js';
 import { languageOf } from '../terminal/terminal.js';
 import { rememberLanguage } from './course/chosen-language.js';
 import { listOptions } from './course/list.js';
@@ -69,7 +70,7 @@ class Menu {
     const next = this.#place().next ?? this.#lessons.find(({ id }) => !done.includes(id));
     const nameNext = next && isChallenge(next) ? pathWordings[this.lang].menu.nextChallenge : texts.next;
     const homework =
-      this.#course.homework.length > 0 ? [{ value: async () => this.#showHomework(), name: texts.homework }] : [];
+      this.#course.homework.length > 0 ? [{ value: () => this.#showHomework(), name: texts.homework }] : [];
     const choices: Choice<Action>[] = [
       ...(next ? [{ value: () => this.#openLesson(next), name: nameNext(this.#titleOf(next)) }] : homework),
       ...this.#waysToBrowse(),
@@ -118,8 +119,13 @@ class Menu {
     return lineOf(title, this.lang);
   }
 
-  #showHomework(): void {
-    process.stdout.write(`\n${renderHomework(this.#course, listOptions(this.flags))}\n`);
+  /** The menu that follows would push its beginning off a small screen. */
+  async #showHomework(): Promise<void> {
+    const prompt = pagerPrompt({ pager: true, format: 'text', plain: this.flags.plain === true }, this.lang);
+    const pager = new Pager((text) => process.stdout.write(text), prompt, menuLines);
+    const homework = `\n${renderHomework(this.#course, listOptions(this.flags))}\n`;
+    for (const paragraph of homework.split(/(?<=\n)(?=\n.)/)) pager.add(paragraph);
+    await pager.finish();
   }
 
   async #saveResults(): Promise<void> {
@@ -146,7 +152,7 @@ class Menu {
       [...pathChoices(this.#course, this.#progress(), this.lang), { value: null, name: words().menu.back }],
       this.#place().next ?? this.#lessons[0],
     );
-    if (chosen === 'homework') this.#showHomework();
+    if (chosen === 'homework') await this.#showHomework();
     else if (chosen) await this.#openLesson(chosen);
   }
 

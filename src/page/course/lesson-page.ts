@@ -68,7 +68,7 @@ function leadsOn({ lesson, variant, command }: PictureEnd['next'][number]): bool
 const labels = {
   challenge: { en: 'Challenge', ru: 'К задаче' },
   lesson: { en: 'Next lesson', ru: 'След. урок' },
-  homework: { en: 'Homework', ru: 'К заданию' },
+  homework: { en: 'Homework', ru: 'Задание на дом' },
   path_end: { en: 'Finish', ru: 'Завершить' },
   your_results: { en: 'Results', ru: 'Результаты' },
 };

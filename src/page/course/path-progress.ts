@@ -1,9 +1,9 @@
 // Shows the reader's place on the path in the contents.
 
 import { placeOnPath } from '../../course/path.js';
-import type { CourseProgress } from '../../course/progress.js';
 import type { Language } from '../../model/text.js';
 import { pathWordings } from '../../wording/path-wordings.js';
+import type { PageProgress } from './stored-progress.js';
 
 const stops = [...document.querySelectorAll<HTMLElement>('.path [data-minutes]')].map((card) => ({
   lesson: { id: card.dataset.id ?? '', element: card },
@@ -15,10 +15,12 @@ const stops = [...document.querySelectorAll<HTMLElement>('.path [data-minutes]')
 }));
 
 /** Returns the link to what is next, and a sentence on what is left. Null for a course without a path. */
-export function showPath(progress: CourseProgress) {
+export function showPath(progress: PageProgress) {
   if (stops.length === 0) return null;
   const words = pathWordings[document.documentElement.lang as Language];
-  const { next, hasBegun, minutesLeft } = placeOnPath(stops, progress);
+  // A challenge whose solution was opened can no longer be won, so the path must not wait for it.
+  const wins = [...(progress.wins ?? []), ...(progress.solutions ?? [])];
+  const { next, hasBegun, minutesLeft } = placeOnPath(stops, { ...progress, wins });
   for (const { lesson, challenges } of stops) {
     for (const entry of [lesson, ...challenges]) entry.element.toggleAttribute('data-next', entry === next);
     for (const { id, element } of challenges) {

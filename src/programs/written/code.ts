@@ -118,3 +118,14 @@ export function statementsOf({ main, catches }: Code): (Instruction & { readonly
     );
   return flat([...main, ...catches.flatMap(({ body }) => body)]).filter((each) => each.kind === 'sql');
 }
+
+/** Whether some way through the code, without an error, ends inside a transaction. */
+export function leavesTransactionOpen({ main, catches }: Code): boolean {
+  const after = (some: readonly Instruction[], wasOpen: boolean): boolean =>
+    some.reduce((isOpen, each) => {
+      if (each.kind === 'if') return after(each.withRow, isOpen) || after(each.without, isOpen);
+      if (each.kind === 'each') return isOpen || after(each.body, isOpen);
+      return each.kind === 'begin' || (isOpen && each.kind !== 'commit' && each.kind !== 'rollback');
+    }, wasOpen);
+  return [main, ...catches.map(({ body }) => body)].some((body) => after(body, false));
+}

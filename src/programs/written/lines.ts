@@ -60,6 +60,7 @@ function beginsAnother(before: readonly Token[], token: Token, next: Token | und
   if (word === 'for') return next?.value === 'each';
   if (word === 'else' || word === 'end') return cases <= 0;
   if (!queries.includes(word)) return [...ownWords, ...otherVerbs].includes(word);
+  if (!['with', 'create', ...queries].includes(verb)) return true;
   const main = outside.findLast((each) => queries.includes(each) || each === 'values');
   if (['do', 'then', 'for', 'union', 'all', 'except', 'intersect'].includes(before.at(-1)?.value ?? '')) return false;
   return main !== undefined && !(main === 'insert' && word === 'select');

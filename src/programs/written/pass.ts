@@ -83,6 +83,8 @@ export class Pass {
       const name = tokens[at + 1];
       if (colon.text !== ':' || name?.start !== colon.end || !Object.hasOwn(known, name.value)) continue;
       sent += `${text.slice(from, colon.start)}$${values.push(known[name.value] ?? null)}`;
+      // PostgreSQL cannot tell the type of a value that is only tested for NULL.
+      if (/^\s+is\s+(?:not\s+)?null\b/i.test(text.slice(name.end))) sent += '::text';
       from = name.end;
     }
     this.#last = await this.ports.sql.query('sql', sent + text.slice(from), values);

@@ -84,7 +84,7 @@ export const challenge = {
     progress: (played: number) => `schedules tried: ${played}`,
     lost: (faults: number): string =>
       faults === 0 ? 'The code fails even without a fault:' : `The code fails after ${pluralize(faults, 'fault')}:`,
-    otherInput: 'It survives the first orders, but must work for others too.',
+    otherInput: 'These are other orders than those of the task: the code must work for any.',
     mistake: 'The code cannot run.',
     undecided: 'Neither a win nor a loss.',
     won: (schedules: string) => `You win! Schedules survived: ${schedules}, which is all of them.`,

@@ -61,7 +61,7 @@ test.each<[Texts, string]>([
   ],
   [
     billing([mark, 'INSERT INTO payments', '  VALUES (:id)']),
-    'code:billing 3 :id has no value here; there are :event_id, :customer, :amount,',
+    'code:billing 3 :id has no value here; there are :event_id, :customer, :amount, :value,',
   ],
   [
     billing([...usual.slice(0, 4), 'else', 'SELECT 1 FROM inbx', ...usual.slice(4)]),
@@ -76,6 +76,29 @@ test.each<[Texts, string]>([
   const end = await attacked('save-boris', texts);
   expect(end.kind === 'mistake' ? `${end.part} ${end.line} ${end.why.en}`.slice(0, start.length) : end).toBe(start);
 });
+
+test('a loss names the line at which the code is stuck', async () => {
+  expect(await attacked('save-boris', billing(['BEGIN', mark, charge, 'COMMIT', 'commit offset']))).toMatchObject({
+    kind: 'lost',
+    why: { en: expect.stringMatching(/^Line 2 fails at every try, so billing .* says: duplicate key value/) },
+  });
+  expect(await attacked('save-boris', {})).not.toHaveProperty('why');
+}, 60_000);
+
+slow.test(
+  'LOCK needs no semicolon, a value can be tested for NULL, and an open transaction gets a remark',
+  async () => {
+    const start = ['BEGIN', 'LOCK TABLE inbox', 'SELECT 1 WHERE :amount IS NOT NULL', ...usual.slice(1, 4)];
+    const ends = [
+      await attacked('save-boris', billing([...start, 'end', 'COMMIT', 'commit offset'])),
+      await attacked('save-boris', billing([...start, 'COMMIT', 'end', 'commit offset'])),
+    ];
+    const won = { kind: 'won', schedules: expect.any(String) };
+    const remark = { en: expect.stringContaining('neither COMMIT nor ROLLBACK'), ru: expect.any(String) };
+    expect(ends).toEqual([won, { ...won, remark }]);
+  },
+  60_000,
+);
 
 slow.test(
   'code as a phone types it wins, and no text becomes YAML',

@@ -141,7 +141,9 @@ describe('inbox-sim without a command', () => {
         await terminal.shown(mainMenu);
       }
       terminal.choose(entries.homework);
-      await terminal.shown(/Homework[\s\S]*inbox-sim check[\s\S]*inbox-sim verify[\s\S]*↑ ↓/);
+      await terminal.shown(/Homework[\s\S]*Space/i);
+      terminal.press('a');
+      await terminal.shown(/inbox-sim verify[\s\S]*↑ ↓/);
       terminal.press('q');
       expect(await terminal.ended).toBe(0);
     });

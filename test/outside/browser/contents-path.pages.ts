@@ -25,8 +25,9 @@ it('leads from the contents over a lesson to its challenge, and shows the place 
 
   const path = { ...bundledCourse(), chapters: [] };
   const [done, wins] = [lessonsOf(path), challengesOf(path)].map((entries) => entries.map(({ id }) => id));
-  await page.evaluate(`localStorage.setItem('inbox-sim:progress:inbox-sim', '${JSON.stringify({ done, wins })}')`);
+  const progress = { done, wins: wins?.slice(1), solutions: wins?.slice(0, 1) };
+  await page.evaluate(`localStorage.setItem('inbox-sim:progress:inbox-sim', '${JSON.stringify(progress)}')`);
   await page.reload();
-  expect(await page.locator('[data-won]').count()).toBe(11);
+  expect(await page.locator('[data-won]').count()).toBe(10);
   expect(await page.locator('.intro .totals').textContent()).toBe('The path is finished. You may stop here.');
 });

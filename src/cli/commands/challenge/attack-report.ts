@@ -27,6 +27,7 @@ export async function showAttack(
     screen.show([
       ...format.item(`✓ ${texts.won(BigInt(end.schedules).toLocaleString(language))}`, 0).map(paint.good),
       ...format.prose(texts.schedule(challenge.maxFaults), 2).map(paint.quiet),
+      ...(end.remark ? format.item(`! ${end.remark[language]}`, 0).map(paint.warning) : []),
     ]);
   else {
     const part = challenge.parts.find(({ id }) => id === end.part);
@@ -55,6 +56,7 @@ async function showLoss(
   const harm = harmOf(run, format);
   screen.show([
     ...(harm ? format.item(`✗ ${harm}`, 0).map(format.paint.bad) : []),
+    ...(end.why ? format.prose(end.why[format.language], 2) : []),
     ...(end.isOtherInput ? format.prose(otherInput, 2) : []),
   ]);
 }

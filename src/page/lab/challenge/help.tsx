@@ -81,7 +81,7 @@ export function Reminder({ game: { words }, parts }: { game: Game; parts: readon
   const programs = [...new Set(parts.flatMap(({ program }) => program ?? []))];
   const fields = [...new Set(parts.flatMap((part) => part.fields))];
   if (programs.length === 0) return null;
-  const { sql, offset, send, ifRow, loop, on } = words.lines;
+  const { sql, offset, send, ifRow, loop, on, onBadData } = words.lines;
   const own = [
     ...(programs.includes('handler') ? [offset] : []),
     ...(programs.some((each) => each !== 'handler') ? [send] : []),
@@ -90,7 +90,7 @@ export function Reminder({ game: { words }, parts }: { game: Game; parts: readon
     <details class="challenge-reminder" data-part="reminder">
       <summary>{words.reminder}</summary>
       <ul>
-        {[sql, ...own, ifRow, loop, on].map(([line, meaning]) => (
+        {[sql, ...own, ifRow, loop, on, onBadData].map(([line, meaning]) => (
           <li>
             <code>{line}</code> — {meaning}
           </li>

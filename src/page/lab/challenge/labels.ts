@@ -44,10 +44,13 @@ const en = {
   confirmRestart: 'Replace your text with the starting one?',
   notStored: 'The browser does not let this page store your text. Copy it before you close the tab.',
   won: 'You win!',
-  survived: (count: string) => `No attack has succeeded. Schedules that your code has survived: ${count}.`,
+  survived: (count: string) =>
+    `No attack has succeeded. Your code has survived all ${count} schedules. A schedule is one order in which operations and faults can come.`,
   lost: (faults: number): string =>
-    faults === 0 ? 'Your code goes wrong without any fault.' : 'The attack has broken your code.',
-  otherInput: 'Your code has survived the first input. This attack needed other input.',
+    faults === 0
+      ? 'Your code goes wrong without any fault. Watch the order of events.'
+      : 'The attack has broken your code.',
+  otherInput: 'This attack uses other input than the task: the code must work for any.',
   lacksWork: 'The code does not do its work.',
   mistake: 'The code cannot run.',
   undecided: 'Neither won nor lost.',
@@ -80,7 +83,8 @@ const en = {
     send: ['send', 'sends the row of the loop, or else the request, to Kafka'],
     ifRow: ['if row … else … end', 'if the last statement has returned or changed a row; also: if no row'],
     loop: ['for each row … end', 'for each row of the last statement'],
-    on: ['on duplicate', 'the lines below run after such an error; also: on bad data, on any error'],
+    on: ['on duplicate', 'the lines below run if a key refuses a row'],
+    onBadData: ['on bad data', 'the lines below run if PostgreSQL refuses a value; also: on any error'],
   },
   afterError: {
     handler: 'After an error the transaction rolls back, and the record comes again.',
@@ -129,9 +133,11 @@ const ru: typeof en = {
   confirmRestart: 'Заменить ваш текст исходным?',
   notStored: 'Браузер не даёт странице сохранить ваш текст. Скопируйте его, прежде чем закрыть вкладку.',
   won: 'Победа!',
-  survived: (count) => `Ни одна атака не удалась. Проверено расписаний: ${count}, и ваш код выдержал все.`,
-  lost: (faults) => (faults === 0 ? 'Ваш код ошибается и без сбоев.' : 'Атака сломала ваш код.'),
-  otherInput: 'На первых данных код выстоял. Для этой атаки понадобились другие.',
+  survived: (count) =>
+    `Ни одна атака не удалась. Ваш код выдержал все расписания, а их ${count}. Расписание — это один из возможных порядков операций и сбоев.`,
+  lost: (faults) =>
+    faults === 0 ? 'Ваш код ошибается и без сбоев. Посмотрите на порядок событий.' : 'Атака сломала ваш код.',
+  otherInput: 'В этой атаке другие данные, не те, что в условии: код должен работать с любыми.',
   lacksWork: 'Код не выполняет свою работу.',
   mistake: 'Код не запускается.',
   undecided: 'Ни победы, ни поражения.',
@@ -164,7 +170,8 @@ const ru: typeof en = {
     send: ['send', 'отправляет в Kafka строку цикла, а вне цикла — данные запроса'],
     ifRow: ['if row … else … end', 'если последний запрос вернул или изменил строку; есть и if no row'],
     loop: ['for each row … end', 'для каждой строки последнего запроса'],
-    on: ['on duplicate', 'строки ниже выполняются после такой ошибки; есть и on bad data, on any error'],
+    on: ['on duplicate', 'строки ниже выполнятся, если ключ не пустил строку'],
+    onBadData: ['on bad data', 'строки ниже выполнятся, если PostgreSQL отверг значение; есть и on any error'],
   },
   afterError: {
     handler: 'После ошибки транзакция откатывается, а запись приходит снова.',

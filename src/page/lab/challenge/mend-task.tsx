@@ -92,8 +92,9 @@ function Result({ game, result, isOutdated }: { game: Game; result: AttackResult
   return (
     <Verdict end={end.kind} title={title} result={result}>
       {isOutdated && <p class="lab-hint">{words.outdated}</p>}
-      {'why' in end && <p>{end.why[lang]}</p>}
+      {'why' in end && <p>{end.why?.[lang]}</p>}
       {end.kind === 'won' && <p>{words.survived(BigInt(end.schedules).toLocaleString(lang))}</p>}
+      {end.kind === 'won' && end.remark && <p class="challenge-harm">{end.remark[lang]}</p>}
       {end.kind === 'won' && <AfterWin game={game} />}
       {end.kind === 'lost' && picture && (
         <>

@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Picture } from '../../../picture/picture.js';
 import { sceneAt } from '../../../picture/scene.js';
-import { pathLinks } from '../../course/lesson-page.js';
+import { type PathLink, pathLinks } from '../../course/lesson-page.js';
 import { Prose } from '../../popup/terms.js';
 import { faultsIn } from './shown.js';
 import type { Game } from './use-challenge.js';
@@ -17,6 +17,7 @@ const looks = {
   undecided: ['warning', '?'],
 };
 const shownRows = 5;
+const nameOf = ({ label, title }: PathLink) => (title === label ? label : `${label}: ${title}`);
 
 interface VerdictProps {
   readonly end: keyof typeof looks;
@@ -55,12 +56,12 @@ export function AfterWin({ game: { challenge, course, record, words, lang } }: {
       {record.hasSeenSolution && !record.isWon && <p data-part="not-counted">{words.notCounted}</p>}
       {main && (
         <a class="lab-button lab-primary" data-action="onward" href={main.href}>
-          {main.title === main.label ? main.label : `${main.label}: ${main.title}`} <span aria-hidden="true">→</span>
+          {nameOf(main)} <span aria-hidden="true">→</span>
         </a>
       )}
-      {others.map(({ href, title }) => (
-        <a class="link" href={href}>
-          {title}
+      {others.map((link) => (
+        <a class="lab-button" href={link.href}>
+          {nameOf(link)}
         </a>
       ))}
     </>
