@@ -13,13 +13,13 @@ teaches:
 challenge:
   goal:
     en: >-
-      Boris's order has no amount. billing tries it for ever, and any later order would wait. Keep such an order in
-      bad_orders, and let every good order be paid exactly once. Two new things help: the lines after "on bad data" run
+      Boris's order has no amount. billing tries it for ever, and any later order would wait. Keep such an order, whole, in
+      bad_orders, and let every good order be paid exactly once. Two new things help: the lines after "on bad data", at the end of the code, run
       if PostgreSQL refuses a value, and :value is the whole record.
     ru: >-
       В заказе Бориса нет суммы. billing будет пробовать его бесконечно, а все следующие заказы — ждать. Сохраняйте такие
-      заказы в bad_orders, а каждый хороший пусть будет оплачен ровно один раз. Помогут две новые вещи: строки после
-      «on bad data» выполняются, если PostgreSQL отверг значение, а :value — это вся запись целиком.
+      заказы целиком в bad_orders, а каждый хороший пусть будет оплачен ровно один раз. Помогут две новые вещи: строки после
+      «on bad data» в конце кода выполняются, если PostgreSQL отверг значение, а :value — это вся запись целиком.
   hints:
     - en: >-
         Leave the code as it is, and add the line "on bad data" at its end.
@@ -89,6 +89,11 @@ invariants:
   - name: no-empty-payment
     sql: SELECT event_id FROM payments WHERE amount <= 0
     message: { en: An order is paid with nothing., ru: Заказ оплачен нулевой суммой. }
+  - name: bad-order-is-kept-whole
+    sql: SELECT event_id FROM bad_orders WHERE value IS NULL OR value NOT LIKE '%"customer"%'
+    message:
+      en: bad_orders does not hold the whole record, so nobody can mend the order later.
+      ru: В bad_orders лежит не вся запись, и заказ потом не получится исправить.
   - drained
 
 branches:

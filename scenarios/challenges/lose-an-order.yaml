@@ -11,7 +11,7 @@ teaches:
 challenge:
   goal:
     en: >-
-      billing is right now. But shop writes to its database and then to Kafka. Make the shop take an order that
+      billing is now correct. But shop writes to its database and then to Kafka. Make the shop take an order that
       billing never hears of.
     ru: >-
       Теперь billing написан верно. Но shop пишет сначала в свою базу, а потом в Kafka. Сделайте так, чтобы магазин

@@ -4,9 +4,9 @@ title:
   ru: Почините relay
 teaches:
   en: >-
-    First send, then mark. A crash in between sends the event twice, and billing skips the copy.
+    The mark may last only after the send. A crash in between sends the event twice, and billing skips the copy.
   ru: >-
-    Сначала отправить, потом пометить. После падения между этими шагами событие уйдёт дважды, и billing
+    Пометка должна сохраниться только после отправки. После падения между этими шагами событие уйдёт дважды, и billing
     пропустит копию.
 
 challenge:

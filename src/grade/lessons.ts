@@ -1,4 +1,4 @@
-/** The lessons whose only program is the history consumer, in the order of the course. */
+/** The lessons whose only program is the history consumer, by subject. */
 export const gradedLessons: readonly string[] = [
   'duplicate-900',
   'two-events-901',

@@ -4,6 +4,7 @@ import type { End } from '../../src/explore/search/state-graph.js';
 import { FAULT_KINDS } from '../../src/model/fault.js';
 import type { DatabaseServer } from '../../src/postgres/database.js';
 import { programs } from '../../src/programs/registry.js';
+import { writtenPrograms } from '../../src/programs/written/programs.js';
 import { explored } from '../support/explore.js';
 import { openServer } from '../support/server.js';
 import { slow } from '../support/slow.js';
@@ -145,7 +146,8 @@ const correct: readonly Correct[] = [
 
 describe('a correct variant holds in every schedule with one fault of any kind', () => {
   test('the list has every correct variant', () => {
-    const all = programs.flatMap(({ variants }) => variants.filter(({ correct }) => correct).map(({ name }) => name));
+    const builtIn = programs.filter((program) => !writtenPrograms.includes(program));
+    const all = builtIn.flatMap(({ variants }) => variants.filter(({ correct }) => correct).map(({ name }) => name));
     expect(correct.map(({ variant }) => variant)).toEqual(all);
   });
 

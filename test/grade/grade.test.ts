@@ -26,7 +26,11 @@ const grade = (handler: FakeHandler, id: string, options?: GradeOptions) =>
 
 it('grades every lesson whose only program is history', () => {
   const programsOf = (id: string) => [...new Set(lessonOf(id).processes.map(({ program }) => program))].join();
-  expect(gradedLessons).toEqual(courseIds().filter((id) => programsOf(id) === 'history'));
+  expect(gradedLessons.toSorted()).toEqual(
+    courseIds()
+      .filter((id) => programsOf(id) === 'history')
+      .sort(),
+  );
 });
 
 it.each([

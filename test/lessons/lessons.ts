@@ -8,6 +8,7 @@ import { LANGUAGES } from '../../src/model/text.js';
 import { traceDocument } from '../../src/report/json-trace.js';
 import { renderText } from '../../src/report/story/render.js';
 import { renderSnapshot } from '../../src/stored/snapshot/snapshot.js';
+import { bundledChallengeIds } from '../support/bundled.js';
 import { isWider } from '../support/line-width.js';
 import { expectPicturesToFit } from '../support/picture.js';
 import { played } from '../support/played.js';
@@ -81,7 +82,8 @@ describe.each(cases)('$name', (suiteCase) => {
       );
       const suggested = [...printed.matchAll(/^ {3}inbox-sim (?:run|compare) (\S+)/gm)].map(([, id]) => id);
       expect(suggested).not.toEqual([]);
-      expect(suggested.filter((id) => !cases.some((each) => each.name === id))).toEqual([]);
+      const known = [...cases.map((each) => each.name), ...bundledChallengeIds()];
+      expect(suggested.filter((id) => !known.includes(id ?? ''))).toEqual([]);
     });
   }
 

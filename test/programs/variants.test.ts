@@ -57,6 +57,9 @@ test('the registry offers the variants in their order, with inbox as the default
     ['order-service', 'outbox'],
     ['billing', 'charge-once'],
     ['inventory', 'processed-events'],
+    ['handler', 'own-handler'],
+    ['endpoint', 'own-endpoint'],
+    ['poller', 'own-poller'],
   ]);
   expect([history?.name, history?.defaultVariant, history?.variants.map(({ name }) => name)]).toEqual([
     'history',

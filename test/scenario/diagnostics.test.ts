@@ -570,6 +570,18 @@ const cases: Case[] = [
     'partitions: 2, config: {retention.ms: soon}',
     '5:52 error wrong-value: expected a duration such as 500ms or 7d, or a whole number, from -1 to 9007199254740991 ms; found "soon"',
   ],
+  [
+    'wrong-code',
+    'program: history,',
+    'program: handler, code: if row,',
+    '11:31 error wrong-code: in line 1 of the code: "if row" needs a line "end"',
+  ],
+  [
+    'wrong-challenge',
+    'teaches: something',
+    'challenge: {goal: Mend it., solution: {}}',
+    '3:39 error wrong-challenge: a challenge without "break" needs "schema" or "code" in its solution, and no "moves"',
+  ],
 ];
 
 describe('each mistake is reported at its position', () => {
@@ -610,7 +622,7 @@ test('a frame shows the line with a caret under the position, and tabs and contr
  11 |   p: {program: "a\\tb",  x: 1, group: g, database: history}
     |                ^^^^^^
 
-x.yaml:11:24 error unknown-key: unknown key "\\u{7}x"; available: program, variant, database, group, partitions, subscribe, discover-partitions, consumer, topic, producer, on-unknown, strategy, batch, interval, mark, event-id, publishes, mark-after, gap-timeout, start-after-seq, start-after-time, write, remembers
+x.yaml:11:24 error unknown-key: unknown key "\\u{7}x"; available: program, variant, database, group, partitions, subscribe, discover-partitions, consumer, topic, producer, on-unknown, strategy, batch, interval, mark, event-id, publishes, mark-after, gap-timeout, start-after-seq, start-after-time, write, remembers, code
  11 |   p: {program: "a\\tb",  x: 1, group: g, database: history}
     |                        ^^
 

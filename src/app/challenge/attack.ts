@@ -15,7 +15,6 @@ import { eventsOf } from '../../trace/steps.js';
 import { boundOf } from '../explore.js';
 import type { LoadedScenario } from '../load.js';
 import {
-  lastingError,
   type Mended,
   Mistake,
   mend,
@@ -23,6 +22,7 @@ import {
   mistakeInSetup,
   openTransactionIn,
   type Texts,
+  whyStuck,
 } from './mended.js';
 import { challengeTexts } from './texts.js';
 
@@ -37,7 +37,7 @@ export type Attack =
       readonly branch: string | null;
       readonly faults: number;
       readonly isOtherInput: boolean;
-      /** The error that keeps the code from going on, if there is one. */
+      /** What keeps the code from going on, if anything does. */
       readonly why?: LocalText;
     }
   /** The code cannot run. `line` counts within the part, from 1. */
@@ -117,11 +117,11 @@ class Attacker {
       ...{ isOtherInput: branch !== scenario.branches[0], ...(why && { why }) },
     });
     // `violates` describes the start.
-    const [calm, error] = await this.#play(scenario, { ...branch, end: { ...branch.end, violates: null } });
+    const [calm, stuck] = await this.#play(scenario, { ...branch, end: { ...branch.end, violates: null } });
     if (eventsOf(calm.trace, 'run-stopped').length > 0) return cannotPlay('limit');
     const lacksWork = eventsOf(calm.trace, 'expectation').some(({ met }) => !met);
     if (lacksWork || calm.invariants.some(({ verdict }) => verdict === 'violated'))
-      return lost(source, branch.name, 0, error);
+      return lost(source, branch.name, 0, stuck);
     const base = { source, scenario, branch: branch.name, variant: null, processes: copies };
     const { signal } = this.options;
     const search = await explore(base, this.server, {
@@ -144,7 +144,7 @@ class Attacker {
   }
 
   /** @throws Mistake */
-  async #play(scenario: Scenario, branch: BranchSpec): Promise<[Run, lastingError: LocalText | null]> {
+  async #play(scenario: Scenario, branch: BranchSpec): Promise<[Run, whyStuck: LocalText | null]> {
     let messages: ReadonlyMap<number, string> = new Map();
     const run = await runBranch(scenario, branch, this.server, {
       onStart: (world) => {
@@ -153,7 +153,7 @@ class Attacker {
     });
     const mistake = mistakeInRun(run, messages, this.mended.scenario);
     if (mistake) throw mistake;
-    return [run, lastingError(run, messages, this.mended.scenario)];
+    return [run, whyStuck(run, messages, this.mended.scenario)];
   }
 
   #stopper(): (progress: Progress) => Promise<boolean> {

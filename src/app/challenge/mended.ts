@@ -8,12 +8,14 @@ import { textOffset } from '../../model/sql.js';
 import type { LocalText } from '../../model/text.js';
 import { tokensOf } from '../../postgres/sql/lexer.js';
 import {
+  type Code,
   CodeProblem,
   type CodeRole,
   leavesTransactionOpen,
   parseCode,
   statementsOf,
 } from '../../programs/written/code.js';
+import { sectionFor } from '../../programs/written/pass.js';
 import { diagnosticSentence } from '../../report/errors/diagnostics.js';
 import { problemText } from '../../report/errors/failures.js';
 import type { Part } from '../../scenario/challenge.js';
@@ -133,27 +135,41 @@ export function mistakeInRun({ trace }: Run, messages: Messages, scenario: Scena
   return failed ? mistakeAt(failed, messages, scenario) : null;
 }
 
-/** The statement at which the work is stuck: its last two tries have failed. */
-export function lastingError({ trace, invariants }: Run, messages: Messages, scenario: Scenario): LocalText | null {
-  const statements = eventsOf(trace, 'operation').filter(({ name }) => name === 'sql');
+/** Why work is left at the end: a statement that fails at every try, or a way through the code without `commit offset`. */
+export function whyStuck({ trace, invariants }: Run, messages: Messages, scenario: Scenario): LocalText | null {
+  if (!invariants.some(({ name, verdict }) => name === 'drained' && verdict === 'violated')) return null;
+  const operations = eventsOf(trace, 'operation');
+  const statements = operations.filter(({ name }) => name === 'sql');
   const failed = statements.findLast(({ error, fault }) => error && !fault);
   const tries = statements.filter(({ actor, sql }) => actor === failed?.actor && sql?.text === failed.sql?.text);
-  const isStuck = invariants.some(({ name, verdict }) => name === 'drained' && verdict === 'violated');
-  if (!failed || !isStuck || tries.at(-1) !== failed || !tries.at(-2)?.error) return null;
-  const mistake = mistakeAt(failed, messages, scenario);
-  return mistake?.line ? challengeTexts.failsAgain(mistake.line, failed.actor, mistake.why) : null;
+  const code = failed && codeOf(failed.actor, scenario)?.code;
+  const isLasting = failed && tries.at(-1) === failed && tries.at(-2)?.error;
+  // An `on` section takes no error of its own lines.
+  const isTaken = code && sectionFor(failed.error?.code ?? '', code) && statementAt(failed, { ...code, catches: [] });
+  const mistake = isLasting && !isTaken ? mistakeAt(failed, messages, scenario) : null;
+  if (failed && mistake?.line) return challengeTexts.failsAgain(mistake.line, failed.actor, mistake.why);
+  const last = statements.findLast(({ actor }) => codeOf(actor, scenario)?.role === 'handler');
+  const hasCommitted = operations.some(({ name, id }) => name === 'commit-offset' && id > (last?.id ?? 0));
+  return last && !hasCommitted ? challengeTexts.noOffsetCommit(last.actor) : null;
+}
+
+function codeOf(actor: string, { processes }: Scenario) {
+  // A copy has the name of its process, and a number.
+  const process = processes.findLast(({ name }) => actor === name || actor.startsWith(`${name}-`));
+  if (process?.knobs.code === undefined) return null;
+  const role = process.program as CodeRole;
+  return { name: process.name, role, code: parseCode(process.knobs.code, role) };
+}
+
+function statementAt({ sql }: OperationDone, code: Code) {
+  return statementsOf(code).find(({ text }) => shapeOf(text) === shapeOf(sql?.text ?? ''));
 }
 
 function mistakeAt(failed: OperationDone, messages: Messages, scenario: Scenario): Mistake | null {
-  // A copy has the name of its process, and a number.
-  const process = scenario.processes.findLast(
-    ({ name }) => failed.actor === name || failed.actor.startsWith(`${name}-`),
-  );
-  if (!failed.sql || process?.knobs.code === undefined) return null;
+  const process = codeOf(failed.actor, scenario);
+  if (!failed.sql || !process) return null;
   const { text } = failed.sql;
-  const statement = statementsOf(parseCode(process.knobs.code, process.program as CodeRole)).find(
-    (each) => shapeOf(each.text) === shapeOf(text),
-  );
+  const statement = statementAt(failed, process.code);
   const offset = textOffset(text, failed.error?.position ?? 1);
   const line = statement ? statement.line + lineAt(text, offset) - 1 : null;
   const [colon, name] = tokensOf(text.slice(offset));

@@ -46,6 +46,10 @@ export const challengeTexts = {
     en: `But on one way through the code of ${process}, BEGIN meets neither COMMIT nor ROLLBACK. Here the end of the code rolls back for you. In a real program, the transaction would stay open and keep its locks.`,
     ru: `Но на одном из путей в коде ${process} после BEGIN нет ни COMMIT, ни ROLLBACK. Здесь транзакцию за вас откатывает конец кода. В настоящей программе она осталась бы открытой и держала бы блокировки.`,
   }),
+  noOffsetCommit: (process: string) => ({
+    en: `${process} has come to the end of its code without "commit offset". The bookmark stays before this record, so it comes again after every restart.`,
+    ru: `${process} дошёл до конца кода, не выполнив «commit offset». Закладка остаётся перед этой записью, и та приходит снова после каждого перезапуска.`,
+  }),
   failsAgain: (line: number, process: string, why: { readonly en: string; readonly ru: string }) => ({
     en: `Line ${line} fails at every try, so ${process} gets no further. ${why.en}`,
     ru: `Строка ${line} падает при каждой попытке, поэтому ${process} застрял. ${why.ru}`,

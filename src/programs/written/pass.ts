@@ -31,9 +31,9 @@ export class Pass {
   ) {}
 
   /** An error ends the code and its transaction, and goes to the `on` section that fits. Returns one that none has taken. */
-  async run({ main, catches }: Code): Promise<SqlError | KafkaError | null> {
-    const error = await this.#attempt(main);
-    const section = error && catches.find((each) => fits[each.error](error.code));
+  async run(code: Code): Promise<SqlError | KafkaError | null> {
+    const error = await this.#attempt(code.main);
+    const section = error && sectionFor(error.code, code);
     return section ? this.#attempt(section.body) : error;
   }
 
@@ -114,4 +114,9 @@ function countOf(result: SqlResult | null): number {
 
 function rowsOf(result: SqlResult | null): Fields[] {
   return (result?.rows ?? []).map((row) => Object.fromEntries(row.map((value, at) => [result?.columns[at], value])));
+}
+
+/** The `on` section that takes an error. */
+export function sectionFor(errorCode: string, { catches }: Code): Code['catches'][number] | undefined {
+  return catches.find(({ error }) => fits[error](errorCode));
 }

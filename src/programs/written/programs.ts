@@ -90,7 +90,7 @@ function written(
   unit: (ports: Ports, code: Code, memory: Memory) => Promise<UnitEnd>,
 ): Program {
   const variant = asVariant<Memory>({
-    ...{ name: 'as-written', correct: true, claims: [] },
+    ...{ name: `own-${role}`, correct: true, claims: [] },
     summary: { en: `the ${role} does what its code says`, ru: `${role} делает то, что написано в его коде` },
     newMemory: () => ({ lastWork: '', busyPasses: 0 }),
     unit: (ports, memory, { code = '' }) => unit(ports, codeOf(code, role), memory),

@@ -46,6 +46,9 @@ export const storedSummaries: Readonly<Record<string, Readonly<Record<string, st
     'mark-then-reserve': 'commits that the event was processed before it reserves anything',
     'reserve-every-time': 'remembers no event',
   },
+  handler: { 'own-handler': 'runs its code for each record' },
+  endpoint: { 'own-endpoint': 'runs its code for each request' },
+  poller: { 'own-poller': 'runs its code again and again' },
 };
 
 /** Also handles a combination of variants, such as `a+b`. */

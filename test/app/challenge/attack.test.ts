@@ -86,6 +86,23 @@ test('a loss names the line at which the code is stuck', async () => {
 }, 60_000);
 
 slow.test(
+  'a loss tells a forgotten offset from an error of an `on` section',
+  async () => {
+    const keep = 'INSERT INTO bad_orders VALUES (:event_id, :value)';
+    const told = async (...lines: string[]) => {
+      const end = await attacked('get-past-the-bad-order', billing([...usual, 'on bad data', ...lines]));
+      return end.kind === 'lost' ? (end.why?.en.slice(0, 26) ?? 'lost') : end;
+    };
+    expect([
+      await told(`${keep} ON CONFLICT DO NOTHING`),
+      await told(keep, 'commit offset'),
+      await told('INSERT INTO bad_orders VALUES (:event_id, :customer) ON CONFLICT DO NOTHING', 'commit offset'),
+    ]).toEqual(['billing has come to the en', 'Line 9 fails at every try,', 'lost']);
+  },
+  60_000,
+);
+
+slow.test(
   'LOCK needs no semicolon, a value can be tested for NULL, and an open transaction gets a remark',
   async () => {
     const start = ['BEGIN', 'LOCK TABLE inbox', 'SELECT 1 WHERE :amount IS NOT NULL', ...usual.slice(1, 4)];

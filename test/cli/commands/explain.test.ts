@@ -23,7 +23,8 @@ describe('explain', () => {
     const { out } = await cli(['explain', 'poison']);
     expect(out).toMatch(/^poison record · word\n/);
     expect(out).toContain('\npoison · kind of schedule in verify\n');
-    expect(out).toContain('run poison-record\n\nIt also comes up in these lessons:\n  dead-letter-topic · ');
+    expect(out).toContain('\nWatch it: inbox-sim run poison-record\n');
+    expect(out).toContain('\n\nIt also comes up in these lessons:\n  dead-letter-topic · ');
   });
 
   test('a term that is also a key comes first, and a colon asks for the key', async () => {

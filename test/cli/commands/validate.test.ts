@@ -1,7 +1,7 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { bundledIds, bundledText } from '../../support/bundled.js';
+import { bundledChallengeIds, bundledIds, bundledText } from '../../support/bundled.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { smallWorld } from '../../support/play.js';
 
@@ -12,7 +12,7 @@ const numeric = smallWorld('  - publisher: {produce: {event: e1, value: {event_i
 describe('validate', () => {
   test('checks every bundled scenario if none is named', async () => {
     const { code, out, err } = await cli(['validate']);
-    const count = bundledIds().length;
+    const count = bundledIds().length + bundledChallengeIds().length;
     expect([code, err]).toEqual([0, '']);
     expect(out.trimEnd().split('\n').at(-1)).toMatch(new RegExp(`^${count} scenarios, 0 with errors, \\d+ warnings?$`));
   });

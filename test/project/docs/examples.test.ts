@@ -66,7 +66,7 @@ const excerpts = translations
   });
 
 test('the pages have excerpts', () => {
-  expect(excerpts).toHaveLength(8);
+  expect(excerpts).toHaveLength(6);
 });
 
 test.each(excerpts)('$path shows the output of $command', async ({ command, output }) => {

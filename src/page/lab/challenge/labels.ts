@@ -47,9 +47,7 @@ const en = {
   survived: (count: string) =>
     `No attack has succeeded. Your code has survived all ${count} schedules. A schedule is one order in which operations and faults can come.`,
   lost: (faults: number): string =>
-    faults === 0
-      ? 'Your code goes wrong without any fault. Watch the order of events.'
-      : 'The attack has broken your code.',
+    faults === 0 ? 'Your code goes wrong without any fault.' : 'The attack has broken your code.',
   otherInput: 'This attack uses other input than the task: the code must work for any.',
   lacksWork: 'The code does not do its work.',
   mistake: 'The code cannot run.',
@@ -135,8 +133,7 @@ const ru: typeof en = {
   won: 'Победа!',
   survived: (count) =>
     `Ни одна атака не удалась. Ваш код выдержал все расписания, а их ${count}. Расписание — это один из возможных порядков операций и сбоев.`,
-  lost: (faults) =>
-    faults === 0 ? 'Ваш код ошибается и без сбоев. Посмотрите на порядок событий.' : 'Атака сломала ваш код.',
+  lost: (faults) => (faults === 0 ? 'Ваш код ошибается и без сбоев.' : 'Атака сломала ваш код.'),
   otherInput: 'В этой атаке другие данные, не те, что в условии: код должен работать с любыми.',
   lacksWork: 'Код не выполняет свою работу.',
   mistake: 'Код не запускается.',

@@ -94,7 +94,11 @@ function Result({ game, result, isOutdated }: { game: Game; result: AttackResult
       {isOutdated && <p class="lab-hint">{words.outdated}</p>}
       {'why' in end && <p>{end.why?.[lang]}</p>}
       {end.kind === 'won' && <p>{words.survived(BigInt(end.schedules).toLocaleString(lang))}</p>}
-      {end.kind === 'won' && end.remark && <p class="challenge-harm">{end.remark[lang]}</p>}
+      {end.kind === 'won' && end.remark && (
+        <p class="lab-notice" data-kind="warning">
+          {end.remark[lang]}
+        </p>
+      )}
       {end.kind === 'won' && <AfterWin game={game} />}
       {end.kind === 'lost' && picture && (
         <>

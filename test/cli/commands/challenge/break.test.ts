@@ -80,13 +80,13 @@ describe('without a terminal', () => {
   it.each(['--branch 1', '--tables all', '--format markdown'])('%s gives an ordinary report', async (flags) => {
     const { code, out } = await cli(['run', id, ...flags.split(' ')]);
     expect(out).toContain("INSERT INTO payments VALUES ('order-2', 'Boris', '300')");
-    expect(out).not.toMatch(/To play|as-written|applied/);
+    expect(out).not.toMatch(/To play|own-handler|applied/);
     expect(code).toBe(0);
   });
 
   it('show lists the code as lines', async () => {
     const { out } = await cli(['show', id]);
     expect(out).toContain('      INSERT INTO payments VALUES (:event_id, :customer, :amount)\n      commit offset\n');
-    expect(out).not.toMatch(/as-written|knobs/);
+    expect(out).not.toMatch(/own-handler|knobs/);
   });
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { declaredCases } from '../../../../src/suite/cases.js';
-import { bundledScenarios, bundledText } from '../../../support/bundled.js';
+import { bundledChallengeIds, bundledScenarios, bundledText } from '../../../support/bundled.js';
 import { bin, cli, type Ended, ended, inFolder } from '../../../support/cli.js';
 import { slow } from '../../../support/slow.js';
 
@@ -51,7 +51,8 @@ const snapshots = (folder: string) => readdirSync(join(folder, '__snapshots__'))
 describe('the bundled scenarios', () => {
   test('without arguments, it runs every bundled scenario with every variant that has expectations', async () => {
     const { code, out } = await cli(['test', '--list', '--reporter', 'json']);
-    const all = bundledScenarios().flatMap((scenario) => declaredCases(scenario).map(({ name }) => name));
+    const lessons = bundledScenarios().flatMap((scenario) => declaredCases(scenario).map(({ name }) => name));
+    const all = [...lessons, ...bundledChallengeIds()];
     expect([code, (JSON.parse(out) as { name: string }[]).map(({ name }) => name)]).toEqual([0, all]);
   });
 
