@@ -111,7 +111,9 @@ describe('the packed package', () => {
   slow.test('includes only the bundles of the page, with their licences, and no build script', async () => {
     await installed();
     expect(files.filter((path) => /^dist\/(page\/|app\/lab\/|build[./])/.test(path)).sort()).toEqual(
-      ['course.css', 'course.js', 'player.css', 'player.js'].map((name) => `dist/page/${name}`),
+      ['course.css', 'course.js', 'player.css', 'player.js', 'verification.css', 'verification.js'].map(
+        (name) => `dist/page/${name}`,
+      ),
     );
     const licence = readFileSync(join(root, 'node_modules/preact/LICENSE'), 'utf8').trim();
     expect(readFileSync(join(project, 'node_modules/inbox-sim/dist/page/player.js'), 'utf8')).toContain(licence);
