@@ -3,20 +3,20 @@
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { bundledPath } from './app/catalogue.js';
-import { Bug } from './base/assert.js';
 import { writeBundles } from './build/bundles.js';
-import { catalogueEntry } from './course/catalogue-entry.js';
-import type { CatalogueEntry, Course } from './course/course.js';
-import { loadCourse } from './course/load.js';
-import { courseSchema } from './course/schema.js';
-import { traceSchema } from './document/document-schema.js';
-import { textsOf } from './explain/lesson-search.js';
-import { archiveMetadataPath, archivePath, createArchive } from './postgres/pglite/archive.js';
-import { renderDiagnostics } from './report/errors/diagnostics.js';
-import { loadScenario } from './scenario/load.js';
-import type { Scenario } from './scenario/scenario.js';
-import { scenarioSchema } from './scenario/schema.js';
-import { serviceSchema } from './service/schema.js';
+import { Bug } from './common/base/assert.js';
+import { textsOf } from './output/explain/lesson-search.js';
+import { traceSchema } from './output/json-trace/document-schema.js';
+import { renderDiagnostics } from './output/report/errors/diagnostics.js';
+import { archiveMetadataPath, archivePath, createArchive } from './servers/postgres/pglite/archive.js';
+import { catalogueEntry } from './simulator/course/catalogue-entry.js';
+import type { CatalogueEntry, Course } from './simulator/course/course.js';
+import { loadCourse } from './simulator/course/load.js';
+import { courseSchema } from './simulator/course/schema.js';
+import { loadScenario } from './simulator/scenario/load.js';
+import type { Scenario } from './simulator/scenario/scenario.js';
+import { scenarioSchema } from './simulator/scenario/schema.js';
+import { serviceSchema } from './verify/service-file/schema.js';
 
 const root = new URL('../', import.meta.url);
 

@@ -7,13 +7,14 @@ import { playLoaded, renderNotes } from './app/play.js';
 import { readScenario } from './app/scenario-files.js';
 import { failureMessage, toScenarioResult } from './app/scenario-result.js';
 import { checkVariant } from './app/variants.js';
-import type { DocumentVerdict, TraceDocument } from './document/document.js';
-import { SharedServer } from './postgres/pglite/shared-server.js';
-import { evidenceNotes } from './report/findings/evidence-notes.js';
-import { nearest } from './scenario/yaml/nearest.js';
-import { caseOf, caseOfVariant } from './suite/cases.js';
-import { visible, visibleLines } from './text/visible.js';
+import { visible, visibleLines } from './common/text/visible.js';
+import { nearest } from './common/yaml/nearest.js';
+import type { DocumentVerdict, TraceDocument } from './output/json-trace/document.js';
+import { evidenceNotes } from './output/report/findings/evidence-notes.js';
+import { SharedServer } from './servers/postgres/pglite/shared-server.js';
+import { caseOf, caseOfVariant } from './simulator/suite/cases.js';
 
+export type { InvariantVerdict, Outcome } from './common/model/names.js';
 export type {
   BranchDocument,
   ChangesDocument,
@@ -32,11 +33,10 @@ export type {
   RowDocument,
   StepDocument,
   TraceDocument,
-} from './document/document.js';
-export type { KafkaChangesDocument, KafkaFinalDocument } from './document/kafka-document.js';
-export type { InvariantVerdict, Outcome } from './model/names.js';
-export type { Picture } from './picture/picture.js';
-export type { ClientView, ServerView } from './trace/event.js';
+} from './output/json-trace/document.js';
+export type { KafkaChangesDocument, KafkaFinalDocument } from './output/json-trace/kafka-document.js';
+export type { Picture } from './output/picture/picture.js';
+export type { ClientView, ServerView } from './simulator/trace/event.js';
 
 /** The limits are those of `inbox-sim run`. A run that exceeds one is `inconclusive`. */
 export interface ScenarioOptions {

@@ -3,10 +3,10 @@ import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { assertScenario, runScenario, ScenarioError, type ScenarioOptions, type ScenarioResult } from 'inbox-sim';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import type { PgliteServer } from '../src/postgres/pglite/pglite-server.js';
-import { renderSnapshot } from '../src/stored/snapshot/snapshot.js';
-import { caseOf, caseOfVariant } from '../src/suite/cases.js';
-import { playScenario } from '../src/suite/play.js';
+import { renderSnapshot } from '../src/output/stored/snapshot/snapshot.js';
+import type { PgliteServer } from '../src/servers/postgres/pglite/pglite-server.js';
+import { caseOf, caseOfVariant } from '../src/simulator/suite/cases.js';
+import { playScenario } from '../src/simulator/suite/play.js';
 import { bundledText } from './support/bundled.js';
 import { cli, inFolder, script } from './support/cli.js';
 import { scenarioOf } from './support/play.js';
@@ -313,7 +313,7 @@ test('concurrent runs give the same results as sequential ones', async () => {
 test('every type of the trace can be imported by name', () => {
   const source = (path: string) => readFileSync(new URL(`../src/${path}`, import.meta.url), 'utf8');
   const words = (text: string) => text.match(/\w+/g) ?? [];
-  const document = source('document/document.ts');
+  const document = source('output/json-trace/document.ts');
   const declared = [...document.matchAll(/^export (?:interface|type) (\w+)/gm)].flatMap(([, name]) => name ?? []);
   const imported = [...document.matchAll(/^import type \{(.*?)\}/gm)].flatMap(([, names]) => words(names ?? ''));
   const exported = [...source('index.ts').matchAll(/^export type \{(.*?)\} from/gms)].flatMap(([, names]) =>

@@ -1,7 +1,7 @@
 // A page has no disk, so it carries the files that its scenario reads.
 
-import type { ReadFile } from '../scenario/link/read-file.js';
-import { loadScenario } from '../scenario/load.js';
+import type { ReadFile } from '../common/yaml/read-file.js';
+import { loadScenario } from '../simulator/scenario/load.js';
 import { filesBeside, type ScenarioFile } from './scenario-files.js';
 
 type AttachedFiles = NonNullable<ScenarioFile['attached']>;

@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import type { CatalogueEntry } from '../course/course.js';
+import type { CatalogueEntry } from '../simulator/course/course.js';
 
 const { files } = platform;
 

@@ -1,9 +1,9 @@
-import { currentCourse, ownCourse } from '../course/current-course.js';
-import { overallVerdict } from '../engine/run.js';
-import { type CourseOptions, courseSite, type LabScenario, type Site } from '../report/html/site.js';
-import { traceDocument } from '../report/json-trace.js';
-import type { Report } from '../report/report.js';
-import { variantsOf } from '../suite/cases.js';
+import { type CourseOptions, courseSite, type LabScenario, type Site } from '../output/report/html/site.js';
+import { traceDocument } from '../output/report/json-trace.js';
+import type { Report } from '../output/report/report.js';
+import { currentCourse, ownCourse } from '../simulator/course/current-course.js';
+import { overallVerdict } from '../simulator/engine/run.js';
+import { variantsOf } from '../simulator/suite/cases.js';
 import { filesToAttach } from './attached-files.js';
 import { catalogue } from './catalogue.js';
 import { courseWords } from './course-words.js';

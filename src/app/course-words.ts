@@ -1,5 +1,5 @@
-import { courseWordings } from '../wording/course-wordings.js';
-import type { CourseWording } from '../wording/en/course.js';
+import { courseWordings } from '../output/wording/course-wordings.js';
+import type { CourseWording } from '../output/wording/en/course.js';
 import { currentLanguage } from './words.js';
 
 /** The texts about courses and results, in the current language. */

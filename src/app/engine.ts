@@ -1,10 +1,10 @@
 // Keep the imports of this file light: commands load it first, so that PostgreSQL starts while the rest loads.
 
 import { platform } from '#platform';
-import type { DatabaseServer } from '../postgres/database.js';
-import { PgliteServer } from '../postgres/pglite/pglite-server.js';
-import { ServerUnavailable } from '../postgres/server/unavailable.js';
-import type { EngineLimits } from '../postgres/watchdog.js';
+import type { DatabaseServer } from '../servers/postgres/database.js';
+import { PgliteServer } from '../servers/postgres/pglite/pglite-server.js';
+import { ServerUnavailable } from '../servers/postgres/server/unavailable.js';
+import type { EngineLimits } from '../servers/postgres/watchdog.js';
 import { UsageError } from './errors.js';
 import { type LimitOptions, toEngineLimits } from './limits.js';
 import { serverErrorText, words } from './words.js';
@@ -52,7 +52,7 @@ async function openPglite(limits: Partial<EngineLimits>, worker: number): Promis
 
 async function connect(url: string, limits: Partial<EngineLimits>): Promise<PostgresEngine> {
   // Loaded on demand: the `pg` package runs only on Node.
-  const { openPostgres } = await import('../postgres/server/open-postgres.js');
+  const { openPostgres } = await import('../servers/postgres/server/open-postgres.js');
   try {
     const server = await openPostgres(url, { host: platform.host, limits });
     return { server, about: `PostgreSQL ${server.facts.version}`, warning: null, close: () => server.close() };

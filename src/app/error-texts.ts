@@ -1,10 +1,6 @@
-import { ScenarioFailed, SetupStopped } from '../engine/scenario-failed.js';
-import { StepRefused } from '../engine/step-player.js';
-import type { FileLine } from '../model/file-line.js';
-import type { Language } from '../model/text.js';
-import { LimitExceeded } from '../postgres/database.js';
-import { ServerUnavailable } from '../postgres/server/unavailable.js';
-import { diagnosticSentence } from '../report/errors/diagnostics.js';
+import type { FileLine } from '../common/model/file-line.js';
+import type { Language } from '../common/model/text.js';
+import { diagnosticSentence } from '../output/report/errors/diagnostics.js';
 import {
   abortText,
   limitText,
@@ -12,10 +8,14 @@ import {
   refusalText,
   scenarioFailedText,
   setupStoppedText,
-} from '../report/errors/failures.js';
-import type { PlayFailure } from '../stepping/by-hand.js';
-import { BranchesRefused } from '../suite/play.js';
-import { wordings } from '../wording/wordings.js';
+} from '../output/report/errors/failures.js';
+import { wordings } from '../output/wording/wordings.js';
+import { LimitExceeded } from '../servers/postgres/database.js';
+import { ServerUnavailable } from '../servers/postgres/server/unavailable.js';
+import { ScenarioFailed, SetupStopped } from '../simulator/engine/scenario-failed.js';
+import { StepRefused } from '../simulator/engine/step-player.js';
+import type { PlayFailure } from '../simulator/stepping/by-hand.js';
+import { BranchesRefused } from '../simulator/suite/play.js';
 import { NothingPlayed, UsageError } from './errors.js';
 import { serverErrorText } from './words.js';
 

@@ -1,6 +1,6 @@
 // Shared by `explore` and the laboratory's search. Keep the imports light: the page and `--help` load this file.
 
-import type { FaultKind } from '../model/fault.js';
+import type { FaultKind } from '../common/model/fault.js';
 
 /** Leaves out delays: to a program that awaits each reply, a delay looks like another schedule. */
 export const defaultFaults: readonly FaultKind[] = [

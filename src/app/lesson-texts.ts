@@ -1,7 +1,7 @@
 import { platform } from '#platform';
-import { lessonsOf } from '../course/course.js';
-import { currentCourse, ownCourse } from '../course/current-course.js';
-import { type SearchedLesson, textsOf } from '../explain/lesson-search.js';
+import { type SearchedLesson, textsOf } from '../output/explain/lesson-search.js';
+import { lessonsOf } from '../simulator/course/course.js';
+import { currentCourse, ownCourse } from '../simulator/course/current-course.js';
 import { loadFile } from './load.js';
 import { readScenario } from './scenario-files.js';
 import { currentLanguage } from './words.js';

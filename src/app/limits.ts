@@ -1,4 +1,4 @@
-import type { EngineLimits } from '../postgres/watchdog.js';
+import type { EngineLimits } from '../servers/postgres/watchdog.js';
 
 /** The user's overrides of `limits.engine`. */
 export interface LimitOptions {

@@ -1,10 +1,10 @@
-import { type Diagnostic, isWarning } from '../model/diagnostic.js';
-import type { Language } from '../model/text.js';
-import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '../report/errors/diagnostics.js';
-import { kindOfFile } from '../scenario/expand/definitions.js';
-import { loadScenario } from '../scenario/load.js';
-import type { Scenario } from '../scenario/scenario.js';
-import { normalizeSource } from '../scenario/yaml/normalize-source.js';
+import { type Diagnostic, isWarning } from '../common/model/diagnostic.js';
+import type { Language } from '../common/model/text.js';
+import { normalizeSource } from '../common/yaml/normalize-source.js';
+import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '../output/report/errors/diagnostics.js';
+import { kindOfFile } from '../simulator/scenario/expand/definitions.js';
+import { loadScenario } from '../simulator/scenario/load.js';
+import type { Scenario } from '../simulator/scenario/scenario.js';
 import { readAttached } from './attached-files.js';
 import { courseWords } from './course-words.js';
 import { UsageError } from './errors.js';

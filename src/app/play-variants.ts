@@ -1,6 +1,6 @@
-import type { Report } from '../report/report.js';
-import type { Scenario } from '../scenario/scenario.js';
-import { declaredCases } from '../suite/cases.js';
+import type { Report } from '../output/report/report.js';
+import type { Scenario } from '../simulator/scenario/scenario.js';
+import { declaredCases } from '../simulator/suite/cases.js';
 import type { PostgresEngine } from './engine.js';
 import type { LoadedScenario } from './load.js';
 import { type PlayedBranches, playAllowedBranches } from './play.js';

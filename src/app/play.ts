@@ -1,10 +1,10 @@
-import type { Run } from '../engine/run.js';
-import type { DatabaseServer } from '../postgres/database.js';
-import { notesText } from '../report/errors/failures.js';
-import { includedEntry, includedStatement } from '../report/errors/included-place.js';
-import { rebalancingNotes } from '../report/findings/rebalancing.js';
-import { BranchesRefused, type PlayOptions, playScenario } from '../suite/play.js';
-import { wordings } from '../wording/wordings.js';
+import { notesText } from '../output/report/errors/failures.js';
+import { includedEntry, includedStatement } from '../output/report/errors/included-place.js';
+import { rebalancingNotes } from '../output/report/findings/rebalancing.js';
+import { wordings } from '../output/wording/wordings.js';
+import type { DatabaseServer } from '../servers/postgres/database.js';
+import type { Run } from '../simulator/engine/run.js';
+import { BranchesRefused, type PlayOptions, playScenario } from '../simulator/suite/play.js';
 import { explainError } from './error-texts.js';
 import { UsageError } from './errors.js';
 import type { LoadedScenario } from './load.js';

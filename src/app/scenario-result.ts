@@ -1,11 +1,11 @@
-import type { Run } from '../engine/run.js';
-import { overallVerdict } from '../engine/run.js';
-import { causeText, groupByCause, linkedFindings } from '../report/findings/causes.js';
-import { traceDocument } from '../report/json-trace.js';
-import { storedResult } from '../stored/result.js';
-import type { SuiteCase } from '../suite/cases.js';
-import { visibleLines } from '../text/visible.js';
-import { wordings } from '../wording/wordings.js';
+import { visibleLines } from '../common/text/visible.js';
+import { causeText, groupByCause, linkedFindings } from '../output/report/findings/causes.js';
+import { traceDocument } from '../output/report/json-trace.js';
+import { storedResult } from '../output/stored/result.js';
+import { wordings } from '../output/wording/wordings.js';
+import type { Run } from '../simulator/engine/run.js';
+import { overallVerdict } from '../simulator/engine/run.js';
+import type { SuiteCase } from '../simulator/suite/cases.js';
 import type { LoadedScenario } from './load.js';
 
 /** The result of `runScenario`. */

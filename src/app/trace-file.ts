@@ -1,7 +1,7 @@
 import { platform } from '#platform';
-import type { TraceDocument } from '../document/document.js';
-import { readTraceDocument, type TraceReading, traceSizeProblem } from '../document/read-document.js';
-import { visible } from '../text/visible.js';
+import { visible } from '../common/text/visible.js';
+import type { TraceDocument } from '../output/json-trace/document.js';
+import { readTraceDocument, type TraceReading, traceSizeProblem } from '../output/json-trace/read-document.js';
 import { UsageError } from './errors.js';
 import { currentLanguage, fileErrorText, words } from './words.js';
 

@@ -1,10 +1,10 @@
-import { present } from '../base/assert.js';
-import { programOf, programs } from '../programs/registry.js';
-import type { Scenario } from '../scenario/scenario.js';
-import { ownVariants, type VariantInfo } from '../scenario/variants.js';
-import { nearest } from '../scenario/yaml/nearest.js';
-import { variantsOf } from '../suite/cases.js';
-import { shellWord, visible } from '../text/visible.js';
+import { present } from '../common/base/assert.js';
+import { shellWord, visible } from '../common/text/visible.js';
+import { nearest } from '../common/yaml/nearest.js';
+import { programOf, programs } from '../simulator/programs/registry.js';
+import type { Scenario } from '../simulator/scenario/scenario.js';
+import { ownVariants, type VariantInfo } from '../simulator/scenario/variants.js';
+import { variantsOf } from '../simulator/suite/cases.js';
 import { UsageError } from './errors.js';
 import { words } from './words.js';
 

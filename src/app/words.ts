@@ -1,8 +1,8 @@
-import type { Language } from '../model/text.js';
-import type { ServerUnavailable } from '../postgres/server/unavailable.js';
-import { visible } from '../text/visible.js';
-import { type CliWording, en } from '../wording/en/cli.js';
-import { ru } from '../wording/ru/cli.js';
+import type { Language } from '../common/model/text.js';
+import { visible } from '../common/text/visible.js';
+import { type CliWording, en } from '../output/wording/en/cli.js';
+import { ru } from '../output/wording/ru/cli.js';
+import type { ServerUnavailable } from '../servers/postgres/server/unavailable.js';
 
 const wordings: Readonly<Record<Language, CliWording>> = { en, ru };
 

@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
-import { present } from '../base/assert.js';
+import { present } from '../common/base/assert.js';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const labFolder = 'dist/lab/assets';

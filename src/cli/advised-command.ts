@@ -1,7 +1,7 @@
 import { relative } from 'node:path';
 import type { LimitOptions } from '../app/limits.js';
-import { formatDuration } from '../base/time.js';
-import { shellWord } from '../text/visible.js';
+import { formatDuration } from '../common/base/time.js';
+import { shellWord } from '../common/text/visible.js';
 import { localServer } from './engine.js';
 import { launcher } from './launcher.js';
 import type { ProgramFlags } from './own-program/program-options.js';

@@ -1,7 +1,7 @@
 import { type EngineOptions, openEngine, type PostgresEngine } from '../app/engine.js';
 import { UsageError } from '../app/errors.js';
 import { words } from '../app/words.js';
-import { present } from '../base/assert.js';
+import { present } from '../common/base/assert.js';
 import { onInterrupt } from './interrupt.js';
 import { writeStderr } from './stderr.js';
 import { postponeOptimisation } from './wasm-tiering.js';

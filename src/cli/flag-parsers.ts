@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from 'commander';
 import { limitRanges } from '../app/limits.js';
 import { words } from '../app/words.js';
-import { formatDuration, parseDuration } from '../base/time.js';
+import { formatDuration, parseDuration } from '../common/base/time.js';
 
 /** Parses a wall-clock duration into milliseconds. @throws InvalidArgumentError */
 export function parseTimeout(text: string): number {

@@ -1,9 +1,9 @@
 import { type Command, Help } from 'commander';
 import { UsageError } from '../app/errors.js';
 import { words } from '../app/words.js';
-import { LANGUAGES, type Language } from '../model/text.js';
-import type { HelpWording } from '../wording/en/help.js';
-import type { Translation } from '../wording/en/usage.js';
+import { LANGUAGES, type Language } from '../common/model/text.js';
+import type { HelpWording } from '../output/wording/en/help.js';
+import type { Translation } from '../output/wording/en/usage.js';
 import { languageOf } from './terminal/terminal.js';
 
 /**

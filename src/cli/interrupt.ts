@@ -1,7 +1,7 @@
 // Handles Ctrl-C and other termination signals. By default a signal runs the registered cleanups and exits.
 
-import { enableYielding } from '../base/event-loop.js';
-import { nodeHost } from '../platform/node/host.js';
+import { enableYielding } from '../common/base/event-loop.js';
+import { nodeHost } from '../common/platform/node/host.js';
 import { exitCodes } from './exit-codes.js';
 
 /** By convention, the exit code is 128 plus the signal number. */

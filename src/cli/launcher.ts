@@ -3,7 +3,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, delimiter, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { shellWord } from '../text/visible.js';
+import { shellWord } from '../common/text/visible.js';
 
 const name = 'inbox-sim';
 const ownScript = fileURLToPath(new URL('../../bin/inbox-sim.js', import.meta.url));

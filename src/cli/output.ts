@@ -14,7 +14,7 @@ import {
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { UsageError } from '../app/errors.js';
 import { fileErrorText, words } from '../app/words.js';
-import { escapeCiCommands, visible } from '../text/visible.js';
+import { escapeCiCommands, visible } from '../common/text/visible.js';
 
 /** The destination of a command's result: stdout or a file. */
 export interface Output<Chunk = string> {

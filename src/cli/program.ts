@@ -2,7 +2,7 @@ import { Command, Option } from 'commander';
 import { courseWords } from '../app/course-words.js';
 import { defaultFaults } from '../app/explore-defaults.js';
 import { setLanguage, words } from '../app/words.js';
-import { SUITE_REPORTERS } from '../report/reporters/reporter.js';
+import { SUITE_REPORTERS } from '../output/report/reporters/reporter.js';
 import { addAuthoringCommands } from './authoring-commands.js';
 import { type CheckFlags, defineCheck } from './commands/check/check-flags.js';
 import type { CompareFlags } from './commands/compare/compare-flags.js';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { decodeText } from '../base/encoding.js';
-import { bundledCourseId } from '../course/course.js';
-import { type CourseProgress, isObject, toProgress } from '../course/progress.js';
-import { LANGUAGES, type Language } from '../model/text.js';
+import { decodeText } from '../common/base/encoding.js';
+import { LANGUAGES, type Language } from '../common/model/text.js';
+import { bundledCourseId } from '../simulator/course/course.js';
+import { type CourseProgress, isObject, toProgress } from '../simulator/course/progress.js';
 import { statePath, writeState } from './files/state-folder.js';
 
 export interface TerminalProgress extends CourseProgress {

@@ -1,8 +1,8 @@
 import { CommanderError } from 'commander';
 import { NothingPlayed, UsageError } from '../app/errors.js';
 import { setLanguage } from '../app/words.js';
-import { setOwnCourse } from '../course/current-course.js';
-import { LANGUAGES } from '../model/text.js';
+import { LANGUAGES } from '../common/model/text.js';
+import { setOwnCourse } from '../simulator/course/current-course.js';
 import { exitCodes } from './exit-codes.js';
 import { helpLanguage } from './help.js';
 import { resetInterrupts } from './interrupt.js';

@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path';
 import type { LoadedScenario } from '../app/load.js';
-import { ownCourse } from '../course/current-course.js';
+import { ownCourse } from '../simulator/course/current-course.js';
 
 /** The paths of the scenario and its SQL and included files. No output may overwrite them. */
 export function inputPathsOf({ file, scenario }: Pick<LoadedScenario, 'file' | 'scenario'>): string[] {

@@ -6,12 +6,12 @@ import { courseWords } from '../app/course-words.js';
 import { UsageError } from '../app/errors.js';
 import { readScenario, type ScenarioFile } from '../app/scenario-files.js';
 import { fileErrorText, words } from '../app/words.js';
-import { entriesOf } from '../course/course.js';
-import { ownCourse, resolveLesson } from '../course/current-course.js';
-import { trials } from '../grade/lessons.js';
-import { kindOfFile } from '../scenario/expand/definitions.js';
-import { nearest } from '../scenario/yaml/nearest.js';
-import { visible } from '../text/visible.js';
+import { visible } from '../common/text/visible.js';
+import { nearest } from '../common/yaml/nearest.js';
+import { entriesOf } from '../simulator/course/course.js';
+import { ownCourse, resolveLesson } from '../simulator/course/current-course.js';
+import { trials } from '../simulator/grade/lessons.js';
+import { kindOfFile } from '../simulator/scenario/expand/definitions.js';
 
 /**
  * Expands folders and glob patterns into files, without duplicates. Any other target, such as a lesson id or a missing

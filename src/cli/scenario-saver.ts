@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { UsageError } from '../app/errors.js';
 import { words } from '../app/words.js';
-import type { Counterexample } from '../explore/counterexample/counterexample.js';
-import type { Language } from '../model/text.js';
-import { visible } from '../text/visible.js';
-import { wordings } from '../wording/wordings.js';
+import type { Language } from '../common/model/text.js';
+import { visible } from '../common/text/visible.js';
+import { wordings } from '../output/wording/wordings.js';
+import type { Counterexample } from '../simulator/explore/counterexample/counterexample.js';
 import { fileOutput } from './output.js';
 
 /** Saves the steps of `play` or `run --step` as a scenario file. */

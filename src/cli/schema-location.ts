@@ -3,7 +3,7 @@ import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { UsageError } from '../app/errors.js';
 import { words } from '../app/words.js';
-import { visible } from '../text/visible.js';
+import { visible } from '../common/text/visible.js';
 
 /** The JSON Schema of the scenario language. The build generates it from the grammar. */
 export const schemaFile = new URL('../scenario.schema.json', import.meta.url);

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
 import { words } from '../app/words.js';
-import { LANGUAGES } from '../model/text.js';
+import { LANGUAGES } from '../common/model/text.js';
 import { parseMaxRows, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 
 export function addEngineOptions(command: Command): Command {

@@ -1,4 +1,4 @@
-import { escapeCiCommands, visibleLines } from '../text/visible.js';
+import { escapeCiCommands, visibleLines } from '../common/text/visible.js';
 import { withLauncher } from './launcher.js';
 
 /**

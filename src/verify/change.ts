@@ -1,10 +1,10 @@
-import type { RowChange } from '../model/sql.js';
-import { ownClientId } from '../wire/kafka/own-client.js';
+import type { RowChange } from '../common/model/sql.js';
+import { ownClientId } from '../servers/wire/kafka/own-client.js';
 import type { Happening } from './result.js';
-import type { Change } from './schedule.js';
+import type { LastingChange } from './schedule.js';
 
 /** Equal for changes with the same meaning. Keys sort by kind, then by name. */
-export function keyOf(change: Change): string {
+export function keyOf(change: LastingChange): string {
   switch (change.kind) {
     case 'commit':
       return JSON.stringify([0, change.writes]);
@@ -21,7 +21,7 @@ export function keyOf(change: Change): string {
   }
 }
 
-export function commitOf(rows: readonly RowChange[]): Change & { readonly kind: 'commit' } {
+export function commitOf(rows: readonly RowChange[]): LastingChange & { readonly kind: 'commit' } {
   const writes = new Map(rows.map(({ table, kind }) => [`${table} ${kind}`, { table, kind }]));
   return {
     kind: 'commit',
@@ -30,7 +30,7 @@ export function commitOf(rows: readonly RowChange[]): Change & { readonly kind: 
 }
 
 /** The lasting change of the service that a happening is, if any. */
-export function changeOf(happening: Happening): Change | null {
+export function changeOf(happening: Happening): LastingChange | null {
   if (happening.kind === 'commit') return commitOf(happening.rows);
   if (happening.kind === 'call') return { kind: 'call', stub: happening.call.stub, method: happening.call.method };
   if (happening.kind !== 'broker') return null;

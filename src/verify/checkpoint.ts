@@ -1,7 +1,7 @@
-import type { RowChange } from '../model/sql.js';
-import type { JournalChange, JournalStatement } from './bed/journal.js';
-import type { Lag, Reader } from './bed/kafka-view.js';
-import type { Habits } from './bed/test-bed.js';
+import type { RowChange } from '../common/model/sql.js';
+import type { Subscriptions } from './harness/harness.js';
+import type { JournalChange, JournalStatement } from './harness/journal.js';
+import type { Lag, Reader } from './harness/kafka-view.js';
 import type { Shift, State } from './state.js';
 
 /** The service at rest: before the first input, or after one. */
@@ -25,10 +25,10 @@ export interface CleanPlay {
   /** The state and the uncommitted records when the watching has ended. */
   readonly end: State;
   readonly lags: readonly Lag[];
-  readonly habits: Habits;
+  readonly subscriptions: Subscriptions;
   readonly startMilliseconds: number;
   /** The silence after which it has taken an input for handled. */
-  readonly pace: number;
+  readonly quietTime: number;
   /** Null if it has begun like any other run. */
   readonly shift: Shift | null;
   /** Whether a consumer has come only after the first input, which it may have missed. */

@@ -1,11 +1,11 @@
-import type { RowChange } from '../model/sql.js';
-import type { Reader } from './bed/kafka-view.js';
-import type { Ground } from './bed/servers.js';
-import { startService } from './bed/start-service.js';
-import { type Habits, TestBed } from './bed/test-bed.js';
+import type { RowChange } from '../common/model/sql.js';
 import { type Checkpoint, type CleanPlay, commitsOf, isSameReader } from './checkpoint.js';
 import { restlessness, unhandledRecord } from './clean-verdict.js';
 import { shiftSequences } from './database/shift-sequences.js';
+import { Harness, type Subscriptions } from './harness/harness.js';
+import type { Reader } from './harness/kafka-view.js';
+import type { SharedResources } from './harness/servers.js';
+import { startService } from './harness/start-service.js';
 import type { Judge } from './judge/judge.js';
 import { guessTopics, MissingTopics, tellsOfUnknownTopic, UnnamedTopic } from './missing-topics.js';
 import { CannotVerify } from './result.js';
@@ -24,11 +24,11 @@ export class Restless extends Error {
 
 export interface CleanOptions {
   readonly judge: Judge;
-  readonly habits: Habits;
+  readonly subscriptions: Subscriptions;
   /** The silence after which an input counts as handled, unless the idle service shows a slower poll. */
-  readonly pace: number;
+  readonly quietTime: number;
   /** The least one for the first input. */
-  readonly coldPace: number;
+  readonly coldQuietTime: number;
   /** How long to watch the idle service before the first input. */
   readonly watch: number;
   /** How long to go on watching after the last input. */
@@ -44,94 +44,97 @@ export interface CleanOptions {
 const shiftedOffset = 37;
 
 /** Plays the input without faults, and notes the state whenever the service has come to rest. */
-export function playClean(ground: Ground, options: CleanOptions): Promise<CleanPlay> {
+export function playClean(resources: SharedResources, options: CleanOptions): Promise<CleanPlay> {
   const firstOffset = options.shifts ? shiftedOffset : 0;
   const checkpoints: Checkpoint[] = [];
-  return TestBed.with({ ...ground, firstOffset }, options.judge, options.habits, (bed) =>
-    playInputs(bed, options, checkpoints).finally(async () => {
-      const { kafka } = bed.journal;
-      if (ground.signal.aborted) return;
+  return Harness.with({ ...resources, firstOffset }, options.judge, options.subscriptions, (harness) =>
+    playInputs(harness, options, checkpoints).finally(async () => {
+      const { kafka } = harness.journal;
+      if (resources.signal.aborted) return;
       // This may be the cause of any obstacle, or of a run in which the relay has done nothing.
       const missing = kafka
         .missingTopics()
-        .filter((topic) => !ground.service.topics.some(({ name }) => name === topic));
+        .filter((topic) => !resources.service.topics.some(({ name }) => name === topic));
       if (missing.length > 0) throw new MissingTopics(missing);
-      if (kafka.records.length === 0 && tellsOfUnknownTopic(bed.log()) && kafka.listsTopics)
-        throw new UnnamedTopic(await topicGuesses(bed, checkpoints), bed.log());
+      if (kafka.records.length === 0 && tellsOfUnknownTopic(harness.log()) && kafka.listsTopics)
+        throw new UnnamedTopic(await topicGuesses(harness, checkpoints), harness.log());
     }),
   );
 }
 
-async function topicGuesses(bed: TestBed, [first]: readonly Checkpoint[]): Promise<string[]> {
-  if (!bed.journal.kafka.listsTopics) return [];
-  const { input } = bed.service;
-  const guesses = guessTopics(bed.service, first ? [first.state, await bed.state()] : [], bed.log());
+async function topicGuesses(harness: Harness, [first]: readonly Checkpoint[]): Promise<string[]> {
+  if (!harness.journal.kafka.listsTopics) return [];
+  const { input } = harness.service;
+  const guesses = guessTopics(harness.service, first ? [first.state, await harness.state()] : [], harness.log());
   return guesses.filter((name) => !input.some((each) => each.kind === 'send' && each.topic === name));
 }
 
-async function playInputs(bed: TestBed, options: CleanOptions, checkpoints: Checkpoint[]): Promise<CleanPlay> {
-  const { coldPace, tail, isSecond, onInput } = options;
-  const { journal, ground } = bed;
-  const begun = bed.now;
-  await startService(bed);
-  const startMilliseconds = bed.now - begun;
-  await bed.watchTables();
+async function playInputs(harness: Harness, options: CleanOptions, checkpoints: Checkpoint[]): Promise<CleanPlay> {
+  const { coldQuietTime, tail, isSecond, onInput } = options;
+  const { journal, resources } = harness;
+  const begun = harness.now;
+  await startService(harness);
+  const startMilliseconds = harness.now - begun;
+  await harness.watchTables();
   journal.active();
-  const pace = await watchIdle(bed, options, checkpoints);
-  const shift = options.shifts ? await shiftOf(bed) : null;
-  const [early, exitsAtStart] = [habitsOf(bed), journal.exits.length];
+  const quietTime = await watchIdle(harness, options, checkpoints);
+  const shift = options.shifts ? await shiftOf(harness) : null;
+  const [early, exitsAtStart] = [subscriptionsOf(harness), journal.exits.length];
   // A topic that only the start reads, such as one of snapshots, does not show whether the service is up.
   journal.kafka.fetchedLately.clear();
-  for (const index of ground.service.input.keys()) {
+  for (const index of resources.service.input.keys()) {
     onInput(index);
-    const response = await bed.feed(index);
+    const response = await harness.feed(index);
     if (response && (response.status === null || response.status >= 500))
       throw new CannotVerify({ kind: 'request-failed', input: index, ...response });
-    const silence = index === 0 ? Math.max(pace, coldPace) : pace;
-    const checkpoint = await comeToRest(bed, index, silence, checkpoints.at(-1)?.lagging ?? []);
+    const silence = index === 0 ? Math.max(quietTime, coldQuietTime) : quietTime;
+    const checkpoint = await comeToRest(harness, index, silence, checkpoints.at(-1)?.lagging ?? []);
     checkpoints.push({ ...checkpoint, status: response?.status ?? null });
   }
-  onInput(ground.service.input.length);
+  onInput(resources.service.input.length);
   const readsSnapshots = [...journal.statements.keys()].some((text) => /snapshot_xmin/i.test(text));
-  const longestPause = Math.max(isSecond ? 0 : await awaitLastRecords(bed, checkpoints), await watchTail(bed, tail));
+  const longestPause = Math.max(
+    isSecond ? 0 : await awaitLastRecords(harness, checkpoints),
+    await watchTail(harness, tail),
+  );
   const exit = journal.exits[exitsAtStart];
   if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
-  const [late, end, idle] = [habitsOf(bed), await bed.state(), journal.takeChanges()];
+  const [late, end, idle] = [subscriptionsOf(harness), await harness.state(), journal.takeChanges()];
   const play = {
-    ...{ checkpoints, end, shift, startMilliseconds, pace, longestPause, readsSnapshots },
+    ...{ checkpoints, end, shift, startMilliseconds, quietTime, longestPause, readsSnapshots },
     lags: journal.kafka.lags(),
-    habits: late,
+    subscriptions: late,
     hasLateReader:
       late.topics.some((topic) => !early.topics.includes(topic)) || late.readers.length > early.readers.length,
     idleWrites: tablesWritten(idle, 2),
     idleCommits: commitsOf(idle),
     polled: journal.tablesAsked(end.tables),
-    topicGuesses: await topicGuesses(bed, checkpoints),
+    topicGuesses: await topicGuesses(harness, checkpoints),
     recordCounts: new Map(late.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
     withoutAcks: [...journal.kafka.withoutAcks].sort(),
-    sessions: bed.servers.proxy?.sessions() ?? 0,
-    log: bed.log(),
-    wholeLog: bed.first.copy.log(Number.POSITIVE_INFINITY),
+    sessions: harness.servers.proxy?.sessions() ?? 0,
+    log: harness.log(),
+    wholeLog: harness.first.copy.log(Number.POSITIVE_INFINITY),
   };
-  return { ...play, startWrites: isSecond ? await tablesOfStart(bed, checkpoints, pace) : [] };
+  return { ...play, startWrites: isSecond ? await tablesOfStart(harness, checkpoints, quietTime) : [] };
 }
 
-/** Adds the first checkpoint. Returns the pace, which a poll that has shown meanwhile makes slower. */
-async function watchIdle(bed: TestBed, { pace, watch, isSecond }: CleanOptions, checkpoints: Checkpoint[]) {
-  const { journal } = bed;
+/** Adds the first checkpoint. Returns the quiet time, which a poll that has shown meanwhile makes longer. */
+async function watchIdle(harness: Harness, { quietTime, watch, isSecond }: CleanOptions, checkpoints: Checkpoint[]) {
+  const { journal } = harness;
   // The pauses of a migration are not those of a poll.
   journal.statements.clear();
-  const start = await comeToRest(bed, -1, Math.max(pace, watch) + (isSecond ? timing.secondRunLater : 0), []);
+  const start = await comeToRest(harness, -1, Math.max(quietTime, watch) + (isSecond ? timing.secondRunLater : 0), []);
   checkpoints.push(start);
   const pauses = journal.statementsAbout(start.state.tables).map(({ longestPause }) => longestPause);
-  const [first, second] = timing.firstPaces;
-  return Math.max(pace, paceFor(Math.max(0, ...pauses)) + (isSecond ? second - first : 0));
+  const [first, second] = timing.firstQuietTimes;
+  return Math.max(quietTime, quietTimeFor(Math.max(0, ...pauses)) + (isSecond ? second - first : 0));
 }
 
 /** The silence that outlasts such a pause, also when that is a little longer the next time. */
-export const paceFor = (pause: number): number => Math.round(1.25 * pause) + 200;
+export const quietTimeFor = (pause: number): number => Math.round(1.25 * pause) + 200;
 
-async function shiftOf({ servers: { database } }: TestBed): Promise<Shift> {
+async function shiftOf({ servers: { database } }: Harness): Promise<Shift> {
   return { offsets: shiftedOffset, sequences: database ? await shiftSequences(database.upstream.address) : [] };
 }
 
@@ -139,37 +142,44 @@ async function shiftOf({ servers: { database } }: TestBed): Promise<Shift> {
  * A record that has changed nothing and is uncommitted gets the patience. Returns the pause after which it was handled.
  * @throws CannotVerify if it stays so.
  */
-async function awaitLastRecords(bed: TestBed, checkpoints: readonly Checkpoint[]): Promise<number> {
-  const { journal, service } = bed;
+async function awaitLastRecords(harness: Harness, checkpoints: readonly Checkpoint[]): Promise<number> {
+  const { journal, service } = harness;
   const unhandled = unhandledRecord(checkpoints, service);
   const hasWorked = checkpoints.slice(1).some(({ changes }) => changes.length > 0);
   if (!unhandled || !hasWorked) return 0;
   const { lag, input } = unhandled;
   // A group that keeps its offsets elsewhere may have found nothing to do.
   if (!lag.hasCommitted && lag.isFetched && journal.sqlErrors < repeatedErrors) return 0;
-  const [since, fingerprint] = [journal.activeAt, bed.judge.fingerprint(await bed.state())];
-  const hasChanged = async () => bed.judge.fingerprint(await bed.state()) !== fingerprint;
+  const [since, fingerprint] = [journal.activeAt, harness.judge.fingerprint(await harness.state())];
+  const hasChanged = async () => harness.judge.fingerprint(await harness.state()) !== fingerprint;
   const isBehind = () => journal.kafka.lags().some((each) => isSameReader(each, lag));
-  await bed.waitWhile(async () => isBehind() && !(await hasChanged()), service.patience);
-  if (await hasChanged()) return bed.now - since;
+  await harness.waitWhile(async () => isBehind() && !(await hasChanged()), service.patience);
+  if (await hasChanged()) return harness.now - since;
   if (!isBehind()) return 0;
   throw new CannotVerify({ kind: 'unhandled', input, group: lag.group, topic: lag.topic });
 }
 
 /** What a restart changes may be work that is done again. It is not if the first start has written there too. */
-async function tablesOfStart(bed: TestBed, [first, ...later]: readonly Checkpoint[], pace: number): Promise<string[]> {
-  const { journal, service } = bed;
+async function tablesOfStart(
+  harness: Harness,
+  [first, ...later]: readonly Checkpoint[],
+  quietTime: number,
+): Promise<string[]> {
+  const { journal, service } = harness;
   const ofInput = tablesWritten(
     later.flatMap(({ changes }) => changes),
     1,
   );
   const candidates = (first?.state.tables ?? []).filter(({ name, rows }) => rows.length > 0 && !ofInput.includes(name));
   if (candidates.length === 0 || journal.kafka.lags().length > 0) return [];
-  const before = await bed.state();
-  await bed.restart('stopped');
-  await bed.waitWhile(async () => (await bed.lack()) !== null && !bed.crashLoop(), service.startTimeout);
-  await bed.pause(Math.min(pace, timing.reread));
-  const changed = changedTables(bed.judge, before, await bed.state());
+  const before = await harness.state();
+  await harness.restart('stopped');
+  await harness.waitWhile(
+    async () => (await harness.notReady()) !== null && !harness.crashLoop(),
+    service.startTimeout,
+  );
+  await harness.pause(Math.min(quietTime, timing.reread));
+  const changed = changedTables(harness.judge, before, await harness.state());
   return candidates.map(({ name }) => name).filter((name) => changed.includes(name));
 }
 
@@ -177,29 +187,34 @@ export function changedTables(judge: Judge, before: State, after: State): string
   return [...new Set(judge.compare(before, after).flatMap(({ place }) => (place.kind === 'table' ? place.name : [])))];
 }
 
-function habitsOf({ journal: { kafka } }: TestBed): Habits {
+function subscriptionsOf({ journal: { kafka } }: Harness): Subscriptions {
   const topics = kafka.fetchedTopics().filter((topic) => kafka.fetchedLately.has(topic));
   return { readers: kafka.readers().filter(({ group }) => kafka.isStable(group)), topics };
 }
 
 /** Waits for silence. A consumer that has not committed gets longer, unless it did not commit before either. */
-async function comeToRest(bed: TestBed, input: number, pace: number, lagging: readonly Reader[]): Promise<Checkpoint> {
-  const { journal, service } = bed;
-  const begun = bed.now;
-  const limit = 3 * pace + (input < 0 ? timing.tail : timing.tail + service.patience);
-  let previous = await bed.state();
+async function comeToRest(
+  harness: Harness,
+  input: number,
+  quietTime: number,
+  lagging: readonly Reader[],
+): Promise<Checkpoint> {
+  const { journal, service } = harness;
+  const begun = harness.now;
+  const limit = 3 * quietTime + (input < 0 ? timing.tail : timing.tail + service.patience);
+  let previous = await harness.state();
   let [silence, longestPause] = [0, 0];
-  for (let state = previous; ; state = await bed.state()) {
+  for (let state = previous; ; state = await harness.state()) {
     const lags = journal.kafka.lags();
     const awaitsCommit =
       journal.kafka.hasOpenTransaction ||
       lags.some((lag) => !lag.isFetched || !lagging.some((other) => isSameReader(lag, other)));
-    const exit = bed.crashLoop();
+    const exit = harness.crashLoop();
     if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
     if (journal.idleFor < silence) longestPause = Math.max(longestPause, silence);
     silence = awaitsCommit ? 0 : journal.idleFor;
-    const isSilent = journal.idleFor >= (awaitsCommit ? Math.max(pace, timing.tail) : pace);
-    if (isSilent && !(await bed.lack())) {
+    const isSilent = journal.idleFor >= (awaitsCommit ? Math.max(quietTime, timing.tail) : quietTime);
+    if (isSilent && !(await harness.notReady())) {
       const milliseconds = Math.max(0, journal.activeAt - begun);
       return {
         state,
@@ -212,27 +227,27 @@ async function comeToRest(bed: TestBed, input: number, pace: number, lagging: re
       };
     }
     // On a busy machine the silence itself may outlast the limit.
-    if ((isSilent ? bed.now : journal.activeAt) - begun > limit + (awaitsCommit ? service.startTimeout : 0)) {
+    if ((isSilent ? harness.now : journal.activeAt) - begun > limit + (awaitsCommit ? service.startTimeout : 0)) {
       const changes = input < 0 ? journal.takeChanges() : [];
       const tables = tablesWritten(changes, 3);
       if (tables.length > 0) throw new Restless(tables, commitsOf(changes));
-      throw restlessness(service, input, bed.judge.compare(previous, state));
+      throw restlessness(service, input, harness.judge.compare(previous, state));
     }
-    if (bed.now - begun < limit / 2) previous = state;
-    await bed.pause();
+    if (harness.now - begun < limit / 2) previous = state;
+    await harness.pause();
   }
 }
 
-async function watchTail(bed: TestBed, tail: number): Promise<number> {
-  const { journal } = bed;
-  const end = bed.now + tail;
-  let [longest, activeAt, state] = [0, journal.activeAt, await bed.state()];
+async function watchTail(harness: Harness, tail: number): Promise<number> {
+  const { journal } = harness;
+  const end = harness.now + tail;
+  let [longest, activeAt, state] = [0, journal.activeAt, await harness.state()];
   journal.statements.clear();
-  while (bed.now < end) {
-    await bed.pause();
-    const next = await bed.state();
-    if (next !== state && bed.judge.fingerprint(next) !== bed.judge.fingerprint(state)) {
-      [longest, activeAt] = [Math.max(longest, bed.now - activeAt), bed.now];
+  while (harness.now < end) {
+    await harness.pause();
+    const next = await harness.state();
+    if (next !== state && harness.judge.fingerprint(next) !== harness.judge.fingerprint(state)) {
+      [longest, activeAt] = [Math.max(longest, harness.now - activeAt), harness.now];
       // This is late work of the input. Only what follows it is written by an idle service.
       journal.takeChanges();
     }

@@ -1,14 +1,14 @@
 // The run without faults must make sense by itself.
 
-import type { Service } from '../service/service.js';
-import type { Lag } from './bed/kafka-view.js';
 import type { Checkpoint, CleanPlay } from './checkpoint.js';
+import type { Lag } from './harness/kafka-view.js';
 import { valuesOf } from './inputs.js';
 import type { Difference } from './judge/difference.js';
 import { groupBy } from './judge/groups.js';
 import type { Judge } from './judge/judge.js';
 import { copiesEntry } from './judge/roles/user-list.js';
 import { CannotVerify, type CleanWarning } from './result.js';
+import type { Service } from './service-file/service.js';
 import type { State } from './state.js';
 
 const isSamePartition = (one: Lag, other: Lag): boolean =>

@@ -1,9 +1,9 @@
 // How the inputs of a service relate to each other.
 
-import { partitionOfKey } from '../kafka/producer/partitioner.js';
-import type { Input, SendInput, Service } from '../service/service.js';
+import { partitionOfKey } from '../servers/kafka/producer/partitioner.js';
 import { leavesOfText } from './judge/entries.js';
 import { isBlank } from './judge/given.js';
+import type { Input, SendInput, Service } from './service-file/service.js';
 
 export function mayRepeat(input: Input): boolean {
   return input.kind === 'send' || input.idempotent;

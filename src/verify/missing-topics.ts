@@ -1,4 +1,4 @@
-import type { Service } from '../service/service.js';
+import type { Service } from './service-file/service.js';
 import type { State } from './state.js';
 
 /** The service needs these topics, and its client does not create a topic at its first use. */

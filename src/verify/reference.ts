@@ -1,9 +1,9 @@
-import { present } from '../base/assert.js';
-import type { Ground } from './bed/servers.js';
-import type { Habits } from './bed/test-bed.js';
+import { present } from '../common/base/assert.js';
 import { type CleanPlay, commitsOf } from './checkpoint.js';
-import { type CleanOptions, paceFor, playClean, Restless } from './clean-run.js';
+import { type CleanOptions, playClean, quietTimeFor, Restless } from './clean-run.js';
 import { disagreement } from './clean-verdict.js';
+import type { Subscriptions } from './harness/harness.js';
+import type { SharedResources } from './harness/servers.js';
 import { Judge, type JudgeOptions } from './judge/judge.js';
 import { MissingTopics, tellsOfUnknownTopic, UnnamedTopic } from './missing-topics.js';
 import { CannotVerify, type Progress } from './result.js';
@@ -12,12 +12,12 @@ import { timing } from './timing.js';
 /** What the schedules are held against: two clean runs that agree. */
 export interface Reference {
   /** Its service also has the topics that the clean runs have missed. */
-  readonly ground: Ground;
+  readonly resources: SharedResources;
   readonly plays: readonly [CleanPlay, CleanPlay];
   readonly judge: Judge;
-  readonly habits: Habits;
+  readonly subscriptions: Subscriptions;
   /** The silence after which the service has nothing more to do. */
-  readonly pace: number;
+  readonly quietTime: number;
   readonly idleWrites: readonly string[];
   /** Whether a run with higher sequences and offsets has ended like one without. */
   readonly mayShift: boolean;
@@ -30,12 +30,16 @@ const attempts = 8;
 const union = <Value>(...lists: (readonly Value[])[]): Value[] => [...new Set(lists.flat())];
 
 /**
- * Plays the clean runs, at two different paces. It starts in a hurry, and plays them again more slowly if the service
+ * Plays the clean runs, with two different quiet times. It starts in a hurry, and plays them again more slowly if the service
  * turns out to pause for longer: a relay that polls rarely, a consumer that starts late.
  * @throws CannotVerify
  */
-export async function learnReference(ground: Ground, isParallel: boolean, onProgress: (progress: Progress) => void) {
-  const runs = new CleanRuns(ground, isParallel, onProgress);
+export async function learnReference(
+  resources: SharedResources,
+  isParallel: boolean,
+  onProgress: (progress: Progress) => void,
+) {
+  const runs = new CleanRuns(resources, isParallel, onProgress);
   for (let attempt = 1; attempt <= attempts; attempt++) {
     onProgress({ phase: 'starting' });
     const plays = await runs.play();
@@ -47,8 +51,8 @@ export async function learnReference(ground: Ground, isParallel: boolean, onProg
 
 /** What one attempt at the clean runs hands on to the next. */
 class CleanRuns {
-  #habits: Habits = { readers: [], topics: [] };
-  #paces: readonly number[] = timing.firstPaces;
+  #subscriptions: Subscriptions = { readers: [], topics: [] };
+  #quietTimes: readonly number[] = timing.firstQuietTimes;
   readonly #fullTail: number;
   #tails: readonly [first: number, second: number];
   /** Off once the second run has not ended like the first: the input may name the order 1. */
@@ -63,33 +67,43 @@ class CleanRuns {
   #guesses: readonly string[] | null = null;
 
   constructor(
-    private ground: Ground,
+    private resources: SharedResources,
     private readonly isParallel: boolean,
     private readonly onProgress: (progress: Progress) => void,
   ) {
-    this.#fullTail = Math.min(timing.tail, ground.service.patience);
+    this.#fullTail = Math.min(timing.tail, resources.service.patience);
     this.#tails = [this.#fullTail, 0];
   }
 
   /** Null if the attempt has only taught us how to make the next one. */
   async play(): Promise<[CleanPlay, CleanPlay] | null> {
-    const [[pace = 0, slower = 0], [tail, secondTail], shifts] = [this.#paces, this.#tails, this.#shifts];
-    const coldPace = Math.max(slower, Math.min(timing.coldPace, this.#fullTail / 2));
+    const [[quietTime = 0, slower = 0], [tail, secondTail], shifts] = [this.#quietTimes, this.#tails, this.#shifts];
+    const coldQuietTime = Math.max(slower, Math.min(timing.coldQuietTime, this.#fullTail / 2));
     const watch = Math.min(timing.idleWatch, tail / 2);
-    const inputs = this.ground.service.input.length;
+    const inputs = this.resources.service.input.length;
     const onInput = (input: number) => this.onProgress({ phase: 'clean-run', input, inputs });
-    const playing = (options: Omit<CleanOptions, 'judge' | 'habits' | 'watch'>) => (signal: AbortSignal) =>
-      playClean({ ...this.ground, signal }, { judge: this.#judgeOf([]), habits: this.#habits, watch, ...options });
-    const second = playing({ pace: slower, coldPace, tail: secondTail, isSecond: true, shifts, onInput() {} });
+    const playing = (options: Omit<CleanOptions, 'judge' | 'subscriptions' | 'watch'>) => (signal: AbortSignal) =>
+      playClean(
+        { ...this.resources, signal },
+        { judge: this.#judgeOf([]), subscriptions: this.#subscriptions, watch, ...options },
+      );
+    const second = playing({
+      quietTime: slower,
+      coldQuietTime,
+      tail: secondTail,
+      isSecond: true,
+      shifts,
+      onInput() {},
+    });
     try {
       const [one, other] = await both(
-        playing({ pace, coldPace: pace, tail, isSecond: false, shifts: false, onInput }),
+        playing({ quietTime, coldQuietTime: quietTime, tail, isSecond: false, shifts: false, onInput }),
         (signal) =>
           second(signal).catch((error: unknown) =>
             shifts && error instanceof CannotVerify ? null : Promise.reject(error),
           ),
         this.isParallel,
-        this.ground.signal,
+        this.resources.signal,
       );
       if (other) return [one, other];
       this.#shifts = false;
@@ -111,8 +125,8 @@ class CleanRuns {
   /** Null if the runs must be played again. @throws CannotVerify */
   judge(plays: readonly [CleanPlay, CleanPlay], isLast: boolean): Reference | null {
     const [first, second] = plays;
-    const [{ pace }, fullTail, { patience }] = [first, this.#fullTail, this.ground.service];
-    this.#paces = [pace, second.pace];
+    const [{ quietTime }, fullTail, { patience }] = [first, this.#fullTail, this.resources.service];
+    this.#quietTimes = [quietTime, second.quietTime];
     this.#learn(plays);
     const judge = this.#judgeOf(plays);
     const pairs = first.checkpoints.map(({ state }, index) => ({
@@ -125,7 +139,7 @@ class CleanRuns {
     const longest = Math.max(first.longestPause, ...pauses);
     const needed = Math.round(1.25 * longest);
     const hasLateReader = plays.some((play) => play.hasLateReader);
-    const isExplained = hasLateReader || needed > pace;
+    const isExplained = hasLateReader || needed > quietTime;
     if (!differing && (!isExplained || isLast)) {
       const unsteady = union(
         pairs.flatMap(({ expected, found }) => judge.questions(expected, found).map(({ entry }) => entry)),
@@ -142,13 +156,13 @@ class CleanRuns {
     const lacksWork = atEnd?.obstacle.kind === 'work-varies';
     const hasWaited = this.#tails[1] >= patience;
     if (atEnd && lacksWork && hasWaited) throw atEnd;
-    if (differing && (isLast || (!isExplained && pace >= fullTail && !lacksWork)))
+    if (differing && (isLast || (!isExplained && quietTime >= fullTail && !lacksWork)))
       throw new CannotVerify({
         kind: 'clean-runs-differ',
         differences: judge.compare(differing.expected, differing.found),
       });
-    const next = isExplained ? Math.max(pace, paceFor(longest)) : fullTail;
-    this.#paces = [next, next + 600];
+    const next = isExplained ? Math.max(quietTime, quietTimeFor(longest)) : fullTail;
+    this.#quietTimes = [next, next + 600];
     // A tail that was long enough has shown the pauses. Work counts as missing only after the patience.
     this.#tails =
       lacksWork && !isExplained ? [patience, patience] : [hasLateReader || needed > fullTail ? fullTail : 0, 0];
@@ -165,15 +179,18 @@ class CleanRuns {
       polled: union(seen.polled, first.polled),
       shifted: second.shift ? { run, shift: second.shift } : seen.shifted,
     };
-    this.#habits = second.habits.topics.length > first.habits.topics.length ? second.habits : first.habits;
+    this.#subscriptions =
+      second.subscriptions.topics.length > first.subscriptions.topics.length
+        ? second.subscriptions
+        : first.subscriptions;
     this.#idleWrites = union(this.#idleWrites, background, first.idleWrites);
   }
 
   #judgeOf(plays: readonly CleanPlay[]): Judge {
-    const { input, stubs, ignore, compare } = this.ground.service;
+    const { input, stubs, ignore, compare } = this.resources.service;
     return new Judge({
       ...this.#seen,
-      ...{ input, ignore, compare, answers: stubs.map(({ body }) => body), readTopics: this.#habits.topics },
+      ...{ input, ignore, compare, answers: stubs.map(({ body }) => body), readTopics: this.#subscriptions.topics },
       runs: plays.map(({ checkpoints }) => checkpoints.map(({ state }) => state)),
       commits: commitsOf(plays[0]?.checkpoints.slice(1).flatMap(({ changes }) => changes) ?? []),
       shifted: plays.length > 0 ? this.#seen.shifted : null,
@@ -182,7 +199,7 @@ class CleanRuns {
 
   /** Whether a relay may be waiting for a topic that a further attempt will have. */
   #lacksTopic({ topicGuesses, log }: CleanPlay, judge: Judge): boolean {
-    if (this.ground.service.elsewhere.relay || judge.roles.tablesOf('unsent-outbox').length === 0) return false;
+    if (this.resources.service.elsewhere.relay || judge.roles.tablesOf('unsent-outbox').length === 0) return false;
     if (this.#guess(topicGuesses)) return true;
     if (tellsOfUnknownTopic(log)) throw new CannotVerify({ kind: 'unknown-topic' }, log);
     return false;
@@ -190,34 +207,34 @@ class CleanRuns {
 
   /** Only once, and never in a real cluster. Returns whether it has added a topic. */
   #guess(names: readonly string[]): boolean {
-    const { service, realKafka } = this.ground;
+    const { service, realKafka } = this.resources;
     if (this.#guesses !== null || realKafka) return false;
     const spelling = (name: string) => name.replaceAll('.', '_');
-    const taken = new Set([...service.topics.map(({ name }) => name), ...this.#habits.topics].map(spelling));
+    const taken = new Set([...service.topics.map(({ name }) => name), ...this.#subscriptions.topics].map(spelling));
     this.#guesses = names.filter((name) => !taken.has(spelling(name)));
     this.#addTopics(this.#guesses);
     return this.#guesses.length > 0;
   }
 
   #addTopics(names: readonly string[]): void {
-    const { service } = this.ground;
+    const { service } = this.resources;
     const topics = [...service.topics, ...names.map((name) => ({ name, partitions: 1 }))];
-    [this.ground, this.#tails] = [{ ...this.ground, service: { ...service, topics } }, [this.#fullTail, 0]];
+    [this.resources, this.#tails] = [{ ...this.resources, service: { ...service, topics } }, [this.#fullTail, 0]];
   }
 
   #referenceOf(plays: readonly [CleanPlay, CleanPlay], judge: Judge, unsteady: readonly string[]): Reference {
-    const { service } = this.ground;
+    const { service } = this.resources;
     const isUsed = (topic: string) => plays[0].end.records.some((record) => record.topic === topic);
     const topics = service.topics.filter(({ name }) => !this.#guesses?.includes(name) || isUsed(name));
     // A start that was waited for beyond the timeout must not count as stuck after a kill.
     const startTimeout = Math.max(service.startTimeout, ...plays.map((play) => 2 * play.startMilliseconds));
-    const ground = { ...this.ground, service: { ...service, topics, startTimeout } };
+    const resources = { ...this.resources, service: { ...service, topics, startTimeout } };
     return {
-      ground,
+      resources,
       plays,
       judge,
-      habits: this.#habits,
-      pace: this.#paces[0] ?? 0,
+      subscriptions: this.#subscriptions,
+      quietTime: this.#quietTimes[0] ?? 0,
       idleWrites: this.#idleWrites,
       mayShift: this.#shifts,
       unsteady,

@@ -1,10 +1,10 @@
-import type { BrokerEvent } from '../kafka/broker/broker-event.js';
-import type { RowChange } from '../model/sql.js';
-import type { Refusal } from '../wire/kafka/port-event.js';
-import type { ProxyRefusal } from '../wire/postgres-proxy/proxy-event.js';
+import type { RowChange } from '../common/model/sql.js';
+import type { BrokerEvent } from '../servers/kafka/broker/broker-event.js';
+import type { Refusal } from '../servers/wire/kafka/port-event.js';
+import type { ProxyRefusal } from '../servers/wire/postgres-proxy/proxy-event.js';
 import type { Clock } from './clock.js';
 import type { Diagnosis, Difference, Place, Question, SetAside } from './judge/difference.js';
-import type { Change, Schedule, ServerRestart, Site } from './schedule.js';
+import type { LastingChange, Schedule, ServerRestart, Site } from './schedule.js';
 import type { Call, State } from './state.js';
 
 /** What has happened in a schedule, from its first input on. `at` is in milliseconds since then. */
@@ -22,10 +22,10 @@ export type Happening = { readonly at: number } & (
   /** If the change has lasted, it has its own happening just before. */
   | {
       readonly kind: 'fault';
-      readonly change: Change;
+      readonly change: LastingChange;
       readonly fault: 'lost-request' | 'lost-reply' | 'held' | 'released';
     }
-  | { readonly kind: 'fault'; readonly change: Change; readonly fault: 'error'; readonly code: string }
+  | { readonly kind: 'fault'; readonly change: LastingChange; readonly fault: 'error'; readonly code: string }
   /** `shape` is null for a login, and `code` for a connection that dies. */
   | { readonly kind: 'statement-fault'; readonly shape: string | null; readonly code: string | null }
   | { readonly kind: 'server'; readonly server: ServerRestart['server']; readonly what: 'away' | 'back' }

@@ -1,4 +1,3 @@
-import { copiesSharePort } from '../service/fixed-ports.js';
 import { keyOf } from './change.js';
 import { disagreement } from './clean-verdict.js';
 import { Confirmations } from './confirmations.js';
@@ -7,6 +6,7 @@ import type { Play } from './play/play-schedule.js';
 import type { Plays, TimedPlay } from './play/plays.js';
 import { CannotVerify, type Finding, type Outcome, type Played } from './result.js';
 import { type Schedule, siteOf, triggerOf } from './schedule.js';
+import { copiesSharePort } from './service-file/fixed-ports.js';
 
 function playedOf(schedule: Schedule, play: TimedPlay, outcome: Outcome): Played {
   const { start, happenings, milliseconds, questions } = play;
@@ -36,7 +36,7 @@ export function unplayed(schedule: Schedule, outcome: Outcome): Played {
 export interface RunnerListener {
   onPlayed(played: Played): void;
   onSuspected(played: Played): void;
-  /** Must abort the ground's signal. */
+  /** Must abort `resources.signal`. */
   fail(error: unknown): void;
 }
 
@@ -59,7 +59,7 @@ export class ScheduleRunner {
     readonly listener: RunnerListener,
   ) {
     this.#confirmations = new Confirmations(
-      plays.reference.ground.service.known.length > 0,
+      plays.reference.resources.service.known.length > 0,
       (schedule, priority, signal) => plays.play(schedule, { priority, signal }),
     );
   }
@@ -118,12 +118,12 @@ export class ScheduleRunner {
 
   /** Null if the outcome is final. */
   async #playFirst(schedule: Schedule): Promise<TimedPlay | null> {
-    if (schedule.kind === 'two-copies' && copiesSharePort(this.plays.reference.ground.service)) {
+    if (schedule.kind === 'two-copies' && copiesSharePort(this.plays.reference.resources.service)) {
       this.listener.onPlayed(unplayed(schedule, { kind: 'impossible', why: 'fixed-port' }));
       return null;
     }
     const how = {
-      onSuspicion: (each: TimedPlay) => this.#suspect(schedule, each),
+      onUnconfirmed: (each: TimedPlay) => this.#suspect(schedule, each),
       mayWait: () => this.#hit.has(targetOf(schedule)),
     };
     // A service that fails beside others, perhaps for a port that we do not know of, gets a second try alone.
@@ -151,7 +151,7 @@ export class ScheduleRunner {
     return {
       kind: 'poison',
       fate,
-      isMeant: fate.name === 'parks' || fate.name === this.plays.reference.ground.service.poison,
+      isMeant: fate.name === 'parks' || fate.name === this.plays.reference.resources.service.poison,
     };
   }
 

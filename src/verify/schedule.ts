@@ -1,10 +1,10 @@
 // A schedule is a way to feed the input, and a list of faults.
 
-import type { RowChange } from '../model/sql.js';
-import type { KnownBug } from '../service/service.js';
+import type { RowChange } from '../common/model/sql.js';
+import type { KnownBug } from './service-file/service.js';
 
 /** A lasting change, by its meaning. */
-export type Change =
+export type LastingChange =
   | { readonly kind: 'commit'; readonly writes: readonly Write[] }
   | { readonly kind: 'produce'; readonly topic: string }
   | { readonly kind: 'offset-commit'; readonly group: string; readonly topic: string }
@@ -20,13 +20,13 @@ export interface Write {
 
 /** Where a change happens in the run without faults. */
 export interface Site {
-  readonly change: Change;
+  readonly change: LastingChange;
   /** The index of the input that causes it. */
   readonly input: number;
   /** From 1, among the equal changes of this input. */
   readonly occurrence: number;
   /** The change that follows it; null for the input's last. */
-  readonly next: Change | null;
+  readonly next: LastingChange | null;
 }
 
 /** `serial` feeds each input when the service has come to rest. `twice` also repeats each one that may be repeated. */

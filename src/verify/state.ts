@@ -1,4 +1,4 @@
-import type { LogRecord } from '../model/record.js';
+import type { LogRecord } from '../common/model/record.js';
 
 /** All that a service has left behind at one moment. */
 export interface State {

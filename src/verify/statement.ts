@@ -1,6 +1,6 @@
 // What the text and the parameters of a statement tell.
 
-import type { Statement } from '../wire/postgres-proxy/statements.js';
+import type { Statement } from '../servers/wire/postgres-proxy/statements.js';
 
 const longestShape = 2000;
 

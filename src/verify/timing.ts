@@ -7,9 +7,9 @@ export const timing = {
   /** A table without our trigger changes unnoticed, so the tables are read at least this often. */
   reread: 1000,
   /** The silence after an input in the two clean runs, until they show that the service needs more. */
-  firstPaces: [400, 1000],
+  firstQuietTimes: [400, 1000],
   /** The least silence after the first input of the slower clean run. A service is slowest at its first work. */
-  coldPace: 4000,
+  coldQuietTime: 4000,
   /** How long a clean run watches the idle service before its first input, which shows a poll of a second. */
   idleWatch: 2300,
   /** The second clean run begins its input so much later, so that the two read other seconds from the clock. */

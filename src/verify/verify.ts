@@ -1,10 +1,8 @@
-import { schedulesSharePort } from '../service/fixed-ports.js';
-import type { Service } from '../service/service.js';
-import type { Ground } from './bed/servers.js';
 import { realClock } from './clock.js';
+import { followLoad, limitsFor, reportProgress } from './concurrency.js';
 import type { Databases } from './database/databases.js';
+import type { SharedResources } from './harness/servers.js';
 import { openLauncher } from './launch/launcher.js';
-import { followLoad, limitsFor, reportProgress } from './pacing.js';
 import { chosen, chosenRecoveries, isAsked, mostTellingFirst } from './plan/choice.js';
 import { planOf } from './plan/plan.js';
 import { recoveriesOf } from './plan/recoveries.js';
@@ -14,6 +12,8 @@ import { learnReference, type Reference } from './reference.js';
 import type { CleanRun, Played, Refused, Verification, VerifyOptions } from './result.js';
 import type { Schedule } from './schedule.js';
 import { ScheduleRunner, unplayed } from './schedule-runner.js';
+import { schedulesSharePort } from './service-file/fixed-ports.js';
+import type { Service } from './service-file/service.js';
 import { Turns } from './turns.js';
 
 const outOfTime = new Error('the budget has ended');
@@ -54,7 +54,7 @@ export async function verify(
   try {
     options.onProgress({ phase: 'setup' });
     const postgres = databases && { databases, template: await templateFor(service, databases) };
-    const ground: Ground = {
+    const resources: SharedResources = {
       service,
       launcher,
       postgres,
@@ -63,7 +63,7 @@ export async function verify(
       onRefused,
       clock: options.clock ?? realClock,
     };
-    reference = await learnReference(ground, runsSideBySide(service, options), options.onProgress);
+    reference = await learnReference(resources, runsSideBySide(service, options), options.onProgress);
     await playPlan(planOf(service, reference), reference, run, options, (reason) => ended.abort(reason));
     signal.throwIfAborted();
   } catch (error) {
@@ -89,7 +89,7 @@ export async function verify(
   return { clean: run.clean, played: run.schedules.map((each) => run.played.get(each.id) ?? cutShort(each)) };
 }
 
-/** `end` aborts the ground's signal. When this settles, nothing runs any more. */
+/** `end` aborts `resources.signal`. When this settles, nothing runs any more. */
 async function playPlan(
   plan: ReturnType<typeof planOf>,
   reference: Reference,
@@ -97,7 +97,7 @@ async function playPlan(
   options: VerifyOptions,
   end: (reason: unknown) => void,
 ): Promise<void> {
-  const { service, signal } = reference.ground;
+  const { service, signal } = reference.resources;
   const telling = mostTellingFirst(plan.schedules, plan.clean, service);
   const first = chosen(plan.schedules, telling, options);
   const asked = first.filter((each) => isAsked(each, options));

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { advisedCommand } from '../../src/cli/advised-command.js';
 import { launcher } from '../../src/cli/launcher.js';
-import { wrap } from '../../src/text/layout.js';
+import { wrap } from '../../src/common/text/layout.js';
 import { bin, cli, inFolder, shell } from '../support/cli.js';
 import { slow } from '../support/slow.js';
 

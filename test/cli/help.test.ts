@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { createCommandLine } from '../../src/cli/program.js';
-import { LANGUAGES } from '../../src/model/text.js';
+import { LANGUAGES } from '../../src/common/model/text.js';
 import { cli } from '../support/cli.js';
 
 const commands = createCommandLine(() => {}).commands.map((command) => [command.name()]);

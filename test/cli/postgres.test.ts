@@ -12,7 +12,8 @@ beforeAll(async () => {
 });
 
 const root = new URL('../../', import.meta.url);
-const transcript = (name: string) => readFileSync(new URL(`../report/transcripts/${name}`, import.meta.url), 'utf8');
+const transcript = (name: string) =>
+  readFileSync(new URL(`../output/report/transcripts/${name}`, import.meta.url), 'utf8');
 
 /** What a run may leave on a server: its schemas, roles and sessions. */
 async function left(server = embedded): Promise<string[][]> {
@@ -72,7 +73,7 @@ test('a run on a server prints the same, except that it names the server, also i
 });
 
 slow.test('a suite on a server passes with the snapshots of the embedded PostgreSQL', async () => {
-  // test/engine/on-a-server.test.ts plays all scenarios.
+  // test/simulator/engine/on-a-server.test.ts plays all scenarios.
   const args = ['test', 'scenarios', '--filter', 'duplicate-900', '--postgres', embedded.url];
   const { code, out } = await cli(args, {
     cwd: root,

@@ -1,9 +1,9 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { present } from '../../src/base/assert.js';
+import { present } from '../../src/common/base/assert.js';
+import { entrancesOf } from '../../src/output/picture/entrances.js';
+import { pictureOf } from '../../src/output/report/picture/picture.js';
+import { renderText } from '../../src/output/report/story/render.js';
 import { screensOf } from '../../src/page/player/screens.js';
-import { entrancesOf } from '../../src/picture/entrances.js';
-import { pictureOf } from '../../src/report/picture/picture.js';
-import { renderText } from '../../src/report/story/render.js';
 import { bundledScenario } from '../support/bundled.js';
 import { played } from '../support/played.js';
 import { openServer } from '../support/server.js';

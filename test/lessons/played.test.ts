@@ -1,6 +1,6 @@
 // These tests play the same scenarios. As one file they run in one process, so each scenario is played only once.
 import './lessons.js';
 import './cases/cases.js';
-import '../invariants/lessons-with-gaps.js';
+import '../simulator/invariants/lessons-with-gaps.js';
 import '../releases/releases.js';
-import '../report/predict.js';
+import '../output/report/predict.js';

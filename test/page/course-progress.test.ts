@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { courseQuestions } from '../../src/course/questions.js';
 import {
   onwardLink,
   rememberAnswer,
@@ -8,6 +7,7 @@ import {
   suggestionsIn,
 } from '../../src/page/course/lesson-page.js';
 import { StoredProgress } from '../../src/page/course/stored-progress.js';
+import { courseQuestions } from '../../src/simulator/course/questions.js';
 
 const both = (text: string) => ({ en: text, ru: text });
 const quiz = { answers: ['0', '1'].map(both), right: 1, because: both('So.') };

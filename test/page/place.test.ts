@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
+import type { Message, Picture, PictureChange, PictureRowChange } from '../../src/output/picture/picture.js';
+import { sceneAt, tableOf } from '../../src/output/picture/scene.js';
+import { legsOf as timelineLegsOf } from '../../src/output/report/timeline/legs.js';
 import { legsOf } from '../../src/page/diagram/legs.js';
 import { cellOf, roomOf, windowStart } from '../../src/page/diagram/room.js';
 import { firstHalf, parallel, routeOf } from '../../src/page/diagram/route.js';
 import { describeColumns, fitColumns } from '../../src/page/diagram/table-columns.js';
 import { linesOf, windowOf } from '../../src/page/diagram/table-lines.js';
-import type { Change, Message, Picture, PictureRowChange } from '../../src/picture/picture.js';
-import { sceneAt, tableOf } from '../../src/picture/scene.js';
-import { legsOf as timelineLegsOf } from '../../src/report/timeline/legs.js';
 
 const text = { en: '', ru: '' };
 const log = { topic: 'orders', partition: 0 };
 
-function pictureOf(initial: Change[], ...moments: Change[][]): Picture {
+function pictureOf(initial: PictureChange[], ...moments: PictureChange[][]): Picture {
   return {
     title: text,
     branchTitle: null,
@@ -24,7 +24,7 @@ function pictureOf(initial: Change[], ...moments: Change[][]): Picture {
   };
 }
 
-function row(before: string | null, after: string | null): Change & PictureRowChange {
+function row(before: string | null, after: string | null): PictureChange & PictureRowChange {
   const change = before ? (after ? 'update' : 'delete') : after ? 'insert' : 'truncate';
   return {
     kind: 'row',
@@ -46,7 +46,7 @@ function shownRows(picture: Picture): string[] {
 
 const inserts = (values: string) => [...values].map((value) => row(null, value));
 const records = (length: number) =>
-  Array.from({ length }, (_, offset): Change => ({ kind: 'record', ...log, offset, key: null, event: null }));
+  Array.from({ length }, (_, offset): PictureChange => ({ kind: 'record', ...log, offset, key: null, event: null }));
 
 test('a row keeps its place and is marked only in the moment that changes it', () => {
   const picture = pictureOf(inserts('aab'), [row('a', null), row('b', 'c'), row(null, 'd')], [], [row(null, null)], []);
@@ -54,7 +54,7 @@ test('a row keeps its place and is marked only in the moment that changes it', (
 });
 
 test('uncommitted rows stand under their session, and the table reserves room for them', () => {
-  const open = (session: string, rows: PictureRowChange[] | null): Change => ({
+  const open = (session: string, rows: PictureRowChange[] | null): PictureChange => ({
     kind: 'transaction',
     database: 'db',
     session,
@@ -102,7 +102,7 @@ test('a long log shows the records around the pin that moved', () => {
 });
 
 test('a gap in a log takes one cell, and a pin inside it points at that cell', () => {
-  const record = (offset: number): Change => ({ kind: 'record', ...log, offset, key: null, event: null });
+  const record = (offset: number): PictureChange => ({ kind: 'record', ...log, offset, key: null, event: null });
   const picture = pictureOf([record(3), record(4)], [record(1e9), { kind: 'log-end', ...log, offset: 1e9 + 5 }]);
   const [room] = roomOf(picture).logs;
   expect(room?.cells).toEqual([0, 3, 4, 5, 1e9, 1e9 + 1, 1e9 + 5]);

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import type { Moment } from '../../src/output/picture/picture.js';
 import { inStep, sharedLength } from '../../src/page/player/align.js';
 import { jumpTarget, partingOf, screensOf } from '../../src/page/player/screens.js';
-import type { Moment } from '../../src/picture/picture.js';
 
 const both = (text: string) => ({ en: text, ru: text });
 

@@ -80,11 +80,11 @@ describe('the packed package', () => {
     const declared = files.filter((path) => path.endsWith('.d.ts')).map(dirname);
     expect([...new Set(declared)].sort()).toEqual([
       'dist',
-      'dist/base',
-      'dist/document',
-      'dist/model',
-      'dist/picture',
-      'dist/trace',
+      'dist/common/base',
+      'dist/common/model',
+      'dist/output/json-trace',
+      'dist/output/picture',
+      'dist/simulator/trace',
     ]);
     expect(files.filter((path) => /\.map$|^(test|src)\//.test(path))).toEqual([]);
   });

@@ -9,6 +9,7 @@ import {
   nameRule,
   namesRule,
   packageRule,
+  productRule,
   type Rule,
   rankRule,
   storedRule,
@@ -19,9 +20,10 @@ const sources = readSources(fileURLToPath(new URL('../../src', import.meta.url))
 
 const rules: readonly (readonly [name: string, rule: Rule])[] = [
   ['imports go to lower ranks only', rankRule],
+  ['the two products import nothing of each other', productRule],
   ["Kafka's clients only send requests", kafkaClientRule],
   ['only the roles of verify read names', namesRule],
-  ['stored output has its own words', storedRule],
+  ['output/stored output has its own words', storedRule],
   ['the core is deterministic', determinismRule],
   ['packages stay in their folders', packageRule],
   ['nothing only passes on', barrelRule],
@@ -41,9 +43,9 @@ describe('the sources', () => {
     const paths = sources.map(({ path }) => path);
     expect(
       paths.filter((path) =>
-        ['base/assert.ts', 'build.ts', 'page/main.tsx', 'postgres/pglite/worker.ts'].includes(path),
+        ['common/base/assert.ts', 'build.ts', 'page/main.tsx', 'servers/postgres/pglite/worker.ts'].includes(path),
       ),
-    ).toEqual(['base/assert.ts', 'build.ts', 'page/main.tsx', 'postgres/pglite/worker.ts']);
+    ).toEqual(['build.ts', 'common/base/assert.ts', 'page/main.tsx', 'servers/postgres/pglite/worker.ts']);
   });
 
   it('import only files that exist, which shows that the scanner reads paths correctly', () => {
@@ -67,8 +69,9 @@ describe('the sources', () => {
 describe('the rank rule', () => {
   it('allows the same folder, lower ranks and packages', () => {
     const files = {
-      'kafka/a.ts': "import { b } from './b.js'; import { c } from '../model/c.js'; import 'yaml';",
-      'programs/history/a.ts': "import { b } from '../ports.js'; import { c } from '../../kafka/c.js';",
+      'servers/kafka/a.ts': "import { b } from './b.js'; import { c } from '../../common/model/c.js'; import 'yaml';",
+      'simulator/programs/history/a.ts':
+        "import { b } from '../ports.js'; import { c } from '../../../servers/kafka/c.js';",
       'index.ts': "import { a } from './app/a.js';",
     };
     expect(found(rankRule, files)).toEqual([]);
@@ -76,37 +79,47 @@ describe('the rank rule', () => {
 
   it('rejects a higher rank, another folder of the same rank and an unknown folder, also for types', () => {
     const files = {
-      'base/a.ts': "import type { B } from '../model/b.js';",
-      'kafka/a.ts': "\nexport { b } from '../postgres/b.js';",
+      'common/base/a.ts': "import type { B } from '../model/b.js';",
+      'servers/kafka/a.ts': "\nexport { b } from '../postgres/b.js';",
       'cli/a.ts': "import { b } from '../index.js';",
       'index.ts': "import { a } from './cli/a.js';",
       'app/a.ts': "import { a } from '../cli/a.js';",
-      'engine/a.ts': "const b = import('../helpers/b.js');",
+      'simulator/engine/a.ts': "const b = import('../../helpers/b.js');",
       'helpers/b.ts': '',
     };
     const instead = 'move what both need to a lower rank, or hand it in as an argument';
     expect(found(rankRule, files)).toEqual([
-      `src/base/a.ts:1: base (rank 0) imports src/model/b.ts; ${instead}`,
-      `src/kafka/a.ts:2: kafka (rank 2) imports src/postgres/b.ts; ${instead}`,
-      `src/cli/a.ts:1: cli (rank 11) imports src/index.ts; ${instead}`,
-      `src/index.ts:1: index.ts (rank 11) imports src/cli/a.ts; ${instead}`,
-      `src/app/a.ts:1: app (rank 10) imports src/cli/a.ts; ${instead}`,
-      `src/engine/a.ts:1: engine (rank 5) imports src/helpers/b.ts; ${instead}`,
-      'src/helpers/b.ts: src/helpers has no rank; give it one in the table of docs/architecture.md and in test/project/tidy/rules.ts',
+      `src/common/base/a.ts:1: common/base (rank 0) imports src/common/model/b.ts; ${instead}`,
+      `src/servers/kafka/a.ts:2: servers/kafka (rank 3) imports src/servers/postgres/b.ts; ${instead}`,
+      `src/cli/a.ts:1: cli (rank 18) imports src/index.ts; ${instead}`,
+      `src/index.ts:1: index.ts (rank 18) imports src/cli/a.ts; ${instead}`,
+      `src/app/a.ts:1: app (rank 17) imports src/cli/a.ts; ${instead}`,
+      `src/simulator/engine/a.ts:1: simulator/engine (rank 8) imports src/helpers/b.ts; ${instead}`,
+      'src/helpers/b.ts: its folder has no rank; give it one in the table of docs/architecture.md and in test/project/tidy/rules.ts',
     ]);
   });
+});
+
+it('the rule about products finds an import of the other one, also from a lower rank', () => {
+  const files = {
+    'verify/a.ts': "import type { T } from '../simulator/trace/t.js';\nimport { b } from './judge/b.js';",
+    'output/report/a.ts': "import { a } from '../../verify/a.js';",
+  };
+  expect(found(productRule, files)).toEqual([
+    'src/verify/a.ts:1: src/simulator/trace/t.ts is the other product; move what both need to src/common or src/servers',
+  ]);
 });
 
 describe("the rule about Kafka's clients", () => {
   it("finds an import of the broker's side, also for types, and allows the protocol", () => {
     const files = {
-      'kafka/consumer/a.ts': "import type { B } from '../broker/b.js';\nimport { p } from '../protocol/p.js';",
-      'kafka/client/a.ts': "import { N } from '../network.js';",
-      'kafka/broker/b.ts': "import { t } from './topics.js';",
+      'servers/kafka/consumer/a.ts': "import type { B } from '../broker/b.js';\nimport { p } from '../protocol/p.js';",
+      'servers/kafka/client/a.ts': "import { N } from '../network.js';",
+      'servers/kafka/broker/b.ts': "import { t } from './topics.js';",
     };
     expect(found(kafkaClientRule, files)).toEqual([
-      "src/kafka/consumer/a.ts:1: src/kafka/broker/b.ts is the broker's side; send a request instead",
-      "src/kafka/client/a.ts:1: src/kafka/network.ts is the broker's side; send a request instead",
+      "src/servers/kafka/consumer/a.ts:1: src/servers/kafka/broker/b.ts is the broker's side; send a request instead",
+      "src/servers/kafka/client/a.ts:1: src/servers/kafka/network.ts is the broker's side; send a request instead",
     ]);
   });
 });
@@ -124,16 +137,16 @@ it('the rule about names finds an import from outside the roles', () => {
 describe('the rule about stored output', () => {
   it('finds the reports, their words and the texts of lower ranks, and allows the other direction', () => {
     const files = {
-      'stored/a.ts': "import type { W } from '../wording/w.js';\nimport { r } from '../report/r.js';",
-      'stored/b.ts': 'use(limits.report, variant.summary, storedLimits);',
-      'report/r.ts': "import { a } from '../stored/a.js'; use(limits.report);",
+      'output/stored/a.ts': "import type { W } from '../wording/w.js';\nimport { r } from '../report/r.js';",
+      'output/stored/b.ts': 'use(limits.report, variant.summary, storedLimits);',
+      'output/report/r.ts': "import { a } from '../stored/a.js'; use(limits.report);",
     };
-    const instead = 'may change in any release; write what you need in src/stored';
+    const instead = 'may change in any release; write what you need in src/output/stored';
     expect(found(storedRule, files)).toEqual([
-      `src/stored/a.ts:1: src/wording/w.ts ${instead}`,
-      `src/stored/a.ts:2: src/report/r.ts ${instead}`,
-      `src/stored/b.ts:1: limits ${instead}`,
-      `src/stored/b.ts:1: .summary ${instead}`,
+      `src/output/stored/a.ts:1: src/output/wording/w.ts ${instead}`,
+      `src/output/stored/a.ts:2: src/output/report/r.ts ${instead}`,
+      `src/output/stored/b.ts:1: limits ${instead}`,
+      `src/output/stored/b.ts:1: .summary ${instead}`,
     ]);
   });
 });
@@ -150,7 +163,9 @@ describe('the determinism rule', () => {
     ['crypto.randomUUID();', `randomUUID; ${choices}`],
     ['const a = `${Math.random()}`;', `Math.random; ${choices}`],
   ])('finds %s', (text, finding) => {
-    expect(found(determinismRule, { 'engine/a.ts': `\n${text}` })).toEqual([`src/engine/a.ts:2: ${finding}`]);
+    expect(found(determinismRule, { 'simulator/engine/a.ts': `\n${text}` })).toEqual([
+      `src/simulator/engine/a.ts:2: ${finding}`,
+    ]);
   });
 
   it('allows everything in src/cli and src/build.ts', () => {
@@ -160,33 +175,33 @@ describe('the determinism rule', () => {
 
   it('allows a fixed instant, strings and comments', () => {
     const text = ['const a = new Date(instant).toISOString();', "const c = 'Date.now()'; // Math.random()"].join('\n');
-    expect(found(determinismRule, { 'engine/a.ts': text })).toEqual([]);
+    expect(found(determinismRule, { 'simulator/engine/a.ts': text })).toEqual([]);
   });
 });
 
 describe('the package rule', () => {
   it('allows each package in its folders', () => {
     const files = {
-      'postgres/a.ts': "import { PGlite } from '@electric-sql/pglite';",
-      'scenario/a.ts': "import 'yaml'; import 'node:path';",
+      'servers/postgres/a.ts': "import { PGlite } from '@electric-sql/pglite';",
+      'simulator/scenario/a.ts': "import 'yaml'; import 'node:path';",
       'cli/a.ts': "import 'commander'; import 'chalk';",
-      'text/a.ts': "import 'chalk'; import 'cli-table3'; import 'string-width';",
+      'common/text/a.ts': "import 'chalk'; import 'cli-table3'; import 'string-width';",
     };
     expect(found(packageRule, files)).toEqual([]);
   });
 
   it('finds a package or its subpath in another folder, and a package without a folder', () => {
     const files = {
-      'engine/a.ts': "import { live } from '@electric-sql/pglite/live';",
-      'report/a.ts': "import type { Document } from 'yaml';",
-      'scenario/a.ts': "import 'chalk';",
-      'base/a.ts': "import 'fs';",
+      'simulator/engine/a.ts': "import { live } from '@electric-sql/pglite/live';",
+      'output/report/a.ts': "import type { Document } from 'yaml';",
+      'simulator/scenario/a.ts': "import 'chalk';",
+      'common/base/a.ts': "import 'fs';",
     };
     expect(found(packageRule, files)).toEqual([
-      'src/engine/a.ts:1: @electric-sql/pglite belongs to src/postgres; use what that folder offers',
-      'src/report/a.ts:1: yaml belongs to src/scenario and src/service; use what that folder offers',
-      'src/scenario/a.ts:1: chalk belongs to src/cli and src/text; use what that folder offers',
-      "src/base/a.ts:1: fs has no folder; write 'node:' before a module of Node, " +
+      'src/simulator/engine/a.ts:1: @electric-sql/pglite belongs to src/servers/postgres; use what that folder offers',
+      'src/output/report/a.ts:1: yaml belongs to src/common/yaml and src/simulator/scenario and src/verify/service-file; use what that folder offers',
+      'src/simulator/scenario/a.ts:1: chalk belongs to src/cli and src/common/text; use what that folder offers',
+      "src/common/base/a.ts:1: fs has no folder; write 'node:' before a module of Node, " +
         'or say in test/project/tidy/rules.ts which folder may use the package',
     ]);
   });

@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { parseCourseFile } from '../../src/app/load-course.js';
-import { parseResultsFile, renderResultsFile } from '../../src/course/results-file.js';
 import { StoredProgress } from '../../src/page/course/stored-progress.js';
 import { Drafts } from '../../src/page/lab/state/drafts.js';
+import { parseResultsFile, renderResultsFile } from '../../src/simulator/course/results-file.js';
 import { cli } from '../support/cli.js';
 import { pathOf, stored } from './stored.js';
 import { missingPaths } from './typed-paths.js';

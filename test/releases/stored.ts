@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { normalizeSource } from '../../src/scenario/yaml/normalize-source.js';
+import { normalizeSource } from '../../src/common/yaml/normalize-source.js';
 import { corrected } from './corrected.js';
 import { corrections } from './corrections.js';
 

@@ -1,4 +1,4 @@
-import { escapedJson } from '../../src/text/escaped-json.js';
+import { escapedJson } from '../../src/common/text/escaped-json.js';
 
 /**
  * Removes the keys that the stored trace lacks, because a trace may gain keys. Keeps everything else, including the

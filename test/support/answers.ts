@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
-import type { Row, RowChange, SqlResult } from '../../src/model/sql.js';
+import type { Row, RowChange, SqlResult } from '../../src/common/model/sql.js';
 import {
   type Answer,
   EngineRefusal,
   type ResumedStatement,
   type Session,
   type SessionResult,
-} from '../../src/postgres/database.js';
+} from '../../src/servers/postgres/database.js';
 
 /** The reply to a statement that succeeds and commits `changes`. */
 export function done(

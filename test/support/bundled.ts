@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { lessonsOf } from '../../src/course/course.js';
-import { bundledCourse } from '../../src/course/current-course.js';
-import type { Scenario } from '../../src/scenario/scenario.js';
+import { lessonsOf } from '../../src/simulator/course/course.js';
+import { bundledCourse } from '../../src/simulator/course/current-course.js';
+import type { Scenario } from '../../src/simulator/scenario/scenario.js';
 import { scenarioOf } from './play.js';
 
 const folder = new URL('../../scenarios/', import.meta.url);

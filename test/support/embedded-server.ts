@@ -7,9 +7,9 @@ import pg from 'pg';
 import { findInstallation } from '../../src/cli/local-postgres/installation.js';
 import { type LocalServer, type StartOptions, startLocalServer } from '../../src/cli/local-postgres/local-server.js';
 import { serverUser } from '../../src/cli/local-postgres/server-user.js';
-import { nodeHost } from '../../src/platform/node/host.js';
-import { openPostgres } from '../../src/postgres/server/open-postgres.js';
-import type { PostgresServer } from '../../src/postgres/server/postgres-server.js';
+import { nodeHost } from '../../src/common/platform/node/host.js';
+import { openPostgres } from '../../src/servers/postgres/server/open-postgres.js';
+import type { PostgresServer } from '../../src/servers/postgres/server/postgres-server.js';
 
 /** A PostgreSQL server for tests, of the same version as PGlite, with the superuser `postgres`. */
 export interface EmbeddedServer {

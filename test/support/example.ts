@@ -1,7 +1,7 @@
 import { readAttached } from '../../src/app/attached-files.js';
-import { type Diagnostic, SERVICE_CODES } from '../../src/model/diagnostic.js';
-import { loadScenario } from '../../src/scenario/load.js';
-import { loadService } from '../../src/service/load.js';
+import { type Diagnostic, SERVICE_CODES } from '../../src/common/model/diagnostic.js';
+import { loadScenario } from '../../src/simulator/scenario/load.js';
+import { loadService } from '../../src/verify/service-file/load.js';
 
 /** The files that the examples refer to. */
 export const exampleFiles = readAttached({

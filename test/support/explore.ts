@@ -1,6 +1,6 @@
-import { type Exploration, type ExploreOptions, explore } from '../../src/explore/explore.js';
-import type { DatabaseServer } from '../../src/postgres/database.js';
-import type { BaseScenario } from '../../src/scenario/generate/scenario-yaml.js';
+import type { DatabaseServer } from '../../src/servers/postgres/database.js';
+import { type Exploration, type ExploreOptions, explore } from '../../src/simulator/explore/explore.js';
+import type { BaseScenario } from '../../src/simulator/scenario/generate/scenario-yaml.js';
 import { scenarioOf } from './play.js';
 
 export interface Wanted extends Pick<ExploreOptions, 'bound' | 'chooser'>, Partial<Omit<BaseScenario, 'source'>> {

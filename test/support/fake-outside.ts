@@ -1,13 +1,13 @@
-import { eventIdOf } from '../../src/model/event-id.js';
-import type { NewRecord } from '../../src/model/record.js';
-import type { SqlResult } from '../../src/model/sql.js';
+import { eventIdOf } from '../../src/common/model/event-id.js';
+import type { NewRecord } from '../../src/common/model/record.js';
+import type { SqlResult } from '../../src/common/model/sql.js';
 import {
   type CommittedTransaction,
   KafkaError,
   type OutboxRow,
   type Ports,
   SqlError,
-} from '../../src/programs/ports.js';
+} from '../../src/simulator/programs/ports.js';
 
 /** The failures, by call name and call number starting at 1: `produce 2`. */
 export type Failing = readonly string[];

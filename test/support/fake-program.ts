@@ -1,4 +1,4 @@
-import type { Outcome } from '../../src/model/names.js';
+import type { Outcome } from '../../src/common/model/names.js';
 import type {
   DeliveredRecord,
   HostResult,
@@ -6,8 +6,8 @@ import type {
   OwnProgram,
   ProgramFailure,
   SqlHost,
-} from '../../src/model/own-program.js';
-import { closesSession, type SqlValue } from '../../src/model/sql.js';
+} from '../../src/common/model/own-program.js';
+import { closesSession, type SqlValue } from '../../src/common/model/sql.js';
 
 /** Rejects with the SQLSTATE as its message, or with `lost`. */
 export type Query = (statement: string, ...parameters: SqlValue[]) => Promise<HostResult>;

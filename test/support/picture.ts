@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { present } from '../../src/base/assert.js';
-import type { FinalDocument, TraceDocument } from '../../src/document/document.js';
-import type { Picture } from '../../src/picture/picture.js';
-import { sceneAt } from '../../src/picture/scene.js';
+import { present } from '../../src/common/base/assert.js';
+import type { FinalDocument, TraceDocument } from '../../src/output/json-trace/document.js';
+import type { Picture } from '../../src/output/picture/picture.js';
+import { sceneAt } from '../../src/output/picture/scene.js';
 
 /** Checks each branch's picture against the rest of the trace. */
 export function expectPicturesToFit(document: TraceDocument): void {

@@ -1,5 +1,5 @@
-import type { HostReply, HostSession, SqlHost } from '../../src/model/own-program.js';
-import type { SqlResult } from '../../src/model/sql.js';
+import type { HostReply, HostSession, SqlHost } from '../../src/common/model/own-program.js';
+import type { SqlResult } from '../../src/common/model/sql.js';
 import {
   type Database,
   type DriverSession,
@@ -7,8 +7,8 @@ import {
   type ResumedStatement,
   type Session,
   type SessionResult,
-} from '../../src/postgres/database.js';
-import { hostResultOf, shapeOf } from '../../src/postgres/driver/driver-reply.js';
+} from '../../src/servers/postgres/database.js';
+import { hostResultOf, shapeOf } from '../../src/servers/postgres/driver/driver-reply.js';
 
 type Waiters = Map<Session, (ended: ResumedStatement) => void>;
 

@@ -1,9 +1,9 @@
-import type { Run, RunOptions } from '../../src/engine/run.js';
-import { runBranch } from '../../src/engine/run.js';
-import type { DatabaseServer } from '../../src/postgres/database.js';
-import { loadScenario } from '../../src/scenario/load.js';
-import type { Scenario } from '../../src/scenario/scenario.js';
-import type { OperationDone, TraceEvent } from '../../src/trace/event.js';
+import type { DatabaseServer } from '../../src/servers/postgres/database.js';
+import type { Run, RunOptions } from '../../src/simulator/engine/run.js';
+import { runBranch } from '../../src/simulator/engine/run.js';
+import { loadScenario } from '../../src/simulator/scenario/load.js';
+import type { Scenario } from '../../src/simulator/scenario/scenario.js';
+import type { OperationDone, TraceEvent } from '../../src/simulator/trace/event.js';
 
 /** Loads a valid scenario. @throws with the diagnostics if the text has errors. */
 export function scenarioOf(text: string): Scenario {

@@ -1,8 +1,8 @@
 import { afterAll } from 'vitest';
-import type { Run } from '../../src/engine/run.js';
-import type { DatabaseServer } from '../../src/postgres/database.js';
-import type { Scenario } from '../../src/scenario/scenario.js';
-import { playScenario } from '../../src/suite/play.js';
+import type { DatabaseServer } from '../../src/servers/postgres/database.js';
+import type { Run } from '../../src/simulator/engine/run.js';
+import type { Scenario } from '../../src/simulator/scenario/scenario.js';
+import { playScenario } from '../../src/simulator/suite/play.js';
 
 /** The runs are large, and no test needs them after this file. */
 afterAll(() => known.clear());

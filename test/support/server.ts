@@ -1,12 +1,12 @@
 import { postponeOptimisation } from '../../src/cli/wasm-tiering.js';
-import { nodeHost } from '../../src/platform/node/host.js';
-import { type PgliteOptions, PgliteServer } from '../../src/postgres/pglite/pglite-server.js';
-import type { EngineLimits } from '../../src/postgres/watchdog.js';
+import { nodeHost } from '../../src/common/platform/node/host.js';
+import { type PgliteOptions, PgliteServer } from '../../src/servers/postgres/pglite/pglite-server.js';
+import type { EngineLimits } from '../../src/servers/postgres/watchdog.js';
 
 postponeOptimisation();
 
 /** Its thread runs the built code, because a worker cannot load TypeScript. */
-const options = { host: nodeHost, worker: new URL('../../dist/postgres/pglite/worker.js', import.meta.url) };
+const options = { host: nodeHost, worker: new URL('../../dist/servers/postgres/pglite/worker.js', import.meta.url) };
 
 /** Closed servers, reset and ready for the next test. */
 const idle: PgliteServer[] = [];

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { evidenceSentences } from '../../src/invariants/registry.js';
-import type { DatabaseServer } from '../../src/postgres/database.js';
+import type { DatabaseServer } from '../../src/servers/postgres/database.js';
+import { evidenceSentences } from '../../src/simulator/invariants/registry.js';
 import { cli, type Ended, inFolder } from './cli.js';
 import { play } from './play.js';
 

@@ -1,6 +1,6 @@
-import type { Run } from '../../src/engine/run.js';
-import { recordName } from '../../src/model/record.js';
-import type { OperationDone, OperationResult, TraceEvent } from '../../src/trace/event.js';
+import { recordName } from '../../src/common/model/record.js';
+import type { Run } from '../../src/simulator/engine/run.js';
+import type { OperationDone, OperationResult, TraceEvent } from '../../src/simulator/trace/event.js';
 import { operationLine } from './play.js';
 
 /** A database with one table, a topic with two partitions, two events, a group that has committed nothing, and an actor. */

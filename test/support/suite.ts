@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { filesBeside } from '../../src/app/scenario-files.js';
-import { kindOfFile } from '../../src/scenario/expand/definitions.js';
-import { loadScenario } from '../../src/scenario/load.js';
-import { declaredCases, type SuiteCase } from '../../src/suite/cases.js';
+import { kindOfFile } from '../../src/simulator/scenario/expand/definitions.js';
+import { loadScenario } from '../../src/simulator/scenario/load.js';
+import { declaredCases, type SuiteCase } from '../../src/simulator/suite/cases.js';
 
 const loadedCases = new Map<string, readonly SuiteCase[]>();
 

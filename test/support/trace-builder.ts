@@ -1,9 +1,9 @@
-import { scenarioStart } from '../../src/base/time.js';
-import type { Evidence, Verdict } from '../../src/invariants/invariant.js';
-import { InvariantMonitor } from '../../src/invariants/registry.js';
-import type { InvariantName, Operation, Outcome, ResetPolicy } from '../../src/model/names.js';
-import type { LogRecord } from '../../src/model/record.js';
-import type { Row, RowChange, TableInfo, TableRole } from '../../src/model/sql.js';
+import { scenarioStart } from '../../src/common/base/time.js';
+import type { InvariantName, Operation, Outcome, ResetPolicy } from '../../src/common/model/names.js';
+import type { LogRecord } from '../../src/common/model/record.js';
+import type { Row, RowChange, TableInfo, TableRole } from '../../src/common/model/sql.js';
+import type { Evidence, Verdict } from '../../src/simulator/invariants/invariant.js';
+import { InvariantMonitor } from '../../src/simulator/invariants/registry.js';
 import type {
   DatabaseInfo,
   GroupInfo,
@@ -12,8 +12,8 @@ import type {
   ProcessChanged,
   TraceEvent,
   WorldBegan,
-} from '../../src/trace/event.js';
-import type { PositionMoved } from '../../src/trace/group-event.js';
+} from '../../src/simulator/trace/event.js';
+import type { PositionMoved } from '../../src/simulator/trace/group-event.js';
 
 export const topic = 'tickets.status.v1';
 

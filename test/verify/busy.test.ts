@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, expect } from 'vitest';
-import type { Input, Service } from '../../src/service/service.js';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
+import type { Input, Service } from '../../src/verify/service-file/service.js';
 import { startServer } from '../support/embedded-server.js';
 import { slow } from '../support/slow.js';
 import { record, request, shop, verdictsOf, verified } from './shop.js';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Input } from '../../src/service/service.js';
 import { ordersOf } from '../../src/verify/inputs.js';
 import { runsOf } from '../../src/verify/plan/backlogs.js';
+import type { Input } from '../../src/verify/service-file/service.js';
 import { carries, shapeOf } from '../../src/verify/statement.js';
 import { record, request, shop } from './shop.js';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Journal } from '../../src/verify/bed/journal.js';
+import { Journal } from '../../src/verify/harness/journal.js';
 
 test('a silence counts only while the looks come in time', () => {
   let now = 0;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LogNews } from '../../src/verify/bed/log-news.js';
+import { LogNews } from '../../src/verify/harness/log-news.js';
 import type { ServiceCopy } from '../../src/verify/launch/service-copy.js';
 
 const usual = ['10:00:01 INFO handled e1 in 12ms', '10:00:02 WARN the cache is off'];

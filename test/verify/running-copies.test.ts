@@ -1,8 +1,8 @@
 // Schedules on a copy that has served another must end as they do after a fresh start.
 
 import { beforeAll, describe, expect } from 'vitest';
-import type { Service } from '../../src/service/service.js';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
+import type { Service } from '../../src/verify/service-file/service.js';
 import { startServer } from '../support/embedded-server.js';
 import { slow } from '../support/slow.js';
 import { shop, verdictsOf, verified } from './shop.js';

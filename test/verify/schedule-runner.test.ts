@@ -1,8 +1,7 @@
 // What the runner makes of its plays. No service runs: the turns hand out prepared plays.
 
 import { expect, test } from 'vitest';
-import type { KnownBug } from '../../src/service/service.js';
-import type { Suspicion } from '../../src/verify/play/last-chance.js';
+import type { UnconfirmedFinding } from '../../src/verify/play/last-chance.js';
 import type { Play } from '../../src/verify/play/play-schedule.js';
 import { Plays as Player } from '../../src/verify/play/plays.js';
 import { RunningCopies } from '../../src/verify/play/running-copies.js';
@@ -10,6 +9,7 @@ import type { Reference } from '../../src/verify/reference.js';
 import { CannotVerify, type Finding } from '../../src/verify/result.js';
 import type { Schedule } from '../../src/verify/schedule.js';
 import { ScheduleRunner } from '../../src/verify/schedule-runner.js';
+import type { KnownBug } from '../../src/verify/service-file/service.js';
 import type { State } from '../../src/verify/state.js';
 import type { Priority, Turns } from '../../src/verify/turns.js';
 import { judgeWith, state, table } from './judge/states.js';
@@ -47,8 +47,11 @@ function endingIn(found: State, diagnosis?: Finding['diagnosis'], mayBeUndone = 
 const doubled = endingIn(stock(4));
 const lost = endingIn(start);
 const noStart = endingIn(clean, { name: 'stuck', how: 'no-start' });
-const revived: Play = { ...same, revived: (endingIn(start).end as Suspicion).finding };
-const asking = (play: Play): Play => ({ ...play, end: { ...(play.end as Suspicion), asksFor: [{ inputs: [1, 0] }] } });
+const revived: Play = { ...same, revived: (endingIn(start).end as UnconfirmedFinding).finding };
+const asking = (play: Play): Play => ({
+  ...play,
+  end: { ...(play.end as UnconfirmedFinding), asksFor: [{ inputs: [1, 0] }] },
+});
 const early = (play: Play): Play => ({ ...play, hasFired: false });
 
 interface Plays {
@@ -84,7 +87,7 @@ async function outcomesOf({
       : (String(use).includes('playControl') ? controls : queues[priority]).shift();
   const outcomes: string[] = [];
   const reference = {
-    ground: { service: shop('right', { known }), signal: new AbortController().signal },
+    resources: { service: shop('right', { known }), signal: new AbortController().signal },
     ...{ judge, plays: [{ checkpoints: [{ state: start }, { state: clean }] }] },
   } as unknown as Reference;
   const turns = { limits: { live }, take } as unknown as Turns;

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
-import type { Input, Service } from '../../src/service/service.js';
 import type { Databases } from '../../src/verify/database/databases.js';
 import type { Verification, VerifyOptions } from '../../src/verify/result.js';
+import type { Input, Service } from '../../src/verify/service-file/service.js';
 import { verify } from '../../src/verify/verify.js';
 
 const folder = fileURLToPath(new URL('../support/services', import.meta.url));

@@ -1,17 +1,17 @@
 // "Mend it": the explorer attacks a student's code.
 
 import { platform } from '#platform';
-import { present } from '../../base/assert.js';
-import { type Run, runBranch } from '../../engine/run.js';
-import { ScenarioFailed, SetupStopped } from '../../engine/scenario-failed.js';
-import { StepRefused } from '../../engine/step-player.js';
-import { explore, type Progress } from '../../explore/explore.js';
-import type { LocalText } from '../../model/text.js';
-import { type DatabaseServer, EngineRefusal, LimitExceeded } from '../../postgres/database.js';
-import type { Challenge } from '../../scenario/challenge.js';
-import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
-import { withKeys } from '../../scenario/yaml/rewrite.js';
-import { eventsOf } from '../../trace/steps.js';
+import { present } from '../../common/base/assert.js';
+import type { LocalText } from '../../common/model/text.js';
+import { withKeys } from '../../common/yaml/rewrite.js';
+import { type DatabaseServer, EngineRefusal, LimitExceeded } from '../../servers/postgres/database.js';
+import { type Run, runBranch } from '../../simulator/engine/run.js';
+import { ScenarioFailed, SetupStopped } from '../../simulator/engine/scenario-failed.js';
+import { StepRefused } from '../../simulator/engine/step-player.js';
+import { explore, type Progress } from '../../simulator/explore/explore.js';
+import type { Challenge } from '../../simulator/scenario/challenge.js';
+import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
+import { eventsOf } from '../../simulator/trace/steps.js';
 import { boundOf } from '../explore.js';
 import type { LoadedScenario } from '../load.js';
 import {

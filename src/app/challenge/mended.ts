@@ -1,12 +1,16 @@
 // The scenario of a challenge with a student's texts in it.
 
-import { present } from '../../base/assert.js';
-import type { Run } from '../../engine/run.js';
-import type { ScenarioFailed } from '../../engine/scenario-failed.js';
-import { isWarning } from '../../model/diagnostic.js';
-import { textOffset } from '../../model/sql.js';
-import type { LocalText } from '../../model/text.js';
-import { tokensOf } from '../../postgres/sql/lexer.js';
+import { present } from '../../common/base/assert.js';
+import { isWarning } from '../../common/model/diagnostic.js';
+import { textOffset } from '../../common/model/sql.js';
+import type { LocalText } from '../../common/model/text.js';
+import { rangeOf, withBlocks } from '../../common/yaml/rewrite.js';
+import { diagnosticSentence } from '../../output/report/errors/diagnostics.js';
+import { problemText } from '../../output/report/errors/failures.js';
+import { wordings } from '../../output/wording/wordings.js';
+import { tokensOf } from '../../servers/postgres/sql/lexer.js';
+import type { Run } from '../../simulator/engine/run.js';
+import type { ScenarioFailed } from '../../simulator/engine/scenario-failed.js';
 import {
   type Code,
   CodeProblem,
@@ -14,16 +18,12 @@ import {
   leavesTransactionOpen,
   parseCode,
   statementsOf,
-} from '../../programs/written/code.js';
-import { sectionFor } from '../../programs/written/pass.js';
-import { diagnosticSentence } from '../../report/errors/diagnostics.js';
-import { problemText } from '../../report/errors/failures.js';
-import type { Part } from '../../scenario/challenge.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { rangeOf, withBlocks } from '../../scenario/yaml/rewrite.js';
-import type { OperationDone } from '../../trace/event.js';
-import { eventsOf } from '../../trace/steps.js';
-import { wordings } from '../../wording/wordings.js';
+} from '../../simulator/programs/written/code.js';
+import { sectionFor } from '../../simulator/programs/written/pass.js';
+import type { Part } from '../../simulator/scenario/challenge.js';
+import type { Scenario } from '../../simulator/scenario/scenario.js';
+import type { OperationDone } from '../../simulator/trace/event.js';
+import { eventsOf } from '../../simulator/trace/steps.js';
 import { type LoadedScenario, parseFile } from '../load.js';
 import { challengeTexts } from './texts.js';
 

@@ -1,14 +1,14 @@
 // "Break it": a student's faults, and whether they reach the goal.
 
-import { present } from '../../base/assert.js';
-import { type Run, runBranch } from '../../engine/run.js';
-import type { FaultKind } from '../../model/fault.js';
-import type { DatabaseServer } from '../../postgres/database.js';
-import type { Challenge, Move } from '../../scenario/challenge.js';
-import { possibleFaults } from '../../stepping/by-hand.js';
-import type { FaultEdit, Point } from '../../stepping/edit.js';
-import { type EditedRun, uneditedRun, withEdit } from '../../stepping/edited-run.js';
-import type { OperationDone } from '../../trace/event.js';
+import { present } from '../../common/base/assert.js';
+import type { FaultKind } from '../../common/model/fault.js';
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import { type Run, runBranch } from '../../simulator/engine/run.js';
+import type { Challenge, Move } from '../../simulator/scenario/challenge.js';
+import { possibleFaults } from '../../simulator/stepping/by-hand.js';
+import type { FaultEdit, Point } from '../../simulator/stepping/edit.js';
+import { type EditedRun, uneditedRun, withEdit } from '../../simulator/stepping/edited-run.js';
+import type { OperationDone } from '../../simulator/trace/event.js';
 import type { LoadedScenario } from '../load.js';
 
 export type BreakChallenge = Challenge & { readonly kind: 'break' };

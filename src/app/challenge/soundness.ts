@@ -1,10 +1,10 @@
 // What `test` demands of a challenge: its start does not win, and its author's solution does.
 
-import { present } from '../../base/assert.js';
-import type { LocalText } from '../../model/text.js';
-import type { DatabaseServer } from '../../postgres/database.js';
-import type { Challenge } from '../../scenario/challenge.js';
-import { withEdit } from '../../stepping/edited-run.js';
+import { present } from '../../common/base/assert.js';
+import type { LocalText } from '../../common/model/text.js';
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import type { Challenge } from '../../simulator/scenario/challenge.js';
+import { withEdit } from '../../simulator/stepping/edited-run.js';
 import type { LoadedScenario } from '../load.js';
 import { type Attack, attack } from './attack.js';
 import type { Texts } from './mended.js';

@@ -1,9 +1,9 @@
-import { present } from '../../base/assert.js';
-import type { PageChallenge, PageOperation } from '../../document/page-challenge.js';
-import type { Picture } from '../../picture/picture.js';
-import type { Report } from '../../report/report.js';
-import { type Point, pointKey } from '../../stepping/edit.js';
-import { type EditedRun, uneditedRun } from '../../stepping/edited-run.js';
+import { present } from '../../common/base/assert.js';
+import type { PageChallenge, PageOperation } from '../../output/json-trace/page-challenge.js';
+import type { Picture } from '../../output/picture/picture.js';
+import type { Report } from '../../output/report/report.js';
+import { type Point, pointKey } from '../../simulator/stepping/edit.js';
+import { type EditedRun, uneditedRun } from '../../simulator/stepping/edited-run.js';
 import { fieldsOf } from '../challenge/mended.js';
 import { type BreakChallenge, editOf, targetsOf } from '../challenge/moves.js';
 import type { LoadedScenario } from '../load.js';

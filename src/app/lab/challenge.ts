@@ -1,16 +1,16 @@
 // The judge of a challenge, with the picture of what it has found.
 
-import { present } from '../../base/assert.js';
-import { limits } from '../../base/limits.js';
-import type { PageMove, PageOperation } from '../../document/page-challenge.js';
-import { runBranch } from '../../engine/run.js';
-import type { LocalText } from '../../model/text.js';
-import type { Picture } from '../../picture/picture.js';
-import { sentence } from '../../report/picture/local-text.js';
-import { pictureOf } from '../../report/picture/picture.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import { summarizeUnmet } from '../../stored/problems/difference.js';
-import { eventsOf } from '../../trace/steps.js';
+import { present } from '../../common/base/assert.js';
+import { limits } from '../../common/base/limits.js';
+import type { LocalText } from '../../common/model/text.js';
+import type { PageMove, PageOperation } from '../../output/json-trace/page-challenge.js';
+import type { Picture } from '../../output/picture/picture.js';
+import { sentence } from '../../output/report/picture/local-text.js';
+import { pictureOf } from '../../output/report/picture/picture.js';
+import { summarizeUnmet } from '../../output/stored/problems/difference.js';
+import { runBranch } from '../../simulator/engine/run.js';
+import type { Scenario } from '../../simulator/scenario/scenario.js';
+import { eventsOf } from '../../simulator/trace/steps.js';
 import { type Attack, attack } from '../challenge/attack.js';
 import { mend, type Texts } from '../challenge/mended.js';
 import { scoreOf } from '../challenge/moves.js';

@@ -1,13 +1,13 @@
 // What the reader can change in a run, by the moments of its picture. Moments count from 1, as in the page's address.
 
-import type { FaultKind } from '../../model/fault.js';
-import type { LocalText } from '../../model/text.js';
-import type { Picture } from '../../picture/picture.js';
-import { operationName } from '../../report/narration/reply.js';
-import { possibleFaults } from '../../stepping/by-hand.js';
-import { type Action, type Point, pointKey } from '../../stepping/edit.js';
-import { type AppliedEdit, type EditedRun, isChanged, operationsIn } from '../../stepping/edited-run.js';
-import type { OperationDone } from '../../trace/event.js';
+import type { FaultKind } from '../../common/model/fault.js';
+import type { LocalText } from '../../common/model/text.js';
+import type { Picture } from '../../output/picture/picture.js';
+import { operationName } from '../../output/report/narration/reply.js';
+import { possibleFaults } from '../../simulator/stepping/by-hand.js';
+import { type Action, type Point, pointKey } from '../../simulator/stepping/edit.js';
+import { type AppliedEdit, type EditedRun, isChanged, operationsIn } from '../../simulator/stepping/edited-run.js';
+import type { OperationDone } from '../../simulator/trace/event.js';
 import { describeEdit, whyLeftOut } from './edit-texts.js';
 import { type EditVerdict, namesOf, scriptNotes, verdictOf } from './edited-picture.js';
 import type { PlayedSpec } from './played-spec.js';

@@ -1,4 +1,4 @@
-import type { Language } from '../../model/text.js';
+import type { Language } from '../../common/model/text.js';
 import type { PostgresEngine } from '../engine.js';
 
 /** What a method of the laboratory gets besides its arguments. */

@@ -1,7 +1,7 @@
-import { type Diagnostic, isWarning } from '../../model/diagnostic.js';
-import type { Language } from '../../model/text.js';
-import { includedPrefix } from '../../report/errors/diagnostic-place.js';
-import { diagnosticSentence } from '../../report/errors/diagnostics.js';
+import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
+import type { Language } from '../../common/model/text.js';
+import { includedPrefix } from '../../output/report/errors/diagnostic-place.js';
+import { diagnosticSentence } from '../../output/report/errors/diagnostics.js';
 import { parseFile } from '../load.js';
 import { editWords } from './edit-texts.js';
 import type { Source } from './run-spec.js';

@@ -1,10 +1,10 @@
-import type { Language, LocalText } from '../../model/text.js';
-import { operationName } from '../../report/narration/reply.js';
-import type { AppliedEdit, EditedRun } from '../../stepping/edited-run.js';
-import { edits as en } from '../../wording/en/edits.js';
-import { stepping as steppingEn } from '../../wording/en/stepping.js';
-import { edits as ru } from '../../wording/ru/edits.js';
-import { stepping as steppingRu } from '../../wording/ru/stepping.js';
+import type { Language, LocalText } from '../../common/model/text.js';
+import { operationName } from '../../output/report/narration/reply.js';
+import { edits as en } from '../../output/wording/en/edits.js';
+import { stepping as steppingEn } from '../../output/wording/en/stepping.js';
+import { edits as ru } from '../../output/wording/ru/edits.js';
+import { stepping as steppingRu } from '../../output/wording/ru/stepping.js';
+import type { AppliedEdit, EditedRun } from '../../simulator/stepping/edited-run.js';
 import { whyNotPlayed } from '../error-texts.js';
 
 export const editWords = { en: { ...en, stepping: steppingEn }, ru: { ...ru, stepping: steppingRu } };

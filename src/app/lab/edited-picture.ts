@@ -1,14 +1,14 @@
 // The picture of a changed run. Only the invariants judge it: the author's expectations describe other steps.
 
-import { present } from '../../base/assert.js';
-import type { Run } from '../../engine/run.js';
-import type { LocalText } from '../../model/text.js';
-import type { Picture } from '../../picture/picture.js';
-import { sentences } from '../../report/picture/local-text.js';
-import { pictureOf } from '../../report/picture/picture.js';
-import { type EditedRun, isChanged } from '../../stepping/edited-run.js';
-import { stopText } from '../../stored/problems/stop.js';
-import { eventsOf, stepsOf } from '../../trace/steps.js';
+import { present } from '../../common/base/assert.js';
+import type { LocalText } from '../../common/model/text.js';
+import type { Picture } from '../../output/picture/picture.js';
+import { sentences } from '../../output/report/picture/local-text.js';
+import { pictureOf } from '../../output/report/picture/picture.js';
+import { stopText } from '../../output/stored/problems/stop.js';
+import type { Run } from '../../simulator/engine/run.js';
+import { type EditedRun, isChanged } from '../../simulator/stepping/edited-run.js';
+import { eventsOf, stepsOf } from '../../simulator/trace/steps.js';
 import { editText, type editWords } from './edit-texts.js';
 import { isStopped, type PlayedSpec } from './played-spec.js';
 

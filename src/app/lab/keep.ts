@@ -1,8 +1,8 @@
-import type { Run } from '../../engine/run.js';
-import { scheduleToYaml } from '../../explore/counterexample/counterexample.js';
-import { describeRun } from '../../explore/counterexample/description.js';
-import { scenarioToSave } from '../../stepping/by-hand.js';
-import { eventsOf } from '../../trace/steps.js';
+import type { Run } from '../../simulator/engine/run.js';
+import { scheduleToYaml } from '../../simulator/explore/counterexample/counterexample.js';
+import { describeRun } from '../../simulator/explore/counterexample/description.js';
+import { scenarioToSave } from '../../simulator/stepping/by-hand.js';
+import { eventsOf } from '../../simulator/trace/steps.js';
 import type { LabContext } from './context.js';
 import { editWords } from './edit-texts.js';
 import { namesOf } from './edited-picture.js';

@@ -1,10 +1,10 @@
-import { present } from '../../base/assert.js';
-import type { TraceDocument } from '../../document/document.js';
-import type { LocalText } from '../../model/text.js';
-import { traceDocument } from '../../report/json-trace.js';
-import type { VariantInfo } from '../../scenario/variants.js';
-import { uneditedRun } from '../../stepping/edited-run.js';
-import { variantsOf } from '../../suite/cases.js';
+import { present } from '../../common/base/assert.js';
+import type { LocalText } from '../../common/model/text.js';
+import type { TraceDocument } from '../../output/json-trace/document.js';
+import { traceDocument } from '../../output/report/json-trace.js';
+import type { VariantInfo } from '../../simulator/scenario/variants.js';
+import { uneditedRun } from '../../simulator/stepping/edited-run.js';
+import { variantsOf } from '../../simulator/suite/cases.js';
 import { findScenarioVariant } from '../variants.js';
 import { type Choices, choicesOf } from './choices.js';
 import type { LabContext } from './context.js';

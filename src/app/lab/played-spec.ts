@@ -1,10 +1,10 @@
-import { present } from '../../base/assert.js';
-import type { Run } from '../../engine/run.js';
-import type { DatabaseServer } from '../../postgres/database.js';
-import type { Report } from '../../report/report.js';
-import { maxEdits, readEdits } from '../../stepping/edit.js';
-import { type EditedRun, uneditedRun, withEdit } from '../../stepping/edited-run.js';
-import { visible } from '../../text/visible.js';
+import { present } from '../../common/base/assert.js';
+import { visible } from '../../common/text/visible.js';
+import type { Report } from '../../output/report/report.js';
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import type { Run } from '../../simulator/engine/run.js';
+import { maxEdits, readEdits } from '../../simulator/stepping/edit.js';
+import { type EditedRun, uneditedRun, withEdit } from '../../simulator/stepping/edited-run.js';
 import { explainError } from '../error-texts.js';
 import { UsageError } from '../errors.js';
 import type { LoadedScenario } from '../load.js';

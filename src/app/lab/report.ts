@@ -1,4 +1,4 @@
-import { renderText } from '../../report/story/render.js';
+import { renderText } from '../../output/report/story/render.js';
 import { playLoaded } from '../play.js';
 import { checkVariant } from '../variants.js';
 import type { LabContext } from './context.js';

@@ -1,11 +1,11 @@
-import { limits } from '../../base/limits.js';
-import type { Run } from '../../engine/run.js';
-import type { Language } from '../../model/text.js';
-import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
-import { runFindings } from '../../stored/problems/run-findings.js';
-import { visible } from '../../text/visible.js';
-import { eventsOf } from '../../trace/steps.js';
-import { wordings } from '../../wording/wordings.js';
+import { limits } from '../../common/base/limits.js';
+import type { Language } from '../../common/model/text.js';
+import { visible } from '../../common/text/visible.js';
+import { normalizeSource } from '../../common/yaml/normalize-source.js';
+import { runFindings } from '../../output/stored/problems/run-findings.js';
+import { wordings } from '../../output/wording/wordings.js';
+import type { Run } from '../../simulator/engine/run.js';
+import { eventsOf } from '../../simulator/trace/steps.js';
 import type { LoadedScenario } from '../load.js';
 import { type FailurePlace, inBothLanguages, spanOfFailure, type TextProblem } from './text-problem.js';
 

@@ -1,7 +1,7 @@
 // A run in the laboratory as plain data. A link holds it, and every call to the worker repeats it, so the worker can be
 // ended at any moment without losing the reader's work.
 
-import type { Edit } from '../../stepping/edit.js';
+import type { Edit } from '../../simulator/stepping/edit.js';
 
 /** A bundled lesson by its id, or the YAML of any scenario with the files that it reads. */
 export type Source =

@@ -1,7 +1,7 @@
-import { limits } from '../../base/limits.js';
-import type { Language } from '../../model/text.js';
-import { nearest } from '../../scenario/yaml/nearest.js';
-import { visible } from '../../text/visible.js';
+import { limits } from '../../common/base/limits.js';
+import type { Language } from '../../common/model/text.js';
+import { visible } from '../../common/text/visible.js';
+import { nearest } from '../../common/yaml/nearest.js';
 import { catalogue } from '../catalogue.js';
 import { UsageError } from '../errors.js';
 import { type LoadedScenario, loadFile, parseFile } from '../load.js';

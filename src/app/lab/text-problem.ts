@@ -1,8 +1,8 @@
-import type { FailedStatement } from '../../engine/scenario-failed.js';
-import type { Span } from '../../model/diagnostic.js';
-import { textOffset } from '../../model/sql.js';
-import type { LocalText } from '../../model/text.js';
-import { type Wording, wordings } from '../../wording/wordings.js';
+import type { Span } from '../../common/model/diagnostic.js';
+import { textOffset } from '../../common/model/sql.js';
+import type { LocalText } from '../../common/model/text.js';
+import { type Wording, wordings } from '../../output/wording/wordings.js';
+import type { FailedStatement } from '../../simulator/engine/scenario-failed.js';
 
 /** A message about a scenario's text. */
 export interface TextProblem {

@@ -1,6 +1,6 @@
-import { type Diagnostic, isWarning } from '../../model/diagnostic.js';
-import { blankExpectations } from '../../scenario/blank-expectations.js';
-import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
+import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
+import { normalizeSource } from '../../common/yaml/normalize-source.js';
+import { blankExpectations } from '../../simulator/scenario/blank-expectations.js';
 import { parseFile } from '../load.js';
 import type { ScenarioFile } from '../scenario-files.js';
 

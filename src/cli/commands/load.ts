@@ -1,7 +1,7 @@
 import { type LoadedScenario, loadFile } from '../../app/load.js';
 import type { ScenarioFile } from '../../app/scenario-files.js';
-import type { Diagnostic } from '../../model/diagnostic.js';
-import type { Language } from '../../model/text.js';
+import type { Diagnostic } from '../../common/model/diagnostic.js';
+import type { Language } from '../../common/model/text.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import type { ProgramFlags } from '../own-program/program-options.js';
 import { writeStderr } from '../stderr.js';

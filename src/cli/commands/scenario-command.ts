@@ -1,6 +1,6 @@
 import type { EngineOptions, PostgresEngine } from '../../app/engine.js';
 import { readScenario, type ScenarioFile } from '../../app/scenario-files.js';
-import type { Language } from '../../model/text.js';
+import type { Language } from '../../common/model/text.js';
 import { startEngine } from '../engine.js';
 import type { ForceFlag } from '../files/named-output.js';
 import { languageOf } from '../terminal/terminal.js';

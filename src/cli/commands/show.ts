@@ -1,5 +1,5 @@
 import { readScenario } from '../../app/scenario-files.js';
-import { renderScript } from '../../report/listing/script.js';
+import { renderScript } from '../../output/report/listing/script.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { standardOutput } from '../output.js';
 import { displayOf, languageOf } from '../terminal/terminal.js';

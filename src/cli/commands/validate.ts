@@ -3,16 +3,16 @@ import { UsageError } from '../../app/errors.js';
 import { parseFile } from '../../app/load.js';
 import { parseCourseFile } from '../../app/load-course.js';
 import { parseServiceFile } from '../../app/load-service.js';
+import { visible } from '../../common/text/visible.js';
+import { normalizeSource } from '../../common/yaml/normalize-source.js';
 import {
   isValid,
   renderValidation,
   renderValidationJson,
   type ValidatedFile,
   warningCount,
-} from '../../report/errors/validation.js';
-import { kindOfFile } from '../../scenario/expand/definitions.js';
-import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
-import { visible } from '../../text/visible.js';
+} from '../../output/report/errors/validation.js';
+import { kindOfFile } from '../../simulator/scenario/expand/definitions.js';
 import { exitCodes } from '../exit-codes.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { withLauncher } from '../launcher.js';

@@ -2,7 +2,7 @@ import { type BigIntStats, existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { UsageError } from '../../app/errors.js';
 import { words } from '../../app/words.js';
-import { visible } from '../../text/visible.js';
+import { visible } from '../../common/text/visible.js';
 import { destinationOf, fileOutput, type Output, withWriteError } from '../output.js';
 import { type Protection, protectionOf } from './protection.js';
 

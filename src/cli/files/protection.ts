@@ -2,10 +2,10 @@
 
 import { accessSync, closeSync, constants, openSync, readSync, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { limits } from '../../base/limits.js';
-import { parseResultsFile } from '../../course/results-file.js';
-import { normalizeSource } from '../../scenario/yaml/normalize-source.js';
-import { storedWords } from '../../stored/words/en.js';
+import { limits } from '../../common/base/limits.js';
+import { normalizeSource } from '../../common/yaml/normalize-source.js';
+import { storedWords } from '../../output/stored/words/en.js';
+import { parseResultsFile } from '../../simulator/course/results-file.js';
 import { isUneditedSave } from './saved-mark.js';
 import { scenarioIdIn } from './scenario-id.js';
 

@@ -1,5 +1,5 @@
-import { childOf, textOf } from '../../scenario/expand/nodes.js';
-import { parseYaml } from '../../scenario/yaml/syntax.js';
+import { parseYaml } from '../../common/yaml/syntax.js';
+import { childOf, textOf } from '../../simulator/scenario/expand/nodes.js';
 
 /** The `id` of a normalized YAML text, also if the scenario has mistakes. */
 export function scenarioIdIn(text: string): string | null {

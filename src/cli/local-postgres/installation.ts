@@ -6,8 +6,8 @@ import { homedir } from 'node:os';
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
 import { UsageError } from '../../app/errors.js';
 import { fileErrorText, words } from '../../app/words.js';
-import { oldestVersion } from '../../postgres/server/unavailable.js';
-import { visible } from '../../text/visible.js';
+import { visible } from '../../common/text/visible.js';
+import { oldestVersion } from '../../servers/postgres/server/unavailable.js';
 import { findPackage } from './embedded-package.js';
 import type { ServerUser } from './server-user.js';
 

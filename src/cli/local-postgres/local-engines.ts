@@ -1,10 +1,10 @@
 import { type EngineOptions, openEngine, type PostgresEngine } from '../../app/engine.js';
 import { UsageError } from '../../app/errors.js';
 import { serverErrorText } from '../../app/words.js';
-import { readAddress } from '../../postgres/server/address.js';
-import { ServerConnection } from '../../postgres/server/connection.js';
-import { commonSettings } from '../../postgres/server/settings.js';
-import { ServerUnavailable } from '../../postgres/server/unavailable.js';
+import { readAddress } from '../../servers/postgres/server/address.js';
+import { ServerConnection } from '../../servers/postgres/server/connection.js';
+import { commonSettings } from '../../servers/postgres/server/settings.js';
+import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
 import type { LocalServer } from './local-server.js';
 import { startOnThisMachine } from './this-machine.js';
 

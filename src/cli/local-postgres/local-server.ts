@@ -8,8 +8,8 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { UsageError } from '../../app/errors.js';
 import { fileErrorText, words } from '../../app/words.js';
-import { markKnown } from '../../postgres/server/connect-time.js';
-import { visible } from '../../text/visible.js';
+import { visible } from '../../common/text/visible.js';
+import { markKnown } from '../../servers/postgres/server/connect-time.js';
 import type { Installation } from './installation.js';
 import { canEnter, type ServerUser } from './server-user.js';
 

@@ -1,9 +1,9 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
 import { currentLanguage, words } from '../../app/words.js';
-import { limits } from '../../base/limits.js';
-import { formatDuration } from '../../base/time.js';
-import { intendedAnswer } from '../../model/intended-answer.js';
+import { limits } from '../../common/base/limits.js';
+import { formatDuration } from '../../common/base/time.js';
+import { intendedAnswer } from '../../common/model/intended-answer.js';
 import type {
   DeliveredRecord,
   OwnProgram,
@@ -11,8 +11,8 @@ import type {
   ProgramFailure,
   RunningProgram,
   SqlHost,
-} from '../../model/own-program.js';
-import { serveWire } from '../../wire/postgres/wire-server.js';
+} from '../../common/model/own-program.js';
+import { serveWire } from '../../servers/wire/postgres/wire-server.js';
 import { StatusLine } from '../terminal/status-line.js';
 import { hideConnection, parseAnswer, programEnvironment, recordLine } from './contract.js';
 import { LineReader } from './line-reader.js';

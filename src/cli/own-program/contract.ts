@@ -1,6 +1,6 @@
 // What an own program reads and writes. See docs/own-code.md.
 
-import type { DeliveredRecord, ProgramAnswer } from '../../model/own-program.js';
+import type { DeliveredRecord, ProgramAnswer } from '../../common/model/own-program.js';
 
 export interface Connection {
   readonly port: number;

@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream';
-import { limits } from '../../base/limits.js';
+import { limits } from '../../common/base/limits.js';
 
 const { lineChars } = limits.ownProgram;
 const floodChars = 4096;

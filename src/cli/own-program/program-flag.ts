@@ -1,11 +1,11 @@
 import { UsageError } from '../../app/errors.js';
 import type { LoadedScenario } from '../../app/load.js';
 import { words } from '../../app/words.js';
-import type { OwnProgram } from '../../model/own-program.js';
-import { programOf } from '../../programs/registry.js';
-import { replacedProgram, withOwnPrograms } from '../../scenario/own-programs.js';
-import type { Scenario } from '../../scenario/scenario.js';
-import type { ProcessSpec } from '../../scenario/setup.js';
+import type { OwnProgram } from '../../common/model/own-program.js';
+import { programOf } from '../../simulator/programs/registry.js';
+import { replacedProgram, withOwnPrograms } from '../../simulator/scenario/own-programs.js';
+import type { Scenario } from '../../simulator/scenario/scenario.js';
+import type { ProcessSpec } from '../../simulator/scenario/setup.js';
 import { childProgram } from './child-program.js';
 import type { ProgramFlags } from './program-options.js';
 

@@ -2,8 +2,8 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { words } from '../../app/words.js';
-import { limits } from '../../base/limits.js';
-import { formatDuration } from '../../base/time.js';
+import { limits } from '../../common/base/limits.js';
+import { formatDuration } from '../../common/base/time.js';
 import { parseTimeout } from '../flag-parsers.js';
 
 export interface ProgramFlags {

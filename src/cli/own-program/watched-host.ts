@@ -1,4 +1,4 @@
-import type { HostSession, SqlHost } from '../../model/own-program.js';
+import type { HostSession, SqlHost } from '../../common/model/own-program.js';
 
 /** Tells when a program waits for the database, and cuts a killed program off from it. */
 export class WatchedHost implements SqlHost {

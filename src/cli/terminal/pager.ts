@@ -1,7 +1,7 @@
 import { emitKeypressEvents, type Key } from 'node:readline';
-import type { Language } from '../../model/text.js';
-import { paintFor } from '../../text/paint.js';
-import { wordings } from '../../wording/wordings.js';
+import type { Language } from '../../common/model/text.js';
+import { paintFor } from '../../common/text/paint.js';
+import { wordings } from '../../output/wording/wordings.js';
 import { exitCodes } from '../exit-codes.js';
 import type { Output } from '../output.js';
 import { PromptCancelled } from './prompt-cancelled.js';

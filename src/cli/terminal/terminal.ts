@@ -1,8 +1,8 @@
 import type { ColorSupportLevel } from 'chalk';
 import { UsageError } from '../../app/errors.js';
-import { limits } from '../../base/limits.js';
-import { LANGUAGES, type Language } from '../../model/text.js';
-import type { DiagnosticLayout } from '../../report/errors/diagnostics.js';
+import { limits } from '../../common/base/limits.js';
+import { LANGUAGES, type Language } from '../../common/model/text.js';
+import type { DiagnosticLayout } from '../../output/report/errors/diagnostics.js';
 import { openProgressFile, type ProgressStore } from '../progress.js';
 
 /** The width and colour support of an output. For pipes and files they are the same on every machine. */

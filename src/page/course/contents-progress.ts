@@ -1,7 +1,7 @@
 // Shows in the contents what the reader has done, and saves it as a file of results.
 
-import { cleanName, renderResultsFile, resultsFileName } from '../../course/results-file.js';
-import type { Language } from '../../model/text.js';
+import type { Language } from '../../common/model/text.js';
+import { cleanName, renderResultsFile, resultsFileName } from '../../simulator/course/results-file.js';
 import { showPath } from './path-progress.js';
 import { type PageProgress, StoredProgress } from './stored-progress.js';
 

@@ -1,6 +1,6 @@
 // Switches the language of the course's index, and passes it on to the lessons.
 
-import { LANGUAGES } from '../../model/text.js';
+import { LANGUAGES } from '../../common/model/text.js';
 import { showProgress, watchProgress } from './contents-progress.js';
 import './course.css';
 import './path.css';

@@ -1,10 +1,10 @@
 // What the page of a lesson does for its course.
 
-import { withAnswer, withDone, withWin } from '../../course/progress.js';
-import { signatureOf } from '../../course/questions.js';
-import type { PageCourse } from '../../document/page-data.js';
-import type { Language } from '../../model/text.js';
-import type { PictureEnd, PictureQuestion } from '../../picture/picture.js';
+import type { Language } from '../../common/model/text.js';
+import type { PageCourse } from '../../output/json-trace/page-data.js';
+import type { PictureEnd, PictureQuestion } from '../../output/picture/picture.js';
+import { withAnswer, withDone, withWin } from '../../simulator/course/progress.js';
+import { signatureOf } from '../../simulator/course/questions.js';
 import { StoredProgress } from './stored-progress.js';
 
 export function rememberRead(course: PageCourse, store = new StoredProgress(course.id)): void {

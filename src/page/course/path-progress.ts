@@ -1,8 +1,8 @@
 // Shows the reader's place on the path in the contents.
 
-import { placeOnPath } from '../../course/path.js';
-import type { Language } from '../../model/text.js';
-import { pathWordings } from '../../wording/path-wordings.js';
+import type { Language } from '../../common/model/text.js';
+import { pathWordings } from '../../output/wording/path-wordings.js';
+import { placeOnPath } from '../../simulator/course/path.js';
 import type { PageProgress } from './stored-progress.js';
 
 const stops = [...document.querySelectorAll<HTMLElement>('.path [data-minutes]')].map((card) => ({

@@ -1,4 +1,4 @@
-import { type CourseProgress, isObject, toProgress } from '../../course/progress.js';
+import { type CourseProgress, isObject, toProgress } from '../../simulator/course/progress.js';
 
 export interface PageProgress extends CourseProgress {
   /** The keys of the questions that the reader got right. With them, the contents need no right answers. */

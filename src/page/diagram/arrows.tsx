@@ -1,4 +1,4 @@
-import type { Message } from '../../picture/picture.js';
+import type { Message } from '../../output/picture/picture.js';
 import { type Leg, legsOf, replyLabel } from './legs.js';
 import { firstHalf, type Point, parallel, spread } from './route.js';
 import type { View } from './view.js';

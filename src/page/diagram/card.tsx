@@ -1,4 +1,4 @@
-import type { CastMember, Moment } from '../../picture/picture.js';
+import type { CastMember, Moment } from '../../output/picture/picture.js';
 import { Prose } from '../popup/terms.js';
 import { clientFact, type Fact, Slot, serverFact } from './slot.js';
 import { Broker, Database, Ledger } from './stores.js';

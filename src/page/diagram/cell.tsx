@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
-import type { PictureBreach } from '../../picture/picture.js';
-import type { Scene } from '../../picture/scene.js';
-import type { ScenePartition, SceneRecord } from '../../picture/scene-partition.js';
+import type { PictureBreach } from '../../output/picture/picture.js';
+import type { Scene } from '../../output/picture/scene.js';
+import type { ScenePartition, SceneRecord } from '../../output/picture/scene-partition.js';
 import { useOpenPopup } from '../popup/popup.js';
 import { Term } from '../popup/terms.js';
 import { spreadValue } from './record-value.js';

@@ -1,5 +1,5 @@
-import { activeCast, replicationOf } from '../../picture/cast.js';
-import type { CastMember, Picture } from '../../picture/picture.js';
+import { activeCast, replicationOf } from '../../output/picture/cast.js';
+import type { CastMember, Picture } from '../../output/picture/picture.js';
 
 /**
  * Arranges the cast in at most five columns: the producers' servers, producers, Kafka, consumers, their servers.

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import { replicationOf } from '../../picture/cast.js';
-import type { BreachSubject } from '../../picture/picture.js';
+import { replicationOf } from '../../output/picture/cast.js';
+import type { BreachSubject } from '../../output/picture/picture.js';
 import { Arrows, ReplicationArrow } from './arrows.js';
 import { Badge } from './card.js';
 import type { Point } from './route.js';

@@ -1,4 +1,4 @@
-import type { CastMember } from '../../picture/picture.js';
+import type { CastMember } from '../../output/picture/picture.js';
 import { emptyTableRoom, type Room, topicsIn, topicWidth } from './room.js';
 import { describeColumns, firstColumnWidth, tellingWidth } from './table-columns.js';
 

@@ -1,5 +1,5 @@
-import { isLocalCall } from '../../picture/cast.js';
-import type { Message } from '../../picture/picture.js';
+import { isLocalCall } from '../../output/picture/cast.js';
+import type { Message } from '../../output/picture/picture.js';
 import type { Labels } from './labels.js';
 
 /** How far a request or a reply has come. */

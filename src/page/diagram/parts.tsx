@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { PictureBreach } from '../../picture/picture.js';
+import type { PictureBreach } from '../../output/picture/picture.js';
 import type { Labels } from './labels.js';
 import type { View } from './view.js';
 

@@ -1,4 +1,4 @@
-import type { PictureRecord } from '../../picture/picture.js';
+import type { PictureRecord } from '../../output/picture/picture.js';
 import { shortenIds } from './short-id.js';
 
 type Fields = Readonly<Record<string, unknown>>;

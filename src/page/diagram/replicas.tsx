@@ -1,5 +1,5 @@
-import type { PictureReplicas } from '../../picture/picture.js';
-import { inSyncBrokers } from '../../trace/log-event.js';
+import type { PictureReplicas } from '../../output/picture/picture.js';
+import { inSyncBrokers } from '../../simulator/trace/log-event.js';
 import { Term } from '../popup/terms.js';
 import type { View } from './view.js';
 

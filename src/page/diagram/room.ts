@@ -1,10 +1,10 @@
 // Finds the most space that each table and log needs during the run. Cards reserve it, so that they never move.
 
-import type { Row } from '../../model/sql.js';
-import { harmfulMoments } from '../../picture/harm.js';
-import type { Moment, Picture } from '../../picture/picture.js';
-import { advance, type Scene, type SceneTable, sceneAt } from '../../picture/scene.js';
-import type { ScenePartition } from '../../picture/scene-partition.js';
+import type { Row } from '../../common/model/sql.js';
+import { harmfulMoments } from '../../output/picture/harm.js';
+import type { Moment, Picture } from '../../output/picture/picture.js';
+import { advance, type Scene, type SceneTable, sceneAt } from '../../output/picture/scene.js';
+import type { ScenePartition } from '../../output/picture/scene-partition.js';
 import { shortenIds } from './short-id.js';
 import { heightOf, linesOf, notesOf } from './table-lines.js';
 

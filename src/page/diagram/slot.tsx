@@ -1,7 +1,7 @@
 // What a client knows and what a server has.
 
-import { isApplied } from '../../model/names.js';
-import type { Moment } from '../../picture/picture.js';
+import { isApplied } from '../../common/model/names.js';
+import type { Moment } from '../../output/picture/picture.js';
 import { Steady } from './parts.js';
 import { shortenIds } from './short-id.js';
 import type { View } from './view.js';

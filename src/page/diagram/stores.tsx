@@ -1,7 +1,7 @@
 // The contents of the servers' cards.
 
-import type { CastMember } from '../../picture/picture.js';
-import type { Scene } from '../../picture/scene.js';
+import type { CastMember } from '../../output/picture/picture.js';
+import type { Scene } from '../../output/picture/scene.js';
 import { Term } from '../popup/terms.js';
 import { emptyTableRoom, topicsIn } from './room.js';
 import { Table } from './table.js';

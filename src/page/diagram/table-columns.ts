@@ -1,4 +1,4 @@
-import type { Row, SqlValue } from '../../model/sql.js';
+import type { Row, SqlValue } from '../../common/model/sql.js';
 import { shortenIds } from './short-id.js';
 
 export interface Column {

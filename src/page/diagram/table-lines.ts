@@ -1,7 +1,7 @@
-import type { Row } from '../../model/sql.js';
-import { databaseId } from '../../picture/cast.js';
-import type { PictureBreach } from '../../picture/picture.js';
-import { isSameRow, type Scene, type SceneTable } from '../../picture/scene.js';
+import type { Row } from '../../common/model/sql.js';
+import { databaseId } from '../../output/picture/cast.js';
+import type { PictureBreach } from '../../output/picture/picture.js';
+import { isSameRow, type Scene, type SceneTable } from '../../output/picture/scene.js';
 
 export interface Line {
   readonly values: Row;

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks';
-import type { Pin, ScenePartition } from '../../picture/scene-partition.js';
+import type { Pin, ScenePartition } from '../../output/picture/scene-partition.js';
 import { Prose, Term } from '../popup/terms.js';
 import { breachesIn, Cell } from './cell.js';
 import { Alarm, ShowAll, scrollable } from './parts.js';

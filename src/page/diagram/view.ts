@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks';
-import type { Language } from '../../model/text.js';
-import type { CastMember, Moment, Picture } from '../../picture/picture.js';
-import { type Scene, sceneAt } from '../../picture/scene.js';
+import type { Language } from '../../common/model/text.js';
+import type { CastMember, Moment, Picture } from '../../output/picture/picture.js';
+import { type Scene, sceneAt } from '../../output/picture/scene.js';
 import { columnsOf } from './columns.js';
 import { type Labels, labels } from './labels.js';
 import { type Room, roomOf } from './room.js';

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { replicationOf } from '../../picture/cast.js';
-import type { Moment } from '../../picture/picture.js';
+import { replicationOf } from '../../output/picture/cast.js';
+import type { Moment } from '../../output/picture/picture.js';
 import { Arrows, ReplicationArrow } from './arrows.js';
 import { areNeighbours } from './columns.js';
 import { type Box, loopOf, type Point, routeOf, spread } from './route.js';

@@ -1,7 +1,7 @@
 import '../theme.css';
 import './lab.css';
 import { render } from 'preact';
-import { unpackJson } from '../../document/packed-json.js';
+import { unpackJson } from '../../output/json-trace/packed-json.js';
 import { ChallengePage } from './challenge/page.js';
 import { Laboratory } from './laboratory.js';
 import type { LabData } from './state/run-set.js';

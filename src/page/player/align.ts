@@ -1,5 +1,5 @@
-import { align } from '../../base/align.js';
-import type { Moment } from '../../picture/picture.js';
+import { align } from '../../common/base/align.js';
+import type { Moment } from '../../output/picture/picture.js';
 
 /** Longer runs are paired moment by moment, because the table of scores would stall the page. */
 const MAX_SCORES = 1_000_000;

@@ -1,4 +1,4 @@
-import type { PictureEnd } from '../../picture/picture.js';
+import type { PictureEnd } from '../../output/picture/picture.js';
 import { sectionLink, suggestionsIn } from '../course/lesson-page.js';
 import { Prose, Term } from '../popup/terms.js';
 import { branchesOf, branchName, type Run, variantsOf } from './runs.js';

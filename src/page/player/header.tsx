@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { LANGUAGES } from '../../model/text.js';
+import { LANGUAGES } from '../../common/model/text.js';
 import { onwardLink } from '../course/lesson-page.js';
 import { GlossaryButton } from '../popup/terms.js';
 import { languageNames } from './labels.js';

@@ -1,6 +1,6 @@
 import './narration.css';
 import type { ComponentChildren } from 'preact';
-import type { Moment, PictureBreach } from '../../picture/picture.js';
+import type { Moment, PictureBreach } from '../../output/picture/picture.js';
 import { Prose } from '../popup/terms.js';
 import { End } from './end.js';
 import { Answer, Question } from './quiz.js';

@@ -1,9 +1,9 @@
 import './player.css';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import type { PageData } from '../../document/page-data.js';
-import { entrancesOf } from '../../picture/entrances.js';
-import { inHindsight, lastLateBreach } from '../../picture/hindsight.js';
+import type { PageData } from '../../output/json-trace/page-data.js';
+import { entrancesOf } from '../../output/picture/entrances.js';
+import { inHindsight, lastLateBreach } from '../../output/picture/hindsight.js';
 import { Diagram } from '../diagram/diagram.js';
 import { Request } from '../diagram/request.js';
 import { useView } from '../diagram/view.js';

@@ -1,7 +1,7 @@
-import type { TraceDocument } from '../../document/document.js';
-import { picturesOf } from '../../document/pictures.js';
-import type { Language } from '../../model/text.js';
-import type { Picture } from '../../picture/picture.js';
+import type { Language } from '../../common/model/text.js';
+import type { TraceDocument } from '../../output/json-trace/document.js';
+import { picturesOf } from '../../output/json-trace/pictures.js';
+import type { Picture } from '../../output/picture/picture.js';
 import { labels } from './labels.js';
 
 /** One branch of one variant. A name is empty if the scenario has no branches or no variants. */

@@ -1,4 +1,4 @@
-import type { Moment, PictureQuestion } from '../../picture/picture.js';
+import type { Moment, PictureQuestion } from '../../output/picture/picture.js';
 import { inStep, sharedPairs } from './align.js';
 
 /** What the player shows between two presses of Next. The arrays have one entry for each side. */

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'preact/hooks';
-import type { PageData } from '../../document/page-data.js';
-import { LANGUAGES, type Language } from '../../model/text.js';
+import { LANGUAGES, type Language } from '../../common/model/text.js';
+import type { PageData } from '../../output/json-trace/page-data.js';
 import { rememberAnswer, rememberRead } from '../course/lesson-page.js';
 import { sharedLength } from './align.js';
 import { labels } from './labels.js';

@@ -1,8 +1,8 @@
 import { type ComponentChildren, createContext } from 'preact';
 import { useContext, useMemo } from 'preact/hooks';
-import type { Language, LocalText } from '../../model/text.js';
-import type { PictureTerm } from '../../picture/picture.js';
-import { termFinder } from '../../wording/term-finder.js';
+import type { Language, LocalText } from '../../common/model/text.js';
+import type { PictureTerm } from '../../output/picture/picture.js';
+import { termFinder } from '../../output/wording/term-finder.js';
 import { useOpenPopup } from './popup.js';
 
 interface TermsProps {

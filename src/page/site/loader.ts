@@ -1,6 +1,6 @@
 // Runs first in a page of a site, and loads the laboratory or the plain player.
 
-import { serviceWorkerAddress } from '../../report/html/offline.js';
+import { serviceWorkerAddress } from '../../output/report/html/offline.js';
 
 /** The files that lab.js imports at once. The build fills them in. */
 declare const FIRST_CHUNKS: readonly string[];

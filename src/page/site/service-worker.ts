@@ -1,6 +1,6 @@
 // Keeps a site working offline. Assets come from the cache; a page does only if the network fails.
 
-import { type OfflineFiles, serviceWorkerAddress } from '../../report/html/offline.js';
+import { type OfflineFiles, serviceWorkerAddress } from '../../output/report/html/offline.js';
 
 /** The site writes this constant before the bundle. */
 declare const OFFLINE_FILES: OfflineFiles;

@@ -1,12 +1,12 @@
 import { useMemo } from 'preact/hooks';
-import type { Language } from '../../model/text.js';
-import type { Moment, Picture } from '../../picture/picture.js';
-import { HEADER, type Layout, layOut } from '../../report/timeline/layout.js';
-import { sectionOf } from '../../report/timeline/section.js';
-import { mark, SAMPLE, type Shape, sampleOf } from '../../report/timeline/shapes.js';
-import { signWords } from '../../report/timeline/words.js';
-import { durationText } from '../../text/duration.js';
-import { visible } from '../../text/visible.js';
+import type { Language } from '../../common/model/text.js';
+import { durationText } from '../../common/text/duration.js';
+import { visible } from '../../common/text/visible.js';
+import type { Moment, Picture } from '../../output/picture/picture.js';
+import { HEADER, type Layout, layOut } from '../../output/report/timeline/layout.js';
+import { sectionOf } from '../../output/report/timeline/section.js';
+import { mark, SAMPLE, type Shape, sampleOf } from '../../output/report/timeline/shapes.js';
+import { signWords } from '../../output/report/timeline/words.js';
 import { useScroller } from './use-scroller.js';
 import './timeline.css';
 

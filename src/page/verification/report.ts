@@ -1,4 +1,4 @@
-import type { Language } from '../../model/text.js';
+import type { Language } from '../../common/model/text.js';
 
 /** The report that the file holds as markup, once for each language. */
 export class Report {

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import type { Language } from '../../model/text.js';
-import type { Picture } from '../../picture/picture.js';
-import type { VerificationData } from '../../report/html/verification-data.js';
+import type { Language } from '../../common/model/text.js';
+import type { Picture } from '../../output/picture/picture.js';
+import type { VerificationData } from '../../output/report/html/verification-data.js';
 import { PlayerView } from '../player/player.js';
 import { type Address, useAddress } from '../player/use-address.js';
 import { languageOf, usePlayback } from '../player/use-playback.js';

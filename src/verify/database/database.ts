@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { inDatabase, type ServerAddress } from '../../postgres/server/address.js';
-import type { ServerConnection } from '../../postgres/server/connection.js';
-import { ServerUnavailable } from '../../postgres/server/unavailable.js';
-import type { TypedResult } from '../../postgres/server-ids.js';
-import { literal } from '../../postgres/sql/quote.js';
-import type { Upstream } from '../../wire/postgres-proxy/upstream.js';
+import { inDatabase, type ServerAddress } from '../../servers/postgres/server/address.js';
+import type { ServerConnection } from '../../servers/postgres/server/connection.js';
+import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
+import type { TypedResult } from '../../servers/postgres/server-ids.js';
+import { literal } from '../../servers/postgres/sql/quote.js';
+import type { Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
 import type { Table } from '../state.js';
 import { type KeptRows, keepRows, restoreRows } from './kept-rows.js';
 import { OwnSession } from './own-session.js';

@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
-import { present } from '../../base/assert.js';
-import { readAddress, type ServerAddress } from '../../postgres/server/address.js';
-import type { ServerConnection } from '../../postgres/server/connection.js';
-import { oldestVersion, ServerUnavailable } from '../../postgres/server/unavailable.js';
-import { literal } from '../../postgres/sql/quote.js';
-import { Rewrites } from '../../wire/postgres-proxy/rewrites.js';
-import type { RunRole } from '../../wire/postgres-proxy/upstream.js';
+import { present } from '../../common/base/assert.js';
+import { readAddress, type ServerAddress } from '../../servers/postgres/server/address.js';
+import type { ServerConnection } from '../../servers/postgres/server/connection.js';
+import { oldestVersion, ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
+import { literal } from '../../servers/postgres/sql/quote.js';
+import { Rewrites } from '../../servers/wire/postgres-proxy/rewrites.js';
+import type { RunRole } from '../../servers/wire/postgres-proxy/upstream.js';
 import { Database } from './database.js';
 import { OwnSession } from './own-session.js';
 import { rollBackPrepared } from './roll-back-prepared.js';

@@ -1,6 +1,6 @@
 // Puts the rows of all tables back under a running service. Sequences go on.
 
-import type { ServerConnection } from '../../postgres/server/connection.js';
+import type { ServerConnection } from '../../servers/postgres/server/connection.js';
 import { isUserTable } from './user-tables.js';
 
 /** For each table that holds rows itself: its name, the columns that can be written, and its rows as an array. */

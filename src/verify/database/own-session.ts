@@ -1,6 +1,6 @@
-import type { ServerAddress } from '../../postgres/server/address.js';
-import { ServerConnection, type Settings } from '../../postgres/server/connection.js';
-import { commonSettings } from '../../postgres/server/settings.js';
+import type { ServerAddress } from '../../servers/postgres/server/address.js';
+import { ServerConnection, type Settings } from '../../servers/postgres/server/connection.js';
+import { commonSettings } from '../../servers/postgres/server/settings.js';
 
 /** A session of inbox-sim itself. It is opened on demand, again after it was closed, and does one job at a time. */
 export class OwnSession {

@@ -1,5 +1,5 @@
-import { splitStatements } from '../../postgres/sql/split.js';
-import type { Rewrite } from '../../wire/postgres-proxy/rewrites.js';
+import { splitStatements } from '../../servers/postgres/sql/split.js';
+import type { Rewrite } from '../../servers/wire/postgres-proxy/rewrites.js';
 
 /** One statement of a file that was written for psql. */
 export interface ScriptStatement {

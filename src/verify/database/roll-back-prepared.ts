@@ -1,6 +1,6 @@
-import { inDatabase, type ServerAddress } from '../../postgres/server/address.js';
-import type { TypedResult } from '../../postgres/server-ids.js';
-import { literal } from '../../postgres/sql/quote.js';
+import { inDatabase, type ServerAddress } from '../../servers/postgres/server/address.js';
+import type { TypedResult } from '../../servers/postgres/server-ids.js';
+import { literal } from '../../servers/postgres/sql/quote.js';
 import { OwnSession } from './own-session.js';
 
 /**

@@ -1,10 +1,10 @@
-import { ServerUnavailable } from '../../postgres/server/unavailable.js';
-import { MessageBody } from '../../wire/postgres/message-body.js';
-import { confine, shownStatement } from '../../wire/postgres-proxy/confine.js';
-import { fieldsOf, headerBytes, messageOf, send, typeOf } from '../../wire/postgres-proxy/messages.js';
-import { Refused } from '../../wire/postgres-proxy/proxy-event.js';
-import { proxyLimits } from '../../wire/postgres-proxy/proxy-limits.js';
-import { logIn, type ServerSide, type Upstream } from '../../wire/postgres-proxy/upstream.js';
+import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
+import { MessageBody } from '../../servers/wire/postgres/message-body.js';
+import { confine, shownStatement } from '../../servers/wire/postgres-proxy/confine.js';
+import { fieldsOf, headerBytes, messageOf, send, typeOf } from '../../servers/wire/postgres-proxy/messages.js';
+import { Refused } from '../../servers/wire/postgres-proxy/proxy-event.js';
+import { proxyLimits } from '../../servers/wire/postgres-proxy/proxy-limits.js';
+import { logIn, type ServerSide, type Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
 import { CannotVerify } from '../result.js';
 import { type ScriptStatement, statementsOf } from './psql-script.js';
 

@@ -2,9 +2,9 @@
 // and the service work as a role that owns only the databases of the run, and PostgreSQL denies them all the rest.
 
 import { randomBytes } from 'node:crypto';
-import type { ServerConnection } from '../../postgres/server/connection.js';
-import { literal } from '../../postgres/sql/quote.js';
-import type { RunRole } from '../../wire/postgres-proxy/upstream.js';
+import type { ServerConnection } from '../../servers/postgres/server/connection.js';
+import { literal } from '../../servers/postgres/sql/quote.js';
+import type { RunRole } from '../../servers/wire/postgres-proxy/upstream.js';
 
 /** The group is the run's name. */
 const namePattern = '^(inbox_sim_[0-9a-f]{24})_(?:service|superuser)$';

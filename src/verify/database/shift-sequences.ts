@@ -1,5 +1,5 @@
-import type { ServerAddress } from '../../postgres/server/address.js';
-import { tableNameSql } from '../../wire/postgres-proxy/gate-sql.js';
+import type { ServerAddress } from '../../servers/postgres/server/address.js';
+import { tableNameSql } from '../../servers/wire/postgres-proxy/gate-sql.js';
 import type { Shift } from '../state.js';
 import { OwnSession } from './own-session.js';
 

@@ -1,8 +1,8 @@
-import type { Row } from '../../model/sql.js';
-import type { ServerAddress } from '../../postgres/server/address.js';
-import type { ServerConnection } from '../../postgres/server/connection.js';
-import { identifier } from '../../postgres/sql/quote.js';
-import { tableNameSql } from '../../wire/postgres-proxy/gate-sql.js';
+import type { Row } from '../../common/model/sql.js';
+import type { ServerAddress } from '../../servers/postgres/server/address.js';
+import type { ServerConnection } from '../../servers/postgres/server/connection.js';
+import { identifier } from '../../servers/postgres/sql/quote.js';
+import { tableNameSql } from '../../servers/wire/postgres-proxy/gate-sql.js';
 import { CannotVerify } from '../result.js';
 import type { Column, Table } from '../state.js';
 import { expectPassing, isUserTable } from './user-tables.js';

@@ -1,4 +1,4 @@
-import { tokensOf } from '../../postgres/sql/lexer.js';
+import { tokensOf } from '../../servers/postgres/sql/lexer.js';
 
 /**
  * Which triggers a statement reads from the catalog: `all`, or the `visible` ones, which are not internal. Null if it

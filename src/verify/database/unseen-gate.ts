@@ -1,7 +1,7 @@
 // Tools such as EF Core's EnsureCreated() and Atlas skip or refuse a database that has a table or a schema. So the gate
 // is installed only with the first table of the service, and is then hidden from them if the user has the right.
 
-import { gateSchema } from '../../wire/postgres-proxy/gate-sql.js';
+import { gateSchema } from '../../servers/wire/postgres-proxy/gate-sql.js';
 import { isUserTable } from './user-tables.js';
 
 export const hasUserTable = `EXISTS (SELECT FROM pg_class c WHERE ${isUserTable})`;

@@ -1,7 +1,7 @@
-import type { SqlFailure } from '../../model/sql.js';
-import { type ServerAddress, withoutSecrets } from '../../postgres/server/address.js';
-import { ServerUnavailable } from '../../postgres/server/unavailable.js';
-import { gateSchema } from '../../wire/postgres-proxy/gate-sql.js';
+import type { SqlFailure } from '../../common/model/sql.js';
+import { type ServerAddress, withoutSecrets } from '../../servers/postgres/server/address.js';
+import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
+import { gateSchema } from '../../servers/wire/postgres-proxy/gate-sql.js';
 
 /** The condition for a row `c` of `pg_class` that is a table or a partition of the service. */
 export const isUserTable = `c.relkind IN ('r', 'p') AND c.relpersistence <> 't' AND c.oid >= 16384

@@ -1,6 +1,6 @@
-import type { ServerAddress } from '../../postgres/server/address.js';
-import type { ServerConnection } from '../../postgres/server/connection.js';
-import { gateSchema, gateSql } from '../../wire/postgres-proxy/gate-sql.js';
+import type { ServerAddress } from '../../servers/postgres/server/address.js';
+import type { ServerConnection } from '../../servers/postgres/server/connection.js';
+import { gateSchema, gateSql } from '../../servers/wire/postgres-proxy/gate-sql.js';
 import { hasUserTable, hideGate } from './unseen-gate.js';
 import { expectPassing, isUserTable } from './user-tables.js';
 

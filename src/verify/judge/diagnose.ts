@@ -3,7 +3,7 @@ import type { Diagnosis, Place } from './difference.js';
 import { type Entry, placeKey, rowEntry } from './entries.js';
 import { type Fact, idsOfCell } from './facts.js';
 import { groupBy } from './groups.js';
-import type { Change, Mismatch } from './mismatches.js';
+import type { ChangedField, Mismatch } from './mismatches.js';
 import type { Roles } from './roles/roles.js';
 import { scan } from './scan.js';
 
@@ -131,7 +131,7 @@ function parkingOf({ mismatches, entries, roles }: Evidence, lacksWork: boolean)
 /** The service has answered a passing error with another final status: the work is neither forgotten nor kept. */
 function isRefusal(mismatch: Mismatch, evidence: Evidence): boolean {
   const { entry } = mismatch.fact;
-  const areWords = ({ expected, found }: Change) =>
+  const areWords = ({ expected, found }: ChangedField) =>
     [expected, found].every((cell) => /^[\p{L}_. -]{2,40}$/u.test(cell?.leaf.text ?? ''));
   if (mismatch.kind === 'changed' && entry.place.kind === 'topic') return mismatch.changes.some(areWords);
   if (mismatch.kind !== 'changed' || entry.table === null || holdsMessages(entry.place, evidence)) return false;
@@ -167,7 +167,7 @@ function movesOf(mismatch: Mismatch, evidence: Evidence): Move[] {
 }
 
 function wayOf(
-  { expected, found, path }: Change,
+  { expected, found, path }: ChangedField,
   old: string | null | undefined,
   next: string | null | undefined,
 ): Move['way'] | null {

@@ -1,5 +1,5 @@
-import { compareStrings } from '../../base/compare.js';
-import type { LogRecord } from '../../model/record.js';
+import { compareStrings } from '../../common/base/compare.js';
+import type { LogRecord } from '../../common/model/record.js';
 import type { Call, Column, Table } from '../state.js';
 import type { Item, Place } from './difference.js';
 import { protobufFields } from './protobuf.js';

@@ -1,4 +1,4 @@
-import type { Input } from '../../service/service.js';
+import type { Input } from '../service-file/service.js';
 import { type Leaf, leavesOfText, wordsOf } from './entries.js';
 import { epochOf, scan } from './scan.js';
 import type { Seed } from './seed.js';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { compareStrings } from '../../base/compare.js';
-import type { Input } from '../../service/service.js';
+import { compareStrings } from '../../common/base/compare.js';
+import type { Input } from '../service-file/service.js';
 import type { State, Table } from '../state.js';
 import { Comparer, type Comparison } from './comparison.js';
 import { diagnose } from './diagnose.js';

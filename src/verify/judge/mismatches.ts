@@ -4,7 +4,7 @@ import { type Cell, type Fact, idsOfCell, shapeOf, shapeOfCell } from './facts.j
 import { groupBy } from './groups.js';
 import type { Matching } from './matching.js';
 
-export interface Change {
+export interface ChangedField {
   readonly path: string;
   readonly expected: Cell | undefined;
   readonly found: Cell | undefined;
@@ -14,7 +14,12 @@ export interface Change {
 export type Mismatch =
   | { readonly kind: 'missing'; readonly fact: Fact }
   | { readonly kind: 'extra'; readonly fact: Fact; readonly isCopy: boolean }
-  | { readonly kind: 'changed'; readonly fact: Fact; readonly expected: Fact; readonly changes: readonly Change[] };
+  | {
+      readonly kind: 'changed';
+      readonly fact: Fact;
+      readonly expected: Fact;
+      readonly changes: readonly ChangedField[];
+    };
 
 /** How many unpaired facts are weighed as the counterpart of one. */
 const MAX_TRIES = 50;
@@ -80,7 +85,7 @@ export function asChangedCopy(mismatch: Mismatch, found: readonly Fact[], isFiel
   return closest && changes?.length ? { kind: 'changed', fact, expected: closest.expected, changes } : mismatch;
 }
 
-const isOtherKey = ({ expected, found }: Change): boolean =>
+const isOtherKey = ({ expected, found }: ChangedField): boolean =>
   Boolean(expected?.leaf.column?.isKey) &&
   expected !== undefined &&
   found !== undefined &&
@@ -94,7 +99,7 @@ function keyOf({ entry, cells }: Fact, rename: (id: string) => string | undefine
   return JSON.stringify([entry.place.name, keys.map(shapeOfCell), ids]);
 }
 
-function changesOf(ours: Fact, theirs: Fact, isSame: (ours: Cell, theirs: Cell) => boolean): Change[] {
+function changesOf(ours: Fact, theirs: Fact, isSame: (ours: Cell, theirs: Cell) => boolean): ChangedField[] {
   const [left, right] = [groupBy(ours.cells, ({ leaf }) => leaf.path), groupBy(theirs.cells, ({ leaf }) => leaf.path)];
   return [...new Set([...left.keys(), ...right.keys()])].flatMap((path) => {
     const [olds, news] = [left.get(path) ?? [], right.get(path) ?? []];
@@ -139,7 +144,7 @@ export function differenceOf(
   return { place, kind: 'changed', item: identityOf(mismatch.fact, mismatch.changes), fields, count };
 }
 
-function identityOf({ cells }: Fact, changes: readonly Change[]): Item {
+function identityOf({ cells }: Fact, changes: readonly ChangedField[]): Item {
   const same = cells.filter((cell) => cell.leaf.text !== null && !changes.some(({ found }) => found === cell));
   const choices = [
     cells.filter(({ leaf }) => leaf.column?.isKey),

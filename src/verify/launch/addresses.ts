@@ -1,5 +1,5 @@
-import type { KAFKA_PARTS, POSTGRES_PARTS, PROCESS_PARTS, STUB_PARTS } from '../../service/template.js';
-import type { Address } from '../../wire/kafka/cluster.js';
+import type { Address } from '../../servers/wire/kafka/cluster.js';
+import type { KAFKA_PARTS, POSTGRES_PARTS, PROCESS_PARTS, STUB_PARTS } from '../service-file/template.js';
 
 /** Where one copy of the service finds its servers. */
 export interface Addresses {

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Service } from '../../service/service.js';
-import { fillTemplate } from '../../service/template.js';
+import type { Service } from '../service-file/service.js';
+import { fillTemplate } from '../service-file/template.js';
 
 /** Stands for a value that exists only in a schedule. No path contains it. */
 const unknown = '\0';

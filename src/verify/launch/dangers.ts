@@ -1,7 +1,7 @@
 import { type Dirent, existsSync, readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
-import type { Service } from '../../service/service.js';
+import type { Service } from '../service-file/service.js';
 import { pathsOfCommands } from './command-paths.js';
 import { isListenedOn } from './ports.js';
 

@@ -1,4 +1,4 @@
-import type { Lookup } from '../../service/template.js';
+import type { Lookup } from '../service-file/template.js';
 
 /** The user's variables that a process inherits. None of them names a server of the service or holds a key. */
 const inheritedNames = new RegExp(

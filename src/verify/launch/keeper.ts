@@ -3,7 +3,7 @@
 // none of the service's process groups, so it is never frozen with them. Each line of input is a `KeeperOrder`.
 
 import { createInterface } from 'node:readline';
-import { parseOrNull } from '../../model/json.js';
+import { parseOrNull } from '../../common/model/json.js';
 import { type KeeperOrder, removeFolder } from './custody.js';
 import { ProcessTree } from './process-tree.js';
 

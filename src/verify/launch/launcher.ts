@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { Bug } from '../../base/assert.js';
-import type { Service } from '../../service/service.js';
+import { Bug } from '../../common/base/assert.js';
+import type { Service } from '../service-file/service.js';
 import type { Addresses } from './addresses.js';
 import { Custody } from './custody.js';
 import { PortPool, type PortRange, quietRange } from './ports.js';

@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
-import { Bug, present } from '../../base/assert.js';
-import type { Command, Service } from '../../service/service.js';
-import { fillCommand, fillTemplate, type Lookup } from '../../service/template.js';
+import { Bug, present } from '../../common/base/assert.js';
 import { CannotVerify } from '../result.js';
+import type { Command, Service } from '../service-file/service.js';
+import { fillCommand, fillTemplate, type Lookup } from '../service-file/template.js';
 import { type Addresses, addressValues } from './addresses.js';
 import { type Custody, removeFolder } from './custody.js';
 import { environmentOf } from './environment.js';

@@ -1,7 +1,7 @@
-import type { Service } from '../../service/service.js';
 import { keyOf } from '../change.js';
 import { ordersOf, sharePartition } from '../inputs.js';
 import type { ChangeFault, Overlap, Site } from '../schedule.js';
+import type { Service } from '../service-file/service.js';
 import { interleaves } from './footprint.js';
 import type { Plan, Planning } from './planning.js';
 import { distinct, isWork, sortedSites } from './sites.js';
@@ -28,8 +28,8 @@ export function backlogOf({ reference }: Planning, inputs: readonly number[]): O
 /** By the kind of schedule that they become. */
 export function backlogPlans(planning: Planning): Record<'backlog' | 'race' | 'deploy' | 'rebalance', Plan[]> {
   const { service, reference, mayCopy } = planning;
-  const { judge, habits } = reference;
-  const hasQueue = habits.topics.length > 0 || judge.roles.tablesOf('outbox').length > 0;
+  const { judge, subscriptions } = reference;
+  const hasQueue = subscriptions.topics.length > 0 || judge.roles.tablesOf('outbox').length > 0;
   const plans: ReturnType<typeof backlogPlans> = { backlog: [], race: [], deploy: [], rebalance: [] };
   for (const inputs of runsOf(service)
     .filter(({ length }) => length > 1 && hasQueue)
@@ -49,7 +49,7 @@ export function backlogPlans(planning: Planning): Record<'backlog' | 'race' | 'd
     const handled = planning.sites.byInput[head]?.find(({ site, followsFetch }) => followsFetch && isWork(site.change));
     const begin = handled?.site ?? first.find(({ change }) => change.kind !== 'commit');
     if (begin) plans.deploy.push(at('sigterm', begin));
-    if (handled && mayCopy && habits.readers.length > 0)
+    if (handled && mayCopy && subscriptions.readers.length > 0)
       plans.rebalance.push(at('join', handled.site), at('leave', handled.site, 2));
     // Only a consumer that works on several records of a partition at once can race with itself there.
     if (handled && inputs.slice(1).some((input) => sharePartition(service, head, input)))

@@ -1,9 +1,9 @@
 // Which schedules of the plan are played, and in which order.
 
-import type { Service } from '../../service/service.js';
 import { keyOf } from '../change.js';
 import { type CleanRun, UnknownSchedule, type VerifyOptions } from '../result.js';
 import { overlaps, type Schedule, type Site, siteOf } from '../schedule.js';
+import type { Service } from '../service-file/service.js';
 import { mayRecover, parentOf } from './recoveries.js';
 import { isWork } from './sites.js';
 

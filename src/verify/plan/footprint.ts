@@ -1,14 +1,14 @@
 // What an input reads and writes in the clean run, apart from an inbox, an outbox and the position of its relay.
 
-import { present } from '../../base/assert.js';
+import { present } from '../../common/base/assert.js';
 import { valuesOf } from '../inputs.js';
 import type { Reference } from '../reference.js';
-import type { Change } from '../schedule.js';
+import type { LastingChange } from '../schedule.js';
 import { tablesNamed } from '../statement.js';
 
 /** One transaction of an input that writes to tables of the business. */
 export interface Step {
-  readonly change: Change;
+  readonly change: LastingChange;
   readonly writes: readonly string[];
   /** The rows that it writes, each as its table and key. */
   readonly rows: readonly string[];
@@ -16,11 +16,11 @@ export interface Step {
   readonly reads: readonly string[];
 }
 
-export function stepsOf({ plays: [{ checkpoints }], judge, idleWrites, ground }: Reference, input: number): Step[] {
+export function stepsOf({ plays: [{ checkpoints }], judge, idleWrites, resources }: Reference, input: number): Step[] {
   const { changes, statements, state } = present(checkpoints[input + 1], 'checkpoint');
   const aside = [...judge.roles.tablesOf('inbox', 'outbox', 'unsent-outbox'), ...idleWrites];
   const tables = new Map(state.tables.flatMap((table) => (aside.includes(table.name) ? [] : [[table.name, table]])));
-  const [outboxes, values] = [judge.roles.tablesOf('outbox'), valuesOf(ground.service.input[input])];
+  const [outboxes, values] = [judge.roles.tablesOf('outbox'), valuesOf(resources.service.input[input])];
   const queuedAt = changes.findIndex(({ rows }) => rows.some(({ table }) => outboxes.includes(table)));
   let previous = -1;
   return changes.flatMap(({ change, rows: all }, at) => {

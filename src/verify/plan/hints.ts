@@ -1,10 +1,10 @@
 // What limits the worth of a verdict.
 
-import type { Service } from '../../service/service.js';
 import { changedTables } from '../clean-run.js';
 import type { Reference } from '../reference.js';
 import { CannotVerify, type Hint } from '../result.js';
 import type { Site } from '../schedule.js';
+import type { Service } from '../service-file/service.js';
 
 /** The tables whose changes the plan misses: the idle service writes them too, or the two clean runs commit differently. */
 export function unbroken(sites: readonly Site[], { plays: [{ checkpoints }], judge, idleWrites }: Reference): Hint[] {

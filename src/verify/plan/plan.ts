@@ -1,10 +1,10 @@
-import { copiesSharePort } from '../../service/fixed-ports.js';
-import type { Service } from '../../service/service.js';
 import { cleanWarningsOf } from '../clean-verdict.js';
 import { mayRepeat } from '../inputs.js';
 import type { Reference } from '../reference.js';
 import type { CleanRun } from '../result.js';
 import { type ChangeFault, type Schedule, type Site, serial } from '../schedule.js';
+import { copiesSharePort } from '../service-file/fixed-ports.js';
+import type { Service } from '../service-file/service.js';
 import { backlogPlans } from './backlogs.js';
 import { hintsOf, unbroken } from './hints.js';
 import type { Plan, Planning } from './planning.js';
@@ -79,7 +79,7 @@ function restartsOf({ service, reference, sites }: Planning): Schedule[] {
   const changes = sites.byInput.flat().map(({ site }) => site.change.kind);
   const uses = {
     postgres: changes.includes('commit'),
-    kafka: changes.includes('produce') || reference.habits.topics.length > 0,
+    kafka: changes.includes('produce') || reference.subscriptions.topics.length > 0,
   };
   const input = Math.min(1, service.input.length - 1);
   return (['postgres', 'kafka'] as const).flatMap((server) =>
@@ -92,14 +92,14 @@ function restartsOf({ service, reference, sites }: Planning): Schedule[] {
 function cleanRunOf(planning: Planning): CleanRun {
   const { service, reference } = planning;
   const { byInput, chosen } = planning.sites;
-  const { readers } = reference.habits;
+  const { readers } = reference.subscriptions;
   const groups = [...new Set(readers.map(({ group }) => group))].sort().map((group) => ({
     group,
     topics: readers.flatMap((reader) => (reader.group === group ? [reader.topic] : [])).sort(),
   }));
   const sites = byInput.flat().map(({ site }) => site);
   const { roles } = reference.judge;
-  const created = reference.ground.service.topics.filter(
+  const created = reference.resources.service.topics.filter(
     ({ name }) => !service.topics.some((own) => own.name === name),
   );
   return {

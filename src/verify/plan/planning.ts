@@ -1,6 +1,6 @@
-import type { Service } from '../../service/service.js';
 import type { Reference } from '../reference.js';
 import type { Schedule } from '../schedule.js';
+import type { Service } from '../service-file/service.js';
 import type { Sites } from './sites.js';
 
 /** What each part of the plan is made from. */

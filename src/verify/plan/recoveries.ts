@@ -3,7 +3,7 @@
 import { changeOf, keyOf } from '../change.js';
 import type { Reference } from '../reference.js';
 import type { CleanRun, Played } from '../result.js';
-import { type Change, inputOf, type Schedule, siteOf } from '../schedule.js';
+import { inputOf, type LastingChange, type Schedule, siteOf } from '../schedule.js';
 import { isBackground, isWork } from './sites.js';
 
 const secondFaults = { a: 'kill', d: 'error' } as const;
@@ -39,7 +39,7 @@ export function recoveriesOf(
 }
 
 /** The changes that the clean run never makes, and what a relay writes to its outbox between a failed send and the next. */
-function recoveryOf({ schedule, outcome, happenings }: Played, { sites, outboxes }: CleanRun): Change[] {
+function recoveryOf({ schedule, outcome, happenings }: Played, { sites, outboxes }: CleanRun): LastingChange[] {
   const isParked = outcome.kind === 'finding' && outcome.finding.diagnosis.name === 'parked';
   if (!mayRecover(schedule) || !(isParked || outcome.kind === 'same' || outcome.kind === 'poison')) return [];
   const first = happenings.findIndex(
@@ -50,7 +50,7 @@ function recoveryOf({ schedule, outcome, happenings }: Played, { sites, outboxes
   const usual = new Set(sites.map(({ change }) => keyOf(change)));
   const failed = siteOf(schedule)?.change;
   const sentAt = failed?.kind === 'produce' || failed?.kind === 'call' ? keys.indexOf(keyOf(failed)) : 0;
-  const isRelease = (change: Change, at: number) =>
+  const isRelease = (change: LastingChange, at: number) =>
     (sentAt < 0 || at < sentAt) &&
     change.kind === 'commit' &&
     change.writes.every(({ table }) => outboxes.includes(table));

@@ -1,11 +1,11 @@
 // Where faults can go: the lasting changes that both clean runs make.
 
-import type { Service } from '../../service/service.js';
 import { keyOf } from '../change.js';
 import type { Checkpoint } from '../checkpoint.js';
 import { kindOf } from '../inputs.js';
 import type { Reference } from '../reference.js';
-import type { Change, Site } from '../schedule.js';
+import type { LastingChange, Site } from '../schedule.js';
+import type { Service } from '../service-file/service.js';
 
 /** Of the inputs that cause the same changes, and of the equal changes of one input, only so many get faults. */
 const alike = { inputs: 2, changes: 3 };
@@ -49,9 +49,9 @@ export function distinct(found: readonly FoundSite[]): Site[] {
 }
 
 /** Unlike the commit of an offset or of a Kafka transaction, it is the work itself. */
-export const isWork = ({ kind }: Change): boolean => kind === 'commit' || kind === 'produce' || kind === 'call';
+export const isWork = ({ kind }: LastingChange): boolean => kind === 'commit' || kind === 'produce' || kind === 'call';
 
-export function isBackground(change: Change, { idleWrites }: Pick<Reference, 'idleWrites'>): boolean {
+export function isBackground(change: LastingChange, { idleWrites }: Pick<Reference, 'idleWrites'>): boolean {
   return change.kind === 'commit' && change.writes.every(({ table }) => idleWrites.includes(table));
 }
 

@@ -1,5 +1,5 @@
-import { compareStrings } from '../../base/compare.js';
-import type { JournalStatement } from '../bed/journal.js';
+import { compareStrings } from '../../common/base/compare.js';
+import type { JournalStatement } from '../harness/journal.js';
 import { type StatementFault, serial } from '../schedule.js';
 import { tablesNamed } from '../statement.js';
 import type { Plan, Planning } from './planning.js';

@@ -1,5 +1,5 @@
-import { Gate } from '../bed/gate.js';
-import type { TestBed } from '../bed/test-bed.js';
+import { Gate } from '../harness/gate.js';
+import type { Harness } from '../harness/harness.js';
 import type { Reference } from '../reference.js';
 import { tablesNamed } from '../statement.js';
 import { timing } from '../timing.js';
@@ -11,34 +11,34 @@ export class Backlog {
   #isFree = false;
 
   constructor(
-    readonly bed: TestBed,
+    readonly harness: Harness,
     readonly reference: Reference,
   ) {
     const outboxes = reference.judge.roles.tablesOf('outbox');
     this.#hasOutbox = outboxes.length > 0;
-    bed.servers.watchers.push({
+    harness.servers.watchers.push({
       statement: async ({ text, verb, kind }) => {
         const adds = verb === 'INSERT' || kind === 'other';
         if (!adds && tablesNamed(text, outboxes).length > 0) await this.#outbox.pass();
         return null;
       },
     });
-    bed.servers.gates.push(this.#outbox);
+    harness.servers.gates.push(this.#outbox);
   }
 
   /** Feeds the inputs through `feed`, and lets the service at them. */
   async build(inputs: readonly number[], feed: (input: number) => Promise<unknown>): Promise<void> {
-    const { bed } = this;
-    const { journal, servers, service } = bed;
+    const { harness } = this;
+    const { journal, servers, service } = harness;
     for (const gate of [servers.fetches, this.#outbox]) gate.close();
     journal.add({ kind: 'backlog', what: 'grows' });
     // The fetches that have passed already come back empty.
-    await bed.pause(2 * timing.fetchWait);
+    await harness.pause(2 * timing.fetchWait);
     for (const input of inputs) {
       let isIn = false;
       const fed = feed(input).finally(() => (isIn = true));
       // A request may need the outbox or the consumer itself, or the connection of the relay that waits.
-      const impatience = bed.waitWhile(() => !isIn, timing.gate).then(() => isIn || this.free());
+      const impatience = harness.waitWhile(() => !isIn, timing.gate).then(() => isIn || this.free());
       await Promise.all([fed, impatience]);
     }
     const areRecords = service.input[inputs[0] ?? 0]?.kind === 'send';
@@ -46,16 +46,19 @@ export class Backlog {
     this.#isFree = true;
     (areRecords ? servers.fetches : this.#outbox).open();
     journal.active();
-    if (areRecords ? this.#hasOutbox : this.reference.habits.topics.length > 0)
-      await bed.waitWhile(async () => (await bed.state()) && journal.idleFor < this.reference.pace, timing.gate);
+    if (areRecords ? this.#hasOutbox : this.reference.subscriptions.topics.length > 0)
+      await harness.waitWhile(
+        async () => (await harness.state()) && journal.idleFor < this.reference.quietTime,
+        timing.gate,
+      );
     this.free();
     journal.active();
   }
 
   /** A service that starts again must not meet a gate. */
   free(): void {
-    if (!this.#isFree) this.bed.journal.add({ kind: 'backlog', what: 'is-free' });
+    if (!this.#isFree) this.harness.journal.add({ kind: 'backlog', what: 'is-free' });
     this.#isFree = true;
-    for (const gate of [this.bed.servers.fetches, this.#outbox]) gate.open();
+    for (const gate of [this.harness.servers.fetches, this.#outbox]) gate.open();
   }
 }

@@ -14,12 +14,12 @@ const mostStates = 200;
 export function playControl(copies: RunningCopies, turn: Turn, input: number, milliseconds: number) {
   const { reference } = copies;
   const { judge } = reference;
-  return copies.useOnce(turn, async (bed): Promise<State[]> => {
-    await feedInOrder(bed, reference, [...Array(input + 1).keys()]);
+  return copies.useOnce(turn, async (harness): Promise<State[]> => {
+    await feedInOrder(harness, reference, [...Array(input + 1).keys()]);
     turn.rest();
     const states = new Map<string, State>();
-    for (const end = bed.now + milliseconds; bed.now < end; await bed.pause(100)) {
-      const state = await bed.state();
+    for (const end = harness.now + milliseconds; harness.now < end; await harness.pause(100)) {
+      const state = await harness.state();
       if (states.size < mostStates) states.set(judge.fingerprint(state), state);
     }
     return [...states.values()];
@@ -35,10 +35,10 @@ export interface Order {
 /** Where the service ends without any fault if its inputs come in another order, or some not at all. */
 export function playOrder(copies: RunningCopies, turn: Turn, { inputs, backlog }: Order) {
   const { reference } = copies;
-  return copies.useOnce(turn, async (bed): Promise<State> => {
-    await feedInOrder(bed, reference, inputs);
-    if (backlog) await new Backlog(bed, reference).build(backlog, (input) => bed.feed(input));
-    await comeToRest(bed, reference, (backlog ?? inputs).at(-1) ?? -1, 'for-good');
-    return bed.state();
+  return copies.useOnce(turn, async (harness): Promise<State> => {
+    await feedInOrder(harness, reference, inputs);
+    if (backlog) await new Backlog(harness, reference).build(backlog, (input) => harness.feed(input));
+    await comeToRest(harness, reference, (backlog ?? inputs).at(-1) ?? -1, 'for-good');
+    return harness.state();
   });
 }

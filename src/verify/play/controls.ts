@@ -19,7 +19,7 @@ export class Controls {
   /** The states that the service goes through if it is left alone after the input, for a whole patience if `isLong`. */
   after(input: number, isLong: boolean): Promise<State[]> {
     const { reference, copies } = this;
-    const { patience } = reference.ground.service;
+    const { patience } = reference.resources.service;
     const milliseconds = (isLong ? patience : 0) + Math.min(patience, timing.tail);
     return this.#once(`${input} ${isLong}`, () =>
       this.turns.take('first', (turn) => playControl(copies, turn, input, milliseconds)),

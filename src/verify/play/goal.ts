@@ -1,8 +1,8 @@
-import { present } from '../../base/assert.js';
-import type { HttpResponse } from '../bed/http-input.js';
-import type { Lag } from '../bed/kafka-view.js';
-import type { TestBed } from '../bed/test-bed.js';
+import { present } from '../../common/base/assert.js';
 import { type Checkpoint, isSameReader } from '../checkpoint.js';
+import type { Harness } from '../harness/harness.js';
+import type { HttpResponse } from '../harness/http-input.js';
+import type { Lag } from '../harness/kafka-view.js';
 import type { Reference } from '../reference.js';
 import type { State } from '../state.js';
 import { timing } from '../timing.js';
@@ -28,15 +28,15 @@ export class Goal {
 
   /** `input` is -1 for the state before the first. */
   constructor(
-    readonly bed: TestBed,
+    readonly harness: Harness,
     readonly reference: Reference,
     readonly input: number,
   ) {
     const { checkpoints } = reference.plays[0];
     this.after = present(checkpoints[input + 1], 'checkpoint');
     this.before = checkpoints[input] ?? this.after;
-    const least = Math.min(timing.stall, bed.service.patience);
-    this.stall = Math.max(least, 1.5 * this.after.milliseconds + reference.pace);
+    const least = Math.min(timing.stall, harness.service.patience);
+    this.stall = Math.max(least, 1.5 * this.after.milliseconds + reference.quietTime);
   }
 
   alsoAccept(isRight: (state: State) => boolean): void {
@@ -45,7 +45,7 @@ export class Goal {
 
   /** By the state alone. */
   async match(): Promise<Arrival> {
-    const state = await this.bed.state();
+    const state = await this.harness.state();
     if (this.#judged?.state !== state) {
       const equals = (expected: State) =>
         expected.tables.every(({ name }) => state.tables.some((table) => table.name === name)) &&
@@ -59,7 +59,7 @@ export class Goal {
   /** The records that may still be handled, or handled again. */
   lags(): Lag[] {
     const lagsAnyway = (lag: Lag) => lag.isFetched && this.after.lagging.some((other) => isSameReader(lag, other));
-    return this.bed.journal.kafka.lags().filter((lag) => !lagsAnyway(lag));
+    return this.harness.journal.kafka.lags().filter((lag) => !lagsAnyway(lag));
   }
 
   /**
@@ -67,22 +67,23 @@ export class Goal {
    * progress. Gives up after `stall` without progress, which counts only while the service is up.
    */
   async reach(quiet: number, isBusy: () => boolean = () => false): Promise<Arrival> {
-    const { bed } = this;
-    const { journal, service } = bed;
+    const { harness } = this;
+    const { journal, service } = harness;
     let [begun, upSince] = [journal.watched, journal.watched];
-    for (; ; await bed.pause()) {
-      const [match, lack, now] = [await this.match(), await bed.lack(), journal.watched];
+    for (; ; await harness.pause()) {
+      const [match, notReady, now] = [await this.match(), await harness.notReady(), journal.watched];
       if (isBusy()) begun = now;
-      if (lack || isBusy()) upSince = now;
+      if (notReady || isBusy()) upSince = now;
       const idle = Math.min(journal.idleFor, now - upSince);
       const isCommitted = this.lags().length === 0 && !journal.kafka.hasOpenTransaction;
       // Without a commit, only time shows that a record has been handled.
-      const needed = journal.kafka.lags().length > 0 ? Math.max(quiet, this.reference.pace) : quiet;
+      const needed = journal.kafka.lags().length > 0 ? Math.max(quiet, this.reference.quietTime) : quiet;
       if (isBusy()) continue;
-      if (match !== 'stalled' && isCommitted && !lack && idle >= needed) return match;
+      if (match !== 'stalled' && isCommitted && !notReady && idle >= needed) return match;
       const isRestless = now - begun > service.startTimeout + service.patience;
-      if (idle <= this.stall && journal.idleFor <= service.startTimeout && !bed.crashLoop() && !isRestless) continue;
-      if (bed.isReused) throw new NeedsFreshStart();
+      if (idle <= this.stall && journal.idleFor <= service.startTimeout && !harness.crashLoop() && !isRestless)
+        continue;
+      if (harness.isReused) throw new NeedsFreshStart();
       return 'stalled';
     }
   }

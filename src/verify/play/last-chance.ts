@@ -6,7 +6,7 @@ import type { Order } from './control-run.js';
 import type { Arrival, Goal } from './goal.js';
 
 /** A difference that has lasted. It counts once it has shown again. */
-export interface Suspicion {
+export interface UnconfirmedFinding {
   readonly finding: Finding;
   readonly state: State;
   /** Whether the whole patience has passed. Otherwise the service has shown that nothing is pending. */
@@ -37,20 +37,20 @@ export function signatureOf({ diagnosis, differences }: Finding): string {
 
 /** Gives a stalled service the patience as it is, to see whether it comes right without a restart. */
 export async function outwait(goal: Goal, waiting: Waiting): Promise<Arrival> {
-  const { bed, reference } = goal;
-  const { patience } = bed.service;
-  const latest = bed.now + mostPatiences * patience;
-  const end = () => Math.min(bed.journal.activeAt, latest) + patience;
+  const { harness, reference } = goal;
+  const { patience } = harness.service;
+  const latest = harness.now + mostPatiences * patience;
+  const end = () => Math.min(harness.journal.activeAt, latest) + patience;
   waiting.rests(end);
-  for (; bed.now < end(); await bed.pause(250))
-    if ((await goal.match()) !== 'stalled') return goal.reach(reference.pace);
+  for (; harness.now < end(); await harness.pause(250))
+    if ((await goal.match()) !== 'stalled') return goal.reach(reference.quietTime);
   return 'stalled';
 }
 
 /** No lease or back-off takes back work that is done twice. A second row in an inbox or outbox may still go. */
-export async function doubledWork(goal: Goal, before: State): Promise<Suspicion | null> {
-  const { bed, reference, mayBeUndone } = goal;
-  const state = await bed.state();
+export async function doubledWork(goal: Goal, before: State): Promise<UnconfirmedFinding | null> {
+  const { harness, reference, mayBeUndone } = goal;
+  const state = await harness.state();
   const finding = findingOf(goal, before, state, false);
   const { diagnosis, differences } = finding;
   const ofMessages = reference.judge.roles.tablesOf('inbox', 'outbox', 'unsent-outbox');
@@ -66,26 +66,27 @@ export async function lastChance(
   goal: Goal,
   before: State,
   waiting: Waiting,
-  onPatience: (suspicion: Suspicion) => void,
-): Promise<Exclude<Arrival, 'stalled'> | Suspicion> {
-  const { bed, reference, mayBeUndone } = goal;
-  const { journal, service } = bed;
-  await bed.restart('stopped');
-  const restartedAt = bed.now;
+  onPatience: (candidate: UnconfirmedFinding) => void,
+): Promise<Exclude<Arrival, 'stalled'> | UnconfirmedFinding> {
+  const { harness, reference, mayBeUndone } = goal;
+  const { journal, service } = harness;
+  await harness.restart('stopped');
+  const restartedAt = harness.now;
   const end = () =>
     Math.min(journal.activeAt, restartedAt + service.startTimeout + mostPatiences * service.patience) +
     service.patience;
   let restingSince: number | null = null;
-  for (; ; await bed.pause(restingSince === null ? 0 : 250)) {
+  for (; ; await harness.pause(restingSince === null ? 0 : 250)) {
     const arrival =
-      restingSince !== null && (await goal.match()) === 'stalled' ? 'stalled' : await goal.reach(reference.pace);
+      restingSince !== null && (await goal.match()) === 'stalled' ? 'stalled' : await goal.reach(reference.quietTime);
     if (arrival !== 'stalled') return arrival;
-    const [state, match, lack] = [await bed.state(), await goal.match(), await bed.lack()];
-    const isCalm = !lack && !bed.crashLoop() && journal.idleFor >= goal.stall;
-    const isOver = bed.now >= end() && (!lack || bed.crashLoop() !== null || journal.idleFor > service.startTimeout);
+    const [state, match, notReady] = [await harness.state(), await goal.match(), await harness.notReady()];
+    const isCalm = !notReady && !harness.crashLoop() && journal.idleFor >= goal.stall;
+    const isOver =
+      harness.now >= end() && (!notReady || harness.crashLoop() !== null || journal.idleFor > service.startTimeout);
     // A consumer may skip a duplicate without a commit. The next record's commit covers it.
     if (match !== 'stalled' && isCalm && journal.sqlErrors < (isOver ? repeatedErrors : 1)) return match;
-    const finding = findingOf(goal, before, state, lack !== null);
+    const finding = findingOf(goal, before, state, notReady !== null);
     const isKnown = () => waiting.silent.has(signatureOf(finding)) || holdsNoWork(goal, before, state);
     if (isCalm && goal.lags().length === 0 && isKnown()) return { finding, state, hasWaited: false, mayBeUndone };
     if (isOver) {
@@ -95,7 +96,7 @@ export async function lastChance(
     }
     if (restingSince === null && match === 'stalled') onPatience({ finding, state, hasWaited: false, mayBeUndone });
     if (restingSince === null) waiting.rests(end);
-    restingSince ??= bed.now;
+    restingSince ??= harness.now;
   }
 }
 
@@ -103,28 +104,28 @@ export async function lastChance(
  * After a restart, with every record committed, only the tables can hold work. If they are as in a clean run at rest,
  * they hold none. A service that must run alone may keep work elsewhere, as in Redis.
  */
-function holdsNoWork({ bed, reference, after }: Goal, before: State, state: State): boolean {
+function holdsNoWork({ harness, reference, after }: Goal, before: State, state: State): boolean {
   const equals = (clean: State) => reference.judge.hasSameRows(clean, state);
-  return bed.service.parallel && (equals(after.state) || equals(before));
+  return harness.service.parallel && (equals(after.state) || equals(before));
 }
 
 export function findingOf(goal: Goal, before: State, found: State, isDown: boolean): Finding {
-  const { bed, reference, input } = goal;
+  const { harness, reference, input } = goal;
   const [expected, differences] = [goal.after.state, ...goal.otherEnds]
     .map((end) => [end, reference.judge.compare(end, found)] as const)
     .reduce((closest, each) => (each[1].length < closest[1].length ? each : closest));
   const named = differences.length > 0 ? reference.judge.diagnose({ before, expected, found }) : null;
-  const [exit, [lag]] = [bed.crashLoop(), goal.lags()];
+  const [exit, [lag]] = [harness.crashLoop(), goal.lags()];
   let stuck: Stuck | null = null;
   if (exit) stuck = { name: 'stuck', how: 'crash-loop', process: exit.process };
   else if (isDown) stuck = { name: 'stuck', how: 'no-start' };
   else if (lag) stuck = { name: 'stuck', how: 'lag', group: lag.group, topic: lag.topic, records: lag.records };
   // What is missing may be missing because the service is stuck. What is doubled stays doubled.
   const plain = (named?.name === 'doubled' ? named : (stuck ?? named)) ?? { name: 'different' };
-  const { startsAtLatest, hasReadAborted } = bed.journal.kafka;
+  const { startsAtLatest, hasReadAborted } = harness.journal.kafka;
   const isPhantom = hasReadAborted && (plain.name === 'doubled' || plain.name === 'different');
   const diagnosis: Finding['diagnosis'] = isPhantom ? { name: 'half-done', event: 'phantom' } : plain;
   const mayIgnore = stuck ? [] : reference.judge.mayIgnore(expected, found);
-  const news = bed.journal.news.beside(reference.plays.flatMap(({ wholeLog }) => wholeLog));
-  return { diagnosis, input, differences, startsAtLatest, hasReadAborted, mayIgnore, log: bed.log(), news };
+  const news = harness.journal.news.beside(reference.plays.flatMap(({ wholeLog }) => wholeLog));
+  return { diagnosis, input, differences, startsAtLatest, hasReadAborted, mayIgnore, log: harness.log(), news };
 }

@@ -1,6 +1,6 @@
-import { present } from '../../base/assert.js';
-import type { TestBed } from '../bed/test-bed.js';
+import { present } from '../../common/base/assert.js';
 import { commitsOf } from '../checkpoint.js';
+import type { Harness } from '../harness/harness.js';
 import { ordersOf, sharePartition, valuesOf } from '../inputs.js';
 import type { Question } from '../judge/difference.js';
 import { groupingQuestions } from '../judge/grouping.js';
@@ -10,7 +10,7 @@ import { timing } from '../timing.js';
 import { Backlog } from './backlog.js';
 import type { Order } from './control-run.js';
 import { Goal, succeeded } from './goal.js';
-import { findingOf, type Suspicion } from './last-chance.js';
+import { findingOf, type UnconfirmedFinding } from './last-chance.js';
 import { type PlayContext, Player } from './player.js';
 import { fateOf } from './poison.js';
 import { addSecondCopy } from './second-copy.js';
@@ -36,24 +36,24 @@ export class OverlapPlayer extends Player {
   readonly #failed = new Set<number>();
 
   constructor(
-    bed: TestBed,
+    harness: Harness,
     schedule: Schedule,
     context: PlayContext,
     readonly feed: Overlap,
   ) {
-    super(bed, schedule, context);
+    super(harness, schedule, context);
     this.#goal = this.#goalOf(Math.max(...feed.inputs));
     this.#before = this.#goalOf(Math.min(...feed.inputs)).before.state;
   }
 
-  async play(): Promise<'same' | Suspicion> {
-    const { bed, feed, context } = this;
+  async play(): Promise<'same' | UnconfirmedFinding> {
+    const { harness, feed, context } = this;
     const { reference } = context;
     const goal = this.#goal;
     // An input that waits for one of the race cannot come before it.
-    const isReady = await feedInOrder(bed, reference, earlierOf(feed));
-    if (isReady && feed.copies === 2) await addSecondCopy(bed, reference, goal.stall, 'is-in');
-    bed.journal.news.begin(bed.first.copy);
+    const isReady = await feedInOrder(harness, reference, earlierOf(feed));
+    if (isReady && feed.copies === 2) await addSecondCopy(harness, reference, goal.stall, 'is-in');
+    harness.journal.news.begin(harness.first.copy);
     if (!isReady || !(await (feed.way === 'race' ? this.#race() : this.#backlog()))) return 'same';
     this.hasFedOtherwise = true;
     const [fault] = this.schedule.faults;
@@ -72,8 +72,8 @@ export class OverlapPlayer extends Player {
     return this.#judge();
   }
 
-  async #judge(): Promise<'same' | Suspicion> {
-    const { bed, feed, context } = this;
+  async #judge(): Promise<'same' | UnconfirmedFinding> {
+    const { harness, feed, context } = this;
     const [goal, before, orders] = [this.#goal, this.#before, this.#otherOrders()];
     goal.otherEnds = orders.flatMap((order) => context.endOf(order) ?? []);
     let arrival = await this.reach(goal, true);
@@ -81,22 +81,22 @@ export class OverlapPlayer extends Player {
     goal.alsoAccept((state) => this.#groupingOf(state) !== null);
     if (arrival === 'stalled' && (await goal.match()) === 'handled') arrival = await this.reach(goal, true);
     if (arrival === 'stalled' && goal.otherEnds.length < orders.length) {
-      const state = await bed.state();
-      const finding = findingOf(goal, before, state, (await bed.lack()) !== null);
+      const state = await harness.state();
+      const finding = findingOf(goal, before, state, (await harness.notReady()) !== null);
       return { finding, state, hasWaited: false, mayBeUndone: false, asksFor: orders };
     }
     const end = arrival === 'stalled' ? await this.lastChance(goal, before) : arrival;
     if (typeof end === 'object') return end;
     await this.lookCloser(goal, goal.after.state, feed.way === 'backlog' && this.#keepsOrder());
-    this.ask(this.#groupingOf(await bed.state()) ?? []);
+    this.ask(this.#groupingOf(await harness.state()) ?? []);
     return this.reordered ?? 'same';
   }
 
   /** Each of these returns whether the inputs have overlapped. */
   async #backlog(): Promise<boolean> {
-    const { bed, feed } = this;
+    const { harness, feed } = this;
     const [fault] = this.schedule.faults;
-    const backlog = new Backlog(bed, this.context.reference);
+    const backlog = new Backlog(harness, this.context.reference);
     const armsAt = fault?.kind === 'garbage' ? fault.input : feed.inputs[0];
     const staysUp = fault?.kind === 'garbage' || fault?.kind === 'error' || fault?.kind === 'refusal';
     await backlog.build(feed.inputs, async (input) => {
@@ -108,43 +108,46 @@ export class OverlapPlayer extends Player {
   }
 
   async #race(): Promise<boolean> {
-    const { bed } = this;
+    const { harness } = this;
     const [first = 0, second = 0] = this.feed.inputs;
     await this.arm(this.#goal);
     this.isFeeding = true;
     const held = this.#feed(first);
     // A failure of the run ends the waits below as well.
     held.catch(() => {});
-    const mayCome = async () => (await bed.state()) && bed.journal.idleFor < this.#goalOf(first).stall;
-    await bed.waitWhile(async () => !this.faults?.fired && (await mayCome()), bed.service.patience + timing.tail);
+    const mayCome = async () => (await harness.state()) && harness.journal.idleFor < this.#goalOf(first).stall;
+    await harness.waitWhile(
+      async () => !this.faults?.fired && (await mayCome()),
+      harness.service.patience + timing.tail,
+    );
     const isHeld = Boolean(this.faults?.fired);
-    const hasSucceeded = isHeld && (await this.#feed(second, first === second, bed.second));
+    const hasSucceeded = isHeld && (await this.#feed(second, first === second, harness.second));
     this.isFeeding = false;
     if (!isHeld) return false;
     if (((await held) || hasSucceeded) && first === second) this.#failed.clear();
     return true;
   }
 
-  async #feed(input: number, isRepeat = false, to = this.bed.first): Promise<boolean> {
-    const hasSucceeded = succeeded(await this.bed.feed(input, isRepeat, to), this.#goalOf(input));
+  async #feed(input: number, isRepeat = false, to = this.harness.first): Promise<boolean> {
+    const hasSucceeded = succeeded(await this.harness.feed(input, isRepeat, to), this.#goalOf(input));
     if (!hasSucceeded) this.#failed.add(input);
     return hasSucceeded;
   }
 
   #goalOf(input: number): Goal {
-    return new Goal(this.bed, this.context.reference, input);
+    return new Goal(this.harness, this.context.reference, input);
   }
 
   /** All but the clean run's. A request without a success has happened wholly or not at all. */
   #otherOrders(): Order[] {
-    const { feed, bed } = this;
+    const { feed, harness } = this;
     const [earlier, inputs] = [earlierOf(feed), [...new Set(feed.inputs)].sort((one, other) => one - other)];
     const subsets = [...this.#failed].reduce(
       (sets, failed) => sets.flatMap((set) => [set, set.filter((input) => input !== failed)]),
       [inputs],
     );
     const orders: Order[] = subsets
-      .flatMap((set) => [...ordersOf(bed.service, set).entries()])
+      .flatMap((set) => [...ordersOf(harness.service, set).entries()])
       .sort(([one], [other]) => one - other)
       .map(([, order]) => ({ inputs: [...earlier, ...order] }))
       .filter((order) => order.inputs.join() !== [...Array(this.#goal.input + 1).keys()].join());
@@ -159,8 +162,8 @@ export class OverlapPlayer extends Player {
   }
 
   /** No order of whole inputs need explain steps that have interleaved. But they never keep an event from being sent. */
-  protected override named(suspicion: Suspicion): Suspicion {
-    const { finding } = suspicion;
+  protected override named(candidate: UnconfirmedFinding): UnconfirmedFinding {
+    const { finding } = candidate;
     const { diagnosis, differences } = finding;
     const outboxes = this.context.reference.judge.roles.tablesOf('outbox');
     const isUnsent =
@@ -168,44 +171,44 @@ export class OverlapPlayer extends Player {
       !differences.some(({ place, kind }) => kind === 'missing' && outboxes.includes(place.name));
     const isExcused =
       this.feed.interleaves && this.#isPlain && !['stuck', 'parked'].includes(diagnosis.name) && !isUnsent;
-    if (!isExcused) return suspicion;
-    return { ...suspicion, finding: { ...finding, diagnosis: { name: 'interleaved' }, mayIgnore: [] } };
+    if (!isExcused) return candidate;
+    return { ...candidate, finding: { ...finding, diagnosis: { name: 'interleaved' }, mayIgnore: [] } };
   }
 
   /** Events may change places if their inputs may, or if an input's own event causes another. */
   #keepsOrder(): boolean {
-    const { bed, feed } = this;
-    const { plays, habits } = this.context.reference;
+    const { harness, feed } = this;
+    const { plays, subscriptions } = this.context.reference;
     const [first = 0] = feed.inputs;
     const isQueue =
-      bed.service.input[first]?.kind === 'http' ||
-      feed.inputs.every((each) => sharePartition(bed.service, first, each));
+      harness.service.input[first]?.kind === 'http' ||
+      feed.inputs.every((each) => sharePartition(harness.service, first, each));
     const hasStages = feed.inputs.some((input) => {
       const topics = (plays[0].checkpoints[input + 1]?.changes ?? []).flatMap(({ change }) =>
         change.kind === 'produce' ? change.topic : [],
       );
-      return topics.length > 1 && topics.some((topic) => habits.topics.includes(topic));
+      return topics.length > 1 && topics.some((topic) => subscriptions.topics.includes(topic));
     });
     return isQueue && !hasStages;
   }
 
   /** Null unless the state differs from the clean run's, and only as batches do. */
   #groupingOf(state: State): Question[] | null {
-    const { bed, feed } = this;
+    const { harness, feed } = this;
     const { judge, plays } = this.context.reference;
     const differences = feed.way === 'backlog' ? judge.compare(this.#goal.after.state, state) : [];
     if (differences.length === 0) return null;
     const clean = commitsOf(plays[0].checkpoints.slice(1, this.#goal.input + 2).flatMap(({ changes }) => changes));
-    const found = bed.journal.happenings.flatMap((each) => (each.kind === 'commit' ? [each.rows] : []));
+    const found = harness.journal.happenings.flatMap((each) => (each.kind === 'commit' ? [each.rows] : []));
     const countIn = (commits: typeof clean, table: string) =>
       commits.filter((rows) => rows.some((row) => row.table === table)).length;
     const tables = differences.map(({ place }) => place.name);
     const questions = groupingQuestions(differences, {
-      values: feed.inputs.flatMap((input) => valuesOf(bed.service.input[input])),
+      values: feed.inputs.flatMap((input) => valuesOf(harness.service.input[input])),
       inputs: feed.inputs.length,
       rarelyWritten: new Set(tables.filter((table) => countIn(found, table) < countIn(clean, table))),
     });
-    const isSettled = questions?.some(({ entry }) => bed.service.compare.includes(entry));
+    const isSettled = questions?.some(({ entry }) => harness.service.compare.includes(entry));
     return isSettled ? null : questions;
   }
 }

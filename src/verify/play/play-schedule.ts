@@ -1,12 +1,12 @@
-import type { Ground } from '../bed/servers.js';
-import type { TestBed } from '../bed/test-bed.js';
+import type { Harness } from '../harness/harness.js';
+import type { SharedResources } from '../harness/servers.js';
 import type { Question } from '../judge/difference.js';
 import type { Fate, Finding, Happening } from '../result.js';
 import { isPoison, overlaps, type Schedule } from '../schedule.js';
 import type { State } from '../state.js';
 import type { Turn } from '../turns.js';
 import { Goal } from './goal.js';
-import type { Suspicion } from './last-chance.js';
+import type { UnconfirmedFinding } from './last-chance.js';
 import { OverlapPlayer } from './overlap-player.js';
 import type { PlayContext, Player } from './player.js';
 import type { RunningCopies } from './running-copies.js';
@@ -16,15 +16,15 @@ export interface ScheduleContext extends PlayContext {
   readonly copies: RunningCopies;
   readonly turn: Turn;
   /** Set if the play needs a fresh start. */
-  readonly fresh: Ground | null;
+  readonly fresh: SharedResources | null;
   /** The entries of the questions that fresh starts have raised. */
   readonly asked: ReadonlySet<string>;
   /** The service still differs after its restart, and the patience begins. */
-  onSuspicion(play: Play): void;
+  onUnconfirmed(play: Play): void;
 }
 
 export interface Play {
-  readonly end: 'same' | Suspicion;
+  readonly end: 'same' | UnconfirmedFinding;
   /** False if the play has ended before it did anything that the clean run does not. */
   readonly hasFired: boolean;
   /** How many faults of the schedule have fired. */
@@ -40,11 +40,11 @@ export interface Play {
 /** Feeds the service the input in the schedule's way, and injects the schedule's faults. */
 export async function playSchedule(schedule: Schedule, context: ScheduleContext, feedsAhead = true): Promise<Play> {
   const { reference, copies, turn, fresh } = context;
-  const play = async (bed: TestBed, start: State) => {
+  const play = async (harness: Harness, start: State) => {
     const player = overlaps(schedule.feed)
-      ? new OverlapPlayer(bed, schedule, context, schedule.feed)
-      : new SerialPlayer(bed, schedule, context, feedsAhead);
-    player.onSuspicion = (suspicion) => context.onSuspicion(playOf(player, start, suspicion));
+      ? new OverlapPlayer(harness, schedule, context, schedule.feed)
+      : new SerialPlayer(harness, schedule, context, feedsAhead);
+    player.onUnconfirmed = (candidate) => context.onUnconfirmed(playOf(player, start, candidate));
     return playOf(player, start, await player.play());
   };
   const isPlainPass = ({ end, hasFired, faults, revived, fate, questions }: Play) =>
@@ -55,24 +55,26 @@ export async function playSchedule(schedule: Schedule, context: ScheduleContext,
     fate?.name !== 'blocks' &&
     questions.every(({ entry }) => context.asked.has(entry));
   // A record that cannot be handled never leads straight to a goal.
-  const own = fresh ?? (isPoison(schedule.faults[0]) ? reference.ground : null);
+  const own = fresh ?? (isPoison(schedule.faults[0]) ? reference.resources : null);
   try {
     return await copies.use(turn, { play, isPlainPass }, own);
   } catch (error) {
     if (error instanceof FedTooEarly)
-      return playSchedule(schedule, { ...context, fresh: own ?? reference.ground }, false);
+      return playSchedule(schedule, { ...context, fresh: own ?? reference.resources }, false);
     throw error;
   }
 }
 
 function playOf(player: Player, start: State, end: Play['end']): Play {
-  const { bed, context, hasFired, revived, fate } = player;
+  const { harness, context, hasFired, revived, fate } = player;
   const { reference } = context;
   // What differs before the first input differs without any fault.
-  const early = reference.judge.questions(new Goal(bed, reference, -1).after.state, start).map(({ entry }) => entry);
+  const early = reference.judge
+    .questions(new Goal(harness, reference, -1).after.state, start)
+    .map(({ entry }) => entry);
   const questions = [...player.questions.values()].filter(
     ({ entry }) => ![...early, ...reference.unsteady].includes(entry),
   );
   const faults = player.faults?.fired ?? 0;
-  return { end, hasFired, faults, revived, fate, questions, start, happenings: [...bed.journal.happenings] };
+  return { end, hasFired, faults, revived, fate, questions, start, happenings: [...harness.journal.happenings] };
 }

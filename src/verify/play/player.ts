@@ -1,4 +1,4 @@
-import type { TestBed } from '../bed/test-bed.js';
+import type { Harness } from '../harness/harness.js';
 import { mayRepeat } from '../inputs.js';
 import type { Question } from '../judge/difference.js';
 import type { Reference } from '../reference.js';
@@ -9,7 +9,7 @@ import { outageAttempts, timing } from '../timing.js';
 import type { Order } from './control-run.js';
 import { Faults } from './faults/faults.js';
 import { type Arrival, type Goal, succeeded } from './goal.js';
-import { doubledWork, findingOf, lastChance, outwait, type Suspicion, type Waiting } from './last-chance.js';
+import { doubledWork, findingOf, lastChance, outwait, type UnconfirmedFinding, type Waiting } from './last-chance.js';
 import { reachPatiently } from './without-fault.js';
 
 export interface PlayContext {
@@ -28,31 +28,37 @@ export abstract class Player {
   fate: Fate | null = null;
   readonly questions = new Map<string, Question>();
   faults: Faults | null = null;
-  onSuspicion: (suspicion: Suspicion) => void = () => {};
-  protected reordered: Suspicion | null = null;
+  onUnconfirmed: (candidate: UnconfirmedFinding) => void = () => {};
+  protected reordered: UnconfirmedFinding | null = null;
   /** Set once the feed itself has done what the clean run does not. */
   protected hasFedOtherwise = false;
   protected isFeeding = false;
 
   constructor(
-    readonly bed: TestBed,
+    readonly harness: Harness,
     readonly schedule: Schedule,
     readonly context: PlayContext,
   ) {}
 
-  abstract play(): Promise<'same' | Suspicion>;
+  abstract play(): Promise<'same' | UnconfirmedFinding>;
 
   get hasFired(): boolean {
     return this.hasFedOtherwise || (this.faults?.fired ?? 0) > 0;
   }
 
-  protected arm({ bed, reference, stall }: Goal, onFired = () => {}): Promise<void> {
-    this.faults = new Faults(this.schedule.faults, { bed, reference, stall, onFired, isFeeding: () => this.isFeeding });
+  protected arm({ harness, reference, stall }: Goal, onFired = () => {}): Promise<void> {
+    this.faults = new Faults(this.schedule.faults, {
+      harness,
+      reference,
+      stall,
+      onFired,
+      isFeeding: () => this.isFeeding,
+    });
     return this.faults.arm();
   }
 
   protected reach(goal: Goal, isCareful: boolean): Promise<Arrival> {
-    const reach = () => goal.reach(isCareful ? goal.reference.pace : 0, () => this.faults?.isBusy ?? false);
+    const reach = () => goal.reach(isCareful ? goal.reference.quietTime : 0, () => this.faults?.isBusy ?? false);
     return reachPatiently(goal, reach, () => this.hasFired);
   }
 
@@ -61,39 +67,44 @@ export abstract class Player {
     return this.context.restartsLate || this.schedule.kind === 'restart' || this.schedule.kind === 'process';
   }
 
-  protected async lastChance(goal: Goal, before: State): Promise<Exclude<Arrival, 'stalled'> | Suspicion> {
-    const { bed, context } = this;
+  protected async lastChance(goal: Goal, before: State): Promise<Exclude<Arrival, 'stalled'> | UnconfirmedFinding> {
+    const { harness, context } = this;
     const waiting = context.waitingAt(goal.input);
     const doubled = this.hasFired ? await doubledWork(goal, before) : null;
     if (doubled) return this.named(doubled);
     const alone = this.restartsLate ? await outwait(goal, waiting) : 'stalled';
     if (alone !== 'stalled') return alone;
     const differs = this.hasFired && (await goal.match()) === 'stalled';
-    const finding = differs ? findingOf(goal, before, await bed.state(), false) : null;
-    const end = await lastChance(goal, before, waiting, (each) => this.hasFired && this.onSuspicion(this.named(each)));
+    const finding = differs ? findingOf(goal, before, await harness.state(), false) : null;
+    const end = await lastChance(
+      goal,
+      before,
+      waiting,
+      (each) => this.hasFired && this.onUnconfirmed(this.named(each)),
+    );
     if (typeof end !== 'object') this.revived ??= finding;
-    else if (end.finding.diagnosis.name === 'stuck' && (await bed.lack()) && (await bed.hasShownTriggers()))
+    else if (end.finding.diagnosis.name === 'stuck' && (await harness.notReady()) && (await harness.hasShownTriggers()))
       throw new CannotVerify({ kind: 'sees-triggers' });
     return typeof end === 'object' ? this.named(end) : end;
   }
 
   /** A way to feed may know a better name for a difference. */
-  protected named(suspicion: Suspicion): Suspicion {
-    return suspicion;
+  protected named(candidate: UnconfirmedFinding): UnconfirmedFinding {
+    return candidate;
   }
 
   /** A state that is right may still raise a question, or have its events in another order. */
   protected async lookCloser(goal: Goal, expected: State, mindsOrder = true): Promise<void> {
-    const { bed } = this;
+    const { harness } = this;
     const { judge } = goal.reference;
-    const state = await bed.state();
+    const state = await harness.state();
     if (judge.compare(expected, state).length > 0) return;
     this.ask(judge.questions(expected, state));
     const differences = this.reordered || !mindsOrder ? [] : judge.reorderings(expected, state);
     if (differences.length === 0) return;
     const diagnosis = {
       name: 'reordered',
-      isForbidden: differences.some(({ place }) => bed.service.ordered.includes(place.name)),
+      isForbidden: differences.some(({ place }) => harness.service.ordered.includes(place.name)),
     } as const;
     const finding = { ...findingOf(goal, goal.before.state, state, false), diagnosis, differences };
     this.reordered = { finding, state, hasWaited: false, mayBeUndone: false };
@@ -106,20 +117,23 @@ export abstract class Player {
 
   /** A client sends an idempotent request until it succeeds, and any other only once. Returns whether it has. */
   protected async repeatIfMay(goal: Goal): Promise<boolean> {
-    const input = this.bed.service.input[goal.input];
+    const input = this.harness.service.input[goal.input];
     for (let left = outageAttempts; left > 0 && input && mayRepeat(input); left--) {
       await this.awaitService();
-      if (succeeded(await this.bed.feed(goal.input, true), goal)) return true;
+      if (succeeded(await this.harness.feed(goal.input, true), goal)) return true;
     }
     return false;
   }
 
   /** An outage lasts only as long as the attempts come, so they do not wait for its end. */
   protected async awaitService(): Promise<void> {
-    const { bed } = this;
+    const { harness } = this;
     const isOutage = this.schedule.faults[0]?.kind === 'outage';
-    const isRestarting = async () => (!isOutage && this.faults?.isBusy) || (await bed.lack()) !== null;
-    await bed.pause(100);
-    await bed.waitWhile(async () => (await isRestarting()) && !bed.crashLoop(), timing.hold + bed.service.startTimeout);
+    const isRestarting = async () => (!isOutage && this.faults?.isBusy) || (await harness.notReady()) !== null;
+    await harness.pause(100);
+    await harness.waitWhile(
+      async () => (await isRestarting()) && !harness.crashLoop(),
+      timing.hold + harness.service.startTimeout,
+    );
   }
 }

@@ -4,7 +4,7 @@ import type { Reference } from '../reference.js';
 import { overlaps, type Schedule } from '../schedule.js';
 import type { Priority, Turn, Turns, Wish } from '../turns.js';
 import { Controls } from './controls.js';
-import type { Suspicion } from './last-chance.js';
+import type { UnconfirmedFinding } from './last-chance.js';
 import { orderWithout } from './overlap-player.js';
 import { type Play, playSchedule } from './play-schedule.js';
 import type { RunningCopies } from './running-copies.js';
@@ -16,7 +16,7 @@ export interface How extends Wish {
   readonly priority: Priority;
   readonly restartsLate?: boolean;
   /** Comes as soon as the play differs, before the patience and the control runs. */
-  onSuspicion?(play: TimedPlay): void;
+  onUnconfirmed?(play: TimedPlay): void;
 }
 
 /** So often a play may end early to ask for other orders. Which ones it needs depends on the requests that fail in it. */
@@ -63,7 +63,7 @@ export class Plays {
     const { end, hasFired } = play;
     for (const { entry } of play.questions) this.#asked.add(entry);
     if (end === 'same') return play;
-    how.onSuspicion?.(play);
+    how.onUnconfirmed?.(play);
     if (end.finding.diagnosis.name === 'reordered') return play;
     const isHarmless = end.finding.diagnosis.name === 'stuck' ? !hasFired : await this.#needsNoFault(end);
     return isHarmless ? { ...play, end: 'same' } : play;
@@ -71,12 +71,12 @@ export class Plays {
 
   #playOnce(schedule: Schedule, how: How): Promise<TimedPlay> {
     const { reference, copies, turns } = this;
-    const { ground } = reference;
+    const { resources } = reference;
     const { priority, signal, restartsLate = false } = how;
-    const own = signal ? { ...ground, signal: AbortSignal.any([ground.signal, signal]) } : ground;
+    const own = signal ? { ...resources, signal: AbortSignal.any([resources.signal, signal]) } : resources;
     const use = async (turn: Turn) => {
-      const begun = ground.clock.now();
-      const timed = (play: Play) => ({ ...play, milliseconds: ground.clock.now() - begun });
+      const begun = resources.clock.now();
+      const timed = (play: Play) => ({ ...play, milliseconds: resources.clock.now() - begun });
       const waits: (() => number)[] = [];
       const waitingAt = (input: number) => ({
         silent: this.#silent,
@@ -91,7 +91,7 @@ export class Plays {
         ...{ reference, copies, turn, restartsLate, waitingAt, asked: this.#asked },
         fresh: priority === 'usual' ? null : own,
         endOf: this.#controls.endOf.bind(this.#controls),
-        onSuspicion: (play: Play) => how.onSuspicion?.(timed(play)),
+        onUnconfirmed: (play: Play) => how.onUnconfirmed?.(timed(play)),
       };
       try {
         return timed(await playSchedule(schedule, context));
@@ -105,7 +105,7 @@ export class Plays {
   }
 
   /** Whether a run without faults that waits as long comes to this state. A failed request may count as never sent. */
-  async #needsNoFault({ finding: { input }, state, hasWaited, mayBeUndone }: Suspicion): Promise<boolean> {
+  async #needsNoFault({ finding: { input }, state, hasWaited, mayBeUndone }: UnconfirmedFinding): Promise<boolean> {
     const controls = [
       this.#controls.after(input, hasWaited),
       ...(mayBeUndone ? [this.#controls.after(input - 1, false)] : []),

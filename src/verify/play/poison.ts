@@ -10,7 +10,7 @@ import { tablesNamed } from '../statement.js';
 import { timing } from '../timing.js';
 import { garbage } from './faults/faults.js';
 import type { Goal } from './goal.js';
-import { findingOf, mostPatiences, type Suspicion, type Waiting } from './last-chance.js';
+import { findingOf, mostPatiences, type UnconfirmedFinding, type Waiting } from './last-chance.js';
 
 export interface Poisoned {
   readonly goal: Goal;
@@ -25,19 +25,19 @@ export interface Poisoned {
 }
 
 /** Only a service that has gone on, and has done the other records, needs no patience. */
-export async function fateOf(poisoned: Poisoned, waiting: Waiting): Promise<Fate | Suspicion> {
+export async function fateOf(poisoned: Poisoned, waiting: Waiting): Promise<Fate | UnconfirmedFinding> {
   const { goal, isBusy } = poisoned;
-  const { bed } = goal;
-  const { journal, service } = bed;
-  const latest = bed.now + service.startTimeout + mostPatiences * service.patience;
+  const { harness } = goal;
+  const { journal, service } = harness;
+  const latest = harness.now + service.startTimeout + mostPatiences * service.patience;
   const end = () => Math.min(journal.activeAt, latest) + goal.stall + Math.max(timing.stall, service.patience);
   let rests = false;
-  for (; ; await bed.pause(rests ? 250 : undefined)) {
-    const state = await bed.state();
-    if (isBusy() || (journal.idleFor < goal.stall && bed.now < latest)) continue;
+  for (; ; await harness.pause(rests ? 250 : undefined)) {
+    const state = await harness.state();
+    if (isBusy() || (journal.idleFor < goal.stall && harness.now < latest)) continue;
     const fate = judged(poisoned, state);
     const hasGoneOn = 'name' in fate && fate.name !== 'blocks';
-    if (hasGoneOn || bed.now >= end()) return fate;
+    if (hasGoneOn || harness.now >= end()) return fate;
     if (!rests) waiting.rests(end);
     rests = true;
   }
@@ -57,8 +57,11 @@ function withoutParked(judge: Judge, state: State, expected: State): State {
   };
 }
 
-function judged({ goal, feed, poison, expected, before, lastHitAt }: Poisoned, state: State): Fate | Suspicion {
-  const { bed, reference } = goal;
+function judged(
+  { goal, feed, poison, expected, before, lastHitAt }: Poisoned,
+  state: State,
+): Fate | UnconfirmedFinding {
+  const { harness, reference } = goal;
   const { judge } = reference;
   const differences = judge.compare(expected, state);
   const inboxes = judge.roles.tablesOf('inbox');
@@ -71,16 +74,16 @@ function judged({ goal, feed, poison, expected, before, lastHitAt }: Poisoned, s
     changed.length > 0 ? judge.diagnose({ before, expected, found: withoutParked(judge, state, expected) }).name : null;
   const missing = differences.filter(({ kind, count }) => kind === 'missing' && count.found < count.expected);
   const copies = differences.filter((each) => each.kind === 'extra' && each.isCopy && isOfOthers(each));
-  const suspicion = (diagnosis: Diagnosis, shown: readonly Difference[]): Suspicion => {
+  const candidate = (diagnosis: Diagnosis, shown: readonly Difference[]): UnconfirmedFinding => {
     const finding = { ...findingOf(goal, before, state, false), diagnosis, differences: shown, mayIgnore: [] };
     return { finding, state, hasWaited: true, mayBeUndone: false };
   };
   if (copies.length > 0 || (way === 'doubled' && poison.kind === 'refusal'))
-    return suspicion({ name: 'doubled' }, [...copies, ...changed]);
+    return candidate({ name: 'doubled' }, [...copies, ...changed]);
   const lacksWork = missing.length > 0 || way === 'lost';
   // The offsets may be ahead of the work, or may be kept elsewhere, so that the group always has a lag.
-  const isWaiting = lastHitAt() > bed.journal.activeAt + goal.stall || bed.journal.kafka.lags().length > 0;
-  if (bed.crashLoop() || goal.lags().length > 0 || (lacksWork && isWaiting)) return { name: 'blocks' };
+  const isWaiting = lastHitAt() > harness.journal.activeAt + goal.stall || harness.journal.kafka.lags().length > 0;
+  if (harness.crashLoop() || goal.lags().length > 0 || (lacksWork && isWaiting)) return { name: 'blocks' };
   const kept = differences.filter((each) => each.kind === 'extra' || (each.kind === 'changed' && isInInbox(each)));
   if (!lacksWork) {
     const hasIt = ({ item }: Difference) => item.some(([, text]) => text?.includes(garbage.value));
@@ -90,10 +93,10 @@ function judged({ goal, feed, poison, expected, before, lastHitAt }: Poisoned, s
   }
   const others = feed.inputs.filter((input) => poison.kind === 'garbage' || input !== poison.input);
   const values = others
-    .flatMap((input) => ownValuesOf(bed.service, input))
+    .flatMap((input) => ownValuesOf(harness.service, input))
     .filter((each) => Number.isNaN(Number(each)));
   const forms = values.flatMap((value) => [value, Buffer.from(value).toString('hex')]);
   const holder = kept.find(({ item }) => item.some(([, text]) => forms.some((value) => text?.includes(value))));
   if (kept.some((each) => each.kind === 'changed') || (holder && isInInbox(holder))) return { name: 'blocks' };
-  return suspicion(holder ? { name: 'parked', place: holder.place } : { name: 'lost' }, [...missing, ...changed]);
+  return candidate(holder ? { name: 'parked', place: holder.place } : { name: 'lost' }, [...missing, ...changed]);
 }

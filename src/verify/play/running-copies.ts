@@ -1,8 +1,8 @@
 // A start of a JVM costs more than a whole schedule. So a copy that has passed one serves the next.
 
-import type { Ground } from '../bed/servers.js';
-import { TestBed } from '../bed/test-bed.js';
 import type { KeptRows } from '../database/kept-rows.js';
+import { Harness } from '../harness/harness.js';
+import type { SharedResources } from '../harness/servers.js';
 import type { Reference } from '../reference.js';
 import type { VerifyOptions } from '../result.js';
 import type { State } from '../state.js';
@@ -12,7 +12,7 @@ import { Goal, NeedsFreshStart, succeeded } from './goal.js';
 import { startLikeCleanRun } from './without-fault.js';
 
 interface Running {
-  readonly bed: TestBed;
+  readonly harness: Harness;
   /** As they were before its first input. */
   readonly rows: KeptRows;
   readonly hadCommitted: (group: string, topic: string) => boolean;
@@ -20,7 +20,7 @@ interface Running {
 
 /** How a schedule uses a copy that is where the clean run began. */
 export interface Use<Result> {
-  play(bed: TestBed, start: State): Promise<Result>;
+  play(harness: Harness, start: State): Promise<Result>;
   /** Only such a result counts from a copy that was not fresh, and only its copy is kept. */
   isPlainPass(result: Result): boolean;
 }
@@ -32,10 +32,10 @@ const mostMisses = 6;
  * Sequences and offsets go on in a running copy, so the clean run that began with higher ones must have agreed. A
  * service that runs alone may have state that we cannot put back.
  */
-export function mayReuse({ ground, plays, mayShift }: Reference, reuse: VerifyOptions['reuse']): boolean {
+export function mayReuse({ resources, plays, mayShift }: Reference, reuse: VerifyOptions['reuse']): boolean {
   const isSlow = plays.every(({ startMilliseconds }) => startMilliseconds >= timing.slowStart);
   const isWanted = reuse === undefined ? isSlow : reuse;
-  return isWanted && mayShift && ground.service.parallel && ground.realKafka === null;
+  return isWanted && mayShift && resources.service.parallel && resources.realKafka === null;
 }
 
 /** Hands out copies of the service: one that runs already if there is one, and else a fresh one. */
@@ -52,49 +52,49 @@ export class RunningCopies {
     private keeps: boolean,
   ) {}
 
-  /** With `fresh`, the copy is a new one. If that ground is not the run's, it can be ended alone, and is not kept. */
-  async use<Result>(turn: Turn, use: Use<Result>, fresh: Ground | null): Promise<Result> {
+  /** With `fresh`, the copy is a new one. If those resources are not the run's, it can be ended alone, and is not kept. */
+  async use<Result>(turn: Turn, use: Use<Result>, fresh: SharedResources | null): Promise<Result> {
     const running = fresh ? undefined : this.#idle.shift();
     const result = running && (await this.#again(running, turn, use));
     if (result) return result.value;
     // Fixed ports leave room for only one copy.
     if (turn.isSole) await this.close();
-    const { ground, judge, habits } = this.reference;
-    const bed = new TestBed(fresh ?? ground, judge, habits);
+    const { resources, judge, subscriptions } = this.reference;
+    const harness = new Harness(fresh ?? resources, judge, subscriptions);
     let kept: Running | null = null;
     try {
-      return await bed.run(async () => {
-        await bed.open();
-        const start = await startLikeCleanRun(bed, this.reference, turn);
-        const made = this.keeps && bed.ground === ground ? await runningOf(bed) : null;
-        const value = await use.play(bed, start);
+      return await harness.run(async () => {
+        await harness.open();
+        const start = await startLikeCleanRun(harness, this.reference, turn);
+        const made = this.keeps && harness.resources === resources ? await runningOf(harness) : null;
+        const value = await use.play(harness, start);
         if (use.isPlainPass(value)) kept = made;
         return value;
       });
     } finally {
-      await (kept ? this.#keep(kept) : bed.close());
+      await (kept ? this.#keep(kept) : harness.close());
     }
   }
 
   /** For a run that others are held against. */
   useOnce<Result>(turn: Turn, play: Use<Result>['play']): Promise<Result> {
-    return this.use(turn, { play, isPlainPass: () => false }, this.reference.ground);
+    return this.use(turn, { play, isPlainPass: () => false }, this.reference.resources);
   }
 
   async close(): Promise<void> {
-    await Promise.all(this.#idle.splice(0).map(({ bed }) => bed.close()));
+    await Promise.all(this.#idle.splice(0).map(({ harness }) => harness.close()));
   }
 
   async #keep(running: Running): Promise<void> {
-    if (this.keeps && !running.bed.ground.signal.aborted) this.#idle.push(running);
-    else await running.bed.close();
+    if (this.keeps && !running.harness.resources.signal.aborted) this.#idle.push(running);
+    else await running.harness.close();
   }
 
   /** Null if it does not count. Whatever has gone wrong, a fresh copy will meet it again if it is real. */
   async #again<Result>(running: Running, turn: Turn, use: Use<Result>): Promise<{ value: Result } | null> {
     await turn.starting(async () => {});
     this.#forgets ??= this.#rehearse(running).catch(() => false);
-    const play = async () => ({ value: await use.play(running.bed, await this.#rewind(running)) });
+    const play = async () => ({ value: await use.play(running.harness, await this.#rewind(running)) });
     const result = (await this.#forgets) ? await play().catch(() => null) : null;
     if (result && use.isPlainPass(result.value)) {
       this.reuses++;
@@ -102,17 +102,17 @@ export class RunningCopies {
       return result;
     }
     if (!(await this.#forgets) || ++this.#misses > mostMisses + this.reuses) this.keeps = false;
-    await Promise.all([running.bed.close(), this.keeps || this.close()]);
+    await Promise.all([running.harness.close(), this.keeps || this.close()]);
     return null;
   }
 
   async #rehearse(running: Running): Promise<boolean> {
-    const { bed } = running;
+    const { harness } = running;
     await this.#rewind(running);
-    for (const input of bed.service.input.keys()) {
-      const goal = new Goal(bed, this.reference, input);
-      if (!succeeded(await bed.feed(input), goal)) return false;
-      await goal.reach(input === bed.service.input.length - 1 ? this.reference.pace : 0);
+    for (const input of harness.service.input.keys()) {
+      const goal = new Goal(harness, this.reference, input);
+      if (!succeeded(await harness.feed(input), goal)) return false;
+      await goal.reach(input === harness.service.input.length - 1 ? this.reference.quietTime : 0);
     }
     return true;
   }
@@ -121,26 +121,26 @@ export class RunningCopies {
    * A group that began without a committed offset has none again, so a kill still shows where it would begin.
    * @throws NeedsFreshStart
    */
-  async #rewind({ bed, rows, hadCommitted }: Running): Promise<State> {
-    const { journal, servers } = bed;
-    const start = new Goal(bed, this.reference, -1);
-    bed.isReused = true;
-    if (bed.second) await bed.stopSecondCopy();
-    await bed.waitWhile(async () => (await bed.lack()) !== null, start.stall);
+  async #rewind({ harness, rows, hadCommitted }: Running): Promise<State> {
+    const { journal, servers } = harness;
+    const start = new Goal(harness, this.reference, -1);
+    harness.isReused = true;
+    if (harness.second) await harness.stopSecondCopy();
+    await harness.waitWhile(async () => (await harness.notReady()) !== null, start.stall);
     const isPending = journal.kafka.hasOpenTransaction || journal.kafka.lags().some(({ isFetched }) => !isFetched);
     if (isPending || (await servers.database?.restoreRows(rows)) === false) throw new NeedsFreshStart();
     servers.forget(hadCommitted);
     journal.clear();
     await start.reach(0);
-    return bed.state();
+    return harness.state();
   }
 }
 
-async function runningOf(bed: TestBed): Promise<Running | null> {
-  const { kafka } = bed.journal;
-  const rows = bed.servers.database ? await bed.servers.database.keepRows() : [];
+async function runningOf(harness: Harness): Promise<Running | null> {
+  const { kafka } = harness.journal;
+  const rows = harness.servers.database ? await harness.servers.database.keepRows() : [];
   const committed = kafka.readers().filter(({ group, topic }) => kafka.hasCommitted(group, topic));
   const hadCommitted = (group: string, topic: string) =>
     committed.some((each) => each.group === group && each.topic === topic);
-  return rows && { bed, rows, hadCommitted };
+  return rows && { harness, rows, hadCommitted };
 }

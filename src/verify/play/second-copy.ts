@@ -1,5 +1,5 @@
-import { acceptsConnections } from '../bed/http-input.js';
-import type { TestBed } from '../bed/test-bed.js';
+import type { Harness } from '../harness/harness.js';
+import { acceptsConnections } from '../harness/http-input.js';
 import type { Reference } from '../reference.js';
 
 /**
@@ -7,30 +7,31 @@ import type { Reference } from '../reference.js';
  * them. A copy that waits to become the leader does neither, and stays. One that exits is removed.
  */
 export async function addSecondCopy(
-  bed: TestBed,
-  { plays, habits }: Reference,
+  harness: Harness,
+  { plays, subscriptions }: Reference,
   stall: number,
   until: 'is-in' | 'has-asked',
 ) {
-  const { servers, journal, service } = bed;
+  const { servers, journal, service } = harness;
   const [members, exits] = [servers.members, journal.exits.length];
-  await bed.startSecondCopy(false);
+  await harness.startSecondCopy(false);
   const hasExited = () => journal.exits.length > exits;
   const hasJoined = () =>
     until === 'has-asked'
       ? servers.members > members
-      : servers.members >= 2 * members && habits.readers.every(({ group }) => journal.kafka.isStable(group));
+      : servers.members >= 2 * members && subscriptions.readers.every(({ group }) => journal.kafka.isStable(group));
   const listens = async () => {
     for (const input of until === 'is-in' ? service.input : [])
-      if (input.kind === 'http' && bed.second && !(await acceptsConnections(bed.second.copy, input.to))) return false;
+      if (input.kind === 'http' && harness.second && !(await acceptsConnections(harness.second.copy, input.to)))
+        return false;
     return true;
   };
   const longestStart = 2 * Math.max(...plays.map(({ startMilliseconds }) => startMilliseconds));
   const limit = journal.watched + longestStart + 3 * stall;
-  await bed.waitWhile(
+  await harness.waitWhile(
     async () => !hasExited() && journal.watched < limit && !(hasJoined() && (await listens())),
     service.startTimeout,
   );
-  if (hasExited()) await bed.stopSecondCopy();
+  if (hasExited()) await harness.stopSecondCopy();
   journal.active();
 }

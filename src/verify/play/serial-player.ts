@@ -1,8 +1,8 @@
-import type { TestBed } from '../bed/test-bed.js';
+import type { Harness } from '../harness/harness.js';
 import { kindOf, mayRepeat } from '../inputs.js';
 import { inputOf, type Schedule } from '../schedule.js';
 import { type Arrival, Goal, succeeded } from './goal.js';
-import { findingOf, type Suspicion } from './last-chance.js';
+import { findingOf, type UnconfirmedFinding } from './last-chance.js';
 import { type PlayContext, Player } from './player.js';
 
 /** An input that came early has got another answer, so the order of the inputs matters to this service. */
@@ -11,47 +11,47 @@ export class FedTooEarly extends Error {}
 /** Feeds one input at a time. The service must reach each checkpoint of the clean run. */
 export class SerialPlayer extends Player {
   constructor(
-    bed: TestBed,
+    harness: Harness,
     schedule: Schedule,
     context: PlayContext,
     readonly feedsAhead: boolean,
   ) {
-    super(bed, schedule, context);
+    super(harness, schedule, context);
   }
 
-  async play(): Promise<'same' | Suspicion> {
-    const { bed, schedule } = this;
+  async play(): Promise<'same' | UnconfirmedFinding> {
+    const { harness, schedule } = this;
     const { reference } = this.context;
     const [fault] = schedule.faults;
-    for (let index = 0; index < bed.service.input.length; index++) {
-      let goal = new Goal(bed, reference, index);
-      const input = bed.service.input[index];
+    for (let index = 0; index < harness.service.input.length; index++) {
+      let goal = new Goal(harness, reference, index);
+      const input = harness.service.input[index];
       const repeats = schedule.feed.way === 'twice' && input !== undefined && mayRepeat(input);
       const isFaulted = fault !== undefined && inputOf(fault) === index;
       if (isFaulted) await this.arm(goal);
       if (this.hasFired && schedule.kind === 'restart') await this.#awaitListener();
-      goal.mayBeUndone = !succeeded(await bed.feed(index), goal) && !(await this.repeatIfMay(goal));
-      const isLast = index === bed.service.input.length - 1;
+      goal.mayBeUndone = !succeeded(await harness.feed(index), goal) && !(await this.repeatIfMay(goal));
+      const isLast = index === harness.service.input.length - 1;
       // A restart that cuts off the reply to the last COMMIT sets off a retry, which may hide a dead connection.
       const mustRest = schedule.kind === 'restart' && fault !== undefined && inputOf(fault) === index + 1;
       let arrival = await this.reach(goal, isFaulted || isLast || mustRest);
       if (repeats && arrival === 'handled') {
         this.hasFedOtherwise = true;
-        bed.journal.news.begin(bed.first.copy);
-        await bed.feed(index, true);
+        harness.journal.news.begin(harness.first.copy);
+        await harness.feed(index, true);
         arrival = await this.reach(goal, true);
       }
       if (arrival === 'undone' && (schedule.kind === 'statement' || schedule.kind === 'restart'))
         arrival = await this.#insist(goal);
       const { before } = goal;
       if (arrival === 'stalled' && this.hasFired && this.#mayFeedAhead(goal)) {
-        goal = new Goal(bed, reference, ++index);
-        if (!succeeded(await bed.feed(index), goal)) throw new FedTooEarly();
+        goal = new Goal(harness, reference, ++index);
+        if (!succeeded(await harness.feed(index), goal)) throw new FedTooEarly();
         arrival = await this.reach(goal, true);
       }
       const end = arrival === 'stalled' ? await this.lastChance(goal, before.state) : arrival;
       if (typeof end === 'object') return end;
-      if (this.hasFired && (isFaulted || repeats || index === bed.service.input.length - 1))
+      if (this.hasFired && (isFaulted || repeats || index === harness.service.input.length - 1))
         await this.lookCloser(goal, (end === 'handled' ? goal.after : goal.before).state);
       if (this.faults && !this.hasFired) break;
       // The later inputs may build on a request that has not happened.
@@ -62,8 +62,11 @@ export class SerialPlayer extends Player {
 
   /** A process may have exited with its connections. */
   #awaitListener(): Promise<void> {
-    const { bed } = this;
-    return bed.waitWhile(async () => !this.faults?.isBusy && (await bed.lack()) !== null, bed.service.startTimeout);
+    const { harness } = this;
+    return harness.waitWhile(
+      async () => !this.faults?.isBusy && (await harness.notReady()) !== null,
+      harness.service.startTimeout,
+    );
   }
 
   /**
@@ -71,18 +74,18 @@ export class SerialPlayer extends Player {
    * restart helps, that is noted.
    */
   async #insist(goal: Goal): Promise<Arrival> {
-    const { bed } = this;
-    const end = bed.now + (this.restartsLate ? bed.service.patience : goal.stall);
+    const { harness } = this;
+    const end = harness.now + (this.restartsLate ? harness.service.patience : goal.stall);
     const again = async () => {
       await this.awaitService();
-      goal.mayBeUndone = !succeeded(await bed.feed(goal.input, true), goal);
+      goal.mayBeUndone = !succeeded(await harness.feed(goal.input, true), goal);
       return this.reach(goal, true);
     };
     let arrival = await again();
-    while (arrival === 'undone' && bed.now < end) arrival = await again();
+    while (arrival === 'undone' && harness.now < end) arrival = await again();
     if (arrival !== 'undone') return arrival;
-    const finding = findingOf(goal, goal.before.state, await bed.state(), false);
-    await bed.restart('stopped');
+    const finding = findingOf(goal, goal.before.state, await harness.state(), false);
+    await harness.restart('stopped');
     arrival = await again();
     if (arrival === 'handled') this.revived ??= finding;
     return arrival;
@@ -93,13 +96,14 @@ export class SerialPlayer extends Player {
    * restart brings the first again. It may come early only where Kafka keeps the two in order.
    */
   #mayFeedAhead(goal: Goal): boolean {
-    const { bed } = this;
-    const [input, next] = bed.service.input.slice(goal.input);
+    const { harness } = this;
+    const [input, next] = harness.service.input.slice(goal.input);
     const lags = goal.lags();
     if (!this.feedsAhead || goal.mayBeUndone || lags.length === 0 || !input || !next || kindOf(input) !== kindOf(next))
       return false;
-    if (input.kind === 'send' && next.kind === 'send' && bed.partitionOf(input) !== bed.partitionOf(next)) return false;
+    if (input.kind === 'send' && next.kind === 'send' && harness.partitionOf(input) !== harness.partitionOf(next))
+      return false;
     const isInputTopic = (topic: string) => input.kind === 'send' && input.topic === topic;
-    return lags.every(({ topic }) => isInputTopic(topic) || bed.journal.kafka.partitionsOf(topic) === 1);
+    return lags.every(({ topic }) => isInputTopic(topic) || harness.journal.kafka.partitionsOf(topic) === 1);
   }
 }

@@ -4,7 +4,7 @@ import { attack } from '../../../src/app/challenge/attack.js';
 import type { Texts } from '../../../src/app/challenge/mended.js';
 import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
-import { runBranch } from '../../../src/engine/run.js';
+import { runBranch } from '../../../src/simulator/engine/run.js';
 import { root } from '../../project/docs/pages.js';
 import { openServer } from '../../support/server.js';
 import { slow } from '../../support/slow.js';

@@ -5,8 +5,8 @@ import { keep } from '../../../src/app/lab/keep.js';
 import { play } from '../../../src/app/lab/play.js';
 import { query } from '../../../src/app/lab/query.js';
 import type { Edit, RunSpec } from '../../../src/app/lab/run-spec.js';
-import { present } from '../../../src/base/assert.js';
-import { readEdits } from '../../../src/stepping/edit.js';
+import { present } from '../../../src/common/base/assert.js';
+import { readEdits } from '../../../src/simulator/stepping/edit.js';
 import { bundledText } from '../../support/bundled.js';
 import { openServer } from '../../support/server.js';
 

@@ -3,7 +3,7 @@ import { isPair, isScalar, isSeq, parseDocument, type Scalar, visit } from 'yaml
 import { catalogue } from '../../../src/app/catalogue.js';
 import { complete } from '../../../src/app/lab/complete.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
-import type { Language } from '../../../src/model/text.js';
+import type { Language } from '../../../src/common/model/text.js';
 
 const setup = `
 databases:

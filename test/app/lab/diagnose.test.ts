@@ -3,7 +3,7 @@ import { diagnose } from '../../../src/app/lab/diagnose.js';
 import { diagnoseRun } from '../../../src/app/lab/diagnose-run.js';
 import { play } from '../../../src/app/lab/play.js';
 import type { TextProblem } from '../../../src/app/lab/text-problem.js';
-import { normalizeSource } from '../../../src/scenario/yaml/normalize-source.js';
+import { normalizeSource } from '../../../src/common/yaml/normalize-source.js';
 import { openServer } from '../../support/server.js';
 
 const server = openServer();

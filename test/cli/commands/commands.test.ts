@@ -8,7 +8,8 @@ import { bin, cli, ended, inFolder, program, shell } from '../../support/cli.js'
 import { smallWorld } from '../../support/play.js';
 import { slow } from '../../support/slow.js';
 
-const transcript = (name: string) => readFileSync(new URL(`../../report/transcripts/${name}`, import.meta.url), 'utf8');
+const transcript = (name: string) =>
+  readFileSync(new URL(`../../output/report/transcripts/${name}`, import.meta.url), 'utf8');
 
 describe('run', () => {
   test('prints the transcript of duplicate-900 and exits with 0', async () => {
@@ -383,8 +384,8 @@ slow.describe('a package whose data directory is damaged', () => {
         recursive: true,
         filter: (source) => !source.endsWith('.tar'),
       });
-      const archive = readdirSync(new URL('dist/postgres', root)).find((name) => name.endsWith('.tar')) ?? '';
-      writeFileSync(join(folder, 'dist/postgres', archive), 'no tar');
+      const archive = readdirSync(new URL('dist/servers/postgres', root)).find((name) => name.endsWith('.tar')) ?? '';
+      writeFileSync(join(folder, 'dist/servers/postgres', archive), 'no tar');
       symlinkSync(new URL('node_modules', root), join(folder, 'node_modules'));
       const { code, out, err } = await ended(
         spawn(process.execPath, [join(folder, 'bin/inbox-sim.js'), 'run', 'duplicate-900'], {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { filesBeside, readScenario } from '../../../src/app/scenario-files.js';
-import { limits } from '../../../src/base/limits.js';
+import { limits } from '../../../src/common/base/limits.js';
 import { cli } from '../../support/cli.js';
 
 const sql = 'CREATE TABLE a(b text)';

@@ -3,8 +3,8 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
-import { generateScenarioYaml } from '../../../src/scenario/generate/scenario-yaml.js';
-import { loadScenario } from '../../../src/scenario/load.js';
+import { generateScenarioYaml } from '../../../src/simulator/scenario/generate/scenario-yaml.js';
+import { loadScenario } from '../../../src/simulator/scenario/load.js';
 import { cli, inFolder } from '../../support/cli.js';
 
 const common = `databases: {shop: {schema: ./db}}

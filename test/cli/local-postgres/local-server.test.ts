@@ -36,7 +36,7 @@ test("a run prints the same, even if the environment describes the user's own se
     const { code, out, err } = await cli(['run', 'duplicate-900', ...local], { env: { ...env, ...own } });
     expect([code, err, left()]).toEqual([0, '', []]);
     expect(out.replace(/on PostgreSQL .*\n/, '')).toBe(
-      readFileSync('test/report/transcripts/duplicate-900.en.txt', 'utf8').replace(
+      readFileSync('test/output/report/transcripts/duplicate-900.en.txt', 'utf8').replace(
         /^ +inbox-sim .*/gm,
         '$& --postgres local',
       ),

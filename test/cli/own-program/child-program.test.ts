@@ -7,9 +7,9 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { childProgram } from '../../../src/cli/own-program/child-program.js';
 import { programEnvironment, recordLine } from '../../../src/cli/own-program/contract.js';
 import { WatchedHost } from '../../../src/cli/own-program/watched-host.js';
-import type { HostSession, SqlHost } from '../../../src/model/own-program.js';
-import { programFailureText } from '../../../src/wording/program-failure.js';
-import { wordings } from '../../../src/wording/wordings.js';
+import type { HostSession, SqlHost } from '../../../src/common/model/own-program.js';
+import { programFailureText } from '../../../src/output/wording/program-failure.js';
+import { wordings } from '../../../src/output/wording/wordings.js';
 
 const record = { topic: 't', partition: 1, offset: 0, key: 'k', value: '{}' };
 const host: SqlHost = { database: 'history', connect: () => expect.unreachable() };

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Ajv } from 'ajv';
 import { describe, expect, test } from 'vitest';
-import { traceSchema } from '../../../src/document/document-schema.js';
+import { traceSchema } from '../../../src/output/json-trace/document-schema.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { SimulatedTerminal } from '../../support/terminal.js';
 

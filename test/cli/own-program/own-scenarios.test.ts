@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { shellWord } from '../../../src/text/visible.js';
+import { shellWord } from '../../../src/common/text/visible.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { slow } from '../../support/slow.js';
 

@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { overallVerdict } from '../../../src/engine/run.js';
-import { traceDocument } from '../../../src/report/json-trace.js';
-import { renderSnapshot } from '../../../src/stored/snapshot/snapshot.js';
+import { traceDocument } from '../../../src/output/report/json-trace.js';
+import { renderSnapshot } from '../../../src/output/stored/snapshot/snapshot.js';
+import { overallVerdict } from '../../../src/simulator/engine/run.js';
 import { expectPicturesToFit } from '../../support/picture.js';
 import { played } from '../../support/played.js';
 import { openServer } from '../../support/server.js';

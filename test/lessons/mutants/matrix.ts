@@ -1,8 +1,8 @@
-import { type Run, runBranch } from '../../../src/engine/run.js';
-import type { CachingServerPool } from '../../../src/explore/reply-cache/caching-server-pool.js';
-import type { Program, ProgramVariant } from '../../../src/programs/program.js';
-import { programs } from '../../../src/programs/registry.js';
-import type { Scenario } from '../../../src/scenario/scenario.js';
+import { type Run, runBranch } from '../../../src/simulator/engine/run.js';
+import type { CachingServerPool } from '../../../src/simulator/explore/reply-cache/caching-server-pool.js';
+import type { Program, ProgramVariant } from '../../../src/simulator/programs/program.js';
+import { programs } from '../../../src/simulator/programs/registry.js';
+import type { Scenario } from '../../../src/simulator/scenario/scenario.js';
 
 /** The violated invariants by place. A place is a scenario, with its branch if it has branches. */
 export type Violations = ReadonlyMap<string, readonly string[]>;

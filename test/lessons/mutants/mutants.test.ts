@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { limits } from '../../../src/base/limits.js';
-import { CachingServerPool } from '../../../src/explore/reply-cache/caching-server-pool.js';
-import { programs } from '../../../src/programs/registry.js';
-import { runFindings } from '../../../src/stored/problems/run-findings.js';
-import { wordings } from '../../../src/wording/wordings.js';
+import { limits } from '../../../src/common/base/limits.js';
+import { runFindings } from '../../../src/output/stored/problems/run-findings.js';
+import { wordings } from '../../../src/output/wording/wordings.js';
+import { CachingServerPool } from '../../../src/simulator/explore/reply-cache/caching-server-pool.js';
+import { programs } from '../../../src/simulator/programs/registry.js';
 import { bundledScenario, bundledScenarios } from '../../support/bundled.js';
 import { openServer } from '../../support/server.js';
 import { slow } from '../../support/slow.js';

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { limits } from '../../../src/base/limits.js';
-import { overallVerdict } from '../../../src/engine/run.js';
-import type { DatabaseServer } from '../../../src/postgres/database.js';
-import { runFindings } from '../../../src/stored/problems/run-findings.js';
-import { playScenario } from '../../../src/suite/play.js';
-import { wordings } from '../../../src/wording/wordings.js';
+import { limits } from '../../../src/common/base/limits.js';
+import { runFindings } from '../../../src/output/stored/problems/run-findings.js';
+import { wordings } from '../../../src/output/wording/wordings.js';
+import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
+import { overallVerdict } from '../../../src/simulator/engine/run.js';
+import { playScenario } from '../../../src/simulator/suite/play.js';
 import { openSharedServer } from '../../support/embedded-server.js';
 import { casesIn } from '../../support/suite.js';
 

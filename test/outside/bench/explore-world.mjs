@@ -1,12 +1,12 @@
 // Explores one world and prints the counts as JSON: `node explore-world.mjs CONSUMERS EVENTS CRASHES SECONDS [naive]`.
 // `naive` plays every schedule to its end on PGlite.
 
-import { prepareSetup } from '../../../dist/explore/free-run/setup.js';
-import { CachingServer } from '../../../dist/explore/reply-cache/caching-server.js';
-import { Explorer } from '../../../dist/explore/search/explorer.js';
-import { endsOf } from '../../../dist/explore/search/state-graph.js';
-import { PgliteServer } from '../../../dist/postgres/pglite/pglite-server.js';
-import { loadScenario } from '../../../dist/scenario/load.js';
+import { PgliteServer } from '../../../dist/servers/postgres/pglite/pglite-server.js';
+import { prepareSetup } from '../../../dist/simulator/explore/free-run/setup.js';
+import { CachingServer } from '../../../dist/simulator/explore/reply-cache/caching-server.js';
+import { Explorer } from '../../../dist/simulator/explore/search/explorer.js';
+import { endsOf } from '../../../dist/simulator/explore/search/state-graph.js';
+import { loadScenario } from '../../../dist/simulator/scenario/load.js';
 
 const [consumers, events, crashes, seconds] = process.argv.slice(2, 6).map(Number);
 const numbers = Array.from({ length: events }, (_, index) => index + 1);

@@ -4,12 +4,12 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { defaultFaults } from '../../../dist/app/explore-defaults.js';
 import { childProgram } from '../../../dist/cli/own-program/child-program.js';
-import { startRun } from '../../../dist/explore/free-run/setup.js';
-import { setupWithPrograms } from '../../../dist/explore/stateless/program-setup.js';
-import { StatelessSearch } from '../../../dist/explore/stateless/stateless-search.js';
-import { PgliteServer } from '../../../dist/postgres/pglite/pglite-server.js';
-import { builtInSchemas } from '../../../dist/programs/schemas.js';
-import { loadScenario } from '../../../dist/scenario/load.js';
+import { PgliteServer } from '../../../dist/servers/postgres/pglite/pglite-server.js';
+import { startRun } from '../../../dist/simulator/explore/free-run/setup.js';
+import { setupWithPrograms } from '../../../dist/simulator/explore/stateless/program-setup.js';
+import { StatelessSearch } from '../../../dist/simulator/explore/stateless/stateless-search.js';
+import { builtInSchemas } from '../../../dist/simulator/programs/schemas.js';
+import { loadScenario } from '../../../dist/simulator/scenario/load.js';
 import { median, pathOf, timed } from './process.mjs';
 import { goCommand, nodeCommand } from './programs.mjs';
 

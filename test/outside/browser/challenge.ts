@@ -1,7 +1,7 @@
 // Operates the page of a challenge as a student does.
 
 import type { Locator, Page } from 'playwright-core';
-import type { Move } from '../../../src/scenario/challenge.js';
+import type { Move } from '../../../src/simulator/scenario/challenge.js';
 
 export const readers = {
   laptop: { viewport: { width: 1366, height: 768 } },

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { challengesOf, lessonsOf } from '../../../src/course/course.js';
-import { bundledCourse } from '../../../src/course/current-course.js';
+import { challengesOf, lessonsOf } from '../../../src/simulator/course/course.js';
+import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
 import { startOpen } from './files.js';
 import { Player } from './player.js';

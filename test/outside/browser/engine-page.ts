@@ -9,7 +9,7 @@ import { buildSync } from 'esbuild';
 import type { Frame, Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
 import type { ArgsOf } from '../../../src/app/lab/methods.js';
-import type { Language } from '../../../src/model/text.js';
+import type { Language } from '../../../src/common/model/text.js';
 import type { LabClient, LabStatus } from '../../../src/page/lab/client/client.js';
 import { engineLabels } from '../../../src/page/lab/client/labels.js';
 import type { EndReason } from '../../../src/page/lab/worker/messages.js';

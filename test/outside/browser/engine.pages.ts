@@ -2,7 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { extensionBundles } from '../../../src/postgres/sql/extensions.js';
+import { extensionBundles } from '../../../src/servers/postgres/sql/extensions.js';
 import { axeFindings, useBrowser } from './browser.js';
 import {
   allowConsoleErrors,

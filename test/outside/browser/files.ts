@@ -14,8 +14,8 @@ import { currentCourseSite } from '../../../src/app/course-site.js';
 import { labAssets } from '../../../src/cli/commands/pages/lab-assets.js';
 import { serveSite } from '../../../src/cli/commands/pages/site-server.js';
 import { startEngine } from '../../../src/cli/engine.js';
-import type { TraceDocument } from '../../../src/document/document.js';
-import type { Site } from '../../../src/report/html/site.js';
+import type { TraceDocument } from '../../../src/output/json-trace/document.js';
+import type { Site } from '../../../src/output/report/html/site.js';
 import { bin, cli, ended } from '../../support/cli.js';
 
 export function tempFolder(): string {

@@ -2,8 +2,8 @@
 
 import type { FrameLocator, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import type { TraceDocument } from '../../../src/document/document.js';
-import { picturesOf } from '../../../src/document/pictures.js';
+import type { TraceDocument } from '../../../src/output/json-trace/document.js';
+import { picturesOf } from '../../../src/output/json-trace/pictures.js';
 import { finalState, shownState } from './state.js';
 
 const selectors = {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { catalogue } from '../../../src/app/catalogue.js';
 import { loadSource } from '../../../src/app/lab/source.js';
 import { declaredVariants } from '../../../src/app/play-variants.js';
-import { variantsOf } from '../../../src/suite/cases.js';
+import { variantsOf } from '../../../src/simulator/suite/cases.js';
 import { cli } from '../../support/cli.js';
 import { useBrowser } from './browser.js';
 import { plainEnv, report, serveEngine } from './engine-page.js';

@@ -1,10 +1,10 @@
 import type { Page } from 'playwright-core';
 import { labAssets } from '../../../src/cli/commands/pages/lab-assets.js';
 import { writeSite } from '../../../src/cli/commands/pages/site-folder.js';
-import { lessonsOf } from '../../../src/course/course.js';
-import { bundledCourse } from '../../../src/course/current-course.js';
-import type { Language } from '../../../src/model/text.js';
-import { courseSite } from '../../../src/report/html/site.js';
+import type { Language } from '../../../src/common/model/text.js';
+import { courseSite } from '../../../src/output/report/html/site.js';
+import { lessonsOf } from '../../../src/simulator/course/course.js';
+import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import { courseFiles, traceOf } from './files.js';
 
 /** Writes a site of two lessons. Another `release` gives the laboratory's folder another name. */

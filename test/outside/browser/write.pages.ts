@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { limits } from '../../../src/base/limits.js';
+import { limits } from '../../../src/common/base/limits.js';
 import { bundledText } from '../../support/bundled.js';
 import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
 import { serveLab } from './files.js';

@@ -1,10 +1,10 @@
 // Compares the codec with Kafka's Java classes, and keeps the recordings that `npm test` uses. `-u` rewrites them.
 
 import { describe, expect, it } from 'vitest';
-import { errorReply } from '../../../src/wire/kafka/codec/error-reply.js';
-import { decodeReply, decodeRequest, type RequestHead } from '../../../src/wire/kafka/codec/frames.js';
-import { apis } from '../../../src/wire/kafka/codec/messages.js';
-import { decode, digestsOf, encode, type Sample, samplesOf } from '../../wire/kafka/codec/samples.js';
+import { errorReply } from '../../../src/servers/wire/kafka/codec/error-reply.js';
+import { decodeReply, decodeRequest, type RequestHead } from '../../../src/servers/wire/kafka/codec/frames.js';
+import { apis } from '../../../src/servers/wire/kafka/codec/messages.js';
+import { decode, digestsOf, encode, type Sample, samplesOf } from '../../servers/wire/kafka/codec/samples.js';
 import { kafkaClassPath, runJava } from './kafka-jars.mjs';
 
 const classPath = kafkaClassPath();

@@ -1,4 +1,4 @@
-// Writes src/wire/kafka/codec/generated from the message definitions in Kafka's client jar.
+// Writes src/servers/wire/kafka/codec/generated from the message definitions in Kafka's client jar.
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -30,7 +30,7 @@ const classPath = kafkaClassPath();
 const jar = classPath.split(delimiter).find((path) => /kafka-clients-[\d.]+\.jar$/.test(path));
 const [, release] = /([\d.]+)\.jar$/.exec(jar);
 const files = unzipSync(readFileSync(jar), { filter: ({ name }) => name.startsWith('common/message/') });
-const folder = join(root, 'src/wire/kafka/codec/generated');
+const folder = join(root, 'src/servers/wire/kafka/codec/generated');
 
 function jsonOf(name) {
   return JSON.parse(strFromU8(files[`common/message/${name}.json`]).replace(/^\s*\/\/.*$/gm, ''));

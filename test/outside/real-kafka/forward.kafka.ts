@@ -6,10 +6,16 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import type { Address } from '../../../src/wire/kafka/cluster.js';
-import { forwardedCluster } from '../../../src/wire/kafka/forward/forwarded-cluster.js';
-import { forwardingSuite } from '../../wire/kafka/forward/forwarding-suite.js';
-import { errorsIn, forwardingPort, KafkaUser, recordsOf, settled } from '../../wire/kafka/forward/kafka-user.js';
+import type { Address } from '../../../src/servers/wire/kafka/cluster.js';
+import { forwardedCluster } from '../../../src/servers/wire/kafka/forward/forwarded-cluster.js';
+import { forwardingSuite } from '../../servers/wire/kafka/forward/forwarding-suite.js';
+import {
+  errorsIn,
+  forwardingPort,
+  KafkaUser,
+  recordsOf,
+  settled,
+} from '../../servers/wire/kafka/forward/kafka-user.js';
 import { here, kafkaClassPath, smallJvm } from './kafka-jars.mjs';
 
 let listeners: Record<'plain' | 'sasl' | 'tls', Address>;

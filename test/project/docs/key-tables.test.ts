@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { FAULT_KINDS } from '../../../src/model/fault.js';
+import { FAULT_KINDS } from '../../../src/common/model/fault.js';
 import { missingFromTables, pagesWithTables, withCurrentTables } from './key-tables.js';
 import { readText, root } from './pages.js';
 

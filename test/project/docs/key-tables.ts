@@ -7,18 +7,18 @@
 //   <!-- settings of consumer -->         the simulated Kafka settings of a topic, broker, consumer or producer
 
 import { posix } from 'node:path';
-import { present } from '../../../src/base/assert.js';
-import { formatDuration } from '../../../src/base/time.js';
-import { type GrammarKey, grammarKeys } from '../../../src/explain/grammar-keys.js';
-import { allMeanings } from '../../../src/explain/meanings.js';
-import { explainWordings } from '../../../src/explain/terms.js';
-import { brokerSettings, topicSettings } from '../../../src/kafka/config/broker-config.js';
-import { consumerSettings, producerSettings } from '../../../src/kafka/config/client-config.js';
-import type { Settings } from '../../../src/kafka/config/settings.js';
-import { LANGUAGES, type Language } from '../../../src/model/text.js';
-import { knobText } from '../../../src/programs/knob.js';
-import { programs } from '../../../src/programs/registry.js';
-import { serviceFile } from '../../../src/service/grammar.js';
+import { present } from '../../../src/common/base/assert.js';
+import { formatDuration } from '../../../src/common/base/time.js';
+import { LANGUAGES, type Language } from '../../../src/common/model/text.js';
+import { type GrammarKey, grammarKeys } from '../../../src/output/explain/grammar-keys.js';
+import { allMeanings } from '../../../src/output/explain/meanings.js';
+import { explainWordings } from '../../../src/output/explain/terms.js';
+import { brokerSettings, topicSettings } from '../../../src/servers/kafka/config/broker-config.js';
+import { consumerSettings, producerSettings } from '../../../src/servers/kafka/config/client-config.js';
+import type { Settings } from '../../../src/servers/kafka/config/settings.js';
+import { knobText } from '../../../src/simulator/programs/knob.js';
+import { programs } from '../../../src/simulator/programs/registry.js';
+import { serviceFile } from '../../../src/verify/service-file/grammar.js';
 import { anchorOf, headingsOf, manual, readText } from './pages.js';
 
 interface Table {

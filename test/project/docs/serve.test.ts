@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { ruleOfKey } from '../../../src/cli/commands/serve/legend.js';
 import { parseRule } from '../../../src/cli/commands/serve/rule-parser.js';
-import { ruleText } from '../../../src/report/serve/rule-text.js';
-import { loadScenario } from '../../../src/scenario/load.js';
-import { maxBatchItems } from '../../../src/wire/kafka/codec/batches.js';
-import { maxRequestItems } from '../../../src/wire/kafka/codec/frames.js';
-import { forwardLimits } from '../../../src/wire/kafka/forward/forward-limits.js';
-import { portLimits } from '../../../src/wire/kafka/port-limits.js';
-import { serve } from '../../../src/wording/en/serve.js';
+import { ruleText } from '../../../src/output/report/serve/rule-text.js';
+import { serve } from '../../../src/output/wording/en/serve.js';
+import { maxBatchItems } from '../../../src/servers/wire/kafka/codec/batches.js';
+import { maxRequestItems } from '../../../src/servers/wire/kafka/codec/frames.js';
+import { forwardLimits } from '../../../src/servers/wire/kafka/forward/forward-limits.js';
+import { portLimits } from '../../../src/servers/wire/kafka/port-limits.js';
+import { loadScenario } from '../../../src/simulator/scenario/load.js';
 import { codeBlocks, readText } from './pages.js';
 
 const pages = ['docs/serve.md', 'docs/ru/serve.md'];

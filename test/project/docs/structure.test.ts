@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { INVARIANTS } from '../../../src/model/names.js';
+import { INVARIANTS } from '../../../src/common/model/names.js';
 import {
   anchorOf,
   codeBlocks,

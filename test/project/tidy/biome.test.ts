@@ -23,12 +23,12 @@ const globals = [
 const usesNode = "import 'node:fs'; use(process.argv, Buffer, setTimeout);";
 
 const samples: readonly Sample[] = [
-  ['engine/a.ts', "import type { B } from './b.js'; export type A = B[];", 'noImportCycles'],
-  ['engine/b.ts', "import type { A } from './a.js'; export type B = A[];", 'noImportCycles'],
+  ['simulator/engine/a.ts', "import type { B } from './b.js'; export type A = B[];", 'noImportCycles'],
+  ['simulator/engine/b.ts', "import type { A } from './a.js'; export type B = A[];", 'noImportCycles'],
   ['cli/c.ts', "export const d = import('./d.js');", 'noImportCycles'],
   ['cli/d.ts', "import './c.js';", 'noImportCycles'],
-  ['engine/short.ts', 'a();\n'.repeat(300), null],
-  ['engine/long.ts', 'a();\n'.repeat(301), 'noExcessiveLinesPerFile'],
+  ['simulator/engine/short.ts', 'a();\n'.repeat(300), null],
+  ['simulator/engine/long.ts', 'a();\n'.repeat(301), 'noExcessiveLinesPerFile'],
   ['page/long.tsx', 'a(<b />);\n'.repeat(301), 'noExcessiveLinesPerFile'],
   ['page/node.tsx', "import 'node:fs';", 'noRestrictedImports'],
   ['cli/log.ts', 'console.log(1);', 'noConsole'],
@@ -36,10 +36,10 @@ const samples: readonly Sample[] = [
   ['app/lazy.ts', "await import('node:fs/promises');", 'noRestrictedImports'],
   ['app/type.ts', "import type { Stats } from 'node:fs'; export type S = Stats;", 'noRestrictedImports'],
   ['app/bare.ts', "import 'fs';", 'useNodejsImportProtocol'],
-  ['app/direct.ts', "import '../platform/node/host.js';", 'noRestrictedImports'],
-  ...globals.map((name): Sample => [`engine/${name}.ts`, `use(${name});`, 'noRestrictedGlobals']),
-  ['engine/virtual.ts', 'for (const process of processes) process.alive = false;', null],
-  ['platform/node/host.ts', usesNode, null],
+  ['app/direct.ts', "import '../common/platform/node/host.js';", 'noRestrictedImports'],
+  ...globals.map((name): Sample => [`simulator/engine/${name}.ts`, `use(${name});`, 'noRestrictedGlobals']),
+  ['simulator/engine/virtual.ts', 'for (const process of processes) process.alive = false;', null],
+  ['common/platform/node/host.ts', usesNode, null],
   ['cli/main.ts', usesNode, null],
   ['build.ts', usesNode, null],
 ];

@@ -4,44 +4,51 @@ import { lineOf, type Source } from './source.js';
 /** A house rule. Each finding is a sentence that names the place and says what to do instead. */
 export type Rule = (sources: readonly Source[]) => string[];
 
-/** The ranks of docs/architecture.md. A file directly in `src` counts as a folder. */
+/** The ranks of docs/architecture.md, wing by wing. A file directly in `src` counts as a folder. */
 export const ranks: Readonly<Record<string, number>> = {
-  base: 0,
-  model: 1,
-  platform: 1,
-  trace: 2,
-  text: 2,
-  kafka: 2,
-  postgres: 2,
-  programs: 3,
-  invariants: 3,
-  wire: 3,
-  picture: 3,
-  document: 4,
-  scenario: 4,
-  engine: 5,
-  service: 5,
-  explore: 6,
-  grade: 6,
-  suite: 6,
-  stored: 6,
+  'common/base': 0,
+  'common/model': 1,
+  'common/platform': 1,
+  'common/text': 2,
+  'common/yaml': 2,
+  'servers/kafka': 3,
+  'servers/postgres': 3,
+  'servers/wire': 4,
+  'simulator/trace': 5,
+  'simulator/programs': 5,
+  'simulator/invariants': 6,
+  'simulator/scenario': 7,
+  'simulator/engine': 8,
+  'simulator/course': 8,
+  'simulator/explore': 9,
+  'simulator/grade': 9,
+  'simulator/suite': 9,
+  'simulator/stepping': 10,
+  'verify/service-file': 5,
   verify: 6,
-  stepping: 7,
-  wording: 7,
-  course: 7,
-  report: 8,
-  explain: 9,
-  app: 10,
-  build: 10,
+  'output/picture': 11,
+  'output/json-trace': 12,
+  'output/stored': 13,
+  'output/wording': 14,
+  'output/report': 15,
+  'output/explain': 16,
+  app: 17,
+  build: 17,
   // The entry points have the same rank, so none can import another.
-  cli: 11,
-  page: 11,
-  'build.ts': 11,
-  'index.ts': 11,
+  cli: 18,
+  page: 18,
+  'build.ts': 18,
+  'index.ts': 18,
 };
 
-function folderOf(path: string): string {
+function wingOf(path: string): string {
   return path.split('/')[0] ?? path;
+}
+
+/** The entry of `ranks` that holds the file, or the folder that needs one. */
+function folderOf(path: string): string {
+  const inWing = path.split('/', 2).join('/');
+  return inWing in ranks || !(wingOf(path) in ranks) ? inWing : wingOf(path);
 }
 
 function place(source: Source, line: number): string {
@@ -55,7 +62,7 @@ export const rankRule: Rule = (sources) =>
     const rank = ranks[own];
     if (rank === undefined) {
       return [
-        `src/${source.path}: src/${own} has no rank; give it one in the table of docs/architecture.md and in test/project/tidy/rules.ts`,
+        `src/${source.path}: its folder has no rank; give it one in the table of docs/architecture.md and in test/project/tidy/rules.ts`,
       ];
     }
     return importsOf(source).flatMap(({ file, line }) => {
@@ -66,6 +73,21 @@ export const rankRule: Rule = (sources) =>
       ];
     });
   });
+
+const products = ['simulator', 'verify'];
+
+/** The two products import nothing of each other, whatever their ranks. */
+export const productRule: Rule = (sources) =>
+  sources
+    .filter(({ path }) => products.includes(wingOf(path)))
+    .flatMap((source) =>
+      importsOf(source)
+        .filter(({ file }) => file !== null && products.includes(wingOf(file)) && wingOf(file) !== wingOf(source.path))
+        .map(
+          ({ file, line }) =>
+            `${place(source, line)}: src/${file} is the other product; move what both need to src/common or src/servers`,
+        ),
+    );
 
 const useClock = 'use the virtual clock, or the Host';
 const useChoices = 'draw from the choices, so that a run can be replayed';
@@ -80,7 +102,7 @@ const nondeterministic: readonly (readonly [pattern: RegExp, instead: string])[]
 /** The core uses neither the real date nor randomness. Biome bans Node's modules and globals there. */
 export const determinismRule: Rule = (sources) =>
   sources
-    .filter(({ path }) => !['cli', 'wire', 'verify'].includes(folderOf(path)) && path !== 'build.ts')
+    .filter(({ path }) => !['cli', 'servers/wire', 'verify'].includes(folderOf(path)) && path !== 'build.ts')
     .flatMap((source) =>
       nondeterministic.flatMap(([pattern, instead]) =>
         [...source.code.matchAll(pattern)].map(
@@ -96,11 +118,13 @@ const changingTexts =
 /** Stored output keeps its bytes, so it takes no words from the output for people, whatever the ranks become. */
 export const storedRule: Rule = (sources) =>
   sources
-    .filter(({ path }) => folderOf(path) === 'stored')
+    .filter(({ path }) => folderOf(path) === 'output/stored')
     .flatMap((source) =>
       [
         ...importsOf(source).flatMap(({ file, line }) =>
-          file !== null && ['report', 'wording'].includes(folderOf(file)) ? [{ line, what: `src/${file}` }] : [],
+          file !== null && ['output/report', 'output/wording'].includes(folderOf(file))
+            ? [{ line, what: `src/${file}` }]
+            : [],
         ),
         ...[...source.code.matchAll(changingTexts)].map((match) => ({
           line: lineOf(source, match.index),
@@ -108,17 +132,17 @@ export const storedRule: Rule = (sources) =>
         })),
       ].map(
         ({ line, what }) =>
-          `${place(source, line)}: ${what} may change in any release; write what you need in src/stored`,
+          `${place(source, line)}: ${what} may change in any release; write what you need in src/output/stored`,
       ),
     );
 
 /** The simulated clients and the protocol know the broker only as `handle`, like a client behind a TCP port. */
 export const kafkaClientRule: Rule = (sources) =>
   sources
-    .filter(({ path }) => /^kafka\/(?:client|consumer|producer|protocol)\//.test(path))
+    .filter(({ path }) => /^servers\/kafka\/(?:client|consumer|producer|protocol)\//.test(path))
     .flatMap((source) =>
       importsOf(source)
-        .filter(({ file }) => file !== null && /^kafka\/(?:broker\/|network\.ts)/.test(file))
+        .filter(({ file }) => file !== null && /^servers\/kafka\/(?:broker\/|network\.ts)/.test(file))
         .map(({ file, line }) => `${place(source, line)}: src/${file} is the broker's side; send a request instead`),
     );
 
@@ -134,20 +158,20 @@ export const namesRule: Rule = (sources) =>
 
 /** The folders that may import each package. No folder may import a package that is missing here. */
 const packages: Readonly<Record<string, readonly string[]>> = {
-  '@electric-sql/pglite': ['postgres'],
-  pg: ['postgres', 'wire'],
-  hysnappy: ['wire'],
-  lz4js: ['wire'],
-  zstddec: ['wire'],
-  yaml: ['scenario', 'service'],
-  'fastest-levenshtein': ['scenario', 'cli'],
+  '@electric-sql/pglite': ['servers/postgres'],
+  pg: ['servers/postgres', 'servers/wire'],
+  hysnappy: ['servers/wire'],
+  lz4js: ['servers/wire'],
+  zstddec: ['servers/wire'],
+  yaml: ['common/yaml', 'simulator/scenario', 'verify/service-file'],
+  'fastest-levenshtein': ['common/yaml', 'cli'],
   commander: ['cli'],
   chokidar: ['cli'],
   tinyglobby: ['cli'],
   '@inquirer/prompts': ['cli'],
-  chalk: ['cli', 'text'],
-  'cli-table3': ['text'],
-  'string-width': ['text'],
+  chalk: ['cli', 'common/text'],
+  'cli-table3': ['common/text'],
+  'string-width': ['common/text'],
   preact: ['page'],
   '@codemirror/autocomplete': ['page'],
   '@codemirror/commands': ['page'],

@@ -1,10 +1,10 @@
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { openPostgresProxy } from '../../../src/servers/wire/postgres-proxy/proxy.js';
 import type { Database } from '../../../src/verify/database/database.js';
 import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
 import { maxRows } from '../../../src/verify/database/table-reader.js';
 import type { CannotVerify } from '../../../src/verify/result.js';
-import { openPostgresProxy } from '../../../src/wire/postgres-proxy/proxy.js';
 import { type EmbeddedServer, sharedServer } from '../../support/embedded-server.js';
 
 let server: EmbeddedServer;

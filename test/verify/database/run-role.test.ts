@@ -1,8 +1,8 @@
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { openPostgresProxy } from '../../../src/servers/wire/postgres-proxy/proxy.js';
 import type { Database } from '../../../src/verify/database/database.js';
 import { type Databases, openDatabases } from '../../../src/verify/database/databases.js';
-import { openPostgresProxy } from '../../../src/wire/postgres-proxy/proxy.js';
 import { type EmbeddedServer, sharedServer } from '../../support/embedded-server.js';
 
 let server: EmbeddedServer;

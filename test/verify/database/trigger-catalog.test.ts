@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { triggersReadBy } from '../../../src/verify/database/trigger-catalog.js';
-import { useProxy } from '../../wire/postgres-proxy/proxied.js';
+import { useProxy } from '../../servers/wire/postgres-proxy/proxied.js';
 
 const bench = useProxy('CREATE TABLE payments (id int)', 'DROP TABLE IF EXISTS notes, parts; DELETE FROM payments');
 

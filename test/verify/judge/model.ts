@@ -1,4 +1,4 @@
-import { seededRandom } from '../../../src/base/random.js';
+import { seededRandom } from '../../../src/common/base/random.js';
 import type { State } from '../../../src/verify/state.js';
 import { call, commit, event, hex, iso, NOW, shifting, stamp, state, table, uuid } from './states.js';
 

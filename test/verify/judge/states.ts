@@ -1,8 +1,8 @@
-import type { LogRecord } from '../../../src/model/record.js';
-import type { RowChange } from '../../../src/model/sql.js';
-import type { Input } from '../../../src/service/service.js';
+import type { LogRecord } from '../../../src/common/model/record.js';
+import type { RowChange } from '../../../src/common/model/sql.js';
 import type { Difference } from '../../../src/verify/judge/difference.js';
 import { Judge, type JudgeOptions } from '../../../src/verify/judge/judge.js';
+import type { Input } from '../../../src/verify/service-file/service.js';
 import type { Call, Column, Shift, State, Table } from '../../../src/verify/state.js';
 
 export const NOW = Date.UTC(2026, 9, 15, 15, 0, 0);

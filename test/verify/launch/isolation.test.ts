@@ -5,14 +5,14 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, expect, test } from 'vitest';
-import { copiesSharePort, schedulesSharePort } from '../../../src/service/fixed-ports.js';
-import type { Service } from '../../../src/service/service.js';
-import { sendRequest } from '../../../src/verify/bed/http-input.js';
+import { sendRequest } from '../../../src/verify/harness/http-input.js';
 import { bridge } from '../../../src/verify/launch/isolation/bridge.js';
 import { Namespace } from '../../../src/verify/launch/isolation/namespace.js';
 import { findPrograms } from '../../../src/verify/launch/isolation/programs.js';
 import { routesOf } from '../../../src/verify/launch/isolation/routes.js';
 import { openLauncher } from '../../../src/verify/launch/launcher.js';
+import { copiesSharePort, schedulesSharePort } from '../../../src/verify/service-file/fixed-ports.js';
+import type { Service } from '../../../src/verify/service-file/service.js';
 import { bin, cli, ended, inFolder, pathWithInboxSim, program } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { slow } from '../../support/slow.js';

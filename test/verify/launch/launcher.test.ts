@@ -5,11 +5,11 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import type { Service } from '../../../src/service/service.js';
 import { openLauncher } from '../../../src/verify/launch/launcher.js';
 import { PortPool, quietRange } from '../../../src/verify/launch/ports.js';
 import type { ServiceCopy } from '../../../src/verify/launch/service-copy.js';
 import { CannotVerify } from '../../../src/verify/result.js';
+import type { Service } from '../../../src/verify/service-file/service.js';
 import { addresses, eventually, ports, processOf, serviceWith, stateOf } from './support.js';
 
 const isLinux = process.platform === 'linux';

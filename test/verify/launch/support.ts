@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { vi } from 'vitest';
-import type { Service, ServiceProcess } from '../../../src/service/service.js';
+import type { Service, ServiceProcess } from '../../../src/verify/service-file/service.js';
 
 export const ports = { first: 25_500, last: 25_899 };
 

@@ -1,6 +1,6 @@
-import { allMeanings } from '../../../explain/meanings.js';
-import type { Term } from '../../../explain/term.js';
-import type { Language } from '../../../model/text.js';
+import type { Language } from '../../../common/model/text.js';
+import { allMeanings } from '../../../output/explain/meanings.js';
+import type { Term } from '../../../output/explain/term.js';
 
 const termsByLanguage: Partial<Record<Language, ReadonlyMap<string, readonly Term[]>>> = {};
 

@@ -1,5 +1,5 @@
-import { scenario } from '../../../scenario/grammar/scenario.js';
-import type { JsonSchema } from '../../../scenario/yaml/rules.js';
+import type { JsonSchema } from '../../../common/yaml/rules.js';
+import { scenario } from '../../../simulator/scenario/grammar/scenario.js';
 import { ITEM } from './outline.js';
 
 /** What the scenario's JSON Schema allows at a path. */

@@ -1,14 +1,14 @@
 // The words that fit a place: those of the JSON Schema, and the names that only the linker checks.
 
-import { limits } from '../../../base/limits.js';
-import { brokerSettings, topicSettings } from '../../../kafka/config/broker-config.js';
-import { consumerSettings, producerSettings } from '../../../kafka/config/client-config.js';
-import type { Settings } from '../../../kafka/config/settings.js';
-import { INVARIANTS, RESET_POLICIES } from '../../../model/names.js';
-import { allOperations, operationsOf } from '../../../programs/operations.js';
-import { programs } from '../../../programs/registry.js';
-import { builtInSchemas } from '../../../programs/schemas.js';
-import { ruleByProgram } from '../../../scenario/grammar/process.js';
+import { limits } from '../../../common/base/limits.js';
+import { INVARIANTS, RESET_POLICIES } from '../../../common/model/names.js';
+import { brokerSettings, topicSettings } from '../../../servers/kafka/config/broker-config.js';
+import { consumerSettings, producerSettings } from '../../../servers/kafka/config/client-config.js';
+import type { Settings } from '../../../servers/kafka/config/settings.js';
+import { allOperations, operationsOf } from '../../../simulator/programs/operations.js';
+import { programs } from '../../../simulator/programs/registry.js';
+import { builtInSchemas } from '../../../simulator/programs/schemas.js';
+import { ruleByProgram } from '../../../simulator/scenario/grammar/process.js';
 import { nodesAt, type OutlineNode } from './outline.js';
 import { keysOf, type SchemaPlace, valuesOf } from './schema-place.js';
 

@@ -1,11 +1,11 @@
 import type { Attack } from '../../../app/challenge/attack.js';
 import { loadFile } from '../../../app/load.js';
-import { present } from '../../../base/assert.js';
-import { runBranch } from '../../../engine/run.js';
-import { endTableLines, harmOf } from '../../../report/challenge/ending.js';
-import { partLines } from '../../../report/challenge/parts.js';
-import { storyLines } from '../../../report/challenge/short-story.js';
-import type { Challenge } from '../../../scenario/challenge.js';
+import { present } from '../../../common/base/assert.js';
+import { endTableLines, harmOf } from '../../../output/report/challenge/ending.js';
+import { partLines } from '../../../output/report/challenge/parts.js';
+import { storyLines } from '../../../output/report/challenge/short-story.js';
+import { runBranch } from '../../../simulator/engine/run.js';
+import type { Challenge } from '../../../simulator/scenario/challenge.js';
 import type { Draft } from './draft.js';
 import type { GameContext } from './game.js';
 

@@ -6,13 +6,13 @@ import {
   startOf,
   targetsOf,
 } from '../../../app/challenge/moves.js';
-import { endTableLines, insteadOf } from '../../../report/challenge/ending.js';
-import { isSameUnit, operationLabel, placedLabel } from '../../../report/challenge/operations.js';
-import { goalLines, partLines } from '../../../report/challenge/parts.js';
-import { storyLines } from '../../../report/challenge/short-story.js';
-import { type EditedRun, withEdit } from '../../../stepping/edited-run.js';
-import type { OperationDone } from '../../../trace/event.js';
-import { eventsOf } from '../../../trace/steps.js';
+import { endTableLines, insteadOf } from '../../../output/report/challenge/ending.js';
+import { isSameUnit, operationLabel, placedLabel } from '../../../output/report/challenge/operations.js';
+import { goalLines, partLines } from '../../../output/report/challenge/parts.js';
+import { storyLines } from '../../../output/report/challenge/short-story.js';
+import { type EditedRun, withEdit } from '../../../simulator/stepping/edited-run.js';
+import type { OperationDone } from '../../../simulator/trace/event.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { Choice } from '../../terminal/prompter.js';
 import type { Game, GameContext } from './game.js';
 import { Hints } from './hints.js';

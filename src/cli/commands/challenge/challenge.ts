@@ -1,9 +1,9 @@
 import type { LoadedScenario } from '../../../app/load.js';
-import { present } from '../../../base/assert.js';
-import { currentCourse } from '../../../course/current-course.js';
-import { Formatter } from '../../../report/formatter.js';
-import { nextOnPath } from '../../../report/story/course-suggestions.js';
-import { visible } from '../../../text/visible.js';
+import { present } from '../../../common/base/assert.js';
+import { visible } from '../../../common/text/visible.js';
+import { Formatter } from '../../../output/report/formatter.js';
+import { nextOnPath } from '../../../output/report/story/course-suggestions.js';
+import { currentCourse } from '../../../simulator/course/current-course.js';
 import { advisedCommand, pathWord } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
 import { LineInput } from '../../terminal/line-input.js';

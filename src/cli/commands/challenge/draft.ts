@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
 import type { Texts } from '../../../app/challenge/mended.js';
-import { isObject } from '../../../course/progress.js';
-import type { Part } from '../../../scenario/challenge.js';
+import { isObject } from '../../../simulator/course/progress.js';
+import type { Part } from '../../../simulator/scenario/challenge.js';
 import { statePath, writeState } from '../../files/state-folder.js';
 
 /** Challenges of two courses may share an id, and an author may change the start, so the name includes the start. */

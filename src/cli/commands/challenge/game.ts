@@ -1,5 +1,5 @@
 import type { LoadedScenario } from '../../../app/load.js';
-import type { DatabaseServer } from '../../../postgres/database.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { unlessLeft } from '../../terminal/prompt-cancelled.js';
 import type { Action, Screen } from './screen.js';
 

@@ -1,4 +1,4 @@
-import type { Challenge } from '../../../scenario/challenge.js';
+import type { Challenge } from '../../../simulator/scenario/challenge.js';
 import type { Choice } from '../../terminal/prompter.js';
 import type { Action, Screen } from './screen.js';
 

@@ -1,4 +1,4 @@
-import { linesOf } from '../../../programs/written/lines.js';
+import { linesOf } from '../../../simulator/programs/written/lines.js';
 
 /** Indents code by its blocks, so that a line that is inserted or moved shows where it now belongs. */
 export function indented(lines: readonly string[]): string[] {

@@ -1,7 +1,7 @@
 import { asTyped, fieldsOf } from '../../../app/challenge/mended.js';
-import { meaningLines, reminderLines } from '../../../report/challenge/code-words.js';
-import { partLines, roleOf, splitLines } from '../../../report/challenge/parts.js';
-import type { Part } from '../../../scenario/challenge.js';
+import { meaningLines, reminderLines } from '../../../output/report/challenge/code-words.js';
+import { partLines, roleOf, splitLines } from '../../../output/report/challenge/parts.js';
+import type { Part } from '../../../simulator/scenario/challenge.js';
 import { unlessLeft } from '../../terminal/prompt-cancelled.js';
 import type { GameContext } from './game.js';
 import { indented } from './indentation.js';

@@ -1,9 +1,9 @@
 import { attack } from '../../../app/challenge/attack.js';
 import { fieldsOf, type Texts } from '../../../app/challenge/mended.js';
 import { solutionOf } from '../../../app/challenge/soundness.js';
-import { meaningLines } from '../../../report/challenge/code-words.js';
-import { goalLines, partLines, roleOf } from '../../../report/challenge/parts.js';
-import type { Part } from '../../../scenario/challenge.js';
+import { meaningLines } from '../../../output/report/challenge/code-words.js';
+import { goalLines, partLines, roleOf } from '../../../output/report/challenge/parts.js';
+import type { Part } from '../../../simulator/scenario/challenge.js';
 import type { Choice } from '../../terminal/prompter.js';
 import { StatusLine } from '../../terminal/status-line.js';
 import { type MendChallenge, showAttack } from './attack-report.js';

@@ -5,8 +5,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { asTyped, type Texts } from '../../../app/challenge/mended.js';
-import { decodeText } from '../../../base/encoding.js';
-import { shellWord } from '../../../text/visible.js';
+import { decodeText } from '../../../common/base/encoding.js';
+import { shellWord } from '../../../common/text/visible.js';
 
 const noteMark = '--|';
 const headingOf = (id: string) => `-- == ${id} ==`;

@@ -1,8 +1,8 @@
-import { block, type Formatter } from '../../../report/formatter.js';
-import { graphemesOf, widthOf } from '../../../text/layout.js';
-import { visible } from '../../../text/visible.js';
-import { challengeWordings } from '../../../wording/challenge-wordings.js';
-import type { ChallengeWording } from '../../../wording/en/challenge.js';
+import { graphemesOf, widthOf } from '../../../common/text/layout.js';
+import { visible } from '../../../common/text/visible.js';
+import { block, type Formatter } from '../../../output/report/formatter.js';
+import { challengeWordings } from '../../../output/wording/challenge-wordings.js';
+import type { ChallengeWording } from '../../../output/wording/en/challenge.js';
 import type { Output } from '../../output.js';
 import { Pager } from '../../terminal/pager.js';
 import { PromptLeft } from '../../terminal/prompt-cancelled.js';

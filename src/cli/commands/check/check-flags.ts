@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import { courseWords } from '../../../app/course-words.js';
 import type { LimitOptions } from '../../../app/limits.js';
 import { words } from '../../../app/words.js';
-import { SUITE_REPORTERS } from '../../../report/reporters/reporter.js';
+import { SUITE_REPORTERS } from '../../../output/report/reporters/reporter.js';
 import { exitCodesHelp } from '../../help.js';
 import { programTimeoutOption } from '../../own-program/program-options.js';
 import { addEngineOptions, forceOption, languageOption } from '../../shared-options.js';

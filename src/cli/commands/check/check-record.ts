@@ -1,7 +1,7 @@
 import { courseWords } from '../../../app/course-words.js';
-import { currentCourse } from '../../../course/current-course.js';
-import { withCheck } from '../../../course/progress.js';
-import type { CaseResult } from '../../../report/reporters/result.js';
+import type { CaseResult } from '../../../output/report/reporters/result.js';
+import { currentCourse } from '../../../simulator/course/current-course.js';
+import { withCheck } from '../../../simulator/course/progress.js';
 import { advisedCommand } from '../../advised-command.js';
 import { changeProgress, openProgressFile } from '../../progress.js';
 import { writeStderr } from '../../stderr.js';

@@ -3,10 +3,10 @@ import { UsageError } from '../../../app/errors.js';
 import { loadFile } from '../../../app/load.js';
 import { readScenario } from '../../../app/scenario-files.js';
 import { currentLanguage } from '../../../app/words.js';
-import { lessonsOf } from '../../../course/course.js';
-import type { OwnCourse } from '../../../course/current-course.js';
-import { gradedLessons } from '../../../grade/lessons.js';
-import { replacedProgram } from '../../../scenario/own-programs.js';
+import { lessonsOf } from '../../../simulator/course/course.js';
+import type { OwnCourse } from '../../../simulator/course/current-course.js';
+import { gradedLessons } from '../../../simulator/grade/lessons.js';
+import { replacedProgram } from '../../../simulator/scenario/own-programs.js';
 import { writeStderr } from '../../stderr.js';
 
 /**

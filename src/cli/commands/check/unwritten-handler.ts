@@ -1,8 +1,8 @@
 import { words } from '../../../app/words.js';
-import type { LessonGrade } from '../../../grade/grade.js';
-import type { Finding } from '../../../report/reporters/result.js';
-import { visible } from '../../../text/visible.js';
-import { eventsOf } from '../../../trace/steps.js';
+import { visible } from '../../../common/text/visible.js';
+import type { Finding } from '../../../output/report/reporters/result.js';
+import type { LessonGrade } from '../../../simulator/grade/grade.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
 
 /** A homework template answers `unknown` with this and its file. It is ASCII, so no console encoding can spoil it. */
 export const notWritten = 'not written yet in ';

@@ -1,4 +1,4 @@
-import { LANGUAGES } from '../../../model/text.js';
+import { LANGUAGES } from '../../../common/model/text.js';
 import { openProgressFile } from '../../progress.js';
 import { isInCi } from '../../terminal/terminal.js';
 

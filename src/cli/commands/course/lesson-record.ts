@@ -1,7 +1,7 @@
-import { challengesOf, lessonsOf } from '../../../course/course.js';
-import { currentCourse } from '../../../course/current-course.js';
-import { withAnswer, withDone, withWin } from '../../../course/progress.js';
-import { signatureOf, type WrittenQuestion } from '../../../course/questions.js';
+import { challengesOf, lessonsOf } from '../../../simulator/course/course.js';
+import { currentCourse } from '../../../simulator/course/current-course.js';
+import { withAnswer, withDone, withWin } from '../../../simulator/course/progress.js';
+import { signatureOf, type WrittenQuestion } from '../../../simulator/course/questions.js';
 import { changeProgress, openProgressFile } from '../../progress.js';
 import { isInCi } from '../../terminal/terminal.js';
 import type { RunFlags } from '../run/run-flags.js';

@@ -1,9 +1,7 @@
 import { courseWords } from '../../../app/course-words.js';
 import { UsageError } from '../../../app/errors.js';
 import { currentLanguage } from '../../../app/words.js';
-import type { Chapter, Course } from '../../../course/course.js';
-import { currentCourse } from '../../../course/current-course.js';
-import type { CourseProgress } from '../../../course/progress.js';
+import { visible } from '../../../common/text/visible.js';
 import {
   renderCatalogue,
   renderCatalogueJson,
@@ -11,10 +9,12 @@ import {
   renderDeeper,
   renderHomework,
   renderOverview,
-} from '../../../report/listing/lesson-list.js';
-import type { ListOptions } from '../../../report/listing/list-layout.js';
-import { renderPath } from '../../../report/listing/path-list.js';
-import { visible } from '../../../text/visible.js';
+} from '../../../output/report/listing/lesson-list.js';
+import type { ListOptions } from '../../../output/report/listing/list-layout.js';
+import { renderPath } from '../../../output/report/listing/path-list.js';
+import type { Chapter, Course } from '../../../simulator/course/course.js';
+import { currentCourse } from '../../../simulator/course/current-course.js';
+import type { CourseProgress } from '../../../simulator/course/progress.js';
 import { advisedCommand } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
 import { launcher } from '../../launcher.js';

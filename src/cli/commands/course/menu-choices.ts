@@ -1,10 +1,10 @@
 // How the menu names the lessons, challenges and chapters of a course.
 
-import type { CatalogueEntry, Chapter, Course } from '../../../course/course.js';
-import type { CourseProgress } from '../../../course/progress.js';
-import { type Language, type LocalText, toOneLine } from '../../../model/text.js';
-import { visible } from '../../../text/visible.js';
-import { pathWordings } from '../../../wording/path-wordings.js';
+import { type Language, type LocalText, toOneLine } from '../../../common/model/text.js';
+import { visible } from '../../../common/text/visible.js';
+import { pathWordings } from '../../../output/wording/path-wordings.js';
+import type { CatalogueEntry, Chapter, Course } from '../../../simulator/course/course.js';
+import type { CourseProgress } from '../../../simulator/course/progress.js';
 import type { Choice } from '../../terminal/prompter.js';
 
 export function lineOf(text: LocalText, lang: Language): string {

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { courseWords } from '../../../app/course-words.js';
 import { UsageError } from '../../../app/errors.js';
 import { fileErrorText, words } from '../../../app/words.js';
-import { decodeText } from '../../../base/encoding.js';
-import type { HandedIn } from '../../../course/class-results.js';
-import { courseLimits } from '../../../course/limits.js';
-import { parseResultsFile, type Results } from '../../../course/results-file.js';
-import { visible } from '../../../text/visible.js';
+import { decodeText } from '../../../common/base/encoding.js';
+import { visible } from '../../../common/text/visible.js';
+import type { HandedIn } from '../../../simulator/course/class-results.js';
+import { courseLimits } from '../../../simulator/course/limits.js';
+import { parseResultsFile, type Results } from '../../../simulator/course/results-file.js';
 
 export interface ResultsFolder {
   readonly handedIn: readonly HandedIn[];

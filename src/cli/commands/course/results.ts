@@ -4,14 +4,19 @@ import { UsageError } from '../../../app/errors.js';
 import { loadFile } from '../../../app/load.js';
 import { readScenario } from '../../../app/scenario-files.js';
 import { currentLanguage } from '../../../app/words.js';
-import { writtenQuestionsOf } from '../../../course/catalogue-entry.js';
-import { classResults, outdatedLessons, reorderedNames, type StudentResult } from '../../../course/class-results.js';
-import { challengesOf } from '../../../course/course.js';
-import { currentCourse } from '../../../course/current-course.js';
-import { commonWrongAnswers } from '../../../course/wrong-answers.js';
-import { renderResultsCsv } from '../../../report/results/csv.js';
-import { renderClassTable, renderResultsJson } from '../../../report/results/tables.js';
-import { shellWord, visible } from '../../../text/visible.js';
+import { shellWord, visible } from '../../../common/text/visible.js';
+import { renderResultsCsv } from '../../../output/report/results/csv.js';
+import { renderClassTable, renderResultsJson } from '../../../output/report/results/tables.js';
+import { writtenQuestionsOf } from '../../../simulator/course/catalogue-entry.js';
+import {
+  classResults,
+  outdatedLessons,
+  reorderedNames,
+  type StudentResult,
+} from '../../../simulator/course/class-results.js';
+import { challengesOf } from '../../../simulator/course/course.js';
+import { currentCourse } from '../../../simulator/course/current-course.js';
+import { commonWrongAnswers } from '../../../simulator/course/wrong-answers.js';
 import { exitCodes } from '../../exit-codes.js';
 import { namedOutput } from '../../files/named-output.js';
 import { withoutSignalHandlers } from '../../interrupt.js';

@@ -1,8 +1,8 @@
 import { InvalidArgumentError } from 'commander';
 import type { LimitOptions } from '../../../app/limits.js';
 import { words } from '../../../app/words.js';
-import { parseDuration } from '../../../base/time.js';
-import { FAULT_KINDS, type FaultKind } from '../../../model/fault.js';
+import { parseDuration } from '../../../common/base/time.js';
+import { FAULT_KINDS, type FaultKind } from '../../../common/model/fault.js';
 import { parseInteger } from '../../flag-parsers.js';
 import type { ProgramFlags } from '../../own-program/program-options.js';
 

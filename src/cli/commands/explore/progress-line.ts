@@ -1,7 +1,7 @@
-import type { Progress } from '../../../explore/explore.js';
-import type { Language } from '../../../model/text.js';
-import { formatCount } from '../../../report/explore/summary.js';
-import { wordings } from '../../../wording/wordings.js';
+import type { Language } from '../../../common/model/text.js';
+import { formatCount } from '../../../output/report/explore/summary.js';
+import { wordings } from '../../../output/wording/wordings.js';
+import type { Progress } from '../../../simulator/explore/explore.js';
 import type { Budget } from './explore-flags.js';
 
 /** The minimum interval between updates of the progress line. */

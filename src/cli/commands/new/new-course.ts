@@ -4,7 +4,7 @@ import { platform } from '#platform';
 import { courseWords } from '../../../app/course-words.js';
 import { UsageError } from '../../../app/errors.js';
 import { currentLanguage, words } from '../../../app/words.js';
-import { visible } from '../../../text/visible.js';
+import { visible } from '../../../common/text/visible.js';
 import { advisedCommand } from '../../advised-command.js';
 import { copyName, schemaFile } from '../../schema-location.js';
 import { version } from '../../version.js';

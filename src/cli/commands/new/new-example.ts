@@ -2,7 +2,7 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { currentLanguage, words } from '../../../app/words.js';
-import { shellWord, visible } from '../../../text/visible.js';
+import { shellWord, visible } from '../../../common/text/visible.js';
 import { advisedCommand } from '../../advised-command.js';
 import { examples, goModuleFiles } from './examples.js';
 import { createFiles, isTaken } from './new-files.js';

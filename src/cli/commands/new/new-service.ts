@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
-import { visible } from '../../../text/visible.js';
+import { visible } from '../../../common/text/visible.js';
 import { advisedCommand, pathWord } from '../../advised-command.js';
 import { serviceFiles } from './examples.js';
 import { type ExampleFlags, examplesFolder, seenFromShell } from './new-example.js';

@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
-import { visible } from '../../../text/visible.js';
+import { visible } from '../../../common/text/visible.js';
 import { exitCodes } from '../../exit-codes.js';
 import { isReadOnly } from '../../files/protection.js';
 import { fileOutput, standardOutput } from '../../output.js';

@@ -8,15 +8,15 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { platform } from '#platform';
 import { bundledPath, catalogue } from '../../../app/catalogue.js';
-import { extensionBundles } from '../../../postgres/sql/extensions.js';
-import type { LabAssets } from '../../../report/html/site.js';
+import type { LabAssets } from '../../../output/report/html/site.js';
+import { extensionBundles } from '../../../servers/postgres/sql/extensions.js';
 
 const { packagePath } = platform.files;
 const pglite = dirname(createRequire(import.meta.url).resolve('@electric-sql/pglite'));
 const compress = promisify(gzip);
 
 export function labAssets(): LabAssets {
-  const archive = `dist/postgres/${readdirSync(packagePath('dist/postgres')).find((name) => name.endsWith('.tar'))}`;
+  const archive = `dist/servers/postgres/${readdirSync(packagePath('dist/servers/postgres')).find((name) => name.endsWith('.tar'))}`;
   const bundles = readdirSync(packagePath('dist/lab/assets'))
     .sort()
     .map((name) => [name, packagePath(`dist/lab/assets/${name}`)] as const);

@@ -2,9 +2,9 @@ import { lstatSync, mkdirSync, readdirSync, readFileSync, rmdirSync, rmSync } fr
 import { dirname, join } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
-import { packageAddress } from '../../../report/html/install-section.js';
-import type { Content, Site } from '../../../report/html/site.js';
-import { visible } from '../../../text/visible.js';
+import { visible } from '../../../common/text/visible.js';
+import { packageAddress } from '../../../output/report/html/install-section.js';
+import type { Content, Site } from '../../../output/report/html/site.js';
 import type { ForceFlag } from '../../files/named-output.js';
 import { isReadOnly } from '../../files/protection.js';
 import { fileOutput, withWriteError } from '../../output.js';

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { extname } from 'node:path';
 import { NothingPlayed, UsageError } from '../../../app/errors.js';
 import { fileErrorText, words } from '../../../app/words.js';
-import { type Content, indexAddress, type Site } from '../../../report/html/site.js';
+import { type Content, indexAddress, type Site } from '../../../output/report/html/site.js';
 import { writeStderr } from '../../stderr.js';
 import { bugText } from '../../version.js';
 

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { currentCourseSite } from '../../../app/course-site.js';
 import { currentLanguage, words } from '../../../app/words.js';
-import { lessonsOf } from '../../../course/course.js';
-import { currentCourse } from '../../../course/current-course.js';
-import { indexAddress } from '../../../report/html/site.js';
-import { visible } from '../../../text/visible.js';
+import { visible } from '../../../common/text/visible.js';
+import { indexAddress } from '../../../output/report/html/site.js';
+import { lessonsOf } from '../../../simulator/course/course.js';
+import { currentCourse } from '../../../simulator/course/current-course.js';
 import { startEngine } from '../../engine.js';
 import { exitCodes } from '../../exit-codes.js';
 import type { ForceFlag } from '../../files/named-output.js';

@@ -1,6 +1,6 @@
-import type { Run } from '../../../engine/run.js';
-import type { Breach } from '../../../invariants/breaches/breaches.js';
-import { type Foresight, foresightOf } from '../../../report/narration/violation.js';
+import { type Foresight, foresightOf } from '../../../output/report/narration/violation.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import type { Breach } from '../../../simulator/invariants/breaches/breaches.js';
 
 /** The violations that typed step `number` has brought to light. `before` is the run without that step. */
 export function newViolations(run: Run, before: Run | undefined, number: number): Foresight {

@@ -5,7 +5,7 @@ import type { LoadedScenario } from '../../../app/load.js';
 import { readScenario, type ScenarioFile } from '../../../app/scenario-files.js';
 import { checkVariant } from '../../../app/variants.js';
 import { words } from '../../../app/words.js';
-import type { Language } from '../../../model/text.js';
+import type { Language } from '../../../common/model/text.js';
 import { startEngine } from '../../engine.js';
 import { exitCodes } from '../../exit-codes.js';
 import { raiseSigint } from '../../interrupt.js';

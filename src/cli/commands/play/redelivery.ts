@@ -1,8 +1,8 @@
 import { words } from '../../../app/words.js';
-import type { TraceEvent } from '../../../trace/event.js';
-import { restartPosition } from '../../../trace/restart-position.js';
-import { eventsOf, stepsOf } from '../../../trace/steps.js';
-import { WorldState } from '../../../trace/world-state.js';
+import type { TraceEvent } from '../../../simulator/trace/event.js';
+import { restartPosition } from '../../../simulator/trace/restart-position.js';
+import { eventsOf, stepsOf } from '../../../simulator/trace/steps.js';
+import { WorldState } from '../../../simulator/trace/world-state.js';
 
 /**
  * What to type to get a record again, if step `number` has left it with the outcome `unknown`. The consumer has read

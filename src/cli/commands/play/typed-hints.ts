@@ -1,11 +1,11 @@
 import { whyNotPlayed } from '../../../app/error-texts.js';
 import { words } from '../../../app/words.js';
-import type { Diagnostic } from '../../../model/diagnostic.js';
-import type { Language } from '../../../model/text.js';
-import { maxSendsInUnit } from '../../../scenario/max-sends.js';
-import type { Scenario } from '../../../scenario/scenario.js';
-import { nearest } from '../../../scenario/yaml/nearest.js';
-import type { PlayFailure } from '../../../stepping/by-hand.js';
+import type { Diagnostic } from '../../../common/model/diagnostic.js';
+import type { Language } from '../../../common/model/text.js';
+import { nearest } from '../../../common/yaml/nearest.js';
+import { maxSendsInUnit } from '../../../simulator/scenario/max-sends.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { PlayFailure } from '../../../simulator/stepping/by-hand.js';
 import { processVerbs, sqlKeywords, transactionalActors, transactionVerbs, type Verb, verbs } from './typed-step.js';
 
 type Examples = { [Key in Verb | 'fault' | 'until']?: string | undefined };

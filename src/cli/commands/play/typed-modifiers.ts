@@ -1,6 +1,6 @@
-import { FAULT_KINDS } from '../../../model/fault.js';
-import { STEP_MODIFIERS } from '../../../model/names.js';
-import { allOperations } from '../../../programs/operations.js';
+import { FAULT_KINDS } from '../../../common/model/fault.js';
+import { STEP_MODIFIERS } from '../../../common/model/names.js';
+import { allOperations } from '../../../simulator/programs/operations.js';
 
 const withColon = `(?:${STEP_MODIFIERS.join('|')}):(?!:)`;
 const faultKind = FAULT_KINDS.map((kind) => kind.replace('-', '[- ]')).join('|');

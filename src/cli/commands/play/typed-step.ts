@@ -4,10 +4,10 @@ import {
   TRANSACTION_OPERATIONS,
   WORLD_STEPS,
   type WorldStep,
-} from '../../../model/names.js';
-import { guestName } from '../../../scenario/generate/scenario-yaml.js';
-import type { Scenario } from '../../../scenario/scenario.js';
-import { actorWord } from '../../../scenario/steps/registry.js';
+} from '../../../common/model/names.js';
+import { guestName } from '../../../simulator/scenario/generate/scenario-yaml.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import { actorWord } from '../../../simulator/scenario/steps/registry.js';
 import { findOperation, splitModifiers } from './typed-modifiers.js';
 
 export type Verb = WorldStep | ActorStep;

@@ -1,10 +1,10 @@
-import type { Run } from '../../../engine/run.js';
-import { foresightOf } from '../../../report/narration/violation.js';
-import type { Story } from '../../../report/story/story.js';
-import { ownProgramsOf } from '../../../scenario/own-programs.js';
-import type { Scenario } from '../../../scenario/scenario.js';
-import type { TraceEvent } from '../../../trace/event.js';
-import { WorldState } from '../../../trace/world-state.js';
+import { foresightOf } from '../../../output/report/narration/violation.js';
+import type { Story } from '../../../output/report/story/story.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { TraceEvent } from '../../../simulator/trace/event.js';
+import { WorldState } from '../../../simulator/trace/world-state.js';
 
 /** A longer branch prints its earlier steps while it plays. Only the end of the report names their violations. */
 const maxHeldSteps = 500;

@@ -1,5 +1,5 @@
 import type { LimitOptions } from '../../../app/limits.js';
-import type { TableChoice } from '../../../report/formatter.js';
+import type { TableChoice } from '../../../output/report/formatter.js';
 import type { ProgramFlags } from '../../own-program/program-options.js';
 
 export const RUN_FORMATS = ['text', 'json', 'html', 'svg', 'mermaid', 'markdown'] as const;

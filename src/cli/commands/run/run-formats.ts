@@ -1,13 +1,13 @@
 import { words } from '../../../app/words.js';
-import { present } from '../../../base/assert.js';
-import { limits } from '../../../base/limits.js';
-import { picturesOf } from '../../../document/pictures.js';
-import { renderMarkdown } from '../../../report/formats/markdown.js';
-import { renderMermaid } from '../../../report/formats/mermaid.js';
-import { renderSvg } from '../../../report/formats/svg.js';
-import { renderHtml } from '../../../report/html/page.js';
-import { renderJson, traceDocument } from '../../../report/json-trace.js';
-import type { Report } from '../../../report/report.js';
+import { present } from '../../../common/base/assert.js';
+import { limits } from '../../../common/base/limits.js';
+import { picturesOf } from '../../../output/json-trace/pictures.js';
+import { renderMarkdown } from '../../../output/report/formats/markdown.js';
+import { renderMermaid } from '../../../output/report/formats/mermaid.js';
+import { renderSvg } from '../../../output/report/formats/svg.js';
+import { renderHtml } from '../../../output/report/html/page.js';
+import { renderJson, traceDocument } from '../../../output/report/json-trace.js';
+import type { Report } from '../../../output/report/report.js';
 import { writeStderr } from '../../stderr.js';
 import type { RunFlags } from './run-flags.js';
 

@@ -5,20 +5,20 @@ import { type PlayedBranches, playAllowedBranches, renderNotes } from '../../../
 import { playVariants } from '../../../app/play-variants.js';
 import { checkVariant } from '../../../app/variants.js';
 import { words } from '../../../app/words.js';
-import type { Run } from '../../../engine/run.js';
-import { overallVerdict } from '../../../engine/run.js';
-import type { Language } from '../../../model/text.js';
-import type { DatabaseServer } from '../../../postgres/database.js';
-import { refusalSentence } from '../../../report/errors/failures.js';
-import type { TextOptions } from '../../../report/formatter.js';
-import type { ReportOptions } from '../../../report/report.js';
-import { Story } from '../../../report/story/story.js';
-import { ownProgramsOf } from '../../../scenario/own-programs.js';
-import type { BranchSpec, Scenario } from '../../../scenario/scenario.js';
-import { BranchesRefused } from '../../../suite/play.js';
-import { playBranch } from '../../../suite/play-branch.js';
-import { visible } from '../../../text/visible.js';
-import { wordings } from '../../../wording/wordings.js';
+import type { Language } from '../../../common/model/text.js';
+import { visible } from '../../../common/text/visible.js';
+import { refusalSentence } from '../../../output/report/errors/failures.js';
+import type { TextOptions } from '../../../output/report/formatter.js';
+import type { ReportOptions } from '../../../output/report/report.js';
+import { Story } from '../../../output/report/story/story.js';
+import { wordings } from '../../../output/wording/wordings.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import { overallVerdict } from '../../../simulator/engine/run.js';
+import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
+import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
+import { BranchesRefused } from '../../../simulator/suite/play.js';
+import { playBranch } from '../../../simulator/suite/play-branch.js';
 import { advisedCommand } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
 import { namedOutput } from '../../files/named-output.js';
@@ -135,7 +135,7 @@ function hasBranch({ branches }: Scenario, runs: readonly Run[], wanted: TextOpt
 /** Applies a replay token from `explore` to the scenario. @throws UsageError if the token does not fit. */
 async function loadReplay(original: LoadedScenario, token: string, flags: RunFlags): Promise<LoadedScenario> {
   const { file, scenario, lang } = original;
-  const { applyReplayToken } = await import('../../../explore/replay.js');
+  const { applyReplayToken } = await import('../../../simulator/explore/replay.js');
   const applied = applyReplayToken(file.text, scenario, token, flags.program !== undefined);
   if ('problem' in applied) throw new UsageError(words().replay[applied.problem](scenario.id));
   const replay = { ...file, name: `${file.name} --replay`, text: applied.text };

@@ -1,14 +1,14 @@
 import { words } from '../../../app/words.js';
-import { faultText } from '../../../model/fault-text.js';
-import { isSqlOperation } from '../../../model/names.js';
-import type { Language } from '../../../model/text.js';
-import type { OperationOccurrence } from '../../../scenario/generate/schedule.js';
-import type { Step } from '../../../scenario/scenario.js';
-import type { ManualRun } from '../../../stepping/by-hand.js';
-import type { Stop } from '../../../stepping/stops.js';
-import type { TraceEvent } from '../../../trace/event.js';
-import { eventsOf, stepsOf } from '../../../trace/steps.js';
-import { wordings } from '../../../wording/wordings.js';
+import { faultText } from '../../../common/model/fault-text.js';
+import { isSqlOperation } from '../../../common/model/names.js';
+import type { Language } from '../../../common/model/text.js';
+import { wordings } from '../../../output/wording/wordings.js';
+import type { OperationOccurrence } from '../../../simulator/scenario/generate/schedule.js';
+import type { Step } from '../../../simulator/scenario/scenario.js';
+import type { ManualRun } from '../../../simulator/stepping/by-hand.js';
+import type { Stop } from '../../../simulator/stepping/stops.js';
+import type { TraceEvent } from '../../../simulator/trace/event.js';
+import { eventsOf, stepsOf } from '../../../simulator/trace/steps.js';
 
 /** One line for each fault of the step that has not fired before `stop`. */
 export function armedFaults({ faults }: Step, { done }: Stop): string[] {

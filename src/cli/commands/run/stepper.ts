@@ -1,16 +1,17 @@
 import { whyNotPlayed } from '../../../app/error-texts.js';
 import { words } from '../../../app/words.js';
-import { assert, present } from '../../../base/assert.js';
-import { faultOf } from '../../../explore/free-run/move.js';
-import { branchOf } from '../../../explore/free-run/setup.js';
-import { faultTexts } from '../../../model/fault.js';
-import type { Language } from '../../../model/text.js';
-import type { DatabaseServer } from '../../../postgres/database.js';
-import { stepText } from '../../../report/listing/step-text.js';
-import type { BaseScenario } from '../../../scenario/generate/scenario-yaml.js';
-import type { ScheduledStep } from '../../../scenario/generate/schedule.js';
-import { ownProgramsOf } from '../../../scenario/own-programs.js';
-import type { BranchSpec, Scenario, Step } from '../../../scenario/scenario.js';
+import { assert, present } from '../../../common/base/assert.js';
+import { faultTexts } from '../../../common/model/fault.js';
+import type { Language } from '../../../common/model/text.js';
+import { visible } from '../../../common/text/visible.js';
+import { stepText } from '../../../output/report/listing/step-text.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { faultOf } from '../../../simulator/explore/free-run/move.js';
+import { branchOf } from '../../../simulator/explore/free-run/setup.js';
+import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
+import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
+import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
+import type { BranchSpec, Scenario, Step } from '../../../simulator/scenario/scenario.js';
 import {
   guestStep,
   insertBefore,
@@ -22,9 +23,8 @@ import {
   stepsUpTo,
   withFault,
   withoutNarration,
-} from '../../../stepping/by-hand.js';
-import { type Stop, stopsOf } from '../../../stepping/stops.js';
-import { visible } from '../../../text/visible.js';
+} from '../../../simulator/stepping/by-hand.js';
+import { type Stop, stopsOf } from '../../../simulator/stepping/stops.js';
 import { ScenarioSaver } from '../../scenario-saver.js';
 import { writeStderr } from '../../stderr.js';
 import { unlessLeft } from '../../terminal/prompt-cancelled.js';
@@ -44,7 +44,7 @@ export async function chooseBranch({ branches }: Scenario, lang: Language, promp
 }
 
 /** An undo record: the trace index of a change by the user, and the steps before that change. */
-interface Change {
+interface UserChange {
   readonly at: number;
   readonly before: readonly ScheduledStep[];
 }
@@ -62,7 +62,7 @@ type MenuAction = () => Promise<boolean | undefined> | boolean | undefined;
 export class Stepper {
   readonly #saver: ScenarioSaver;
   #steps: readonly ScheduledStep[];
-  #changes: Change[] = [];
+  #changes: UserChange[] = [];
   #stops: readonly Stop[];
   /** Equals `#stops.length` at the end of the run. */
   #stopIndex = 0;

@@ -1,5 +1,5 @@
-import type { Address, Cleanup, Cluster } from '../../../wire/kafka/cluster.js';
-import type { PortEvent } from '../../../wire/kafka/port-event.js';
+import type { Address, Cleanup, Cluster } from '../../../servers/wire/kafka/cluster.js';
+import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
 
 /** The Kafka behind the port, and what `serve` does differently for a simulated and a real one. */
 export interface Backend {

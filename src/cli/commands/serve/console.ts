@@ -1,5 +1,5 @@
-import { paintFor } from '../../../text/paint.js';
-import type { ServeWording } from '../../../wording/en/serve.js';
+import { paintFor } from '../../../common/text/paint.js';
+import type { ServeWording } from '../../../output/wording/en/serve.js';
 import { LineReader } from '../../own-program/line-reader.js';
 import { whileInForeground } from '../../terminal/foreground.js';
 import { displayOf, isInCi } from '../../terminal/terminal.js';

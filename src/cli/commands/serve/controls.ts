@@ -1,9 +1,9 @@
 import { UsageError } from '../../../app/errors.js';
-import type { NodeState } from '../../../kafka/broker/replicas/replica-set.js';
-import type { PortNarrator } from '../../../report/serve/port-narrator.js';
-import { ruleText, type ServeRule } from '../../../report/serve/rule-text.js';
-import type { ServeLine, Tone } from '../../../report/serve/serve-line.js';
-import type { Cluster, GroupMember } from '../../../wire/kafka/cluster.js';
+import type { PortNarrator } from '../../../output/report/serve/port-narrator.js';
+import { ruleText, type ServeRule } from '../../../output/report/serve/rule-text.js';
+import type { ServeLine, Tone } from '../../../output/report/serve/serve-line.js';
+import type { NodeState } from '../../../servers/kafka/broker/replicas/replica-set.js';
+import type { Cluster, GroupMember } from '../../../servers/wire/kafka/cluster.js';
 import type { LineFeed } from './line-feed.js';
 import type { PortFaults } from './port-faults.js';
 import { OPERATIONS, parseRule, unquoted, wordsOf } from './rule-parser.js';

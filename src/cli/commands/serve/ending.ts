@@ -1,7 +1,7 @@
-import { visible } from '../../../text/visible.js';
-import type { Cleanup } from '../../../wire/kafka/cluster.js';
-import type { KafkaPort } from '../../../wire/kafka/port.js';
-import type { ServeWording } from '../../../wording/en/serve.js';
+import { visible } from '../../../common/text/visible.js';
+import type { ServeWording } from '../../../output/wording/en/serve.js';
+import type { Cleanup } from '../../../servers/wire/kafka/cluster.js';
+import type { KafkaPort } from '../../../servers/wire/kafka/port.js';
 import { onInterrupt, unlessAborted } from '../../interrupt.js';
 import { writeStderr } from '../../stderr.js';
 import type { Backend } from './backend.js';

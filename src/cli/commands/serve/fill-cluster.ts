@@ -1,12 +1,12 @@
 // Puts a scenario's topics, records and offsets into a real cluster. They go through the port, which removes them again.
 
 import { UsageError } from '../../../app/errors.js';
-import type { KafkaContents } from '../../../engine/kafka-contents.js';
-import type { RecordBatch } from '../../../kafka/protocol/record-batch.js';
-import { batchOf } from '../../../kafka/protocol/record-text.js';
-import type { LogRecord } from '../../../model/record.js';
-import { NotStored, type OwnClient } from '../../../wire/kafka/own-client.js';
-import type { ServeWording } from '../../../wording/en/serve.js';
+import type { LogRecord } from '../../../common/model/record.js';
+import type { ServeWording } from '../../../output/wording/en/serve.js';
+import type { RecordBatch } from '../../../servers/kafka/protocol/record-batch.js';
+import { batchOf } from '../../../servers/kafka/protocol/record-text.js';
+import { NotStored, type OwnClient } from '../../../servers/wire/kafka/own-client.js';
+import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js';
 import { StatusLine } from '../../terminal/status-line.js';
 
 /** UTF-8 may take three times as many bytes, and Kafka takes batches of up to 1 MB. */

@@ -1,10 +1,10 @@
-import type { KafkaOperation } from '../../../model/names.js';
-import { ruleText, type ServeRule } from '../../../report/serve/rule-text.js';
-import { graphemesOf, widthOf } from '../../../text/layout.js';
-import type { Paint } from '../../../text/paint.js';
-import { visible } from '../../../text/visible.js';
-import type { WireFault } from '../../../wire/armed-faults.js';
-import type { ServeWording } from '../../../wording/en/serve.js';
+import type { KafkaOperation } from '../../../common/model/names.js';
+import { graphemesOf, widthOf } from '../../../common/text/layout.js';
+import type { Paint } from '../../../common/text/paint.js';
+import { visible } from '../../../common/text/visible.js';
+import { ruleText, type ServeRule } from '../../../output/report/serve/rule-text.js';
+import type { ServeWording } from '../../../output/wording/en/serve.js';
+import type { WireFault } from '../../../servers/wire/armed-faults.js';
 import type { NamedMember } from './controls.js';
 import { LINK_FAULTS } from './rule-parser.js';
 import type { LegendRow } from './screen.js';

@@ -1,6 +1,6 @@
-import type { ServeLine } from '../../../report/serve/serve-line.js';
-import type { PortEvent } from '../../../wire/kafka/port-event.js';
-import type { LeftOut } from '../../../wording/en/serve.js';
+import type { ServeLine } from '../../../output/report/serve/serve-line.js';
+import type { LeftOut } from '../../../output/wording/en/serve.js';
+import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
 
 /** Where the lines go: a pipe, a file or a terminal. */
 export interface LineSink {

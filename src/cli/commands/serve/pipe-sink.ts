@@ -1,6 +1,6 @@
-import { paintedLine, type ServeLine } from '../../../report/serve/serve-line.js';
-import type { Paint } from '../../../text/paint.js';
-import { escapeCiCommands } from '../../../text/visible.js';
+import type { Paint } from '../../../common/text/paint.js';
+import { escapeCiCommands } from '../../../common/text/visible.js';
+import { paintedLine, type ServeLine } from '../../../output/report/serve/serve-line.js';
 import type { LineSink } from './line-feed.js';
 
 /** Writes each line whole, so that a script can read it. */

@@ -1,18 +1,18 @@
 import { UsageError } from '../../../app/errors.js';
 import { words as cliWords, currentLanguage, fileErrorText, serverErrorText } from '../../../app/words.js';
-import { ServerUnavailable } from '../../../postgres/server/unavailable.js';
-import { identifier } from '../../../postgres/sql/quote.js';
-import { proxyRefusalText, tellCommit, tellCommitFault } from '../../../report/serve/commit-lines.js';
-import type { PortNarrator } from '../../../report/serve/port-narrator.js';
-import type { Scenario } from '../../../scenario/scenario.js';
-import { visible } from '../../../text/visible.js';
+import { visible } from '../../../common/text/visible.js';
+import { proxyRefusalText, tellCommit, tellCommitFault } from '../../../output/report/serve/commit-lines.js';
+import type { PortNarrator } from '../../../output/report/serve/port-narrator.js';
+import type { ServeWording } from '../../../output/wording/en/serve.js';
+import { safetyWordings } from '../../../output/wording/safety-wordings.js';
+import { ServerUnavailable } from '../../../servers/postgres/server/unavailable.js';
+import { identifier } from '../../../servers/postgres/sql/quote.js';
+import type { CommitFaults } from '../../../servers/wire/postgres-proxy/commit-rule.js';
+import { openPostgresProxy } from '../../../servers/wire/postgres-proxy/proxy.js';
+import type { ProxyEvent } from '../../../servers/wire/postgres-proxy/proxy-event.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { Database } from '../../../verify/database/database.js';
 import { CannotVerify } from '../../../verify/result.js';
-import type { CommitFaults } from '../../../wire/postgres-proxy/commit-rule.js';
-import { openPostgresProxy } from '../../../wire/postgres-proxy/proxy.js';
-import type { ProxyEvent } from '../../../wire/postgres-proxy/proxy-event.js';
-import type { ServeWording } from '../../../wording/en/serve.js';
-import { safetyWordings } from '../../../wording/safety-wordings.js';
 import { openServiceDatabases } from '../../local-postgres/service-databases.js';
 import { writeStderr } from '../../stderr.js';
 import type { LineFeed } from './line-feed.js';
@@ -75,7 +75,7 @@ export async function openPostgresPort(options: PortOptions): Promise<PostgresPo
 
 /** The first database of the scenario gets the schema `public`, and each other one a schema of its name. */
 async function createTables(scenario: Scenario, database: Database, words: ServeWording): Promise<string[]> {
-  const { definitionsOf } = await import('../../../engine/world/databases.js');
+  const { definitionsOf } = await import('../../../simulator/engine/world/databases.js');
   const primaries = { ...scenario, databases: scenario.databases.filter(({ replica }) => replica === null) };
   const files = (definitionsOf(primaries, undefined) ?? []).map(([name, sql], index) => {
     const own = `CREATE SCHEMA ${identifier(name)}; SET search_path = ${identifier(name)}, public; `;

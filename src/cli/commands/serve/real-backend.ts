@@ -1,11 +1,11 @@
 import { UsageError } from '../../../app/errors.js';
-import type { KafkaContents } from '../../../engine/kafka-contents.js';
-import type { Address } from '../../../wire/kafka/cluster.js';
-import { addressText } from '../../../wire/kafka/forward/broker-socket.js';
-import { ClusterUnavailable } from '../../../wire/kafka/forward/cluster-unavailable.js';
-import { forwardedCluster } from '../../../wire/kafka/forward/forwarded-cluster.js';
-import { OwnClient } from '../../../wire/kafka/own-client.js';
-import type { ServeWording } from '../../../wording/en/serve.js';
+import type { ServeWording } from '../../../output/wording/en/serve.js';
+import type { Address } from '../../../servers/wire/kafka/cluster.js';
+import { addressText } from '../../../servers/wire/kafka/forward/broker-socket.js';
+import { ClusterUnavailable } from '../../../servers/wire/kafka/forward/cluster-unavailable.js';
+import { forwardedCluster } from '../../../servers/wire/kafka/forward/forwarded-cluster.js';
+import { OwnClient } from '../../../servers/wire/kafka/own-client.js';
+import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js';
 import { type Backend, settingsText } from './backend.js';
 import { fillCluster } from './fill-cluster.js';
 

@@ -1,13 +1,13 @@
-// Reads `OPERATION [CONDITION ...]: FAULT [N times]`. `ruleText` in src/report/serve writes the same form.
+// Reads `OPERATION [CONDITION ...]: FAULT [N times]`. `ruleText` in src/output/report/serve writes the same form.
 
 import { UsageError } from '../../../app/errors.js';
-import { formatDuration, parseDuration } from '../../../base/time.js';
-import { injectableErrors } from '../../../kafka/errors.js';
-import { KAFKA_OPERATIONS, TRANSACTION_OPERATIONS } from '../../../model/names.js';
-import type { ServeRule } from '../../../report/serve/rule-text.js';
-import type { WireFault } from '../../../wire/armed-faults.js';
-import type { FaultRule, PortOperation } from '../../../wire/kafka/faults/fault-rule.js';
-import type { ServeWording } from '../../../wording/en/serve.js';
+import { formatDuration, parseDuration } from '../../../common/base/time.js';
+import { KAFKA_OPERATIONS, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
+import type { ServeRule } from '../../../output/report/serve/rule-text.js';
+import type { ServeWording } from '../../../output/wording/en/serve.js';
+import { injectableErrors } from '../../../servers/kafka/errors.js';
+import type { WireFault } from '../../../servers/wire/armed-faults.js';
+import type { FaultRule, PortOperation } from '../../../servers/wire/kafka/faults/fault-rule.js';
 
 type Words = ServeWording['wrongRule'];
 type Condition = Exclude<keyof FaultRule, 'operation' | 'fault' | 'times' | 'picks'>;

@@ -1,10 +1,10 @@
 import { UsageError } from '../../../app/errors.js';
 import { readScenario } from '../../../app/scenario-files.js';
 import { words as cliWords, currentLanguage } from '../../../app/words.js';
-import { type KafkaContents, leadingContents } from '../../../engine/kafka-contents.js';
-import type { BranchSpec, Scenario } from '../../../scenario/scenario.js';
-import { nearest } from '../../../scenario/yaml/nearest.js';
-import type { ServeWording } from '../../../wording/en/serve.js';
+import { nearest } from '../../../common/yaml/nearest.js';
+import type { ServeWording } from '../../../output/wording/en/serve.js';
+import { type KafkaContents, leadingContents } from '../../../simulator/engine/kafka-contents.js';
+import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { StatusLine } from '../../terminal/status-line.js';
 import { loadAndWarn } from '../load.js';

@@ -1,7 +1,7 @@
-import { limits } from '../../../base/limits.js';
-import { paintedLine, type ServeLine } from '../../../report/serve/serve-line.js';
-import { widthOf, wrap } from '../../../text/layout.js';
-import type { Paint } from '../../../text/paint.js';
+import { limits } from '../../../common/base/limits.js';
+import { widthOf, wrap } from '../../../common/text/layout.js';
+import type { Paint } from '../../../common/text/paint.js';
+import { paintedLine, type ServeLine } from '../../../output/report/serve/serve-line.js';
 import type { LineSink } from './line-feed.js';
 
 /** One row of the legend. It must be narrower than the terminal. */

@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { words } from '../../../app/words.js';
-import { limits } from '../../../base/limits.js';
-import type { Address } from '../../../wire/kafka/cluster.js';
+import { limits } from '../../../common/base/limits.js';
+import type { Address } from '../../../servers/wire/kafka/cluster.js';
 import { parseInteger } from '../../flag-parsers.js';
 import { exitCodesHelp } from '../../help.js';
 import { launcher } from '../../launcher.js';

@@ -1,11 +1,11 @@
-import type { KafkaContents } from '../../../engine/kafka-contents.js';
-import { Broker } from '../../../kafka/broker/broker.js';
-import { Admin } from '../../../kafka/client/admin.js';
-import { Network } from '../../../kafka/network.js';
-import { batchOf } from '../../../kafka/protocol/record-text.js';
-import type { PortEvent } from '../../../wire/kafka/port-event.js';
-import { simulatedCluster } from '../../../wire/kafka/simulated/simulated-cluster.js';
-import type { ServeWording } from '../../../wording/en/serve.js';
+import type { ServeWording } from '../../../output/wording/en/serve.js';
+import { Broker } from '../../../servers/kafka/broker/broker.js';
+import { Admin } from '../../../servers/kafka/client/admin.js';
+import { Network } from '../../../servers/kafka/network.js';
+import { batchOf } from '../../../servers/kafka/protocol/record-text.js';
+import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
+import { simulatedCluster } from '../../../servers/wire/kafka/simulated/simulated-cluster.js';
+import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js';
 import { type Backend, settingsText } from './backend.js';
 
 /** Fills the broker before the port opens, so that no client can create a topic of the set-up first. */

@@ -1,6 +1,6 @@
-import type { Language } from '../../../model/text.js';
-import type { DatabaseServer } from '../../../postgres/database.js';
-import type { CaseResult } from '../../../report/reporters/result.js';
+import type { Language } from '../../../common/model/text.js';
+import type { CaseResult } from '../../../output/report/reporters/result.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { SuiteEntry } from './suite-files.js';
 
 /** A challenge also fails if its start wins, or its author's solution does not. */

@@ -1,8 +1,8 @@
 import { readdirSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readScenario } from '../../../app/scenario-files.js';
-import { kindOfFile } from '../../../scenario/expand/definitions.js';
-import { normalizeSource } from '../../../scenario/yaml/normalize-source.js';
+import { normalizeSource } from '../../../common/yaml/normalize-source.js';
+import { kindOfFile } from '../../../simulator/scenario/expand/definitions.js';
 import { scenarioIdIn } from '../../files/scenario-id.js';
 import { isYaml } from '../../scenario-paths.js';
 

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
 import type { LimitOptions } from '../../../app/limits.js';
 import { words } from '../../../app/words.js';
-import { type ReporterName, SUITE_REPORTERS } from '../../../report/reporters/reporter.js';
+import { type ReporterName, SUITE_REPORTERS } from '../../../output/report/reporters/reporter.js';
 import { parseInteger } from '../../flag-parsers.js';
 import type { ProgramFlags } from '../../own-program/program-options.js';
 

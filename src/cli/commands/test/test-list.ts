@@ -1,6 +1,6 @@
-import type { Language } from '../../../model/text.js';
-import { escapedJson } from '../../../text/escaped-json.js';
-import { padEnd, widthOf } from '../../../text/layout.js';
+import type { Language } from '../../../common/model/text.js';
+import { escapedJson } from '../../../common/text/escaped-json.js';
+import { padEnd, widthOf } from '../../../common/text/layout.js';
 import { exitCodes } from '../../exit-codes.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { standardOutput } from '../../output.js';

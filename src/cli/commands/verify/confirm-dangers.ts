@@ -1,12 +1,12 @@
 import { relative } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
-import type { View } from '../../../report/verify/view.js';
-import { schedulesSharePort } from '../../../service/fixed-ports.js';
-import { visible } from '../../../text/visible.js';
+import { visible } from '../../../common/text/visible.js';
+import type { View } from '../../../output/report/verify/view.js';
+import { safetyWordings } from '../../../output/wording/safety-wordings.js';
 import { type Danger, findDangers } from '../../../verify/launch/dangers.js';
 import { tryIsolation } from '../../../verify/launch/isolation/namespace.js';
 import { CannotIsolate } from '../../../verify/launch/isolation/programs.js';
-import { safetyWordings } from '../../../wording/safety-wordings.js';
+import { schedulesSharePort } from '../../../verify/service-file/fixed-ports.js';
 import { writeStderr } from '../../stderr.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 

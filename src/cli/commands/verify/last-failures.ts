@@ -3,10 +3,10 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { bugsOf, weightAmong } from '../../../report/verify/bugs.js';
-import { nameOf } from '../../../report/verify/outcome.js';
-import type { Ending } from '../../../report/verify/verdict.js';
-import type { Subject } from '../../../report/verify/view.js';
+import { bugsOf, weightAmong } from '../../../output/report/verify/bugs.js';
+import { nameOf } from '../../../output/report/verify/outcome.js';
+import type { Ending } from '../../../output/report/verify/verdict.js';
+import type { Subject } from '../../../output/report/verify/view.js';
 import { parentOf } from '../../../verify/plan/recoveries.js';
 import type { Schedule } from '../../../verify/schedule.js';
 import { statePath, writeState } from '../../files/state-folder.js';

@@ -1,5 +1,5 @@
-import { cut, type View } from '../../../report/verify/view.js';
-import { durationText } from '../../../text/duration.js';
+import { durationText } from '../../../common/text/duration.js';
+import { cut, type View } from '../../../output/report/verify/view.js';
 import type { Progress } from '../../../verify/result.js';
 import { writeStderr } from '../../stderr.js';
 import { StatusLine } from '../../terminal/status-line.js';

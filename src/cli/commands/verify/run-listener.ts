@@ -1,5 +1,5 @@
-import { present } from '../../../base/assert.js';
-import type { Ending } from '../../../report/verify/verdict.js';
+import { present } from '../../../common/base/assert.js';
+import type { Ending } from '../../../output/report/verify/verdict.js';
 import { type Compared, nothingCompared, type Played, type VerifyOptions } from '../../../verify/result.js';
 import type { Schedule } from '../../../verify/schedule.js';
 import { unplayed } from '../../../verify/schedule-runner.js';

@@ -1,6 +1,6 @@
 // The reports wrap, cut and escape their texts, after which a secret could not be found. So it is masked in their data.
 
-import type { Service } from '../../../service/service.js';
+import type { Service } from '../../../verify/service-file/service.js';
 
 /** Returns plain data with `${env.NAME}` for each secret in it. What has no secret stays the same object. */
 export type SecretMask = <Data>(data: Data) => Data;

@@ -1,6 +1,6 @@
-import type { Invocation, Subject } from '../../../report/verify/view.js';
-import type { Service } from '../../../service/service.js';
-import { addressText } from '../../../wire/kafka/forward/broker-socket.js';
+import type { Invocation, Subject } from '../../../output/report/verify/view.js';
+import { addressText } from '../../../servers/wire/kafka/forward/broker-socket.js';
+import type { Service } from '../../../verify/service-file/service.js';
 import { advisedCommand, flagWords, pathWord } from '../../advised-command.js';
 import type { VerifyFlags } from './verify-flags.js';
 

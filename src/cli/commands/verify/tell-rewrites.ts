@@ -1,6 +1,6 @@
-import type { View } from '../../../report/verify/view.js';
-import type { Rewrite } from '../../../wire/postgres-proxy/rewrites.js';
-import { safetyWordings } from '../../../wording/safety-wordings.js';
+import type { View } from '../../../output/report/verify/view.js';
+import { safetyWordings } from '../../../output/wording/safety-wordings.js';
+import type { Rewrite } from '../../../servers/wire/postgres-proxy/rewrites.js';
 import { writeStderr } from '../../stderr.js';
 import { secretMask } from './secret-mask.js';
 

@@ -1,13 +1,13 @@
 import { UsageError } from '../../../app/errors.js';
 import { serverErrorText } from '../../../app/words.js';
-import { ServerUnavailable } from '../../../postgres/server/unavailable.js';
-import { serveWordings } from '../../../report/serve/port-narrator.js';
-import { scheduleLines } from '../../../report/verify/opening.js';
-import type { View } from '../../../report/verify/view.js';
-import { visible } from '../../../text/visible.js';
+import { visible } from '../../../common/text/visible.js';
+import { serveWordings } from '../../../output/report/serve/port-narrator.js';
+import { scheduleLines } from '../../../output/report/verify/opening.js';
+import type { View } from '../../../output/report/verify/view.js';
+import { ServerUnavailable } from '../../../servers/postgres/server/unavailable.js';
+import { ClusterUnavailable } from '../../../servers/wire/kafka/forward/cluster-unavailable.js';
+import { NotStored } from '../../../servers/wire/kafka/own-client.js';
 import { UnknownSchedule } from '../../../verify/result.js';
-import { ClusterUnavailable } from '../../../wire/kafka/forward/cluster-unavailable.js';
-import { NotStored } from '../../../wire/kafka/own-client.js';
 
 /** Turns an error that the user can fix into a `UsageError`, and returns any other unchanged. */
 export function explainVerifyError(error: unknown, view: View): unknown {

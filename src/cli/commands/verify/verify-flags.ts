@@ -1,8 +1,8 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { words } from '../../../app/words.js';
-import { formatDuration, parseDuration } from '../../../base/time.js';
-import { SUITE_REPORTERS } from '../../../report/reporters/reporter.js';
-import type { Address } from '../../../wire/kafka/cluster.js';
+import { formatDuration, parseDuration } from '../../../common/base/time.js';
+import { SUITE_REPORTERS } from '../../../output/report/reporters/reporter.js';
+import type { Address } from '../../../servers/wire/kafka/cluster.js';
 import { parseInteger } from '../../flag-parsers.js';
 import { exitCodesHelp } from '../../help.js';
 import { launcher } from '../../launcher.js';

@@ -1,9 +1,9 @@
-import type { Language } from '../../../model/text.js';
-import { summaryOf } from '../../../report/verify/cases.js';
-import { TextReport } from '../../../report/verify/text-report.js';
-import type { Ending } from '../../../report/verify/verdict.js';
-import { type Subject, View } from '../../../report/verify/view.js';
-import { escapeCiCommands } from '../../../text/visible.js';
+import type { Language } from '../../../common/model/text.js';
+import { escapeCiCommands } from '../../../common/text/visible.js';
+import { summaryOf } from '../../../output/report/verify/cases.js';
+import { TextReport } from '../../../output/report/verify/text-report.js';
+import type { Ending } from '../../../output/report/verify/verdict.js';
+import { type Subject, View } from '../../../output/report/verify/view.js';
 import { pathsOfCommands } from '../../../verify/launch/command-paths.js';
 import { namedOutput } from '../../files/named-output.js';
 import { type Output, standardOutput } from '../../output.js';
@@ -56,7 +56,7 @@ export function openVerifyOutputs(subject: Subject, flags: VerifyFlags, lang: La
   const page: Output | null = isPage ? openPage() : null;
   const finishPage = async (ending: Ending) => {
     if (!page) return;
-    const { renderEnding } = await import('../../../report/verify/page/document.js');
+    const { renderEnding } = await import('../../../output/report/verify/page/document.js');
     page.write(renderEnding(ending, subject, lang));
     await page.finish();
     const { out } = flags;

@@ -1,9 +1,9 @@
 import { UsageError } from '../../../app/errors.js';
 import { loadServiceOrFail } from '../../../app/load-service.js';
-import { present } from '../../../base/assert.js';
-import { type Ending, statusOf } from '../../../report/verify/verdict.js';
-import { View, verifyWordings } from '../../../report/verify/view.js';
-import { shellWord } from '../../../text/visible.js';
+import { present } from '../../../common/base/assert.js';
+import { shellWord } from '../../../common/text/visible.js';
+import { type Ending, statusOf } from '../../../output/report/verify/verdict.js';
+import { View, verifyWordings } from '../../../output/report/verify/view.js';
 import type { Databases } from '../../../verify/database/databases.js';
 import { CannotVerify } from '../../../verify/result.js';
 import { type Schedule, scheduleKinds } from '../../../verify/schedule.js';

@@ -1,6 +1,6 @@
 import type { Choices } from '../../../app/lab/choices.js';
 import type { Played } from '../../../app/lab/play.js';
-import { type Edit, maxEdits, pointKey } from '../../../stepping/edit.js';
+import { type Edit, maxEdits, pointKey } from '../../../simulator/stepping/edit.js';
 import type { Lab } from '../use-lab.js';
 import { labels } from './labels.js';
 import { addEdit } from './selection.js';

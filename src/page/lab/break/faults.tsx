@@ -1,5 +1,5 @@
 import type { Choices, Target } from '../../../app/lab/choices.js';
-import type { FaultKind } from '../../../model/fault.js';
+import type { FaultKind } from '../../../common/model/fault.js';
 import type { Editing } from './editing.js';
 import { targetOn } from './selection.js';
 

@@ -1,5 +1,5 @@
 import './break.css';
-import { maxEdits } from '../../../stepping/edit.js';
+import { maxEdits } from '../../../simulator/stepping/edit.js';
 import type { Lab } from '../use-lab.js';
 import { Changes, Verdict } from './changes.js';
 import { choicesIn, editingOf } from './editing.js';

@@ -1,8 +1,8 @@
 // Which request and which gap the panel offers on a screen.
 
 import type { Choices, Gap, Target } from '../../../app/lab/choices.js';
-import type { Picture } from '../../../picture/picture.js';
-import { type Edit, pointKey } from '../../../stepping/edit.js';
+import type { Picture } from '../../../output/picture/picture.js';
+import { type Edit, pointKey } from '../../../simulator/stepping/edit.js';
 import type { Screen } from '../../player/screens.js';
 
 /** A failure of these leaves the client in doubt, which makes the best first fault. */

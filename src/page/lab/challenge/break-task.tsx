@@ -1,5 +1,10 @@
 import { useState } from 'preact/hooks';
-import type { OperationPlace, PageChallenge, PageMove, PageOperation } from '../../../document/page-challenge.js';
+import type {
+  OperationPlace,
+  PageChallenge,
+  PageMove,
+  PageOperation,
+} from '../../../output/json-trace/page-challenge.js';
 import { Prose } from '../../popup/terms.js';
 import { EngineStatus } from '../client/status.js';
 import { FoldedPart, Hints } from './help.js';

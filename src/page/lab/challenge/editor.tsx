@@ -1,6 +1,6 @@
 import './editor.css';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { PagePart } from '../../../document/page-challenge.js';
+import type { PagePart } from '../../../output/json-trace/page-challenge.js';
 import type { Words } from './labels.js';
 import { endOfLine, lineAt, withLineMoved } from './lines.js';
 

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { PagePart } from '../../../document/page-challenge.js';
+import type { PagePart } from '../../../output/json-trace/page-challenge.js';
 import { pathLinks } from '../../course/lesson-page.js';
 import { Prose } from '../../popup/terms.js';
 import type { Game } from './use-challenge.js';

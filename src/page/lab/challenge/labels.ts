@@ -1,4 +1,4 @@
-import type { FaultKind } from '../../../model/fault.js';
+import type { FaultKind } from '../../../common/model/fault.js';
 
 const en = {
   kinds: { break: 'Break it', mend: 'Mend it' },

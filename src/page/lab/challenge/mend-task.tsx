@@ -1,4 +1,4 @@
-import type { PagePart } from '../../../document/page-challenge.js';
+import type { PagePart } from '../../../output/json-trace/page-challenge.js';
 import { Prose } from '../../popup/terms.js';
 import { EngineStatus, useLabStatus } from '../client/status.js';
 import { Editor } from './editor.js';

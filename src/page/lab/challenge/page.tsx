@@ -1,6 +1,6 @@
 import './challenge.css';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { PageChallenge } from '../../../document/page-challenge.js';
+import type { PageChallenge } from '../../../output/json-trace/page-challenge.js';
 import { PlayerView } from '../../player/player.js';
 import { Prose } from '../../popup/terms.js';
 import { labels as labLabels } from '../labels.js';

@@ -1,5 +1,5 @@
-import type { LocalText } from '../../../model/text.js';
-import type { Picture } from '../../../picture/picture.js';
+import type { LocalText } from '../../../common/model/text.js';
+import type { Picture } from '../../../output/picture/picture.js';
 import type { Run } from '../../player/runs.js';
 import { labels, type Words } from './labels.js';
 

@@ -1,4 +1,4 @@
-import { isObject } from '../../../course/progress.js';
+import { isObject } from '../../../simulator/course/progress.js';
 
 export interface Work {
   /** By the id of a part. One that is missing is as at the start. */

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { present } from '../../../base/assert.js';
-import type { PageChallenge } from '../../../document/page-challenge.js';
-import type { Picture } from '../../../picture/picture.js';
+import { present } from '../../../common/base/assert.js';
+import type { PageChallenge } from '../../../output/json-trace/page-challenge.js';
+import type { Picture } from '../../../output/picture/picture.js';
 import { recordOf, rememberSolution, rememberWin } from '../../course/lesson-page.js';
 import { useAddress } from '../../player/use-address.js';
 import { usePlayback } from '../../player/use-playback.js';

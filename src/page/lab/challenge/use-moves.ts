@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { MovesPlayed } from '../../../app/lab/challenge.js';
-import type { PageMove } from '../../../document/page-challenge.js';
+import type { PageMove } from '../../../output/json-trace/page-challenge.js';
 import { faultsIn } from './shown.js';
 import type { Game } from './use-challenge.js';
 

@@ -2,8 +2,8 @@
 
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Picture } from '../../../picture/picture.js';
-import { sceneAt } from '../../../picture/scene.js';
+import type { Picture } from '../../../output/picture/picture.js';
+import { sceneAt } from '../../../output/picture/scene.js';
 import { type PathLink, pathLinks } from '../../course/lesson-page.js';
 import { Prose } from '../../popup/terms.js';
 import { faultsIn } from './shown.js';

@@ -1,5 +1,5 @@
 import type { ArgsOf, MethodName, ProgressOf, ResultOf } from '../../../app/lab/methods.js';
-import type { Language } from '../../../model/text.js';
+import type { Language } from '../../../common/model/text.js';
 import { Countdown } from '../worker/countdown.js';
 import type { EndReason, FromSimulator, PostgresState } from '../worker/messages.js';
 import { Connection } from './connection.js';

@@ -1,4 +1,4 @@
-import type { Language } from '../../../model/text.js';
+import type { Language } from '../../../common/model/text.js';
 import type { FailureKind } from '../worker/messages.js';
 import { engineLabels } from './labels.js';
 

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Language } from '../../../model/text.js';
+import type { Language } from '../../../common/model/text.js';
 import type { LabClient, LabStatus } from './client.js';
 import { engineLabels } from './labels.js';
 import './status.css';

@@ -1,7 +1,7 @@
 import { defaultBudget, defaultFaults } from '../../../app/explore-defaults.js';
 import type { SearchOptions } from '../../../app/lab/search.js';
-import { FAULT_KINDS, type FaultKind } from '../../../model/fault.js';
-import type { Language } from '../../../model/text.js';
+import { FAULT_KINDS, type FaultKind } from '../../../common/model/fault.js';
+import type { Language } from '../../../common/model/text.js';
 import { searchLabels } from './labels.js';
 
 export const defaultOptions: SearchOptions = {

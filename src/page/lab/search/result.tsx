@@ -1,5 +1,5 @@
 import type { SearchResult } from '../../../app/lab/search.js';
-import type { StepSummary } from '../../../report/explore/counterexample.js';
+import type { StepSummary } from '../../../output/report/explore/counterexample.js';
 import type { Lab } from '../use-lab.js';
 import { searchLabels } from './labels.js';
 import { FaultTable, Statistics } from './tables.js';

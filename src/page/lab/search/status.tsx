@@ -1,5 +1,5 @@
 import type { SearchResult } from '../../../app/lab/search.js';
-import type { Language } from '../../../model/text.js';
+import type { Language } from '../../../common/model/text.js';
 import { searchLabels } from './labels.js';
 import type { Running, Search } from './use-search.js';
 

@@ -1,4 +1,4 @@
-import type { ExplorationView } from '../../../report/explore/view.js';
+import type { ExplorationView } from '../../../output/report/explore/view.js';
 
 export function FaultTable({ matrix: { title, heading, rows, notes } }: Pick<ExplorationView, 'matrix'>) {
   if (rows.length === 0) return notes.length > 0 ? <Notes texts={notes} /> : null;

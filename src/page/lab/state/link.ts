@@ -2,7 +2,7 @@
 // The browser's streams verify zlib's checksum, so a cut or mistyped link never gives another run.
 
 import type { RunSpec, Source } from '../../../app/lab/run-spec.js';
-import { readEdits } from '../../../stepping/edit.js';
+import { readEdits } from '../../../simulator/stepping/edit.js';
 
 export const linkLimits = { chars: 32_000, bytes: 256 * 1024 };
 

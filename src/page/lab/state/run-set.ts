@@ -1,7 +1,7 @@
 import type { Played } from '../../../app/lab/play.js';
 import type { RunSpec, Source } from '../../../app/lab/run-spec.js';
-import type { TraceDocument } from '../../../document/document.js';
-import type { PageData } from '../../../document/page-data.js';
+import type { TraceDocument } from '../../../output/json-trace/document.js';
+import type { PageData } from '../../../output/json-trace/page-data.js';
 import { type Run, runsOf } from '../../player/runs.js';
 
 export type Play = (spec: RunSpec) => Promise<Played>;

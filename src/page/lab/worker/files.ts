@@ -1,7 +1,7 @@
 // The files of a worker. They are all in memory: the page downloads them.
 
-import { present } from '../../../base/assert.js';
-import type { Files } from '../../../platform/platform.js';
+import { present } from '../../../common/base/assert.js';
+import type { Files } from '../../../common/platform/platform.js';
 import type { Bytes, Manifest } from './messages.js';
 import { scope } from './sandbox.js';
 
@@ -20,7 +20,7 @@ export function takeAsset(name: string): Bytes {
   return bytes;
 }
 
-const isArchive = (path: string) => /^dist\/postgres\/data-.*\.tar$/.test(path);
+const isArchive = (path: string) => /^dist\/servers\/postgres\/data-.*\.tar$/.test(path);
 
 function read(path: string): Bytes {
   if (isArchive(path)) return takeAsset('data.tar.gz');

@@ -1,4 +1,4 @@
-import type { Host } from '../../../base/host.js';
+import type { Host } from '../../../common/base/host.js';
 
 /** A hidden tab gets about one timer a second. After a longer gap, the tab was frozen or the computer slept. */
 const longestGapMilliseconds = 1000;

@@ -1,6 +1,6 @@
 // What the page and the simulator's worker send to each other.
 
-import type { Language } from '../../../model/text.js';
+import type { Language } from '../../../common/model/text.js';
 
 export type Bytes = Uint8Array<ArrayBuffer>;
 

@@ -1,6 +1,6 @@
-import { LANGUAGES } from '../../../model/text.js';
-import { diagnosticWordings } from '../../../report/errors/diagnostics.js';
-import { wordings } from '../../../wording/wordings.js';
+import { LANGUAGES } from '../../../common/model/text.js';
+import { diagnosticWordings } from '../../../output/report/errors/diagnostics.js';
+import { wordings } from '../../../output/wording/wordings.js';
 
 const serverCommand = {
   en: '“inbox-sim run FILE --postgres local” in a terminal',

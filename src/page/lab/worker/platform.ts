@@ -2,7 +2,7 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import type { Platform } from '../../../platform/platform.js';
+import type { Platform } from '../../../common/platform/platform.js';
 import { deflate, inflate } from './deflate.js';
 import { asset, browserFiles, manifest } from './files.js';
 import { browserHost } from './host.js';

@@ -50,4 +50,4 @@ pglite.PGlite.create = async (options) => {
   return instance;
 };
 
-void import('../../../postgres/pglite/worker.js');
+void import('../../../servers/postgres/pglite/worker.js');

@@ -1,8 +1,8 @@
 import type { PostgresEngine } from '../../../app/engine.js';
-import { type Database, LimitExceeded } from '../../../postgres/database.js';
-import { PgliteServer } from '../../../postgres/pglite/pglite-server.js';
-import { extensionBundles, splitExtensions } from '../../../postgres/sql/extensions.js';
-import type { EngineLimits } from '../../../postgres/watchdog.js';
+import { type Database, LimitExceeded } from '../../../servers/postgres/database.js';
+import { PgliteServer } from '../../../servers/postgres/pglite/pglite-server.js';
+import { extensionBundles, splitExtensions } from '../../../servers/postgres/sql/extensions.js';
+import type { EngineLimits } from '../../../servers/postgres/watchdog.js';
 import { Countdown } from './countdown.js';
 import { browserHost } from './host.js';
 import { Ended, type EndReason, type PostgresState, postgresAssets, reasonOf } from './messages.js';

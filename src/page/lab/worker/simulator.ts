@@ -1,7 +1,7 @@
 // The entry point of the simulator's worker. PostgreSQL runs in a second one, so this one can stop a runaway statement.
 
 import './older-browsers.js';
-import { enableYielding } from '../../../base/event-loop.js';
+import { enableYielding } from '../../../common/base/event-loop.js';
 import { assets } from './files.js';
 import { browserHost } from './host.js';
 import { type Assets, Ended, type EndReason, type FromSimulator, type ToSimulator } from './messages.js';

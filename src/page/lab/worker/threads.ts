@@ -1,6 +1,6 @@
 // Both ends of the channel between the simulator's worker and PostgreSQL's worker.
 
-import type { ParentThread, Thread, ThreadListener } from '../../../platform/platform.js';
+import type { ParentThread, Thread, ThreadListener } from '../../../common/platform/platform.js';
 import { asset, assets, manifest } from './files.js';
 import { type Assets, Ended, type EndReason } from './messages.js';
 import { scope, startSandboxed } from './sandbox.js';

@@ -1,4 +1,4 @@
-import { limits } from '../../../base/limits.js';
+import { limits } from '../../../common/base/limits.js';
 import type { Notice } from './labels.js';
 
 export async function readScenarioFile(file: Blob): Promise<{ readonly text: string } | Notice> {

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Played } from '../../../app/lab/play.js';
-import { picturesOf } from '../../../document/pictures.js';
+import { picturesOf } from '../../../output/json-trace/pictures.js';
 import type { Lab } from '../use-lab.js';
 import { Editor } from './editor.js';
 import { readScenarioFile } from './files.js';

@@ -1,4 +1,4 @@
-import { LANGUAGES, type Language } from '../../../model/text.js';
+import { LANGUAGES, type Language } from '../../../common/model/text.js';
 
 /** A shorter text takes no more room than its placeholder does. */
 const minLength = 60;

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { normalizeSource } from '../../../scenario/yaml/normalize-source.js';
+import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { useLabStatus } from '../client/status.js';
 import type { Lab } from '../use-lab.js';
 

@@ -1,4 +1,4 @@
-import type { RowChange } from '../../../model/sql.js';
+import type { RowChange } from '../../../common/model/sql.js';
 import type { Table } from '../../state.js';
 import type { Entry } from '../entries.js';
 import type { Observed } from './observed.js';

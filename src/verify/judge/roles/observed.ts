@@ -1,4 +1,4 @@
-import type { RowChange } from '../../../model/sql.js';
+import type { RowChange } from '../../../common/model/sql.js';
 import type { Shift, State, Table } from '../../state.js';
 import { type Entry, fieldKey, type Leaf, placeKey, type Row, rowEntry } from '../entries.js';
 import type { Given } from '../given.js';

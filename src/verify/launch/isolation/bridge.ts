@@ -1,5 +1,5 @@
 import { connect, type Server, type Socket } from 'node:net';
-import type { Address } from '../../../wire/kafka/cluster.js';
+import type { Address } from '../../../servers/wire/kafka/cluster.js';
 
 /**
  * Passes each connection of `listener` on to `target`. A fault must look the same from the other side, so a close stays

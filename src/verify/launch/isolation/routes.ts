@@ -1,5 +1,5 @@
-import type { Service } from '../../../service/service.js';
-import type { Address } from '../../../wire/kafka/cluster.js';
+import type { Address } from '../../../servers/wire/kafka/cluster.js';
+import type { Service } from '../../service-file/service.js';
 import type { Addresses } from '../addresses.js';
 
 /** A port inside a namespace, and the server outside to which it leads. */

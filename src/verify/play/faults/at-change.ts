@@ -1,10 +1,10 @@
-import type { WireFault } from '../../../wire/armed-faults.js';
-import { troubles } from '../../../wire/postgres-proxy/real-errors.js';
-import { stubErrorStatus } from '../../bed/stub-server.js';
-import { changesOf } from '../../bed/watched-cluster.js';
+import type { WireFault } from '../../../servers/wire/armed-faults.js';
+import { troubles } from '../../../servers/wire/postgres-proxy/real-errors.js';
 import { commitOf, keyOf } from '../../change.js';
+import { stubErrorStatus } from '../../harness/stub-server.js';
+import { changesOf } from '../../harness/watched-cluster.js';
 import { isBackground } from '../../plan/sites.js';
-import type { Change, ChangeFault } from '../../schedule.js';
+import type { ChangeFault, LastingChange } from '../../schedule.js';
 import { outageAttempts, timing } from '../../timing.js';
 import { Injection, type Stage } from './injection.js';
 import { whileHeld } from './while-held.js';
@@ -29,14 +29,14 @@ export class ChangeInjection extends Injection {
   #firedAt = 0;
   #isArmed = true;
   /** The change that the rule has last picked. */
-  #picked: Change;
+  #picked: LastingChange;
 
   constructor(
     stage: Stage,
     readonly fault: ChangeFault,
   ) {
     super(stage);
-    const { servers, journal } = stage.bed;
+    const { servers, journal } = stage.harness;
     const { change } = fault.site;
     const isOutage = fault.kind === 'outage';
     const times = isOutage ? Number.POSITIVE_INFINITY : 1;
@@ -79,12 +79,12 @@ export class ChangeInjection extends Injection {
     return kind === 'delay' || kind === 'late-reply' ? { kind, milliseconds: null } : { kind };
   }
 
-  #isTheChange(change: Change): boolean {
+  #isTheChange(change: LastingChange): boolean {
     return keyOf(change) === keyOf(this.fault.site.change);
   }
 
   /** Once an outage of the database has begun, every commit fails. */
-  #picks(change: Change): boolean {
+  #picks(change: LastingChange): boolean {
     const { kind, site, earlier = 0 } = this.fault;
     if (!this.#isArmed) return false;
     const goesOn = kind === 'outage' && this.#seen >= site.occurrence;
@@ -97,18 +97,18 @@ export class ChangeInjection extends Injection {
 
   /** The proxy chooses the `sqlState` of an error, because it depends on the form of the commit. */
   #fired(sqlState?: string): void {
-    const { bed } = this.stage;
+    const { harness } = this.stage;
     const { kind, process } = this.fault;
     const [change, fault] = [this.#picked, onWire[kind]];
-    bed.journal.active();
+    harness.journal.active();
     const code = sqlState ?? (change.kind === 'call' ? String(stubErrorStatus) : kafkaError);
-    if (fault === 'error') bed.journal.add({ kind: 'fault', change, fault, code });
+    if (fault === 'error') harness.journal.add({ kind: 'fault', change, fault, code });
     else if (fault !== 'late-reply')
-      bed.journal.add({ kind: 'fault', change, fault: fault === 'delay' ? 'held' : fault });
-    if (this.#isTheChange(change)) [this.#attempts, this.#firedAt] = [this.#attempts + 1, bed.now];
+      harness.journal.add({ kind: 'fault', change, fault: fault === 'delay' ? 'held' : fault });
+    if (this.#isTheChange(change)) [this.#attempts, this.#firedAt] = [this.#attempts + 1, harness.now];
     if (this.#attempts >= outageAttempts) this.#isArmed = false;
     if (!this.fires()) return;
-    if (kind === 'kill') this.goOn(bed.restart('killed'));
+    if (kind === 'kill') this.goOn(harness.restart('killed'));
     else if (kind === 'kill-process' && process !== undefined) this.goOn(this.#killAlone(process));
     else if (kind === 'outage') this.goOn(this.#outlastAttempts());
     else if (fault === 'delay') this.goOn(whileHeld(this.fault, this.stage));
@@ -116,18 +116,18 @@ export class ChangeInjection extends Injection {
 
   /** The others keep the service looking alive, so only time tells that the process is up again. */
   async #killAlone(process: string): Promise<void> {
-    const { bed, reference } = this.stage;
-    await bed.restartProcess(process);
-    await bed.waitWhile(() => true, reference.plays[0].startMilliseconds);
+    const { harness, reference } = this.stage;
+    await harness.restartProcess(process);
+    await harness.waitWhile(() => true, reference.plays[0].startMilliseconds);
   }
 
   /** A service that backs off ever further, or that has given up, would never make its dozen attempts. */
   async #outlastAttempts(): Promise<void> {
-    const { bed, stall } = this.stage;
-    const begun = bed.now;
+    const { harness, stall } = this.stage;
+    const begun = harness.now;
     const mayPause = () => Math.max(stall, timing.tail) + 2 * (this.#firedAt - begun);
-    const isTrying = () => this.#isArmed && bed.now - this.#firedAt < mayPause();
-    await bed.waitWhile(isTrying, Math.max(bed.service.patience, timing.outage));
+    const isTrying = () => this.#isArmed && harness.now - this.#firedAt < mayPause();
+    await harness.waitWhile(isTrying, Math.max(harness.service.patience, timing.outage));
     this.#isArmed = false;
   }
 }

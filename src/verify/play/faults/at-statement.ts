@@ -1,5 +1,5 @@
-import { serverErrors } from '../../../wire/postgres-proxy/real-errors.js';
-import type { StatementFault as Answer, Statement } from '../../../wire/postgres-proxy/statements.js';
+import { serverErrors } from '../../../servers/wire/postgres-proxy/real-errors.js';
+import type { StatementFault as Answer, Statement } from '../../../servers/wire/postgres-proxy/statements.js';
 import type { Poison, StatementFault } from '../../schedule.js';
 import { carries, shapeOf } from '../../statement.js';
 import { outageAttempts } from '../../timing.js';
@@ -9,7 +9,7 @@ import { Injection, type Stage } from './injection.js';
 export class StatementInjection extends Injection {
   constructor(stage: Stage, { input, shape, trouble }: StatementFault) {
     super(stage);
-    const { servers, journal, service } = stage.bed;
+    const { servers, journal, service } = stage.harness;
     const since = journal.happenings.length;
     // A relay says BEGIN all the time, so the one that follows the fetch is most likely the consumer's.
     const isDue = ({ kind }: Statement) =>
@@ -36,7 +36,7 @@ export class StatementInjection extends Injection {
 export class RefusalInjection extends Injection {
   constructor(stage: Stage, { shape, value }: Poison & { readonly kind: 'refusal' }) {
     super(stage);
-    const { servers, journal } = stage.bed;
+    const { servers, journal } = stage.harness;
     const targetOf = (text: string) => /^insert into [^\s(]+/i.exec(text)?.[0] ?? text;
     const error = Number.isNaN(Number(value)) ? serverErrors.badText : serverErrors.badNumber;
     let told = 0;

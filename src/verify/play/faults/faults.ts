@@ -1,5 +1,5 @@
-import type { SendInput } from '../../../service/service.js';
 import type { Fault, Poison, ServerRestart } from '../../schedule.js';
+import type { SendInput } from '../../service-file/service.js';
 import { timing } from '../../timing.js';
 import { ChangeInjection } from './at-change.js';
 import { RefusalInjection, StatementInjection } from './at-statement.js';
@@ -78,17 +78,17 @@ class RestartInjection extends Injection {
 
   /** A record comes while PostgreSQL is away. Any other input would only be turned away, so it waits. */
   async happen(): Promise<void> {
-    const { bed } = this.stage;
+    const { harness } = this.stage;
     const { server, input } = this.fault;
-    const comeBack = (server === 'kafka' ? bed.servers.port : bed.servers.proxy)?.goAway();
-    bed.journal.add({ kind: 'server', server, what: 'away' });
+    const comeBack = (server === 'kafka' ? harness.servers.port : harness.servers.proxy)?.goAway();
+    harness.journal.add({ kind: 'server', server, what: 'away' });
     this.fires();
-    const absence = bed.pause(timing.away).then(() => {
+    const absence = harness.pause(timing.away).then(() => {
       comeBack?.();
-      bed.journal.add({ kind: 'server', server, what: 'back' });
+      harness.journal.add({ kind: 'server', server, what: 'back' });
     });
     this.goOn(absence);
-    if (server === 'kafka' || bed.service.input[input]?.kind === 'http') await absence;
+    if (server === 'kafka' || harness.service.input[input]?.kind === 'http') await absence;
   }
 }
 
@@ -102,10 +102,10 @@ class GarbageInjection extends Injection {
 
   /** With the key or the headers of the input, an inbox could take the input for a copy of it. */
   async happen(): Promise<void> {
-    const { bed } = this.stage;
-    const next = bed.service.input[this.fault.input] as SendInput;
-    bed.journal.add({ kind: 'garbage', topic: next.topic });
-    await bed.produce({ ...next, ...garbage, partition: bed.partitionOf(next), headers: [] });
+    const { harness } = this.stage;
+    const next = harness.service.input[this.fault.input] as SendInput;
+    harness.journal.add({ kind: 'garbage', topic: next.topic });
+    await harness.produce({ ...next, ...garbage, partition: harness.partitionOf(next), headers: [] });
     this.fires();
   }
 }

@@ -1,9 +1,9 @@
-import type { TestBed } from '../../bed/test-bed.js';
+import type { Harness } from '../../harness/harness.js';
 import type { Reference } from '../../reference.js';
 
 /** Where a fault is injected. */
 export interface Stage {
-  readonly bed: TestBed;
+  readonly harness: Harness;
   readonly reference: Reference;
   /** How long the service may rest before it counts as stalled. */
   readonly stall: number;
@@ -23,25 +23,25 @@ export abstract class Injection {
 
   /** Call it each time that the fault hits. Returns whether that is the first time. */
   protected fires(): boolean {
-    const { bed } = this.stage;
-    this.lastHitAt = bed.now;
+    const { harness } = this.stage;
+    this.lastHitAt = harness.now;
     if (this.hasFired) return false;
     this.hasFired = true;
-    bed.journal.active();
-    bed.journal.news.begin(bed.first.copy);
+    harness.journal.active();
+    harness.journal.news.begin(harness.first.copy);
     this.stage.onFired();
     return true;
   }
 
   protected goOn(work: Promise<void>): void {
-    const { bed } = this.stage;
+    const { harness } = this.stage;
     this.isBusy = true;
     work.then(
       () => {
         this.isBusy = false;
-        bed.journal.active();
+        harness.journal.active();
       },
-      (error: unknown) => bed.fail(error),
+      (error: unknown) => harness.fail(error),
     );
   }
 }

@@ -8,27 +8,27 @@ import { addSecondCopy } from '../second-copy.js';
 import type { Stage } from './injection.js';
 
 export async function whileHeld({ kind, site: { change } }: ChangeFault, stage: Stage): Promise<void> {
-  const { bed, reference } = stage;
+  const { harness, reference } = stage;
   const release = () => {
-    bed.journal.add({ kind: 'fault', change, fault: 'released' });
-    bed.servers.endHolds('release');
+    harness.journal.add({ kind: 'fault', change, fault: 'released' });
+    harness.servers.endHolds('release');
   };
-  const releaseSoon = () => bed.pause(timing.signal).then(release);
+  const releaseSoon = () => harness.pause(timing.signal).then(release);
   if (kind === 'hold') {
     await awaitAcknowledgement(change.kind === 'commit', stage);
-    return bed.restart('killed');
+    return harness.restart('killed');
   }
-  if (kind === 'sigterm') return void (await Promise.all([bed.restart('terminated'), releaseSoon()]));
-  if (kind === 'leave') return void (await Promise.all([bed.stopSecondCopy(), releaseSoon()]));
+  if (kind === 'sigterm') return void (await Promise.all([harness.restart('terminated'), releaseSoon()]));
+  if (kind === 'leave') return void (await Promise.all([harness.stopSecondCopy(), releaseSoon()]));
   if (kind === 'takeover') await takeOver(stage);
   if (kind === 'delay') await awaitOthers(stage);
-  if (kind === 'join') await addSecondCopy(bed, reference, stage.stall, 'has-asked');
+  if (kind === 'join') await addSecondCopy(harness, reference, stage.stall, 'has-asked');
   release();
 }
 
 /** Until the offset is committed, and for a produce or a call until its row is marked too, if the service does so. */
-async function awaitAcknowledgement(isCommit: boolean, { bed, reference, stall }: Stage): Promise<void> {
-  const { journal } = bed;
+async function awaitAcknowledgement(isCommit: boolean, { harness, reference, stall }: Stage): Promise<void> {
+  const { journal } = harness;
   const since = journal.happenings.length;
   const hasMarked = () =>
     journal.happenings.slice(since).some((each) => {
@@ -36,29 +36,29 @@ async function awaitAcknowledgement(isCommit: boolean, { bed, reference, stall }
       return change?.kind === 'commit' && !isBackground(change, reference);
     });
   const mayMark = () => !isCommit && !hasMarked() && journal.idleFor < stall;
-  await bed.waitWhile(() => journal.kafka.lags().length > 0 || mayMark(), timing.hold);
+  await harness.waitWhile(() => journal.kafka.lags().length > 0 || mayMark(), timing.hold);
 }
 
 /** The other input ends, or waits for a lock of the held one. Then a relay gets the time for two polls. */
-async function awaitOthers({ bed, reference, stall, isFeeding }: Stage): Promise<void> {
-  const { journal } = bed;
+async function awaitOthers({ harness, reference, stall, isFeeding }: Stage): Promise<void> {
+  const { journal } = harness;
   const since = journal.happenings.length;
   const hasWorked = () => journal.happenings.slice(since).some(({ kind }) => kind === 'commit');
-  await bed.waitWhile(() => (isFeeding() || !hasWorked()) && journal.idleFor < stall, stall + timing.tail);
-  await bed.waitWhile(() => journal.idleFor < 2 * reference.pace, 2 * reference.pace + timing.tail);
+  await harness.waitWhile(() => (isFeeding() || !hasWorked()) && journal.idleFor < stall, stall + timing.tail);
+  await harness.waitWhile(() => journal.idleFor < 2 * reference.quietTime, 2 * reference.quietTime + timing.tail);
 }
 
 /** The second copy handles the record, or waits for a lock of the first. Then the first commits after all. */
-async function takeOver({ bed, reference, stall }: Stage): Promise<void> {
-  const { journal } = bed;
-  bed.freeze();
-  await bed.startSecondCopy(true);
+async function takeOver({ harness, reference, stall }: Stage): Promise<void> {
+  const { journal } = harness;
+  harness.freeze();
+  await harness.startSecondCopy(true);
   // A start may wait for a lock of the frozen copy, as a migration does.
-  const mayStart = () => journal.idleFor < (journal.logins === 0 ? bed.service.startTimeout : 3 * stall);
-  await bed.waitWhile(async () => (await bed.lack()) !== null && mayStart(), bed.service.startTimeout);
+  const mayStart = () => journal.idleFor < (journal.logins === 0 ? harness.service.startTimeout : 3 * stall);
+  await harness.waitWhile(async () => (await harness.notReady()) !== null && mayStart(), harness.service.startTimeout);
   journal.active();
   // The goal reads the tables meanwhile, which shows progress. The second copy may never rest while the first holds its lock.
-  const quiet = 2 * reference.pace;
-  await bed.waitWhile(() => journal.idleFor < quiet, quiet + stall + timing.tail);
-  bed.thaw();
+  const quiet = 2 * reference.quietTime;
+  await harness.waitWhile(() => journal.idleFor < quiet, quiet + stall + timing.tail);
+  harness.thaw();
 }

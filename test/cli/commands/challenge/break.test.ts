@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { challengeWordings } from '../../../../src/wording/challenge-wordings.js';
+import { challengeWordings } from '../../../../src/output/wording/challenge-wordings.js';
 import { readText } from '../../../project/docs/pages.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { oneLine, Student, winsIn } from './student.js';

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { challengeWordings } from '../../../../src/wording/challenge-wordings.js';
+import { challengeWordings } from '../../../../src/output/wording/challenge-wordings.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { slow } from '../../../support/slow.js';
 import { oneLine, Student, textPrompt, winsIn } from './student.js';

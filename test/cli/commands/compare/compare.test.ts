@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { cli, inFolder } from '../../../support/cli.js';
 
-const text = (name: string) => readFileSync(new URL(`../../../report/compare/texts/${name}`, import.meta.url), 'utf8');
+const text = (name: string) =>
+  readFileSync(new URL(`../../../output/report/compare/texts/${name}`, import.meta.url), 'utf8');
 
 describe('compare', () => {
   test('prints both variants and exits with 0, whatever they violate', async () => {

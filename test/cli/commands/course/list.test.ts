@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { entriesOf, lessonsOf } from '../../../../src/course/course.js';
-import { bundledCourse } from '../../../../src/course/current-course.js';
-import { LANGUAGES, toOneLine } from '../../../../src/model/text.js';
-import { renderCourseIndex } from '../../../../src/report/html/course-index.js';
-import { renderCatalogue, renderOverview } from '../../../../src/report/listing/lesson-list.js';
+import { LANGUAGES, toOneLine } from '../../../../src/common/model/text.js';
+import { renderCourseIndex } from '../../../../src/output/report/html/course-index.js';
+import { renderCatalogue, renderOverview } from '../../../../src/output/report/listing/lesson-list.js';
+import { entriesOf, lessonsOf } from '../../../../src/simulator/course/course.js';
+import { bundledCourse } from '../../../../src/simulator/course/current-course.js';
 import { courseIds } from '../../../support/bundled.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { ownCourseFiles } from '../../../support/course.js';

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { unpackJson } from '../../../../src/document/packed-json.js';
-import type { PageData } from '../../../../src/document/page-data.js';
+import { unpackJson } from '../../../../src/output/json-trace/packed-json.js';
+import type { PageData } from '../../../../src/output/json-trace/page-data.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { ownCourseFiles, ownLesson } from '../../../support/course.js';
 import { slow } from '../../../support/slow.js';

@@ -1,8 +1,8 @@
 import { copyFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { courseQuestions } from '../../../../src/course/questions.js';
-import { renderResultsFile } from '../../../../src/course/results-file.js';
+import { courseQuestions } from '../../../../src/simulator/course/questions.js';
+import { renderResultsFile } from '../../../../src/simulator/course/results-file.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { ownCourseFiles, ownLesson } from '../../../support/course.js';
 import { writeFiles } from '../../../support/write-files.js';

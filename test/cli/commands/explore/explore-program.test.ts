@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { shellWord } from '../../../../src/text/visible.js';
+import { shellWord } from '../../../../src/common/text/visible.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { historyWorld } from '../../../support/explore.js';

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { courseTemplate, workflowTemplate } from '../../../../src/cli/commands/new/templates/course.js';
 import { programTemplate } from '../../../../src/cli/commands/new/templates/program.js';
-import { LANGUAGES } from '../../../../src/model/text.js';
+import { LANGUAGES } from '../../../../src/common/model/text.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { slow } from '../../../support/slow.js';
 import { writeFiles } from '../../../support/write-files.js';

@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { EXAMPLES } from '../../../../src/cli/commands/new/templates/template.js';
-import { builtInSchemas } from '../../../../src/programs/schemas.js';
+import { builtInSchemas } from '../../../../src/simulator/programs/schemas.js';
 import { codeBlocks, readText } from '../../../project/docs/pages.js';
 import { cli, inFolder } from '../../../support/cli.js';
 

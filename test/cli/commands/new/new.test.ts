@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { Ajv } from 'ajv';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { LANGUAGES } from '../../../../src/model/text.js';
+import { LANGUAGES } from '../../../../src/common/model/text.js';
 import { bin, cli, ended, inFolder } from '../../../support/cli.js';
 import { SimulatedTerminal } from '../../../support/terminal.js';
 

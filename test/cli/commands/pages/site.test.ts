@@ -4,8 +4,8 @@ import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { labAssets } from '../../../../src/cli/commands/pages/lab-assets.js';
 import { writeSite } from '../../../../src/cli/commands/pages/site-folder.js';
-import { bundledCourse } from '../../../../src/course/current-course.js';
-import { courseSite } from '../../../../src/report/html/site.js';
+import { courseSite } from '../../../../src/output/report/html/site.js';
+import { bundledCourse } from '../../../../src/simulator/course/current-course.js';
 import { cli, inFolder } from '../../../support/cli.js';
 
 test('the pages link to every file of the site and to nothing else', async () => {

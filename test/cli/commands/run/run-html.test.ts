@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { unpackJson } from '../../../../src/document/packed-json.js';
+import { unpackJson } from '../../../../src/output/json-trace/packed-json.js';
 import { cli, inFolder } from '../../../support/cli.js';
 
 const dataOf = (html: string) => unpackJson(JSON.parse(/id="data">(.*?)<\/script>/s.exec(html)?.[1] ?? ''));

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { backlogBytes, LineFeed } from '../../../../src/cli/commands/serve/line-feed.js';
-import type { ServeLine } from '../../../../src/report/serve/serve-line.js';
-import { serve } from '../../../../src/wording/en/serve.js';
+import type { ServeLine } from '../../../../src/output/report/serve/serve-line.js';
+import { serve } from '../../../../src/output/wording/en/serve.js';
 
 const line = (text: string): ServeLine => ({ text, tone: 'plain' });
 

@@ -1,7 +1,7 @@
 import pg from 'pg';
 import { expect, test } from 'vitest';
 import { ruleOfKey } from '../../../../src/cli/commands/serve/legend.js';
-import { ruleText } from '../../../../src/report/serve/rule-text.js';
+import { ruleText } from '../../../../src/output/report/serve/rule-text.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { linesOf, served } from './served.js';
 

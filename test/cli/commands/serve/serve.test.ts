@@ -4,10 +4,10 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { decodeBatches } from '../../../../src/wire/kafka/codec/batches.js';
+import { decodeBatches } from '../../../../src/servers/wire/kafka/codec/batches.js';
+import { rawClient } from '../../../servers/wire/kafka/scripted-cluster.js';
 import { cli, inFolder, program, shell } from '../../../support/cli.js';
 import { slow } from '../../../support/slow.js';
-import { rawClient } from '../../../wire/kafka/scripted-cluster.js';
 import { clientOf, linesOf, served } from './served.js';
 
 const small = fileURLToPath(new URL('small.yaml', import.meta.url));
@@ -186,19 +186,19 @@ const matching = (urls: readonly string[], pattern: RegExp) => urls.filter((url)
 slow.test('serve loads no PostgreSQL for a lesson, and without one not even the engine', async () => {
   const load = (args: readonly string[]) => loadedBy(async (nodeArg) => (await served(args, [nodeArg])).stop());
   const [lesson, empty] = await Promise.all([load(['duplicate-900']), load([])]);
-  expect(matching(lesson, /dist\/(?:wire\/kafka\/port|engine\/recorder)\.js/)).toHaveLength(2);
+  expect(matching(lesson, /dist\/\w+\/(?:wire\/kafka\/port|engine\/recorder)\.js/)).toHaveLength(2);
   expect(
     matching(lesson, /pglite|postgres-proxy|node_modules\/pg|postgres\/(?:server\/server|sessions)|app\/engine/),
   ).toEqual([]);
   expect(
-    matching(empty, /dist\/(?:engine|scenario|postgres\/sql|invariants|wire\/kafka\/forward)\/|yaml|string-width/),
+    matching(empty, /dist\/\w+\/(?:engine|scenario|postgres\/sql|invariants|wire\/kafka\/forward)\/|yaml|string-width/),
   ).toEqual([]);
 });
 
 test('run loads nothing of the Kafka port, and of serve only its options', async () => {
   const loaded = await loadedBy((nodeArg) => program(['run', 'duplicate-900'], { env: { NODE_OPTIONS: nodeArg } }));
-  expect(matching(loaded, /dist\/report\/story\/story\.js/)).toHaveLength(1);
-  expect(matching(loaded, /dist\/(?:wire\/kafka\/|.*\/serve[/.])/)).toEqual([
+  expect(matching(loaded, /dist\/output\/report\/story\/story\.js/)).toHaveLength(1);
+  expect(matching(loaded, /dist\/(?:servers\/wire\/kafka\/|.*\/serve[/.])/)).toEqual([
     expect.stringMatching(/serve-flags\.js$/),
   ]);
 });

@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process';
 import { onTestFinished } from 'vitest';
-import { batchOf } from '../../../../src/kafka/protocol/record-text.js';
-import type { Address } from '../../../../src/wire/kafka/cluster.js';
-import { encodeBatches } from '../../../../src/wire/kafka/codec/batches.js';
-import { errorName } from '../../../../src/wire/kafka/codec/error-codes.js';
+import { batchOf } from '../../../../src/servers/kafka/protocol/record-text.js';
+import type { Address } from '../../../../src/servers/wire/kafka/cluster.js';
+import { encodeBatches } from '../../../../src/servers/wire/kafka/codec/batches.js';
+import { errorName } from '../../../../src/servers/wire/kafka/codec/error-codes.js';
+import { rawClient } from '../../../servers/wire/kafka/scripted-cluster.js';
 import { bin, ended, pathWithInboxSim } from '../../../support/cli.js';
-import { rawClient } from '../../../wire/kafka/scripted-cluster.js';
 
 export function addressIn(output: string): Address {
   return { host: '127.0.0.1', port: Number(/KAFKA_BROKERS=127\.0\.0\.1:(\d+)\n/.exec(output)?.[1]) };

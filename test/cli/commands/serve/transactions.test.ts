@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { KafkaUser } from '../../../wire/kafka/forward/kafka-user.js';
-import { rawClient } from '../../../wire/kafka/scripted-cluster.js';
+import { KafkaUser } from '../../../servers/wire/kafka/forward/kafka-user.js';
+import { rawClient } from '../../../servers/wire/kafka/scripted-cluster.js';
 import { linesOf, served } from './served.js';
 
 test('a fault hits the end of a transaction, and lines time it out and stop brokers', async () => {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { Bug } from '../../../../src/base/assert.js';
 import { loadSuite } from '../../../../src/cli/commands/test/suite-files.js';
 import type { TestFlags } from '../../../../src/cli/commands/test/test-flags.js';
 import { runEntries } from '../../../../src/cli/commands/test/test-suite.js';
 import { exitCodeByStatus } from '../../../../src/cli/exit-codes.js';
-import type { PgliteServer } from '../../../../src/postgres/pglite/pglite-server.js';
-import { worstStatus } from '../../../../src/report/reporters/reporter.js';
+import { Bug } from '../../../../src/common/base/assert.js';
+import { worstStatus } from '../../../../src/output/report/reporters/reporter.js';
+import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
 
 const quiet = { begin: () => '', caseEnded: () => '', end: () => '', finish: async () => {}, abandon: () => {} };
 

@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { declaredCases } from '../../../../src/suite/cases.js';
+import { declaredCases } from '../../../../src/simulator/suite/cases.js';
 import { bundledChallengeIds, bundledScenarios, bundledText } from '../../../support/bundled.js';
 import { bin, cli, type Ended, ended, inFolder } from '../../../support/cli.js';
 import { slow } from '../../../support/slow.js';

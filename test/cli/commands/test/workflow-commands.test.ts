@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { escapeCiCommands } from '../../../../src/text/visible.js';
+import { escapeCiCommands } from '../../../../src/common/text/visible.js';
 import { cli, inFolder } from '../../../support/cli.js';
 
 test.each([

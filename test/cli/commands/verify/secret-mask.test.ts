@@ -4,8 +4,8 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { secretMask } from '../../../../src/cli/commands/verify/secret-mask.js';
 import { openVerifyOutputs } from '../../../../src/cli/commands/verify/verify-outputs.js';
 import { CannotVerify } from '../../../../src/verify/result.js';
-import { made, ofFile, service } from '../../../report/verify/made.js';
-import { sketches } from '../../../report/verify/sketches.js';
+import { made, ofFile, service } from '../../../output/report/verify/made.js';
+import { sketches } from '../../../output/report/verify/sketches.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { writeFiles } from '../../../support/write-files.js';
 

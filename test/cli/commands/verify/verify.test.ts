@@ -8,12 +8,12 @@ import { confirmDangers } from '../../../../src/cli/commands/verify/confirm-dang
 import { ProgressDisplay } from '../../../../src/cli/commands/verify/progress-display.js';
 import { verifyCommand } from '../../../../src/cli/commands/verify/subject.js';
 import { explainVerifyError } from '../../../../src/cli/commands/verify/verify-errors.js';
-import { View } from '../../../../src/report/verify/view.js';
+import { View } from '../../../../src/output/report/verify/view.js';
+import { ClusterUnavailable } from '../../../../src/servers/wire/kafka/forward/cluster-unavailable.js';
+import { NotStored } from '../../../../src/servers/wire/kafka/own-client.js';
 import { UnknownSchedule } from '../../../../src/verify/result.js';
-import { ClusterUnavailable } from '../../../../src/wire/kafka/forward/cluster-unavailable.js';
-import { NotStored } from '../../../../src/wire/kafka/own-client.js';
-import { made, ofFile } from '../../../report/verify/made.js';
-import { sketches } from '../../../report/verify/sketches.js';
+import { made, ofFile } from '../../../output/report/verify/made.js';
+import { sketches } from '../../../output/report/verify/sketches.js';
 import { cli, inFolder, program } from '../../../support/cli.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { slow } from '../../../support/slow.js';

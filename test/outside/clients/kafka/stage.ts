@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import kafkajs, { type Admin } from 'kafkajs';
 import { expect, onTestFinished } from 'vitest';
-import { decodeBatches } from '../../../../src/wire/kafka/codec/batches.js';
+import { decodeBatches } from '../../../../src/servers/wire/kafka/codec/batches.js';
+import { KafkaUser } from '../../../servers/wire/kafka/forward/kafka-user.js';
 import { bin } from '../../../support/cli.js';
-import { KafkaUser } from '../../../wire/kafka/forward/kafka-user.js';
 import { Client, type Delivery, type Feature, partitionOf } from './client.js';
 import { patience, Running } from './running.js';
 

@@ -1,4 +1,4 @@
-import type { Language } from '../../../../model/text.js';
+import type { Language } from '../../../../common/model/text.js';
 import { inLanguage, yamlId } from './template.js';
 
 export const firstLesson = 'lost-reply';

@@ -1,4 +1,4 @@
-import type { Language } from '../../../../model/text.js';
+import type { Language } from '../../../../common/model/text.js';
 import { type ExampleName, inLanguage } from './template.js';
 
 /** Says what the handler must achieve and what it may use, but not in which order. */

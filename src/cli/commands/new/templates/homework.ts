@@ -1,8 +1,8 @@
 // The homework is made from the examples when it is handed out, so the two cannot drift apart.
 
 import { posix } from 'node:path';
-import { Bug } from '../../../../base/assert.js';
-import type { Language } from '../../../../model/text.js';
+import { Bug } from '../../../../common/base/assert.js';
+import type { Language } from '../../../../common/model/text.js';
 import { notWritten } from '../../check/unwritten-handler.js';
 import { examples } from '../examples.js';
 import { russianComments, taskLines } from './homework-texts.js';

@@ -1,4 +1,4 @@
-import type { Language } from '../../../../model/text.js';
+import type { Language } from '../../../../common/model/text.js';
 
 export const SCENARIO_TEMPLATES = ['operations', 'program'] as const;
 /** `operations` scripts actors step by step; `program` runs a program with a fault. */

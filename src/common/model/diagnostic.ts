@@ -1,0 +1,283 @@
+import type { Expected, Found, NameKind } from './expected.js';
+import type { FaultKind } from './fault.js';
+import type { NotSimulated, SettingConflict } from './kafka-setting.js';
+import type { Operation, StepModifier } from './names.js';
+import type { MistakenWord, TransactionOrder } from './not-a-step.js';
+import type { RefusalCode, ServerOnlyCode } from './refusal.js';
+import type { LocalText } from './text.js';
+import type { YamlProblem } from './yaml-problem.js';
+
+export type { YamlProblem };
+
+/** A range of a scenario's text: offsets in UTF-16 units, end exclusive. */
+export interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** For an unknown name: similar names, closest first, and all names that are valid there. */
+export interface NameSuggestions {
+  readonly nearest: readonly string[];
+  readonly known: readonly string[];
+}
+
+/** A name that differs from the known name `meant` only by look-alike letters of another alphabet. */
+export interface LookAlike {
+  readonly meant: string;
+  readonly letter: string;
+  /** The alphabet that `letter` belongs to. */
+  readonly alphabet: 'cyrillic' | 'latin';
+}
+
+/** Kinds of stray characters that come with pasted text. */
+export type OddCharacter = 'blank' | 'unseen' | 'colon' | 'dash' | 'fence';
+
+type NoArgs = Readonly<Record<never, never>>;
+
+/** Why a fault cannot apply to an operation. */
+export type ImpossibleFault =
+  | 'broker-error'
+  | 'sqlstate'
+  | 'rollback-error'
+  | 'effect-error'
+  | 'fetch-delay'
+  | 'member-delay'
+  | 'no-request'
+  | 'noticed';
+
+/** Why a file that a scenario refers to cannot be used. */
+export type FileProblem =
+  | 'outside'
+  | 'missing'
+  | 'unreadable'
+  | 'too-large'
+  | 'not-text'
+  | 'dump-archive'
+  | 'compressed'
+  | 'no-migrations'
+  | 'too-many-files'
+  | 'include-not-available'
+  | 'not-available';
+
+/** Why a file in a folder of migrations does not run, although it may be meant to. */
+export type SkipReason = 'not-flyway' | 'callback' | 'looks-down' | 'not-sql';
+
+/** A prerequisite of a step that the actor does not have. */
+export type ActorPrerequisite = 'database' | 'group' | 'subscribe' | 'record' | 'dead-letter' | 'transactional-id';
+
+/** The message arguments for each error code. An error makes the scenario invalid. */
+export interface ErrorArgs {
+  /** `message` comes from the YAML parser. */
+  readonly 'yaml-syntax': { readonly problem: YamlProblem; readonly message: string };
+  readonly 'too-deep': { readonly limit: number };
+  readonly empty: NoArgs;
+  /** `step`: the key is in a step, so it may be a misspelled or undeclared actor. */
+  readonly 'unknown-key': NameSuggestions & { readonly key: string; readonly step: boolean };
+  /** Inside braces, YAML splits unquoted text at a comma and reads the `rest` as a key without a value. */
+  readonly 'unquoted-text': { readonly rest: string };
+  readonly 'look-alike-letter': LookAlike & { readonly name: string };
+  readonly 'actor-runs': { readonly actor: string; readonly example: string };
+  readonly 'operation-as-sql': { readonly actor: string; readonly found: string; readonly right: string };
+  readonly 'not-a-step': MistakenWord;
+  readonly 'comment-cuts-text': NoArgs;
+  readonly 'odd-character': { readonly kind: OddCharacter; readonly character: string };
+  readonly 'each-missing': NoArgs;
+  readonly 'duplicate-name': { readonly what: NameKind; readonly name: string };
+  /** One of `keys` is needed. */
+  readonly 'missing-key': { readonly keys: readonly string[] };
+  readonly 'actor-lacks': { readonly actor: string; readonly lack: ActorPrerequisite; readonly action: string };
+  readonly 'process-acts': { readonly process: string; readonly action: string };
+  readonly 'wrong-type': { readonly expected: Expected; readonly found: Found };
+  readonly 'wrong-value': { readonly expected: Expected; readonly found: Found };
+  readonly 'unknown-name': NameSuggestions & { readonly what: NameKind; readonly name: string; readonly of?: string };
+  readonly 'not-one-action': { readonly actions: readonly string[] };
+  readonly 'impossible-fault': {
+    readonly operation: Operation;
+    readonly fault: FaultKind;
+    readonly why: ImpossibleFault;
+    readonly detail: string;
+  };
+  readonly 'fault-not-in-step': { readonly operation: string; readonly known: readonly string[] };
+  readonly 'reserved-name': { readonly name: string };
+  readonly 'wrong-expression': { readonly found: string; readonly why: 'syntax' | 'event' | 'records' | 'invariant' };
+  readonly 'quoted-expression': { readonly found: string };
+  /** A parameter such as `$2` has no value. `given` counts the values; it is null if the statement cannot take any. */
+  readonly 'missing-parameter': { readonly parameter: string; readonly given: number | null };
+  readonly 'not-remembered': NameSuggestions & { readonly actor: string; readonly name: string };
+  readonly 'modifier-not-here': { readonly modifier: StepModifier; readonly action: string };
+  /** The step can never produce the result that `key` expects. */
+  readonly 'expectation-not-here': { readonly key: string; readonly action: string };
+  readonly 'refused-statement': {
+    readonly why: RefusalCode;
+    readonly words: string;
+    readonly place: 'step' | 'definition';
+    /** The statement's location if it is in a separate file: `./shop.sql:12`. */
+    readonly file?: string;
+  };
+  readonly 'several-statements': NoArgs;
+  readonly 'schema-file': { readonly file: string; readonly problem: FileProblem };
+  readonly 'not-simulated': {
+    readonly setting: string;
+    /** The unsupported value; null if the whole setting is not simulated. */
+    readonly value: string | null;
+    readonly reason: NotSimulated;
+  };
+  readonly 'conflicting-settings': { readonly conflict: SettingConflict };
+  /** `knob` and `other` have the form `name: value`. */
+  readonly 'knobs-conflict': {
+    readonly program: string;
+    readonly knob: string;
+    readonly other: string;
+    readonly why: LocalText;
+  };
+  /** `line` counts within the code of a program, from 1. */
+  readonly 'wrong-code': { readonly line: number; readonly why: LocalText };
+  readonly 'wrong-challenge': { readonly why: LocalText };
+  /** These two occur only in a service file. `src/verify/service-file/texts.ts` has their reasons. */
+  readonly 'wrong-template': { readonly found: string; readonly why: LocalText };
+  readonly 'unusable-file': { readonly file: string; readonly why: FileProblem | LocalText };
+}
+
+/** The message arguments for each warning code. A warning marks something valid that is probably a mistake. */
+export interface WarningArgs {
+  readonly 'fault-never-fires': {
+    readonly operation: Operation;
+    readonly fault: FaultKind;
+    /** `once` and `unit`: the step, or one unit of work, sends the operation fewer than `occurrence` times. */
+    readonly why: 'once' | 'unit' | 'variant' | 'pause' | 'dead';
+    readonly occurrence: number;
+    /** The participant that sends the operation. */
+    readonly who: string;
+    /** The maximum number of times that the operation can be sent. */
+    readonly most: number;
+  };
+  readonly 'never-produced': { readonly event: string };
+  readonly 'postgres-spelling': { readonly found: string; readonly right: string };
+  readonly 'unused-actor': { readonly name: string; readonly process: boolean };
+  readonly 'keyless-outbox': { readonly process: string; readonly database: string };
+  /** A service file has its own `advice`. */
+  readonly 'skipped-migration': { readonly file: string; readonly why: SkipReason; readonly advice?: LocalText };
+  /** It occurs only in a service file. */
+  readonly 'array-as-record': { readonly file: string };
+  readonly 'unused-label': { readonly label: string };
+  /** YAML reads part of a text as a comment or an anchor. */
+  readonly 'lost-words': { readonly sign: '#' | '&'; readonly lost: string };
+  readonly 'missing-translation': { readonly what: string };
+  readonly 'numeric-event-id': NoArgs;
+  readonly 'no-event-id': { readonly found: NonNullable<Found> };
+  /** `place` is where the id was looked for, and `guess` is where the records seem to have it. */
+  readonly 'topic-without-ids': {
+    readonly topic: string;
+    readonly place: string;
+    readonly invariant: string;
+    readonly guess: string | null;
+  };
+  /** `value` is the column's default as YAML, or a placeholder. */
+  readonly 'never-pending': { readonly column: string; readonly why: 'not-null' | 'default'; readonly value: string };
+  /** `line` is that of the step that sends the id first. */
+  readonly 'repeated-event-id': {
+    readonly id: string;
+    readonly why: 'each' | 'count' | 'events';
+    readonly line: number;
+  };
+  readonly 'wall-clock': { readonly word: string };
+  readonly 'plain-transaction-id': { readonly column: string };
+  readonly 'server-only': { readonly why: ServerOnlyCode; readonly words: string };
+  /** `read` is the date as PostgreSQL parses it; `other` has day and month swapped. */
+  readonly 'ambiguous-date': { readonly found: string; readonly read: string; readonly other: string };
+  readonly 'dead-actor': { readonly name: string; readonly line: number };
+  readonly 'transaction-order': { readonly actor: string; readonly action: string; readonly why: TransactionOrder };
+  readonly 'never-compacted': { readonly topic: string };
+  readonly 'no-steps': NoArgs;
+  readonly 'nothing-judged': NoArgs;
+}
+
+export type DiagnosticArgs = ErrorArgs & WarningArgs;
+export type DiagnosticCode = keyof DiagnosticArgs;
+
+/** An error or a warning about a scenario. The messages are in `src/output/wording`. */
+export type Diagnostic<C extends DiagnosticCode = DiagnosticCode> = {
+  readonly [K in C]: { readonly code: K; readonly args: DiagnosticArgs[K]; readonly span: Span };
+}[C] & {
+  /** The place of a problem in an included file. `span` is then the file's name under `include`. */
+  readonly included?: { readonly file: string; readonly text: string; readonly span: Span };
+};
+
+const errors: Readonly<Record<keyof ErrorArgs, true>> = {
+  'yaml-syntax': true,
+  'too-deep': true,
+  empty: true,
+  'unknown-key': true,
+  'unquoted-text': true,
+  'look-alike-letter': true,
+  'actor-runs': true,
+  'operation-as-sql': true,
+  'not-a-step': true,
+  'comment-cuts-text': true,
+  'odd-character': true,
+  'each-missing': true,
+  'duplicate-name': true,
+  'missing-key': true,
+  'actor-lacks': true,
+  'process-acts': true,
+  'wrong-type': true,
+  'wrong-value': true,
+  'unknown-name': true,
+  'not-one-action': true,
+  'impossible-fault': true,
+  'fault-not-in-step': true,
+  'reserved-name': true,
+  'wrong-expression': true,
+  'quoted-expression': true,
+  'missing-parameter': true,
+  'not-remembered': true,
+  'modifier-not-here': true,
+  'expectation-not-here': true,
+  'refused-statement': true,
+  'several-statements': true,
+  'schema-file': true,
+  'not-simulated': true,
+  'conflicting-settings': true,
+  'knobs-conflict': true,
+  'wrong-code': true,
+  'wrong-challenge': true,
+  'wrong-template': true,
+  'unusable-file': true,
+};
+
+const warnings: Readonly<Record<keyof WarningArgs, true>> = {
+  'fault-never-fires': true,
+  'never-produced': true,
+  'postgres-spelling': true,
+  'unused-actor': true,
+  'keyless-outbox': true,
+  'skipped-migration': true,
+  'array-as-record': true,
+  'unused-label': true,
+  'lost-words': true,
+  'missing-translation': true,
+  'numeric-event-id': true,
+  'no-event-id': true,
+  'topic-without-ids': true,
+  'never-pending': true,
+  'repeated-event-id': true,
+  'wall-clock': true,
+  'plain-transaction-id': true,
+  'server-only': true,
+  'ambiguous-date': true,
+  'dead-actor': true,
+  'transaction-order': true,
+  'never-compacted': true,
+  'no-steps': true,
+  'nothing-judged': true,
+};
+
+export const ERROR_CODES = Object.keys(errors) as readonly (keyof ErrorArgs)[];
+export const WARNING_CODES = Object.keys(warnings) as readonly (keyof WarningArgs)[];
+export const DIAGNOSTIC_CODES: readonly DiagnosticCode[] = [...ERROR_CODES, ...WARNING_CODES];
+
+export const SERVICE_CODES: readonly DiagnosticCode[] = ['wrong-template', 'unusable-file', 'array-as-record'];
+
+export function isWarning(code: DiagnosticCode): boolean {
+  return Object.hasOwn(warnings, code);
+}

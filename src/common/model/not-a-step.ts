@@ -1,0 +1,51 @@
+/** Why a word that people try as a step, or as a key, is none. The messages are in `src/output/wording`. */
+export type NotAStep =
+  | 'share-groups'
+  | 'consumer-protocol'
+  | 'two-phase-commit'
+  | 'reassignment'
+  | 'election'
+  | 'compaction'
+  | 'heartbeat'
+  | 'flush'
+  /** The word takes the actor as its value: `crash: C1`. */
+  | 'world-step'
+  /** The word is SQL, and the actor has no database. */
+  | 'sql-word';
+
+export interface MistakenWord {
+  readonly word: string;
+  readonly why: NotAStep;
+  /** For `world-step` and `sql-word`; the second also has the operation that the author may mean. */
+  readonly actor?: string;
+  readonly right?: string;
+}
+
+const words: Readonly<Partial<Record<NotAStep, readonly string[]>>> = {
+  'share-groups': [
+    'share',
+    'share-group',
+    'share-groups',
+    'share-fetch',
+    'share-acknowledge',
+    'acknowledge',
+    'acquire',
+    'release',
+    'reject',
+    'renew',
+  ],
+  'consumer-protocol': ['consumer-group-heartbeat', 'reconcile'],
+  'two-phase-commit': ['prepare-transaction', 'complete-transaction'],
+  reassignment: ['reassign', 'reassign-partitions'],
+  election: ['elect', 'election', 'elect-leader', 'elect-leaders', 'unclean-election'],
+  compaction: ['compact', 'compaction'],
+  heartbeat: ['heartbeat'],
+  flush: ['flush'],
+};
+
+export function whyNotAStep(word: string): NotAStep | undefined {
+  return (Object.keys(words) as NotAStep[]).find((why) => words[why]?.includes(word));
+}
+
+/** What a transactional producer has done before a step that its client refuses. */
+export type TransactionOrder = 'not-initialized' | 'initialized' | 'not-open' | 'open';

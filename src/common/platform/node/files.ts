@@ -1,0 +1,42 @@
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { dirname, isAbsolute, relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Files } from '../platform.js';
+
+const packageRoot = new URL('../../../../', import.meta.url);
+
+export const nodeFiles: Files = {
+  packagePath: (name) => fileURLToPath(new URL(name, packageRoot)),
+  urlToPath: (url) => fileURLToPath(url),
+  resolveBeside: (file, name) => {
+    if (file === '' || isAbsolute(name)) return null;
+    const folder = realpathSync(dirname(file));
+    const path = resolve(folder, name);
+    const project = nearestWith('.git', folder) ?? nearestWith('package.json', folder) ?? folder;
+    if (isOutside(project, path)) return null;
+    const target = existsSync(path) ? realpathSync(path) : path;
+    return isOutside(project, target) ? null : target;
+  },
+  resolve: (folder, name) => {
+    const path = resolve(folder, name);
+    return existsSync(path) ? realpathSync(path) : path;
+  },
+  list: (path) => readdirSync(path),
+  exists: (path) => existsSync(path),
+  stat: (path) => {
+    const stats = statSync(path);
+    return { kind: stats.isFile() ? 'file' : stats.isDirectory() ? 'folder' : 'other', bytes: stats.size };
+  },
+  read: (path) => readFileSync(path),
+};
+
+/** The nearest of `folder` and its parents that contains `name`. In a worktree or a submodule, `.git` is a file. */
+function nearestWith(name: string, folder: string): string | null {
+  if (existsSync(resolve(folder, name))) return folder;
+  return dirname(folder) === folder ? null : nearestWith(name, dirname(folder));
+}
+
+function isOutside(folder: string, path: string): boolean {
+  const fromFolder = relative(folder, path);
+  return fromFolder === '..' || /^\.\.[/\\]/.test(fromFolder) || isAbsolute(fromFolder);
+}

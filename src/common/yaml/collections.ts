@@ -1,0 +1,257 @@
+import { isMap, isScalar, isSeq, type Node } from 'yaml';
+import type { Span } from '../model/diagnostic.js';
+import type { Expected } from '../model/expected.js';
+import type { LocalText } from '../model/text.js';
+import { nearest } from './nearest.js';
+import {
+  isRestOfText,
+  type Located,
+  type NodePair,
+  pairsOf,
+  type Reader,
+  sourceOf,
+  spanOf,
+  valueNode,
+} from './reader.js';
+import { type JsonSchema, type Rule, text } from './rules.js';
+
+export function list<T>(item: Rule<T>): Rule<T[]> {
+  const expects: Expected = 'list';
+  return {
+    expects,
+    schema: { type: 'array', items: item.schema },
+    read: (node, reader) => {
+      if (!isSeq(node)) return reader.wrongType(node, expects);
+      return node.items.map((child) => item.read(child as Node, reader)).filter((value) => value !== undefined);
+    },
+  };
+}
+
+/** A list, or a single item as shorthand for a list of one. */
+export function oneOrMore<T>(item: Rule<T>): Rule<T[]> {
+  const many = list(item);
+  return {
+    expects: { is: 'one-or-more', of: item.expects },
+    schema: { oneOf: [item.schema, many.schema] },
+    read: (node, reader) => {
+      if (isSeq(node)) return many.read(node, reader);
+      const one = item.read(node, reader);
+      return one === undefined ? undefined : [one];
+    },
+  };
+}
+
+export interface Entry<T> {
+  readonly name: Located<string>;
+  readonly value: T;
+}
+
+/** A mapping whose keys the author chooses. `expects` describes it in error messages. */
+export function entries<T>(
+  key: Rule<Located<string>>,
+  value: Rule<T>,
+  expects: Expected = 'mapping',
+): Rule<Entry<T>[]> {
+  const { pattern } = key.schema;
+  return {
+    expects,
+    schema: {
+      type: 'object',
+      additionalProperties: value.schema,
+      ...(pattern === undefined ? {} : { propertyNames: { pattern } }),
+    },
+    read: (node, reader) => {
+      if (!isMap(node)) return reader.wrongType(node, expects);
+      return pairsOf(node).flatMap((pair) => {
+        if (isRestOfText(pair, node)) return reportUnquotedText(pair, reader);
+        const name = key.read(pair.key, reader);
+        const errorsBefore = reader.errorCount;
+        const read = value.read(valueNode(pair), reader);
+        // Mark the name as broken, to avoid follow-up errors.
+        if (name && (read === undefined || reader.errorCount > errorsBefore)) reader.markBroken(name.value);
+        return name && read !== undefined ? [{ name, value: read }] : [];
+      });
+    },
+  };
+}
+
+export interface Field<T, Required extends boolean> {
+  readonly rule: Rule<T>;
+  readonly required: Required;
+  /** Replaces a required value that is missing or invalid. */
+  readonly fallback?: T;
+}
+
+/** A missing or invalid value is always reported. With a `fallback`, the rest of the mapping is still linked. */
+export function required<T>(rule: Rule<T>, fallback?: T): Field<T, true> {
+  return fallback === undefined ? { rule, required: true } : { rule, required: true, fallback };
+}
+
+export function optional<T>(rule: Rule<T>): Field<T, false> {
+  return { rule, required: false };
+}
+
+export type Fields = Readonly<Record<string, Field<unknown, boolean>>>;
+export type FieldValues<F extends Fields> = {
+  readonly [K in keyof F]: F[K] extends Field<infer T, true>
+    ? T
+    : F[K] extends Field<infer T, false>
+      ? T | undefined
+      : never;
+};
+
+/** A mapping with only these keys. Reads as undefined if a required field without a fallback is missing or invalid. */
+export function mapping<F extends Fields>(
+  fields: F,
+): Rule<FieldValues<F> & { readonly span: Span }> & { readonly fields: F } {
+  const names = Object.keys(fields);
+  const expects: Expected = { is: 'mapping-with', keys: names };
+  return {
+    fields,
+    expects,
+    schema: schemaOf(fields),
+    read: (node, reader) => {
+      if (!isMap(node)) return reader.wrongType(node, expects);
+      const values = new Map<string, unknown>();
+      const misspelt = new Set<string>();
+      for (const pair of pairsOf(node)) {
+        const key = text.read(pair.key, reader);
+        if (!key) continue;
+        const field = Object.hasOwn(fields, key.value) ? fields[key.value] : undefined;
+        if (field) {
+          values.set(key.value, field.rule.read(valueNode(pair), reader));
+          continue;
+        }
+        if (isRestOfText(pair, node)) {
+          reader.report('unquoted-text', key.span, { rest: key.value });
+          continue;
+        }
+        reader.unknownKey(key, names);
+        for (const name of namesIn(valueNode(pair))) reader.markBroken(name);
+        for (const name of nearest(key.value, names)) misspelt.add(name);
+      }
+      let isComplete = true;
+      for (const [name, field] of Object.entries(fields)) {
+        if (!field.required || values.get(name) !== undefined) continue;
+        // A misspelt key has already been reported as unknown.
+        if (!values.has(name) && !misspelt.has(name)) reader.report('missing-key', startOf(node), { keys: [name] });
+        if (field.fallback === undefined) isComplete = false;
+        else values.set(name, field.fallback);
+      }
+      if (!isComplete) return undefined;
+      return { ...Object.fromEntries(values), span: spanOf(node) } as FieldValues<F> & { readonly span: Span };
+    },
+  };
+}
+
+function schemaOf(fields: Fields): JsonSchema {
+  const all = Object.entries(fields);
+  const requiredKeys = all.filter(([, field]) => field.required).map(([name]) => name);
+  return {
+    type: 'object',
+    properties: Object.fromEntries(all.map(([name, { rule }]) => [name, rule.schema])),
+    ...(requiredKeys.length > 0 ? { required: requiredKeys } : {}),
+    additionalProperties: false,
+  };
+}
+
+function reportUnquotedText({ key }: NodePair, reader: Reader): [] {
+  reader.report('unquoted-text', spanOf(key), { rest: isScalar(key) ? sourceOf(key) : '' });
+  return [];
+}
+
+/** The names that a node defines: the keys of a mapping, or the items of a list (or their `name` fields). */
+function namesIn(node: Node): string[] {
+  if (isSeq(node)) {
+    const names = (node.items as Node[]).map((item) =>
+      isScalar(item) ? item : pairsOf(item).find(({ key }) => isScalar(key) && sourceOf(key) === 'name')?.value,
+    );
+    return names.flatMap((name) => (isScalar(name) ? [sourceOf(name)] : []));
+  }
+  return pairsOf(node).flatMap(({ key }) => (isScalar(key) ? [sourceOf(key)] : []));
+}
+
+/** The first character of a mapping. Errors about missing keys point there. */
+function startOf(node: Node): Span {
+  const { start, end } = spanOf(node);
+  return { start, end: Math.min(end, start + 1) };
+}
+
+/** `first` for scalars, `second` for everything else. */
+export function scalarOr<A, B>(first: Rule<A>, second: Rule<B>): Rule<A | B> {
+  return {
+    expects: { is: 'either', of: [first.expects, second.expects] },
+    schema: { oneOf: [first.schema, second.schema] },
+    read: (node, reader): A | B | undefined => (isScalar(node) ? first.read(node, reader) : second.read(node, reader)),
+  };
+}
+
+/** A mapping with a short form: a scalar sets only the field `name`. */
+export function shorthand<F extends Fields, Name extends keyof F & string>(
+  name: Name,
+  long: ReturnType<typeof mapping<F>>,
+): Rule<FieldValues<F> & { readonly span: Span }> {
+  const rule = long.fields[name]?.rule as Rule<unknown>;
+  return {
+    expects: { is: 'either', of: [rule.expects, long.expects] },
+    schema: { oneOf: [rule.schema, long.schema] },
+    read: (node, reader) => {
+      if (!isScalar(node)) return long.read(node, reader);
+      const value = rule.read(node, reader);
+      if (value === undefined) return undefined;
+      // The other fields are undefined, as if the long form had omitted them.
+      return { [name]: value, span: spanOf(node) } as FieldValues<F> & { readonly span: Span };
+    },
+  };
+}
+
+/** `first` for lists, `second` for everything else. */
+export function listOr<A, B>(first: Rule<A>, second: Rule<B>): Rule<A | B> {
+  return {
+    expects: { is: 'either', of: [first.expects, second.expects] },
+    schema: { oneOf: [first.schema, second.schema] },
+    read: (node, reader): A | B | undefined => (isSeq(node) ? first.read(node, reader) : second.read(node, reader)),
+  };
+}
+
+/** A text for users. `plain` is true if the author gave one text for both languages. */
+export interface ReadText extends LocalText {
+  readonly span: Span;
+  readonly plain: boolean;
+}
+
+export function toLocalText({ en, ru }: ReadText): LocalText {
+  return { en, ru };
+}
+
+const bothLanguages = mapping({ en: required(text), ru: required(text) });
+
+/** One text for both languages, or one for each. */
+export const localText: Rule<ReadText> = {
+  expects: 'local-text',
+  schema: { oneOf: [text.schema, bothLanguages.schema] },
+  read: (node, reader) => {
+    if (isScalar(node)) {
+      const read = text.read(node, reader);
+      return read && { en: read.value, ru: read.value, span: read.span, plain: true };
+    }
+    const read = bothLanguages.read(node, reader);
+    return read && { en: read.en.value, ru: read.ru.value, span: read.span, plain: false };
+  },
+};
+
+const emptySpan: Span = { start: 0, end: 0 };
+
+/** The fallback for a missing name. */
+export const noName: Located<string> = { value: '', span: emptySpan };
+
+/** Adds the span to the value that `rule` reads. */
+export function located<T>(rule: Rule<T>): Rule<Located<T>> {
+  return {
+    ...rule,
+    read: (node, reader) => {
+      const value = rule.read(node, reader);
+      return value === undefined ? undefined : { value, span: spanOf(node) };
+    },
+  };
+}

@@ -1,0 +1,57 @@
+import type { Diagnostic } from '../model/diagnostic.js';
+
+/** The lexer emits this before each unquoted scalar. */
+const scalarMarker = '\u001f';
+
+/**
+ * Finds words that YAML silently drops from unquoted text: ` #3` starts a comment, and a leading `&Co.` is an anchor.
+ * `lexemes` cover the whole document, which may be invalid.
+ */
+export function findLostWords(text: string, lexemes: readonly string[]): Diagnostic<'lost-words'>[] {
+  const aliases = new Set(lexemes.filter((lexeme) => lexeme.startsWith('*')).map((alias) => alias.slice(1)));
+  const found: Diagnostic<'lost-words'>[] = [];
+  let at = 0;
+  /** The previous lexeme on this line, or 'text' if that was an unquoted scalar. */
+  let previous = '';
+  for (const [index, lexeme] of lexemes.entries()) {
+    if (isLexerMarker(lexeme)) continue;
+    const isComment = /^#[\p{L}\p{N}]/u.test(lexeme);
+    const isLost = isComment
+      ? previous === 'text' || (previous === ':' && !hasValueBelow(text, at))
+      : isWordLikeAnchor(lexeme) && !aliases.has(lexeme.slice(1)) && isBeforeText(lexemes, index);
+    if (isLost) {
+      found.push({
+        code: 'lost-words',
+        args: { sign: isComment ? '#' : '&', lost: lexeme },
+        span: { start: at, end: at + lexeme.length },
+      });
+    }
+    at += lexeme.length;
+    if (lexeme.includes('\n')) previous = '';
+    else if (lexeme.trim() !== '') previous = lexemes[index - 1] === scalarMarker ? 'text' : lexeme;
+  }
+  return found;
+}
+
+/** Whether an anchor could be a word of prose. Short ones such as `&a` or `&a1` count as real anchors. */
+function isWordLikeAnchor(lexeme: string): boolean {
+  return /^&./.test(lexeme) && !/^&[a-z]\d?$/.test(lexeme);
+}
+
+/** Whether unquoted text follows on the same line. */
+function isBeforeText(lexemes: readonly string[], index: number): boolean {
+  return lexemes[index + 1]?.trim() === '' && lexemes[index + 2] === scalarMarker;
+}
+
+/** The lexer emits these control characters as markers. They do not count towards offsets. */
+export function isLexerMarker(lexeme: string): boolean {
+  return ['\u0002', '\u0018', scalarMarker, '\ufeff'].includes(lexeme);
+}
+
+/** Whether the key before `at` has its value on the following lines. */
+function hasValueBelow(text: string, at: number): boolean {
+  const line = text.slice(text.lastIndexOf('\n', at - 1) + 1, at);
+  const [, nextIndent = '', dash] = /\n(?:[ \t]*(?:#.*)?\n)*( *)(- )?(?=\S)/.exec(text.slice(at)) ?? [];
+  const keyIndent = /^ */.exec(line)?.[0].length ?? 0;
+  return nextIndent.length > keyIndent || (dash !== undefined && nextIndent.length === keyIndent);
+}

@@ -1,0 +1,47 @@
+import { limits } from '../base/limits.js';
+import type { Diagnostic, OddCharacter } from '../model/diagnostic.js';
+
+const blank = '[\\u00a0\\u1680\\u2000-\\u200a\\u202f\\u205f\\u3000]';
+const invisible = '[\\u00ad\\u200b-\\u200f\\u2028-\\u202e\\u2060-\\u2069\\ufeff]';
+const colon = '[\\u02d0\\u2236\\ua789\\ufe13\\ufe55\\uff1a]';
+const dash = '[\\u00b7\\u2010-\\u2015\\u2022\\u2043\\u2212\\u25aa\\u25cf\\ufe63\\uff0d]';
+const candidates = new RegExp(`${blank}+|${invisible}+|${colon}|${dash}|^ *(?:\`\`\`|~~~).*`, 'gm');
+
+/** Positions where YAML expects syntax: at the start of a line, after a dash, and around a colon, comma or bracket. */
+const afterPunctuation = /(?:^ *(?:- *)?|[:,{[] *)$/;
+const beforeColon = /^[\w.-]*:(?:\s|$)/;
+const afterKey = /(?:^ *(?:- *)?|[{,] *)[\w.-]+ ?$/;
+
+/** How many characters of context to examine on each side. */
+const contextChars = 200;
+
+/**
+ * Finds pasted characters in place of YAML syntax: Unicode spaces, colons and dashes, invisible characters and Markdown
+ * fences. Call it only for an invalid scenario; in a valid one they are part of the prose.
+ */
+export function findOddCharacters(text: string): Diagnostic<'odd-character'>[] {
+  const found: Diagnostic<'odd-character'>[] = [];
+  for (const { index, 0: characters } of text.matchAll(candidates)) {
+    const end = index + characters.length;
+    const before = text.slice(Math.max(0, index - contextChars), index).replace(/^[\s\S]*\n/, '');
+    const kind = kindOf(characters, before, text.slice(end, end + contextChars));
+    if (kind === null) continue;
+    found.push({
+      code: 'odd-character',
+      args: { kind, character: characters.trimStart().charAt(0) || characters.charAt(0) },
+      span: { start: index, end },
+    });
+    if (found.length === limits.shownDiagnostics) break;
+  }
+  return found;
+}
+
+function kindOf(characters: string, before: string, after: string): OddCharacter | null {
+  const is = (set: string) => new RegExp(`^${set}`).test(characters);
+  if (/^ *[`~]/.test(characters)) return 'fence';
+  if (is(colon)) return afterKey.test(before) ? 'colon' : null;
+  if (is(dash)) return /^ *$/.test(before) && /^\s/.test(after) ? 'dash' : null;
+  if (is(blank)) return afterPunctuation.test(before) || beforeColon.test(after) ? 'blank' : null;
+  // After a colon and a space, the character is part of a value.
+  return beforeColon.test(after) || /(?:^ *(?:- *)?|[{,] *)[\w.-]*$|:$/.test(before) ? 'unseen' : null;
+}

@@ -1,0 +1,239 @@
+import { isAlias, isMap, isScalar, isSeq, LineCounter, type Node, type Pair, Scalar } from 'yaml';
+import { limits } from '../base/limits.js';
+import {
+  type Diagnostic,
+  type DiagnosticArgs,
+  type DiagnosticCode,
+  isWarning,
+  type Span,
+} from '../model/diagnostic.js';
+import type { Expected, Found, NameKind } from '../model/expected.js';
+import type { FileLine } from '../model/file-line.js';
+import { whyNotAStep } from '../model/not-a-step.js';
+import { findLookAlike } from './look-alike.js';
+import { nearest } from './nearest.js';
+
+export interface IncludedFile {
+  readonly name: Located<string>;
+  readonly text: string;
+  /** Where the file starts in the reader's text. */
+  readonly offset: number;
+  readonly lines: LineCounter;
+}
+
+/**
+ * Collects diagnostics while a document is read and linked, and maps offsets to lines. The reporting methods return
+ * undefined, so that a rule can fail with `return reader.report(...)`.
+ */
+export class Reader {
+  readonly diagnostics: Diagnostic[] = [];
+  readonly #counts = { errors: 0, warnings: 0 };
+  /** Columns that hold transaction ids: the system columns, plus those of the schemas linked so far. */
+  readonly idColumns = new Set(['xmin', 'xmax']);
+  /** Names whose definition has an error. References to them cause no further errors. */
+  readonly #broken = new Set<string>();
+
+  /** The offset of the step that is being linked; null outside steps. */
+  stepOffset: number | null = null;
+  readonly files: IncludedFile[] = [];
+
+  constructor(
+    /** The scenario, followed by the files that it includes. Spans refer to this text. */
+    public text: string,
+    readonly scenarioLineAt: (offset: number) => number,
+  ) {}
+
+  /** Adds the text of an included file. */
+  append(name: Located<string>, text: string): IncludedFile {
+    this.text += `\n${text}`;
+    const file = { name, text, offset: this.text.length - text.length, lines: new LineCounter() };
+    file.lines.addNewLine(0);
+    for (const { index } of text.matchAll(/\n/g)) file.lines.addNewLine(index + 1);
+    this.files.push(file);
+    return file;
+  }
+
+  /** Undefined in the scenario's own text. */
+  fileAt(offset: number): IncludedFile | undefined {
+    return this.files.findLast((file) => file.offset <= offset);
+  }
+
+  includedLineAt(offset: number): FileLine | undefined {
+    const file = this.fileAt(offset);
+    return file && { file: file.name.value, line: file.lines.linePos(offset - file.offset).line };
+  }
+
+  /** Always a line of the scenario. Included text has the line of the step that uses it, or else of `include`. */
+  lineAt(offset: number): number {
+    const file = this.fileAt(offset);
+    return this.scenarioLineAt(file ? (this.stepOffset ?? file.name.span.start) : offset);
+  }
+
+  report<C extends DiagnosticCode>(code: C, span: Span, args: DiagnosticArgs[C]): undefined {
+    const kind = isWarning(code) ? 'warnings' : 'errors';
+    this.#counts[kind]++;
+    // TypeScript cannot correlate `code` and `args` through `C`.
+    if (this.#counts[kind] <= limits.diagnostics) this.diagnostics.push({ code, args, span } as Diagnostic);
+    return undefined;
+  }
+
+  /** The number of errors so far, including those beyond the limit. */
+  get errorCount(): number {
+    return this.#counts.errors;
+  }
+
+  /** Whether a diagnostic with this code would exceed the limit. Callers then skip costly suggestions and spans. */
+  isAtLimit(code: DiagnosticCode): boolean {
+    return this.#counts[isWarning(code) ? 'warnings' : 'errors'] >= limits.diagnostics;
+  }
+
+  hasReportedIn({ start, end }: Span): boolean {
+    return this.diagnostics.some(({ span }) => span.start >= start && span.end <= end);
+  }
+
+  markBroken(name: string): undefined {
+    this.#broken.add(name);
+    return undefined;
+  }
+
+  isBroken(name: string): boolean {
+    return this.#broken.has(name);
+  }
+
+  /** Reports that an actor lacks something that a step needs, unless its definition is broken. */
+  actorLacks(span: Span, args: DiagnosticArgs['actor-lacks']): undefined {
+    return this.#broken.has(args.actor) ? undefined : this.report('actor-lacks', span, args);
+  }
+
+  /** Reports an unknown name, with suggestions. */
+  unknownName(what: NameKind, name: Located<string>, known: readonly string[]): undefined {
+    if (this.#broken.has(what === 'session' || what === 'table' ? ownerOf(name.value) : name.value)) return undefined;
+    if (this.#reportLookAlike(name, name.value, known)) return undefined;
+    const why = what === 'operation' || what === 'broker-change' ? whyNotAStep(name.value) : undefined;
+    if (why) return this.report('not-a-step', name.span, { word: name.value, why });
+    return this.report('unknown-name', name.span, {
+      what,
+      name: name.value,
+      nearest: this.isAtLimit('unknown-name') ? [] : nearest(name.value, known),
+      known: truncateNames(known),
+    });
+  }
+
+  /** `step` is true for a key inside a step. Such a key may also be the name of an actor. */
+  unknownKey(key: Located<string>, known: readonly string[], step = false): undefined {
+    if (step && this.#broken.has(ownerOf(key.value))) return undefined;
+    if (this.#reportLookAlike(key, step ? ownerOf(key.value) : key.value, known)) return undefined;
+    // Outside a step, a word such as `release` could mean anything.
+    const why = step || /^(?:share|elect|reassign)/.test(key.value) ? whyNotAStep(key.value) : undefined;
+    if (why) return this.report('not-a-step', key.span, { word: key.value, why });
+    return this.report('unknown-key', key.span, {
+      key: key.value,
+      step,
+      nearest: this.isAtLimit('unknown-key') ? [] : nearest(key.value, known),
+      known: truncateNames(known),
+    });
+  }
+
+  /**
+   * Reports a name that mixes up Cyrillic and Latin letters. Such a typo is invisible, so it has a separate message.
+   */
+  #reportLookAlike({ span }: Located<string>, name: string, known: readonly string[]): boolean {
+    const alike = findLookAlike(name, known);
+    if (alike) this.report('look-alike-letter', span, { name, ...alike });
+    return alike !== null;
+  }
+
+  wrongType(node: Node, expected: Expected): undefined {
+    return this.report('wrong-type', spanOf(node), { expected, found: describeNode(node) });
+  }
+
+  /** Pass `value` if the message should quote it. */
+  wrongValue(span: Span, expected: Expected, value: string | null = null): undefined {
+    return this.report('wrong-value', span, { expected, found: value === null ? null : { text: value } });
+  }
+
+  /**
+   * Maps a span in a scalar's value to a span in the file. Quotes, escapes and indentation shift offsets, so this
+   * searches the source for the same occurrence of the same text. Returns the whole scalar if the search fails or the
+   * error limit is reached.
+   */
+  spanWithin({ value, span }: Located<string>, piece: Span): Span {
+    if (this.isAtLimit('wrong-expression')) return span;
+    const wanted = value.slice(piece.start, piece.end);
+    const source = this.text.slice(span.start, span.end);
+    let toSkip = countOccurrences(value.slice(0, piece.start), wanted);
+    let at = source.indexOf(wanted);
+    while (toSkip-- > 0 && at >= 0) at = source.indexOf(wanted, at + wanted.length);
+    return wanted === '' || at < 0 ? span : { start: span.start + at, end: span.start + at + wanted.length };
+  }
+
+  lineOf({ span }: { readonly span: Span }): number {
+    return this.lineAt(span.start);
+  }
+}
+
+/** Keeps as many names as a message lists, plus one to show that there are more. */
+export function truncateNames(names: readonly string[]): readonly string[] {
+  return names.slice(0, limits.shownNames + 1);
+}
+
+/** The actor of `actor.session`, or the database of `database.table`. */
+function ownerOf(name: string): string {
+  return name.split('.', 1)[0] ?? '';
+}
+
+function countOccurrences(text: string, piece: string): number {
+  return piece === '' ? 0 : text.split(piece).length - 1;
+}
+
+/** A value and its position in the source. */
+export interface Located<T> {
+  readonly value: T;
+  readonly span: Span;
+}
+
+/** From the start of the first span to the end of `last`. */
+export function spanFrom({ start, end }: Span, last: Span | undefined): Span {
+  return { start, end: Math.max(end, last?.end ?? end) };
+}
+
+export function spanOf(node: Node): Span {
+  const [start, end] = node.range ?? [0, 0];
+  return { start, end };
+}
+
+/** Describes a node for the "found ..." part of a message. */
+export function describeNode(node: Node): NonNullable<Found> {
+  if (isMap(node)) return 'mapping';
+  if (isSeq(node)) return 'list';
+  if (isAlias(node)) return 'alias';
+  if (isScalar(node)) return sourceOf(node) === '' ? 'nothing' : { text: sourceOf(node) };
+  return 'other';
+}
+
+/** A scalar as its author wrote it, without the quotes: `0900` stays `0900`. */
+export function sourceOf(scalar: Scalar): string {
+  return scalar.type === 'PLAIN' || typeof scalar.value !== 'string' ? (scalar.source ?? '') : scalar.value;
+}
+
+export type NodePair = Pair<Node, Node | null>;
+
+/** Empty if the node is not a mapping. */
+export function pairsOf(node: Node): readonly NodePair[] {
+  return isMap(node) ? (node.items as NodePair[]) : [];
+}
+
+/** Detects a key without a colon inside braces. It is usually the rest of an unquoted text that contains a comma. */
+export function isRestOfText(pair: NodePair, mapping: Node): boolean {
+  return pair.value === null && isMap(mapping) && mapping.flow === true && mapping.items[0] !== pair;
+}
+
+/** The value of a pair. If there is none, as in `? key`, an empty scalar just after the key. */
+export function valueNode(pair: NodePair): Node {
+  if (pair.value) return pair.value;
+  const { end } = spanOf(pair.key);
+  const empty = new Scalar(null);
+  empty.source = '';
+  empty.range = [end, end, end];
+  return empty;
+}

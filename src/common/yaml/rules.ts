@@ -1,0 +1,147 @@
+import { isScalar, type Node } from 'yaml';
+import { parseDuration } from '../base/time.js';
+import type { Expected, NameKind } from '../model/expected.js';
+import { type Located, type Reader, sourceOf, spanOf } from './reader.js';
+
+/** Integers of at most 15 digits, which JavaScript represents exactly. */
+export const unsignedInteger = /^(0|[1-9]\d{0,14})$/;
+export const signedInteger = /^(0|-?[1-9]\d{0,14})$/;
+
+/** A part of a JSON Schema (draft-07). */
+export type JsonSchema = Readonly<Record<string, unknown>>;
+
+/**
+ * The grammar of one YAML node. `read` returns its value, or undefined after reporting an error. `expects` describes
+ * the node for error messages, and `schema` describes it for editors.
+ */
+export interface Rule<T> {
+  readonly expects: Expected;
+  readonly schema: JsonSchema;
+  read(node: Node, reader: Reader): T | undefined;
+}
+
+/** Scalars are read as source text, so editors must accept numbers and booleans as text too. */
+const scalarTypes = ['string', 'number', 'boolean'];
+
+/** The source text of a non-empty scalar. */
+export const text: Rule<Located<string>> = {
+  expects: 'text',
+  schema: { type: scalarTypes },
+  read: (node, reader) => {
+    if (!isScalar(node) || sourceOf(node) === '') return reader.wrongType(node, text.expects);
+    return { value: sourceOf(node), span: spanOf(node) };
+  },
+};
+
+export function matching(pattern: RegExp, expects: Expected): Rule<Located<string>> {
+  return {
+    expects,
+    // Editors do not support the `u` flag, so only the loader checks Unicode patterns.
+    schema: pattern.unicode ? text.schema : { type: scalarTypes, pattern: pattern.source },
+    read: (node, reader) => {
+      if (!isScalar(node) || sourceOf(node) === '') return reader.wrongType(node, expects);
+      const [value, span] = [sourceOf(node), spanOf(node)];
+      return pattern.test(value) ? { value, span } : reader.wrongValue(span, expects, value);
+    },
+  };
+}
+
+/** An integer from `least` to `most`, inclusive. */
+export function integer(least: number, most: number): Rule<Located<number>> {
+  const expects: Expected = { is: 'whole', least, most };
+  return {
+    expects,
+    schema: { type: 'integer', minimum: least, maximum: most },
+    read: (node, reader) => {
+      if (!isScalar(node)) return reader.wrongType(node, expects);
+      const source = sourceOf(node);
+      const value = signedInteger.test(source) ? Number(source) : Number.NaN;
+      if (value >= least && value <= most) return { value, span: spanOf(node) };
+      return reader.wrongValue(spanOf(node), expects, source);
+    },
+  };
+}
+
+export function oneOf<T extends string>(what: NameKind, words: readonly T[]): Rule<Located<T>> {
+  return {
+    expects: { is: 'words', words },
+    schema: { enum: words },
+    read: (node, reader) => {
+      const read = text.read(node, reader);
+      if (!read) return undefined;
+      const word = words.find((candidate) => candidate === read.value);
+      return word === undefined ? reader.unknownName(what, read, words) : { value: word, span: read.span };
+    },
+  };
+}
+
+export const trueOrFalse: Rule<Located<boolean>> = {
+  expects: 'boolean',
+  schema: { type: 'boolean' },
+  read: (node, reader) => {
+    if (!isScalar(node)) return reader.wrongType(node, trueOrFalse.expects);
+    if (typeof node.value === 'boolean') return { value: node.value, span: spanOf(node) };
+    return reader.wrongValue(spanOf(node), trueOrFalse.expects, sourceOf(node));
+  },
+};
+
+/** A duration such as `5s`, read as milliseconds. */
+export const duration: Rule<Located<number>> = {
+  expects: 'duration',
+  schema: { type: 'string', pattern: '^\\d{1,9}(ms|s|m|min|h|d)$' },
+  read: (node, reader) => {
+    const read = text.read(node, reader);
+    if (!read) return undefined;
+    const value = parseDuration(read.value);
+    return value === null ? reader.wrongValue(read.span, duration.expects, read.value) : { value, span: read.span };
+  },
+};
+
+/** An empty value or null. */
+export const nothing: Rule<null> = {
+  expects: 'nothing',
+  schema: { type: 'null' },
+  read: (node, reader) => (isScalar(node) && node.value === null ? null : reader.wrongType(node, nothing.expects)),
+};
+
+/** An ISO 8601 timestamp in UTC, kept as text. */
+export const instant: Rule<Located<string>> = {
+  expects: 'instant',
+  schema: text.schema,
+  read: (node, reader) => {
+    const read = text.read(node, reader);
+    if (!read) return undefined;
+    const isIsoFormat = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,3})?Z$/.test(read.value);
+    const at = isIsoFormat ? Date.parse(read.value) : Number.NaN;
+    // 30 February would silently become a day in March.
+    const isRealDate = !Number.isNaN(at) && new Date(at).toISOString().slice(0, 19) === read.value.slice(0, 19);
+    return isRealDate ? read : reader.wrongValue(read.span, instant.expects, read.value);
+  },
+};
+
+/** The source text of any scalar. YAML's null (`~`, `null`) means SQL NULL. */
+export const sqlValue: Rule<{ readonly sql: string | null }> = {
+  expects: 'value-or-null',
+  schema: { type: [...scalarTypes, 'null'] },
+  read: (node, reader) => {
+    if (!isScalar(node)) return reader.wrongType(node, sqlValue.expects);
+    return { sql: node.value === null ? null : sourceOf(node) };
+  },
+};
+
+/** Adds the help text that editors show. */
+export function described<T>(description: string, rule: Rule<T>): Rule<T> {
+  return { ...rule, schema: { ...rule.schema, description } };
+}
+
+/** The type of value that a rule reads. Types named `ReadX`, such as `ReadStep`, are such values, not yet linked. */
+export type Read<R> = R extends Rule<infer T> ? T : never;
+
+/** Also accepts an empty value or null, for an operation whose arguments are optional. */
+export function orNothing<T>(rule: Rule<T>): Rule<T | null> {
+  return {
+    expects: { is: 'either', of: [rule.expects, 'nothing'] },
+    schema: { oneOf: [rule.schema, { type: 'null' }] },
+    read: (node, reader) => (isScalar(node) && node.value === null ? null : rule.read(node, reader)),
+  };
+}

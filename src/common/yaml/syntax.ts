@@ -1,0 +1,224 @@
+import {
+  Composer,
+  type Document,
+  isMap,
+  isScalar,
+  Lexer,
+  LineCounter,
+  type Node,
+  Parser,
+  visit,
+  YAMLParseError,
+  type YAMLWarning,
+} from 'yaml';
+import { present } from '../base/assert.js';
+import { limits } from '../base/limits.js';
+import type { Diagnostic, Span, YamlProblem } from '../model/diagnostic.js';
+import { isWellFormedText } from '../model/record.js';
+import { findLostWords, isLexerMarker } from './lost-words.js';
+import { type NodePair, pairsOf, sourceOf, spanOf } from './reader.js';
+
+export interface ParsedYaml {
+  readonly document: Document.Parsed | null;
+  readonly lines: LineCounter;
+  readonly diagnostics: readonly Diagnostic[];
+  /** Warnings about words that YAML dropped as comments or anchors. */
+  readonly lost: readonly Diagnostic[];
+}
+
+/** Parses one YAML document and keeps positions. `document` is null if there are errors. */
+export function parseYaml(text: string): ParsedYaml {
+  const lines = new LineCounter();
+  const lexemes: string[] = [];
+  const tooDeepAt = lexWithDepthLimit(text, lexemes);
+  if (tooDeepAt !== null) {
+    for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) lines.addNewLine(at + 1);
+    const args = { limit: limits.scenarioDepthLevels };
+    return {
+      document: null,
+      lines,
+      diagnostics: [{ code: 'too-deep', args, span: { start: tooDeepAt, end: tooDeepAt + 1 } }],
+      lost: [],
+    };
+  }
+  const document = composeDocument(text, lexemes, lines);
+  // Report only the first error: the later ones usually follow from it.
+  const [first] = [...document.errors, ...document.warnings]
+    .filter(({ code }) => code !== 'TAG_RESOLVE_FAILED')
+    .toSorted((one, other) => one.pos[0] - other.pos[0]);
+  const diagnostics = first ? [toDiagnostic(first, text, lexemes)] : findUnsupported(document);
+  const lost = findLostWords(text, lexemes);
+  if (diagnostics.length === 0) return { document, lines, diagnostics, lost };
+  // A tab in the indentation causes misleading errors, so report the tabs instead.
+  const tabs = [...text.matchAll(/^ *\t+/gm)]
+    .slice(0, limits.diagnostics)
+    .map(({ index, 0: indentation }): Diagnostic => {
+      const start = index + indentation.indexOf('\t');
+      return syntaxError('tab', { start, end: index + indentation.length });
+    });
+  return { document: null, lines, diagnostics: tabs.length > 0 ? tabs : diagnostics, lost };
+}
+
+/**
+ * Parses one step that the user entered at a prompt. Rejects aliases, which could not be written back without their
+ * anchors. Words that YAML drops as a comment or an anchor are errors here, not warnings.
+ */
+export function parseStep(text: string): ParsedYaml {
+  const parsed = parseYaml(text);
+  const diagnostics: Diagnostic[] = [...parsed.diagnostics, ...parsed.lost];
+  if (parsed.document)
+    visit(parsed.document, { Alias: (_, node) => void diagnostics.push(syntaxError('alias', spanOf(node))) });
+  return diagnostics.length === 0 ? parsed : { ...parsed, document: null, diagnostics };
+}
+
+/** Converts a parser error, and moves its span to the place that the author must fix. */
+function toDiagnostic(
+  { code, message, pos: [start, end] }: YAMLParseError | YAMLWarning,
+  text: string,
+  lexemes: string[],
+) {
+  const problem = problemOf(code, message);
+  const span = clampSpan(text, { start, end: Math.max(end, start) });
+  if (problem === 'unclosed-quote') {
+    const opened = findOpeningQuote(lexemes, start);
+    return syntaxError(problem, { start: opened, end: opened + 1 });
+  }
+  const line = text.slice(span.start).split('\n', 1)[0] ?? '';
+  const colon = problem === 'key-does-not-fit' ? line.search(/: /) : -1;
+  if (colon > 0) return syntaxError('colon-in-text', { start: span.start + colon, end: span.start + colon + 1 });
+  if (problem === 'key-over-lines' && /^[\p{L}\p{N}_-]+( [^:]*)?$/u.test(line)) {
+    return syntaxError('no-colon', { start: span.start, end: span.start + line.search(/ |$/) });
+  }
+  const blanks = problem === 'indentation' || problem === 'item-without-dash' ? line.search(/[^ ]/) : 0;
+  return syntaxError(
+    problem,
+    blanks > 0 ? { start: span.start + blanks, end: Math.max(span.end, span.start + blanks) } : span,
+    message,
+  );
+}
+
+/** The offset of the quote that opens the string containing, or ending at, `offset`. */
+function findOpeningQuote(lexemes: readonly string[], offset: number): number {
+  let at = 0;
+  let opened = offset;
+  for (const lexeme of lexemes) {
+    if (at >= offset) break;
+    if (isLexerMarker(lexeme)) continue;
+    if (/^["']/.test(lexeme)) opened = at;
+    at += lexeme.length;
+  }
+  return opened;
+}
+
+function syntaxError(problem: YamlProblem, span: Span, message = ''): Diagnostic {
+  return { code: 'yaml-syntax', args: { problem, message }, span };
+}
+
+/** The parser may point past the end of the text. */
+function clampSpan(text: string, { start, end }: Span): Span {
+  return { start: Math.min(start, text.length), end: Math.min(end, text.length) };
+}
+
+/** Finds what the parser accepts but scenarios do not: duplicate and merge keys, tags, NUL and lone surrogates. */
+function findUnsupported(document: Document.Parsed): Diagnostic[] {
+  const found: Diagnostic[] = [];
+  const report = (problem: YamlProblem, node: Node) => {
+    if (found.length < limits.diagnostics) found.push(syntaxError(problem, spanOf(node)));
+  };
+  visit(document, {
+    Node: (_, node) => {
+      if (isMap(node)) for (const [problem, key] of findUnsupportedKeys(pairsOf(node))) report(problem, key);
+      if ('tag' in node && node.tag !== undefined) report('tag', node);
+      const text = isScalar(node) ? sourceOf(node) : '';
+      if (text.includes('\0')) report('nul', node);
+      if (!isWellFormedText(text)) report('surrogate', node);
+    },
+  });
+  return found;
+}
+
+function findUnsupportedKeys(pairs: readonly NodePair[]): [problem: YamlProblem, key: Node][] {
+  const seen = new Set<unknown>();
+  return pairs.flatMap(({ key }): [YamlProblem, Node][] => {
+    if (!isScalar(key)) return [];
+    if (key.type === 'PLAIN' && key.value === '<<') return [['merge-key', key]];
+    if (seen.has(key.value)) return [['same-key-twice', key]];
+    seen.add(key.value);
+    return [];
+  });
+}
+
+/** The parser uses one code for several problems, so the message is matched too. The first match wins. */
+const problems: readonly (readonly [code: string, pattern: RegExp, problem: YamlProblem])[] = [
+  ['BAD_INDENT', /^Flow/, 'unclosed-bracket'],
+  ['BAD_INDENT', /./, 'indentation'],
+  ['MISSING_CHAR', /quote/, 'unclosed-quote'],
+  ['MISSING_CHAR', /without - indicator/, 'item-without-dash'],
+  ['MISSING_CHAR', /^Implicit/, 'key-without-value'],
+  ['MISSING_CHAR', /./, 'unclosed-bracket'],
+  ['BLOCK_AS_IMPLICIT_KEY', /./, 'key-does-not-fit'],
+  ['BLOCK_IN_FLOW', /./, 'unclosed-bracket'],
+  ['MULTILINE_IMPLICIT_KEY', /./, 'key-over-lines'],
+  ['MULTIPLE_DOCS', /./, 'several-documents'],
+  ['TAB_AS_INDENT', /./, 'tab'],
+  ['NON_STRING_KEY', /./, 'key-of-parts'],
+  ['BAD_ALIAS', /./, 'alias'],
+  ['BAD_SCALAR_START', /./, 'text-start'],
+  ['UNEXPECTED_TOKEN', /./, 'out-of-place'],
+];
+
+function problemOf(code: string, message: string): YamlProblem {
+  return problems.find(([known, pattern]) => known === code && pattern.test(message))?.[2] ?? 'other';
+}
+
+/** Like the library's `parseDocument`, but reuses the lexemes instead of lexing again. */
+function composeDocument(text: string, lexemes: readonly string[], lines: LineCounter): Document.Parsed {
+  const parser = new Parser(lines.addNewLine);
+  // The parser's check for duplicate keys is quadratic, so `findUnsupportedKeys` does it instead.
+  // An explicit schema keeps YAML 1.2 rules even after a %YAML directive.
+  const schema = { schema: 'core', merge: false, uniqueKeys: false, stringKeys: true };
+  const composer = new Composer({ ...schema, prettyErrors: false });
+  function* tokens() {
+    for (const lexeme of lexemes) yield* parser.next(lexeme);
+    yield* parser.end();
+  }
+  lines.addNewLine(0);
+  let first: Document.Parsed | null = null;
+  for (const document of composer.compose(tokens(), true, text.length)) {
+    if (first) {
+      const [start, end] = document.range;
+      first.errors.push(new YAMLParseError([start, end], 'MULTIPLE_DOCS', 'there are several documents'));
+      break;
+    }
+    first = document as Document.Parsed;
+  }
+  return present(first, 'document');
+}
+
+/**
+ * Appends the lexemes of `text` to `lexemes`. If nesting exceeds the limit, stops and returns that offset. Depth is
+ * counted before any tree is built: by columns in block style, by open brackets in flow style.
+ */
+function lexWithDepthLimit(text: string, lexemes: string[]): number | null {
+  const columns: number[] = [];
+  let flow = 0;
+  let offset = 0;
+  let lineStart = 0;
+  for (const token of new Lexer().lex(text)) {
+    lexemes.push(token);
+    if (!isLexerMarker(token)) {
+      if (token === '[' || token === '{') flow++;
+      else if (token === ']' || token === '}') flow = Math.max(0, flow - 1);
+      else if (flow === 0 && token.trim() !== '' && token !== ':' && token !== '#') {
+        const column = offset - lineStart;
+        while (columns.length > 0 && (columns.at(-1) as number) >= column) columns.pop();
+        columns.push(column);
+      }
+      if (columns.length + flow > limits.scenarioDepthLevels) return offset;
+      const lastBreak = token.lastIndexOf('\n');
+      if (lastBreak >= 0) lineStart = offset + lastBreak + 1;
+      offset += token.length;
+    }
+  }
+  return null;
+}

@@ -1,0 +1,32 @@
+import type { Language } from '../../common/model/text.js';
+import { courseFile } from '../../simulator/course/grammar.js';
+import { courseKeys } from '../wording/ru/explain-course-keys.js';
+import { grammarKeys } from './grammar-keys.js';
+import { plainTerm, type Term } from './term.js';
+import { explainWordings } from './terms.js';
+
+const about = {
+  en: 'Lessons in reading order. Your own course is a YAML file, usually course.yaml, with a title and chapters. Give it to list, menu, run, show, open, site, test, check or results as --course FILE. "inbox-sim new --template course" writes one.',
+  ru: 'Курс — это уроки по порядку. Свой курс описывают в файле YAML, обычно course.yaml: в нём название и главы. Его указывают как --course ФАЙЛ в list, menu, run, show, open, site, test, check и results. Создать такой файл: "inbox-sim new --template course".',
+};
+
+const otherNames = ['courses', 'course file', 'course.yaml', 'курс', 'курсы', 'свой курс', 'файл курса'];
+
+/** The terms for a course file and its keys. */
+export function courseTerms(language: Language): Term[] {
+  const { innerKeys: listKeys } = explainWordings[language];
+  const keys = grammarKeys(courseFile.schema).flatMap(({ name, parents, description, innerKeys }) => {
+    // `en` and `ru` are explained with the scenario language.
+    if (description === undefined) return [];
+    const places = parents.map((path) => [...path, name].join('.'));
+    const text = language === 'ru' ? (courseKeys[places[0] ?? ''] ?? description) : description;
+    return plainTerm(
+      'course-key',
+      name,
+      [text, ...(innerKeys.length > 0 ? [listKeys(innerKeys.join(', '))] : [])],
+      places,
+    );
+  });
+  const file = plainTerm('word', 'course', [about[language], listKeys(Object.keys(courseFile.fields).join(', '))]);
+  return [{ ...file, otherNames }, ...keys];
+}

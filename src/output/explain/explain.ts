@@ -1,0 +1,83 @@
+import type { Language } from '../../common/model/text.js';
+import { padEnd, paragraph, widthOf } from '../../common/text/layout.js';
+import type { CatalogueEntry } from '../../simulator/course/course.js';
+import { TERM_KINDS, type TermKind } from '../wording/term-kinds.js';
+import { allMeanings } from './meanings.js';
+import type { Term } from './term.js';
+import { explainWordings } from './terms.js';
+
+/** These kinds have too many names for the list. */
+const unlistedKinds: readonly TermKind[] = ['variant', 'key', 'service-key', 'course-key', 'value', 'setting'];
+
+/** The output of `explain <term>`: explanations with examples. */
+export function renderTerms(terms: readonly Term[], language: Language, columns: number): string {
+  const wording = explainWordings[language];
+  const blocks = terms.map((term) => {
+    const { kind, name, displayName, paragraphs, wrong, right, shownBy } = term;
+    const title = isTranslated(term) ? `${displayName} (${name})` : displayName;
+    const example = (label: string, text: string | null) =>
+      text === null ? [] : ['', label, ...text.split('\n').map((line) => `    ${line}`)];
+    // Only YAML examples have a `right` version. The example of a refusal is bare SQL.
+    const isYaml = right !== null;
+    return [
+      `${title} · ${wording.kinds[kind].one}`,
+      ...paragraphs.flatMap((text) => ['', ...paragraph(text, 0, columns)]),
+      ...placeLines(term, language, columns),
+      ...example(wording.wrong, wrong),
+      ...example(wrong === null ? wording.example : wording.right, right),
+      ...(isYaml ? ['', term.isOfService ? wording.service.restLeftOut : wording.restLeftOut] : []),
+      ...(shownBy === null ? [] : ['', wording.shownBy(shownBy)]),
+    ].join('\n');
+  });
+  return `${blocks.join('\n\n\n')}\n`;
+}
+
+const listedLessons = 5;
+
+/** The best of the lessons that a search has found, under `heading`. */
+export function renderFoundLessons(
+  heading: string,
+  lessons: readonly CatalogueEntry[],
+  language: Language,
+  columns: number,
+): string {
+  const rest = lessons.length - listedLessons;
+  const items = lessons.slice(0, listedLessons).map(({ id, title }) => `${id} · ${title[language]}`);
+  if (rest > 0) items.push(explainWordings[language].moreLessons(rest));
+  return `${[...paragraph(heading, 0, columns), ...items.flatMap((item) => paragraph(item, 2, columns))].join('\n')}\n`;
+}
+
+function placeLines({ name, places = [] }: Term, language: Language, columns: number): string[] {
+  const { where, topLevel, placeholders } = explainWordings[language];
+  const texts = places.map((place) =>
+    place === name ? topLevel : place.replace(/<(\w+)>/g, (_, part: keyof typeof placeholders) => placeholders[part]),
+  );
+  return texts.length === 0 ? [] : ['', where, ...texts.flatMap((text) => paragraph(text, 4, columns))];
+}
+
+/** Lists the terms, grouped by kind. */
+export function renderTermList(language: Language, columns: number): string {
+  const wording = explainWordings[language];
+  const terms = allMeanings(language).filter(({ kind }) => !unlistedKinds.includes(kind));
+  const width = Math.max(...terms.map(({ name }) => widthOf(name))) + 2;
+  const isNarrow = terms.some((term) => isTranslated(term) && 2 + width + widthOf(term.displayName) > columns);
+  const blocks = TERM_KINDS.filter((kind) => !unlistedKinds.includes(kind)).map((kind) => {
+    const ofKind = terms.filter((term) => term.kind === kind);
+    const untranslated = ofKind.filter((term) => !isTranslated(term)).map(({ displayName }) => displayName);
+    const lines = [
+      ...paragraph(untranslated.join(', '), 2, columns),
+      ...ofKind
+        .filter(isTranslated)
+        .flatMap(({ name, displayName }) =>
+          isNarrow ? [`  ${name}`, ...paragraph(displayName, 4, columns)] : [`  ${padEnd(name, width)}${displayName}`],
+        ),
+    ];
+    return [`${wording.kinds[kind].many}:`, ...lines].join('\n');
+  });
+  blocks.push(paragraph(wording.alsoExplained, 0, columns).join('\n'));
+  return `${paragraph(wording.heading, 0, columns).join('\n')}\n\n${blocks.join('\n\n')}\n`;
+}
+
+function isTranslated({ name, displayName }: Term): boolean {
+  return displayName !== name && displayName.toLowerCase().replaceAll(' ', '-') !== name;
+}

@@ -1,0 +1,68 @@
+import type { JsonSchema } from '../../common/yaml/rules.js';
+import { allOperations } from '../../simulator/programs/operations.js';
+import { definedStep } from '../../simulator/scenario/grammar/definitions.js';
+import { scenario } from '../../simulator/scenario/grammar/scenario.js';
+import { step } from '../../simulator/scenario/grammar/step.js';
+
+/** Keys from the top of the file down. A part such as `<name>` stands for a key that the author chooses. */
+type Path = readonly string[];
+
+/** One key of one mapping in the grammar. */
+export interface GrammarKey {
+  readonly name: string;
+  /** The paths of the mapping that has this key, shortest first. */
+  readonly parents: readonly Path[];
+  readonly isRequired: boolean;
+  /** The English text from `described`. */
+  readonly description: string | undefined;
+  readonly values: readonly string[];
+  readonly innerKeys: readonly string[];
+}
+
+/** Every key of a language. A mapping that the grammar uses in several places is entered only at the shortest path. */
+export function grammarKeys(root: JsonSchema = scenario.schema): GrammarKey[] {
+  const keys: GrammarKey[] = [];
+  const pathsByMapping = new Map<unknown, Path[]>();
+  const queue: [JsonSchema, Path][] = [[root, []]];
+  for (const [schema, path] of queue) {
+    for (const form of formsOf(schema)) {
+      const known = pathsByMapping.get(form.properties);
+      if (known) {
+        known.push(path);
+        continue;
+      }
+      const parents = [path];
+      if (form.properties) pathsByMapping.set(form.properties, parents);
+      for (const [name, value] of Object.entries<JsonSchema>({ ...(form.properties as object) })) {
+        keys.push({ name, parents, isRequired: [form.required].flat().includes(name), ...describeValue(value) });
+        queue.push([value, [...path, path.at(-1) === 'fault' && allOperations.includes(name) ? '<operation>' : name]]);
+      }
+      const chosen = form.properties === step.schema.properties ? '<actor>' : '<name>';
+      for (const value of schemasIn(form.additionalProperties)) queue.push([value, [...path, chosen]]);
+    }
+  }
+  return keys;
+}
+
+function describeValue(schema: JsonSchema): Pick<GrammarKey, 'description' | 'values' | 'innerKeys'> {
+  const forms = formsOf(schema);
+  const named = forms.flatMap((form) =>
+    form.properties ? [form] : schemasIn(form.additionalProperties).flatMap(formsOf),
+  );
+  return {
+    description: schema.description as string | undefined,
+    values: [...new Set([...forms, ...named].flatMap((form) => form.enum ?? form.const ?? []).map(String))],
+    innerKeys: [...new Set(named.flatMap((form) => Object.keys(form.properties ?? {})))],
+  };
+}
+
+/** The schema itself, its alternatives and its list items: all that can follow one key. */
+function formsOf(schema: JsonSchema): JsonSchema[] {
+  // A definition only repeats the keys of a step.
+  if (schema === definedStep.schema) return [];
+  return [schema, ...schemasIn(schema.oneOf, schema.anyOf, schema.allOf, schema.items).flatMap(formsOf)];
+}
+
+function schemasIn(...members: unknown[]): JsonSchema[] {
+  return members.flat().filter((member): member is JsonSchema => typeof member === 'object' && member !== null);
+}

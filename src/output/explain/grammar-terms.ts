@@ -1,0 +1,116 @@
+import { FAULT_KINDS } from '../../common/model/fault.js';
+import { ACTOR_STEPS, INVARIANTS, OUTCOMES, RESET_POLICIES, WORLD_STEPS } from '../../common/model/names.js';
+import { allOperations, operationsOf } from '../../simulator/programs/operations.js';
+import { programs } from '../../simulator/programs/registry.js';
+import { builtInSchemas } from '../../simulator/programs/schemas.js';
+import { oneWordStatements } from '../../simulator/scenario/grammar/step.js';
+import type { ExplainWording } from '../wording/en/explain.js';
+import type { TermKind } from '../wording/term-kinds.js';
+import { type GrammarKey, grammarKeys } from './grammar-keys.js';
+import { stepExamples } from './step-examples.js';
+import { plainTerm, type Term } from './term.js';
+
+/** If a key has no text under its own parent, it means the same as under these other parents. */
+const sharesKeysWith: Readonly<Record<string, string | readonly string[]>> = {
+  actors: 'processes',
+  produce: 'events',
+  records: ['produce', 'events'],
+  expect: 'end',
+  accept: 'refuse',
+  'once-per-fact': 'copy-matches-source',
+  'counter-matches-events': 'copy-matches-source',
+  seek: 'commit-offset',
+  'send-offsets': 'commit-offset',
+  resume: 'pause',
+};
+
+/** Values that the JSON Schema does not list, because their key also takes other text. */
+const unlistedValues: Readonly<Record<string, readonly string[]>> = {
+  'groups.reset': [...RESET_POLICIES, 'by_duration'],
+  'run.until': ['idle'],
+  'delete-records.before': ['end'],
+};
+
+const kindOfValue = new Map<string, TermKind>([
+  ...FAULT_KINDS.filter((name) => name !== 'error').map((name) => [name, 'fault'] as const),
+  ...INVARIANTS.map((name) => [name, 'invariant'] as const),
+  ...OUTCOMES.map((name) => [name, 'outcome'] as const),
+]);
+const stepWords: readonly string[] = [...WORLD_STEPS, ...ACTOR_STEPS, 'do'];
+const knobNames = programs.flatMap(({ knobs }) => knobs.map(({ name }) => name));
+
+/**
+ * The terms for steps, operations, keys and values. Those for faults, invariants, outcomes and knobs have only places,
+ * because `termsIn` has their texts.
+ */
+export function grammarTerms(wording: ExplainWording): Term[] {
+  const lasting = ['delay', 'late-reply', 'noticed'].map((key) => `steps.fault.<operation>.${key}: later`);
+  return [
+    ...grammarKeys().flatMap((key) => termsOfKey(key, wording)),
+    {
+      ...plainTerm('step', 'sql', [wording.keys['steps.sql'] ?? ''], ['steps.<actor>', 'define.<name>.sql']),
+      right: stepExamples.sql ?? null,
+    },
+    ...oneWordStatements.map((name) => plainTerm('value', name, [wording.oneWordSql], [`steps.<actor>: ${name}`])),
+    ...Object.entries(builtInSchemas).map(([name, { sql, tables }]) => ({
+      ...plainTerm('value', name, [wording.builtInSchema(tables.join(', '))], [`databases.<name>.schema: ${name}`]),
+      right: `schema: |\n  ${sql.replace(/\n+/g, '\n  ')}`,
+    })),
+    plainTerm('value', 'later', [wording.later], lasting),
+    ...Object.entries(wording.selectors).map(([name, text]) => plainTerm('word', name, [text])),
+  ];
+}
+
+function termsOfKey(key: GrammarKey, wording: ExplainWording): Term[] {
+  const { name, parents, innerKeys } = key;
+  const owners = parents.map((path) => path.findLast((part) => !part.startsWith('<')) ?? '');
+  const isInStep = owners.includes('steps');
+  // A step is written the same way in every list of steps.
+  const places = (isInStep ? parents.slice(0, 1) : parents).map((path) => [...path, name].join('.'));
+  if (owners.includes('fault') && allOperations.includes(name)) {
+    const faults = key.values.map((fault) => plainTerm('fault', fault, [], [`steps.fault.<operation>: ${fault}`]));
+    return [operationTerm(name, places, wording), ...faults];
+  }
+  if (owners.includes('fault') && FAULT_KINDS.some((kind) => kind === name))
+    return [plainTerm('fault', name, [], places)];
+  if (owners.includes('processes') && knobNames.includes(name)) return [plainTerm('knob', name, [], places)];
+  const text = textOf(key, owners, wording);
+  const paragraphs = [text, ...(innerKeys.length > 0 ? [wording.innerKeys(innerKeys.join(', '))] : [])];
+  const values = [...key.values, ...(unlistedValues[`${owners[0]}.${name}`] ?? [])];
+  return [
+    {
+      ...plainTerm(isInStep && stepWords.includes(name) ? 'step' : 'key', name, paragraphs, places),
+      right: isInStep ? (stepExamples[name] ?? null) : null,
+    },
+    ...values.map((value) => {
+      const kind = kindOfValue.get(value);
+      // The text of a key explains its values.
+      return plainTerm(
+        kind ?? 'value',
+        value,
+        kind ? [] : [text],
+        places.map((place) => `${place}: ${value}`),
+      );
+    }),
+  ];
+}
+
+/** A key that lacks its translation still gets the English text of the grammar. */
+function textOf({ name, description }: GrammarKey, owners: readonly string[], { keys }: ExplainWording): string {
+  // A mapping that also stands under other keys takes its texts from the first that has one.
+  const candidates = [...owners, ...owners.flatMap((owner) => sharesKeysWith[owner] ?? [])];
+  const [text] = candidates.flatMap((owner) => keys[owner === '' ? name : `${owner}.${name}`] ?? []);
+  return text ?? description ?? '';
+}
+
+function operationTerm(name: string, places: readonly string[], wording: ExplainWording): Term {
+  const text = wording.operations[name] ?? '';
+  const senders = programs.filter((program) => operationsOf(program).includes(name)).map((program) => program.name);
+  if (senders.length === 0) return plainTerm('operation', name, [text], places);
+  return plainTerm(
+    'operation',
+    name,
+    [text, wording.sentBy(senders.join(', '))],
+    [...places, `steps.run.until: ${name}`],
+  );
+}

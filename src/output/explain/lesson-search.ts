@@ -1,0 +1,61 @@
+import { LANGUAGES, type LocalText } from '../../common/model/text.js';
+import type { Scenario } from '../../simulator/scenario/scenario.js';
+import { wordEndings } from '../wording/term-finder.js';
+import { findTerms } from './terms.js';
+
+export interface SearchedLesson {
+  readonly id: string;
+  /** The title comes first. */
+  readonly texts: readonly string[];
+}
+
+/** What a lesson tells its reader, each text in both languages. Wrong answers are left out. */
+export function textsOf({ title, teaches, branches }: Scenario): string[] {
+  const texts: (LocalText | null | undefined)[] = [
+    title,
+    teaches,
+    ...branches.flatMap((branch) => [
+      branch.title,
+      ...branch.steps.flatMap(({ say, ask, quiz }) => [say, ask, quiz?.answers[quiz.right - 1], quiz?.because]),
+    ]),
+  ];
+  return [...new Set(texts.flatMap((text) => (text ? `${text.en}\n${text.ru}` : [])))];
+}
+
+/**
+ * The ids of the lessons that have all words of `query` in one text, in any form and language. If the query names a
+ * term, its other names count too. The term's own lesson comes first, then a match in the title, then the most matches.
+ */
+export function searchLessons(query: string, lessons: readonly SearchedLesson[]): string[] {
+  const terms = LANGUAGES.flatMap((language) => findTerms(query, language));
+  const phrases = [query, ...terms.map(({ displayName }) => displayName)].map(stemsOf).filter(({ length }) => length);
+  const matches = (text: string) => {
+    const words = ` ${wordsOf(text).join(' ')}`;
+    return phrases.some((stems) => stems.every((stem) => words.includes(` ${stem}`)));
+  };
+  return lessons
+    .map(({ id, texts }) => ({
+      id,
+      isOwn: Number(terms.some(({ shownBy }) => shownBy === id)),
+      inTitle: Number(matches(`${id} ${texts[0] ?? ''}`)),
+      count: texts.filter(matches).length,
+    }))
+    .filter(({ isOwn, inTitle, count }) => isOwn + inTitle + count > 0)
+    .sort((first, second) => second.isOwn - first.isOwn || second.inTitle - first.inTitle || second.count - first.count)
+    .map(({ id }) => id);
+}
+
+function wordsOf(text: string): readonly string[] {
+  return (
+    text
+      .toLowerCase()
+      .replaceAll('ё', 'е')
+      .match(/[\p{L}\d_]+/gu) ?? []
+  );
+}
+
+const stemAndEnding = new RegExp(`^(.{4,}?)(?:${wordEndings.en}|${wordEndings.ru})$`, 'u');
+
+function stemsOf(phrase: string): readonly string[] {
+  return wordsOf(phrase).map((word) => stemAndEnding.exec(word)?.[1] ?? word);
+}

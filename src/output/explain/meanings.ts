@@ -1,0 +1,77 @@
+import type { Language } from '../../common/model/text.js';
+import { TERM_KINDS } from '../wording/term-kinds.js';
+import { courseTerms } from './course-terms.js';
+import { grammarTerms } from './grammar-terms.js';
+import { programValueTerms } from './program-terms.js';
+import { serviceTerms } from './service-terms.js';
+import { settingTerms } from './setting-terms.js';
+import type { Term } from './term.js';
+import { explainWordings, findTerms, knownNames, normalizeName, termsIn } from './terms.js';
+import { verifyTerms } from './verify-terms.js';
+
+/** Everything that `explain` knows: the glossary of `termsIn`, and the words of scenarios, `verify` and courses. */
+export function allMeanings(language: Language): readonly Term[] {
+  const terms = [
+    ...termsIn(language),
+    ...grammarTerms(explainWordings[language]),
+    ...verifyTerms(explainWordings[language]),
+    ...serviceTerms(explainWordings[language]),
+    ...courseTerms(language),
+    ...programValueTerms(language),
+    ...settingTerms(language),
+  ];
+  return mergePlaces(terms).sort((first, second) => TERM_KINDS.indexOf(first.kind) - TERM_KINDS.indexOf(second.kind));
+}
+
+export function isKey({ kind }: Term): boolean {
+  return kind === 'key' || kind === 'service-key' || kind === 'course-key';
+}
+
+/** All meanings of a word. Terms that have it only as an alias come last, unless it is otherwise only a key or a kind of schedule. */
+export function findMeanings(input: string, language: Language): readonly Term[] {
+  // A key that is copied from a file may come with its colon.
+  // The id of a schedule, such as outage-2, stands for its kind.
+  const wanted = normalizeName(input)
+    .replace(/:$/, '')
+    .replace(/^.+\+\d[ad]$/, 'recovery')
+    .replace(
+      /^(hold|outage|two-copies|backlog|race|statement|deploy|rebalance|process|poison)-\d+$|^(restart)-(?:postgres|kafka)$/,
+      '$1$2',
+    );
+  const all = allMeanings(language);
+  const inGlossary = findTerms(wanted, language);
+  const exact = all.filter(({ name }) => normalizeName(name) === wanted);
+  // The trigger of a known bug only borrows its word.
+  const named = exact.filter(({ kind, places }) => kind !== 'value' || !places?.[0]?.startsWith('known.'));
+  const aliased = all.filter(
+    (term) =>
+      term.otherNames.some((name) => normalizeName(name) === wanted) ||
+      inGlossary.some(({ kind, name }) => kind === term.kind && name === term.name),
+  );
+  const isBare = wanted === normalizeName(input);
+  const isAliasFirst = isBare && named.every((term) => isKey(term) || term.kind === 'verify-schedule');
+  return [...new Set([...(isAliasFirst ? aliased : []), ...named, ...aliased, ...exact])];
+}
+
+/** The names to suggest for a mistyped word. */
+export function suggestedNames(language: Language): readonly string[] {
+  const names = [...knownNames(language), ...allMeanings(language).map(({ name }) => name)];
+  return [...new Map(names.map((name) => [normalizeName(name), name])).values()];
+}
+
+/** Joins terms that differ only in their places. A term without paragraphs adds its places to an earlier one. */
+function mergePlaces(terms: readonly Term[]): Term[] {
+  const merged = new Map<string, Term>();
+  const firstTexts = new Map<string, string>();
+  for (const term of terms) {
+    const word = `${term.kind} ${term.name}`;
+    const text = term.paragraphs[0] ?? firstTexts.get(word) ?? '';
+    if (!firstTexts.has(word)) firstTexts.set(word, text);
+    const earlier = merged.get(`${word} ${text}`) ?? term;
+    merged.set(`${word} ${text}`, {
+      ...earlier,
+      places: [...new Set([earlier, term].flatMap(({ places }) => places ?? []))],
+    });
+  }
+  return [...merged.values()];
+}

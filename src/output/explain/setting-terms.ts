@@ -1,0 +1,50 @@
+import { formatDuration } from '../../common/base/time.js';
+import type { NotSimulated } from '../../common/model/kafka-setting.js';
+import type { Language } from '../../common/model/text.js';
+import { brokerSettings, topicSettings } from '../../servers/kafka/config/broker-config.js';
+import { consumerSettings, producerSettings } from '../../servers/kafka/config/client-config.js';
+import type { Setting, Settings } from '../../servers/kafka/config/settings.js';
+import { diagnosticWordings } from '../report/errors/diagnostics.js';
+import { plainTerm, type Term } from './term.js';
+import { explainWordings } from './terms.js';
+
+const parentsOfSettings: readonly (readonly [Settings, readonly string[]])[] = [
+  [topicSettings, ['topics.<name>.config']],
+  [brokerSettings, ['broker']],
+  [consumerSettings, ['processes.<name>.consumer', 'actors.<name>.consumer']],
+  [producerSettings, ['processes.<name>.producer', 'actors.<name>.producer']],
+];
+
+/** The terms for Kafka settings and their values. One that is not simulated gives the reason. */
+export function settingTerms(language: Language): Term[] {
+  return parentsOfSettings.flatMap(([{ of, known, notSimulated }, parents]) => [
+    ...Object.entries(known).flatMap(([name, setting]) => termsOfSetting(name, setting, parents, language)),
+    ...Object.entries(notSimulated).map(([name, reason]) =>
+      plainTerm('setting', name, [`${of}: ${whyNotSimulated(name, null, reason, language)}`]),
+    ),
+  ]);
+}
+
+function termsOfSetting(name: string, setting: Setting, parents: readonly string[], language: Language): Term[] {
+  const wording = explainWordings[language];
+  const text = wording.settings[name] ?? '';
+  const places = (value: string) => parents.map((parent) => `${parent}: {${name}: ${value}}`);
+  const { values = [], notSimulated = {} } = setting.type === 'enum' ? setting : {};
+  const initial = setting.type === 'duration-ms' ? formatDuration(setting.default) : setting.default;
+  const paragraphs = [
+    text,
+    ...(values.length > 0 ? [wording.values(values.join(', '))] : []),
+    ...(initial === null ? [] : [wording.kafkaDefault(String(initial))]),
+  ];
+  return [
+    plainTerm('setting', name, paragraphs, places('...')),
+    ...values.map((value) => plainTerm('value', value, [text], places(value))),
+    ...Object.entries(notSimulated).map(([value, reason]) =>
+      plainTerm('value', value, [whyNotSimulated(name, value, reason, language)]),
+    ),
+  ];
+}
+
+function whyNotSimulated(setting: string, value: string | null, reason: NotSimulated, language: Language): string {
+  return `${diagnosticWordings[language].sentences['not-simulated']({ setting, value, reason })}.`;
+}

@@ -1,0 +1,116 @@
+import { DIAGNOSTIC_CODES, isWarning, SERVICE_CODES } from '../../common/model/diagnostic.js';
+import { FAULT_KINDS, faultTexts } from '../../common/model/fault.js';
+import { INVARIANTS, OUTCOMES } from '../../common/model/names.js';
+import { REFUSAL_CODES } from '../../common/model/refusal.js';
+import { LANGUAGES, type Language } from '../../common/model/text.js';
+import { dataInvariantTexts } from '../../simulator/invariants/data/registry.js';
+import { matchExplanation, matchesBuiltIn } from '../../simulator/invariants/matches-built-in.js';
+import { invariantTexts } from '../../simulator/invariants/registry.js';
+import { diagnosticWordings } from '../report/errors/diagnostics.js';
+import { type ExplainWording, en } from '../wording/en/explain.js';
+import { IDENTIFIERS } from '../wording/en/explain-identifiers.js';
+import { WORDS } from '../wording/en/explain-words.js';
+import type { GlossaryEntry } from '../wording/en/glossary.js';
+import { termsInSentence } from '../wording/glossary.js';
+import { ru } from '../wording/ru/explain.js';
+import type { TermKind } from '../wording/term-kinds.js';
+import { aliases } from './aliases.js';
+import { diagnosticExamples } from './diagnostic-examples.js';
+import { lessonByTerm } from './lesson-by-term.js';
+import { programTerms } from './program-terms.js';
+import { refusalExamples } from './refusal-examples.js';
+import { plainTerm, type Term } from './term.js';
+
+export const explainWordings: Readonly<Record<Language, ExplainWording>> = { en, ru };
+
+const termsByLanguage: Partial<Record<Language, readonly Term[]>> = {};
+
+/** The glossary, in the order in which it is listed. `allMeanings` adds the words of the scenario language. */
+export function termsIn(language: Language): readonly Term[] {
+  termsByLanguage[language] ??= createTerms(language);
+  return termsByLanguage[language];
+}
+
+function createTerms(language: Language): readonly Term[] {
+  const wording = explainWordings[language];
+  const basicTerm = (kind: TermKind, name: string, text: string, right: string | null = null): Term => ({
+    ...plainTerm(kind, name, [text]),
+    right,
+  });
+  const aliasesAndLesson = (name: keyof typeof lessonByTerm): Partial<Term> => ({
+    otherNames: aliases[name] ?? [],
+    shownBy: lessonByTerm[name] ?? null,
+  });
+  return [
+    ...WORDS.map((word): Term => {
+      const { name, text, more }: Omit<GlossaryEntry, 'forms'> = wording.words[word];
+      return {
+        ...plainTerm('word', word.replaceAll(' ', '-'), more === undefined ? [text] : [text, more]),
+        displayName: name,
+        ...aliasesAndLesson(word),
+      };
+    }),
+    ...IDENTIFIERS.map((name) => ({
+      ...basicTerm('identifier', name, wording.identifiers[name]),
+      ...aliasesAndLesson(name),
+    })),
+    ...OUTCOMES.map((name) => ({ ...basicTerm('outcome', name, wording.outcomes[name]), ...aliasesAndLesson(name) })),
+    ...programTerms(language),
+    ...FAULT_KINDS.map((name) =>
+      basicTerm('fault', name, faultTexts[name].explanation[language], faultTexts[name].example),
+    ),
+    ...INVARIANTS.map((name): Term => {
+      const { explanation, lesson } = invariantTexts(name);
+      return {
+        ...basicTerm('invariant', name, explanation[language]),
+        otherNames: aliases[name] ?? [],
+        shownBy: lesson,
+      };
+    }),
+    basicTerm('invariant', matchesBuiltIn, matchExplanation[language]),
+    ...Object.entries(dataInvariantTexts).map(([name, { explanation, example }]) =>
+      basicTerm('invariant', name, explanation[language], example),
+    ),
+    ...DIAGNOSTIC_CODES.map((name): Term => {
+      const { means, why } = wording.diagnostics[name];
+      const isOfService = SERVICE_CODES.includes(name);
+      const kind = isWarning(name) ? 'warning' : isOfService ? 'service-diagnostic' : 'diagnostic';
+      return { ...basicTerm(kind, name, ''), paragraphs: [means, why], ...diagnosticExamples[name], isOfService };
+    }),
+    ...REFUSAL_CODES.map((name): Term => {
+      const { why, instead } = diagnosticWordings[language].refusals[name];
+      return { ...basicTerm('refusal', name, wording.refused(why, instead)), wrong: refusalExamples[name] };
+    }),
+  ];
+}
+
+/** Finds terms by name, display name, alias or word form, in any language. Returns their texts in `language`. */
+export function findTerms(input: string, language: Language): readonly Term[] {
+  const wanted = normalizeName(input);
+  const names = new Set(
+    LANGUAGES.flatMap((each) => termsIn(each).flatMap((term) => (namesOf(term).includes(wanted) ? [term.name] : []))),
+  );
+  if (names.size === 0) names.add(termWrittenAs(wanted));
+  return termsIn(language).filter(({ name }) => names.has(name));
+}
+
+/** The name of the term of which `wanted` is a word form, such as a plural or a Russian case; otherwise `wanted`. */
+function termWrittenAs(wanted: string): string {
+  const [mention] = [wanted, wanted.replaceAll('-', ' ')]
+    .flatMap((text) => LANGUAGES.flatMap((language) => termsInSentence(text, language)))
+    .filter(({ start, end }) => end - start === wanted.length);
+  return normalizeName(mention?.term ?? wanted);
+}
+
+/** All search names in `language`, normalized. */
+export function knownNames(language: Language): readonly string[] {
+  return [...new Set(termsIn(language).flatMap(namesOf))];
+}
+
+function namesOf({ name, displayName, otherNames }: Term): readonly string[] {
+  return [name, displayName, ...otherNames].map(normalizeName);
+}
+
+export function normalizeName(text: string): string {
+  return text.trim().toLowerCase().replace(/\(\)$/, '').replace(/\s+/g, '-').replaceAll('ё', 'е');
+}

@@ -1,0 +1,171 @@
+// Derives a picture from a trace that has none, such as one of release 229c51d.
+
+import { isSqlOperation } from '../../../common/model/names.js';
+import type { Moment, ParticipantState, Picture, PictureChange, PictureEnd } from '../../picture/picture.js';
+import type { BranchDocument, DocumentVerdict, OperationDocument, StepDocument, TraceDocument } from '../document.js';
+import { type OldCast, oldCast } from './cast.js';
+import { lostRecords, oldInitial, recordChange, rowChange } from './state.js';
+import {
+  clientWords,
+  inBoth,
+  invariantWords,
+  oldWords,
+  outcomeWords,
+  serverWords,
+  verbatim,
+  verdictWords,
+} from './words.js';
+
+const stateAfter = new Map<string, ParticipantState>([
+  ['crash', 'crashed'],
+  ['restart', 'running'],
+  ['freeze', 'frozen'],
+  ['thaw', 'running'],
+]);
+
+export function oldPicture(document: TraceDocument, branch: BranchDocument): Picture {
+  const { cast, serverOf } = oldCast(branch);
+  const moments = withCrashes(branch.steps.flatMap((step) => stepMoments(branch, step, serverOf)));
+  for (const { step, change } of lostRecords(branch)) {
+    const index = moments.findLastIndex((moment) => moment.step === step);
+    const moment = moments[index];
+    if (moment) moments[index] = { ...moment, changes: [...moment.changes, change] };
+  }
+  return {
+    title: verbatim(document.scenario.id),
+    branchTitle: branch.branch === null ? null : verbatim(branch.branch),
+    variantSummary: null,
+    cast,
+    initial: oldInitial(branch),
+    steps: branch.steps.map((step) => ({ index: step.index, heading: verbatim(headingOf(step)) })),
+    moments: moments.map((moment, index) => (index === 0 ? { ...moment, notes: [oldWords.notice] } : moment)),
+    end: endOf(branch, document.branches.find((other) => other === branch)?.verdict ?? firstVerdict(document)),
+  };
+}
+
+function headingOf({ actor, action }: StepDocument): string {
+  return actor === null ? action : `${actor}: ${action}`;
+}
+
+function stepMoments(branch: BranchDocument, step: StepDocument, serverOf: OldCast['serverOf']): Moment[] {
+  const { index, actor, action, operations, question } = step;
+  const placed = placeChanges(branch, step);
+  const rest = placed.get(undefined) ?? [];
+  const state = stateAfter.get(action);
+  const moments: Moment[] = [];
+  if (state || operations.length === 0) {
+    const own: PictureChange[] = state && actor !== null ? [{ kind: 'participant', name: actor, state }] : [];
+    const changes = operations.length === 0 ? [...own, ...rest] : own;
+    moments.push({ step: index, actor, label: verbatim(action), text: verbatim(headingOf(step)), changes });
+  }
+  for (const operation of operations) {
+    moments.push({ step: index, ...describe(operation, serverOf(operation)), changes: placed.get(operation) ?? [] });
+  }
+  if (operations.length > 0 && rest.length > 0) {
+    moments.push({ step: index, actor: null, label: oldWords.changesLabel, text: oldWords.changes, changes: rest });
+  }
+  for (const { process, event, offset, outcome } of step.records) {
+    const text = oldWords.outcome(process, event ?? `offset ${offset}`, outcome);
+    moments.push({ step: index, actor: process, label: outcomeWords[outcome], text, outcome, changes: [] });
+  }
+  if (question !== null && moments[0]) moments[0] = { ...moments[0], question: { text: verbatim(question) } };
+  return moments;
+}
+
+/** The changes of a step by the operation that made them, or under `undefined` if several could have. */
+function placeChanges(branch: BranchDocument, { operations, changes }: StepDocument) {
+  const placed = new Map<OperationDocument | undefined, PictureChange[]>();
+  const add = (operation: OperationDocument | undefined, change: PictureChange) => {
+    if (!placed.has(operation)) placed.set(operation, []);
+    placed.get(operation)?.push(change);
+  };
+  const done = operations.filter(({ server }) => server === 'done');
+  const pair = (name: string, made: readonly PictureChange[]) => {
+    const makers = done.filter((operation) => operation.name === name);
+    for (const [index, change] of made.entries())
+      add(makers.length === made.length ? makers[index] : undefined, change);
+  };
+  const writer = onlyWriter(done);
+  for (const row of changes.rows) add(writer, rowChange(row));
+  pair(
+    'produce',
+    changes.records.map((record) => recordChange(branch, record)),
+  );
+  pair(
+    'commit-offset',
+    changes.offsets.map(({ from, to, ...at }) => ({ ...at, kind: 'committed', offset: to })),
+  );
+  pair(
+    'effect',
+    changes.effects.map((effect) => ({ ...effect, kind: 'effect' })),
+  );
+  for (const { logStart, ...at } of changes.log) add(undefined, { ...at, kind: 'log-start', offset: logStart });
+  return placed;
+}
+
+/** The operation that committed the rows of a step, if only one can have. */
+function onlyWriter(done: readonly OperationDocument[]): OperationDocument | undefined {
+  const inTransaction = new Set<string>();
+  const writers = done.filter(({ actor, name }) => {
+    if (name === 'begin') inTransaction.add(actor);
+    if (name === 'commit' || name === 'rollback') inTransaction.delete(actor);
+    return isSqlOperation(name) && name !== 'rollback' && name !== 'poll' && !inTransaction.has(actor);
+  });
+  return writers.length === 1 ? writers[0] : undefined;
+}
+
+function describe(operation: OperationDocument, to: string): Omit<Moment, 'step' | 'changes'> {
+  const { id, late, actor, name, fault, client, server, result, blockedBy } = operation;
+  const code = client === 'error' && result && 'error' in result ? ` ${result.error}` : '';
+  const clientKnows = inBoth((lang) => clientWords[client][lang] + code);
+  const serverHas = serverWords[server];
+  const request = operation.sql?.text ?? operation.subject ?? name;
+  const differs = client === 'no-reply' || (server === 'done') !== (client === 'ok');
+  const views = { client, server, clientKnows, serverHas, differs };
+  return {
+    actor,
+    label: verbatim(name),
+    text: oldWords.operation(actor, name, clientKnows, serverHas),
+    message: { id, late, operation: name, to, request, fault, ...views, ...(blockedBy && { blockedBy }) },
+  };
+}
+
+/** Adds the crashes that faults cause. A participant that sends a new request is running again. */
+function withCrashes(moments: readonly Moment[]): Moment[] {
+  const states = new Map<string, ParticipantState>();
+  return moments.map((moment) => {
+    const { actor, message, changes } = moment;
+    for (const change of changes) if (change.kind === 'participant') states.set(change.name, change.state);
+    if (actor === null || !message || message.late) return moment;
+    const state = message.client === 'crashed' ? 'crashed' : 'running';
+    if (state === (states.get(actor) ?? 'running')) return moment;
+    states.set(actor, state);
+    return { ...moment, changes: [...changes, { kind: 'participant', name: actor, state }] };
+  });
+}
+
+function isExpected({ verdict, announced }: BranchDocument['invariants'][number]): boolean {
+  return (verdict === 'violated') === announced;
+}
+
+/** The document's verdict covers all branches, and the first branch has none of its own. */
+function firstVerdict({ verdict, branches, problems, invariants }: TraceDocument): DocumentVerdict {
+  if (branches.every((branch) => branch.verdict === 'as-announced')) return verdict;
+  return problems.length === 0 && invariants.every(isExpected) ? 'as-announced' : verdict;
+}
+
+function endOf({ invariants, problems }: BranchDocument, verdict: DocumentVerdict): PictureEnd {
+  return {
+    summary: verdictWords[verdict],
+    invariants: invariants.map((invariant) => ({
+      name: invariant.name,
+      verdict: invariant.verdict,
+      expected: isExpected(invariant),
+      text: inBoth((lang) => `${invariant.name} ${invariantWords[invariant.verdict][lang]}`),
+      evidence: invariant.evidence.map(({ text }) => verbatim(text)),
+    })),
+    problems: problems.map(({ text }) => verbatim(text)),
+    teaches: null,
+    next: [],
+  };
+}

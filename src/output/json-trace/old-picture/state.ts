@@ -1,0 +1,116 @@
+// A trace without a picture has the final state and the changes of each step. Undoing them gives the initial state.
+
+import type { Row } from '../../../common/model/sql.js';
+import type { PictureChange } from '../../picture/picture.js';
+import { isSameRow } from '../../picture/scene.js';
+import type { BranchDocument, ChangesDocument, RecordRefDocument } from '../document.js';
+
+export function oldInitial(branch: BranchDocument): PictureChange[] {
+  return [...initialRows(branch), ...initialLog(branch), ...initialOffsets(branch)];
+}
+
+export function rowChange({
+  before,
+  after,
+  ...rest
+}: ChangesDocument['rows'][number]): PictureChange & { kind: 'row' } {
+  return { ...rest, kind: 'row', before: before && Object.values(before), after: after && Object.values(after) };
+}
+
+/** Offsets may have gaps, so they are no indices of a log. */
+const keysByLog = new WeakMap<object, ReadonlyMap<number, string | null>>();
+
+/** The key of a record is known only if the record is still in the log at the end. */
+export function recordChange({ final }: BranchDocument, record: RecordRefDocument): PictureChange {
+  const { topic, partition, offset, event } = record;
+  const log = final.log[topic]?.[partition] ?? [];
+  const keys = keysByLog.get(log) ?? new Map(log.map((each) => [each.offset, each.key]));
+  keysByLog.set(log, keys);
+  return { kind: 'record', topic, partition, offset, event, key: keys.get(offset) ?? null };
+}
+
+/** An initial row that only a TRUNCATE touched is not in the trace. */
+function initialRows({ steps, final }: BranchDocument): PictureChange[] {
+  const newestFirst = steps.flatMap(({ changes }) => changes.rows.map(rowChange)).reverse();
+  return Object.entries(final.tables).flatMap(([database, tables]) =>
+    Object.entries(tables).flatMap(([table, finalRows]) => {
+      const rows: Row[] = finalRows.map((row) => Object.values(row));
+      for (const { before, after } of newestFirst.filter((row) => row.database === database && row.table === table)) {
+        const index = after ? rows.findLastIndex((row) => isSameRow(row, after)) : -1;
+        if (index >= 0) rows.splice(index, 1, ...(before ? [before] : []));
+        else if (before) rows.unshift(before);
+      }
+      return rows.map(
+        (after): PictureChange => ({ kind: 'row', database, table, change: 'insert', before: null, after }),
+      );
+    }),
+  );
+}
+
+function fetchedRecords({ steps }: BranchDocument): RecordRefDocument[] {
+  return steps
+    .flatMap(({ operations }) => operations)
+    .flatMap(({ result }) => {
+      if (result && 'records' in result) return result.records;
+      return result && 'record' in result && result.record ? [result.record] : [];
+    });
+}
+
+function initialLog(branch: BranchDocument): PictureChange[] {
+  const { steps, final } = branch;
+  const appended = steps.flatMap(({ changes }) => changes.records);
+  const deletions = steps.flatMap(({ changes }) => changes.log);
+  const fetched = fetchedRecords(branch);
+  return Object.entries(final.log).flatMap(([topic, partitions]): PictureChange[] => [
+    { kind: 'partitions', topic, count: Object.keys(partitions).length },
+    ...Object.values(partitions).flatMap((kept, partition): PictureChange[] => {
+      const isHere = (at: { topic: string; partition: number }) => at.topic === topic && at.partition === partition;
+      const end = appended.find(isHere)?.offset ?? Infinity;
+      const events = new Map(fetched.filter(isHere).map(({ offset, event }) => [offset, event]));
+      const offsets = [...new Set([...events.keys(), ...kept.map(({ offset }) => offset)])]
+        .filter((offset) => offset < end)
+        .sort((left, right) => left - right);
+      const ofGroup = Object.values(final.groups).find((topics) => topics[topic])?.[topic]?.[partition];
+      const start = offsets[0] ?? (end < Infinity ? end : (deletions.find(isHere) ?? ofGroup)?.logStart);
+      return [
+        { kind: 'log-start', topic, partition, offset: start ?? 0 },
+        ...offsets.map((offset) =>
+          recordChange(branch, { topic, partition, offset, event: events.get(offset) ?? null }),
+        ),
+      ];
+    }),
+  ]);
+}
+
+function initialOffsets({ steps, final }: BranchDocument): PictureChange[] {
+  const moves = steps.flatMap(({ changes }) => changes.offsets);
+  return Object.entries(final.groups).flatMap(([group, topics]) =>
+    Object.entries(topics).flatMap(([topic, partitions]) =>
+      Object.values(partitions).map(({ committed }, partition): PictureChange => {
+        const first = moves.find(
+          (move) => move.group === group && move.topic === topic && move.partition === partition,
+        );
+        return { kind: 'committed', group, topic, partition, offset: first ? first.from : committed };
+      }),
+    ),
+  );
+}
+
+/**
+ * The records that a failing broker lost, by step. The trace shows a loss only as an offset that is used again or
+ * missing at the end, so the loss goes to the first `broker` step after the record.
+ */
+export function lostRecords({ steps, final }: BranchDocument): { step: number; change: PictureChange }[] {
+  const deletions = steps.flatMap(({ changes }) => changes.log);
+  const appended = steps.flatMap(({ index, changes }) => changes.records.map((record) => ({ ...record, index })));
+  const nextOffsets = new Map<string, number>();
+  return appended.reverse().flatMap(({ topic, partition, offset, index }) => {
+    const last = final.log[topic]?.[partition]?.at(-1);
+    const deletion = deletions.findLast((at) => at.topic === topic && at.partition === partition);
+    const next = nextOffsets.get(`${topic}/${partition}`) ?? (last ? last.offset + 1 : (deletion?.logStart ?? 0));
+    nextOffsets.set(`${topic}/${partition}`, offset);
+    if (next > offset) return [];
+    const step = steps.find((other) => other.index > index && other.action === 'broker')?.index ?? index;
+    return [{ step, change: { kind: 'log-end', topic, partition, offset: next } }];
+  });
+}

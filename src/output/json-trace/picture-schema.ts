@@ -1,0 +1,174 @@
+import { OUTCOMES, VERDICTS } from '../../common/model/names.js';
+import { TABLE_ROLES } from '../../common/model/sql.js';
+import { count, countOrNull, list, object, ref, text, textOrNull } from './schema-parts.js';
+
+const orNull = (schema: object) => ({ oneOf: [{ type: 'null' }, schema] });
+const flag = { type: 'boolean' };
+const local = ref('localText');
+const member = { id: text, name: text };
+const atPartition = { topic: text, partition: count };
+const row = orNull(list(textOrNull));
+const rowChange = {
+  table: text,
+  change: { enum: ['insert', 'update', 'delete', 'truncate'] },
+  before: row,
+  after: row,
+};
+
+const outcomes = ['committed', 'aborted'];
+const replica = object({
+  broker: count,
+  logEnd: count,
+  inSync: flag,
+  state: { enum: ['running', 'stalled', 'stopped'] },
+});
+
+type Properties = Readonly<Record<string, unknown>>;
+
+/** `optional` has the optional properties of some of the kinds. */
+function byKind(
+  kinds: Readonly<Record<string, Properties>>,
+  optional: Readonly<Record<string, Properties>> = {},
+): object {
+  return {
+    anyOf: Object.entries(kinds).map(([kind, required]) =>
+      object({ kind: { const: kind }, ...required }, optional[kind]),
+    ),
+  };
+}
+
+/** The part of the trace's JSON Schema that describes {@link import('../picture/picture.js').Picture}. */
+export const pictureDefinitions = {
+  localText: object({ en: text, ru: text }),
+  picture: object(
+    {
+      title: local,
+      branchTitle: orNull(local),
+      variantSummary: orNull(local),
+      cast: list(ref('castMember')),
+      initial: list(ref('pictureChange')),
+      steps: list(object({ index: count, heading: local })),
+      moments: list(ref('moment')),
+      end: ref('pictureEnd'),
+    },
+    {
+      terms: list(object({ term: text, name: local, text: local, forms: object({ en: list(text), ru: list(text) }) })),
+      variants: list(object({ name: text, correct: flag, summary: local })),
+    },
+  ),
+  castMember: byKind(
+    {
+      participant: {
+        ...member,
+        role: { enum: ['producer', 'relay', 'consumer', 'client'] },
+        group: textOrNull,
+        variant: textOrNull,
+      },
+      broker: { ...member, groups: list(object({ name: text, topic: text })) },
+      database: {
+        ...member,
+        replicaOf: textOrNull,
+        tables: list(object({ name: text, columns: list(text), role: { enum: [...TABLE_ROLES, null] } })),
+      },
+      outside: member,
+    },
+    {
+      participant: { readsCommitted: flag },
+      broker: {
+        topics: list(object({ name: text, compacted: flag, minInSync: countOrNull })),
+        unusedTopics: list(text),
+      },
+    },
+  ),
+  moment: object(
+    { step: count, actor: textOrNull, label: local, text: local, changes: list(ref('pictureChange')) },
+    {
+      notes: list(local),
+      say: local,
+      question: object(
+        { text: local },
+        { quiz: object({ answers: list(local), right: count, because: orNull(local) }) },
+      ),
+      message: ref('message'),
+      outcome: { enum: OUTCOMES },
+      stopped: flag,
+      breaches: list(
+        object(
+          {
+            invariant: text,
+            step: count,
+            text: local,
+            evidence: list(local),
+            subjects: list(ref('breachSubject')),
+          },
+          { earlier: object({ at: count, evidence: list(local) }) },
+        ),
+      ),
+    },
+  ),
+  breachSubject: byKind({
+    row: { database: text, table: text, row: list(textOrNull) },
+    record: { ...atPartition, offset: count },
+    call: { index: count },
+  }),
+  message: object(
+    {
+      id: count,
+      late: flag,
+      operation: text,
+      to: text,
+      request: text,
+      fault: textOrNull,
+      client: ref('clientView'),
+      server: ref('serverView'),
+      clientKnows: local,
+      serverHas: local,
+      differs: flag,
+    },
+    {
+      blockedBy: list(text),
+      oneWay: flag,
+      record: object({ key: textOrNull, value: textOrNull }),
+      locks: object({ session: text, table: text, rows: list(list(textOrNull)) }),
+    },
+  ),
+  pictureChange: byKind(
+    {
+      row: { database: text, ...rowChange },
+      transaction: { database: text, session: text, rows: orNull(list(object(rowChange))) },
+      partitions: { topic: text, count },
+      record: { ...atPartition, offset: count, key: textOrNull, event: textOrNull },
+      'log-start': { ...atPartition, offset: count },
+      'log-end': { ...atPartition, offset: count },
+      committed: { ...atPartition, group: text, offset: countOrNull },
+      position: { ...atPartition, consumer: text, offset: countOrNull },
+      'transaction-marker': { ...atPartition, offset: count, transaction: text, outcome: { enum: outcomes } },
+      'last-stable': { ...atPartition, offset: countOrNull },
+      pending: { ...atPartition, group: text, offset: count, transaction: text },
+      compacted: { ...atPartition, offsets: list(count) },
+      replicas: { ...atPartition, leader: countOrNull, highWatermark: count, replicas: list(replica) },
+      'kafka-transaction': { transaction: text, producer: textOrNull, state: { enum: ['ready', 'open', ...outcomes] } },
+      paused: { consumer: text, topic: text, partitions: list(count) },
+      assignment: { consumer: text, partitions: list(count) },
+      eviction: { consumer: text, isEvicted: flag },
+      participant: { name: text, state: { enum: ['running', 'crashed', 'stopped', 'frozen'] } },
+      broker: { isUp: flag },
+      effect: { effect: text, event: textOrNull, actor: text },
+      clock: { elapsed: count },
+    },
+    {
+      record: { value: textOrNull, transaction: text },
+      'kafka-transaction': { fenced: text },
+      assignment: { topic: text },
+    },
+  ),
+  pictureEnd: object({
+    summary: local,
+    invariants: list(
+      object({ name: text, verdict: { enum: VERDICTS }, expected: flag, text: local, evidence: list(local) }),
+    ),
+    problems: list(local),
+    teaches: orNull(local),
+    next: list(object({ text: local, command: text }, { lesson: text, variant: text })),
+  }),
+};

@@ -1,0 +1,66 @@
+import { decodeText } from '../../common/base/encoding.js';
+import { limits } from '../../common/base/limits.js';
+import type { LocalText } from '../../common/model/text.js';
+import type { TraceDocument } from './document.js';
+import { firstMismatch, type Mismatch } from './read-document-shape.js';
+
+/** `problem` does not name the file. */
+export type TraceReading = { readonly document: TraceDocument } | { readonly problem: LocalText };
+
+const command = 'inbox-sim run <scenario> --format json --out trace.json';
+const megabytes = limits.traceBytes / 1024 / 1024;
+
+function withAdvice(en: string, ru: string): LocalText {
+  return { en: `${en} To write a trace, run: ${command}`, ru: `${ru} Записать трейс: ${command}` };
+}
+
+const problems = {
+  tooLarge: {
+    en: `The trace is larger than ${megabytes} MB. Write a trace of a shorter scenario.`,
+    ru: `Трейс больше ${megabytes} МБ. Запишите трейс сценария покороче.`,
+  },
+  empty: withAdvice('The file is empty.', 'Файл пуст.'),
+  encoding: withAdvice('The file is not valid UTF-8 or UTF-16.', 'Файл не читается ни как UTF-8, ни как UTF-16.'),
+  notJson: withAdvice('The file is not JSON.', 'В файле не JSON.'),
+  broken: withAdvice(
+    'The JSON is cut off or has a syntax error.',
+    'JSON обрывается или содержит синтаксическую ошибку.',
+  ),
+  foreign: withAdvice('The file is JSON, but not a trace of a run.', 'В файле JSON, но это не трейс прогона.'),
+  newer: (version: number): LocalText => ({
+    en: `The trace has format version ${version}, but this release reads version 1. Update inbox-sim.`,
+    ru: `У трейса формат версии ${version}, а поддерживается только версия 1. Обновите inbox-sim.`,
+  }),
+  damaged: ({ path, isMissing }: Mismatch) => {
+    const key = JSON.stringify(path.slice(1, limits.report.valueChars));
+    return isMissing
+      ? withAdvice(`The trace is damaged: ${key} is missing.`, `Трейс повреждён: нет ключа ${key}.`)
+      : withAdvice(
+          `The trace is damaged: ${key} has an invalid value.`,
+          `Трейс повреждён: неверное значение в ${key}.`,
+        );
+  },
+};
+
+/** Lets a caller refuse a file before reading it. */
+export function traceSizeProblem(bytes: number): LocalText | null {
+  return bytes > limits.traceBytes ? problems.tooLarge : null;
+}
+
+/** Reads a stored trace of any release. Pass a file as bytes: `>` in Windows PowerShell writes UTF-16. */
+export function readTraceDocument(content: Uint8Array | string): TraceReading {
+  if (traceSizeProblem(content.length)) return { problem: problems.tooLarge };
+  // `trim` also removes a BOM.
+  const text = (typeof content === 'string' ? content : decodeText(content))?.trim();
+  if (!text) return { problem: text === '' ? problems.empty : problems.encoding };
+  let value: { format?: unknown; version?: unknown } | null;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    return { problem: text.startsWith('{') ? problems.broken : problems.notJson };
+  }
+  if (value?.format !== 'inbox-sim/trace') return { problem: problems.foreign };
+  if (typeof value.version === 'number' && value.version > 1) return { problem: problems.newer(value.version) };
+  const mismatch = firstMismatch(value);
+  return mismatch ? { problem: problems.damaged(mismatch) } : { document: value as TraceDocument };
+}

@@ -1,0 +1,49 @@
+import { isKafkaOperation, type Operation } from '../../common/model/names.js';
+import type { CastMember, Message, Moment, Picture } from './picture.js';
+
+export const brokerId = ':kafka';
+export const outsideId = ':outside';
+
+export function databaseId(name: string): string {
+  return `db:${name}`;
+}
+
+export function serverOf(operation: Operation, database: string): string {
+  if (operation === 'effect') return outsideId;
+  return isKafkaOperation(operation) ? brokerId : databaseId(database);
+}
+
+/** A producer begins a Kafka transaction in its own memory. Only a crash gives that call a message. */
+export function isLocalCall({ operation }: Message): boolean {
+  return operation === 'begin-transaction';
+}
+
+/** The cast without the databases that the run neither queries nor changes. A replica stays with its primary. */
+export function activeCast({ cast, moments }: Picture): CastMember[] {
+  // The request that stopped the run may have gone to any database.
+  if (moments.some(({ stopped }) => stopped)) return [...cast];
+  const used = new Set(
+    moments.flatMap(({ actor, message, changes }) => [
+      actor,
+      message?.to,
+      ...changes.flatMap((change) => ('database' in change ? databaseId(change.database) : [])),
+    ]),
+  );
+  const active = cast.filter(
+    (member) =>
+      member.kind !== 'database' || used.has(member.id) || used.has(databaseId(member.replicaOf ?? member.name)),
+  );
+  return active.length > 0 ? active : [...cast];
+}
+
+/** The ids of the primary and the replica, if the replica applies a commit in this moment. */
+export function replicationOf(
+  { cast }: Pick<Picture, 'cast'>,
+  moment: Moment | undefined,
+): { from: string; to: string } | null {
+  const member = cast.find(({ id }) => id === moment?.actor);
+  if (member?.kind !== 'database' || member.replicaOf === null) return null;
+  return moment?.changes.some(({ kind }) => kind === 'row')
+    ? { from: databaseId(member.replicaOf), to: member.id }
+    : null;
+}

@@ -1,0 +1,260 @@
+// The `picture` key of a branch in the JSON trace: the run moment by moment, with its texts in both languages.
+
+import type { InvariantVerdict, Outcome } from '../../common/model/names.js';
+import type { Row, RowChange, TableRole } from '../../common/model/sql.js';
+import type { Language, LocalText } from '../../common/model/text.js';
+import type { ClientView, ServerView } from '../../simulator/trace/event.js';
+import type { ReplicasChanged } from '../../simulator/trace/log-event.js';
+import type { TransactionOutcome } from '../../simulator/trace/transaction-event.js';
+
+export interface Picture {
+  readonly title: LocalText;
+  readonly branchTitle: LocalText | null;
+  /** What the variant that ran does; null without variants. */
+  readonly variantSummary: LocalText | null;
+  /** In the order of the data flow: producers before the broker, consumers after it. */
+  readonly cast: readonly CastMember[];
+  /** The changes that turn an empty world into the state before the first step. */
+  readonly initial: readonly PictureChange[];
+  readonly steps: readonly { readonly index: number; readonly heading: LocalText }[];
+  /** Every step has at least one moment. */
+  readonly moments: readonly Moment[];
+  readonly end: PictureEnd;
+  /** The terms that the run uses. Absent in the pictures of earlier releases, as is `variants`. */
+  readonly terms?: readonly PictureTerm[];
+  /** Every variant that the scenario accepts. */
+  readonly variants?: readonly { readonly name: string; readonly correct: boolean; readonly summary: LocalText }[];
+}
+
+export interface PictureTerm {
+  /** The name that `explain` takes. */
+  readonly term: string;
+  readonly name: LocalText;
+  readonly text: LocalText;
+  /** How a sentence may write the term. `*` stands for an ending. */
+  readonly forms: Readonly<Record<Language, readonly string[]>>;
+}
+
+/** A participant's id is its name. The other ids are `:kafka`, `:outside`, and `db:` with the database's name. */
+export type CastMember = { readonly id: string; readonly name: string } & (
+  | {
+      readonly kind: 'participant';
+      readonly role: 'producer' | 'relay' | 'consumer' | 'client' | 'service';
+      readonly group: string | null;
+      readonly variant: string | null;
+      readonly readsCommitted?: boolean;
+    }
+  | {
+      readonly kind: 'broker';
+      /** A group has an entry for each of its topics. */
+      readonly groups: readonly { readonly name: string; readonly topic: string }[];
+      /** Only the topics that are compacted or declare their replicas. */
+      readonly topics?: readonly {
+        readonly name: string;
+        readonly compacted: boolean;
+        readonly minInSync: number | null;
+      }[];
+      /** The topics that this branch leaves alone while it uses others. */
+      readonly unusedTopics?: readonly string[];
+    }
+  | { readonly kind: 'database'; readonly replicaOf: string | null; readonly tables: readonly PictureTable[] }
+  | { readonly kind: 'outside' }
+);
+
+export interface PictureTable {
+  readonly name: string;
+  readonly columns: readonly string[];
+  readonly role: TableRole | null;
+}
+
+/** One operation, or one other thing that happens, such as a restart, an outcome or a rebalance. */
+export interface Moment {
+  readonly step: number;
+  /** The id of the cast member that acts; null if none does, as when time passes. */
+  readonly actor: string | null;
+  /** A word or two for the timeline, such as `commit` or `+45s`. */
+  readonly label: LocalText;
+  /** What happens, in one sentence. */
+  readonly text: LocalText;
+  /** What the report adds, such as the meaning of a fault or a failed expectation. */
+  readonly notes?: readonly LocalText[];
+  /** The author's remark. */
+  readonly say?: LocalText;
+  /** Asked before this moment, which answers it. */
+  readonly question?: PictureQuestion;
+  readonly message?: Message;
+  readonly outcome?: Outcome;
+  /** The run stops here. A request that was under way has no moment. */
+  readonly stopped?: boolean;
+  /** The invariants that this moment breaks for good. */
+  readonly breaches?: readonly PictureBreach[];
+  readonly changes: readonly PictureChange[];
+}
+
+export interface PictureBreach {
+  readonly invariant: string;
+  /** The step that broke it. A loss is told later if it would answer a question that is still to come. */
+  readonly step: number;
+  /** What is broken, as a short sentence. */
+  readonly text: LocalText;
+  readonly evidence: readonly LocalText[];
+  readonly subjects: readonly BreachSubject[];
+  /** Present if the breach has waited for a question: the moment that caused it, from 1, and what to say there. */
+  readonly earlier?: { readonly at: number; readonly evidence: readonly LocalText[] };
+}
+
+export type BreachSubject =
+  | { readonly kind: 'row'; readonly database: string; readonly table: string; readonly row: Row }
+  | ({ readonly kind: 'record'; readonly offset: number } & AtPartition)
+  /** Counts the run's outside calls from 0. */
+  | { readonly kind: 'call'; readonly index: number };
+
+export interface PictureQuestion {
+  readonly text: LocalText;
+  /** `right` is an index into `answers`. Absent if the author gives no answers. */
+  readonly quiz?: {
+    readonly answers: readonly LocalText[];
+    readonly right: number;
+    readonly because: LocalText | null;
+  };
+}
+
+/** A request from the moment's actor to a server, and its reply. */
+export interface Message {
+  /** A delayed or blocked operation has several moments with the same id. All but the first are `late`. */
+  readonly id: number;
+  readonly late: boolean;
+  readonly operation: string;
+  /** The id of the server. */
+  readonly to: string;
+  /** The statement with its values, or a short description of another request. */
+  readonly request: string;
+  readonly fault: string | null;
+  readonly client: ClientView;
+  readonly server: ServerView;
+  /** A few words each. */
+  readonly clientKnows: LocalText;
+  readonly serverHas: LocalText;
+  /** Whether the client lacks or misjudges what happened at the server. */
+  readonly differs: boolean;
+  readonly blockedBy?: readonly string[];
+  /** The server sends no reply, as with `acks=0`. */
+  readonly oneWay?: boolean;
+  /** The one record that the request has stored or fetched. */
+  readonly record?: { readonly key: string | null; readonly value: string | null };
+  /** The stored rows that `SELECT ... FOR UPDATE` has locked until the session's transaction ends. */
+  readonly locks?: { readonly session: string; readonly table: string; readonly rows: readonly Row[] };
+}
+
+interface AtPartition {
+  readonly topic: string;
+  readonly partition: number;
+}
+
+export type ParticipantState = 'running' | 'crashed' | 'stopped' | 'frozen';
+
+export type PictureChange =
+  | ({ readonly kind: 'row'; readonly database: string } & PictureRowChange)
+  /** A session's open transaction with its first 50 changes. `rows` is null once the transaction has ended. */
+  | {
+      readonly kind: 'transaction';
+      readonly database: string;
+      readonly session: string;
+      readonly rows: readonly PictureRowChange[] | null;
+    }
+  | { readonly kind: 'partitions'; readonly topic: string; readonly count: number }
+  | ({ readonly kind: 'record' } & AtPartition & PictureRecord)
+  /** The records below `offset` were deleted (`log-start`), or those from `offset` on were lost (`log-end`). */
+  | ({ readonly kind: 'log-start' | 'log-end'; readonly offset: number } & AtPartition)
+  | ({ readonly kind: 'committed'; readonly group: string; readonly offset: number | null } & AtPartition)
+  /** The offset that a consumer reads next; null once it has lost its position. */
+  | ({ readonly kind: 'position'; readonly consumer: string; readonly offset: number | null } & AtPartition)
+  /** Ends the `transaction` in this partition. */
+  | ({ readonly kind: 'transaction-marker' } & AtPartition & PictureMarker)
+  /** Null if the log has no transaction. */
+  | ({ readonly kind: 'last-stable'; readonly offset: number | null } & AtPartition)
+  /** An offset that becomes the group's if `transaction` commits. */
+  | ({
+      readonly kind: 'pending';
+      readonly group: string;
+      readonly offset: number;
+      readonly transaction: string;
+    } & AtPartition)
+  | ({ readonly kind: 'compacted'; readonly offsets: readonly number[] } & AtPartition)
+  | ({ readonly kind: 'replicas' } & AtPartition & PictureReplicas)
+  /** The coordinator's state of a `transactional.id`. `fenced` names the participant that has just lost the id. */
+  | {
+      readonly kind: 'kafka-transaction';
+      readonly transaction: string;
+      readonly producer: string | null;
+      readonly state: 'ready' | 'open' | TransactionOutcome;
+      readonly fenced?: string;
+    }
+  /** The partitions that a consumer believes it has. `topic` is present if its group reads several. */
+  | {
+      readonly kind: 'assignment';
+      readonly consumer: string;
+      readonly partitions: readonly number[];
+      readonly topic?: string;
+    }
+  | {
+      readonly kind: 'paused';
+      readonly consumer: string;
+      readonly partitions: readonly number[];
+      readonly topic: string;
+    }
+  /** The group has removed a live consumer that did not ask to leave. False once it rejoins or ends. */
+  | { readonly kind: 'eviction'; readonly consumer: string; readonly isEvicted: boolean }
+  | { readonly kind: 'participant'; readonly name: string; readonly state: ParticipantState }
+  | { readonly kind: 'broker'; readonly isUp: boolean }
+  | { readonly kind: 'effect'; readonly effect: string; readonly event: string | null; readonly actor: string }
+  /** Milliseconds since the start of the run. */
+  | { readonly kind: 'clock'; readonly elapsed: number };
+
+export interface PictureRowChange {
+  readonly table: string;
+  readonly change: RowChange['kind'];
+  readonly before: Row | null;
+  readonly after: Row | null;
+}
+
+export interface PictureRecord {
+  readonly offset: number;
+  readonly key: string | null;
+  readonly event: string | null;
+  /** Null for a tombstone, and absent in the pictures of earlier releases. A long value is cut. */
+  readonly value?: string | null;
+  /** The `transactional.id`, if the record belongs to a transaction. */
+  readonly transaction?: string;
+}
+
+export interface PictureMarker {
+  readonly offset: number;
+  readonly transaction: string;
+  readonly outcome: TransactionOutcome;
+}
+
+export type PictureReplicas = Pick<ReplicasChanged, 'leader' | 'highWatermark' | 'replicas'>;
+
+export interface PictureEnd {
+  /** Whether the run went as expected, as a sentence. */
+  readonly summary: LocalText;
+  readonly invariants: readonly {
+    readonly name: string;
+    readonly verdict: InvariantVerdict;
+    /** Whether the verdict agrees with the scenario's `violates`. */
+    readonly expected: boolean;
+    /** The verdict as a sentence. */
+    readonly text: LocalText;
+    readonly evidence: readonly LocalText[];
+  }[];
+  readonly problems: readonly LocalText[];
+  readonly teaches: LocalText | null;
+  /** What to try next. `lesson` and `variant` name the run that the command plays, if it plays one. */
+  readonly next: readonly {
+    readonly text: LocalText;
+    readonly command: string;
+    readonly lesson?: string;
+    readonly variant?: string;
+  }[];
+}

@@ -1,0 +1,111 @@
+import { OffsetLog } from '../../common/model/offset-log.js';
+import type { PictureChange, PictureMarker, PictureRecord, PictureReplicas } from './picture.js';
+
+export interface Pin {
+  readonly offset: number;
+  readonly before: number | null;
+  readonly at: number;
+}
+
+export type SceneRecord = PictureRecord & { readonly at: number };
+
+/** One partition of a scene. Every `at` is the moment of the last change. */
+export class ScenePartition extends OffsetLog<SceneRecord> {
+  /** By group. */
+  readonly committed = new Map<string, Pin>();
+  /** By group: the offsets that wait for their transaction to end. */
+  readonly pending = new Map<string, Pin & { readonly transaction: string }>();
+  /** By consumer. */
+  readonly positions = new Map<string, Pin>();
+  /** By offset, oldest first. */
+  readonly markers = new Map<number, PictureMarker & { readonly at: number }>();
+  /** By offset. A removed transaction marker has no record. */
+  readonly compacted = new Map<number, { readonly record: SceneRecord | undefined; readonly at: number }>();
+  /** By offset: the records that a new leader did not have, until their offsets are used again. */
+  readonly lost = new Map<number, SceneRecord>();
+  lastStable: Pin | undefined;
+  replicas: (PictureReplicas & { readonly at: number }) | undefined;
+
+  constructor(
+    readonly topic: string,
+    readonly partition: number,
+  ) {
+    super(({ offset }) => offset);
+  }
+
+  get records(): readonly SceneRecord[] {
+    return this.entries;
+  }
+
+  /** The next marker of its producer decides about a record. Undefined for a record outside a transaction. */
+  transactionState({ offset, transaction }: PictureRecord): 'open' | PictureMarker['outcome'] | undefined {
+    if (transaction === undefined) return undefined;
+    for (const marker of this.markers.values())
+      if (marker.offset > offset && marker.transaction === transaction) return marker.outcome;
+    return 'open';
+  }
+
+  apply(change: Extract<PictureChange, { partition: number }>, at: number): void {
+    switch (change.kind) {
+      case 'record':
+        // An old trace may show a truncation only as an offset that is used again.
+        if (change.offset < this.end) this.truncate(change.offset);
+        this.append({ ...change, at });
+        this.lost.delete(change.offset);
+        break;
+      case 'transaction-marker':
+        this.markers.set(change.offset, { ...change, at });
+        this.extendTo(change.offset + 1);
+        this.lost.delete(change.offset);
+        break;
+      case 'log-start':
+        this.deleteBefore(change.offset);
+        this.#forget((offset) => offset < change.offset);
+        break;
+      case 'log-end':
+        for (const record of this.truncate(change.offset)) this.lost.set(record.offset, { ...record, at });
+        this.#forget((offset) => offset >= change.offset);
+        break;
+      case 'compacted':
+        for (const offset of change.offsets) {
+          this.compacted.set(offset, { record: this.at(offset), at });
+          this.markers.delete(offset);
+        }
+        this.removeWhere(({ offset }) => this.compacted.has(offset));
+        break;
+      case 'replicas':
+        this.replicas = { ...change, at };
+        break;
+      case 'last-stable':
+        this.lastStable = moved(this.lastStable, change.offset, at);
+        break;
+      case 'pending':
+        this.pending.set(change.group, { ...change, before: null, at });
+        break;
+      case 'committed':
+        movePin(this.committed, change.group, change.offset, at);
+        break;
+      case 'position':
+        movePin(this.positions, change.consumer, change.offset, at);
+        break;
+      default:
+        change satisfies never;
+    }
+  }
+
+  #forget(isGone: (offset: number) => boolean): void {
+    for (const byOffset of [this.markers, this.compacted])
+      for (const offset of byOffset.keys()) if (isGone(offset)) byOffset.delete(offset);
+  }
+}
+
+function moved(pin: Pin | undefined, offset: number | null, at: number): Pin | undefined {
+  if (offset === null) return undefined;
+  return offset === pin?.offset ? pin : { offset, before: pin?.offset ?? null, at };
+}
+
+function movePin(pins: Map<string, Pin>, owner: string, offset: number | null, at: number): void {
+  const pin = moved(pins.get(owner), offset, at);
+  if (pin) pins.set(owner, pin);
+  else pins.delete(owner);
+}

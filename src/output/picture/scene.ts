@@ -1,0 +1,235 @@
+// The state of a picture's world at one moment. Every `at` counts moments from 1; 0 is the start.
+
+import type { Row } from '../../common/model/sql.js';
+import { databaseId } from './cast.js';
+import type {
+  Message,
+  Moment,
+  ParticipantState,
+  Picture,
+  PictureBreach,
+  PictureChange,
+  PictureRowChange,
+} from './picture.js';
+import { ScenePartition } from './scene-partition.js';
+
+export interface SceneRow {
+  /** Stays the same when the row is updated, and grows in insertion order. */
+  readonly id: number;
+  readonly values: Row;
+  /** The values before the last update; null for a new row. */
+  readonly before: Row | null;
+  readonly at: number;
+}
+
+export interface SceneTable {
+  readonly database: string;
+  readonly name: string;
+  /** The committed rows in insertion order. */
+  readonly rows: SceneRow[];
+  readonly deleted: SceneRow[];
+  /** By the id of a row. */
+  readonly breaches: Map<number, PictureBreach>;
+}
+
+export interface SceneTransaction {
+  readonly database: string;
+  readonly session: string;
+  readonly rows: readonly PictureRowChange[];
+  readonly locks: NonNullable<Message['locks']>[];
+}
+
+export type PartitionsByTopic = Map<string, readonly number[]>;
+
+export interface Scene {
+  at: number;
+  elapsed: number;
+  isBrokerUp: boolean;
+  readonly tables: SceneTable[];
+  readonly partitions: ScenePartition[];
+  /** The open transactions, oldest first. */
+  readonly transactions: SceneTransaction[];
+  /** By `transactional.id`. */
+  readonly kafkaTransactions: Map<
+    string,
+    Extract<PictureChange, { kind: 'kafka-transaction' }> & { readonly at: number }
+  >;
+  /** By consumer. The only topic of a group is the empty name in `assignments`. */
+  readonly assignments: Map<string, PartitionsByTopic>;
+  readonly paused: Map<string, PartitionsByTopic>;
+  readonly evicted: Set<string>;
+  readonly fenced: Set<string>;
+  /** A participant without an entry is running. */
+  readonly states: Map<string, ParticipantState>;
+  readonly effects: (Extract<PictureChange, { kind: 'effect' }> & { readonly at: number })[];
+  /** The latest moment of each operation whose request or reply is still in flight, by message id. */
+  readonly inFlight: Map<number, Moment>;
+  /** Each participant's latest moment with a message or an outcome. A crash or a stop erases it. */
+  readonly memory: Map<string, Moment>;
+  /** The statements that wait for a lock, by message id. */
+  readonly waits: Map<number, { readonly actor: string; readonly message: Message }>;
+  readonly breaches: PictureBreach[];
+  /** The moment that caused each breach. */
+  readonly brokenAt: Map<PictureBreach, number>;
+}
+
+/** The state after the first `at` moments. */
+export function sceneAt(picture: Picture, at: number): Scene {
+  const scene: Scene = {
+    at: 0,
+    elapsed: 0,
+    isBrokerUp: true,
+    tables: [],
+    partitions: [],
+    transactions: [],
+    kafkaTransactions: new Map(),
+    assignments: new Map(),
+    paused: new Map(),
+    evicted: new Set(),
+    fenced: new Set(),
+    states: new Map(),
+    effects: [],
+    inFlight: new Map(),
+    memory: new Map(),
+    waits: new Map(),
+    breaches: [],
+    brokenAt: new Map(),
+  };
+  for (const member of picture.cast) {
+    if (member.kind === 'database') for (const { name } of member.tables) tableOf(scene, member.name, name);
+  }
+  for (const change of picture.initial) applyChange(scene, change);
+  for (const moment of picture.moments.slice(0, Math.max(0, at))) advance(scene, moment);
+  return scene;
+}
+
+/** Changes `scene` in place. */
+export function advance(scene: Scene, moment: Moment): void {
+  const { actor, message, outcome } = moment;
+  scene.at += 1;
+  if (message?.client === 'waiting') scene.inFlight.set(message.id, moment);
+  else if (message) scene.inFlight.delete(message.id);
+  if (actor !== null && (message ? message.client !== 'crashed' : outcome)) scene.memory.set(actor, moment);
+  if (actor !== null && message?.client === 'waiting' && message.blockedBy)
+    scene.waits.set(message.id, { actor, message });
+  else if (message) scene.waits.delete(message.id);
+  for (const change of moment.changes) applyChange(scene, change);
+  if (message?.locks) {
+    const { locks, to } = message;
+    const holder = scene.transactions.find(
+      ({ database, session }) => databaseId(database) === to && session === locks.session,
+    );
+    holder?.locks.push(locks);
+  }
+  for (const breach of moment.breaches ?? []) addBreach(scene, breach);
+}
+
+/** A row stays marked through its later updates. */
+function addBreach(scene: Scene, breach: PictureBreach): void {
+  scene.breaches.push(breach);
+  scene.brokenAt.set(breach, breach.earlier?.at ?? scene.at);
+  for (const subject of breach.subjects) {
+    if (subject.kind !== 'row') continue;
+    const { rows, breaches } = tableOf(scene, subject.database, subject.table);
+    for (const { id, values } of rows) if (isSameRow(values, subject.row)) breaches.set(id, breach);
+  }
+}
+
+export function isSameRow(left: Row | null, right: Row | null): boolean {
+  return left !== null && left.length === right?.length && left.every((value, index) => value === right[index]);
+}
+
+/** Adds an empty table if the scene does not have it yet. */
+export function tableOf({ tables }: Scene, database: string, name: string): SceneTable {
+  let table = tables.find((other) => other.database === database && other.name === name);
+  if (!table) {
+    table = { database, name, rows: [], deleted: [], breaches: new Map() };
+    tables.push(table);
+  }
+  return table;
+}
+
+function partitionOf({ partitions }: Scene, topic: string, partition: number): ScenePartition {
+  let log = partitions.find((other) => other.partition === partition && other.topic === topic);
+  if (!log) {
+    log = new ScenePartition(topic, partition);
+    partitions.push(log);
+  }
+  return log;
+}
+
+function applyChange(scene: Scene, change: PictureChange): void {
+  switch (change.kind) {
+    case 'row':
+      changeRow(tableOf(scene, change.database, change.table), change, scene.at);
+      break;
+    case 'transaction': {
+      const { database, session, rows } = change;
+      const open = scene.transactions;
+      const index = open.findIndex((other) => other.database === database && other.session === session);
+      const locks = open[index]?.locks ?? [];
+      open.splice(index < 0 ? open.length : index, 1, ...(rows ? [{ database, session, rows, locks }] : []));
+      break;
+    }
+    case 'partitions':
+      for (let partition = 0; partition < change.count; partition++) partitionOf(scene, change.topic, partition);
+      break;
+    case 'assignment':
+    case 'paused': {
+      const all = change.kind === 'paused' ? scene.paused : scene.assignments;
+      all.set(change.consumer, (all.get(change.consumer) ?? new Map()).set(change.topic ?? '', change.partitions));
+      break;
+    }
+    case 'kafka-transaction':
+      changeKafkaTransaction(scene, change);
+      break;
+    case 'eviction':
+      if (change.isEvicted) scene.evicted.add(change.consumer);
+      else scene.evicted.delete(change.consumer);
+      break;
+    case 'participant':
+      scene.states.set(change.name, change.state);
+      if (change.state === 'running' || change.state === 'frozen') break;
+      for (const each of [scene.memory, scene.paused, scene.fenced]) each.delete(change.name);
+      for (const [id, { actor }] of scene.waits) if (actor === change.name) scene.waits.delete(id);
+      break;
+    case 'broker':
+      scene.isBrokerUp = change.isUp;
+      break;
+    case 'effect':
+      scene.effects.push({ ...change, at: scene.at });
+      break;
+    case 'clock':
+      scene.elapsed = change.elapsed;
+      break;
+    default:
+      partitionOf(scene, change.topic, change.partition).apply(change, scene.at);
+  }
+}
+
+function changeKafkaTransaction(scene: Scene, change: Extract<PictureChange, { kind: 'kafka-transaction' }>): void {
+  const { transaction, producer, state, fenced } = change;
+  scene.kafkaTransactions.set(transaction, { ...change, at: scene.at });
+  if (state === 'ready') scene.fenced.delete(producer ?? '');
+  if (fenced !== undefined) scene.fenced.add(fenced);
+  if (state === 'open') return;
+  for (const { pending } of scene.partitions)
+    for (const [group, pin] of pending) if (pin.transaction === transaction) pending.delete(group);
+}
+
+function changeRow({ rows, deleted }: SceneTable, { change, before, after }: PictureRowChange, at: number): void {
+  if (change === 'truncate') {
+    for (const row of rows.splice(0)) deleted.push({ ...row, at });
+    return;
+  }
+  const index = before ? rows.findIndex(({ values }) => isSameRow(values, before)) : -1;
+  const old = rows[index];
+  if (!old) {
+    if (after) rows.push({ id: rows.length + deleted.length, values: after, before, at });
+  } else if (after) {
+    rows[index] = { id: old.id, values: after, before: old.at === at ? old.before : old.values, at };
+  } else {
+    rows.splice(index, 1);
+    deleted.push({ ...old, at });
+  }
+}

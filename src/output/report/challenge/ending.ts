@@ -1,0 +1,71 @@
+// How a run of a challenge has ended: its tables, and the harm in one sentence.
+
+import { limits } from '../../../common/base/limits.js';
+import { padEnd, widthOf } from '../../../common/text/layout.js';
+import { visible } from '../../../common/text/visible.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
+import { challengeWordings } from '../../wording/challenge-wordings.js';
+import type { Formatter } from '../formatter.js';
+import { type NamedTable, namedTables } from '../story/tables.js';
+
+/** Tables stand side by side where they fit, to leave the screen to the story. */
+export function endTableLines({ world }: Run, format: Formatter): string[] {
+  const tables = namedTables(world, null);
+  const rows: string[][] = [];
+  for (const lines of tables.filter(({ table }) => table.size > 0).map((each) => tableLines(each, format))) {
+    const left = rows.at(-1) ?? [];
+    const width = Math.max(0, ...left.map(widthOf));
+    const height = Math.max(left.length, lines.length);
+    const joined = Array.from({ length: height }, (_, at) => padEnd(left[at] ?? '', width) + (lines[at] ?? ''));
+    if (width > 0 && joined.every((line) => widthOf(line) <= format.columns)) rows.splice(-1, 1, joined);
+    else rows.push(lines);
+  }
+  const empty = tables.flatMap(({ name, table }) => (table.size === 0 ? name : [])).join(', ');
+  return [
+    ...rows.flatMap((lines) =>
+      lines.map((line, at) => (at === 0 ? format.paint.heading(line.trimEnd()) : line.trimEnd())),
+    ),
+    ...(empty ? format.item(challengeWordings[format.language].story.empty(empty)) : []),
+  ];
+}
+
+function tableLines({ name, table }: NamedTable, format: Formatter): string[] {
+  const rows = [...table.rows()]
+    .slice(0, limits.report.rows)
+    .map(({ values }) => values.map((each) => format.value(each)));
+  const omitted = table.size - rows.length;
+  return [
+    ...format.item(name),
+    ...format.table([table.info.columns.map(visible), ...rows].map((cells) => ({ cells }))),
+    ...(omitted > 0 ? format.item(format.wording.furtherItems(omitted), 5) : []),
+  ];
+}
+
+/** Several invariants tend to see the same harm, and the shortest sentence is the plainest. Null if there is none. */
+export function harmOf({ invariants, trace }: Run, format: Formatter): string | null {
+  const { lacksWork, nothing } = challengeWordings[format.language].story;
+  const [shortest] = invariants
+    .flatMap(({ verdict, evidence: [first] }) =>
+      verdict === 'violated' && first ? format.wording.evidence[first.code](first.args, first.shownArgs) : [],
+    )
+    .toSorted((one, other) => one.length - other.length);
+  const unmet = eventsOf(trace, 'expectation').find(({ met }) => !met);
+  const list = (rows: readonly string[]) => rows.join('; ') || nothing;
+  return shortest ?? (unmet ? lacksWork(unmet.subject, list(unmet.expected), list(unmet.found)) : null);
+}
+
+/** What a run that misses the goal has done instead. `calm` is the run without faults. */
+export function insteadOf(run: Run, calm: Run, format: Formatter): string {
+  const { otherHarm, otherTable, sameTables } = challengeWordings[format.language].moves;
+  const harm = harmOf({ ...run, trace: [] }, format);
+  if (harm) return otherHarm(harm);
+  const contentOf = ({ table }: NamedTable) =>
+    String([...table.rows()].map(({ values }) => JSON.stringify(values)).sort());
+  const usual = namedTables(calm.world, null);
+  for (const each of namedTables(run.world, null)) {
+    const twin = usual.find(({ name }) => name === each.name);
+    if (twin && contentOf(twin) !== contentOf(each)) return otherTable(each.name, each.table.size, twin.table.size);
+  }
+  return sameTables;
+}

@@ -1,0 +1,37 @@
+// The operations of a run as a student chooses among them.
+
+import type { OperationDone } from '../../../simulator/trace/event.js';
+import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
+import { challengeWordings } from '../../wording/challenge-wordings.js';
+import type { Formatter } from '../formatter.js';
+import { operationName } from '../narration/reply.js';
+import { sqlText } from '../narration/sql.js';
+
+export function operationLabel(operation: OperationDone, format: Formatter): string {
+  const { operations } = challengeWordings[format.language].moves;
+  const { actor, name, sql, subject, result } = operation;
+  if (name === 'fetch') return operations.fetch(actor, recordsOf(operation, format));
+  if (name === 'produce') return operations.produce(actor, subject ?? '');
+  if (name === 'begin') return operations.begin(actor);
+  if (name === 'commit') return operations.commit(actor);
+  if (result?.kind === 'offset') return operations.offset(actor, String(result.offset));
+  return operations.other(actor, sql ? sqlText(sql) : operationName(operation));
+}
+
+/** With the record that is being handled, which tells one COMMIT from another. */
+export function placedLabel(operation: OperationDone, all: readonly OperationDone[], format: Formatter): string {
+  const label = operationLabel(operation, format);
+  const fetch = all.find((each) => each.name === 'fetch' && isSameUnit(each, operation));
+  const record = fetch ? recordsOf(fetch, format) : '';
+  return label.includes(record) ? label : `${label} (${record})`;
+}
+
+export function isSameUnit(one: OperationDone | undefined, other: OperationDone): boolean {
+  return one?.actor === other.actor && one.unit === other.unit;
+}
+
+function recordsOf(fetch: OperationDone, format: Formatter): string {
+  return fetchedRecords(fetch)
+    .map((record) => format.record(record))
+    .join(', ');
+}

@@ -1,0 +1,104 @@
+// A run in a few lines: the sentences of its picture, without what changes nothing.
+
+import { present } from '../../../common/base/assert.js';
+import { faultTexts } from '../../../common/model/fault.js';
+import { rowCountOf } from '../../../common/model/sql.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { OperationDone } from '../../../simulator/trace/event.js';
+import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
+import type { Moment } from '../../picture/picture.js';
+import { challengeWordings } from '../../wording/challenge-wordings.js';
+import type { Formatter } from '../formatter.js';
+import { isImmediateSuccess, operationName } from '../narration/reply.js';
+import { pictureOf } from '../picture/picture.js';
+
+interface Told {
+  readonly moment: Moment;
+  readonly operation: OperationDone | undefined;
+  /** The unit of work; empty for a crash or a restart. */
+  readonly unit: string;
+}
+
+const mostMoments = 40;
+
+/** The run must have been played with a picture. */
+export function storyLines(scenario: Scenario, run: Run, from: 'start' | 'fault', format: Formatter): string[] {
+  const told = withoutIdle(toldOf(scenario, run, format));
+  const first = from === 'fault' ? told.findIndex(({ operation }) => operation?.fault) : 0;
+  const { shown, repeaters } = withoutRepeats(told.slice(Math.max(0, first)));
+  const needed = shown.filter((each, at) => each.unit !== '' || isNews(each, shown.slice(at + 1)));
+  const { again } = challengeWordings[format.language].story;
+  const rest = [
+    ...(needed.length > mostMoments ? [format.wording.furtherOperations(needed.length - mostMoments)] : []),
+    ...[...repeaters].map(again),
+  ];
+  return [
+    ...needed.slice(0, mostMoments).flatMap((each) => linesOf(each, format)),
+    ...rest.flatMap((text) => format.item(text, 2).map(format.paint.warning)),
+  ];
+}
+
+function toldOf(scenario: Scenario, run: Run, { language }: Formatter): Told[] {
+  const options = { target: scenario.id, variant: null, lang: language, server: null };
+  const { moments } = pictureOf({ scenario, runs: [run], options }, run, present(run.sessions, 'session history'));
+  const operations = eventsOf(run.trace, 'operation');
+  const units = new Map<string | null, string>();
+  return moments.flatMap((moment) => {
+    const { actor, message, outcome, changes } = moment;
+    const operation = message && operations.find(({ id, arrived }) => id === message.id && arrived === message.late);
+    if (operation) units.set(actor, `${actor} ${operation.unit}`);
+    if (operation?.client === 'not-sent' && operation.name === 'rollback') return [];
+    if (operation || outcome) return { moment, operation, unit: units.get(actor) ?? '' };
+    const hasWorked = units.has(actor);
+    return hasWorked && changes.some(({ kind }) => kind === 'participant') ? { moment, operation, unit: '' } : [];
+  });
+}
+
+/** Drops the units that look for work and find none. */
+function withoutIdle(told: readonly Told[]): Told[] {
+  const doesWork = (operation: OperationDone) => {
+    const { name, result, fault } = operation;
+    if (fault || !isImmediateSuccess(operation)) return true;
+    if (name === 'fetch') return fetchedRecords(operation).length > 0;
+    return result?.kind === 'sql' ? Boolean(rowCountOf(result.tag)) : name !== 'join' && name !== 'leave';
+  };
+  const busy = new Set(told.flatMap(({ operation, unit }) => (operation && doesWork(operation) ? unit : [])));
+  return told.filter(({ unit }) => unit === '' || busy.has(unit));
+}
+
+/** Drops a failing unit that only repeats the one before it, as a record that always fails does. */
+function withoutRepeats(told: readonly Told[]): { shown: Told[]; repeaters: Set<string> } {
+  const [repeats, repeaters] = [new Set<string>(), new Set<string>()];
+  const latest = new Map<string, string>();
+  for (const unit of new Set(told.map((each) => each.unit))) {
+    const own = told.filter((each) => each.unit === unit);
+    const actor = own[0]?.moment.actor ?? '';
+    const text = own.map(({ moment }) => moment.text.en).join();
+    const fails = own.some(({ operation }) => operation?.error && !operation.fault);
+    if (fails && latest.get(actor) === text) {
+      repeats.add(unit);
+      repeaters.add(actor);
+    }
+    if (unit !== '') latest.set(actor, text);
+  }
+  return { shown: told.filter(({ unit }) => !repeats.has(unit)), repeaters };
+}
+
+/** Every process restarts at the end. That matters only if it then has work. */
+function isNews({ moment }: Told, later: readonly Told[]): boolean {
+  return Boolean(later.find((each) => each.moment.actor === moment.actor)?.unit);
+}
+
+function linesOf({ moment: { text, notes = [] }, operation }: Told, format: Formatter): string[] {
+  const { language, paint } = format;
+  if (!operation || (!operation.fault && isImmediateSuccess(operation))) return format.item(text[language], 2);
+  const { fault, actor, client } = operation;
+  // The client library has hidden this fault by a retry of its own.
+  const hidden =
+    fault && isImmediateSuccess(operation) && faultTexts[fault.kind].sentence(actor, operationName(operation));
+  const texts = [...(hidden ? [`${hidden[language]}.`] : []), ...[text, ...notes].map((each) => each[language])];
+  if (!fault && (client === 'waiting' || client === 'ok')) return format.item(texts.join(' '), 2).map(paint.warning);
+  return format.item(`✗ ${texts.join(' ')}`, 0).map(paint.bad);
+}

@@ -1,0 +1,151 @@
+import { align, commonEnds, type Pair } from '../../../common/base/align.js';
+import { limits } from '../../../common/base/limits.js';
+import type { Language } from '../../../common/model/text.js';
+import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
+import type { ProgramVariant } from '../../../simulator/programs/program.js';
+import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
+import { StepCollector } from '../../../simulator/trace/step-collector.js';
+import { type StepEvents, stepsOf } from '../../../simulator/trace/steps.js';
+import { WorldState } from '../../../simulator/trace/world-state.js';
+import { stepDocument } from '../../stored/trace-document.js';
+import { Formatter } from '../formatter.js';
+import { stepHeading } from '../narration/heading.js';
+import { type NarratedStep, Narrator, withoutAuthor } from '../narration/narrator.js';
+import { foresightOf } from '../narration/violation.js';
+import { endFacts, type Fact } from './final-state.js';
+
+/** One scenario, played with two variants of a program. */
+export interface Comparison {
+  readonly scenario: Scenario;
+  readonly variants: Both<Pick<ProgramVariant, 'name' | 'correct' | 'summary'>>;
+  readonly branches: readonly ComparedBranch[];
+  readonly lang: Language;
+  /** The version that an external PostgreSQL reports; null for the embedded one. */
+  readonly server: string | null;
+}
+
+export interface Both<T> {
+  readonly left: T;
+  readonly right: T;
+}
+
+export interface ComparedBranch {
+  readonly branch: BranchSpec;
+  readonly runs: Both<Run>;
+  readonly steps: readonly ComparedStep[];
+  /** The `index` of the first step that differs, if any. */
+  readonly firstDifference: number | null;
+  /** The final state. */
+  readonly end: readonly Pair<Fact>[];
+  readonly invariants: readonly ComparedInvariant[];
+}
+
+/** A side is null if that run has no such step. */
+export interface ComparedStep extends Pair<StepEvents> {
+  /** Counts the rows of the comparison. Each run has its own step numbers. */
+  readonly index: number;
+  readonly differs: boolean;
+}
+
+export interface ComparedInvariant extends Both<CheckedInvariant | null> {
+  readonly name: string;
+  readonly differs: boolean;
+}
+
+/** Each side of `runs` is in the scenario's order. A branch that one side lacks is left out. */
+export function compare(
+  scenario: Scenario,
+  variants: Comparison['variants'],
+  runs: Both<readonly Run[]>,
+  lang: Language,
+  server: string | null,
+): Comparison {
+  const branches = runs.left.flatMap((left) => {
+    const right = runs.right.find(({ branch }) => branch.name === left.branch.name);
+    return right ? [compareBranch(scenario, { left, right })] : [];
+  });
+  return { scenario, variants, branches, lang, server };
+}
+
+/** The narrated steps of a run, each with the world after it. The author's texts and expectations fit one variant only. */
+export function* narratedSteps(scenario: Scenario, run: Run): Generator<[NarratedStep, WorldState]> {
+  const narrator = new Narrator(scenario, run.variant, undefined, { ...foresightOf(run), questions: [] });
+  const [world, steps] = [new WorldState(), new StepCollector()];
+  for (const event of run.trace) {
+    world.apply(event);
+    const step = event.kind === 'expectation' ? null : steps.add(event);
+    if (step) yield [narrator.narrate(withoutAuthor(step), world), world];
+  }
+}
+
+const plain = new Formatter('en', { columns: 80, color: 0, tables: 'none' });
+
+/** By step number: what the narration says about the step, and what it changes. Equal steps have equal summaries. */
+function summariesOf(scenario: Scenario, run: Run): Map<number, string> {
+  const summaries = new Map<number, string>();
+  for (const [step, world] of narratedSteps(scenario, run)) {
+    const told = step.moments.flatMap(({ actor, brief, request }) =>
+      brief(plain).map(({ text }) => [actor, text, request?.appended?.event ?? request?.appended?.record.value]),
+    );
+    const { changes } = stepDocument(step, world, 'en');
+    summaries.set(step.began.step, JSON.stringify([stepHeading(step, plain.wording, 'en'), told, changes]));
+  }
+  return summaries;
+}
+
+/** The scores of an alignment. */
+const [same, alike, unrelated] = [2, 1, -1];
+
+function compareBranch(scenario: Scenario, runs: Both<Run>): ComparedBranch {
+  const { branch } = runs.left;
+  // The drain and late arrivals may occur in one run only, so they are matched by action, not by number.
+  const key = ({ began }: StepEvents) => `${began.line === null ? '' : began.step} ${began.action}`;
+  const score = (one: StepEvents, other: StepEvents) => {
+    if (branch === runs.right.branch) return key(one) === key(other) ? same : unrelated;
+    // The scenario's own variants have different steps, so their numbers do not match.
+    if (one.began.line !== other.began.line || one.began.action !== other.began.action) return unrelated;
+    return one.began.subject.text === other.began.subject.text ? same : alike;
+  };
+  const [ofLeft, ofRight] = [summariesOf(scenario, runs.left), summariesOf(scenario, runs.right)];
+  const steps = pairUp(stepsOf(runs.left.trace), stepsOf(runs.right.trace), score).map(({ left, right }, at) => {
+    const differs = !left || !right || ofLeft.get(left.began.step) !== ofRight.get(right.began.step);
+    return { left, right, index: at + 1, differs };
+  });
+  return {
+    branch,
+    runs,
+    steps,
+    firstDifference: steps.find(({ differs }) => differs)?.index ?? null,
+    end: pairUp(endFacts(runs.left.world), endFacts(runs.right.world), (one, other) =>
+      one.label !== other.label ? unrelated : one.text === other.text ? same : alike,
+    ),
+    invariants: compareInvariants(runs),
+  };
+}
+
+/** Two runs share most of their items, so only what lies between their common ends needs a search. */
+function pairUp<T>(left: readonly T[], right: readonly T[], score: (one: T, other: T) => number): Pair<T>[] {
+  const [start, end] = commonEnds(left, right, (one, other) => score(one, other) === same);
+  const parts = (list: readonly T[]) => [
+    list.slice(0, start),
+    list.slice(start, list.length - end),
+    list.slice(list.length - end),
+  ];
+  return parts(left).flatMap((part, at) =>
+    align(part, parts(right)[at] ?? [], score, at === 1 ? limits.report.comparedPairs : 0),
+  );
+}
+
+/** Distinguishes an invariant that the variant does not claim from one that the run did not exercise. */
+function verdictOf(invariant: CheckedInvariant | null): string | null {
+  return invariant && (invariant.applies ? invariant.verdict : 'not-claimed');
+}
+
+function compareInvariants({ left, right }: Both<Run>): ComparedInvariant[] {
+  const names = new Set([...left.invariants, ...right.invariants].map(({ name }) => name));
+  const findIn = (run: Run, name: string) => run.invariants.find((invariant) => invariant.name === name) ?? null;
+  return [...names].map((name) => {
+    const both = { left: findIn(left, name), right: findIn(right, name) };
+    return { name, ...both, differs: verdictOf(both.left) !== verdictOf(both.right) };
+  });
+}

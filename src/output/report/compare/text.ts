@@ -1,0 +1,172 @@
+import { limits } from '../../../common/base/limits.js';
+import { ownVariantName } from '../../../common/model/own-program.js';
+import { placeText } from '../../../common/model/place-text.js';
+import { differenceLine } from '../../../common/text/layout.js';
+import { variantOf } from '../../../simulator/engine/participants/variant.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { ProcessSpec } from '../../../simulator/scenario/setup.js';
+import { problemsOf } from '../../stored/problems/problems.js';
+import { programDetails } from '../findings/own-program.js';
+import { block, Formatter, indent, type TextOptions } from '../formatter.js';
+import { scenarioHeading } from '../narration/heading.js';
+import { isIdleDrain } from '../narration/narrator.js';
+import { foresightOf } from '../narration/violation.js';
+import { differingStores } from '../story/branch-ends.js';
+import { branchHeading } from '../story/branches.js';
+import { stepLines } from '../story/step.js';
+import { labelledList, storeLines } from '../story/stores.js';
+import { databasesOf } from '../story/tables.js';
+import { invariantLines, violationLines } from '../story/verdicts.js';
+import { type ComparedBranch, type ComparedStep, type Comparison, narratedSteps } from './comparison.js';
+import { marked, sideFormat, twoSides } from './two-sides.js';
+
+const sides = ['left', 'right'] as const;
+
+/** Prints two variants as `run` prints one. What they do alike appears once, and without its tables. */
+export function renderComparison(comparison: Comparison, display: Pick<TextOptions, 'columns' | 'color'>): string {
+  const { scenario, variants, branches, lang, server } = comparison;
+  const format = new Formatter(lang, { ...display, tables: 'changed' });
+  const { words, wording } = format;
+  const processes = branches[0] ? comparedProcesses(scenario, branches[0]) : [];
+  const names =
+    (processes.length > 2 ? processes[0]?.program : processes.map(({ name }) => name).join(', ')) || scenario.id;
+  const notes = [variants.left, variants.right].map(({ name, correct, summary }) =>
+    name === ownVariantName
+      ? wording.programReport.runs(names, summary[lang])
+      : words.variant(names, name, correct, summary[lang]),
+  );
+  const header = [
+    ...format.prose(scenarioHeading(scenario, lang), 0).map(format.paint.heading),
+    ...[...notes, ...(server === null ? [] : [wording.atEnd.playedOn(server)])].flatMap((text) => format.item(text, 0)),
+  ];
+  const blocks = branches.flatMap((branch) => [
+    branch.branch.name === null
+      ? []
+      : [...branchHeading(scenario, branch.branch, format), ...branchNotes(comparison, branch, format)],
+    ...stepBlocks(comparison, branch, format),
+    endLines(comparison, branch, format),
+  ]);
+  return `${header.join('\n')}\n${blocks.map(block).join('')}`;
+}
+
+/** The processes that run a different variant on each side. */
+function comparedProcesses({ processes }: Scenario, { runs }: ComparedBranch): ProcessSpec[] {
+  const variantIn = ({ world }: Run, name: string) => world.processes.get(name)?.variant;
+  return processes.filter(({ name }) => variantIn(runs.left, name) !== variantIn(runs.right, name));
+}
+
+/** If the branches run different variants, a branch's title and its processes' names describe a variant that is replaced here. */
+function branchNotes(
+  { scenario, variants, branches }: Comparison,
+  compared: ComparedBranch,
+  format: Formatter,
+): string[] {
+  const { writtenFor, notInBranch } = format.wording.comparison;
+  const written = (each: ComparedBranch) => {
+    const acting = comparedProcesses(scenario, each).filter(({ name }) =>
+      each.branch.steps.some((step) => 'actor' in step && step.actor === name),
+    );
+    return [...new Set(acting.map((spec) => variantOf(spec, undefined).variant.name))].join(', ');
+  };
+  if (new Set(branches.map(written)).size < 2) return [];
+  const own = written(compared);
+  return format
+    .prose(own ? writtenFor(own, variants.left.name, variants.right.name) : notInBranch)
+    .map(format.paint.warning);
+}
+
+/** Equal steps in a row share a block. */
+function stepBlocks({ scenario, variants }: Comparison, compared: ComparedBranch, format: Formatter): string[][] {
+  const { comparison: words } = format.wording;
+  const [left, right] = sides.map((side) => stepsAsLines(scenario, compared, side, format));
+  const missing = sideFormat(format).item(scenario.variants ? words.notInVariant : words.notReached);
+  const blocks: string[][] = [[]];
+  for (const step of compared.steps) {
+    const one = step.left ? (left?.get(step.left.began.step) ?? []) : missing;
+    const other = step.right ? (right?.get(step.right.began.step) ?? one) : missing;
+    const title = step.index === compared.firstDifference ? [format.paint.warning(words.firstDifference)] : [];
+    if (step.differs || one.join() !== other.join())
+      blocks.push([...title, ...twoSides(variants, marked(one, other), marked(other, one), format)], []);
+    else blocks.at(-1)?.push(...one);
+  }
+  return blocks;
+}
+
+/** By step number. Of a step that both variants take alike, only the left side has lines. */
+function stepsAsLines(scenario: Scenario, { steps, runs }: ComparedBranch, side: 'left' | 'right', full: Formatter) {
+  const run = runs[side];
+  // A step that is the same in both variants may break an invariant in only one of them.
+  const brokenIn = (each: Run) => new Set(foresightOf(each).breaches.map(({ step }) => step));
+  const broken = { left: brokenIn(runs.left), right: brokenIn(runs.right) };
+  const breaks = (step: ComparedStep) => sides.some((each) => broken[each].has(step[each]?.began.step ?? 0));
+  const differing = new Set(steps.flatMap((step) => (step.differs || breaks(step) ? [step[side]?.began.step] : [])));
+  const databases = run.branch.name === null ? null : databasesOf(scenario, run.branch);
+  const narrow = sideFormat(full);
+  const lines = new Map<number, string[]>();
+  for (const [step, world] of narratedSteps(scenario, run)) {
+    // A check does the same in both variants, but may find different states.
+    const showsState = differing.has(step.began.step) || step.began.action === 'check';
+    if (!showsState && (side === 'right' || isIdleDrain(step))) continue;
+    const { heading, body } = stepLines(step, world, showsState ? narrow : full);
+    lines.set(step.began.step, [
+      ...heading,
+      ...body,
+      ...(showsState ? storeLines(step, world, databases, narrow, violationLines(step.violations, narrow)) : []),
+    ]);
+  }
+  return lines;
+}
+
+/** For each variant: how its final state differs, and its verdicts. */
+function endLines(
+  { scenario, variants }: Comparison,
+  { runs, end, firstDifference }: ComparedBranch,
+  format: Formatter,
+): string[] {
+  const { comparison: words } = format.wording;
+  const narrow = sideFormat(format);
+  const differing = end.filter(({ left, right }) => left?.text !== right?.text);
+  const counts = differingStores(scenario, [runs.left, runs.right], format);
+  const [left = [], right = []] = sides.map((side, at) => {
+    const rows = differing.flatMap(({ [side]: fact }) =>
+      fact ? [`${labelText(fact.label, format)} (${format.value(fact.text)})`] : [],
+    );
+    const facts = counts.flat().length > 0 ? (counts[at] ?? []) : rows;
+    return [...labelledList(words.finalState, facts, narrow), ...verdictLines(runs[side], narrow)];
+  });
+  const notes = [
+    ...(firstDifference === null ? [words.noDifference] : []),
+    ...(differing.length === 0 ? [words.sameFinalState] : []),
+    ...(runs.left.invariants.length + runs.right.invariants.length === 0 ? [words.noInvariants] : []),
+  ];
+  return [
+    format.paint.heading(format.words.whatYouSaw),
+    ...notes.flatMap((text) => format.prose(text)),
+    ...(left.length + right.length > 0 ? twoSides(variants, left, right, format) : []),
+  ];
+}
+
+/** The label of a record or of a group's offset ends with a partition's name. */
+function labelText(label: string, { language }: Formatter): string {
+  return label.replace(/\S+$/, (name) => placeText(name, language, 'alone'));
+}
+
+/** A step or a fault that did not happen comes first: without it, invariants that hold prove little. */
+function verdictLines(run: Run, format: Formatter): string[] {
+  const { wording, paint, columns } = format;
+  const problems = problemsOf(run, wording, limits.report).filter(({ event }) => event && event.kind !== 'expectation');
+  const isViolated = run.invariants.some(({ verdict }) => verdict === 'violated');
+  const omitted = problems.length - limits.report.unmet;
+  const texts = [
+    ...problems.slice(0, limits.report.unmet).map(({ text }) => text),
+    ...(omitted > 0 ? [wording.furtherItems(omitted)] : []),
+  ];
+  return [
+    ...(texts.length > 0 && !isViolated ? [wording.run.inconclusive, ...texts] : texts).flatMap((text) =>
+      format.item(text).map(paint.warning),
+    ),
+    ...invariantLines(run, format),
+    ...programDetails(run, wording).flatMap((line) => differenceLine(line, indent, columns)),
+  ];
+}

@@ -1,0 +1,53 @@
+import { widthOf } from '../../../common/text/layout.js';
+import { visible } from '../../../common/text/visible.js';
+import { Formatter } from '../formatter.js';
+import type { Comparison } from './comparison.js';
+
+const separator = ' │ ';
+/** In a narrower column the tables of a step wrap too much, so one side goes below the other. */
+const minSideColumns = 58;
+/** A side is as wide as the report of `run` is by default, at most. */
+const maxSideColumns = 80;
+
+/** The formatter for the lines of one side. It is `format` itself unless two sides fit next to each other. */
+export function sideFormat(format: Formatter): Formatter {
+  const columns = Math.min(maxSideColumns, Math.floor((format.columns - separator.length) / 2));
+  return columns < minSideColumns ? format : new Formatter(format.language, { ...format.options, columns });
+}
+
+/** Puts the lines of each side under its variant's name. */
+export function twoSides(
+  variants: Comparison['variants'],
+  left: readonly string[],
+  right: readonly string[],
+  format: Formatter,
+): string[] {
+  const { columns } = sideFormat(format);
+  const rule = (name: string) => {
+    const title = `── ${visible(name)} `;
+    return format.paint.changed(title + '─'.repeat(Math.max(2, Math.min(columns, maxSideColumns) - widthOf(title))));
+  };
+  const [one, other] = [
+    [rule(variants.left.name), ...left],
+    [rule(variants.right.name), ...right],
+  ];
+  if (columns === format.columns) return [...one, ...other];
+  return Array.from({ length: Math.max(one.length, other.length) }, (_, at) => {
+    const line = one[at] ?? '';
+    return (line + ' '.repeat(Math.max(0, columns - widthOf(bare(line)))) + separator + (other[at] ?? '')).trimEnd();
+  });
+}
+
+/** Marks the indented lines that `others` lacks. Spaces do not count: a table's columns may be wider on one side. */
+export function marked(lines: readonly string[], others: readonly string[]): string[] {
+  const wordsOf = (line: string) => bare(line).replace(/ +/g, ' ');
+  const known = new Set(others.map(wordsOf));
+  return lines.map((line) =>
+    bare(line).startsWith('  ') && !known.has(wordsOf(line)) ? line.replace(' ', '≠') : line,
+  );
+}
+
+function bare(line: string): string {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: colours are escape sequences.
+  return line.replace(/\u001b\[\d+m/g, '');
+}

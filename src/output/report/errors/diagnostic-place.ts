@@ -1,0 +1,27 @@
+import type { Diagnostic, Span } from '../../../common/model/diagnostic.js';
+import { visible } from '../../../common/text/visible.js';
+import { LineIndex } from './line-index.js';
+
+export interface DiagnosticPlace {
+  readonly file: string;
+  readonly lines: LineIndex;
+  readonly span: Span;
+}
+
+/** Where to show a diagnostic: in the scenario `file`, or in a file that it includes. */
+export function placeOf({ span, included }: Diagnostic, file: string, lines: LineIndex): DiagnosticPlace {
+  if (!included) return { file, lines, span };
+  const folder = file.slice(0, Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);
+  return {
+    file: included.file.startsWith('/') ? included.file : folder + included.file.replace(/^\.\//, ''),
+    lines: new LineIndex(included.text),
+    span: included.span,
+  };
+}
+
+/** Starts a message that is attached to the `include` line: `./common.yaml:3:10: `. Empty for other diagnostics. */
+export function includedPrefix({ included }: Diagnostic): string {
+  if (!included) return '';
+  const { line, column } = new LineIndex(included.text).at(included.span.start);
+  return `${visible(included.file)}:${line}:${column}: `;
+}

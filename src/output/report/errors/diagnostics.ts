@@ -1,0 +1,116 @@
+import { limits } from '../../../common/base/limits.js';
+import { type Diagnostic, isWarning, type Span } from '../../../common/model/diagnostic.js';
+import type { Language } from '../../../common/model/text.js';
+import { hanging } from '../../../common/text/layout.js';
+import { blankUnsafe, visible } from '../../../common/text/visible.js';
+import { type DiagnosticWording, en } from '../../wording/en/diagnostics.js';
+import { ru } from '../../wording/ru/diagnostics.js';
+import { placeOf } from './diagnostic-place.js';
+import { LineIndex } from './line-index.js';
+
+export const diagnosticWordings: Readonly<Record<Language, DiagnosticWording>> = { en, ru };
+
+export interface DiagnosticLayout {
+  readonly columns: number;
+  /** Whether to wrap messages at `columns`. True on a terminal; other tools need each message on one line. */
+  readonly wraps: boolean;
+}
+
+const defaultLayout: DiagnosticLayout = { columns: limits.frameColumns, wraps: false };
+
+/**
+ * Renders each diagnostic as `file:line:column error code: message` with a code frame, then one hint about `explain`.
+ * `file` is the name as the user typed it, and `text` is the file's content.
+ */
+export function renderDiagnostics(
+  file: string,
+  text: string,
+  diagnostics: readonly Diagnostic[],
+  language: Language,
+  layout: DiagnosticLayout = defaultLayout,
+): string {
+  const primary = primaryDiagnostic(diagnostics);
+  if (!primary) return '';
+  const blocks = diagnosticBlocks(file, text, diagnostics, language, layout);
+  return `${blocks.join('\n\n')}\n\n${diagnosticWordings[language].explain(primary.code)}\n`;
+}
+
+/** The diagnostic to suggest for `explain`: the first error, or else the first warning. */
+export function primaryDiagnostic(diagnostics: readonly Diagnostic[]): Diagnostic | undefined {
+  return diagnostics.find(({ code }) => !isWarning(code)) ?? diagnostics[0];
+}
+
+/** One block of text per diagnostic, up to a limit. An extra block counts the omitted ones. */
+export function diagnosticBlocks(
+  file: string,
+  text: string,
+  diagnostics: readonly Diagnostic[],
+  language: Language,
+  layout: DiagnosticLayout = defaultLayout,
+): string[] {
+  const wording = diagnosticWordings[language];
+  const lineIndex = new LineIndex(text);
+  const blocks = diagnostics.slice(0, limits.shownDiagnostics).map((diagnostic) => {
+    const { code } = diagnostic;
+    const { file: path, lines, span } = placeOf(diagnostic, file, lineIndex);
+    const { line, column } = lines.at(span.start);
+    const kind = isWarning(code) ? wording.warning : wording.error;
+    const sentence = `${visible(path)}:${line}:${column} ${kind} ${code}: ${diagnosticSentence(diagnostic, language)}`;
+    return [
+      ...(layout.wraps ? hanging(sentence, 0, layout.columns) : [sentence]),
+      ...spanFrame(lines, span, layout.columns),
+    ].join('\n');
+  });
+  const omitted = diagnostics.length - blocks.length;
+  return omitted > 0 ? [...blocks, wording.further(omitted)] : blocks;
+}
+
+/** The source line in which a span starts, with carets under the span. */
+export function spanFrame(lineIndex: LineIndex, span: Span, columns: number): string[] {
+  const { line, column } = lineIndex.at(span.start);
+  const source = lineIndex.line(line);
+  const length = Math.max(1, Math.min(span.end, span.start + source.length - column + 1) - span.start);
+  const number = ` ${line} | `;
+  // Tabs and invisible characters become spaces, to keep the caret aligned.
+  const frame = cropLine(blankUnsafe(source), column, length, Math.max(20, columns - number.length));
+  const margin = number.replace(/\d/g, ' ');
+  return [number + frame.text, `${margin}${' '.repeat(frame.column - 1)}${'^'.repeat(frame.length)}`];
+}
+
+/** The message of a diagnostic, on one line. */
+export function diagnosticSentence({ code, args }: Diagnostic, language: Language): string {
+  const { sentences } = diagnosticWordings[language];
+  // The args always match the code, but TypeScript cannot prove it after the lookup.
+  const sentence = (sentences[code] as (args: unknown) => string)(truncateArgs(args));
+  return visible(sentence.length > limits.sentenceChars ? `${sentence.slice(0, limits.sentenceChars)}...` : sentence);
+}
+
+/** Truncates the offending text that a message quotes. It can be as long as the whole file. */
+function truncateArgs(args: unknown): unknown {
+  const { found } = args as { readonly found?: string | { readonly text: string } };
+  if (typeof found !== 'object' || found === null || found.text.length <= limits.foundChars) return args;
+  return { ...(args as object), found: { ...found, text: `${found.text.slice(0, limits.foundChars - 1)}…` } };
+}
+
+interface Frame {
+  readonly text: string;
+  /** 1-based. */
+  readonly column: number;
+  readonly length: number;
+}
+
+const ellipsis = '…';
+
+/** Crops a line to `width` columns around `column`, and marks each cut with an ellipsis. */
+function cropLine(line: string, column: number, length: number, width: number): Frame {
+  const text = line.trimEnd();
+  if (text.length <= width && column <= width) return { text, column, length: Math.min(length, width - column + 1) };
+  // Keep some context to the left of the caret.
+  const before = Math.min(20, width >> 2);
+  const start = column > width - before ? column - 1 - before : 0;
+  const left = start > 0 ? ellipsis : '';
+  const right = text.length - start > width ? ellipsis : '';
+  const shown = text.slice(start + left.length, start + width - right.length);
+  const caret = column - start;
+  return { text: left + shown + right, column: caret, length: Math.max(1, Math.min(length, width - caret + 1)) };
+}

@@ -1,0 +1,125 @@
+import type { FileLine } from '../../../common/model/file-line.js';
+import { REFUSAL_CODES } from '../../../common/model/refusal.js';
+import { textOffset } from '../../../common/model/sql.js';
+import { statementFrame } from '../../../common/text/statement-frame.js';
+import { visible } from '../../../common/text/visible.js';
+import { LimitExceeded } from '../../../servers/postgres/database.js';
+import { StartUpRefusal } from '../../../simulator/engine/own-program/driver-sessions.js';
+import type { ErrorNote } from '../../../simulator/engine/recorder.js';
+import type {
+  FailedStatement,
+  ScenarioFailed,
+  ScenarioProblem,
+  SetupStopped,
+} from '../../../simulator/engine/scenario-failed.js';
+import { StepRefused } from '../../../simulator/engine/step-player.js';
+import { stopText } from '../../stored/problems/stop.js';
+import type { Wording } from '../../wording/wordings.js';
+import { placePrefix } from './included-place.js';
+
+const frameIndent = '  ';
+const frameColumns = 80;
+
+/** A definition that PostgreSQL rejects: `file:line: subject: message`, then the position in the statement. */
+export function scenarioFailedText(
+  failed: ScenarioFailed,
+  file: string,
+  wording: Wording,
+  included?: FileLine,
+): string {
+  const { subject, line, problem, statement } = failed;
+  return [
+    `${placePrefix(included ?? { file, line })}${visible(subject)}: ${visible(problemText(problem, wording))}`,
+    ...frameLines(statement),
+  ].join('\n');
+}
+
+export function problemText(problem: ScenarioProblem, { failure }: Wording): string {
+  switch (problem.kind) {
+    case 'postgres':
+      return failure.postgresSays(problem.message);
+    case 'refused':
+      return failure.refused(problem.words);
+    case 'changes-something':
+      return failure.invariantWrites(problem.message);
+    case 'no-query':
+      return failure.noQuery;
+    case 'transaction-left-open':
+      return failure.transactionLeftOpen;
+    case 'extension-in-use':
+      return failure.extensionInUse(problem.extension, problem.schema);
+    case 'no-table':
+      return failure.noTable(problem.table, problem.known.join(', '));
+    case 'no-column':
+      return failure.noColumn(problem.table, problem.column, problem.known.join(', '));
+  }
+}
+
+export function setupStoppedText({ subject, line, reason }: SetupStopped, file: string, wording: Wording): string {
+  return `${file}:${line}: ${visible(subject)}: ${limitText(reason instanceof LimitExceeded ? reason : null, wording)}`;
+}
+
+/** Names the exceeded limit and how to raise it. Pass null if PostgreSQL stopped responding. */
+export function limitText(reached: LimitExceeded | null, wording: Wording): string {
+  return stopText({ why: reached?.limit ?? 'broken', limit: reached?.value ?? null }, wording);
+}
+
+/** {@link refusalSentence}, prefixed with the step's position. */
+export function refusalText(refused: StepRefused, file: string, wording: Wording): string {
+  const { step, line } = refused;
+  const place =
+    line === null ? `${file}: ${wording.failure.afterTheSteps}` : `${file}:${line}: ${wording.failure.stepLabel(step)}`;
+  return `${place}: ${refusalSentence(refused, wording)}`;
+}
+
+/** Says what the embedded PostgreSQL does not support, and what to do instead. */
+export function refusalSentence({ refusal }: StepRefused, { failure, programReport }: Wording): string {
+  const [session = '', other = ''] = refusal.sessions.map(visible);
+  const { reason, obstacle } = refusal;
+  const why = obstacle ? failure.obstacles[obstacle.kind](visible(obstacle.words)) : '';
+  const code = reason === 'refused-sql' ? REFUSAL_CODES.find((each) => each === refusal.sessions[2]) : undefined;
+  const sentence = failure.engine[reason](session, other, code ? failure.refusals[code].why : why);
+  return refusal instanceof StartUpRefusal && refusal.isMigration
+    ? `${sentence} ${programReport.refusedAtStart}`
+    : sentence;
+}
+
+/** Says why a report ends early. For an ordinary SQL error, refers to stderr instead of quoting PostgreSQL. */
+export function abortText(error: StepRefused | ScenarioFailed, file: string, wording: Wording): string {
+  if (error instanceof StepRefused) return refusalSentence(error, wording);
+  const { subject, line, problem } = error;
+  const what = problem.kind === 'postgres' ? wording.failure.postgresRefuses : problemText(problem, wording);
+  return `${file}:${line}: ${visible(subject)}: ${visible(what)}`;
+}
+
+/** PostgreSQL's messages for unexpected errors, for the scenario's author. */
+export function notesText(
+  notes: readonly (ErrorNote & { readonly included?: FileLine | undefined })[],
+  file: string,
+  { failure }: Wording,
+): string {
+  return notes
+    .flatMap(({ step, line, message, statement, position, included }) => [
+      `${file}:${line}: ${failure.stepLabel(step)}: ${placePrefix(included)}${visible(failure.postgresSays(message))}`,
+      ...(position === null ? [] : frameLines(statement === null ? null : { text: statement, position })),
+    ])
+    .map((line) => `${line}\n`)
+    .join('');
+}
+
+function frameLines(statement: FailedStatement | null): string[] {
+  if (!statement) return [];
+  const { text, position } = statement;
+  // Without a position, show the first line that is not blank.
+  const sql = position === null ? text.replace(/^\s*\n/, '') : text;
+  const [line = '', caret = ''] = statementFrame(sql, position ?? 1, frameColumns - frameIndent.length);
+  return (position === null ? [line] : [...headLines(statement), line, caret]).map((each) => frameIndent + each);
+}
+
+/** The first line of a statement from a file, if the error is further down. */
+function headLines({ text, position, isFromFile }: FailedStatement): string[] {
+  const linesAbove = text.slice(0, textOffset(text, position ?? 1)).split('\n').length - 1;
+  if (!isFromFile || linesAbove === 0) return [];
+  const [head = ''] = statementFrame(text, 1, frameColumns - frameIndent.length);
+  return linesAbove === 1 ? [head] : [head, '  ...'];
+}

@@ -1,0 +1,25 @@
+import { type FileLine, pathBeside } from '../../../common/model/file-line.js';
+import { visible } from '../../../common/text/visible.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import { ScenarioFailed } from '../../../simulator/engine/scenario-failed.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import { branchInVariant } from '../../../simulator/scenario/variants.js';
+
+/** Where a step's SQL is written, if the scenario `file` includes it. */
+export function includedStatement({ branch, variant }: Run, step: number, file: string): FileLine | undefined {
+  return beside(file, branchInVariant(branch, variant).steps[step - 1]?.included);
+}
+
+/** Where a rejected database or invariant is written, if the scenario `file` includes it. */
+export function includedEntry(error: unknown, { sharedSetup }: Scenario, file: string): FileLine | undefined {
+  if (!(error instanceof ScenarioFailed)) return undefined;
+  return beside(file, sharedSetup?.places.get(error.subject.split(': ', 2).join(': ')));
+}
+
+function beside(file: string, place: FileLine | undefined): FileLine | undefined {
+  return place && { file: pathBeside(file, place.file), line: place.line };
+}
+
+export function placePrefix(place: FileLine | undefined): string {
+  return place ? `${visible(place.file)}:${place.line}: ` : '';
+}

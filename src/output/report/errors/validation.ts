@@ -1,0 +1,100 @@
+import { type Diagnostic, isWarning } from '../../../common/model/diagnostic.js';
+import type { Language } from '../../../common/model/text.js';
+import { includedPrefix } from './diagnostic-place.js';
+import {
+  type DiagnosticLayout,
+  diagnosticBlocks,
+  diagnosticSentence,
+  diagnosticWordings,
+  primaryDiagnostic,
+} from './diagnostics.js';
+import { LineIndex } from './line-index.js';
+
+/** The result of `validate` for one file. */
+export interface ValidatedFile {
+  /** The name as the user gave it. */
+  readonly file: string;
+  /** The file's content, which the spans of the diagnostics refer to. */
+  readonly text: string;
+  readonly diagnostics: readonly Diagnostic[];
+  /** The error message if the file is unreadable or is not text. */
+  readonly problem: string | null;
+  /** A service file or a course. */
+  readonly isOtherKind?: boolean;
+}
+
+/** A diagnostic in JSON. Positions are 1-based, columns count UTF-16 code units, and the end is exclusive. */
+interface DiagnosticDocument {
+  readonly code: string;
+  readonly severity: 'error' | 'warning';
+  readonly line: number;
+  readonly column: number;
+  readonly endLine: number;
+  readonly endColumn: number;
+  readonly message: string;
+}
+
+/** A validated file in JSON. */
+interface FileDocument {
+  readonly file: string;
+  readonly valid: boolean;
+  readonly problem: string | null;
+  readonly diagnostics: readonly DiagnosticDocument[];
+}
+
+/** Warnings do not make a file invalid. */
+export function isValid({ problem, diagnostics }: ValidatedFile): boolean {
+  return problem === null && diagnostics.every(({ code }) => isWarning(code));
+}
+
+export function warningCount(files: readonly ValidatedFile[]): number {
+  return files.reduce((sum, { diagnostics }) => sum + diagnostics.filter(({ code }) => isWarning(code)).length, 0);
+}
+
+/** The output of `validate`: each file's diagnostics, one hint about `explain`, and the totals. */
+export function renderValidation(
+  files: readonly ValidatedFile[],
+  language: Language,
+  layout: DiagnosticLayout,
+): string {
+  const wording = diagnosticWordings[language];
+  const blocks = files.flatMap(({ file, text, diagnostics, problem }) =>
+    problem === null ? diagnosticBlocks(file, text, diagnostics, language, layout) : [problem],
+  );
+  const primary = primaryDiagnostic(files.flatMap(({ diagnostics }) => diagnostics));
+  const invalid = files.filter((file) => !isValid(file)).length;
+  const hasOthers = files.some(({ isOtherKind }) => isOtherKind);
+  const totals = wording.totals(files.length, invalid, warningCount(files), hasOthers);
+  return `${[...blocks, ...(primary ? [wording.explain(primary.code)] : []), totals].join('\n\n')}\n`;
+}
+
+export function renderValidationJson(files: readonly ValidatedFile[], language: Language): string {
+  return `${JSON.stringify(
+    files.map((file) => fileDocument(file, language)),
+    null,
+    2,
+  )}\n`;
+}
+
+function fileDocument(validated: ValidatedFile, language: Language): FileDocument {
+  const { file, text, diagnostics, problem } = validated;
+  const lineIndex = new LineIndex(text);
+  return {
+    file,
+    valid: isValid(validated),
+    problem,
+    diagnostics: diagnostics.map((diagnostic) => {
+      const { code, span } = diagnostic;
+      const [start, end] = [lineIndex.at(span.start), lineIndex.at(span.end)];
+      return {
+        code,
+        severity: isWarning(code) ? 'warning' : 'error',
+        line: start.line,
+        column: start.column,
+        endLine: end.line,
+        endColumn: end.column,
+        message: includedPrefix(diagnostic) + diagnosticSentence(diagnostic, language),
+      };
+    }),
+  };
+}

@@ -1,0 +1,101 @@
+import { faultTexts } from '../../../common/model/fault.js';
+import type { Language } from '../../../common/model/text.js';
+import { visible } from '../../../common/text/visible.js';
+import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
+import { harmRankOf } from '../../../simulator/explore/counterexample/harm.js';
+import type { CallSite, End } from '../../../simulator/explore/search/state-graph.js';
+import type { OperationDone } from '../../../simulator/trace/event.js';
+import { eventsOf, stepsOf } from '../../../simulator/trace/steps.js';
+import { programFailureText } from '../../wording/program-failure.js';
+import type { Wording } from '../../wording/wordings.js';
+import { stepHeading } from '../narration/heading.js';
+import { operationName } from '../narration/reply.js';
+import { isWritten } from '../narration/written.js';
+import { stepOf } from '../story/verdicts.js';
+import { numberedOperation } from './matrix.js';
+import { describeMistake, ownMistakesOf } from './mistakes.js';
+
+/** One step of a counterexample. */
+export interface StepSummary {
+  readonly heading: string;
+  /** The operations of a `run` step, comma-separated. Empty for other steps. */
+  readonly operations: string;
+  /** One sentence per injected fault. */
+  readonly faults: readonly string[];
+}
+
+/** The heading above the steps. */
+export function shortestTitle({ run, faults, schedule: { steps } }: Counterexample, { exploration }: Wording): string {
+  return faults === 0 && hasCrash(run)
+    ? exploration.shortestWithCrash(steps.length)
+    : exploration.shortest(faults, steps.length);
+}
+
+/** A `crash` step of the scenario is not counted as a fault, but it is one to the reader. */
+function hasCrash({ trace }: Counterexample['run']): boolean {
+  return eventsOf(trace, 'process').some(({ state }) => state === 'crashed');
+}
+
+/** Summarizes the schedule's steps. Omits those that the engine appends, such as the drain. */
+export function summarizeSteps(
+  { run, scenario, schedule }: Counterexample,
+  sites: readonly CallSite[],
+  wording: Wording,
+  language: Language,
+): StepSummary[] {
+  const sent = eventsOf(run.trace, 'operation').filter(({ arrived }) => !arrived);
+  // Number a repeated operation, such as a second commit, the same way as `matrix.ts` does.
+  const nameOf = (operation: OperationDone) => {
+    const { id, actor, unit, name } = operation;
+    const program = scenario.processes.find((each) => each.name === actor)?.program ?? '';
+    if (name === 'sql' && isWritten(program)) return operationName(operation);
+    const same = sent.filter((each) => each.actor === actor && each.unit === unit && each.name === name);
+    return numberedOperation(
+      { program, operation: name, occurrence: same.findIndex((each) => each.id === id) + 1 },
+      sites,
+    );
+  };
+  return stepsOf(run.trace)
+    .filter(({ began }) => began.line !== null)
+    .map((step, index) => {
+      const scheduled = schedule.steps[index];
+      const site = scheduled && 'step' in scheduled && sites.find((each) => each.step?.number === scheduled.step + 1);
+      const label = site ? numberedOperation(site, sites) : null;
+      const operations = eventsOf(step.events, 'operation').filter(({ arrived }) => !arrived);
+      return {
+        heading: stepHeading(step, wording, language),
+        operations: step.began.action === 'run' ? operations.map(nameOf).join(', ') : '',
+        faults: operations.flatMap((each) =>
+          each.fault ? `${faultTexts[each.fault.kind].sentence(each.actor, label ?? nameOf(each))[language]}.` : [],
+        ),
+      };
+    });
+}
+
+/**
+ * One sentence of evidence per violation that `ends` count, the harm first. Then a note if no fault was needed, and an
+ * own program's mistakes.
+ */
+export function violationTexts(
+  { run, schedule, faults }: Counterexample,
+  ends: readonly End[],
+  wording: Wording,
+): string[] {
+  const { exploration } = wording;
+  const at = (step: number) => (step > schedule.steps.length ? exploration.afterRestart : wording.atStep(step));
+  const findings = run.invariants
+    .filter(({ name, verdict }) => verdict === 'violated' && ends.some(({ violated }) => violated.includes(name)))
+    .toSorted((one, other) => harmRankOf(one.name) - harmRankOf(other.name))
+    .flatMap(({ name, evidence: [first, ...others], furtherEvidence }) => {
+      if (!first) return [];
+      const sentence = wording.evidence[first.code](first.args, first.shownArgs).replace(/\.$/, '');
+      const omitted = others.length + furtherEvidence;
+      return `✗ ${sentence}${at(stepOf(name, first, run))}.${omitted > 0 ? ` ${wording.furtherItems(omitted)}` : ''}`;
+    });
+  const failures = eventsOf(run.trace, 'program-failed').map((failed) =>
+    visible(`✗ ${failed.process}: ${programFailureText(failed, wording)}`),
+  );
+  const mistakes = ownMistakesOf(run).map(({ kind }) => describeMistake(kind, 'mistake', wording));
+  const notes = [...(faults === 0 ? [hasCrash(run) ? exploration.ownCrash : exploration.noFault] : []), ...mistakes];
+  return [...new Set(findings), ...failures, ...notes];
+}

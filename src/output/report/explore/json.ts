@@ -1,0 +1,139 @@
+import type { FaultKind } from '../../../common/model/fault.js';
+import type { Operation } from '../../../common/model/names.js';
+import { escapedJson } from '../../../common/text/escaped-json.js';
+import type { Exploration, StatelessFacts } from '../../../simulator/explore/explore.js';
+import type { CallSite, Unavoidable } from '../../../simulator/explore/search/state-graph.js';
+import type { Mistake, MistakeKind } from '../../../simulator/grade/mistakes.js';
+import type { ProgramFailed } from '../../../simulator/trace/program-event.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
+import { stepText } from '../listing/step-text.js';
+import { ownMistakesOf } from './mistakes.js';
+import type { NamedExploration } from './text.js';
+
+interface CellDocument {
+  readonly operation: Operation;
+  readonly fault: FaultKind;
+  readonly verdict: 'held' | 'violated' | 'masked' | 'unknown';
+  readonly violated: readonly string[];
+  readonly heldSoFar?: true;
+}
+
+/** The exploration result of one variant. Counts are integers and may exceed the exact range of a double. */
+interface VariantDocument {
+  /** The requested variant, or null if each process ran the one from the scenario. */
+  readonly variant: string | null;
+  /** Whether the search covered every schedule within the bound. */
+  readonly complete: boolean;
+  /** The number of schedules covered. `states` counts the distinct states that they reach. */
+  readonly schedules: bigint;
+  readonly states: number;
+  /** The number of schedules that were actually run. */
+  readonly played: number;
+  /** Misses of the reply cache, which had to query PostgreSQL. */
+  readonly misses: number;
+  readonly ends: readonly { readonly violated: readonly string[]; readonly count: bigint }[];
+  /** What Kafka's retention and expired offsets violate. `ends` and the cells leave it out. */
+  readonly unavoidable: Unavoidable;
+  /** The scenario's steps that no schedule takes, in the scenario language. */
+  readonly skippedSteps: readonly string[];
+  /** One cell per operation name and fault. */
+  readonly matrix: readonly CellDocument[];
+  /** Like `matrix`, but split by program and by the operation's 1-based occurrence in a unit of work. */
+  readonly callSites: readonly (CellDocument & CallSite)[];
+  readonly counterexample: {
+    readonly violated: readonly string[];
+    readonly faults: number;
+    /** In the scenario language. */
+    readonly steps: readonly string[];
+    /** For `inbox-sim run <scenario> --replay`. */
+    readonly token: string;
+    /** A YAML scenario that reproduces the violation. */
+    readonly scenario: string;
+    /** These two are present with `--program`. */
+    readonly mistakes?: readonly Mistake[];
+    readonly programFailure?: ProgramFailed | null;
+  } | null;
+  /** Present with `--program` or `--postgres`. */
+  readonly stateless?: StatelessFacts & { readonly warnings: readonly MistakeKind[] };
+}
+
+/** The JSON output of `explore`. As in a trace, `version` increases if an existing key changes or is removed. */
+export interface ExplorationDocument extends VariantDocument {
+  readonly format: 'inbox-sim/exploration';
+  readonly version: 1;
+  readonly scenario: { readonly id: string; readonly hash: string; readonly branch: string | null };
+  readonly bound: {
+    readonly faults: readonly FaultKind[];
+    readonly maxFaults: number;
+    readonly crashes: number;
+    readonly processes: number;
+  };
+  /** The result of the second variant, if two were compared. */
+  readonly against: VariantDocument | null;
+}
+
+export interface ExplorationWithToken extends NamedExploration {
+  readonly token: string | null;
+}
+
+export function renderExplorationJson([first, second]: readonly [ExplorationWithToken, ExplorationWithToken?]): string {
+  const { base, bound } = first.exploration;
+  const { id, hash } = base.scenario;
+  const document: ExplorationDocument = {
+    format: 'inbox-sim/exploration',
+    version: 1,
+    scenario: { id, hash, branch: base.branch },
+    ...variantDocument(first),
+    bound: { ...bound, processes: base.processes },
+    against: second ? variantDocument(second) : null,
+  };
+  return `${stringifyWithBigints(document)}\n`;
+}
+
+function variantDocument({ exploration, token, warnings = [] }: ExplorationWithToken): VariantDocument {
+  const { base, complete, schedules, states, played, queries, ends, cells, counterexample } = exploration;
+  return {
+    variant: base.variant,
+    complete,
+    schedules,
+    states,
+    played,
+    misses: queries,
+    ends,
+    unavoidable: exploration.unavoidable,
+    skippedSteps: exploration.omittedSteps.map((step) => stepText(step, exploration.scenario.events)),
+    matrix: cells,
+    callSites: exploration.callSites,
+    counterexample: counterexample && {
+      violated: counterexample.violated,
+      faults: counterexample.faults,
+      steps: stepTexts(counterexample),
+      token: token ?? '',
+      scenario: counterexample.text,
+      ...ownProgramKeys(counterexample),
+    },
+    ...(exploration.stateless && { stateless: { ...exploration.stateless, warnings } }),
+  };
+}
+
+function ownProgramKeys({ scenario, run }: NonNullable<Exploration['counterexample']>) {
+  if (!scenario.processes.some(({ ownProgram }) => ownProgram)) return {};
+  return {
+    mistakes: ownMistakesOf(run),
+    programFailure: eventsOf(run.trace, 'program-failed')[0] ?? null,
+  };
+}
+
+function stepTexts({ scenario }: NonNullable<Exploration['counterexample']>): string[] {
+  return scenario.branches.flatMap(({ steps }) => steps.map((step) => stepText(step, scenario.events)));
+}
+
+const bigintMarker = /"whole number (\d+)"/g;
+
+/** Writes each `bigint` as a JSON number. `JSON.stringify` rejects them, so they pass through as marked strings. */
+function stringifyWithBigints(document: ExplorationDocument): string {
+  const plain: unknown = JSON.parse(
+    JSON.stringify(document, (_, value) => (typeof value === 'bigint' ? `whole number ${value}` : value)),
+  );
+  return escapedJson(plain, 2).replaceAll(bigintMarker, '$1');
+}

@@ -1,0 +1,72 @@
+import type { Language } from '../../../common/model/text.js';
+import { visible } from '../../../common/text/visible.js';
+import { wordings } from '../../wording/wordings.js';
+import { logLines } from '../findings/own-program.js';
+import { shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
+import { footnotesOf, matrixOf } from './matrix.js';
+import { describeMistake } from './mistakes.js';
+import { coverageTexts, formatCount, headingOf, notFoundText, verdictText } from './summary.js';
+import type { NamedExploration } from './text.js';
+
+/** The exploration report as Markdown, for a page or a pull request comment. */
+export function renderExplorationMarkdown(explorations: readonly NamedExploration[], lang: Language): string {
+  const wording = wordings[lang];
+  const texts = wording.exploration;
+  const matrix = matrixOf(explorations, wording);
+  const { heading, rows } = matrix;
+  const parts = [
+    ...explorations.flatMap(({ name, exploration, warnings = [] }) => [
+      `## ${escapeMarkdown(headingOf(exploration, name, lang))}`,
+      escapeMarkdown(verdictText(exploration, wording)),
+      ...warnings.map((kind) => escapeMarkdown(describeMistake(kind, 'warning', wording))),
+    ]),
+    ...explorations.flatMap(({ name, exploration, replay }) => {
+      const { counterexample, callSites, ends } = exploration;
+      if (!counterexample)
+        return ends.some(({ violated }) => violated.length > 0)
+          ? [escapeMarkdown(`${name}: ${notFoundText(exploration, wording)}`)]
+          : [];
+      const steps = summarizeSteps(counterexample, callSites, wording, lang).map((step, index) => {
+        const details = [step.operations, ...step.faults].filter((each) => each !== '').join(' — ');
+        return `${index + 1}. ${escapeMarkdown(step.heading)}${details === '' ? '' : `: ${escapeMarkdown(details)}`}`;
+      });
+      return [
+        `### ${escapeMarkdown(`${name}: ${shortestTitle(counterexample, wording)}`)}`,
+        steps.join('\n'),
+        ...[texts.drained, ...violationTexts(counterexample, ends, wording)].map(escapeMarkdown),
+        logLines(counterexample.run, wording)
+          .map((line) => `    ${visible(line)}`)
+          .join('\n'),
+        ...(replay === null ? [] : [`\`\`\`\n${replay}\n\`\`\``]),
+      ];
+    }),
+    ...(rows.length + matrix.notes.length === 0 ? [] : [`### ${escapeMarkdown(texts.oneFault)}`]),
+    ...(rows.length === 0 ? [] : [table([heading, ...rows.map(({ cells }) => cells)])]),
+    ...footnotesOf(matrix, wording).map(escapeMarkdown),
+    ...explorations.flatMap(({ name, exploration }) => [
+      `### ${escapeMarkdown(`${name}: ${texts.statistics}`)}`,
+      coverageTexts(exploration, wording, lang).map(escapeMarkdown).join('\n'),
+      ...(exploration.ends.length === 0
+        ? []
+        : [
+            table([
+              [texts.schedules, texts.violated],
+              ...exploration.ends.map(({ count, violated }) => [
+                formatCount(count, lang),
+                violated.join(', ') || texts.nothing,
+              ]),
+            ]),
+          ]),
+    ]),
+  ];
+  return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
+}
+
+function escapeMarkdown(plain: string): string {
+  return visible(plain).replaceAll(/[\\`*_[\]<>|#]/g, '\\$&');
+}
+
+function table([heading = [], ...rows]: readonly (readonly string[])[]): string {
+  const line = (cells: readonly string[]) => `| ${cells.map(escapeMarkdown).join(' | ')} |`;
+  return [line(heading), `| ${heading.map(() => '---').join(' | ')} |`, ...rows.map(line)].join('\n');
+}

@@ -1,0 +1,138 @@
+import { FAULT_KINDS } from '../../../common/model/fault.js';
+import { fits, type GridRow } from '../../../common/text/table.js';
+import { visible } from '../../../common/text/visible.js';
+import type { Exploration } from '../../../simulator/explore/explore.js';
+import type { CallSite, Cell } from '../../../simulator/explore/search/state-graph.js';
+import type { Wording } from '../../wording/wordings.js';
+
+/** The fault matrix: which invariants a single fault on each operation can violate. */
+export interface Matrix {
+  readonly heading: readonly string[];
+  readonly rows: readonly {
+    readonly cells: readonly string[];
+    /** Null in a row that only names the program of the rows below. */
+    readonly isViolated: boolean | null;
+    /** One per fault; null where the search has not injected it. */
+    readonly verdicts: readonly (Cell['verdict'] | null)[];
+  }[];
+  /** The legend: number N in a cell refers to `invariants[N - 1]`. */
+  readonly invariants: readonly string[];
+  /** Footnotes that explain labels in the table. */
+  readonly notes: readonly string[];
+}
+
+/**
+ * Rows are operations, and columns are faults. Each operation has one row per exploration. If every cell is masked, a
+ * note stands in for the rows.
+ */
+export function matrixOf(
+  explorations: readonly { readonly name: string; readonly exploration: Exploration }[],
+  { exploration: wording }: Wording,
+): Matrix {
+  const all = explorations.flatMap(({ exploration }) => exploration.callSites);
+  if (all.length > 0 && all.every(({ verdict }) => verdict === 'masked')) {
+    return { heading: [], rows: [], invariants: [], notes: [wording.allMasked] };
+  }
+  const kinds = FAULT_KINDS.filter((kind) => all.some(({ fault }) => fault === kind));
+  const invariants = [...new Set(all.flatMap(({ verdict, violated }) => (verdict === 'violated' ? violated : [])))];
+  const text = (cell: Cell | undefined) => {
+    if (!cell) return '-';
+    if (cell.heldSoFar) return wording.stateless.heldSoFar;
+    const numbers = cell.violated.map((name) => invariants.indexOf(name) + 1).toSorted((one, other) => one - other);
+    return cell.verdict === 'violated' ? `✗ ${numbers.join(',')}` : wording.cell[cell.verdict];
+  };
+  const several = explorations.length > 1;
+  const sites = sitesInOrder(explorations.map(({ exploration }) => exploration.callSites));
+  const heading = [wording.operation, ...(several ? [''] : []), ...kinds];
+  const programRows = (site: CallSite, place: number) =>
+    sites.some((each) => ownerOf(each) !== ownerOf(site)) && ownerOf(sites[place - 1]) !== ownerOf(site)
+      ? [
+          {
+            cells: heading.map((_, column) => (column === 0 ? `${site.program}:` : '')),
+            isViolated: null,
+            verdicts: [],
+          },
+        ]
+      : [];
+  const repeated = sites.find(({ occurrence, step }) => occurrence === 2 && !step);
+  const lines = all.flatMap((site) => {
+    const name = numberedOperation(site, sites);
+    return site.step && isRepeated(site, sites) ? wording.stepLine(site.program, name, site.step.line) : [];
+  });
+  return {
+    heading,
+    rows: sites.flatMap((site, place) => [
+      ...programRows(site, place),
+      ...explorations.map(({ name, exploration }, index) => {
+        const cells = exploration.callSites.filter((cell) => isSameSite(cell, site));
+        const byFault = kinds.map((kind) => cells.find(({ fault }) => fault === kind));
+        return {
+          cells: [index === 0 ? numberedOperation(site, sites) : '', ...(several ? [name] : []), ...byFault.map(text)],
+          isViolated: cells.some(({ verdict }) => verdict === 'violated'),
+          verdicts: byFault.map((cell) => cell?.verdict ?? null),
+        };
+      }),
+    ]),
+    invariants,
+    notes: [
+      ...(repeated ? [wording.repeated(repeated.operation)] : []),
+      ...new Set(lines),
+      ...(all.some(({ heldSoFar }) => heldSoFar) ? [wording.stateless.heldSoFarNote] : []),
+      ...(['masked', 'unknown'] as const).flatMap((word) =>
+        all.some(({ verdict, heldSoFar }) => verdict === word && !heldSoFar) ? [wording.cellNotes[word]] : [],
+      ),
+    ],
+  };
+}
+
+/** The legend of the numbers, then the notes. */
+export function footnotesOf({ invariants, notes }: Matrix, { exploration }: Wording): string[] {
+  const legend = invariants.map((invariant, index) => `${index + 1} ${invariant}`).join(', ');
+  return [...(legend === '' ? [] : [`✗ ${exploration.violated}: ${legend}`]), ...notes];
+}
+
+/**
+ * The names of the faults wrap first. If that is not enough, a dot marks the start of each row, because a wrapped name
+ * such as `INSERT orders` looks like two rows.
+ */
+export function fitMatrix(rows: readonly GridRow[], indent: number, columns: number): readonly GridRow[] {
+  const [heading, ...body] = rows;
+  if (!heading || fits(rows, indent, columns)) return rows;
+  const narrow = { ...heading, cells: heading.cells.map((cell) => cell.replace('-', '-\n')) };
+  if (fits([narrow, ...body], indent, columns)) return [narrow, ...body];
+  const wraps = body.some(({ cells }) => cells[0]?.includes(' '));
+  return wraps ? [narrow, ...body.map((row) => ({ ...row, sign: '·' }))] : rows;
+}
+
+/** `begin 1` if the program repeats that operation in a unit of work, otherwise `begin`. */
+export function numberedOperation(target: CallSite, sites: readonly CallSite[]): string {
+  const name = visible(target.step?.label ?? target.operation);
+  return isRepeated(target, sites) ? `${name} ${target.occurrence}` : name;
+}
+
+/** Whether the program or actor has several rows with the name of `target`. */
+function isRepeated(target: CallSite, sites: readonly CallSite[]): boolean {
+  return sites.some((site) => hasSameName(site, target) && site.occurrence > 1);
+}
+
+function hasSameName(one: CallSite, other: CallSite): boolean {
+  return ownerOf(one) === ownerOf(other) && one.operation === other.operation && one.step?.label === other.step?.label;
+}
+
+/** An actor may have the name of a program. */
+function ownerOf(site: CallSite | undefined): string | undefined {
+  return site?.step ? `actor ${site.program}` : site?.program;
+}
+
+/** Grouped by program. The variant with the most operations sets the order, so that `begin 2` does not come last. */
+function sitesInOrder(variants: readonly (readonly CallSite[])[]): CallSite[] {
+  const all = variants.toSorted((one, other) => other.length - one.length).flat();
+  const sites = all.filter((site, index) => all.findIndex((each) => isSameSite(each, site)) === index);
+  sites.sort((one, other) => (one.step?.number ?? 0) - (other.step?.number ?? 0));
+  const owners = sites.map(ownerOf);
+  return sites.toSorted((one, other) => owners.indexOf(ownerOf(one)) - owners.indexOf(ownerOf(other)));
+}
+
+function isSameSite(one: CallSite, other: CallSite): boolean {
+  return hasSameName(one, other) && one.occurrence === other.occurrence;
+}

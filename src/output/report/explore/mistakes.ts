@@ -1,0 +1,14 @@
+import type { Run } from '../../../simulator/engine/run.js';
+import { type Mistake, type MistakeKind, mistakesOf } from '../../../simulator/grade/mistakes.js';
+import { runsOwnProgram } from '../../../simulator/trace/own-program.js';
+import type { Wording } from '../../wording/wordings.js';
+
+export function ownMistakesOf(run: Pick<Run, 'trace' | 'world'>): Mistake[] {
+  return mistakesOf(run).filter(({ process }) => runsOwnProgram(process, run.world));
+}
+
+/** `mistake` explains a violation, and `warning` is for a mistake that has violated nothing. */
+export function describeMistake(kind: MistakeKind, as: 'mistake' | 'warning', wording: Wording): string {
+  const { name, what, advice } = wording.programReport.mistakes[kind];
+  return `${wording.exploration.stateless[as](name)} ${what} ${advice}`;
+}

@@ -1,0 +1,205 @@
+import { limits } from '../../../common/base/limits.js';
+import type { Language } from '../../../common/model/text.js';
+import { visible } from '../../../common/text/visible.js';
+import type { Exploration } from '../../../simulator/explore/explore.js';
+import { programFailed } from '../../../simulator/explore/stateless/stateless-search.js';
+import type { Wording } from '../../wording/wordings.js';
+import { stepText } from '../listing/step-text.js';
+
+/** Whether the result is as expected: correct variants keep the invariants, and wrong ones violate some. */
+export type ExplorationVerdict = 'as-expected' | 'not-as-expected' | 'inconclusive';
+
+export function verdictOf(exploration: Exploration): ExplorationVerdict {
+  const { ends, expected } = exploration;
+  if (ends.length === 0) return 'inconclusive';
+  const breaks = violatedInvariants(exploration).length > 0;
+  if (!breaks && exploration.stateless?.divergence) return 'inconclusive';
+  return expected === null || breaks === (expected === 'breaks') ? 'as-expected' : 'not-as-expected';
+}
+
+/** The invariants violated in at least one schedule. For a correct variant, only the guaranteed ones count. */
+export function violatedInvariants({ ends, expected, notGuaranteed }: Exploration): string[] {
+  const all = [...new Set(ends.flatMap(({ violated }) => violated))];
+  return expected === 'holds' ? all.filter((name) => !notGuaranteed.some((each) => each === name)) : all;
+}
+
+/** The first lines of a report: the result, and everything that it does not cover. The statistics are far below. */
+export function verdictText(exploration: Exploration, { exploration: wording, evidence }: Wording): string {
+  const { ends, omittedSteps, unavoidable, scenario, base, stateless } = exploration;
+  const skipped = [...new Set(omittedSteps.map((step) => stepText(step, scenario.events)))].join('; ');
+  const skippedTexts = skipped === '' ? [] : [wording.skippedSteps(skipped)];
+  if (ends.length === 0) return [wording.nothingExplored, ...skippedTexts].join(' ');
+  const violated = violatedInvariants(exploration);
+  const holds = violated.length === 0;
+  const excused = unavoidable.violated.filter((name) => !violated.includes(name));
+  const unfaulted = actorsMissingFaults(exploration);
+  const members = membersOf(exploration);
+  const replicated = replicatedTopics(exploration);
+  const branches = base.scenario.branches.flatMap(({ name }) => (name === null || name === base.branch ? [] : name));
+  return [
+    ...(ownProgramTexts(exploration, wording) ?? resultTexts(exploration, wording)),
+    ...(excused.length > 0 ? [wording.unavoidable(excused.join(', '))] : []),
+    ...skippedTexts,
+    ...(stateless?.notCompared ? [visible(evidence[stateless.notCompared.code](stateless.notCompared.args))] : []),
+    ...(holds && unfaulted.length > 0 ? [wording.withoutFaults(unfaulted.join(', '))] : []),
+    ...(holds && members.length > 0 ? [wording.lagNotJudged(members.join(', '))] : []),
+    ...(holds && replicated.length > 0 ? [wording.withoutElections(replicated.join(', '))] : []),
+    ...(holds && stateless?.onlyOneEvent ? [wording.stateless.onlyOneEvent] : []),
+    ...(holds && branches.length > 0 ? [wording.otherBranches(branches.join(', '))] : []),
+  ].join(' ');
+}
+
+/** Whether even a complete search covers less than the scenario asks for. */
+export function leavesOutPart(exploration: Exploration): boolean {
+  const { omittedSteps, stateless } = exploration;
+  const parts = [omittedSteps, actorsMissingFaults(exploration), membersOf(exploration), replicatedTopics(exploration)];
+  return parts.some(({ length }) => length > 0) || stateless?.onlyOneEvent === true;
+}
+
+function membersOf({ actors }: Exploration): string[] {
+  return actors.flatMap(({ name, joins }) => (joins ? name : []));
+}
+
+function replicatedTopics({ scenario }: Exploration): string[] {
+  return scenario.topics.flatMap(({ name, replicas }) => (replicas ? name : []));
+}
+
+function actorsMissingFaults({ actors, bound }: Exploration): string[] {
+  return actors.flatMap(({ name, missesFaults }) => (missesFaults && bound.maxFaults > 0 ? name : []));
+}
+
+function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wording['exploration']): string[] {
+  const { ends, complete, expected, notGuaranteed } = exploration;
+  const violated = violatedInvariants(exploration).join(', ');
+  if (violated !== '') {
+    const result =
+      expected === null ? outcome.actorsBreak : expected === 'holds' ? outcome.breaks : outcome.breaksAsExpected;
+    const hasActorFault = exploration.counterexample?.schedule.steps.some((step) => 'step' in step && step.faults);
+    const hints = exploration.actors.flatMap(({ hints }) => hints.map(({ kind, line }) => hintTexts[kind](line)));
+    const cause = hasActorFault && expected !== 'breaks' ? outcome.actorFaultBreaks : result;
+    return [cause, outcome.violated(violated), ...(exploration.bound.maxFaults > 0 ? hints : [])];
+  }
+  const isPartial = leavesOutPart(exploration);
+  if (ends.some((end) => end.violated.length > 0)) {
+    const text = isPartial || !complete ? outcome.onlyExempt : outcome.holdsBut;
+    return [text(notGuaranteed.join(', ')), ...(complete ? [] : [outcome.incomplete])];
+  }
+  if (!complete) return [expected === 'breaks' ? outcome.notBrokenYet : outcome.holdsSoFar, outcome.incomplete];
+  if (expected === 'breaks') return [outcome.holdsThoughWrong];
+  if (exploration.unavoidable.schedules > 0n) return [outcome.onlyUnavoidable];
+  if (isPartial) return [outcome.holdsInPart];
+  return [expected === null && exploration.fired.length === 0 ? outcome.actorsHold : outcome.holds];
+}
+
+/** The result if something is violated beside an own program, or if it does not repeat itself; otherwise null. */
+function ownProgramTexts(
+  exploration: Exploration,
+  { stateless: texts, outcome }: Wording['exploration'],
+): string[] | null {
+  const { processes } = exploration.scenario;
+  const divergence = exploration.stateless?.divergence;
+  if (!divergence && !processes.some(({ ownProgram }) => ownProgram)) return null;
+  const all = violatedInvariants(exploration);
+  const violated = all.filter((name) => name !== programFailed).join(', ');
+  const result = violated === '' ? [] : [texts.breaks, outcome.violated(violated)];
+  if (all.includes(programFailed)) result.push(texts.programFailed);
+  const unavoidable = exploration.stateless?.unavoidable.violated.join(', ');
+  if (unavoidable) {
+    const passes = exploration.complete ? [texts.passes] : [texts.passesSoFar, outcome.incomplete];
+    result.push(...(all.length > 0 || divergence ? [] : passes), texts.notCounted(unavoidable));
+  }
+  if (!divergence) return result.length > 0 ? result : null;
+  const { process, after, first, second } = divergence;
+  return [...result, texts.notDeterministic, visible(texts.parted(process, after.join(', '), first, second))];
+}
+
+/** Why a violation has no counterexample. */
+export function notFoundText({ stateless }: Exploration, { exploration: wording }: Wording): string {
+  return stateless ? wording.stateless.notRepeated : wording.notFound;
+}
+
+/** Adds thousands separators, regardless of the machine's locale. */
+export function formatCount(number: bigint | number, language: Language): string {
+  return String(number).replaceAll(/\B(?=(?:\d{3})+$)/g, language === 'en' ? ',' : '\u00a0');
+}
+
+/** `scenario · branch · variant`, without the parts that do not apply. */
+export function headingOf({ base, branch }: Exploration, name: string, language: Language): string {
+  const { id } = base.scenario;
+  const parts = [id, branch.title?.[language] ?? branch.name, name === id ? null : name];
+  return parts.filter((part) => part !== null).join(' · ');
+}
+
+/** Says what each actor does after a fault. */
+function recoveryTexts({ actors }: Exploration, { exploration: { recovery } }: Wording): string[] {
+  return (['writer', 'relay', 'consumer', null] as const).flatMap((role) => {
+    const names = actors.filter((actor) => actor.role === role).map(({ name }) => name);
+    return names.length === 0 ? [] : recovery[role ?? 'none'](names.join(', '));
+  });
+}
+
+/** What a stateless search played and left out. Null for the cached search. */
+function statelessTexts(exploration: Exploration, wording: Wording, language: Language): string[] | null {
+  const { stateless, complete, played, scenario } = exploration;
+  if (!stateless) return null;
+  const { queued, diverged, varyingStatements, unavoidable } = stateless;
+  const texts = wording.exploration.stateless;
+  const format = (count: bigint | number) => formatCount(count, language);
+  const { withoutFaults = 0, withFaults = 0 } = queued ?? {};
+  const consumers = scenario.processes.filter(({ consumer }) => consumer);
+  return [
+    ...(consumers.some(({ ownProgram }) => ownProgram) ? [texts.redelivery] : []),
+    texts[complete ? 'complete' : 'incomplete'](format(played)),
+    ...(queued && scenario.processes.length + scenario.actors.length > 1 ? [texts.reduced] : []),
+    ...(withoutFaults + withFaults > 0 ? [texts.leftOut(format(withoutFaults), format(withFaults))] : []),
+    ...(unavoidable.schedules > 0 ? [texts.notCountedIn(format(unavoidable.schedules))] : []),
+    ...(diverged > 0 ? [texts.abandoned(format(diverged))] : []),
+    ...varyingStatements.map((statement) => texts.varying(visible(statement))),
+    ...(complete && consumers.length === 1 && consumers[0]?.ownProgram ? [texts.oneProcess] : []),
+  ];
+}
+
+/** Describes the bound of the search and how much of it was covered. */
+export function coverageTexts(exploration: Exploration, wording: Wording, language: Language): string[] {
+  const {
+    bound,
+    complete,
+    hitStateLimit,
+    schedules,
+    states,
+    played,
+    queries,
+    refused,
+    fired,
+    scenario,
+    time,
+    unavoidable,
+  } = exploration;
+  const texts = wording.exploration;
+  const format = (count: bigint | number) => formatCount(count, language);
+  const counts = [format(schedules), format(states), format(played), format(queries)] as const;
+  const crashes = bound.crashes < bound.maxFaults ? bound.crashes : null;
+  const canFail = scenario.processes.length > 0 || exploration.actors.some(({ role }) => role !== null);
+  const hasFaults = bound.maxFaults > 0 && bound.faults.length > 0 && canFail;
+  const subscribes = exploration.base.scenario.processes.some(({ consumer }) => consumer?.partitions === null);
+  const unfired = bound.faults.filter((kind) => !fired.includes(kind));
+  return [
+    hasFaults ? texts.bound(bound.maxFaults, bound.faults.join(', '), crashes) : texts.noFaults,
+    ...(bound.maxFaults > 0 ? recoveryTexts(exploration, wording) : []),
+    ...(time ? [texts.time[time]] : []),
+    ...(time && subscribes ? [texts.noRebalances] : []),
+    ...(statelessTexts(exploration, wording, language) ?? [texts[complete ? 'complete' : 'incomplete'](...counts)]),
+    ...(hitStateLimit ? [texts.stateLimitReached(formatCount(limits.explore.states, language))] : []),
+    ...(complete && hasFaults && unfired.length > 0 ? [texts.inapplicableFaults(unfired.join(', '))] : []),
+    ...(refused.size > 0
+      ? [
+          texts.refused(
+            [...refused.values()].reduce((sum, each) => sum + each, 0),
+            [...refused.keys()],
+          ),
+        ]
+      : []),
+    ...(exploration.endless > 0 ? [texts.endless(exploration.endless)] : []),
+    ...(unavoidable.schedules > 0n ? [texts.unavoidableIn(format(unavoidable.schedules))] : []),
+  ];
+}

@@ -1,0 +1,163 @@
+import { limits } from '../../../common/base/limits.js';
+import type { Language } from '../../../common/model/text.js';
+import { hanging, paragraph } from '../../../common/text/layout.js';
+import { type ColourLevel, type Paint, paintFor } from '../../../common/text/paint.js';
+import { fits, type GridRow, grid } from '../../../common/text/table.js';
+import { visible } from '../../../common/text/visible.js';
+import type { Exploration } from '../../../simulator/explore/explore.js';
+import type { MistakeKind } from '../../../simulator/grade/mistakes.js';
+import { type Wording, wordings } from '../../wording/wordings.js';
+import { logLines } from '../findings/own-program.js';
+import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
+import { fitMatrix, footnotesOf, type Matrix, matrixOf } from './matrix.js';
+import { describeMistake } from './mistakes.js';
+import { coverageTexts, formatCount, headingOf, notFoundText, verdictOf, verdictText } from './summary.js';
+
+/** An exploration, named after its variant or else its scenario. */
+export interface NamedExploration {
+  readonly name: string;
+  readonly exploration: Exploration;
+  /** The command that replays the counterexample, if there is one. */
+  readonly replay: string | null;
+  /** The mistakes of an own program that has violated nothing. */
+  readonly warnings?: readonly MistakeKind[];
+}
+
+export interface ExplorationTextOptions {
+  readonly columns: number;
+  readonly color: ColourLevel;
+  readonly lang: Language;
+}
+
+interface Context {
+  readonly wording: Wording;
+  readonly paint: Paint;
+  readonly columns: number;
+  readonly lang: Language;
+}
+
+/** The output of `explore`: the result, the shortest counterexample, the fault matrix and the statistics. */
+export function renderExploration(
+  explorations: readonly NamedExploration[],
+  { columns, color, lang }: ExplorationTextOptions,
+): string {
+  const wording = wordings[lang];
+  const context = { wording, paint: paintFor(color), columns: Math.max(limits.minimumColumns, columns), lang };
+  const several = explorations.length > 1;
+  const lines = [
+    ...explorations.flatMap((each, index) => [...(index === 0 ? [] : ['']), ...resultLines(each, context)]),
+    ...explorations.flatMap((each) => counterexampleLines(each, several, context)),
+    ...matrixLines(explorations, context),
+    ...explorations.flatMap((each) => statisticsLines(each, several, context)),
+  ];
+  return `${lines.join('\n')}\n`;
+}
+
+function resultLines(
+  { name, exploration, warnings = [] }: NamedExploration,
+  { wording, paint, columns, lang }: Context,
+): string[] {
+  const colour = { 'as-expected': paint.good, 'not-as-expected': paint.bad, inconclusive: paint.warning };
+  return [
+    ...paragraph(headingOf(exploration, name, lang), 0, columns).map(paint.heading),
+    ...paragraph(verdictText(exploration, wording), 0, columns).map(colour[verdictOf(exploration)]),
+    ...warnings.flatMap((kind) => paragraph(describeMistake(kind, 'warning', wording), 0, columns).map(paint.warning)),
+  ];
+}
+
+function statisticsLines({ name, exploration }: NamedExploration, several: boolean, context: Context): string[] {
+  const { wording, paint, columns, lang } = context;
+  const { ends } = exploration;
+  const { schedules, violated, nothing, statistics } = wording.exploration;
+  return [
+    '',
+    ...paragraph(several ? `${name}: ${statistics}` : statistics, 0, columns).map(paint.heading),
+    ...coverageTexts(exploration, wording, lang).flatMap((text) => paragraph(text, 3, columns)),
+    ...(ends.length === 0 ? [] : ['']),
+    ...(ends.length === 0
+      ? []
+      : grid(
+          [
+            { cells: [schedules, violated], paint: paint.quiet },
+            ...ends.map((end) => ({
+              cells: [formatCount(end.count, lang), end.violated.join(', ') || nothing],
+              paint: end.violated.length > 0 ? paint.bad : paint.good,
+            })),
+          ],
+          1,
+          columns,
+        )),
+  ];
+}
+
+/** One combined table if it fits, otherwise one table per exploration. */
+function matrixLines(explorations: readonly NamedExploration[], context: Context): string[] {
+  const rowsOf = ({ heading, rows }: Matrix): GridRow[] => [
+    { cells: heading, paint: context.paint.quiet },
+    ...rows.map(({ cells, isViolated }) => ({
+      cells,
+      paint: isViolated === null ? context.paint.heading : isViolated ? context.paint.bad : context.paint.good,
+    })),
+  ];
+  const combined = matrixOf(explorations, context.wording);
+  const isWide = explorations.length > 1 && !fits(rowsOf(combined), 1, context.columns);
+  const all = isWide ? explorations.map((each) => [each]) : [explorations];
+  return all.flatMap((shown) => {
+    const matrix = matrixOf(shown, context.wording);
+    return matrix.rows.length + matrix.notes.length === 0
+      ? []
+      : tableLines(matrix, rowsOf(matrix), isWide ? (shown[0]?.name ?? '') : '', context);
+  });
+}
+
+function tableLines(
+  matrix: Matrix,
+  rows: readonly GridRow[],
+  name: string,
+  { wording, paint, columns }: Context,
+): string[] {
+  const { oneFault } = wording.exploration;
+  return [
+    '',
+    ...paragraph(name === '' ? oneFault : `${name}: ${oneFault}`, 0, columns).map(paint.heading),
+    ...(matrix.rows.length === 0 ? [] : grid(fitMatrix(rows, 1, columns), 1, columns)),
+    ...footnotesOf(matrix, wording).flatMap((note) => paragraph(note, 3, columns)),
+  ];
+}
+
+function counterexampleLines(
+  { name, exploration, replay }: NamedExploration,
+  several: boolean,
+  context: Context,
+): string[] {
+  const { wording, paint, columns } = context;
+  const { counterexample, ends } = exploration;
+  if (!counterexample) {
+    const hasViolation = ends.some(({ violated }) => violated.length > 0);
+    return hasViolation ? ['', ...paragraph(notFoundText(exploration, wording), 0, columns).map(paint.warning)] : [];
+  }
+  const steps = stepLines(summarizeSteps(counterexample, exploration.callSites, wording, context.lang), context);
+  const heading = shortestTitle(counterexample, wording);
+  return [
+    '',
+    ...paragraph(several ? `${name}: ${heading}` : heading, 0, columns).map(paint.heading),
+    ...steps,
+    ...paragraph(wording.exploration.drained, 3, columns),
+    ...violationTexts(counterexample, ends, wording).flatMap((text) => hanging(text, 3, columns).map(paint.bad)),
+    ...logLines(counterexample.run, wording).map((line) => paint.quiet(`   ${visible(line)}`)),
+    ...(replay === null ? [] : [`${wording.exploration.replay} ${replay}`]),
+  ];
+}
+
+function stepLines(steps: readonly StepSummary[], { paint, columns }: Context): string[] {
+  const indent = Math.max(3, String(steps.length).length + 1);
+  return steps.flatMap(({ heading, operations, faults }, index) => {
+    const [first = '', ...rest] = paragraph(heading, indent, columns);
+    return [
+      String(index + 1).padEnd(indent) + first.trimStart(),
+      ...rest,
+      ...(operations === '' ? [] : paragraph(operations, 5, columns).map(paint.quiet)),
+      ...faults.flatMap((text) => paragraph(text, 5, columns).map(paint.warning)),
+    ];
+  });
+}

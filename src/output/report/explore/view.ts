@@ -1,0 +1,56 @@
+import type { Language } from '../../../common/model/text.js';
+import type { Exploration } from '../../../simulator/explore/explore.js';
+import { type Wording, wordings } from '../../wording/wordings.js';
+import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
+import { footnotesOf, type Matrix, matrixOf } from './matrix.js';
+import { coverageTexts, formatCount, headingOf, notFoundText, verdictText } from './summary.js';
+
+/** The report of `explore` as plain data, for a page to lay out. */
+export interface ExplorationView {
+  readonly heading: string;
+  readonly verdict: string;
+  readonly shortest: {
+    readonly title: string;
+    readonly steps: readonly StepSummary[];
+    readonly findings: readonly string[];
+  } | null;
+  readonly matrix: Pick<Matrix, 'heading' | 'rows' | 'notes'> & { readonly title: string };
+  readonly statistics: {
+    readonly title: string;
+    readonly coverage: readonly string[];
+    readonly heading: readonly string[];
+    readonly rows: readonly (readonly string[])[];
+  };
+}
+
+export function explorationView(name: string, exploration: Exploration, lang: Language): ExplorationView {
+  const wording = withoutFlags(wordings[lang]);
+  const texts = wording.exploration;
+  const { counterexample, callSites, ends } = exploration;
+  const matrix = matrixOf([{ name, exploration }], wording);
+  const lacksExample = !counterexample && ends.some(({ violated }) => violated.length > 0);
+  return {
+    heading: headingOf(exploration, name, lang),
+    verdict: [verdictText(exploration, wording), ...(lacksExample ? [notFoundText(exploration, wording)] : [])].join(
+      ' ',
+    ),
+    shortest: counterexample && {
+      title: shortestTitle(counterexample, wording),
+      steps: summarizeSteps(counterexample, callSites, wording, lang),
+      findings: [texts.drained, ...violationTexts(counterexample, ends, wording)],
+    },
+    matrix: { title: texts.oneFault, heading: matrix.heading, rows: matrix.rows, notes: footnotesOf(matrix, wording) },
+    statistics: {
+      title: texts.statistics,
+      coverage: coverageTexts(exploration, wording, lang),
+      heading: [texts.schedules, texts.violated],
+      rows: ends.map(({ count, violated }) => [formatCount(count, lang), violated.join(', ') || texts.nothing]),
+    },
+  };
+}
+
+function withoutFlags(wording: Wording): Wording {
+  const { exploration } = wording;
+  const { notFound, ...outcome } = exploration.inPage;
+  return { ...wording, exploration: { ...exploration, notFound, outcome: { ...exploration.outcome, ...outcome } } };
+}

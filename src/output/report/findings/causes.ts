@@ -1,0 +1,111 @@
+import type { FileLine } from '../../../common/model/file-line.js';
+import { visibleLines } from '../../../common/text/visible.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import type { Wording } from '../../wording/wordings.js';
+import { programDetails } from './own-program.js';
+import { type Symptom, symptomsOf } from './symptoms.js';
+
+export interface LinkedFinding<Code extends string = string> {
+  readonly code: Code;
+  /** The line of the scenario, from 1; null if the finding has no location. */
+  readonly line: number | null;
+  /** Where the rejected SQL is written, if that is an included file. */
+  readonly included?: FileLine;
+  /** A one-line message, optionally followed by a diff. */
+  readonly text: string;
+  /** Findings of one file with the same key have one cause. Without a key, only equal findings do. */
+  readonly causeKey?: string;
+  /** Replaces `text` below the cause. It omits the branch, so that a repeated finding is said once. */
+  readonly brief?: string;
+}
+
+export interface Cause<F extends LinkedFinding> {
+  readonly finding: F;
+  /** The texts of the other findings, each once. */
+  readonly consequences: readonly string[];
+  /** All findings of this cause, including `finding`. */
+  readonly findings: readonly F[];
+}
+
+/** `runFindings` plus PostgreSQL's messages. Those come first, and each cause precedes its consequences. */
+export function linkedFindings(runs: readonly Run[], file: string, wording: Wording): LinkedFinding<Symptom['code']>[] {
+  const findings = runs.flatMap((run) => {
+    const causes: Symptom[] = [];
+    const sqlCauseByStep = new Map<number, Symptom>();
+    const { name } = run.branch;
+    return symptomsOf(run, file, wording).map((symptom, index) => {
+      const ofSameStep = symptom.code === 'expectation' ? sqlCauseByStep.get(symptom.step) : undefined;
+      const cause = ofSameStep ?? findCause(symptom, causes);
+      if (symptom.code === 'postgres') sqlCauseByStep.set(symptom.step, cause ?? symptom);
+      if (!cause) causes.push(symptom);
+      const { code, line, text, included } = symptom;
+      const sentence = name === null || code === 'postgres' ? text : wording.atEnd.inBranch(name, text);
+      return {
+        code,
+        line,
+        ...(included && { included }),
+        text: visibleLines([sentence, ...(index === 0 ? programDetails(run, wording) : [])].join('\n')),
+        causeKey: (cause ?? symptom).key,
+        brief: visibleLines(text),
+      };
+    });
+  });
+  return groupByCause(findings).flatMap((cause) => cause.findings);
+}
+
+/** A trace does not prove what caused what, so this picks the latest earlier cause that can explain the symptom. */
+function findCause(symptom: Symptom, earlier: readonly Symptom[]): Symptom | undefined {
+  if (symptom.kind === 'sql-error' || symptom.code === 'stopped') return undefined;
+  if (symptom.kind === 'aborted') return earlier.findLast(({ session }) => session === symptom.session);
+  return earlier.findLast((cause) => canExplain(cause, symptom));
+}
+
+function canExplain(cause: Symptom, symptom: Symptom): boolean {
+  if (cause.database && symptom.database && cause.database !== symptom.database) return false;
+  switch (cause.kind) {
+    case 'sql-error':
+    case 'aborted':
+      return true;
+    case 'off-plan':
+      return symptom.kind !== 'off-plan' || symptom.code === 'step-skipped';
+    case 'invariant':
+      // Without a line, no step broke the invariant, so it says nothing about other values.
+      return symptom.kind === 'violates' || (symptom.kind === 'value' && cause.line !== null);
+    case 'violates':
+    case 'value':
+      return false;
+  }
+}
+
+/** Groups the findings of one file, from any number of branches and variants. */
+export function groupByCause<F extends LinkedFinding>(all: readonly F[]): Cause<F>[] {
+  const groups = new Map<string, [F, ...F[]]>();
+  for (const finding of all) {
+    const key = finding.causeKey ?? `${finding.line} ${finding.text}`;
+    const group = groups.get(key);
+    if (group) group.push(finding);
+    else groups.set(key, [finding]);
+  }
+  return [...groups.values()]
+    .map((findings) => {
+      const texts = new Set(findings.map(({ brief, text }) => brief ?? text));
+      return { finding: findings[0], consequences: [...texts].slice(1), findings };
+    })
+    .sort(postgresFirst);
+}
+
+/** A comparator. `refused` is a schema, a row or a step that the database did not accept. */
+export function postgresFirst(one: Cause<LinkedFinding>, other: Cause<LinkedFinding>): number {
+  const rank = ({ finding: { code } }: Cause<LinkedFinding>) => (code === 'postgres' || code === 'refused' ? 0 : 1);
+  return rank(one) - rank(other);
+}
+
+const maxConsequences = 12;
+
+/** A cause with its first consequences, as plain text. */
+export function causeText({ finding, consequences }: Cause<LinkedFinding>, wording: Wording): string {
+  if (consequences.length === 0) return finding.text;
+  const omitted = consequences.length - maxConsequences;
+  const shown = [...consequences.slice(0, maxConsequences), ...(omitted > 0 ? [wording.furtherItems(omitted)] : [])];
+  return [finding.text, wording.suite.consequences, ...shown.map((text) => text.replace(/^/gm, '  '))].join('\n');
+}

@@ -1,0 +1,17 @@
+import type { Run } from '../../../simulator/engine/run.js';
+import { wordings } from '../../wording/wordings.js';
+
+/** What the `problems` of `runScenario()` cannot say about an unexpected violation, one line for each note. */
+export function evidenceNotes(runs: readonly Run[], file: string): string {
+  const { evidence: sentences, atEnd } = wordings.en;
+  return runs
+    .flatMap(({ branch, invariants }) =>
+      invariants.flatMap(({ name, announced, evidence, furtherEvidence }) => {
+        if (announced) return [];
+        const notes = evidence.flatMap(({ code, shownArgs }) => (shownArgs ? [sentences[code](shownArgs)] : []));
+        if (furtherEvidence > 0) notes.push(atEnd.evidenceCut(evidence.length, furtherEvidence));
+        return notes.map((note) => `${[file, branch.name ?? [], name, note].flat().join(': ')}\n`);
+      }),
+    )
+    .join('');
+}

@@ -1,0 +1,97 @@
+import type { Run } from '../../../simulator/engine/run.js';
+import { mistakesOf } from '../../../simulator/grade/mistakes.js';
+import { matchesBuiltIn } from '../../../simulator/invariants/matches-built-in.js';
+import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
+import { runsOwnProgram } from '../../../simulator/trace/own-program.js';
+import { eventsOf, stepsOf } from '../../../simulator/trace/steps.js';
+import type { WorldState } from '../../../simulator/trace/world-state.js';
+import type { BranchDocument } from '../../json-trace/document.js';
+import type { Wording } from '../../wording/wordings.js';
+import { sqlText } from '../narration/sql.js';
+
+type Words = Pick<Wording, 'programReport'>;
+
+const maxLines = 40;
+
+export function ownProcesses(world: WorldState): string[] {
+  return [...world.processes.keys()].filter((process) => runsOwnProgram(process, world));
+}
+
+/** Says which rows were not compared with those of the built-in variant, and why. */
+export function comparisonNotes(invariants: Run['invariants'], { evidence }: Pick<Wording, 'evidence'>): string[] {
+  return invariants.flatMap(({ name, reason }) =>
+    name === matchesBuiltIn && reason ? evidence[reason.code](reason.args) : [],
+  );
+}
+
+/** Names the mistakes of the own programs in a run that did not pass. */
+export function mistakeTexts(run: Run, { programReport: texts }: Words): string[] {
+  return ownMistakes(run).map(({ kind, step }) => {
+    const { name, what, advice } = texts.mistakes[kind];
+    return `${texts.mistake(step, name)} ${what} ${advice}`;
+  });
+}
+
+function hasFailedProgram({ verdict, world }: Run): boolean {
+  return verdict !== 'as-announced' && ownProcesses(world).length > 0;
+}
+
+function ownMistakes(run: Run): ReturnType<typeof mistakesOf> {
+  if (!hasFailedProgram(run)) return [];
+  return mistakesOf(run).filter(({ process }) => runsOwnProgram(process, run.world));
+}
+
+/** The log of each own program in a run that did not pass: a heading, then lines indented by two spaces. */
+export function logLines(run: Run, { programReport: texts }: Words): string[] {
+  return [...logsOf(run)].flatMap(([process, lines]) => listed(texts.log(process), lines));
+}
+
+export function programSummaries(run: Run): NonNullable<BranchDocument['programs']> {
+  return ownProcesses(run.world).map((process) => ({
+    process,
+    mistakes: ownMistakes(run).flatMap((each) => (each.process === process ? [each.kind] : [])),
+    log: logsOf(run).get(process) ?? [],
+  }));
+}
+
+function logsOf({ trace, verdict }: Run): ReadonlyMap<string, readonly string[]> {
+  const logs = new Map<string, readonly string[]>();
+  if (verdict === 'as-announced') return logs;
+  for (const { process, lines } of eventsOf(trace, 'program-log'))
+    logs.set(process, [...(logs.get(process) ?? []), ...lines].slice(-maxLines));
+  for (const { process, log } of eventsOf(trace, 'program-failed')) logs.set(process, log);
+  return logs;
+}
+
+/** The mistakes, one step and the log, for a report that tells no story. Empty unless an own program did not pass. */
+export function programDetails(run: Run, wording: Words): string[] {
+  if (!hasFailedProgram(run)) return [];
+  return [...mistakeTexts(run, wording), ...tellingStepLines(run, wording), ...logLines(run, wording)];
+}
+
+/** The statements and answers in the step of the first mistake or violation, or else in the last step that has any. */
+function tellingStepLines(run: Run, { programReport: texts }: Words): string[] {
+  const lineOf = (event: TraceEvent): string | [] => {
+    if (event.kind === 'concluded' && runsOwnProgram(event.process, run.world))
+      return `→ ${event.outcome}${event.reason ? `: ${event.reason}` : ''}`;
+    if (event.kind !== 'operation' || !event.sql || !runsOwnProgram(event.actor, run.world)) return [];
+    const failure = event.error?.code ?? event.fault?.kind;
+    return sessionLabel(event) + sqlText(event.sql) + (failure ? `  ✗ ${failure}` : '');
+  };
+  const steps = stepsOf(run.trace)
+    .map(({ began, events }) => ({ step: began.step, lines: events.flatMap(lineOf) }))
+    .filter(({ lines }) => lines.length > 0);
+  const violated = run.invariants.find(({ verdict, announced }) => verdict === 'violated' && !announced);
+  const wanted = ownMistakes(run)[0]?.step ?? violated?.evidence[0]?.step;
+  const telling = steps.find(({ step }) => step === wanted) ?? steps.at(-1);
+  return telling ? listed(texts.statements(telling.step), telling.lines.slice(-maxLines)) : [];
+}
+
+/** Marks a statement that an own program sent while another of its connections was in a transaction. */
+export function sessionLabel({ actor, ofProgram }: OperationDone): string {
+  return ofProgram && ofProgram.session !== actor ? `[${ofProgram.session}] ` : '';
+}
+
+export function listed(heading: string, lines: readonly string[]): string[] {
+  return lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${line.replaceAll('\t', '    ')}`)];
+}

@@ -1,0 +1,129 @@
+import { limits } from '../../../common/base/limits.js';
+import type { FileLine } from '../../../common/model/file-line.js';
+import { toOneLine } from '../../../common/model/text.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import type { StepBegan } from '../../../simulator/trace/event.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
+import { type Problem, problemsOf } from '../../stored/problems/problems.js';
+import { invariantFindings, type RunFinding } from '../../stored/problems/run-findings.js';
+import type { Wording } from '../../wording/wordings.js';
+import { includedStatement, placePrefix } from '../errors/included-place.js';
+
+/** A finding of one run, with the facts that link it to a cause. */
+export interface Symptom extends Omit<RunFinding, 'code'> {
+  readonly code: RunFinding['code'] | 'postgres';
+  /**
+   * - `sql-error`: PostgreSQL rejected a statement;
+   * - `aborted`: it did so because the transaction had already failed;
+   * - `off-plan`: another error, or a step or fault that did not happen;
+   * - `invariant`: an unexpected verdict;
+   * - `violates`: the expectation that repeats those verdicts;
+   * - `value`: any other failed expectation.
+   */
+  readonly kind: 'sql-error' | 'aborted' | 'off-plan' | 'invariant' | 'violates' | 'value';
+  /** The same in every branch and variant. */
+  readonly key: string;
+  /** Infinity at the end of the run. */
+  readonly step: number;
+  /** Set for SQL errors. */
+  readonly session?: string;
+  readonly included?: FileLine | undefined;
+  /** Set if the symptom concerns one database, and no data can flow between the databases. */
+  readonly database?: string | undefined;
+}
+
+const inFailedTransaction = '25P02';
+/** An undefined table, column, function, object or schema is one mistake, however many statements meet it. */
+const undefinedName = ['42P01', '42703', '42883', '42704', '3F000'];
+
+/** Everything that went wrong in a run, in step order. Within a step, possible causes come first. */
+export function symptomsOf(run: Run, file: string, wording: Wording): Symptom[] {
+  const steps = new Map(eventsOf(run.trace, 'step-began').map((began) => [began.step, began]));
+  const databaseOf = databaseFinder(run, steps);
+  const problems = problemsOf(run, wording, limits.report).map((problem): Symptom => {
+    const { code, line, text, event } = problem;
+    const subject = event?.kind === 'expectation' ? event.subject : null;
+    const kind = subject === null || subject === 'error' ? 'off-plan' : subject === 'violates' ? subject : 'value';
+    const step = stepOf(problem, steps);
+    const key = `${code} ${line} ${subject ?? text}`;
+    return { code, line, text, kind, key, step, database: kind === 'value' ? databaseOf(step, subject) : undefined };
+  });
+  const invariants = run.invariants.flatMap((invariant) =>
+    invariantFindings({ trace: run.trace, invariants: [invariant] }, wording, limits.report).map(
+      (finding): Symptom => ({
+        ...finding,
+        kind: 'invariant',
+        key: `${invariant.name} ${invariant.verdict} ${finding.line}`,
+        // Evidence has step 0 if its step is unknown.
+        step: invariant.evidence[0]?.step || Infinity,
+      }),
+    ),
+  );
+  return [
+    ...sqlErrors(run, file, steps, wording).map((error) => ({ ...error, database: databaseOf(error.step, null) })),
+    ...problems.filter(({ kind }) => kind === 'off-plan'),
+    ...invariants,
+    ...problems.filter(({ kind }) => kind !== 'off-plan'),
+  ].sort((one, other) => (one.step === other.step ? 0 : one.step - other.step));
+}
+
+type Steps = ReadonlyMap<number, StepBegan>;
+
+function stepOf({ event, line, unmetInStep }: Problem, steps: Steps): number {
+  if (event?.kind === 'fault-unfired' || event?.kind === 'run-stopped') return event.step;
+  if (event?.kind === 'step-skipped') return [...steps.values()].find((each) => each.line === line)?.step ?? Infinity;
+  return unmetInStep?.step ?? Infinity;
+}
+
+function sqlErrors(run: Run, file: string, steps: Steps, { failure }: Wording): Symptom[] {
+  const { trace, notes } = run;
+  const codesByStep = errorCodesByStep(trace);
+  return notes.map(({ step, line, message }, index) => {
+    const codes = codesByStep.get(step);
+    // A step with `each` may have two notes: the error, and then the aborted transaction.
+    const code = (notes[index + 1]?.step === step ? codes?.[0] : codes?.at(-1)) ?? '';
+    const began = steps.get(step);
+    const included = includedStatement(run, step, file);
+    return {
+      code: 'postgres',
+      included,
+      line,
+      text: `${failure.stepLabel(step)}: ${placePrefix(included)}${toOneLine(failure.postgresSays(message))}`,
+      kind: code === inFailedTransaction && began?.action !== 'run' ? 'aborted' : 'sql-error',
+      key:
+        began?.action === 'run' || undefinedName.includes(code)
+          ? message
+          : `${included ? placePrefix(included) : line} ${code}`,
+      step,
+      session: `${began?.actor} ${began?.subject.session}`,
+    };
+  });
+}
+
+/** An error counts for the step that sent the operation, even if it arrives later. */
+function errorCodesByStep(trace: Run['trace']): Map<number, string[]> {
+  const byStep = new Map<number, string[]>();
+  const byOperation = new Map<number, string[]>();
+  let codes: string[] = [];
+  for (const event of trace) {
+    if (event.kind === 'step-began') {
+      codes = [];
+      byStep.set(event.step, codes);
+    } else if (event.kind === 'operation') {
+      if (!byOperation.has(event.id)) byOperation.set(event.id, codes);
+      if (event.error && event.fault === null) byOperation.get(event.id)?.push(event.error.code);
+    }
+  }
+  return byStep;
+}
+
+/** Finds the database of an expected table, or else of a step. Topics and replicas carry data between databases. */
+function databaseFinder({ trace }: Run, steps: Steps): (step: number, subject: string | null) => string | undefined {
+  const [world] = eventsOf(trace, 'world-began');
+  if (!world || world.topics.length > 0 || world.databases.some(({ replica }) => replica)) return () => undefined;
+  return (step, subject) => {
+    const began = steps.get(step);
+    const actor = began?.subject.session ? undefined : world.processes.find(({ name }) => name === began?.actor);
+    return world.databases.find(({ name }) => subject?.startsWith(`${name}.`))?.name ?? actor?.database ?? undefined;
+  };
+}

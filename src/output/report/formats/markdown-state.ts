@@ -1,0 +1,95 @@
+import { visible } from '../../../common/text/visible.js';
+import type { Picture, PictureChange } from '../../picture/picture.js';
+import type { Scene, SceneRow } from '../../picture/scene.js';
+import type { ScenePartition } from '../../picture/scene-partition.js';
+import { plain, table } from './markdown-text.js';
+import type { FormatWords } from './words.js';
+
+const MAX_ROWS = 20;
+
+/** What a step did: `changes`, in the moments after `since`. */
+export interface StepChanges {
+  readonly since: number;
+  readonly changes: readonly PictureChange[];
+}
+
+type Value = string | number | null;
+
+interface Line {
+  readonly values: readonly Value[];
+  readonly before?: readonly Value[] | null;
+  readonly at: number;
+  readonly isDeleted?: boolean;
+}
+
+/** The tables, topics and effects that a step changed; all of them without `step`. */
+export function stateBlocks({ cast }: Picture, scene: Scene, words: FormatWords, step?: StepChanges): string[] {
+  const since = step?.since ?? scene.at;
+  const shows = (test: (change: PictureChange) => boolean) => !step || step.changes.some(test);
+  const grid = (columns: readonly string[], lines: readonly Line[]) => gridOf(columns, lines, since, words);
+  const databases = cast.filter((member) => member.kind === 'database');
+  const blocks: string[] = [];
+  for (const topic of new Set(scene.partitions.map((log) => log.topic))) {
+    const logs = scene.partitions.filter((log) => log.topic === topic);
+    const changed = (...kinds: PictureChange['kind'][]) =>
+      shows((change) => kinds.includes(change.kind) && 'topic' in change && change.topic === topic);
+    const offsets = logs.flatMap(offsetLines);
+    const grids = [
+      ...(changed('record', 'log-start', 'log-end') ? grid(words.recordColumns, logs.flatMap(recordLines)) : []),
+      ...(changed('committed') && (step || offsets.length > 0) ? grid(words.offsetColumns, offsets) : []),
+    ];
+    if (grids.length > 0) blocks.push(`**${words.topic} ${plain(topic)}**`, ...grids);
+  }
+  for (const { database, name, rows, deleted } of scene.tables) {
+    if (!shows((change) => change.kind === 'row' && change.database === database && change.table === name)) continue;
+    const { columns = [] } =
+      databases.find((each) => each.name === database)?.tables.find((each) => each.name === name) ?? {};
+    const title = databases.length > 1 ? `${database}.${name}` : name;
+    blocks.push(`**${words.table} ${plain(title)}**`, ...grid(columns, [...rows, ...deletedLines(deleted, since)]));
+  }
+  if (scene.effects.length > 0 && shows(({ kind }) => kind === 'effect')) {
+    const lines = scene.effects.map(({ effect, event, actor, at }) => ({ values: [effect, event ?? '', actor], at }));
+    blocks.push(`**${words.effects}**`, ...grid(words.effectColumns, lines));
+  }
+  return blocks;
+}
+
+function recordLines({ partition, records }: ScenePartition): Line[] {
+  return records.map(({ offset, key, event, at }) => ({ values: [partition, offset, key, event ?? ''], at }));
+}
+
+function offsetLines({ partition, committed }: ScenePartition): Line[] {
+  return [...committed].map(([group, { offset, before, at }]) => ({
+    values: [group, partition, offset],
+    before: before === null ? null : [group, partition, before],
+    at,
+  }));
+}
+
+function deletedLines(rows: readonly SceneRow[], since: number): Line[] {
+  return rows.filter(({ at }) => at > since).map(({ values, at }) => ({ values, at, isDeleted: true }));
+}
+
+/** A long table shows only its changed rows. */
+function gridOf(columns: readonly string[], lines: readonly Line[], since: number, words: FormatWords): string[] {
+  if (lines.length === 0) return [words.noRows];
+  const changed = lines.filter(({ at }) => at > since);
+  const hasChanges = changed.length > 0;
+  const shown = (lines.length > MAX_ROWS && hasChanges ? changed : lines).slice(0, MAX_ROWS);
+  const rows = shown.map(({ values, before, at, isDeleted }) => {
+    if (at <= since) return [...(hasChanges ? [''] : []), ...values.map(cell)];
+    const cells = values.map((value, index) =>
+      before && before[index] !== value ? `${cell(before[index] ?? null)} → ${cell(value)}` : cell(value),
+    );
+    return [`**${isDeleted ? words.deleted : before ? words.updated : words.added}**`, ...cells];
+  });
+  const hidden = lines.length - shown.length;
+  return [
+    table([...(hasChanges ? [words.change] : []), ...columns.map(plain)], rows),
+    ...(hidden > 0 ? [words.moreRows(hidden)] : []),
+  ];
+}
+
+function cell(value: Value): string {
+  return value === null ? '*NULL*' : plain(visible(String(value)));
+}

@@ -1,0 +1,23 @@
+import { toOneLine } from '../../../common/model/text.js';
+import { visible, visibleLines } from '../../../common/text/visible.js';
+
+/** Makes a text one line without markup, whether it starts a paragraph or fills a cell. */
+export function plain(text: string): string {
+  return visible(toOneLine(text))
+    .replace(/[\\`*[\]|#~$]|(?<![\p{L}\d])_|_(?![\p{L}\d])|^[-+=]|(?<=^\d+)[.)](?= |$)|:(?=\/\/)|(?<=www)\./gu, '\\$&')
+    .replaceAll('&', '&amp;')
+    .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;');
+}
+
+/** The fence is longer than any run of backticks in the code. */
+export function codeBlock(language: string, code: string): string {
+  const longest = (code.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length), 2);
+  const fence = '`'.repeat(longest + 1);
+  return `${fence}${language}\n${code.trim().split('\t').map(visibleLines).join('\t')}\n${fence}`;
+}
+
+/** The cells are Markdown already. */
+export function table(heading: readonly string[], rows: readonly (readonly string[])[]): string {
+  return [heading, heading.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+}

@@ -1,0 +1,105 @@
+import { isSqlOperation } from '../../../common/model/names.js';
+import type { Language, LocalText } from '../../../common/model/text.js';
+import type { Message, Moment, Picture, PictureEnd, PictureQuestion } from '../../picture/picture.js';
+import { advance, sceneAt } from '../../picture/scene.js';
+import { stateBlocks } from './markdown-state.js';
+import { codeBlock, plain, table } from './markdown-text.js';
+import { repeatsHeading } from './repeats.js';
+import { formatWords } from './words.js';
+
+/** The report as GitHub Flavored Markdown, for the text of a lesson. */
+export function renderMarkdown(pictures: readonly Picture[], lang: Language): string {
+  const ends = pictures.map(({ end }) => end);
+  const next = new Map(ends.flatMap((end) => end.next.map(({ command, text }) => [command, text] as const)));
+  const blocks = [
+    `# ${plain(pictures[0]?.title[lang] ?? '')}`,
+    ...pictures.flatMap((picture) => branchBlocks(picture, lang)),
+    ...new Set(ends.flatMap(({ teaches }) => quote(teaches, lang))),
+    ...(next.size > 0 ? [`## ${formatWords[lang].next}`] : []),
+    ...[...next].flatMap(([command, text]) => [plain(text[lang]), codeBlock('sh', command)]),
+  ];
+  return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
+}
+
+function branchBlocks(picture: Picture, lang: Language): string[] {
+  const { branchTitle, variantSummary, initial, steps, moments, end } = picture;
+  const words = formatWords[lang];
+  const level = branchTitle ? '###' : '##';
+  const scene = sceneAt(picture, 0);
+  const start = stateBlocks(picture, scene, words, { since: 0, changes: initial });
+  const played = steps.flatMap(({ index, heading }) => {
+    const own = moments.filter(({ step }) => step === index);
+    const since = scene.at;
+    for (const moment of own) advance(scene, moment);
+    return [
+      `${level} ${words.step} ${index}. ${plain(heading[lang])}`,
+      ...own
+        .flatMap((moment) => momentBlocks(moment, lang))
+        .filter((block) => !repeatsHeading(block, plain(heading[lang]))),
+      ...stateBlocks(picture, scene, words, { since, changes: own.flatMap(({ changes }) => changes) }),
+    ];
+  });
+  return [
+    branchTitle ? `## ${plain(branchTitle[lang])}` : '',
+    plain(variantSummary?.[lang] ?? ''),
+    ...(start.length > 0 ? [`${level} ${words.start}`, ...start] : []),
+    ...played,
+    `${level} ${words.end}`,
+    ...stateBlocks(picture, scene, words),
+    ...verdictBlocks(end, lang),
+  ];
+}
+
+function momentBlocks({ actor, question, text, message, notes = [], say }: Moment, lang: Language): string[] {
+  return [
+    ...(question ? questionBlocks(question, lang) : []),
+    plain(text[lang]),
+    ...(message ? messageBlocks(actor ?? '', message, lang) : []),
+    ...notes.map((note) => plain(note[lang])),
+    ...quote(say, lang),
+  ];
+}
+
+function messageBlocks(actor: string, message: Message, lang: Language): string[] {
+  const { operation, late, client, request, differs, clientKnows, serverHas } = message;
+  const words = formatWords[lang];
+  const views = [plain(clientKnows[lang]), '≠', plain(serverHas[lang])];
+  return [
+    isSqlOperation(operation) && !late && client !== 'not-sent' ? codeBlock('sql', request) : '',
+    differs ? table([plain(words.knows(actor)), '', words.serverHas], [views]) : '',
+  ];
+}
+
+function questionBlocks({ text, quiz }: PictureQuestion, lang: Language): string[] {
+  const words = formatWords[lang];
+  const question = `**${words.question}.** ${plain(text[lang])}`;
+  if (!quiz) return [question];
+  return [
+    question,
+    quiz.answers.map((answer, index) => `${index + 1}. ${plain(answer[lang])}`).join('\n'),
+    `<details>\n<summary>${words.answer}</summary>`,
+    `**${quiz.right + 1}.** ${plain(quiz.answers[quiz.right]?.[lang] ?? '')}`,
+    plain(quiz.because?.[lang] ?? ''),
+    '</details>',
+  ];
+}
+
+function verdictBlocks({ invariants, problems, summary }: PictureEnd, lang: Language): string[] {
+  const items = invariants.flatMap(({ verdict, text, evidence }) => [
+    `- ${verdict === 'holds' ? '✓' : verdict === 'violated' ? '✗' : '○'} ${plain(text[lang])}`,
+    ...evidence.map((line) => `  - ${plain(line[lang])}`),
+  ]);
+  return [items.join('\n'), ...problems.map((problem) => `✗ ${plain(problem[lang])}`), plain(summary[lang])];
+}
+
+function quote(text: LocalText | null | undefined, lang: Language): string[] {
+  return text
+    ? [
+        text[lang]
+          .trim()
+          .split(/\n\s*\n/)
+          .map((paragraph) => `> ${plain(paragraph)}`)
+          .join('\n>\n'),
+      ]
+    : [];
+}

@@ -1,0 +1,107 @@
+import { limits } from '../../common/base/limits.js';
+import { type PartitionPlace, type PlaceForm, partitionText, recordText } from '../../common/model/place-text.js';
+import type { Language } from '../../common/model/text.js';
+import { excerpt } from '../../common/text/excerpt.js';
+import { hanging, packItems, paragraph } from '../../common/text/layout.js';
+import { type ColourLevel, type Paint, paintFor } from '../../common/text/paint.js';
+import { type GridRow, grid } from '../../common/text/table.js';
+import { visible } from '../../common/text/visible.js';
+import type { StoryWording } from '../wording/en/story.js';
+import { type Wording, wordings } from '../wording/wordings.js';
+
+/** Which tables the report shows after each step. */
+export type TableChoice = 'all' | 'changed' | 'none';
+
+export interface TextOptions {
+  readonly columns: number;
+  readonly color: ColourLevel;
+  readonly tables: TableChoice;
+  /** Shows the SQL that programs send. */
+  readonly sql?: boolean | undefined;
+  /** Shows the value of each record that is sent. */
+  readonly payloads?: boolean | undefined;
+  /** The 1-based branch to show in full. Defaults to the first, or to all with `tables: 'all'`. */
+  readonly branch?: number | 'all' | undefined;
+  /** The steps come from `--replay`, so a command without its token would play other steps. */
+  readonly isReplay?: boolean;
+  /** Offers `explain` where a term first appears, as a lesson does. */
+  readonly offersTerms?: boolean;
+  /** Turns the arguments of a suggestion into a shell command. */
+  readonly toCommand?: (args: string) => string;
+}
+
+/** Everything below a heading begins in this column. */
+export const indent = 3;
+
+const beforeClause = / (?=(?:SELECT|INSERT|FROM|WHERE|VALUES|SET|ON CONFLICT|ORDER BY|FOR|RETURNING) )/i;
+
+/** Formats text with the width, colours and language of one report. */
+export class Formatter {
+  readonly wording: Wording;
+  /** Short for `wording.story`. */
+  readonly words: StoryWording;
+  readonly paint: Paint;
+  readonly columns: number;
+
+  constructor(
+    readonly language: Language,
+    readonly options: TextOptions,
+  ) {
+    this.wording = wordings[language];
+    this.words = this.wording.story;
+    this.paint = paintFor(options.color);
+    this.columns = Math.max(limits.minimumColumns, options.columns);
+  }
+
+  /** Wraps a paragraph without truncating it. */
+  prose(text: string, depth = indent): string[] {
+    return paragraph(text.trim().replaceAll('\n', ' '), depth, this.columns);
+  }
+
+  /** Wraps a text with a hanging indent, and truncates it if it is very long. */
+  item(text: string, depth = indent): string[] {
+    return hanging(this.truncate(text), depth, this.columns);
+  }
+
+  /** Wraps a statement, preferably between clauses. */
+  sql(text: string, depth = indent): string[] {
+    return packItems(this.truncate(text).split(beforeClause), '', depth, this.columns).map(this.paint.code);
+  }
+
+  /** Renders a data table. Omits the remaining columns once the cells reach `limits.tableChars`. */
+  table(rows: readonly GridRow[]): string[] {
+    const all = rows[0]?.cells.length ?? 0;
+    let count = 0;
+    for (let chars = 0; count < all && chars < limits.tableChars; count++) {
+      for (const { cells } of rows) chars += (cells[count]?.length ?? 0) + 1;
+    }
+    if (count === all) return grid(rows, indent, this.columns);
+    const cut = rows.map((row) => ({ ...row, cells: row.cells.slice(0, count) }));
+    return [
+      ...grid(cut, indent, this.columns),
+      ...this.item(this.words.furtherColumns(all - count), indent + 2).map(this.paint.quiet),
+    ];
+  }
+
+  partition(place: PartitionPlace, form: PlaceForm = 'inside'): string {
+    return partitionText(place, this.language, form);
+  }
+
+  /** A record by its event, or by its place if it has no event id. */
+  record(record: PartitionPlace & { readonly offset: number; readonly event?: string | null }): string {
+    return record.event ?? recordText(record, this.language);
+  }
+
+  truncate(text: string): string {
+    return excerpt(text, limits.report.passageChars, this.wording);
+  }
+
+  value(value: string | null): string {
+    return value === null ? 'NULL' : visible(excerpt(value, limits.report.valueChars, this.wording));
+  }
+}
+
+/** Joins lines and puts an empty line before them. Returns '' for no lines. */
+export function block(lines: readonly string[]): string {
+  return lines.length === 0 ? '' : `\n${lines.join('\n')}\n`;
+}

@@ -1,0 +1,108 @@
+import { limits } from '../../../common/base/limits.js';
+import type { Language } from '../../../common/model/text.js';
+import { differenceLine, hanging, paragraph } from '../../../common/text/layout.js';
+import { type Paint, paintFor } from '../../../common/text/paint.js';
+import { visible } from '../../../common/text/visible.js';
+import { wordings } from '../../wording/wordings.js';
+import type { TextOptions } from '../formatter.js';
+import { colourOf, signs } from '../reporters/default.js';
+import { type SuiteReporter, type SuiteSummary, worstStatus } from '../reporters/reporter.js';
+import { gradeWords } from './grade-words.js';
+import type { LessonResult } from './lesson-result.js';
+
+interface Layout {
+  readonly lang: Language;
+  readonly paint: Paint;
+  readonly columns: number;
+}
+
+/**
+ * Prints a line for each lesson as soon as it ends. The details follow at the end, once for each cause. `trials` names
+ * the cases that are not lessons.
+ */
+export function gradeReporter(
+  lang: Language,
+  { columns, color }: Pick<TextOptions, 'columns' | 'color'>,
+  trials: readonly string[],
+): SuiteReporter {
+  const layout = { lang, paint: paintFor(color), columns: Math.max(limits.minimumColumns, columns) };
+  return {
+    begin: () => '',
+    caseEnded: (result) => `${lessonLines(result, layout).join('\n')}\n`,
+    end: (summary) => {
+      const parts = [causeLines(summary, layout), remarkLines(summary, layout), totalLines(summary, trials, layout)];
+      return `${parts.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])).join('\n')}\n`;
+    },
+  };
+}
+
+function lessonLines({ name, title, status, findings }: LessonResult, layout: Layout): string[] {
+  const { lang, paint, columns } = layout;
+  const word = status === 'invalid' ? gradeWords[lang].notPlayed : wordings[lang].suite.status[status];
+  const note = status === 'passed' || status === 'failed' ? title : word;
+  const line = `${signs[status === 'invalid' ? 'inconclusive' : status]} ${visible([name, note === name ? [] : (note ?? [])].flat().join(' · '))}`;
+  return [
+    ...hanging(line, 0, columns).map(colourOf(status, paint)),
+    ...findings.flatMap(({ code, text }) => (code === 'note' ? textLines(text, 4, layout).map(paint.warning) : [])),
+  ];
+}
+
+function causeLines({ results }: SuiteSummary, layout: Layout): string[] {
+  const { toChange, noVerdict, shownIn } = gradeWords[layout.lang];
+  const causes = new Map<string, LessonResult[]>();
+  for (const result of results.filter(({ status }) => status !== 'passed')) {
+    const { causeKey, text = '' } = result.findings[0] ?? {};
+    causes.set(causeKey ?? text, [...(causes.get(causeKey ?? text) ?? []), result]);
+  }
+  if (causes.size === 0) return [];
+  const told = new Set<string>();
+  const lines = [...causes.values()].flatMap(([first, ...others]) => {
+    const [reason, ...rest] = first?.findings ?? [];
+    const advice = rest.filter(({ code, text }) => code === 'mistake' && !told.has(text) && told.add(text));
+    return [
+      ...advice.flatMap(({ text }) => ['', ...textLines(text, 2, layout)]),
+      '',
+      ...textLines(shownIn(visible(first?.name ?? ''), others.length), 2, layout).map(layout.paint.quiet),
+      ...textLines(reason?.brief ?? reason?.text ?? '', 4, layout),
+    ];
+  });
+  return [layout.paint.heading(results.some(({ status }) => status === 'failed') ? toChange : noVerdict), ...lines];
+}
+
+/** The mistakes that no lesson failed on. Beside a failure they would only distract. */
+function remarkLines({ results }: SuiteSummary, layout: Layout): string[] {
+  if (results.some(({ status }) => status === 'failed')) return [];
+  const findings = results.flatMap((result) => result.findings).filter(({ code }) => code === 'mistake');
+  const texts = findings
+    .filter(({ text }, index) => findings.findIndex((each) => each.text === text) === index)
+    .map(({ text, brief }) => (brief ? `${text}\n${brief}` : text));
+  if (texts.length === 0) return [];
+  const heading = layout.paint.heading(gradeWords[layout.lang].remarks);
+  return [heading, ...texts.flatMap((text) => ['', ...textLines(text, 2, layout)])];
+}
+
+function totalLines(summary: SuiteSummary, trials: readonly string[], { lang, paint, columns }: Layout): string[] {
+  const { results, notRun, endedBy } = summary;
+  const { totals, notTested } = gradeWords[lang];
+  const count = (isTrial: boolean) => {
+    const ofKind = ({ file }: { file: string }) => trials.includes(file) === isTrial;
+    const passed = results.filter((each) => ofKind(each) && each.status === 'passed').length;
+    return { passed, all: [...results, ...notRun].filter(ofKind).length };
+  };
+  const schedules = results.reduce((sum, result: LessonResult) => sum + (result.schedules ?? 0), 0);
+  return [
+    ...paragraph(totals(count(false), count(true), schedules), 0, columns).map(colourOf(worstStatus(results), paint)),
+    ...(endedBy ? paragraph(wordings[lang].suite.notRun[endedBy](notRun.length), 0, columns).map(paint.warning) : []),
+    ...(endedBy === 'no-start' || endedBy === 'not-written' ? [] : paragraph(notTested, 0, columns).map(paint.quiet)),
+  ];
+}
+
+function textLines(text: string, indent: number, { paint, columns }: Layout): string[] {
+  return text.split('\n').flatMap((line) => {
+    // Never wrap a command, so that the user can copy it.
+    if (line.startsWith('$ ')) return [paint.code(' '.repeat(indent) + line)];
+    // A long line of the log breaks between its words.
+    if (line.startsWith('  ') && indent + line.length > columns) return hanging(line.trim(), indent + 2, columns);
+    return (/^[-+ ] /.test(line) ? differenceLine : paragraph)(line, indent, columns);
+  });
+}

@@ -1,0 +1,148 @@
+import { present } from '../../../common/base/assert.js';
+import { limits } from '../../../common/base/limits.js';
+import { faultTexts } from '../../../common/model/fault.js';
+import { INVARIANTS } from '../../../common/model/names.js';
+import type { Language } from '../../../common/model/text.js';
+import { excerpt } from '../../../common/text/excerpt.js';
+import { visible } from '../../../common/text/visible.js';
+import type { CheckedInvariant } from '../../../simulator/engine/run.js';
+import type { Failure, LessonGrade } from '../../../simulator/grade/grade.js';
+import type { MistakeKind } from '../../../simulator/grade/mistakes.js';
+import type { Variation } from '../../../simulator/grade/variations.js';
+import { matchesBuiltIn, rowDifference } from '../../../simulator/invariants/matches-built-in.js';
+import { invariantTexts } from '../../../simulator/invariants/registry.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
+import { runFindings } from '../../stored/problems/run-findings.js';
+import { programFailureText } from '../../wording/program-failure.js';
+import { wordings } from '../../wording/wordings.js';
+import { comparisonNotes, listed } from '../findings/own-program.js';
+import type { CaseResult, Finding } from '../reporters/result.js';
+import { gradeWords } from './grade-words.js';
+import { mistakeText } from './mistake-text.js';
+
+/** A graded lesson as a case for the reporters of `test`. */
+export interface LessonResult extends CaseResult {
+  readonly title?: string;
+  readonly schedules?: number;
+  /** Whether the program failed before it handled a record, as it would in every lesson. */
+  readonly cannotStart?: boolean;
+}
+
+/** Few, because one mistake can fail every lesson. `run` shows more. */
+const violationLogLines = 5;
+
+const codes = {
+  violation: 'invariant',
+  program: 'program',
+  'no-start': 'no-start',
+  stopped: 'stopped',
+  'not-judged': 'invariant',
+} as const;
+
+/** `commandOf` gives the shell command that shows a schedule. */
+export function toLessonResult(
+  lesson: Pick<LessonResult, 'name' | 'file' | 'title'>,
+  { failure, mistakes, seenIn, schedules, notCompared }: LessonGrade,
+  commandOf: (variation: Variation) => string,
+  lang: Language,
+): LessonResult {
+  const common = { ...lesson, schedules, snapshot: null };
+  const finding = (code: Finding['code'], text: string): Finding => ({ code, line: null, frame: [], text });
+  const notes = comparisonNotes(notCompared ? [notCompared] : [], wordings[lang]);
+  const others = [
+    ...adviceOf(mistakes, failure, lang).map((text, index) => {
+      const variation = seenIn?.[index];
+      return { ...finding('mistake', text), ...(variation && { brief: visible(`$ ${commandOf(variation)}`) }) };
+    }),
+    ...notes.map((text) => finding('note', visible(text))),
+  ];
+  if (!failure) return { ...common, status: 'passed', findings: others };
+  const brief = [
+    ...reasonLines(failure, lang),
+    ...addedFaultLines(failure, lang),
+    ...outputLines(failure, lang),
+    ...partingLines(failure, lang),
+    `$ ${commandOf(failure.variation)}`,
+  ]
+    .map(visible)
+    .join('\n');
+  const names = mistakes.map((kind) => mistakeText({ kind }, lang).name);
+  const reason = { ...finding(codes[failure.kind], [...names, brief].join('. ')), brief };
+  return {
+    ...common,
+    status: failure.kind === 'stopped' || failure.kind === 'not-judged' ? 'inconclusive' : 'failed',
+    findings: [{ ...reason, causeKey: mistakes[0] ?? symptomOf(failure) }, ...others],
+    cannotStart: failure.kind === 'no-start',
+  };
+}
+
+/** A violation or an exit without a known mistake gets advice too. The other failures have it in their reason. */
+function adviceOf(mistakes: readonly MistakeKind[], failure: Failure | null, lang: Language): string[] {
+  const invariant = failure && mainViolation(failure);
+  if (mistakes.length === 0 && invariant) {
+    const builtIn = INVARIANTS.find((name) => name === invariant.name);
+    return [gradeWords[lang].keep(visible(invariant.name), builtIn && invariantTexts(builtIn).explanation[lang])];
+  }
+  if (mistakes.length === 0 && failure && symptomOf(failure) === 'exited') return [gradeWords[lang].keepRunning];
+  return mistakes.map((kind) => {
+    const { name, what, advice } = mistakeText({ kind }, lang);
+    return `${name}. ${what}\n${advice}`;
+  });
+}
+
+/** A wrong row or a false answer points at the program more directly than the loss that follows from it. */
+function mainViolation({ violated }: Failure): CheckedInvariant | undefined {
+  const named = (wanted: string) => violated.find(({ name }) => name === wanted);
+  const match = named(matchesBuiltIn);
+  const isDirect = match?.evidence[0]?.code !== 'row-without-event';
+  return (isDirect ? match : undefined) ?? named('honest-outcome') ?? violated[0];
+}
+
+function symptomOf(failure: Failure): string {
+  const [failed] = eventsOf(failure.run.trace, 'program-failed');
+  return failed?.problem.kind ?? mainViolation(failure)?.name ?? failure.kind;
+}
+
+function reasonLines(failure: Failure, lang: Language): string[] {
+  const [wording, words] = [wordings[lang], gradeWords[lang]];
+  const { run, kind } = failure;
+  const [failed] = eventsOf(run.trace, 'program-failed');
+  if (failed) return [programFailureText(failed, wording)];
+  if (kind === 'not-judged') return [words.notJudged];
+  const invariant = mainViolation(failure);
+  if (!invariant) {
+    const stop = runFindings([run], wording, limits.report).find(({ code }) => code === 'stopped');
+    return [present(stop, 'stop').text];
+  }
+  const { code, args, shownArgs } = present(invariant.evidence[0], 'evidence');
+  const short = (text = '') => excerpt(text, limits.report.passageChars, wording);
+  if (code !== 'row-differs') return [words.violated(invariant.name, short(wording.evidence[code](args, shownArgs)))];
+  return [words.rowDiffers(args.event ?? '', args.table ?? ''), ...rowDifference(shownArgs ?? {}).map(short)];
+}
+
+function addedFaultLines({ variation: { added, earlier }, run }: Failure, lang: Language): string[] {
+  const step = added && run.branch.steps[added.step - 1];
+  if (!added || step?.action !== 'run') return [];
+  return [...(earlier ? [earlier] : []), added].map(({ fault, operation }) => {
+    const sentence = faultTexts[fault.kind].sentence(step.actor, operation)[lang];
+    return gradeWords[lang].addedFault(added.step, fault.kind === 'error' ? `${sentence} (${fault.code})` : sentence);
+  });
+}
+
+/** The program's last complaint, if the evidence does not quote it, and its log. */
+function outputLines(failure: Failure, lang: Language): string[] {
+  const { trace } = failure.run;
+  const words = gradeWords[lang];
+  const [failed] = eventsOf(trace, 'program-failed');
+  if (failed) return listed(words.lastLines, failed.log);
+  const last = eventsOf(trace, 'concluded').at(-1);
+  const reason = last?.outcome === 'unknown' ? last.reason : null;
+  const complaint = reason && !reasonLines(failure, lang).join().includes(reason) ? [words.lastUnknown(reason)] : [];
+  const log = eventsOf(trace, 'program-log').flatMap(({ lines }) => lines);
+  return [...complaint, ...listed(words.lastLines, log.slice(-violationLogLines))];
+}
+
+function partingLines({ parting }: Failure, lang: Language): string[] {
+  const { parted, nothing } = gradeWords[lang];
+  return parting ? [parted(parting.step), `- ${parting.first ?? nothing}`, `+ ${parting.second ?? nothing}`] : [];
+}

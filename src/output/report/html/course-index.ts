@@ -1,0 +1,125 @@
+import { LANGUAGES, type Language, type LocalText } from '../../../common/model/text.js';
+import { type Chapter, type Course, lessonsOf } from '../../../simulator/course/course.js';
+import { maxNameLength } from '../../../simulator/course/results-file.js';
+import { inBoth, lessonAddress, lessonAttributes, lessonLink } from './course-markup.js';
+import { backToPath, pathParts } from './course-path.js';
+import { escapeHtml, htmlDocument, type PageCode } from './markup.js';
+
+const labels = {
+  start: { en: 'Start the first lesson', ru: 'Начать с первого урока' },
+  lab: {
+    en: 'Every lesson is a laboratory: PostgreSQL runs in your browser tab, with nothing to install.',
+    ru: 'В каждом уроке можно экспериментировать: PostgreSQL работает прямо во вкладке, ничего устанавливать не нужно.',
+  },
+  chapters: { en: 'Chapters', ru: 'Главы' },
+  homework: { en: 'Homework', ru: 'Домашнее задание' },
+  results: { en: 'Your results', ru: 'Ваши результаты' },
+  nothingYet: {
+    en: 'This browser remembers the lessons that you read to the end, and your first answer to each question. You can then save them here as a file for your teacher.',
+    ru: 'Браузер запоминает уроки, которые вы дочитали до конца, и ваш первый ответ на каждый вопрос. Потом их можно будет сохранить здесь в файл для преподавателя.',
+  },
+  noStorage: {
+    en: 'This browser does not let the site store anything, so your progress and answers are not remembered. To hand in results, allow site data or use another browser.',
+    ru: 'Браузер не разрешает сайту хранить данные, поэтому прогресс и ответы не запоминаются. Чтобы сдать результаты, разрешите хранение данных или откройте курс в другом браузере.',
+  },
+  name: { en: 'Your name, as your teacher knows it', ru: 'Фамилия и имя, как в списке группы' },
+  save: { en: 'Save my results', ru: 'Сохранить результаты' },
+  forget: { en: 'Forget my progress', ru: 'Стереть прогресс' },
+  language: { en: 'English', ru: 'Русский' },
+} satisfies Record<string, LocalText>;
+
+/** Each opens a panel of the laboratory. */
+const invitations = {
+  break: { en: 'Cause a failure yourself', ru: 'Устроить свой сбой' },
+  write: { en: 'Edit a scenario', ru: 'Изменить сценарий' },
+  search: { en: 'Search for a bug', ru: 'Найти баг' },
+} satisfies Record<string, LocalText>;
+
+/**
+ * The course's table of contents. It holds both languages; `src/page/course` shows one of them, and fills in the
+ * reader's progress. It shows neither what a lesson teaches nor its id, because they may answer its questions.
+ */
+export function renderCourseIndex(course: Course, lang: Language, code: PageCode, install = ''): string {
+  const { id, title, about, chapters, homework } = course;
+  const path = pathParts(course);
+  const buttons = LANGUAGES.map(
+    (each) => `<button type="button" lang="${each}" aria-pressed="${each === lang}">${labels.language[each]}</button>`,
+  );
+  const links = chapters.map(
+    (chapter) =>
+      `<li><a href="#${chapter.id}">${inBoth(chapter.title)} <small data-chapter="${chapter.id}"></small></a></li>`,
+  );
+  const first = lessonsOf(course)[0]?.id ?? '';
+  // A fault or a search shows little in a lesson that has only written steps.
+  const withProgram = lessonsOf(course).find(({ variants }) => variants.length > 0)?.id;
+  // The page's own ids have an underscore, which the id of a chapter cannot have.
+  const body = `<header><b>inbox-sim</b>${buttons.join('')}</header>
+<main data-course="${id}"${path ? ' class="with-path"' : ''}>
+<div class="intro">
+<h1>${inBoth(title)}</h1>
+${about ? `<p>${inBoth(about)}</p>` : ''}
+<p class="no-storage" role="note" hidden>${inBoth(labels.noStorage)}</p>
+<a class="start" data-lesson href="${lessonAddress(first)}">${inBoth(labels.start)}</a>
+<a class="totals" href="#your_results"></a>
+${path ? '' : invitation(withProgram ?? first)}
+</div>
+<nav aria-labelledby="all_chapters">
+${path?.navigation ?? `<h2 id="all_chapters">${inBoth(labels.chapters)}</h2>`}
+<ol>${links.join('\n')}</ol>
+${homework.length > 0 ? `<a href="#homework">${inBoth(labels.homework)}</a>` : ''}
+<a href="#your_results">${inBoth(labels.results)}</a>
+</nav>
+<div>${path ? `${path.sections}\n${invitation(withProgram ?? first)}\n` : ''}${chapters.map((chapter, index) => chapterSection(chapter, index + 1)).join('\n')}
+${homework.length > 0 ? homeworkSection(course) : ''}
+${install}${resultsSection}</div>
+</main>`;
+  return htmlDocument({ lang, title: title[lang], body, ...code });
+}
+
+function invitation(lesson: string): string {
+  const links = Object.entries(invitations).map(
+    ([panel, text]) => `<a data-lesson href="${lessonAddress(lesson)}#panel=${panel}">${inBoth(text)}</a>`,
+  );
+  return `<div class="invitation"><p>${inBoth(labels.lab)}</p>${links.join('\n')}</div>`;
+}
+
+function chapterSection(chapter: Chapter, number: number): string {
+  const cards = chapter.lessons.map(
+    (lesson, index) => `<li ${lessonAttributes(lesson)}>
+<h3>${lessonLink(lesson)}</h3>
+<p class="state"></p>
+<small>${number}.${index + 1}</small>
+</li>`,
+  );
+  return `<section id="${chapter.id}">
+<h2>${number}. ${inBoth(chapter.title)}</h2>
+${chapter.audience ? `<p class="audience">${inBoth(chapter.audience)}</p>\n` : ''}<ol>${cards.join('\n')}</ol>
+</section>`;
+}
+
+function homeworkSection(course: Course): string {
+  const tasks = course.homework.map(
+    ({ title, text, commands }, index) => `<li>
+<h3>${inBoth(title)}</h3>
+<p>${inBoth(text)}</p>
+${commands.length > 0 ? `<pre>${commands.map((command) => `<code>${escapeHtml(command)}</code>`).join('\n')}</pre>` : ''}
+${backToPath(course, index)}</li>`,
+  );
+  return `<section id="homework" class="homework">
+<h2>${inBoth(labels.homework)}</h2>
+<ol>${tasks.join('\n')}</ol>
+</section>`;
+}
+
+const resultsSection = `<section id="your_results" class="results">
+<h2>${inBoth(labels.results)}</h2>
+<p class="totals"></p>
+<p class="nothing-yet">${inBoth(labels.nothingYet)}</p>
+<p class="no-storage" hidden>${inBoth(labels.noStorage)}</p>
+<form hidden novalidate>
+<label>${inBoth(labels.name)}<input name="name" autocomplete="name" maxlength="${maxNameLength}"></label>
+<button>${inBoth(labels.save)}</button>
+<button type="button" class="forget">${inBoth(labels.forget)}</button>
+</form>
+<p role="status"></p>
+</section>`;

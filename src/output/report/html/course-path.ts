@@ -1,0 +1,62 @@
+// The path in the contents of a site.
+
+import type { Language } from '../../../common/model/text.js';
+import { type Course, lessonsOf, type PathStop } from '../../../simulator/course/course.js';
+import { minutesOf } from '../../../simulator/course/path.js';
+import { pathWordings } from '../../wording/path-wordings.js';
+import { inBoth, lessonAttributes, lessonLink } from './course-markup.js';
+
+const labels = {
+  back: { en: 'The path continues:', ru: 'Дальше по маршруту:' },
+  save: { en: 'Save your results for a teacher', ru: 'Сохранить результаты для преподавателя' },
+};
+
+function say(text: (words: (typeof pathWordings)[Language], lang: Language) => string): string {
+  return inBoth({ en: text(pathWordings.en, 'en'), ru: text(pathWordings.ru, 'ru') });
+}
+
+/** What stands before the chapters, in the sidebar and in the page. Null for a course without a path. */
+export function pathParts(course: Course): { navigation: string; sections: string } | null {
+  const { path, chapters } = course;
+  if (!path) return null;
+  const [title, deeper] = [say((words) => words.title), say((words) => words.deeper)];
+  const deeperHeading = `<section id="deeper" class="deeper">
+<h2>${deeper}</h2>
+<p class="audience">${say((words) => words.deeperSize(chapters.length, lessonsOf({ chapters }).length))}</p>
+</section>`;
+  return {
+    navigation:
+      chapters.length > 0
+        ? `<a href="#path">${title}</a>\n<h2 id="all_chapters">${deeper}</h2>`
+        : `<a id="all_chapters" href="#path">${title}</a>`,
+    sections: `<section id="path" class="path">
+<h2>${title} <small>${say((words) => words.size(path.length, minutesOf(path)))}</small></h2>
+<ol>${path.map((stop, index) => stopCard(course, stop, index + 1)).join('\n')}</ol>
+<p id="path_end"><b>${say((words) => words.end)}</b> <a href="#your_results">${inBoth(labels.save)}</a></p>
+</section>
+${chapters.length > 0 ? deeperHeading : ''}`,
+  };
+}
+
+function stopCard(course: Course, { lesson, minutes, challenges, homework }: PathStop, number: number): string {
+  const goals = challenges.map(
+    (each) => `<p data-challenge="${each.id}">${say((words) => words.beforeChallenge)} ${lessonLink(each)} <b></b></p>`,
+  );
+  const tasks = homework
+    .flatMap((index) => course.homework[index] ?? [])
+    .map(({ title }) => `<p><a href="#homework">${say((words, lang) => words.homework(title[lang]))}</a></p>`);
+  return `<li ${lessonAttributes(lesson)} data-minutes="${minutes}">
+<span class="number">${number}</span>
+<h3>${lessonLink(lesson)}</h3>
+<small>${say((words) => words.minutes(minutes))}</small>
+<p class="state"></p>
+${[...goals, ...tasks].join('\n')}
+</li>`;
+}
+
+/** Under a task of the path, the link to the lesson after it. */
+export function backToPath({ path = [] }: Course, task: number): string {
+  const stop = path.findIndex(({ homework }) => homework.includes(task));
+  const next = stop < 0 ? undefined : path[stop + 1];
+  return next ? `<p class="back-to-path">${inBoth(labels.back)} ${lessonLink(next.lesson)}</p>\n` : '';
+}

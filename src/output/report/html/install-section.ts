@@ -1,0 +1,35 @@
+import { LANGUAGES, type LocalText } from '../../../common/model/text.js';
+import { escapeHtml } from './markup.js';
+
+/** The packed inbox-sim, beside the pages of a site. */
+export const packageAddress = 'inbox-sim.tgz';
+
+const labels = {
+  title: { en: 'Install inbox-sim', ru: 'Как установить inbox-sim' },
+  needs: {
+    en: 'The lessons here need no installation, but commands that begin with inbox-sim do. You need Node.js 20.19 or newer.',
+    ru: 'Для уроков на сайте ничего ставить не нужно, а для команд inbox-sim нужно. Понадобится Node.js 20.19 или новее.',
+  },
+  download: { en: `Download ${packageAddress}`, ru: `Скачайте ${packageAddress}` },
+  run: { en: 'and run this in the folder with the file:', ru: 'и выполните в папке с этим файлом:' },
+  noRights: {
+    en: 'If npm lacks the rights, leave out -g, work in that folder, and put npx before each inbox-sim.',
+    ru: 'Если npm не хватает прав, уберите -g, работайте в этой же папке и пишите npx перед inbox-sim.',
+  },
+} satisfies Record<string, LocalText>;
+
+/** A section of the contents, in both languages. It looks like a task of the homework. */
+export function installSection(): string {
+  const label = (name: keyof typeof labels) =>
+    LANGUAGES.map((lang) => `<span lang="${lang}">${escapeHtml(labels[name][lang])}</span>`).join('');
+  return `<section id="install_tool" class="homework">
+<h2>${label('title')}</h2>
+<ol><li>
+<p>${label('needs')}</p>
+<p><a href="${packageAddress}" download>${label('download')}</a> ${label('run')}</p>
+<pre><code>npm install -g ./${packageAddress}</code>
+<code>inbox-sim --version</code></pre>
+<p>${label('noRights')}</p>
+</li></ol>
+</section>`;
+}

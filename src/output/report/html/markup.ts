@@ -1,0 +1,82 @@
+import { platform } from '#platform';
+import type { Language } from '../../../common/model/text.js';
+import { visible } from '../../../common/text/visible.js';
+
+/** Makes a text safe as the content of an element or of a quoted attribute. */
+export function escapeHtml(text: string): string {
+  return visible(text).replace(/[&<>"'[]/g, (character) => `&#${character.charCodeAt(0)};`);
+}
+
+/** A script or a style sheet: either its text, or the relative address of its file. */
+export type Asset = { readonly text: string } | { readonly address: string };
+
+/** How a document gets its code: the rules of its Content-Security-Policy, and the end of its head and of its body. */
+export interface PageCode {
+  readonly rules: readonly string[];
+  readonly head: string;
+  readonly tail: string;
+}
+
+/** Allows only this script and this style sheet. */
+export function plainCode({ style, script }: { readonly style: Asset; readonly script: Asset }): PageCode {
+  return {
+    rules: [`script-src ${policySource(script)}`, `style-src ${policySource(style)}`],
+    head: 'text' in style ? `<style>${style.text}</style>` : `<link rel="stylesheet" href="${style.address}">`,
+    tail: 'text' in script ? `<script>${script.text}</script>` : `<script src="${script.address}"></script>`,
+  };
+}
+
+/** The loader chooses between the laboratory in `folder` and the player. It is inline, which saves a round trip. */
+export function labCode(
+  loader: string,
+  folder: string,
+  player: Record<'style' | 'script', { address: string }>,
+): PageCode {
+  return {
+    // The workers start from data: and blob: addresses, and so inherit this policy.
+    rules: [
+      `script-src 'self' blob: 'wasm-unsafe-eval' ${policySource({ text: loader })}`,
+      "worker-src 'self' data: blob:",
+      "style-src 'self'",
+      "connect-src 'self'",
+    ],
+    head: `<meta name="color-scheme" content="light dark">
+<script data-lab="${folder}" data-style="${player.style.address}" data-script="${player.script.address}">${loader}</script>`,
+    tail: '',
+  };
+}
+
+interface HtmlParts extends PageCode {
+  readonly lang: Language;
+  readonly title: string;
+  /** Markup, already escaped. */
+  readonly body: string;
+}
+
+export function htmlDocument({ lang, title, rules, head, body, tail }: HtmlParts): string {
+  const policy = ["default-src 'none'", ...rules, 'img-src data:', "base-uri 'none'", "form-action 'none'"];
+  // The empty icon keeps the browser from asking for /favicon.ico.
+  return `<!doctype html>
+<html lang="${lang}">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policy.join('; ')}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="generator" content="inbox-sim">
+<title>${escapeHtml(title)} · inbox-sim</title>
+<link rel="icon" href="data:,">
+${head}
+</head>
+<body>
+${body}
+${tail}
+</body>
+</html>
+`;
+}
+
+function policySource(asset: Asset): string {
+  if ('address' in asset) return "'self'";
+  const bytes = platform.sha256(asset.text).replace(/../g, (hex) => String.fromCharCode(Number.parseInt(hex, 16)));
+  return `'sha256-${btoa(bytes)}'`;
+}

@@ -1,0 +1,39 @@
+import { platform } from '#platform';
+import { escapedJson } from '../../../common/text/escaped-json.js';
+import { packJson } from '../../json-trace/packed-json.js';
+import type { PageData } from '../../json-trace/page-data.js';
+import { picturesOf } from '../../json-trace/pictures.js';
+import { htmlDocument, type PageCode, plainCode } from './markup.js';
+
+/** Reads a file that the build has bundled from `src/page`, by its path in `dist`. */
+export function readBundle(name: string): string {
+  const { files } = platform;
+  return new TextDecoder().decode(files.read(files.packagePath(`dist/${name}`)));
+}
+
+/** The script and the style sheet of a bundle in `dist/page`, inside the document. */
+export function inlineCode(bundle: string): PageCode {
+  return plainCode({
+    style: { text: readBundle(`page/${bundle}.css`) },
+    script: { text: readBundle(`page/${bundle}.js`) },
+  });
+}
+
+/** One file that holds the runs and the player. */
+export function renderHtml(data: PageData): string {
+  return renderPage(data, inlineCode('player'));
+}
+
+export function renderPage(data: PageData, code: PageCode): string {
+  const { lang, traces } = data;
+  const body = `<div id="app"></div>
+<noscript>This page needs JavaScript. <span lang="ru">Для этой страницы нужен JavaScript.</span></noscript>
+${dataElement(data)}`;
+  return htmlDocument({ lang, title: traces.flatMap(picturesOf)[0]?.title[lang] ?? '', body, ...code });
+}
+
+export function dataElement(data: unknown): string {
+  // `<` could end the element. `##[` is a command in a CI log, and the escape that stdout gives it is not JSON.
+  const json = escapedJson(packJson(data)).replaceAll('<', '\\u003c').replaceAll('##[', '##\\u005b');
+  return `<script type="application/json" id="data">${json}</script>`;
+}

@@ -1,0 +1,128 @@
+// The files of a site. `inbox-sim site` writes them and `inbox-sim open` serves them.
+
+import { platform } from '#platform';
+import type { Language } from '../../../common/model/text.js';
+import { type Course, entriesOf } from '../../../simulator/course/course.js';
+import type { PageCourse, PageData } from '../../json-trace/page-data.js';
+import { sentence } from '../picture/local-text.js';
+import { nextInChapters, nextOnPath } from '../story/course-suggestions.js';
+import { renderCourseIndex } from './course-index.js';
+import { lessonAddress } from './course-markup.js';
+import { installSection, packageAddress } from './install-section.js';
+import { labCode, plainCode } from './markup.js';
+import { type OfflineFiles, serviceWorkerAddress } from './offline.js';
+import { readBundle, renderPage } from './page.js';
+
+export type Content = string | Uint8Array;
+
+/** Maps the relative path of each file to a function that makes its content. */
+export type Site = ReadonlyMap<string, () => Content | Promise<Content>>;
+
+export interface LabAssets {
+  /** Ends with a hash of the files and a slash. */
+  readonly folder: string;
+  /** By their paths in the folder, in the order in which a browser stores them. */
+  readonly files: Site;
+}
+
+/** The part of a laboratory's page that depends on the scenario. */
+export type LabScenario = Pick<PageData, 'traces'> & Omit<NonNullable<PageData['lab']>, 'assets'>;
+
+export interface CourseOptions {
+  readonly lang: Language;
+  readonly assets: LabAssets;
+  /** Whether a browser downloads all lessons for offline use. Otherwise it keeps those that the reader opens. */
+  readonly storesAllLessons: boolean;
+  /** Makes the package that the contents offer to install. A browser does not store it for offline use. */
+  readonly pack?: () => Promise<Uint8Array>;
+}
+
+export const indexAddress = 'index.html';
+
+/** The index and a page for each lesson and challenge. A lesson is played only when its page is asked for. */
+export function courseSite(
+  contents: Course,
+  { lang, assets, storesAllLessons, pack }: CourseOptions,
+  play: (lesson: string) => Promise<LabScenario>,
+): Site {
+  const [lab, index] = [laboratory(assets), sharedCode('course')];
+  const lessons = entriesOf(contents).map(({ id, title, challenge }) => ({
+    id,
+    title,
+    address: lessonAddress(id),
+    ...(challenge && { challenge }),
+  }));
+  const site = new Map([...lab.files, ...index.files]);
+  for (const { id, questions } of entriesOf(contents)) {
+    const course = (): PageCourse => ({
+      ...{ id: contents.id, index: indexAddress, lessons, lesson: id },
+      questions: questions.map(({ key, signature }) => ({ key, signature })),
+      next: whatFollows(contents, id),
+      ...(nextOnPath(contents, id, lang).length > 0 && { isOnPath: true }),
+    });
+    site.set(lessonAddress(id), async () => lab.render(await play(id), { lang, course: course() }));
+  }
+  if (pack) site.set(packageAddress, pack);
+  site.set(indexAddress, () => renderCourseIndex(contents, lang, plainCode(index.code), pack && installSection()));
+  const pages = [indexAddress, ...lessons.map(({ address }) => address)];
+  return site.set(serviceWorkerAddress, () =>
+    serviceWorker({
+      release: assets.folder,
+      assets: [index.code.style.address, index.code.script.address, ...lab.addresses],
+      pages,
+      pagesAhead: storesAllLessons ? pages : [indexAddress],
+    }),
+  );
+}
+
+function whatFollows(course: Course, id: string): PageCourse['next'] {
+  const all = (language: Language) => [...nextOnPath(course, id, language), ...nextInChapters(course, id, language)];
+  return all('en').map(({ command }, index) => ({
+    text: sentence(({ language }) => all(language)[index]?.why ?? ''),
+    command: `inbox-sim ${command}`,
+    ...(command.startsWith('run ') && { lesson: command.slice('run '.length) }),
+  }));
+}
+
+/** The laboratory for one scenario. */
+export function scenarioSite(scenario: LabScenario, lang: Language, assets: LabAssets): Site {
+  const { files, addresses, render } = laboratory(assets);
+  const offline = { release: assets.folder, assets: addresses, pages: [indexAddress], pagesAhead: [] };
+  return files
+    .set(indexAddress, () => render(scenario, { lang }))
+    .set(serviceWorkerAddress, () => serviceWorker(offline));
+}
+
+/** The plain player, for traces without their scenario. */
+export function playerSite(data: PageData): Site {
+  const { files, code } = sharedCode('player');
+  const page = renderPage(data, plainCode(code));
+  return files.set(indexAddress, () => page);
+}
+
+function laboratory({ folder, files }: LabAssets) {
+  const player = sharedCode('player');
+  const code = labCode(readBundle('lab/loader.js'), folder, player.code);
+  const inFolder = new Map([...files].map(([name, makeContent]) => [folder + name, makeContent]));
+  return {
+    files: new Map([...player.files, ...inFolder]),
+    addresses: [...inFolder.keys()],
+    render: ({ traces, ...lab }: LabScenario, rest: Pick<PageData, 'lang' | 'course'>) =>
+      renderPage({ traces, ...rest, lab: { ...lab, assets: folder } }, code),
+  };
+}
+
+function serviceWorker(files: OfflineFiles): string {
+  return `const OFFLINE_FILES = ${JSON.stringify(files)};\n${readBundle('lab/service-worker.js')}`;
+}
+
+function sharedCode(bundle: string) {
+  const files = new Map<string, () => Content | Promise<Content>>();
+  const add = (name: string) => {
+    const text = readBundle(`page/${name}`);
+    files.set(`assets/${name}`, () => text);
+    // With the hash, a browser never runs cached code of an earlier release on a new page.
+    return { address: `assets/${name}?${platform.sha256(text).slice(0, 8)}` };
+  };
+  return { files, code: { style: add(`${bundle}.css`), script: add(`${bundle}.js`) } };
+}

@@ -1,0 +1,37 @@
+import { escapedJson } from '../../common/text/escaped-json.js';
+import { overallVerdict } from '../../simulator/engine/run.js';
+import type { BranchDocument, TraceDocument } from '../json-trace/document.js';
+import { branchDocument } from '../stored/trace-document.js';
+import { wordings } from '../wording/wordings.js';
+import { ownProcesses, programSummaries } from './findings/own-program.js';
+import { pictureOf } from './picture/picture.js';
+import type { Report } from './report.js';
+
+/** The JSON trace, indented so that its diffs are readable. */
+export function renderJson(report: Report): string {
+  return `${escapedJson(traceDocument(report), 2)}\n`;
+}
+
+/** The stored form of each branch, plus its picture and the findings about own programs. */
+export function traceDocument(report: Report): TraceDocument {
+  const { scenario, runs, options } = report;
+  const [first, ...others] = runs.map((run) => ({
+    ...branchDocument(run, options.lang, wordings[options.lang].programFailure),
+    ...(ownProcesses(run.world).length > 0 && { programs: programSummaries(run) }),
+    verdict: run.verdict,
+    ...(run.sessions && { picture: pictureOf(report, run, run.sessions) }),
+  }));
+  return {
+    format: 'inbox-sim/trace',
+    version: 1,
+    scenario: { id: scenario.id, hash: scenario.hash },
+    options: {
+      variant: options.variant ?? runs[0]?.variant ?? null,
+      lang: options.lang,
+      server: options.server ?? null,
+    },
+    ...(first as BranchDocument),
+    verdict: overallVerdict(runs),
+    branches: others,
+  };
+}

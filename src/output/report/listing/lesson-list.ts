@@ -1,0 +1,131 @@
+// The output of `list`. Only `isLong` shows what a lesson teaches, because that answers its questions.
+
+import { type Language, toOneLine } from '../../../common/model/text.js';
+import { hanging, paragraph } from '../../../common/text/layout.js';
+import { paintFor } from '../../../common/text/paint.js';
+import { visible } from '../../../common/text/visible.js';
+import { type CatalogueEntry, type Chapter, type Course, lessonsOf } from '../../../simulator/course/course.js';
+import { courseWordings } from '../../wording/course-wordings.js';
+import { pathWordings } from '../../wording/path-wordings.js';
+import { firstThatFits, type Hint, hintLines, type ListOptions, lessonLines, shorten, toText } from './list-layout.js';
+import { deeperLines, pathOverviews, renderPath } from './path-list.js';
+
+/** The lessons in course order, as JSON. */
+export function renderCatalogueJson(chapters: readonly Pick<Chapter, 'id' | 'lessons'>[], language: Language): string {
+  const list = chapters.flatMap((chapter) =>
+    chapter.lessons.map(({ id, title, teaches, variants }) => ({
+      id,
+      title: title[language],
+      teaches: teaches[language],
+      theme: chapter.id,
+      variants,
+    })),
+  );
+  return `${JSON.stringify(list, null, 2)}\n`;
+}
+
+/** Every lesson, and then the homework. */
+export function renderCatalogue(course: Course, options: ListOptions): string {
+  const parts = [
+    ...(course.path ? [renderPath(course, options)] : []),
+    ...(course.path && course.chapters.length > 0 ? [toText(deeperLines(course, options))] : []),
+    ...course.chapters.map((chapter) => renderChapter(course, chapter, options)),
+  ];
+  return [...parts, ...(course.homework.length > 0 ? [renderHomework(course, options)] : [])].join('\n');
+}
+
+export function renderChapter(course: Course, chapter: Chapter, options: ListOptions): string {
+  const { language, columns, color } = options;
+  const heading = `${course.chapters.indexOf(chapter) + 1}. ${toOneLine(chapter.title[language])}`;
+  return toText([
+    ...paragraph(heading, 0, columns).map(paintFor(color).heading),
+    ...(chapter.audience
+      ? paragraph(toOneLine(chapter.audience[language]), 3, columns).map(paintFor(color).quiet)
+      : []),
+    ...chapter.lessons.flatMap((lesson) => lessonLines(lesson, options)),
+  ]);
+}
+
+/** The chapters with the sentences on who needs them, and without their lessons. */
+export function renderDeeper(course: Course, options: ListOptions): string {
+  const { language, columns, color } = options;
+  const { heading, quiet } = paintFor(color);
+  return toText([
+    ...deeperLines(course, options),
+    '',
+    ...course.chapters.flatMap(({ title, audience }, index) => [
+      ...paragraph(`${index + 1}. ${toOneLine(title[language])}`, 0, columns).map(heading),
+      ...(audience ? paragraph(toOneLine(audience[language]), 3, columns).map(quiet) : []),
+    ]),
+    '',
+    ...hintLines([[courseWordings[language].list.chapter, 'list 1']], options),
+  ]);
+}
+
+export function renderHomework({ homework }: Course, { language, columns, color, launcher }: ListOptions): string {
+  const { heading, code } = paintFor(color);
+  return toText([
+    heading(courseWordings[language].list.homework),
+    ...homework.flatMap(({ title, text, commands }, index) => [
+      '',
+      ...hanging(`${index + 1}) ${toOneLine(title[language])}`, 2, columns).map(heading),
+      ...paragraph(toOneLine(text[language]), 5, columns),
+      // A wrapped command could not be copied.
+      ...commands.map((each) => code(`       ${visible(each).replace(/^inbox-sim(?= )/, () => launcher)}`)),
+    ]),
+  ]);
+}
+
+/**
+ * The course in at most `rows` lines, if its chapters fit at all. Lists the lessons of all chapters if there is room,
+ * or else those of the chapter with the next lesson. Until a path is finished, it takes their place.
+ */
+export function renderOverview(course: Course, options: ListOptions, rows: number): string {
+  const ofPath = pathOverviews(course, options);
+  if (ofPath) return firstThatFits(ofPath, rows);
+  const next = lessonsOf(course).find(({ id }) => !options.done.includes(id));
+  const current = course.chapters.filter(({ lessons }) => lessons.some((lesson) => lesson === next));
+  const layouts = [course.chapters, current, []].map((open) => overviewLines(course, open, next, options));
+  return firstThatFits(layouts, rows);
+}
+
+function overviewLines(
+  course: Course,
+  open: readonly Chapter[],
+  next: CatalogueEntry | undefined,
+  options: ListOptions,
+): string[] {
+  const { language, columns, color, done } = options;
+  const [paint, texts] = [paintFor(color), courseWordings[language].list];
+  const countDone = (lessons: readonly CatalogueEntry[]) => lessons.filter(({ id }) => done.includes(id)).length;
+  const withNote = (text: string, note: string, colour = (line: string) => line) =>
+    `${colour(shorten(text, columns - note.length - 3))}${paint.quiet(` · ${note}`)}`;
+  const all = lessonsOf(course);
+  const chapters = course.chapters.flatMap((chapter, index) => {
+    const { title, lessons } = chapter;
+    const heading = `${String(index + 1).padStart(2)}. ${toOneLine(title[language])}`;
+    if (!open.includes(chapter)) return [withNote(heading, `${countDone(lessons)}/${lessons.length}`)];
+    return [
+      withNote(heading, `${countDone(lessons)}/${lessons.length}`, paint.heading),
+      ...lessons.map((lesson) => {
+        const sign = done.includes(lesson.id) ? '✓' : lesson === next ? '▶' : ' ';
+        return shorten(`    ${sign} ${lesson.id} · ${toOneLine(lesson.title[language])}`, columns);
+      }),
+    ];
+  });
+  const closed = course.chapters.findIndex((chapter) => !open.includes(chapter));
+  const tasks = course.homework.map(({ title }) => toOneLine(title[language])).join('; ');
+  const hints: Hint[] = [
+    ...(next ? [[texts.next, `run ${next.id}`] as const] : []),
+    ...(closed < 0 ? [] : [[texts.chapter, `list ${closed + 1}`] as const, [texts.all, 'list --all'] as const]),
+    ...(tasks === '' ? [] : [[texts.tasks, 'list homework'] as const]),
+  ];
+  return [
+    withNote(toOneLine(course.title[language]), texts.done(countDone(all), all.length), paint.heading),
+    ...(course.path ? [paint.good(shorten(`✓ ${pathWordings[language].finished}`, columns))] : []),
+    '',
+    ...chapters,
+    '',
+    ...hintLines(hints, options),
+  ];
+}

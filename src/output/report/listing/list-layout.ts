@@ -1,0 +1,58 @@
+// What the parts of `list` share.
+
+import { type Language, toOneLine } from '../../../common/model/text.js';
+import { graphemesOf, hanging, padEnd, paragraph, widthOf } from '../../../common/text/layout.js';
+import { type ColourLevel, paintFor } from '../../../common/text/paint.js';
+import { visible } from '../../../common/text/visible.js';
+import type { CatalogueEntry } from '../../../simulator/course/course.js';
+
+export interface ListOptions {
+  readonly language: Language;
+  readonly columns: number;
+  readonly color: ColourLevel;
+  /** The ids of the lessons to mark as read. */
+  readonly done: readonly string[];
+  /** The ids of the challenges to mark as won. */
+  readonly wins?: readonly string[] | undefined;
+  readonly isLong?: boolean | undefined;
+  /** Turns arguments into a command for this course. */
+  toCommand(args: string): string;
+  /** Starts a command of the homework as the user starts inbox-sim. */
+  readonly launcher: string;
+}
+
+/** A label, and the arguments of the command that it names. */
+export type Hint = readonly [label: string, args: string];
+
+export function lessonLines({ id, title, teaches }: CatalogueEntry, options: ListOptions, note = ''): string[] {
+  const { language, columns, done, isLong } = options;
+  const [first = '', ...rest] = hanging(`${id} · ${toOneLine(title[language])}${note}`, 3, columns);
+  const lines = [done.includes(id) ? ` ✓${first.slice(2)}` : first, ...rest];
+  return isLong ? ['', ...lines, ...paragraph(toOneLine(teaches[language]), 5, columns)] : lines;
+}
+
+export function hintLines(hints: readonly Hint[], { color, toCommand }: ListOptions): string[] {
+  const width = Math.max(0, ...hints.map(([label]) => label.length));
+  return hints.map(([label, args]) => `${padEnd(label, width)} ${paintFor(color).code(toCommand(args))}`);
+}
+
+/** The first layout that fits, if need be without its empty lines; otherwise the last. */
+export function firstThatFits(layouts: readonly (readonly string[])[], rows: number): string {
+  const all = layouts.flatMap((lines) => [lines, lines.filter((line) => line !== '')]);
+  return toText(all.find((lines) => lines.length <= rows) ?? all.at(-1) ?? []);
+}
+
+export function shorten(text: string, columns: number): string {
+  const whole = visible(text);
+  if (widthOf(whole) <= columns) return whole;
+  let start = '';
+  for (const grapheme of graphemesOf(whole)) {
+    if (widthOf(start + grapheme) >= columns) break;
+    start += grapheme;
+  }
+  return `${start.trimEnd()}…`;
+}
+
+export function toText(lines: readonly string[]): string {
+  return `${lines.join('\n')}\n`;
+}

@@ -1,0 +1,112 @@
+// The path in the output of `list`.
+
+import { toOneLine } from '../../../common/model/text.js';
+import { hanging, padEnd, paragraph, widthOf } from '../../../common/text/layout.js';
+import { paintFor } from '../../../common/text/paint.js';
+import { type CatalogueEntry, type Course, lessonsOf, type PathStop } from '../../../simulator/course/course.js';
+import { minutesOf, placeOnPath } from '../../../simulator/course/path.js';
+import { courseWordings } from '../../wording/course-wordings.js';
+import { pathWordings } from '../../wording/path-wordings.js';
+import { type Hint, hintLines, type ListOptions, lessonLines, shorten, toText } from './list-layout.js';
+
+/** On a wider screen, the minutes would stand far from their titles. */
+const widestOverview = 100;
+
+/** Every lesson and challenge of the path, with its id. */
+export function renderPath(course: Course, options: ListOptions): string {
+  const { language, columns, color, wins = [] } = options;
+  const [paint, texts] = [paintFor(color), pathWordings[language]];
+  const stops = (course.path ?? []).flatMap((stop) => [
+    ...lessonLines(stop.lesson, options, ` · ${texts.minutes(stop.minutes)}`),
+    ...stop.challenges.flatMap(({ id, title }) =>
+      hanging(`${wins.includes(id) ? '★' : '☆'} ${id} · ${toOneLine(title[language])}`, 5, columns),
+    ),
+    ...tasksAt(course, stop, options).flatMap((task) => hanging(task, 5, columns).map(paint.quiet)),
+  ]);
+  return toText([
+    ...paragraph(headingOf(course, options), 0, columns).map(paint.heading),
+    ...stops,
+    ...paragraph(texts.end, 0, columns).map(paint.good),
+  ]);
+}
+
+export function deeperLines({ chapters }: Course, { language, columns, color }: ListOptions): string[] {
+  const { deeper, deeperSize } = pathWordings[language];
+  const text = `${deeper}: ${deeperSize(chapters.length, lessonsOf({ chapters }).length)}`;
+  return paragraph(text, 0, columns).map(paintFor(color).heading);
+}
+
+/** Layouts of the overview, from the longest to the shortest. Null if the chapters should take the path's place. */
+export function pathOverviews(course: Course, options: ListOptions): string[][] | null {
+  const { path, chapters, homework } = course;
+  if (!path) return null;
+  const { next } = placeOnPath(path, { done: options.done, wins: options.wins ?? [] });
+  if (!next && chapters.length > 0) return null;
+  const { language, columns, color } = options;
+  const [paint, texts, { list }] = [paintFor(color), pathWordings[language], courseWordings[language]];
+  const hints: Hint[] = [
+    ...(next ? [[list.next, `run ${next.id}`] as const] : []),
+    ...(chapters.length > 0 ? [[`${texts.deeper}:`, 'list deeper'] as const] : []),
+    [list.all, 'list --all'],
+    ...(homework.length > 0 ? [[list.tasks, 'list homework'] as const] : []),
+  ];
+  const stops = path.map((stop) => [
+    stopLine(path, stop, next, options),
+    ...tasksAt(course, stop, options).map((task) => paint.quiet(shorten(`       ${task}`, columns))),
+  ]);
+  const layout = (shown: readonly string[], deeper: readonly string[]) => [
+    paint.heading(shorten(toOneLine(course.title[language]), columns)),
+    paint.heading(shorten(headingOf(course, options), columns)),
+    ...shown,
+    paint.good(shorten(next ? texts.end : texts.finished, columns)),
+    ...(chapters.length > 0 ? ['', ...deeperLines(course, options), ...deeper] : []),
+    '',
+    ...hintLines(hints, options),
+  ];
+  const titles = chapters.map(({ title }, index) =>
+    shorten(`${String(index + 1).padStart(5)}. ${toOneLine(title[language])}`, columns),
+  );
+  const at = path.findIndex(({ lesson, challenges }) => [lesson, ...challenges].some((each) => each === next));
+  const windows = path.map((_, hidden) => around(stops, at, path.length - hidden));
+  return [layout(stops.flat(), titles), ...windows.map((shown) => layout(shown, []))];
+}
+
+/** The lines of `count` stops around one of them, with a sign for those that are left out. */
+function around(stops: readonly (readonly string[])[], at: number, count: number): string[] {
+  const start = Math.max(0, Math.min(at - Math.floor((count - 1) / 2), stops.length - count));
+  const gap = (isThere: boolean) => (isThere ? ['    …'] : []);
+  return [...gap(start > 0), ...stops.slice(start, start + count).flat(), ...gap(start + count < stops.length)];
+}
+
+function headingOf({ path = [] }: Course, { language, done, wins = [] }: ListOptions): string {
+  const texts = pathWordings[language];
+  const { hasBegun, minutesLeft } = placeOnPath(path, { done, wins });
+  const left = hasBegun && minutesLeft > 0 ? ` · ${texts.left(minutesLeft)}` : '';
+  return `${texts.title}: ${texts.size(path.length, minutesOf(path))}${left}`;
+}
+
+function tasksAt({ homework }: Course, stop: PathStop, { language }: ListOptions): string[] {
+  return stop.homework
+    .flatMap((index) => homework[index] ?? [])
+    .map(({ title }) => pathWordings[language].homework(toOneLine(title[language])));
+}
+
+function stopLine(
+  path: readonly PathStop[],
+  stop: PathStop,
+  next: CatalogueEntry | undefined,
+  options: ListOptions,
+): string {
+  const { lesson, challenges } = stop;
+  const { language, columns, color, done, wins = [] } = options;
+  const [paint, texts] = [paintFor(color), pathWordings[language]];
+  const sign = done.includes(lesson.id) ? '✓' : lesson === next ? '▶' : ' ';
+  const stars = challenges.map((each) => (wins.includes(each.id) ? '★' : each === next ? '▶' : '☆')).join('');
+  const goal = stars === '' ? '' : `${stars} ${/^★+$/.test(stars) ? texts.won : texts.challenge}`;
+  const mostStars = Math.max(...path.map((each) => each.challenges.length));
+  const number = path.indexOf(stop) + 1;
+  const note = `${texts.minutes(stop.minutes).padStart(7)}  ${padEnd(goal, mostStars + 1 + texts.challenge.length)}`;
+  const room = Math.max(12, Math.min(columns, widestOverview) - widthOf(note) - 1);
+  const title = shorten(` ${sign} ${String(number).padStart(2)}. ${toOneLine(lesson.title[language])}`, room);
+  return `${padEnd(title, room)} ${paint.quiet(note.trimEnd())}`;
+}

@@ -1,0 +1,224 @@
+import { limits } from '../../../common/base/limits.js';
+import { formatDuration } from '../../../common/base/time.js';
+import type { RoleBinding } from '../../../common/model/sql.js';
+import type { Language } from '../../../common/model/text.js';
+import { excerpt } from '../../../common/text/excerpt.js';
+import { paragraph, widthOf } from '../../../common/text/layout.js';
+import { visible } from '../../../common/text/visible.js';
+import { variantOf } from '../../../simulator/engine/participants/variant.js';
+import { schemaOf } from '../../../simulator/engine/world/databases.js';
+import { knobText } from '../../../simulator/programs/knob.js';
+import { programOf } from '../../../simulator/programs/registry.js';
+import { eventParts, initialRecordText } from '../../../simulator/scenario/record-text.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type {
+  ActorSpec,
+  ConfigValues,
+  ConsumerSpec,
+  DatabaseSpec,
+  ProcessSpec,
+} from '../../../simulator/scenario/setup.js';
+import type { Wording } from '../../wording/wordings.js';
+import { isWritten } from '../narration/written.js';
+import { rowText } from './expectation-text.js';
+
+interface Entry {
+  readonly text: string;
+  /** Lines of a schema or of code, printed between the text and the details. */
+  readonly sql?: readonly string[];
+  readonly details: readonly string[];
+}
+
+/** The setup section of `show`: databases, Kafka, events, participants and custom invariants. */
+export function setupLines(scenario: Scenario, wording: Wording, language: Language, columns: number): string[] {
+  const { script } = wording;
+  const { databases, topics, broker, events, processes } = scenario;
+  const customInvariants = new Map(
+    scenario.branches.flatMap((branch) =>
+      branch.customInvariants.map((invariant) => [invariant.name, invariant] as const),
+    ),
+  );
+  const actors = scenario.actors.filter(hasSettings);
+  const sections: readonly [string, readonly Entry[]][] = [
+    [script.databases, databases.map((database) => databaseEntry(database, processes, wording))],
+    [
+      script.topics,
+      topics.map(({ name, partitions, replicas, config, eventId, records = [] }) => ({
+        text: joinParts([
+          `${name}: ${script.partitions(partitions)}`,
+          ...(replicas ? [`replicas ${replicas}`] : []),
+          ...(eventId ? [`event-id ${eventId.join(' | ')}`] : []),
+          ...settings('', config),
+        ]),
+        details: records.map((record) => `${script.record} ${initialRecordText(record, events)}`),
+      })),
+    ],
+    [script.broker, Object.keys(broker).length === 0 ? [] : [entry(settings('', broker).join(', '))]],
+    [
+      script.events,
+      events.map((event) => {
+        const { value, ...rest } = eventParts(event);
+        const parts = Object.entries(rest).flatMap(([part, text]) =>
+          text === null ? [] : [`${part} ${excerpt(text, limits.report.valueChars, wording)}`],
+        );
+        return { text: `${event.name}: ${parts.join(', ')}`, details: [value ?? script.tombstone] };
+      }),
+    ],
+    [
+      script.processes,
+      processes.map((process) => ({
+        ...entry(processText(process, wording)),
+        sql: process.knobs.code?.trimEnd().split('\n') ?? [],
+      })),
+    ],
+    [script.actors, actors.map((actor) => entry(actorText(actor, wording)))],
+    [
+      script.customInvariants,
+      [...customInvariants.values()].map(({ name, database, sql, message }) => ({
+        text: `${name} (${database}): ${message[language]}`,
+        details: [oneLine(sql)],
+      })),
+    ],
+  ];
+  return sections.flatMap(([heading, entries]) => {
+    if (entries.length === 0) return [];
+    const lines = entries.flatMap(({ text, sql = [], details }) => [
+      ...wrapIndented(excerpt(text, limits.report.passageChars, wording), 3, columns),
+      ...sql.flatMap((line) => sqlLines(excerpt(line, limits.report.passageChars, wording), 6, columns)),
+      ...details.flatMap((detail) => wrapIndented(excerpt(detail, limits.report.passageChars, wording), 6, columns)),
+    ]);
+    return ['', heading, ...lines];
+  });
+}
+
+/** Wraps with a hanging indent, and keeps the author's indentation. */
+function wrapIndented(text: string, indent: number, columns: number): string[] {
+  const leading = Math.min(text.length - text.trimStart().length, columns >> 2);
+  const [first = '', ...rest] = paragraph(text.trim(), indent + leading + 3, columns);
+  return [' '.repeat(indent + leading) + first.trimStart(), ...rest];
+}
+
+/** A line that fits keeps its spaces, so the types and keys of a table stay aligned. */
+function sqlLines(line: string, indent: number, columns: number): string[] {
+  const aligned = ' '.repeat(indent) + visible(line.trimEnd());
+  return widthOf(aligned) <= columns && !line.includes('\t') ? [aligned] : wrapIndented(line, indent, columns);
+}
+
+/** An actor that only produces needs no definition, so there is nothing to show. */
+function hasSettings({ sessions, consumer, producer, memory }: ActorSpec): boolean {
+  return consumer !== null || [sessions, producer, memory].some((part) => Object.keys(part).length > 0);
+}
+
+function databaseEntry(database: DatabaseSpec, processes: readonly ProcessSpec[], { script }: Wording): Entry {
+  const { name, schema, replica, bindings, rows } = database;
+  if (replica) {
+    const lag = replica.lagMilliseconds === null ? 'manual' : formatDuration(replica.lagMilliseconds);
+    return entry(`${name}: ${script.replicaOf(replica.of)}, lag ${lag}`);
+  }
+  const source =
+    schema.kind === 'built-in' ? script.builtIn(schema.name) : schema.from === null ? script.inlineSql : schema.from;
+  const files = schema.kind === 'custom' ? schema.files : [];
+  const { sql, changedBy } = shownSchema(database, processes);
+  return {
+    text: joinParts([`${name}: ${source}`, ...changedBy.map((variant) => `variant ${variant}`)]),
+    sql: sql.split('\n').filter((line) => line.trim() !== ''),
+    details: [
+      ...files.flatMap((file) => (file.name === source ? [] : `${script.runsFile} ${file.name}`)),
+      ...(bindings ?? []).map(({ role, table, eventColumn, pendingColumns, pendingValues, group }) =>
+        joinParts([
+          `${role} ${table} (${eventColumn})`,
+          ...(pendingColumns === undefined ? [] : [`pending ${pendingText(pendingColumns, pendingValues)}`]),
+          ...(group === undefined ? [] : [`group ${group}`]),
+        ]),
+      ),
+      ...rows.map(({ table, columns, row }) => {
+        const shown =
+          columns === null ? row : Object.fromEntries(columns.map((column, at) => [column, row[at] ?? null]));
+        return `${script.row} ${table} ${rowText(shown)}`;
+      }),
+    ],
+  };
+}
+
+function pendingText(columns: readonly string[], values: RoleBinding['pendingValues']): string {
+  if (!values) return columns.join(', ');
+  const listOf = (at: number) => (values[at] ?? []).map((value) => value ?? 'NULL').join(', ');
+  return `{${columns.map((column, at) => `${column}: [${listOf(at)}]`).join(', ')}}`;
+}
+
+/** The schema that a run creates, and the variants that replace or extend it. */
+function shownSchema(database: DatabaseSpec, processes: readonly ProcessSpec[]): { sql: string; changedBy: string[] } {
+  const { name, schema } = database;
+  const variants = processes
+    .filter((spec) => spec.database === name)
+    .map((spec) => variantOf(spec, undefined).variant)
+    .filter((variant) => variant.addition?.sql || (variant.schema && schema.kind === 'built-in'));
+  const changedBy = [...new Set(variants.map((variant) => variant.name))];
+  if (schema.kind === 'built-in') return { sql: schemaOf(database, processes, undefined).sql, changedBy };
+  // A schema file can be a whole pg_dump, so the heading only names it.
+  const inline = schema.from === null ? schema.sql : '';
+  const additions = new Set(variants.flatMap(({ addition }) => addition?.sql ?? []));
+  return { sql: [inline, ...additions].join('\n'), changedBy };
+}
+
+function processText(spec: ProcessSpec, wording: Wording): string {
+  const { name, program, variant, database, consumer, topic, producer, knobs } = spec;
+  const changedKnobs = programOf(spec).knobs.flatMap((knob) => {
+    const value = knobs[knob.name];
+    if (value === undefined || value === knob.initial || knob.range.kind === 'code') return [];
+    return `${knob.name} ${knobText(knob, value)}`;
+  });
+  const parts = [
+    `program ${program}`,
+    ...(isWritten(program) ? [] : [`variant ${variant}`]),
+    ...(database === null ? [] : [`database ${database}`]),
+    ...(consumer ? consumerParts(consumer, wording) : []),
+    ...(topic === null ? [] : [`topic ${topic}`]),
+    ...settings('producer ', producer),
+    ...changedKnobs,
+  ];
+  return `${name}: ${joinParts(parts)}`;
+}
+
+function actorText({ name, sessions, consumer, producer, memory }: ActorSpec, wording: Wording): string {
+  const databases = Object.entries(sessions).map(([session, database]) =>
+    session === '' ? `database ${database}` : `session ${session}: ${database}`,
+  );
+  const memoryEntries = Object.entries(memory).map(([key, value]) => `${key}: ${value ?? 'NULL'}`);
+  const parts = [
+    ...databases,
+    ...(consumer ? consumerParts(consumer, wording) : []),
+    ...settings('producer ', producer),
+    ...(memoryEntries.length > 0 ? [`memory {${memoryEntries.join(', ')}}`] : []),
+  ];
+  return `${name}: ${joinParts(parts)}`;
+}
+
+function consumerParts(
+  { group, partitions, discoversPartitions, config }: ConsumerSpec,
+  { script }: Wording,
+): string[] {
+  const assignment = partitions === null ? script.subscribes : `partitions [${partitions.join(', ')}]`;
+  return [
+    `group ${group}`,
+    assignment,
+    ...(discoversPartitions ? ['discover-partitions'] : []),
+    ...settings('consumer ', config),
+  ];
+}
+
+function settings(prefix: string, config: ConfigValues): string[] {
+  return Object.entries(config).map(([name, value]) => `${prefix}${name}=${value}`);
+}
+
+function joinParts(parts: readonly string[]): string {
+  return parts.join(', ');
+}
+
+function entry(text: string): Entry {
+  return { text, details: [] };
+}
+
+function oneLine(statement: string): string {
+  return statement.trim().replace(/\s+/g, ' ');
+}

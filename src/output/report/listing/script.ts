@@ -1,0 +1,134 @@
+import { limits } from '../../../common/base/limits.js';
+import type { Language } from '../../../common/model/text.js';
+import { excerpt } from '../../../common/text/excerpt.js';
+import { padEnd, paragraph } from '../../../common/text/layout.js';
+import { knobText } from '../../../simulator/programs/knob.js';
+import { programs } from '../../../simulator/programs/registry.js';
+import { expectedViolationsFor } from '../../../simulator/scenario/expectation.js';
+import type { BranchSpec, Scenario, Step } from '../../../simulator/scenario/scenario.js';
+import { ownVariants } from '../../../simulator/scenario/variants.js';
+import { wordings } from '../../wording/wordings.js';
+import { scenarioHeading } from '../narration/heading.js';
+import { isWritten } from '../narration/written.js';
+import { expectationTexts, stateTexts } from './expectation-text.js';
+import { setupLines } from './script-setup.js';
+import { stepText } from './step-text.js';
+
+/** The output of `show`: a scenario's setup and steps, without running it. */
+export function renderScript(scenario: Scenario, language: Language, columns: number): string {
+  const wording = wordings[language];
+  const own = ownVariants(scenario).flatMap(({ name, summary }, index) =>
+    labelledLines(`${index === 0 ? ' * ' : '   '}${name}`, summary[language], columns),
+  );
+  const variants = [...own, ...variantLines(scenario, language, columns), ...knobLines(scenario, language, columns)];
+  const lines = [
+    ...paragraph(scenarioHeading(scenario, language), 0, columns),
+    ...(scenario.teaches ? paragraph(scenario.teaches[language], 0, columns) : []),
+    ...(variants.length > 0 ? ['', ...variants] : []),
+  ];
+  lines.push(...setupLines(scenario, wording, language, columns));
+  for (const [index, branch] of scenario.branches.entries()) {
+    lines.push('');
+    if (branch.name !== null) {
+      const name = branch.title?.[language] ?? branch.name;
+      lines.push(...paragraph(wording.branch(name, index + 1, scenario.branches.length), 0, columns));
+    }
+    lines.push(...branchLines(scenario, branch, language, columns));
+  }
+  return `${lines.join('\n')}\n`;
+}
+
+/** A written program has nothing to choose: the setup lists its code. */
+function programsWithChoices(processes: Scenario['processes']) {
+  return programs.filter(({ name }) => !isWritten(name) && processes.some(({ program }) => program === name));
+}
+
+/** The variants of each program in the scenario; a star marks those that its processes run. */
+function variantLines({ processes }: Scenario, language: Language, columns: number): string[] {
+  const wording = wordings[language];
+  // A process can combine several variants, as in `a+b`.
+  const active = new Set(processes.flatMap(({ variant }) => variant.split('+')));
+  const used = programsWithChoices(processes);
+  return used.flatMap(({ name: program, summary: description, variants }) => {
+    const heading = used.length > 1 ? paragraph(`${program}: ${description[language]}`, 0, columns) : [];
+    const lines = variants.flatMap(({ name, correct, summary }) => {
+      const text = `${summary[language]}${correct ? '' : ` (${wording.wrongOnPurpose})`}`;
+      return labelledLines(`${active.has(name) ? ' * ' : '   '}${name}`, text, columns);
+    });
+    return [...heading, ...lines];
+  });
+}
+
+/** The knobs of each program in the scenario, with their possible values. */
+function knobLines({ processes }: Scenario, language: Language, columns: number): string[] {
+  const used = programsWithChoices(processes);
+  const lines = used.flatMap(({ name, knobs }) =>
+    knobs.flatMap((knob) => {
+      const { range, summary } = knob;
+      const heading = `${name} ${knob.name}: ${summary[language]}${range.kind === 'words' || knob.initial === null ? '' : ` (${knobText(knob, knob.initial)})`}`;
+      const words = range.kind === 'words' ? Object.entries(range.words) : [];
+      return [
+        ...paragraph(heading, 3, columns),
+        ...words.flatMap(([word, meaning]) =>
+          labelledLines(`${word === knob.initial ? '     * ' : '       '}${word}`, meaning[language], columns),
+        ),
+      ];
+    }),
+  );
+  return lines.length === 0 ? [] : [wordings[language].script.knobs, ...lines];
+}
+
+/** A label that is too long for its column goes on a separate line. */
+function labelledLines(label: string, text: string, columns: number): string[] {
+  const indent = 27;
+  const [first = '', ...rest] = paragraph(text, indent, columns);
+  return label.length < indent ? [padEnd(label, indent) + first.trimStart(), ...rest] : [label, first, ...rest];
+}
+
+function branchLines(scenario: Scenario, branch: BranchSpec, language: Language, columns: number): string[] {
+  const wording = wordings[language];
+  const { script, subjects } = wording;
+  const groups = branch.groups.flatMap(({ name, topic, topics = [topic], reset, deadLetter, committed }) => {
+    const offsets = committed
+      .map((each) => `${each.topic ? `${each.topic} ` : ''}${each.partition}:${each.offset}`)
+      .join(' ');
+    const rest = offsets === '' ? '' : `, ${script.committed} ${offsets}`;
+    const parksIn = deadLetter === undefined ? '' : `, dead-letter ${deadLetter}`;
+    return paragraph(`${name} <- ${topics.join(' + ')}, auto.offset.reset=${reset}${rest}${parksIn}`, 3, columns);
+  });
+  const lines = [...(groups.length > 0 ? [script.groups, ...groups, ''] : []), script.steps];
+  for (const [index, step] of branch.steps.entries()) {
+    const [first = '', ...rest] = stepLines(step, scenario, language, columns);
+    lines.push(padEnd(`  ${index + 1}`, 5) + first.trimStart(), ...rest);
+  }
+  const expectedViolations = expectedViolationsFor(branch.end.violates, undefined);
+  const names = [
+    ...branch.invariants,
+    ...[...branch.dataInvariants, ...branch.customInvariants].map(({ name }) => name),
+  ];
+  const invariants = names.map((name) => (expectedViolations.includes(name) ? `${name} (${script.violated})` : name));
+  const end = stateTexts(branch.end, subjects);
+  if (invariants.length + end.length > 0) lines.push('');
+  if (invariants.length > 0) lines.push(...paragraph(`${script.invariants}: ${invariants.join(', ')}`, 3, columns));
+  if (end.length > 0)
+    lines.push(
+      `   ${script.end}:`,
+      ...end.flatMap((text) => paragraph(excerpt(text, limits.report.passageChars, wording), 5, columns)),
+    );
+  return lines;
+}
+
+/** A step's question, action, expectations and narration. */
+function stepLines(step: Step, { events }: Scenario, language: Language, columns: number): string[] {
+  const wording = wordings[language];
+  const { script, subjects, question } = wording;
+  const truncate = (text: string) => excerpt(text, limits.report.passageChars, wording);
+  const questionLines = step.ask ? paragraph(question(step.ask[language]), 5, columns) : [];
+  const narration = step.say ? paragraph(step.say[language], 5, columns) : [];
+  const expected = [
+    ...(step.action === 'check' ? stateTexts(step.state, subjects) : []),
+    ...(step.expect ? expectationTexts(step.expect, subjects) : []),
+  ].flatMap((text) => paragraph(`${script.expect} ${truncate(text)}`, 7, columns));
+  if (step.action === 'say') return [...questionLines, ...narration, ...expected];
+  return [...questionLines, ...paragraph(truncate(stepText(step, events)), 5, columns), ...expected, ...narration];
+}

@@ -1,0 +1,53 @@
+import { faultText } from '../../../common/model/fault-text.js';
+import { templateText } from '../../../common/yaml/template.js';
+import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import type { Conclusion, ReadsItem, Step, WritesItem } from '../../../simulator/scenario/scenario.js';
+import type { EventSpec } from '../../../simulator/scenario/setup.js';
+import { stepWord } from '../../../simulator/scenario/steps/registry.js';
+
+/** Formats a step in the scenario language. */
+export function stepText(step: Step, events: readonly EventSpec[]): string {
+  const faults = step.faults.map(
+    ({ operation, fault, occurrence }) =>
+      `${operation}: ${faultText(fault)}${occurrence > 1 ? ` (#${occurrence})` : ''}`,
+  );
+  const tail = [
+    step.each === null ? '' : `each ${step.each}`,
+    step.as === null ? '' : `as ${step.as}`,
+    paramsText(step),
+    step.firstPartition === null ? '' : `first-partition ${step.firstPartition}`,
+    faults.length > 0 ? `fault {${faults.join(', ')}}` : '',
+    step.concludes ? concludesText(step.concludes) : '',
+    step.writes ? writesText(step.writes) : '',
+    step.reads ? readsText(step.reads) : '',
+    step.label === null ? '' : `label ${step.label}`,
+  ].filter((part) => part !== '');
+  return [stepWord(step.action).script(step, events), ...tail].join(', ');
+}
+
+/**
+ * The author's values for `$1`, `$2`, ... Omits parameters made from expressions, which the statement already shows.
+ */
+function paramsText(step: Step): string {
+  if (step.action !== 'sql') return '';
+  const { source, parameters } = step.statement;
+  const given = parameters.slice(0, parameters.length - countExpressions(source));
+  return given.length === 0 ? '' : `params [${given.map(templateText).join(', ')}]`;
+}
+
+function countExpressions(source: string): number {
+  return tokensOf(source).filter(({ kind }) => kind === 'expression').length;
+}
+
+function concludesText({ outcome, record }: Conclusion): string {
+  return `concludes ${outcome}${record === null ? '' : ` of ${templateText(record)}`}`;
+}
+
+function writesText({ item, value }: WritesItem): string {
+  return `writes ${templateText(item)}${value === undefined ? '' : `: ${value === null ? 'NULL' : templateText(value)}`}`;
+}
+
+function readsText({ item, key, value }: ReadsItem): string {
+  const columns = [key === null ? '' : ` by ${key}`, value === null ? '' : `: ${value}`];
+  return `reads ${templateText(item)}${columns.join('')}`;
+}

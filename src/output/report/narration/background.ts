@@ -1,0 +1,26 @@
+import type { TraceEvent } from '../../../simulator/trace/event.js';
+import type { Wording } from '../../wording/wordings.js';
+import type { Formatter } from '../formatter.js';
+import type { Moment, Write } from './moment.js';
+
+type Label = keyof Wording['moments']['labels'];
+
+/** A moment that needs no line under its step's heading. */
+export function alone(event: TraceEvent, actor: string | null, label: Write<string>, sentence: Write<string>): Moment {
+  return { kind: 'background', event, actor, label, sentences: (format) => [sentence(format)], brief: () => [] };
+}
+
+/** The activity of a server or a client library. Both forms have the same words. */
+export function background(
+  event: TraceEvent,
+  actor: string,
+  label: Label,
+  write: (words: Wording['background'], format: Formatter) => string,
+): Moment {
+  const text: Write<string> = (format) => write(format.wording.background, format);
+  return { ...alone(event, actor, named(label), text), brief: (format) => [{ text: text(format), tone: 'quiet' }] };
+}
+
+export function named(label: Label): Write<string> {
+  return ({ wording }) => wording.moments.labels[label];
+}

@@ -1,0 +1,142 @@
+// The moments of all events but operations.
+
+import { limits } from '../../../common/base/limits.js';
+import { sessionName } from '../../../common/model/session-name.js';
+import { durationText } from '../../../common/text/duration.js';
+import type { ClockAdvanced, OperationDone, ProcessChanged, TraceEvent } from '../../../simulator/trace/event.js';
+import { isOptionalOperation } from '../../../simulator/trace/own-program.js';
+import type { TransactionChange } from '../../../simulator/trace/session-history.js';
+import { brokerId, databaseId } from '../../picture/cast.js';
+import { differenceLines } from '../../stored/problems/difference.js';
+import { stopText } from '../../stored/problems/stop.js';
+import { alone, background, named } from './background.js';
+import { assignmentMoment, groupMoment, positionMoment } from './group-events.js';
+import {
+  compactionMoment,
+  markerMoment,
+  pauseMoment,
+  replicasMoment,
+  transactionMoment,
+  transactionOffsetMoment,
+} from './kafka-events.js';
+import type { Line, Moment, StepContext, Write } from './moment.js';
+import { outcomeMoment } from './outcome.js';
+import { logName } from './places.js';
+
+type OtherEvent = Exclude<TraceEvent, OperationDone | ClockAdvanced>;
+type Teller<Event> = (event: Event, context: StepContext) => Moment | null;
+
+/** Null for the events that a heading, an operation, a table or the end of the report tells. */
+const tellers: { readonly [Event in OtherEvent as Event['kind']]: Teller<Event> | null } = {
+  concluded: outcomeMoment,
+  process: (event) => processMoment(event, event.state),
+  'rows-committed': (event, { world }) => {
+    const replica = world.replicas.get(event.database);
+    if (!replica) return null;
+    return alone(event, databaseId(event.database), named('replay'), ({ wording }) =>
+      wording.moments.world.replays(event.database, replica.of),
+    );
+  },
+  'session-ended': (event) =>
+    background(event, event.actor, 'sessionEnded', (words) =>
+      words.sessionEnded(sessionName(event.actor, event.session), event.timeout),
+    ),
+  'record-queued': (event) =>
+    background(event, event.actor, 'enqueue', (words, format) => words.queued(format.partition(event))),
+  'log-start-moved': (event) =>
+    background(event, brokerId, 'deleted', (words, format) =>
+      words.logStart(format.partition(event, 'alone'), event.from, event.offset, event.cause),
+    ),
+  'log-truncated': (event, { world }) =>
+    background(event, brokerId, 'truncated', (words, format) =>
+      words.truncated(logName(event, world, format, 'alone'), event.offset),
+    ),
+  'offset-committed': (event, context) => {
+    if (event.transactionalId !== undefined) return transactionOffsetMoment(event, context);
+    const { process, unasked, offset } = event;
+    if (!unasked || process === null) return null;
+    return background(event, process, 'commit', (words, format) =>
+      words.committed(process, format.partition(event), offset),
+    );
+  },
+  'offset-expired': (event) =>
+    background(event, brokerId, 'expired', (words, format) =>
+      words.expired(event.group, format.partition(event), event.offset),
+    ),
+  'commit-refused': (event) =>
+    background(event, event.process, 'commit', (words) =>
+      words.commitRefused(event.process, event.code, event.exception),
+    ),
+  'group-changed': groupMoment,
+  'member-removed': (event) =>
+    background(event, brokerId, 'removed', (words) =>
+      words.removed(event.process ?? event.memberId, event.group, event.why),
+    ),
+  'membership-lost': (event) =>
+    background(event, event.process, event.cause === 'max.poll.interval.ms' ? 'latePoll' : 'mustRejoin', (words) =>
+      words.membershipLost(event.process, event.group, event.cause),
+    ),
+  'assignment-changed': assignmentMoment,
+  'position-moved': positionMoment,
+  'pause-changed': pauseMoment,
+  'transaction-changed': transactionMoment,
+  'marker-appended': markerMoment,
+  'offset-pending': transactionOffsetMoment,
+  'log-compacted': compactionMoment,
+  'replicas-changed': replicasMoment,
+  'step-skipped': (event) =>
+    failure(event, isOptionalOperation(event) ? 'quiet' : 'bad', ({ wording: { step } }) => {
+      const text = step.skipped[event.why](event.subject, event.holds, event.occurrence);
+      return [event.of ? step.ofStep(event.of.step, text) : text];
+    }),
+  'run-stopped': (event) => failure(event, 'bad', ({ wording }) => [stopText(event, wording)]),
+  expectation: (event) =>
+    event.met ? null : failure(event, 'difference', ({ wording }) => differenceLines(event, wording, limits.report)),
+  'world-began': null,
+  'step-began': null,
+  'step-ended': null,
+  'drain-began': null,
+  'run-ended': null,
+  'record-appended': null,
+  'partitions-added': null,
+  'broker-changed': null,
+  'effect-done': null,
+  'query-answered': null,
+  'fault-unfired': null,
+  'program-failed': null,
+  'program-log': null,
+  'transaction-left-open': null,
+  'transaction-began': null,
+};
+
+export function eventMoment(event: OtherEvent, context: StepContext): Moment | null {
+  // The teller always matches the kind, but TypeScript cannot prove it after the lookup.
+  return (tellers[event.kind] as Teller<OtherEvent> | null)?.(event, context) ?? null;
+}
+
+export function processMoment(event: ProcessChanged, state: ProcessChanged['state'] | 'restarted'): Moment {
+  return alone(event, event.name, named(state), ({ wording }) => wording.moments.process[state](event.name));
+}
+
+export function timeMoment(event: ClockAdvanced, milliseconds: number): Moment {
+  const duration: Write<string> = ({ language }) => durationText(milliseconds, language);
+  const label: Write<string> = (format) => `+${duration(format)}`;
+  return alone(event, null, label, (format) => format.wording.moments.world.timePasses(duration(format)));
+}
+
+/** A session has ended with an open transaction. No event says so: only a {@link TransactionChange} does. */
+export function rollbackMoment(event: TraceEvent, { database, session }: TransactionChange): Moment {
+  return alone(event, databaseId(database), named('rollback'), ({ wording }) =>
+    wording.moments.world.rollsBack(session),
+  );
+}
+
+function failure(event: TraceEvent, tone: Line['tone'], texts: Write<string[]>): Moment {
+  const moment = alone(
+    event,
+    null,
+    () => '',
+    (format) => texts(format).join('\n'),
+  );
+  return { ...moment, kind: 'failure', brief: (format) => texts(format).map((text) => ({ text, tone })) };
+}

@@ -1,0 +1,94 @@
+// The moments of consumer groups and of a consumer's position.
+
+import {
+  type AssignmentChanged,
+  type GroupChanged,
+  type GroupMember,
+  isRebalancing,
+  memberName,
+  type PositionMoved,
+} from '../../../simulator/trace/group-event.js';
+import { brokerId } from '../../picture/cast.js';
+import type { Wording } from '../../wording/wordings.js';
+import { background } from './background.js';
+import type { Moment, StepContext, Write } from './moment.js';
+import { partitionNote } from './places.js';
+
+export function groupMoment(event: GroupChanged): Moment {
+  const { group, state, generation, members } = event;
+  const shares = (wording: Wording) =>
+    members
+      .map((each) => {
+        const [name, topics] = [memberName(each, event), topicShares(each, wording)];
+        return topics ? wording.kafka.hasPartitions(name, topics) : wording.moments.group.share(name, each.partitions);
+      })
+      .join('; ');
+  const label = members.length === 0 ? 'emptyGroup' : 'rebalance';
+  const moment = background(event, brokerId, label, (words, { wording }) => {
+    if (isRebalancing(event))
+      return words.groupRebalancing(group, members.map((each) => memberName(each, event)).join(', '));
+    if (members.length === 0) return state === 'Dead' ? words.groupDeleted(group) : words.groupEmpty(group);
+    return words.groupStable(group, generation, shares(wording));
+  });
+  return {
+    ...moment,
+    sentences: ({ wording }) => {
+      const words = wording.moments.group;
+      if (isRebalancing(event)) return [words.rebalancing(group)];
+      if (members.length === 0) return [state === 'Dead' ? words.deleted(group) : words.empty(group)];
+      return [words.stable(group, generation, shares(wording))];
+    },
+  };
+}
+
+/** The member's partitions with their topics; null in a group with one topic. */
+function topicShares({ byTopic }: GroupMember, { kafka }: Wording): string | null {
+  if (!byTopic) return null;
+  return Object.entries(byTopic)
+    .flatMap(([topic, partitions]) => (partitions.length > 0 ? kafka.partitionsOf(topic, partitions) : []))
+    .join(' + ');
+}
+
+export function assignmentMoment(event: AssignmentChanged, { events, scenario }: StepContext): Moment | null {
+  const { process, topic, cause, removed, added = event.partitions } = event;
+  const label = cause === 'discovered' ? 'add-partitions' : 'rebalance';
+  if (cause === 'revoked' && removed)
+    return background(event, brokerId, label, (_, { wording: { kafka } }) =>
+      kafka.givesUp(process, kafka.partitionsOf(topic, removed)),
+    );
+  // A group with several topics has an event for each.
+  const index = scenario.topics.length > 1 ? events.indexOf(event) : -2;
+  const [before, after] = [events[index - 1], events[index + 1]].map(
+    (other) => other?.kind === event.kind && other.process === process && other.cause === cause,
+  );
+  if (cause === 'revoked' || cause === 'lost')
+    return before ? null : background(event, brokerId, label, (words) => words.partitionsReleased(process, cause));
+  if (added.length === 0 && (removed || before || after)) return null;
+  return background(event, brokerId, label, (words, format) =>
+    words.assigned(process, added.map((partition) => format.partition({ topic, partition }, 'alone')).join(', ')),
+  );
+}
+
+export function positionMoment(event: PositionMoved, { world, abortedBefore }: StepContext): Moment {
+  const { process, group, topic, partition, offset, cause } = event;
+  const texts: Write<string[]> = (format) => {
+    const { step, kafka } = format.wording;
+    const [log, note] = [world.partition(topic, partition), partitionNote(event, world, format)];
+    if (cause === 'skipped') {
+      const isMarker = log.markers.some((marker) => marker.offset === offset - 1);
+      const hasAborted = abortedBefore(event).length > 0;
+      return [kafka.movesPast(offset, note, hasAborted ? 'aborted' : isMarker ? 'marker' : 'gap')];
+    }
+    // The position in a partition that has never had a record says nothing.
+    if (log.end === 0 && cause !== 'truncated') return [];
+    return [step.position(note, offset, cause, world.groups.get(group)?.reset ?? '')];
+  };
+  return {
+    kind: 'background',
+    event,
+    actor: process,
+    label: ({ wording }) => wording.moments.positionLabel(offset),
+    sentences: (format) => texts(format).map((text) => `${process} ${text}`),
+    brief: (format) => texts(format).map((text) => ({ text, tone: 'quiet', lacksActor: true })),
+  };
+}

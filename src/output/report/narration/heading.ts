@@ -1,0 +1,49 @@
+import { sessionName } from '../../../common/model/session-name.js';
+import type { Language, LocalText } from '../../../common/model/text.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import { stepWord } from '../../../simulator/scenario/steps/registry.js';
+import type { StepBegan } from '../../../simulator/trace/event.js';
+import type { StepEvents } from '../../../simulator/trace/steps.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
+import { brokerId } from '../../picture/cast.js';
+import type { Wording } from '../../wording/wordings.js';
+import type { Moment } from './moment.js';
+
+/** The first line of a report. */
+export function scenarioHeading({ id, title }: Scenario, language: Language): string {
+  return title[language] === id ? id : `${id} · ${title[language]}`;
+}
+
+/** The sentence above a step in the report. */
+export function stepHeading(step: StepEvents, wording: Wording, language: Language): string {
+  const { actor, subject, action } = step.began;
+  if (action === 'arrivals') return wording.step.arrivals;
+  if (action === 'drain') return subject.count === 0 ? wording.step.nothingToDrain : wording.step.drain;
+  const text = stepWord(action).heading(subject, step)[language];
+  return actor === null ? text : `${sessionName(actor, subject.session ?? '')} ${text}`;
+}
+
+const brokerSteps = ['broker', 'rebalance', 'add-partitions', 'delete-records'];
+
+/** Whether only the heading says what the step does, so that it comes before the step's moments. */
+export function needsHeading({ action }: StepBegan): boolean {
+  return [...brokerSteps, 'freeze', 'thaw', 'recreate-slot', 'enqueue'].includes(action);
+}
+
+/** The heading as a moment, for a view that shows one moment at a time. */
+export function headingMoment({ began, events }: StepEvents, heading: LocalText): Moment {
+  const { action, actor, subject } = began;
+  const broker = eventsOf(events, 'broker-changed')[0]?.text;
+  const key = broker === 'up' || broker === 'down' ? broker : action === 'restart' ? 'restarted' : action;
+  return {
+    kind: 'background',
+    event: began,
+    actor: brokerSteps.includes(action) ? brokerId : actor,
+    label: ({ wording }) => new Map(Object.entries(wording.moments.labels)).get(key) ?? action,
+    sentences: ({ wording, words, language }) => [
+      action === 'check' ? wording.moments.world.check : heading[language],
+      subject.emptyEach !== undefined && words.emptyEach(subject.emptyEach),
+    ],
+    brief: () => [],
+  };
+}

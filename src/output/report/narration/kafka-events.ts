@@ -1,0 +1,131 @@
+// The moments of Kafka's transactions, pauses, compaction and replicas.
+
+import { TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
+import type { ClockAdvanced, OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
+import type { PauseChanged } from '../../../simulator/trace/group-event.js';
+import { inSyncBrokers, type LogCompacted, type ReplicasChanged } from '../../../simulator/trace/log-event.js';
+import type { OffsetCommitted, RecordAppended } from '../../../simulator/trace/store-event.js';
+import type { MarkerAppended, OffsetPending, TransactionChanged } from '../../../simulator/trace/transaction-event.js';
+import { brokerId } from '../../picture/cast.js';
+import type { Wording } from '../../wording/wordings.js';
+import type { Formatter } from '../formatter.js';
+import type { Line, Moment, StepContext } from './moment.js';
+import { logName, partitionNote, recordList, truncatedList } from './places.js';
+
+type Reaction = Exclude<TraceEvent, OperationDone | ClockAdvanced>;
+type Words = Wording['kafka'];
+
+function told(
+  event: TraceEvent,
+  actor: string,
+  label: keyof Words['labels'],
+  tone: Line['tone'],
+  write: (words: Words, format: Formatter) => string | readonly string[],
+): Moment {
+  const texts = (format: Formatter) => [write(format.wording.kafka, format)].flat();
+  return {
+    kind: 'background',
+    event,
+    actor,
+    label: ({ wording }) => wording.kafka.labels[label],
+    sentences: texts,
+    brief: (format) => texts(format).map((text) => ({ text, tone })),
+  };
+}
+
+/** The step's own heading or operation tells when a producer opens, commits or aborts its transaction. */
+export function transactionMoment(event: TransactionChanged): Moment | null {
+  const { transactionalId: id, state, cause, epoch, previous } = event;
+  const owner = event.process ?? id;
+  if (cause) return told(event, brokerId, 'aborted', 'warning', (words) => words.abortedBy[cause](owner));
+  if (state !== 'ready') return null;
+  return previous === undefined
+    ? told(event, brokerId, 'epoch', 'quiet', (words) => words.registered(id, owner, epoch))
+    : told(event, brokerId, 'epoch', 'warning', (words) => words.fences(id, owner, epoch, previous));
+}
+
+export function markerMoment(event: MarkerAppended, { world }: StepContext): Moment {
+  return told(event, brokerId, 'marker', 'plain', (words, format) =>
+    words.markerTakes(event.outcome, event.offset, partitionNote(event, world, format)),
+  );
+}
+
+/** The end of a transaction delivers its remaining records, which then have no operation of their own in the step. */
+export function flushMoment(event: RecordAppended, { world }: StepContext): Moment {
+  return told(event, brokerId, 'offset', 'plain', (words, format) =>
+    words.flushed(event.event, event.record.offset, partitionNote(event.record, world, format)),
+  );
+}
+
+export function transactionOffsetMoment(event: OffsetPending | OffsetCommitted, { world }: StepContext): Moment {
+  const isPending = event.kind === 'offset-pending';
+  return told(event, brokerId, 'offset', isPending ? 'quiet' : 'plain', (words, format) =>
+    words[isPending ? 'offsetPending' : 'offsetCommitted'](
+      event.group,
+      event.offset,
+      partitionNote(event, world, format),
+    ),
+  );
+}
+
+export function pauseMoment(event: PauseChanged): Moment | null {
+  if (event.cause !== 'rebalance') return null;
+  return told(event, event.process, 'unpaused', 'warning', (words) => words.unpaused(event.process, event.topic));
+}
+
+export function compactionMoment(event: LogCompacted, { world }: StepContext): Moment {
+  return told(event, brokerId, 'compaction', 'plain', (words, format) =>
+    [...new Set(event.causes)].map((cause) => {
+      const offsets = event.offsets.filter((_, index) => event.causes[index] === cause);
+      const removed =
+        cause === 'marker'
+          ? truncatedList(offsets, words.markerAt, format)
+          : recordList(
+              offsets.map((offset) => ({ ...event, offset })),
+              world,
+              format,
+            );
+      return words.compacts(logName(event, world, format, 'inside'), removed, cause, offsets.length);
+    }),
+  );
+}
+
+export function replicasMoment(event: ReplicasChanged, { scenario, world }: StepContext): Moment | null {
+  const { change, leader, replicas } = event;
+  if (change === 'progress') return null;
+  const inSync = inSyncBrokers(event);
+  const minimum = Number(scenario.topics.find(({ name }) => name === event.topic)?.config['min.insync.replicas'] ?? 1);
+  const isWell = change === 'in-sync' && inSync.length === replicas.length;
+  return told(event, brokerId, change, isWell ? 'quiet' : 'warning', (words, format) => {
+    const name = logName(event, world, format, 'alone');
+    if (leader === null) return words.offline(name);
+    return [
+      change === 'in-sync'
+        ? words.inSync(name, inSync, replicas.length)
+        : words[change === 'election' ? 'elected' : 'electedUnclean'](name, leader),
+      ...(inSync.length < minimum ? [words.belowMinimum(minimum)] : []),
+    ];
+  });
+}
+
+/**
+ * The trace has the broker's reaction to a transactional call before the call. Returns the events of each reaction, so
+ * that the call's moment can tell them.
+ */
+export function reactionsOf(events: readonly TraceEvent[]): ReadonlyMap<OperationDone, readonly Reaction[]> {
+  const reactions = new Map<OperationDone, Reaction[]>();
+  let waiting: Reaction[] = [];
+  for (const event of events) {
+    if (event.kind === 'operation' && TRANSACTION_OPERATIONS.some((name) => name === event.name))
+      reactions.set(event, waiting);
+    if (event.kind === 'operation' || event.kind === 'clock-advanced') waiting = [];
+    else if ('transactionalId' in event) waiting.push(event);
+  }
+  return reactions;
+}
+
+/** The trace has the loss of records before the election that causes it. */
+export function withElectionsFirst(events: readonly TraceEvent[]): TraceEvent[] {
+  const isPair = (at: number) => events[at]?.kind === 'log-truncated' && events[at + 1]?.kind === 'replicas-changed';
+  return events.map((event, at) => events[isPair(at) ? at + 1 : isPair(at - 1) ? at - 1 : at] ?? event);
+}

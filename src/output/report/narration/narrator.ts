@@ -1,0 +1,140 @@
+import { scenarioStart } from '../../../common/base/time.js';
+import { isOwnVariant, overriddenProcesses } from '../../../simulator/engine/participants/running-variants.js';
+import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
+import type { SessionHistory } from '../../../simulator/trace/session-history.js';
+import { fetchObstacleOf, isEmptyPoll, transientGroupStates } from '../../../simulator/trace/step-facts.js';
+import { eventsOf, ownOperations, type StepEvents } from '../../../simulator/trace/steps.js';
+import type { RecordAppended } from '../../../simulator/trace/store-event.js';
+import type { WorldState } from '../../../simulator/trace/world-state.js';
+import { eventMoment, timeMoment } from './events.js';
+import { flushMoment, reactionsOf, withElectionsFirst } from './kafka-events.js';
+import type { Moment, StepContext } from './moment.js';
+import { operationMoment } from './operation.js';
+import { ReadPositions } from './read-positions.js';
+import { isImmediateSuccess } from './reply.js';
+import { type Foresight, type Violation, ViolationQueue } from './violation.js';
+
+/** A step with its moments. `began` has only those texts of the author that are still true. */
+export interface NarratedStep extends StepEvents {
+  readonly moments: readonly Moment[];
+  /** To tell at the end of the step. Empty unless the narrator has the run's {@link Foresight}. */
+  readonly violations: readonly Violation[];
+}
+
+/** Turns the steps of one run, in order, into the moments that every view of the run takes its words from. */
+export class Narrator {
+  /** The processes whose variant `--variant` changed. The author's texts describe the original variant. */
+  readonly #overridden: ReadonlySet<string>;
+  #hidesAuthor: boolean;
+  #asksAlways = false;
+  /** After a failure, the answers of a quiz may no longer be true. */
+  #hasFailed = false;
+  #clock = scenarioStart;
+  /** The operations that are executed and whose reply is still on its way. */
+  readonly #executed = new Set<number>();
+  readonly #positions = new ReadPositions();
+  #violations: ViolationQueue | undefined;
+  #unusedTopics: ReadonlySet<string> = new Set();
+
+  /** With `sessions`, a sentence names the session that sends a statement instead of its owner. */
+  constructor(
+    readonly scenario: Scenario,
+    variant: string | null,
+    readonly sessions?: SessionHistory,
+    foresight?: Foresight,
+  ) {
+    this.foresee(foresight);
+    this.#overridden = overriddenProcesses(scenario, variant);
+    this.#hidesAuthor = isOwnVariant(scenario, variant) || ownProgramsOf(scenario).size > 0;
+  }
+
+  /** For a caller that learns the verdicts after the first steps. */
+  foresee(foresight: Foresight | undefined): void {
+    this.#violations = foresight && new ViolationQueue(foresight);
+    this.#asksAlways = foresight?.isQuiz === true;
+    this.#unusedTopics = new Set(foresight?.unusedTopics);
+  }
+
+  narrate(step: StepEvents, world: WorldState): NarratedStep {
+    const moments = this.#momentsOf(step, world);
+    this.#hidesAuthor ||= eventsOf(step.events, 'operation').some(({ actor }) => this.#overridden.has(actor));
+    this.#hasFailed ||= moments.some(({ kind }) => kind === 'failure');
+    const violations = this.#violations?.take(step.began.step, this.#asksAlways || !this.#hidesAuthor) ?? [];
+    if (this.#hidesAuthor) return { ...withoutAuthor(step), moments, violations };
+    const { quiz, ...withoutQuiz } = step.began;
+    return { began: this.#hasFailed ? withoutQuiz : step.began, events: step.events, moments, violations };
+  }
+
+  #momentsOf(step: StepEvents, world: WorldState): Moment[] {
+    const context = contextOf(this.scenario, step, world, this.#positions);
+    const { action, subject } = step.began;
+    const endsIdle = action === 'drain' || (subject.until === 'idle' && context.own.length > 1);
+    const transient = transientGroupStates(step.events);
+    const reactions = reactionsOf(step.events);
+    const toldByCall = new Set<TraceEvent>([...reactions.values()].flat());
+    // The trace reports an appended record before the operation that sent it.
+    let appended: RecordAppended | null = null;
+    return withElectionsFirst(step.events).flatMap((event) => {
+      this.#positions.add(event);
+      if (toldByCall.has(event)) return [];
+      if (event.kind === 'replicas-changed' && this.#unusedTopics.has(event.topic)) return [];
+      if (event.kind === 'record-appended') appended = event;
+      if (event.kind === 'clock-advanced') {
+        const elapsed = event.clock - this.#clock;
+        this.#clock = event.clock;
+        return elapsed === 0 ? [] : timeMoment(event, elapsed);
+      }
+      if (event.kind !== 'operation') return transient.has(event) ? [] : (eventMoment(event, context) ?? []);
+      if (endsIdle && isEmptyPoll(event) && !event.fault && !fetchObstacleOf(event)) return [];
+      const session = this.sessions?.targets.get(event.id)?.session ?? event.actor;
+      const request = { operation: event, world, session, wasExecuted: this.#executed.has(event.id), appended };
+      if (event.client === 'waiting' && event.server === 'done') this.#executed.add(event.id);
+      appended = null;
+      const caused = (reactions.get(event) ?? []).flatMap((each) =>
+        each.kind === 'record-appended' ? flushMoment(each, context) : (eventMoment(each, context) ?? []),
+      );
+      return operationMoment(request, context, caused);
+    });
+  }
+}
+
+function contextOf(scenario: Scenario, step: StepEvents, world: WorldState, positions: ReadPositions): StepContext {
+  const units = new Map<string, OperationDone[]>();
+  for (const operation of eventsOf(step.events, 'operation')) {
+    const key = `${operation.actor} ${operation.unit}`;
+    if (!units.get(key)?.push(operation)) units.set(key, [operation]);
+  }
+  return {
+    scenario,
+    began: step.began,
+    events: step.events,
+    world,
+    abortedBefore: (event) => positions.abortedBefore(event, world),
+    own: ownOperations(step),
+    unit: (actor, unit) => units.get(`${actor} ${unit}`) ?? [],
+  };
+}
+
+/** A `say` step is empty without its remark, so it shows the state instead, as `check` does. */
+export function withoutAuthor({ began: { quiz, ...began }, events }: StepEvents): StepEvents {
+  return { began: { ...began, action: began.action === 'say' ? 'check' : began.action, ask: null, say: null }, events };
+}
+
+/** Whether the processes find nothing to do after the last step. */
+export function isIdleDrain({ began, events }: StepEvents): boolean {
+  if (began.action !== 'drain') return false;
+  const activityKinds: readonly TraceEvent['kind'][] = [
+    'rows-committed',
+    'record-appended',
+    'offset-committed',
+    'concluded',
+    'run-stopped',
+    'step-skipped',
+    'expectation',
+  ];
+  return (
+    !events.some(({ kind }) => activityKinds.includes(kind)) && eventsOf(events, 'operation').every(isImmediateSuccess)
+  );
+}

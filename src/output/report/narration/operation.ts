@@ -1,0 +1,193 @@
+import { faultTexts } from '../../../common/model/fault.js';
+import { isLocalCall, isSqlOperation, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
+import { statementFrame } from '../../../common/text/statement-frame.js';
+import { statementKindOf } from '../../../simulator/programs/operations.js';
+import type { OperationDone } from '../../../simulator/trace/event.js';
+import { isAborted } from '../../../simulator/trace/partition-state.js';
+import type { WorldState } from '../../../simulator/trace/world-state.js';
+import { type Formatter, indent } from '../formatter.js';
+import { awaitedGap } from './awaited-gap.js';
+import type { Line, Moment, Request, StepContext } from './moment.js';
+import { partitionNote, recordList } from './places.js';
+import { causeOf, clientRefusalText, isImmediateSuccess, operationName, replyOf, replyText } from './reply.js';
+import { bothSides, isOneWay } from './sides.js';
+import { sqlText, sqlValue } from './sql.js';
+import { runsWrittenCode } from './written.js';
+
+/** `caused` is the broker's reaction to a transactional call. */
+export function operationMoment(request: Request, context: StepContext, caused: readonly Moment[]): Moment {
+  const { began, own, unit, abortedBefore } = context;
+  const { operation, world, session } = request;
+  const { actor, name, subject, sql } = operation;
+  return {
+    kind: 'operation',
+    event: operation,
+    actor,
+    request,
+    label: () =>
+      name === 'sql'
+        ? operationName(operation).replace(/ .*/, '')
+        : (name === 'effect' && subject?.split(' ')[0]) || name,
+    sentences: (format) => {
+      if (isOneWay(operation)) return [format.wording.moments.does.produceOneWay(session, subject ?? '')];
+      return [(isImmediateSuccess(operation) ? successSentence : failureSentence)(request, format)];
+    },
+    brief: (format) => {
+      // With `each`, the statement stands once under the heading, and its values tell the operations apart.
+      const isRepeated = operation.unit === 0 && !operation.arrived && own.length > 1;
+      const values = isRepeated ? sql?.values.map((value, index) => `$${index + 1} = ${sqlValue(value)}`) : [];
+      return operationBrief(operation, world, format, values?.join(', '));
+    },
+    notes: (format) => {
+      const gap = awaitedGap(operation, unit(actor, operation.unit), began);
+      const aborted = abortedBefore(operation);
+      const skipped =
+        aborted.length > 0
+          ? [format.wording.kafka.skipsAborted(recordList(aborted, world, format), aborted.length)]
+          : [];
+      const ended = endsCode(request) ? [format.wording.moments.world.endsCode(actor)] : [];
+      return [
+        ...caused.flatMap(({ brief }) => brief(format)),
+        ...[...skipped, ...ended, ...recordNotes(request, format)].map((text): Line => ({ text, tone: 'quiet' })),
+        ...(gap === null ? [] : [{ text: format.words.awaitsGap(actor, gap), tone: 'warning' } as const]),
+      ];
+    },
+  };
+}
+
+/** An operation under its step's heading. `values` replaces its name. */
+export function operationBrief(operation: OperationDone, world: WorldState, format: Formatter, values = ''): Line[] {
+  if (!isImmediateSuccess(operation)) return failureBrief(operation, values || operationName(operation), world, format);
+  const text = values ? `${values}: ${replyText(operation, world, format)}` : successBrief(operation, world, format);
+  return [{ text, tone: 'done', lacksActor: true }];
+}
+
+function successBrief(operation: OperationDone, world: WorldState, format: Formatter): string {
+  const { name, result } = operation;
+  if (result?.kind === 'offset') return `${name} ${result.offset}${partitionNote(result, world, format)}`;
+  const summary = name === 'effect' ? '' : replyText(operation, world, format);
+  return operationName(operation) + (summary && `${statementKindOf(name) === 'marker' ? '' : ':'} ${summary}`);
+}
+
+/** A failed, waiting or late operation: the cause, then the client's view and the server's state. */
+function failureBrief(operation: OperationDone, name: string, world: WorldState, format: Formatter): Line[] {
+  const { words } = format;
+  const { client, arrived, blockedBy, error, resumed, subject } = operation;
+  const lacksActor = true;
+  const sign = client === 'waiting' ? '…' : '✗';
+  if (client === 'waiting' && blockedBy)
+    return [{ text: words.waitsFor(name, blockedBy.join(', ')), tone: 'warning', sign, lacksActor }];
+  if (client === 'not-sent') {
+    const why = isSqlOperation(operation.name) ? words.connectionGone : clientRefusalText(operation, format);
+    return [
+      {
+        text: (isLocalCall(operation.name) ? words.refusedByClient : words.notSent)(name, why),
+        tone: 'warning',
+        sign,
+        lacksActor,
+      },
+    ];
+  }
+  const what = !arrived ? name : resumed === undefined ? words.endsLate(name) : words.resumes(name);
+  if (arrived && isImmediateSuccess({ ...operation, arrived: false }))
+    return [
+      { text: [what, replyText(operation, world, format)].filter(Boolean).join(' → '), tone: 'plain', lacksActor },
+    ];
+  const first: Line = {
+    text: [what, causeOf(operation, format)].filter(Boolean).join(': '),
+    tone: 'bad',
+    sign,
+    lacksActor,
+  };
+  // The client library throws these itself, so there is no server state to show.
+  if (error?.code.endsWith('Exception')) return [first];
+  const frame =
+    subject !== null && error?.position != null
+      ? statementFrame(subject, error.position, format.columns - indent - 2)
+      : [];
+  return [
+    first,
+    ...frame.map((text): Line => ({ text, tone: 'frame' })),
+    { text: bothSides(operation, format), tone: 'alarm' },
+  ];
+}
+
+/** For a consumer, the moment of its retry says so. */
+function endsCode({ operation: { actor, name, client }, world }: Request): boolean {
+  const hasFailed = (client === 'error' || client === 'no-reply') && name !== 'rollback';
+  return hasFailed && runsWrittenCode(actor, world) && world.processes.get(actor)?.group === null;
+}
+
+/** The reader of written code knows a statement by its text. */
+function fullName({ operation, world }: Request): string {
+  const { actor, sql } = operation;
+  return sql && runsWrittenCode(actor, world) ? sqlText(sql) : operationName(operation);
+}
+
+function successSentence(request: Request, format: Formatter): string {
+  const { does } = format.wording.moments;
+  const { operation, session } = request;
+  const { name, subject } = operation;
+  const reply = replyOf(request, format);
+  const call = TRANSACTION_OPERATIONS.find((each) => each === name);
+  if (call === 'send-offsets') return format.wording.kafka.does[call](session, reply);
+  if (call) return format.wording.kafka.does[call](session) + (reply && `: ${reply}`);
+  if (name === 'begin') return does.begin(session);
+  if (name === 'commit') return does.commit(session);
+  if (name === 'rollback') return does.rollback(session);
+  if (name === 'join') return does.join(session);
+  if (name === 'leave') return does.leave(session);
+  if (name === 'fetch') return does.fetch(session, reply);
+  if (name === 'effect') return does.effect(session, subject?.endsWith(reply) ? subject : `${subject} ${reply}`);
+  if (reply === '') return does.run(session, fullName(request));
+  if (name === 'produce') return does.produce(session, subject ?? '', reply);
+  if (name === 'commit-offset') return does.commitOffset(session, reply);
+  return `${does.run(session, fullName(request))} → ${reply}`;
+}
+
+/** Describes a failed, waiting or late operation. */
+function failureSentence(request: Request, format: Formatter): string {
+  const { does } = format.wording.moments;
+  const { operation, session } = request;
+  const { client, server, blockedBy, fault, arrived, resumed, sql } = operation;
+  const { words } = format;
+  const name = fullName(request);
+  if (client === 'waiting' && blockedBy) return does.wait(session, name, blockedBy.join(', '));
+  if (client === 'not-sent' && operation.name === 'rollback') return does.cannotRollBack(session);
+  if (isLocalCall(operation.name) && client === 'crashed') return `${session}: ${name}: ${causeOf(operation, format)}`;
+  if (isLocalCall(operation.name))
+    return `${session}: ${words.refusedByClient(name, clientRefusalText(operation, format))}`;
+  if (client === 'not-sent')
+    return does.cannotSend(session, name, sql ? words.connectionGone : clientRefusalText(operation, format));
+  if (arrived) {
+    const isReply = (request.wasExecuted || fault?.kind === 'late-reply') && (client === 'ok' || client === 'error');
+    const text = isReply
+      ? does.getReply(session, name)
+      : `${session}: ${(resumed === undefined ? words.endsLate : words.resumes)(name)}`;
+    const result = isImmediateSuccess({ ...operation, arrived: false })
+      ? replyOf(request, format)
+      : causeOf(operation, format);
+    return result === '' ? text : `${text} → ${result}`;
+  }
+  if (fault?.kind === 'delay') return does.delay(session, name);
+  const isUnsent = fault?.kind === 'crash-before' || fault?.kind === 'lost-request';
+  // The sentences of the other faults say that the server has executed the request.
+  if (fault && !('connection' in fault) && (isUnsent || (server === 'done' && fault.kind !== 'error')))
+    return faultTexts[fault.kind].sentence(session, name)[format.language];
+  return `${does.send(session, name)}: ${causeOf(operation, format)}`;
+}
+
+/** A sent record's key and value (with `--payloads`), and a note if its partition already contains the same event. */
+function recordNotes({ operation, appended, world }: Request, { words, options }: Formatter): string[] {
+  if (!appended || appended.event !== operation.subject) return [];
+  const { record, event } = appended;
+  const copies = event === null ? [] : world.recordsOf(event);
+  // A record of an aborted transaction is no earlier copy.
+  const first = copies.find(
+    (copy) => copy.topic === record.topic && copy.partition === record.partition && !isAborted(world.stored(copy)),
+  );
+  return [
+    ...(options.payloads ? [`key: ${record.key ?? 'NULL'}`, `value: ${record.value ?? 'NULL'}`] : []),
+    ...(first && first.offset < record.offset ? [words.repeats(first.offset, first.value === record.value)] : []),
+  ];
+}

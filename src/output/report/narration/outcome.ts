@@ -1,0 +1,64 @@
+import type { RecordConcluded } from '../../../simulator/trace/event.js';
+import { runsOwnProgram } from '../../../simulator/trace/own-program.js';
+import { checkpointStatus } from '../../../simulator/trace/step-facts.js';
+import { alone } from './background.js';
+import type { Line, Moment, StepContext, Write } from './moment.js';
+import { errorText, operationName } from './reply.js';
+import { runsWrittenCode } from './written.js';
+
+/** What a consumer concludes about a record, and what that means for the committed offset. */
+export function outcomeMoment(event: RecordConcluded, { began, world, own, unit }: StepContext): Moment | null {
+  if (runsWrittenCode(event.process, world)) return retryMoment(event);
+  const { process, outcome, record, reason, errorFrom } = event;
+  const operations = unit(process, event.unit);
+  const isActor = event.unit === 0;
+  /** The error that the program returned, or the actor's last one. */
+  const error: Write<string | null> = ({ words }) => {
+    if (errorFrom === 'other') return words.programError(reason ?? '');
+    const source = isActor ? own.findLast((each) => each.error) : operations.findLast(({ id }) => id === errorFrom);
+    return source ? words.errorOf(operationName(source), errorText(source)) : null;
+  };
+  const brief: Write<Line> = (format) => {
+    const { words, wording } = format;
+    if (outcome === 'unknown' && runsOwnProgram(process, world))
+      return { text: wording.programReport.answersUnknown(process, reason ?? ''), tone: 'warning' };
+    if (outcome === 'unknown') return { text: words.returnsUnknown(process, error(format)), tone: 'warning' };
+    if (outcome === 'rejected' && !isActor) return { text: words.rejects(process, reason), tone: 'warning' };
+    const text = `${isActor && record.event ? `${record.event} ` : ''}${words.outcome[outcome]}`;
+    return { text, tone: 'done', lacksActor: true };
+  };
+  return {
+    kind: 'outcome',
+    event,
+    actor: process,
+    label: ({ words }) => words.outcome[outcome],
+    sentences: (format) => {
+      const { moments } = format.wording;
+      const returned = (!isActor && error(format)) || (reason && format.words.programError(reason));
+      return [
+        moments.outcome[outcome](process, format.record(record)),
+        returned && moments.world.returnsError(returned),
+      ];
+    },
+    brief: (format) => [brief(format)],
+    notes: ({ words, wording }) => {
+      const status = checkpointStatus(event, operations, world);
+      // A paused process may yet commit, and the offset of a rejected record depends on the send that follows.
+      if (status === 'stays' && began.subject.until !== 'commit-offset' && outcome !== 'rejected') {
+        const hasSentCommit = operations.some(({ name, client }) => name === 'commit' && client !== 'not-sent');
+        return [{ text: outcome === 'unknown' ? words.comesAgain(hasSentCommit) : words.offsetStays, tone: 'warning' }];
+      }
+      const isSkipped = outcome === 'unknown' && typeof status === 'object';
+      return isSkipped ? [{ text: wording.checkpointPasses(status.past), tone: 'bad' }] : [];
+    },
+  };
+}
+
+/** Written code returns nothing, so only its retry is news. */
+function retryMoment(event: RecordConcluded): Moment | null {
+  if (event.outcome !== 'unknown') return null;
+  const text: Write<string> = (format) =>
+    format.wording.moments.world.retries(event.process, format.record(event.record));
+  const moment = alone(event, event.process, ({ wording }) => wording.moments.labels.retry, text);
+  return { ...moment, kind: 'outcome', brief: (format) => [{ text: text(format), tone: 'warning' }] };
+}

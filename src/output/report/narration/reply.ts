@@ -1,0 +1,179 @@
+import { faultTexts } from '../../../common/model/fault.js';
+import { isLocalCall } from '../../../common/model/names.js';
+import { type Row, rowCountOf } from '../../../common/model/sql.js';
+import { statementKindOf } from '../../../simulator/programs/operations.js';
+import { summarizeSql } from '../../../simulator/scenario/sql-summary.js';
+import type { OperationDone, OperationResult, RecordRef } from '../../../simulator/trace/event.js';
+import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
+import type { FetchObstacle } from '../../../simulator/trace/group-event.js';
+import { fetchObstacleOf } from '../../../simulator/trace/step-facts.js';
+import type { WorldState } from '../../../simulator/trace/world-state.js';
+import { sessionLabel } from '../findings/own-program.js';
+import type { Formatter } from '../formatter.js';
+import type { Request } from './moment.js';
+import { contentOf, isPartitioned, logName, partitionNote, transactionNote, truncatedList } from './places.js';
+import { conditionNames } from './sql.js';
+
+type SqlResult = OperationResult & { readonly kind: 'sql' };
+
+/** Whether the client got a successful reply without delay. */
+export function isImmediateSuccess({ client, error, arrived, name, result }: OperationDone): boolean {
+  const isRolledBack = name === 'commit' && result?.kind === 'sql' && result.tag === 'ROLLBACK';
+  return client === 'ok' && error === null && !arrived && !isRolledBack;
+}
+
+/** The client ends a transaction without records or offsets by itself. */
+export function isEmptyTransaction({ result, client, server }: OperationDone): boolean {
+  return result?.kind === 'transaction' && client === 'ok' && server === 'nothing';
+}
+
+/** The label of an operation, such as `INSERT INTO inbox`, `produce e1` or `commit`. */
+export function operationName(operation: OperationDone): string {
+  return sessionLabel(operation) + plainName(operation);
+}
+
+function plainName({ name, sql, subject }: OperationDone): string {
+  if ((name === 'produce' || name === 'effect') && subject !== null) return `${name} ${subject}`;
+  if (name !== 'sql' || !sql) return name;
+  const { verb, table } = summarizeSql(sql.text);
+  if (verb === 'other') return 'SQL';
+  const word = verb === 'lock' ? 'SELECT' : verb.toUpperCase();
+  if (table === null) return word;
+  return `${word} ${verb === 'update' ? '' : verb === 'insert' ? 'INTO ' : 'FROM '}${table}`;
+}
+
+/** A short summary of the server's reply. Empty if the reply has nothing to show. */
+export function replyText(operation: OperationDone, world: WorldState, format: Formatter): string {
+  const { name, result } = operation;
+  const { reply } = format.wording;
+  const position = (record: RecordRef) =>
+    reply.offset(record.offset) + partitionNote(record, world, format) + transactionNote(record, world, format);
+  if (name === 'fetch') {
+    return (
+      truncatedList(
+        fetchedRecords(operation),
+        (record) => format.words.recordAt(record.event ?? contentOf(record, world, format), position(record)),
+        format,
+      ) || emptyFetchText(operation, world, format)
+    );
+  }
+  switch (result?.kind) {
+    case 'record':
+      return result.record ? sentRecordPosition(result.record, world, format) : '';
+    case 'offset':
+      return partitionNote(result, world, format).trim();
+    case 'transaction':
+      return isEmptyTransaction(operation) ? format.wording.kafka.emptyTransaction : '';
+    case 'changes':
+      return result.transactions === 0 ? reply.nothingNew : reply.changes(result.transactions);
+    case 'effect':
+      return operation.values?.[0] ?? '';
+    case 'position':
+      return reply.confirmed(result.position);
+    case 'sql':
+      return sqlReplyText(operation, result, format);
+    default:
+      return '';
+  }
+}
+
+function emptyFetchText(operation: OperationDone, world: WorldState, format: Formatter): string {
+  const obstacle = fetchObstacleOf(operation);
+  const { nothingNew } = format.wording.reply;
+  return obstacle ? `${nothingNew} (${obstacleText(obstacle, world, format)})` : nothingNew;
+}
+
+function obstacleText(obstacle: FetchObstacle, world: WorldState, format: Formatter): string {
+  const { words, wording } = format;
+  const { obstacles } = wording.kafka;
+  switch (obstacle.kind) {
+    case 'rebalance':
+      return words.rebalancing(obstacle.group);
+    case 'replication':
+      return words.awaitsReplication(wording.reply.offset(obstacle.offset) + partitionNote(obstacle, world, format));
+    case 'transaction': {
+      // A consumer may have sought past the last stable offset.
+      const { lastStableOffset } = world.partition(obstacle.topic, obstacle.partition);
+      return obstacles.transaction(Math.min(lastStableOffset, obstacle.offset), partitionNote(obstacle, world, format));
+    }
+    case 'pending-offset':
+      return obstacles[obstacle.kind];
+    default:
+      return obstacles[obstacle.kind](logName(obstacle, world, format, 'inside'));
+  }
+}
+
+function sentRecordPosition(record: RecordRef, world: WorldState, format: Formatter): string {
+  const note =
+    partitionNote(record, world, format) ||
+    (isPartitioned(record, world) ? ` ${format.words.inPartition(record.partition)}` : '');
+  return format.wording.reply.offset(record.offset) + note + transactionNote(record, world, format);
+}
+
+function sqlReplyText({ name, subject }: OperationDone, { tag, columns, rows }: SqlResult, format: Formatter): string {
+  const { words } = format;
+  const count = rowCountOf(tag);
+  if (statementKindOf(name) === 'marker') return count ? words.markerNew : words.markerKnown;
+  if (count === null) return '';
+  if (count === 0 && !tag.startsWith('SELECT')) return words.nothingChanged;
+  if (subject !== null || count === 0 || columns.join() === '?column?') return words.rows(count);
+  if (columns.length === 0) return count === 1 ? '' : words.rows(count);
+  // List the rows of a program's query by id, if there is an id column.
+  const id = columns.indexOf(columns.includes('event_id') ? 'event_id' : 'id');
+  const tuple = (row: Row) => `(${row.map((value) => format.value(value)).join(', ')})`;
+  if (id < 0) return `${words.rows(count)} ${truncatedList(rows, tuple, format)}`;
+  return truncatedList(rows, (row) => format.value(row[id] ?? null), format);
+}
+
+/** The error code, followed by its condition name and constraint if known. */
+export function errorText({ error }: OperationDone): string {
+  if (!error) return '';
+  const { code, constraint } = error;
+  const name = Object.hasOwn(conditionNames, code) ? conditionNames[code] : null;
+  return [code, name, constraint && `(${constraint})`].filter(Boolean).join(' ');
+}
+
+/** The error of a Kafka client that has sent nothing, and the reason for it. */
+export function clientRefusalText(operation: OperationDone, { wording: { kafka } }: Formatter): string {
+  const { name, error } = operation;
+  const state = error?.producerState;
+  const isAboutState =
+    error?.code === 'IllegalStateException' || state === 'abortable-error' || state === 'fatal-error';
+  const ofState =
+    state &&
+    isAboutState &&
+    (name === 'init-transactions' && state === 'ready' ? kafka.initializedTwice : kafka.producerIs[state]);
+  const why = name === 'pause' || name === 'resume' ? kafka.notAssigned : ofState;
+  return errorText(operation) + (why ? ` (${why})` : '');
+}
+
+export function causeOf(operation: OperationDone, { words, wording, language }: Formatter): string {
+  const { fault, server, client, arrived } = operation;
+  if (fault && 'connection' in fault) return words.timedOut;
+  if (fault && isLocalCall(operation.name))
+    return fault.kind === 'crash-before' ? words.crashesBeforeCall : words.crashesAfterCall;
+  const note = fault && faultTexts[fault.kind].note;
+  if (note && !arrived) return note[language];
+  if (client === 'error' && operation.error?.code === 'REQUEST_TIMED_OUT') return words.deliveryTimedOut;
+  if (server === 'refused' || (client === 'error' && server !== 'done')) {
+    const meaning = fault ? undefined : new Map(Object.entries(wording.kafka.errors)).get(operation.error?.code ?? '');
+    return wording.reply.error(errorText(operation)) + (meaning ? ` (${meaning})` : '');
+  }
+  if (client === 'error' || (client === 'ok' && server === 'done')) return words.rolledBackInstead;
+  if (server === 'nothing') return wording.background.brokerDown;
+  return arrived ? '' : words.notReplicated;
+}
+
+/** The reply in a few words, whether or not the client got it. */
+export function replyOf({ operation, world }: Request, format: Formatter): string {
+  const { result } = operation;
+  if (result?.kind === 'offset')
+    return format.wording.reply.offset(result.offset) + partitionNote(result, world, format);
+  if (result?.kind === 'offsets')
+    return truncatedList(
+      result.offsets,
+      (each) => format.wording.reply.offset(each.offset) + partitionNote(each, world, format),
+      format,
+    );
+  return replyText({ ...operation, client: 'ok' }, world, format);
+}

@@ -1,0 +1,170 @@
+// What the client knows about an operation, and what the server has.
+
+import { isKafkaOperation, isLocalCall, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
+import { rowCountOf } from '../../../common/model/sql.js';
+import { statementKindOf } from '../../../simulator/programs/operations.js';
+import type { OperationDone, ServerView } from '../../../simulator/trace/event.js';
+import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
+import type { Wording } from '../../wording/wordings.js';
+import type { Formatter } from '../formatter.js';
+import type { Request } from './moment.js';
+import { errorText, isEmptyTransaction, replyOf } from './reply.js';
+import { runsWrittenCode } from './written.js';
+
+export interface OperationFacts extends Request {
+  /** The session's transaction after the operation. It is `lost` if it was rolled back because the session ended. */
+  readonly transaction: 'none' | 'open' | 'ended' | 'lost';
+}
+
+type Words = Wording['moments'];
+
+/** With acks=0 the client reports success and offset -1, even for a record that the broker rejects. */
+export function isOneWay({ name, client, server, result }: OperationDone): boolean {
+  const hasNoOffset = result?.kind === 'record' && result.record?.offset === -1;
+  return name === 'produce' && client === 'ok' && (server === 'refused' || hasNoOffset);
+}
+
+/** The trace of a one-way send does not say whether the broker has stored the record. */
+export function serverView({ operation, appended, wasExecuted }: Request): ServerView {
+  if (!isOneWay(operation)) return operation.server;
+  return appended || wasExecuted ? 'done' : 'refused';
+}
+
+/** Both sides of an operation that went wrong, in one line. */
+export function bothSides(operation: OperationDone, format: Formatter): string {
+  return `${clientSide(operation, format)}; ${serverSide(operation, format)}`;
+}
+
+function clientSide({ actor, client, error, name, server }: OperationDone, { words }: Formatter): string {
+  if (client === 'ok' || (client === 'no-reply' && name === 'fetch')) return words.client.noError;
+  if (server === 'refused' && client === 'error' && error?.exception === 'TimeoutException')
+    return words.client.timesOut;
+  if (client === 'error') return words.client.gets(error?.exception ?? null);
+  if (client === 'crashed') return words.client.dead(actor);
+  return client === 'waiting' ? words.client.waits : words.client.knowsNothing;
+}
+
+function serverSide({ name, server, result }: OperationDone, { words }: Formatter): string {
+  const serverName = isKafkaOperation(name) ? words.broker : words.server.name;
+  if (name === 'commit' && (server === 'refused' || (result?.kind === 'sql' && result.tag === 'ROLLBACK')))
+    return words.server.done(serverName, 'rollback');
+  if (server !== 'done' && !isLocalCall(name)) return words.server[server](serverName);
+  return result?.kind === 'offset'
+    ? words.server.offset(serverName, result.offset)
+    : words.server.done(serverName, name);
+}
+
+/** A client that has not sent a request, or has the server's reply, is in no doubt. */
+export function viewsDiffer(operation: OperationDone): boolean {
+  const { client, server, fault, error } = operation;
+  if (client === 'not-sent' || isLocalCall(operation.name) || isEmptyTransaction(operation)) return false;
+  if (client === 'ok') return server !== 'done';
+  if (client === 'error') return error?.exception === 'TimeoutException';
+  if (client === 'waiting') return server === 'done' || server === 'refused';
+  return fault?.kind !== 'crash-before';
+}
+
+export function clientKnows(facts: OperationFacts, format: Formatter): string {
+  const { operation } = facts;
+  const words = format.wording.moments;
+  const { client } = words;
+  if (isOneWay(operation)) return client.sent;
+  switch (operation.client) {
+    case 'crashed':
+    case 'waiting':
+      return client[operation.client];
+    case 'not-sent':
+      return client.notSent(operation.name === 'sql' ? 'SQL' : operation.name);
+    case 'error':
+      return client.error(operation.error?.exception ?? errorText(operation));
+    case 'no-reply':
+      if (operation.name === 'fetch') return client.noRecords;
+      if (operation.name === 'produce') return client.unknownRecord;
+      if (operation.name === 'sql' && runsWrittenCode(operation.actor, facts.world)) return client.unknown('SQL');
+      return operation.name === 'commit' || operation.name === 'commit-transaction'
+        ? client.unknownCommit
+        : client.unknown(operation.name);
+    case 'ok':
+      return operation.server === 'done' ? knownReply(facts, words, format) : client.noError;
+  }
+}
+
+function knownReply(facts: OperationFacts, words: Words, format: Formatter): string {
+  const { operation } = facts;
+  const { name, result } = operation;
+  const tag = result?.kind === 'sql' ? result.tag : '';
+  if (name === 'fetch' && fetchedRecords(operation).length === 0) return words.client.noRecords;
+  if (name === 'produce' && result?.kind === 'record' && !result.record) return words.client.sent;
+  if (statementKindOf(name) === 'marker') return rowCountOf(tag) ? words.client.markerNew : words.client.markerKnown;
+  if (name === 'rollback' && facts.transaction === 'none') return words.client.got(tag);
+  return isRead(operation) ? words.client.got(readText(facts, words, format)) : resultText(facts, words, format);
+}
+
+export function serverHas(facts: OperationFacts, format: Formatter): string {
+  const words = format.wording.moments;
+  const { name, server, blockedBy = [] } = facts.operation;
+  if (isEmptyTransaction(facts.operation)) return format.wording.kafka.nothingToSend;
+  if (facts.transaction === 'lost') return words.server.rolledBack;
+  if (isOneWay(facts.operation)) return serverView(facts) === 'done' ? words.server.stored : words.server.refused;
+  switch (server) {
+    case 'nothing':
+      return words.server.nothing(name === 'sql' ? 'SQL' : name);
+    case 'pending':
+      return words.server.pending;
+    case 'blocked':
+      return words.server.blocked(blockedBy.join(', '));
+    case 'refused':
+      if (facts.transaction === 'open' && !isKafkaOperation(name)) return words.server.aborted;
+      return name === 'commit' ? words.server.rolledBack : words.server.refused;
+    case 'done':
+      return resultText(facts, words, format);
+  }
+}
+
+function isRead({ name, result }: OperationDone): boolean {
+  return (
+    name === 'fetch' || name === 'read-changes' || (result?.kind === 'sql' && /^(?:SELECT|FETCH) /.test(result.tag))
+  );
+}
+
+/** Counts the records of a batch, which the moment's sentence already lists. */
+function readText(facts: OperationFacts, { server }: Words, format: Formatter): string {
+  const { result } = facts.operation;
+  return result?.kind === 'records' && result.records.length > 1
+    ? server.records(result.records.length)
+    : replyOf(facts, format);
+}
+
+function resultText(facts: OperationFacts, words: Words, format: Formatter): string {
+  const { name, result } = facts.operation;
+  const { server } = words;
+  const reply = replyOf(facts, format);
+  if (isRead(facts.operation)) return server.returned(readText(facts, words, format));
+  const call = TRANSACTION_OPERATIONS.find((each) => each === name);
+  if (call) return format.wording.kafka.has[call];
+  switch (result?.kind) {
+    case 'sql':
+      return sqlResultText(result.tag, facts, words);
+    case 'record':
+    case 'offset':
+    case 'position':
+      return reply === '' ? server.done : server[result.kind](reply);
+    case 'membership':
+      return name === 'join' ? server.joined : server.left;
+    default:
+      return name === 'effect' ? server.effect : server.done;
+  }
+}
+
+function sqlResultText(tag: string, { operation, transaction }: OperationFacts, { server }: Words): string {
+  const { name } = operation;
+  if (name === 'begin') return server.begun;
+  if (name === 'commit' || name === 'rollback') {
+    if (transaction === 'none') return server.noTransaction;
+    return tag === 'COMMIT' ? server.committed : server.rolledBack;
+  }
+  const count = rowCountOf(tag);
+  if (count === null) return server.done;
+  if (count === 0) return statementKindOf(name) === 'marker' ? server.markerKnown : server.unchanged;
+  return transaction === 'open' ? server.uncommitted : server.written;
+}

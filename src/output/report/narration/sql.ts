@@ -1,0 +1,46 @@
+import type { SentSql, SqlValue } from '../../../common/model/sql.js';
+import { literal } from '../../../servers/postgres/sql/quote.js';
+import { withoutComments } from '../../../simulator/scenario/sql-summary.js';
+
+/** Formats a statement on one line, without comments, and substitutes its values for `$1`, `$2`, ... */
+export function sqlText({ text, values }: SentSql): string {
+  const parts = withoutComments(text).map((token, index, tokens) => {
+    const value = token.kind === 'parameter' ? values[Number(token.text.slice(1)) - 1] : undefined;
+    const blank = index > 0 && tokens[index - 1]?.end !== token.start ? ' ' : '';
+    return blank + (value === undefined ? token.text.replace(/[\n\t]/g, ' ') : sqlValue(value));
+  });
+  return parts.join('');
+}
+
+/** Quotes even numbers: parameters are sent as untyped text, which behaves like a quoted literal. */
+export function sqlValue(value: SqlValue): string {
+  return value === null ? 'NULL' : literal(value);
+}
+
+/** The condition names of common SQLSTATEs, from PostgreSQL's appendix "Error Codes". */
+export const conditionNames: Readonly<Record<string, string>> = {
+  '08003': 'connection_does_not_exist',
+  '08006': 'connection_failure',
+  '08007': 'transaction_resolution_unknown',
+  '22P02': 'invalid_text_representation',
+  '23502': 'not_null_violation',
+  '23503': 'foreign_key_violation',
+  '23505': 'unique_violation',
+  '23514': 'check_violation',
+  '25006': 'read_only_sql_transaction',
+  '25P02': 'in_failed_sql_transaction',
+  '25P03': 'idle_in_transaction_session_timeout',
+  '25P04': 'transaction_timeout',
+  '40001': 'serialization_failure',
+  '40P01': 'deadlock_detected',
+  '42601': 'syntax_error',
+  '42703': 'undefined_column',
+  '42P01': 'undefined_table',
+  '53100': 'disk_full',
+  '53200': 'out_of_memory',
+  '53300': 'too_many_connections',
+  '55P03': 'lock_not_available',
+  '57014': 'query_canceled',
+  '57P01': 'admin_shutdown',
+  '57P03': 'cannot_connect_now',
+};

@@ -1,0 +1,12 @@
+// A program whose code is in the scenario has no names for its statements, no variants, and no result to return.
+
+import { writtenPrograms } from '../../../simulator/programs/written/programs.js';
+import type { WorldState } from '../../../simulator/trace/world-state.js';
+
+export function isWritten(program: string | null | undefined): boolean {
+  return writtenPrograms.some(({ name }) => name === program);
+}
+
+export function runsWrittenCode(process: string, world: WorldState): boolean {
+  return isWritten(world.processes.get(process)?.program);
+}

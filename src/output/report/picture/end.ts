@@ -1,0 +1,74 @@
+import { limits } from '../../../common/base/limits.js';
+import { runsAsWritten } from '../../../simulator/engine/participants/running-variants.js';
+import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
+import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
+import type { PictureEnd } from '../../picture/picture.js';
+import { problemsOf } from '../../stored/problems/problems.js';
+import { notExercisedReason } from '../../stored/problems/run-findings.js';
+import { mistakeTexts } from '../findings/own-program.js';
+import type { Report } from '../report.js';
+import { missingIdTexts } from '../story/missing-ids.js';
+import { parkedTexts } from '../story/parked.js';
+import { runVerdictText } from '../story/run-verdict.js';
+import { suggestionsFor } from '../story/suggestions.js';
+import { evidenceTexts, invariantReasons } from '../story/verdicts.js';
+import { formats, sentence, sentences } from './local-text.js';
+import { verdictText } from './verdict-text.js';
+
+export function endOf(report: Report, run: Run): PictureEnd {
+  const { scenario, options } = report;
+  const hasOwnProgram = ownProgramsOf(scenario).size > 0;
+  const blocked = eventsOf(run.trace, 'run-ended')
+    .flatMap((ended) => ended.blocked)
+    .join(', ');
+  return {
+    summary: sentence(({ wording }) =>
+      hasOwnProgram ? wording.programReport.verdict[run.verdict] : runVerdictText([run], wording),
+    ),
+    invariants: run.invariants
+      .filter(({ applies }) => applies)
+      .map((invariant) => verdictOf(invariant, run, hasOwnProgram)),
+    problems: sentences((format) => [
+      ...problemsOf(run, format.wording, limits.report).map(({ text }) => text),
+      ...invariantReasons(run, format),
+      ...(run.verdict === 'as-announced' ? [] : missingIdTexts(run, format)),
+      ...mistakeTexts(run, format.wording),
+      blocked && format.wording.atEnd.stillBlocked(blocked),
+    ]),
+    teaches: runsAsWritten(scenario, options.variant) && run.verdict === 'as-announced' ? scenario.teaches : null,
+    next: suggestionsOf(report),
+  };
+}
+
+function verdictOf(invariant: CheckedInvariant, run: Run, hasOwnProgram: boolean): PictureEnd['invariants'][number] {
+  const { name, verdict, announced } = invariant;
+  const text =
+    verdict === 'not-exercised' ? sentence(({ words }) => words.notExercised(name)) : verdictText(name, verdict, run);
+  const skipped = invariant.columns?.skipped.join(', ') ?? '';
+  const evidence = sentences((format) => [
+    ...evidenceTexts(invariant, format, run),
+    verdict === 'not-exercised' && notExercisedReason(invariant, format.wording),
+    hasOwnProgram && announced && format.wording.programReport.unavoidable(name),
+    skipped && format.words.skippedColumns(skipped),
+    ...(name === 'no-lost-event' ? parkedTexts(run.world, format) : []),
+  ]);
+  return { name, verdict, expected: (verdict === 'violated') === announced, text, evidence };
+}
+
+/** A page holds every branch, so it needs no command for another one. */
+function suggestionsOf({ scenario, runs, options }: Report): PictureEnd['next'] {
+  // The trace must not depend on the folder that the file is in.
+  const report = { scenario, runs, options: { ...options, target: options.target.replace(/^.*[\\/]/, '') } };
+  const all = { en: suggestionsFor(report, runs, formats.en), ru: suggestionsFor(report, runs, formats.ru) };
+  return all.en.map(({ command }, index) => {
+    const lesson = /^run (\S+)$/.exec(command)?.[1];
+    const variant = /^compare .* (\S+)$/.exec(command)?.[1];
+    return {
+      text: sentence(({ language }) => all[language][index]?.why ?? ''),
+      command: `inbox-sim ${command}`,
+      ...(lesson && { lesson }),
+      ...(variant && { lesson: scenario.id, variant }),
+    };
+  });
+}

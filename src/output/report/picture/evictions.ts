@@ -1,0 +1,45 @@
+import type { TraceEvent } from '../../../simulator/trace/event.js';
+import type { WorldState } from '../../../simulator/trace/world-state.js';
+import type { PictureChange } from '../../picture/picture.js';
+
+/** Follows the live consumers that are out of their group although their code never asked to leave. */
+export class Evictions {
+  readonly #evicted = new Set<string>();
+  /** The consumers whose client sends LeaveGroup because they polled too late. */
+  readonly #late = new Set<string>();
+  /** A crashed process leaves its member behind. That member's timeout says nothing about the restarted process. */
+  readonly #formerMembers = new Set<string>();
+
+  changesOf(event: TraceEvent, world: WorldState): PictureChange[] {
+    switch (event.kind) {
+      case 'membership-lost':
+        if (event.cause === 'max.poll.interval.ms') this.#late.add(event.process);
+        return [];
+      case 'member-removed': {
+        const { process, memberId, why } = event;
+        if (process === null || this.#formerMembers.has(memberId)) return [];
+        this.#formerMembers.add(memberId);
+        return this.#set(process, this.#late.delete(process) || why !== 'left');
+      }
+      case 'group-changed':
+        return event.members.flatMap(({ process, memberId }) =>
+          process === null || this.#formerMembers.has(memberId) ? [] : this.#set(process, false),
+        );
+      case 'process':
+        if (event.state === 'started') return [];
+        for (const { process, memberId } of [...world.memberships.values()].flatMap(({ members }) => members))
+          if (process === event.name) this.#formerMembers.add(memberId);
+        this.#late.delete(event.name);
+        return this.#set(event.name, false);
+      default:
+        return [];
+    }
+  }
+
+  #set(consumer: string, isEvicted: boolean): PictureChange[] {
+    if (this.#evicted.has(consumer) === isEvicted) return [];
+    if (isEvicted) this.#evicted.add(consumer);
+    else this.#evicted.delete(consumer);
+    return [{ kind: 'eviction', consumer, isEvicted }];
+  }
+}

@@ -1,0 +1,35 @@
+import type { LocalText } from '../../../common/model/text.js';
+import { Formatter } from '../formatter.js';
+import type { Write } from '../narration/moment.js';
+import { toSentence } from '../predict/answer.js';
+
+const options = { columns: 80, color: 0, tables: 'changed' } as const;
+
+export const formats = { en: new Formatter('en', options), ru: new Formatter('ru', options) };
+
+export function localText(write: Write<string>): LocalText {
+  return { en: write(formats.en), ru: write(formats.ru) };
+}
+
+/** A text of several lines ends with a row of a diff or with the author's own words, so it gets no full stop. */
+export function sentence(write: Write<string>): LocalText {
+  return localText((format) => {
+    const text = format.truncate(write(format));
+    return capitalize(text.includes('\n') ? text : toSentence(text));
+  });
+}
+
+/** Skips the entries that are null, false or empty. */
+export function sentences(write: Write<readonly (string | null | false)[]>): LocalText[] {
+  const lists = { en: write(formats.en), ru: write(formats.ru) };
+  return lists.en.flatMap((text, index) => (text ? sentence(({ language }) => lists[language][index] || '') : []));
+}
+
+/** Many texts start with a name from the scenario, which must keep its case. */
+function capitalize(text: string): string {
+  const startsWithWord =
+    /^(?:[а-я]|(?:the|group|every|no|delayed|replication|step|line|nothing|queued for|a commit|a follower) |compaction removes |(?:broker|record) \d|topic \S+(?::| has no leader))/.test(
+      text,
+    );
+  return startsWithWord ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+}

@@ -1,0 +1,27 @@
+import { maxUncommittedRows } from '../../../simulator/trace/session-history.js';
+import type { Message } from '../../picture/picture.js';
+import type { Request } from '../narration/moment.js';
+
+/** A locking SELECT of plain columns from one table. */
+const lockingSelect =
+  /^\s*SELECT\s+(?:\*|[\w.]+(?:\s*,\s*[\w.]+)*)\s+FROM\s+(\w+)\s+(?:(?:AS\s+)?\w+\s+)?(?=(?:WHERE|ORDER|LIMIT|FOR)\b)/i;
+const lockingClause =
+  /\bFOR\s+(?:UPDATE|NO\s+KEY\s+UPDATE|SHARE|KEY\s+SHARE)(?:\s+(?:NOWAIT|SKIP\s+LOCKED))?(?:\s+LIMIT\s+\S+)?[\s;]*$/i;
+
+/**
+ * The stored rows that a statement has locked. The trace has only its result, so this gives nothing unless the result
+ * names the rows beyond doubt.
+ */
+export function locksOf({ operation: { sql, result }, session, world }: Request, database: string): Message['locks'] {
+  if (!sql || result?.kind !== 'sql' || !lockingClause.test(sql.text)) return undefined;
+  const table = world.databases.get(database)?.get(lockingSelect.exec(sql.text)?.[1]?.toLowerCase() ?? '');
+  const indexes = result.columns.map((column) => table?.info.columns.indexOf(column) ?? -1);
+  if (!table || indexes.includes(-1) || result.rows.length === 0) return undefined;
+  const returned = new Set(result.rows.map((row) => JSON.stringify(row)));
+  const rows = [...table.rows()]
+    .map(({ values }) => values)
+    .filter((values) => returned.has(JSON.stringify(indexes.map((index) => values[index]))));
+  return rows.length === result.rows.length
+    ? { session, table: table.info.name, rows: rows.slice(0, maxUncommittedRows) }
+    : undefined;
+}

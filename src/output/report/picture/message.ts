@@ -1,0 +1,62 @@
+import { limits } from '../../../common/base/limits.js';
+import { faultText } from '../../../common/model/fault-text.js';
+import type { LogRecord } from '../../../common/model/record.js';
+import type { LocalText } from '../../../common/model/text.js';
+import type { OperationDone } from '../../../simulator/trace/event.js';
+import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
+import { serverOf } from '../../picture/cast.js';
+import type { Message } from '../../picture/picture.js';
+import { operationName } from '../narration/reply.js';
+import { clientKnows, isOneWay, type OperationFacts, serverHas, serverView, viewsDiffer } from '../narration/sides.js';
+import { sqlText } from '../narration/sql.js';
+import { shownValue } from './changes.js';
+import { formats, localText } from './local-text.js';
+import { locksOf } from './locks.js';
+
+/** The request and the reply that a picture draws between two lanes. */
+export function messageOf(facts: OperationFacts, database: string): Message {
+  const { operation } = facts;
+  const record = recordOf(facts);
+  const locks = facts.transaction === 'open' && locksOf(facts, database);
+  const { id, arrived, name, sql, fault, client, blockedBy, result } = operation;
+  const request = sql
+    ? sqlText(sql)
+    : operationName(operation) + (result?.kind === 'offset' ? ` ${result.offset}` : '');
+  return {
+    id,
+    late: arrived,
+    operation: name,
+    to: serverOf(name, database),
+    request: formats.en.truncate(request),
+    fault: fault && faultText(fault),
+    client,
+    server: serverView(facts),
+    clientKnows: localText((format) => clientKnows(facts, format)),
+    serverHas: localText((format) => serverHas(facts, format)),
+    differs: isOneWay(operation) || viewsDiffer(operation),
+    ...(blockedBy && { blockedBy }),
+    ...(isOneWay(operation) && { oneWay: true }),
+    ...(record && { record: { key: record.key, value: shownValue(record.value) } }),
+    ...(locks && { locks }),
+  };
+}
+
+function recordOf({ operation, appended, world }: OperationFacts): LogRecord | undefined {
+  if (operation.name === 'produce') return appended?.record;
+  const [first, second] = fetchedRecords(operation);
+  return first && !second ? world.stored(first)?.record : undefined;
+}
+
+/** The rows that an actor's statement returned. */
+export function returnedRows({ result, subject, client }: OperationDone): LocalText[] {
+  if (subject === null || client !== 'ok' || result?.kind !== 'sql') return [];
+  const rows = result.rows
+    .slice(0, limits.report.records)
+    .map((row) =>
+      localText((format) =>
+        format.truncate(row.map((value, index) => `${result.columns[index]} = ${format.value(value)}`).join(', ')),
+      ),
+    );
+  const omitted = result.rows.length - rows.length;
+  return omitted > 0 ? [...rows, localText(({ wording }) => wording.furtherItems(omitted))] : rows;
+}

@@ -1,0 +1,88 @@
+import type { LocalText } from '../../../common/model/text.js';
+import { runningVariants } from '../../../simulator/engine/participants/running-variants.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import { ownVariants } from '../../../simulator/scenario/variants.js';
+import { variantInfos } from '../../../simulator/suite/cases.js';
+import type { SessionHistory } from '../../../simulator/trace/session-history.js';
+import { type StepEvents, stepsOf } from '../../../simulator/trace/steps.js';
+import { WorldState } from '../../../simulator/trace/world-state.js';
+import type { Moment, Picture } from '../../picture/picture.js';
+import { stepHeading } from '../narration/heading.js';
+import { isIdleDrain, Narrator } from '../narration/narrator.js';
+import { foresightOf } from '../narration/violation.js';
+import { isWritten } from '../narration/written.js';
+import type { Report } from '../report.js';
+import { branchTitle } from '../story/branches.js';
+import { withAuthor } from './author.js';
+import { withBreaches } from './breaches.js';
+import { castOf } from './cast.js';
+import { applyEvent } from './changes.js';
+import { endOf } from './end.js';
+import { Evictions } from './evictions.js';
+import { localText, sentence, sentences } from './local-text.js';
+import { OpenTransactions } from './open-transactions.js';
+import { StepMoments } from './step-moments.js';
+import { termsOf } from './terms.js';
+
+export function pictureOf(report: Report, run: Run, sessions: SessionHistory): Picture {
+  const state = { world: new WorldState(), sessions, transactions: new OpenTransactions(), evictions: new Evictions() };
+  const firstStep = run.trace.findIndex(({ kind }) => kind === 'step-began');
+  const initial = (firstStep < 0 ? run.trace : run.trace.slice(0, firstStep)).flatMap((event) =>
+    applyEvent(event, state.world),
+  );
+  const narrator = new Narrator(report.scenario, report.options.variant, sessions, foresightOf(run));
+  const steps = stepsOf(run.trace).map((events) => {
+    const step = narrator.narrate(events, state.world);
+    const heading = localText(({ wording, language }) => stepHeading(step, wording, language));
+    const built = new StepMoments(step, heading, state).build();
+    const all = built.map(({ moment }) => moment);
+    const isIdle = isIdleDrain(step) && step.began.subject.count !== 0;
+    const moments = isIdle ? [idleMoment(step, all)] : withAuthor(all, step.began);
+    const origins = isIdle ? [step.began] : built.map(({ event }) => event);
+    return { step, heading, moments, origins };
+  });
+  const moments = withBreaches(steps, run);
+  const cast = castOf(run, moments);
+  const picture = {
+    title: report.scenario.title,
+    branchTitle: run.branch.name === null ? null : localText((format) => branchTitle(run.branch, format)),
+    variantSummary: variantSummary(report, new Set(cast.map(({ id }) => id))),
+    cast,
+    initial,
+    steps: steps.map(({ step, heading }) => ({ index: step.began.step, heading })),
+    moments,
+    end: endOf(report, run),
+  };
+  return { ...picture, terms: termsOf(picture), variants: variantInfos(report.scenario) };
+}
+
+/** A drain that finds no work is one moment. */
+function idleMoment({ began }: StepEvents, moments: readonly Moment[]): Moment {
+  return {
+    step: began.step,
+    actor: null,
+    label: localText(({ wording }) => wording.moments.labels.drain),
+    text: sentence(({ wording }) => wording.moments.world.idle),
+    changes: moments
+      .flatMap(({ changes }) => changes)
+      .filter((change) => change.kind !== 'participant' || change.state === 'running'),
+  };
+}
+
+function variantSummary({ scenario, options }: Report, cast: ReadonlySet<string>): LocalText | null {
+  const own = ownVariants(scenario)
+    .filter(({ name }) => name === options.variant)
+    .map((variant) => ({ variant, processes: [] }));
+  const named = scenario.processes.flatMap(({ name, program }) => (cast.has(name) && !isWritten(program) ? name : []));
+  const running = runningVariants(scenario, options.variant)
+    .map(({ variant, processes }) => ({ variant, processes: processes.filter((name) => named.includes(name)) }))
+    .filter(({ processes }) => processes.length > 0);
+  const all = [...own, ...running];
+  const notable = all.filter(({ variant }) => !variant.correct || variant.name === options.variant);
+  const texts = sentences(({ wording, language }) =>
+    (notable.length > 0 ? notable : all).map(({ variant, processes }) =>
+      wording.moments.variant(processes, variant.name, variant.correct, variant.summary[language]),
+    ),
+  );
+  return texts.length === 0 ? null : localText(({ language }) => texts.map((text) => text[language]).join(' '));
+}

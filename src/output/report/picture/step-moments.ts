@@ -1,0 +1,225 @@
+import type { LocalText } from '../../../common/model/text.js';
+import type { ClockAdvanced, ProcessChanged, TraceEvent } from '../../../simulator/trace/event.js';
+import type { SessionHistory, TransactionChange } from '../../../simulator/trace/session-history.js';
+import type { WorldState } from '../../../simulator/trace/world-state.js';
+import { brokerId, databaseId } from '../../picture/cast.js';
+import type { PictureChange, Moment as PictureMoment } from '../../picture/picture.js';
+import { processMoment, rollbackMoment, timeMoment } from '../narration/events.js';
+import { headingMoment, needsHeading } from '../narration/heading.js';
+import { withElectionsFirst } from '../narration/kafka-events.js';
+import type { Moment, Request } from '../narration/moment.js';
+import type { NarratedStep } from '../narration/narrator.js';
+import { lagTexts } from '../story/stores.js';
+import { applyEvent, transactionChange } from './changes.js';
+import type { Evictions } from './evictions.js';
+import { localText, sentences } from './local-text.js';
+import { messageOf, returnedRows } from './message.js';
+import type { OpenTransactions } from './open-transactions.js';
+
+/** The state that lasts from step to step. */
+export interface RunState {
+  readonly world: WorldState;
+  readonly sessions: SessionHistory;
+  readonly transactions: OpenTransactions;
+  readonly evictions: Evictions;
+}
+
+interface Draft extends Pick<PictureMoment, 'actor' | 'label' | 'message' | 'outcome'> {
+  /** The event that began the moment. */
+  readonly event: TraceEvent;
+  /** The moment's sentence, then its notes. */
+  readonly texts: LocalText[];
+  readonly changes: PictureChange[];
+}
+
+/** Adds to a step's moments what each one changes, and joins those that belong in one frame of the picture. */
+export class StepMoments {
+  readonly #drafts: Draft[] = [];
+  /** The trace reports changes before the operation that made them. They wait here for its moment. */
+  #pending: PictureChange[] = [];
+  /** The clock before the latest moment in which time passes. */
+  #clockBefore = 0;
+  #hasGroupChanged = false;
+
+  constructor(
+    readonly step: NarratedStep,
+    readonly heading: LocalText,
+    readonly state: RunState,
+  ) {}
+
+  /** Applies the step's events to the run's state, and returns each moment with the event that began it. */
+  build(): { readonly moment: PictureMoment; readonly event: TraceEvent }[] {
+    const { began, events, moments } = this.step;
+    const byEvent = new Map(moments.map((moment) => [moment.event, moment]));
+    this.#addEvent(began);
+    if (needsHeading(began)) this.#addHeading();
+    for (const event of withElectionsFirst(events)) this.#addEvent(event, byEvent.get(event));
+    const last = this.#drafts.at(-1) ?? this.#addHeading();
+    const showsLag = began.action === 'check' || events.some(({ kind }) => kind === 'rows-committed');
+    this.#extend(last, [
+      ...(showsLag ? sentences((format) => lagTexts(this.state.world, format)) : []),
+      ...moments.filter(({ kind }) => kind === 'failure').flatMap(textsOf),
+    ]);
+    const isStopped = events.some(({ kind }) => kind === 'run-stopped');
+    return this.#drafts.map(({ event, actor, label, texts: [text = this.heading, ...notes], changes, ...rest }) => ({
+      event,
+      moment: {
+        step: began.step,
+        actor,
+        label,
+        text: event === began && began.action === 'say' ? this.heading : text,
+        ...rest,
+        ...(notes.length > 0 && { notes }),
+        ...(isStopped && changes === last.changes && { stopped: true }),
+        changes,
+      },
+    }));
+  }
+
+  #addHeading(): Draft {
+    const { action, actor } = this.step.began;
+    if (actor !== null && (action === 'freeze' || action === 'thaw') && this.step.events[0]?.kind !== 'step-skipped')
+      this.#pending.push({ kind: 'participant', name: actor, state: action === 'freeze' ? 'frozen' : 'running' });
+    const moment = headingMoment(this.step, this.heading);
+    // The word `broker` alone does not say which one stops or starts.
+    const isVague = action === 'broker' && localText(moment.label).en === action;
+    return this.#add(isVague ? { ...moment, label: ({ language }) => this.heading[language] } : moment);
+  }
+
+  #addEvent(event: TraceEvent, moment?: Moment): void {
+    const { world, sessions } = this.state;
+    const { clock } = world;
+    const transactions = sessions.transactions.get(event) ?? [];
+    const actor = event.kind === 'process' ? event.name : 'actor' in event ? event.actor : null;
+    const lost = transactions.filter(
+      ({ sessionEnded, owner }) => sessionEnded && owner === actor && !('resumed' in event),
+    );
+    for (const change of transactions) this.#addTransaction(change, event, lost.includes(change));
+    this.#pending.push(...this.state.evictions.changesOf(event, world));
+    for (const change of applyEvent(event, world)) this.#pending.push(change);
+    if (event.kind === 'operation') {
+      if (moment?.request) this.#addOperation(moment, moment.request, lost);
+      return;
+    }
+    if (moment && event.kind === 'process') this.#addProcess(moment, event);
+    else if (moment && event.kind === 'clock-advanced') this.#addTime(moment, event, clock);
+    else if (moment && event.kind === 'concluded') this.#add(moment, { outcome: event.outcome });
+    else this.#addBackground(event, moment);
+    const last = this.#drafts.at(-1);
+    if (last) for (const change of lost) this.#noteRollback(last, change);
+  }
+
+  /** `isExplained` means that the event itself is the reason why the session has ended. */
+  #addTransaction(change: TransactionChange, event: TraceEvent, isExplained: boolean): void {
+    this.state.transactions.add(change);
+    const shown = transactionChange(change);
+    const last = this.#drafts.at(-1);
+    if (change.sessionEnded && !isExplained) {
+      const isCrash =
+        last?.actor === change.owner && (last.event.kind === 'process' || last.message?.client === 'crashed');
+      this.#pending.push(shown);
+      if (isCrash) this.#noteRollback(last, change);
+      else this.#add(rollbackMoment(event, change));
+      return;
+    }
+    // Rows that are read only at the end of the step belong to the session's last statement.
+    const writer =
+      event.kind === 'step-ended'
+        ? this.#drafts.findLast(
+            ({ actor, message }) => actor === change.owner && message?.to === databaseId(change.database),
+          )
+        : undefined;
+    (writer?.changes ?? this.#pending).push(shown);
+  }
+
+  #noteRollback(draft: Draft, change: TransactionChange): void {
+    const { message } = draft;
+    this.#extend(draft, textsOf(rollbackMoment(draft.event, change)));
+    if (message?.to !== databaseId(change.database) || (message.operation === 'commit' && message.server === 'done'))
+      return;
+    Object.assign(message, { serverHas: localText(({ wording }) => wording.moments.server.rolledBack) });
+  }
+
+  #addOperation(moment: Moment, request: Request, lost: readonly TransactionChange[]): void {
+    const { world, sessions, transactions } = this.state;
+    const { operation } = request;
+    const { id, actor, name } = operation;
+    const target = sessions.targets.get(id);
+    const database = target?.database ?? world.processes.get(actor)?.database ?? '';
+    const transaction = transactions.after(operation, target?.session ?? '', lost.length > 0 && target !== undefined);
+    // The trace has the group's reaction before the request that causes it.
+    const isMembership = name === 'join' || name === 'leave';
+    const reaction = isMembership && this.#drafts.at(-1)?.actor === brokerId ? this.#drafts.pop() : undefined;
+    if (reaction) this.#pending = [...reaction.changes, ...this.#pending];
+    const { texts } = this.#add(moment, { message: messageOf({ ...request, transaction }, database) });
+    texts.push(...returnedRows(operation), ...(reaction?.texts ?? []));
+    if (transaction === 'lost') texts.push(...lost.flatMap((change) => textsOf(rollbackMoment(operation, change))));
+  }
+
+  /** A crash joins the operation that it interrupts, and a start joins the stop before it. */
+  #addProcess(moment: Moment, event: ProcessChanged): void {
+    const last = this.#drafts.at(-1);
+    const isSame = last?.actor === event.name;
+    if (isSame && event.state === 'crashed' && last.message?.client === 'crashed') this.#extend(last, []);
+    else if (isSame && event.state === 'started' && last.event.kind === 'process') {
+      this.#drafts.pop();
+      this.#pending = [...last.changes, ...this.#pending];
+      this.#add(processMoment(event, 'restarted')).texts.push(...last.texts.slice(1));
+    } else this.#add(moment);
+  }
+
+  #addTime(moment: Moment, event: ClockAdvanced, before: number): void {
+    const last = this.#drafts.at(-1);
+    if (last?.event.kind === 'clock-advanced' && last.actor === null) {
+      this.#drafts.pop();
+      this.#pending = [...last.changes.filter(({ kind }) => kind !== 'clock'), ...this.#pending];
+      this.#add(timeMoment(event, event.clock - this.#clockBefore));
+    } else {
+      this.#clockBefore = before;
+      this.#add(moment);
+    }
+  }
+
+  /** Related events in a row, such as those of one rebalance, share a moment. */
+  #addBackground(event: TraceEvent, moment?: Moment): void {
+    // The sentence about the group's settled state already lists the assignments.
+    const isAssigned = event.kind === 'assignment-changed' && event.cause === 'assigned' && this.#hasGroupChanged;
+    this.#hasGroupChanged ||= event.kind === 'group-changed';
+    const last = this.#drafts.at(-1);
+    if (last && (isAssigned || event.kind === 'broker-changed' || event.kind === 'partitions-added'))
+      this.#extend(last, []);
+    const texts = moment?.kind === 'background' && !isAssigned ? textsOf(moment) : [];
+    if (!moment || texts.length === 0) return;
+    const isSameKind = last && (last.event.kind === event.kind || (isAboutGroup(last.event) && isAboutGroup(event)));
+    const isRelated =
+      last?.actor === moment.actor &&
+      !last.message &&
+      (isSameKind || last.event.kind === 'step-began' || last.event.kind === 'process');
+    if (isRelated && event.kind !== 'rows-committed') this.#extend(last, texts);
+    else this.#add(moment, { texts });
+  }
+
+  #add(moment: Moment, more: Partial<Draft> = {}): Draft {
+    const { event, actor } = moment;
+    const { texts = textsOf(moment) } = more;
+    const draft = { ...more, event, actor, label: localText(moment.label), texts, changes: this.#pending.splice(0) };
+    this.#drafts.push(draft);
+    return draft;
+  }
+
+  #extend(draft: Draft, notes: readonly LocalText[]): void {
+    draft.texts.push(...notes);
+    for (const change of this.#pending.splice(0)) draft.changes.push(change);
+  }
+}
+
+function textsOf(moment: Moment): LocalText[] {
+  return sentences((format) => [
+    ...moment.sentences(format),
+    ...(moment.notes?.(format) ?? []).map(({ text }) => text),
+  ]);
+}
+
+function isAboutGroup({ kind }: TraceEvent): boolean {
+  return ['group-changed', 'member-removed', 'membership-lost', 'assignment-changed'].includes(kind);
+}

@@ -1,0 +1,52 @@
+import { LANGUAGES, type LocalText } from '../../../common/model/text.js';
+import type { CastMember, Picture, PictureChange, PictureTerm } from '../../picture/picture.js';
+import { GLOSSARY_TERMS, type GlossaryTerm, glossaries, termsInSentence } from '../../wording/glossary.js';
+
+type Role = Extract<CastMember, { kind: 'participant' }>['role'];
+
+/** The terms in the labels with which the page draws a change or a cast member. */
+const drawnTerms: Partial<Record<PictureChange['kind'] | Role, readonly GlossaryTerm[]>> = {
+  partitions: ['broker', 'topic', 'partition', 'offset'],
+  position: ['position'],
+  consumer: ['consumer', 'committed offset'],
+  producer: ['producer'],
+  relay: ['relay'],
+  'kafka-transaction': ['kafka transaction'],
+  'transaction-marker': ['transaction marker'],
+  'last-stable': ['last stable offset'],
+  compacted: ['compaction'],
+  replicas: ['in-sync replicas'],
+};
+
+/** The glossary's entries that the picture's texts and labels use, in the glossary's order. */
+export function termsOf({ variantSummary, cast, initial, moments, end }: Picture): PictureTerm[] {
+  const texts = [
+    variantSummary,
+    end.teaches,
+    ...end.invariants.map(({ text }) => text),
+    ...moments.flatMap(({ text, notes = [], say, question, breaches = [] }) => [
+      ...[text, ...notes, say, question?.text, question?.quiz?.because, ...(question?.quiz?.answers ?? [])],
+      ...breaches.flatMap((breach) => [breach.text, ...breach.evidence]),
+    ]),
+  ];
+  const mentioned = LANGUAGES.flatMap((language) =>
+    [...new Set(texts.map((text) => text?.[language] ?? ''))].flatMap((text) => termsInSentence(text, language)),
+  );
+  const drawn = [
+    ...[...initial, ...moments.flatMap(({ changes }) => changes)].map(({ kind }) => kind),
+    ...cast.flatMap((member) => (member.kind === 'participant' ? member.role : [])),
+  ];
+  const used = new Set<GlossaryTerm>([
+    ...mentioned.map(({ term }) => term),
+    ...drawn.flatMap((kind) => drawnTerms[kind] ?? []),
+  ]);
+  if (end.invariants.length > 0) used.add('invariant');
+  if (cast.some((member) => member.kind === 'participant' && member.readsCommitted)) used.add('read_committed');
+  return GLOSSARY_TERMS.filter((term) => used.has(term)).map(entryOf);
+}
+
+function entryOf(term: GlossaryTerm): PictureTerm {
+  const [en, ru] = [glossaries.en[term], glossaries.ru[term]];
+  const both = (key: 'name' | 'text'): LocalText => ({ en: en[key], ru: ru[key] });
+  return { term, name: both('name'), text: both('text'), forms: { en: en.forms, ru: ru.forms } };
+}

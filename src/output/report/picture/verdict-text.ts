@@ -1,0 +1,43 @@
+import { INVARIANTS } from '../../../common/model/names.js';
+import type { LocalText } from '../../../common/model/text.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import { type DataInvariantSpec, tableName } from '../../../simulator/invariants/data/spec.js';
+import type { Formatter } from '../formatter.js';
+import { sentence } from './local-text.js';
+
+/** Says in words what an invariant has found. Of a custom one, only the name is known. */
+export function verdictText(name: string, verdict: 'holds' | 'violated', { branch }: Run): LocalText {
+  const builtIn = INVARIANTS.find((each) => each === name);
+  const data = branch.dataInvariants.find((each) => each.name === name);
+  return sentence((format) => {
+    const { invariants, world } = format.wording.moments;
+    if (builtIn) return invariants[builtIn][verdict];
+    if (data) return dataSentences(data, format)[verdict];
+    return verdict === 'holds' ? format.words.holdingNames(name, 1) : world.violated(name);
+  });
+}
+
+function dataSentences(spec: DataInvariantSpec, { wording }: Formatter) {
+  const words = wording.moments.dataInvariants;
+  switch (spec.kind) {
+    case 'copy-matches-source': {
+      const { copy, source } = spec;
+      return words.copy(
+        tableName(copy),
+        'topic' in source ? words.topic(source.topic) : words.table(tableName(source)),
+      );
+    }
+    case 'once-per-fact': {
+      const { target, fact, source } = spec;
+      const place =
+        'effect' in target
+          ? words.calls(target.effect)
+          : 'output' in target
+            ? words.topic(target.output)
+            : words.table(tableName(target));
+      return words.fact(fact.length > 1 ? `(${fact.join(', ')})` : fact.join(), place, source !== null);
+    }
+    case 'counter-matches-events':
+      return words.counter(`${tableName(spec.counter)}.${spec.counter.column}`, words.topic(spec.topic));
+  }
+}

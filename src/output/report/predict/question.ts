@@ -1,0 +1,258 @@
+import { OUTCOMES } from '../../../common/model/names.js';
+import type { PartitionPlace } from '../../../common/model/place-text.js';
+import { rowCountOf } from '../../../common/model/sql.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import { statementKindOf } from '../../../simulator/programs/operations.js';
+import type { OperationDone, RecordRef, StepBegan, TraceEvent } from '../../../simulator/trace/event.js';
+import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
+import type { PartitionState } from '../../../simulator/trace/partition-state.js';
+import { eventsOf, type StepEvents, stepsOf } from '../../../simulator/trace/steps.js';
+import { WorldState } from '../../../simulator/trace/world-state.js';
+import { QUESTION_KINDS, type QuestionKind } from '../../wording/question-kinds.js';
+import { fetchedQuestion } from './fetched-question.js';
+import { numberOptions } from './number-options.js';
+
+/** A question whose answer is in the trace. */
+export interface Question {
+  /** The number of the step. */
+  readonly step: number;
+  readonly kind: QuestionKind;
+  readonly actor: string;
+  /** An operation, a table, a topic or a group. Empty for a question about a record. */
+  readonly subject: string;
+  /** The record, or the group's partition. */
+  readonly place?: RecordRef | PartitionPlace;
+  /** The possible answers: keys of the wording, or numbers. */
+  readonly options: readonly string[];
+  readonly right: string;
+  /** Whether this question rephrases the step's `ask`. */
+  readonly matchesAsk: boolean;
+}
+
+/** Row counts, the record count and the committed offset before a step. */
+interface StateBefore {
+  readonly rows: ReadonlyMap<string, number>;
+  /** In all topics. */
+  readonly records: number;
+  readonly committed: number | null;
+  /** Whether any session had uncommitted writes. */
+  readonly hasUncommitted: boolean;
+}
+
+/**
+ * Picks one question per decisive step: a step with an `ask`, a fault, a blocked statement, or a fetch that meets an open
+ * or aborted Kafka transaction. A run without such steps uses its `run` steps. Prefers a question that matches the `ask`, then the kind used least so far.
+ */
+export function questionsOf(runs: readonly Run[]): Question[][] {
+  const timesAsked = new Map<QuestionKind, number>();
+  return runs.map(({ trace }) =>
+    candidatesByStep(trace).flatMap((possible) => {
+      const [rarest] = possible.toSorted(
+        (one, other) => (timesAsked.get(one.kind) ?? 0) - (timesAsked.get(other.kind) ?? 0),
+      );
+      const question = possible.find(({ matchesAsk }) => matchesAsk) ?? rarest;
+      if (question) timesAsked.set(question.kind, (timesAsked.get(question.kind) ?? 0) + 1);
+      return question ?? [];
+    }),
+  );
+}
+
+/** All possible questions for each decisive step, in order of priority. */
+function candidatesByStep(trace: readonly TraceEvent[]): Question[][] {
+  const steps = stepsOf(trace).filter(({ began }) => began.line !== null);
+  const decisive = steps.filter(isDecisive);
+  const chosen = decisive.length > 0 ? decisive : steps.filter(({ began }) => began.action === 'run');
+  const fetches = new Map(steps.flatMap((step) => (step.began.action === 'fetch' ? [[step.began.step, step]] : [])));
+  const world = new WorldState();
+  let before: StateBefore = { rows: new Map(), records: 0, committed: null, hasUncommitted: false };
+  let hasUncommitted = false;
+  return trace.flatMap((event) => {
+    const step =
+      event.kind === 'step-began' || event.kind === 'step-ended'
+        ? chosen.find(({ began }) => began.step === event.step)
+        : undefined;
+    if (step && event.kind === 'step-began') before = { ...captureCounts(world, step), hasUncommitted };
+    world.apply(event);
+    if (event.kind === 'step-ended') hasUncommitted = event.uncommitted.length > 0;
+    if (event.kind !== 'step-ended') return [];
+    const reading = fetches.get(event.step);
+    const ofFetch = reading ? fetchedQuestion(reading, world) : [];
+    if (ofFetch.length > 0) return [ofFetch.map((question) => ({ ...question, matchesAsk: false }))];
+    return step ? [candidatesFor(step, before, world)] : [];
+  });
+}
+
+function isDecisive({ began, events }: StepEvents): boolean {
+  return began.ask !== null || eventsOf(events, 'operation').some(({ fault, server }) => fault || server === 'blocked');
+}
+
+function candidatesFor(step: StepEvents, before: StateBefore, world: WorldState): Question[] {
+  const { began, events } = step;
+  const { actor } = began;
+  if (actor === null) return [];
+  const operations = eventsOf(events, 'operation').filter(
+    (operation) => operation.actor === actor && !operation.arrived,
+  );
+  const all = [
+    ...inboxQuestion(step, operations),
+    ...sqlQuestions(began, operations, before),
+    ...faultQuestions(operations),
+    ...outcomeQuestion(step, world),
+    ...rowsQuestion(step, before, world),
+    ...recordsQuestion(operations, before, world),
+    ...offsetQuestion(step, before, world),
+  ];
+  const matchesAsk = ({ kind }: QuestionBody) => askPatterns[kind]?.test(began.ask?.en ?? '') === true;
+  return QUESTION_KINDS.flatMap((kind) => all.filter((question) => question.kind === kind)).map((question) => ({
+    step: began.step,
+    actor,
+    ...question,
+    matchesAsk: matchesAsk(question),
+  }));
+}
+
+type QuestionBody = Omit<Question, 'step' | 'actor' | 'matchesAsk'>;
+
+/** Recognizes the kind of an author's question from its English text. */
+const askPatterns: Readonly<Partial<Record<QuestionKind, RegExp>>> = {
+  'try-inbox': /tryInbox/,
+  client: /client know/i,
+  rows: /how many rows/i,
+  records: /how many records/i,
+  offset: /\boffset\b.*(?:committed|stand)/i,
+  waits: /\bwait/i,
+};
+
+function inboxQuestion({ events }: StepEvents, operations: readonly OperationDone[]): QuestionBody[] {
+  const found = operations.find(
+    ({ name, client, result }) => statementKindOf(name) === 'marker' && client === 'ok' && result?.kind === 'sql',
+  );
+  const [record] = events.flatMap(fetchedRecords);
+  if (found?.result?.kind !== 'sql' || !record) return [];
+  const right = found.result.rows.length > 0 ? 'true' : 'false';
+  return [{ kind: 'try-inbox', subject: '', place: record, options: ['true', 'false'], right }];
+}
+
+/** Asks for a statement's row count. With uncommitted writes or an error, also asks whether it waits or fails. */
+function sqlQuestions(
+  { action }: StepBegan,
+  [operation]: readonly OperationDone[],
+  { hasUncommitted }: StateBefore,
+): QuestionBody[] {
+  if (action !== 'sql' || !operation || operation.fault) return [];
+  const { server, client, result } = operation;
+  const right = server === 'blocked' ? 'waits' : client === 'error' ? 'error' : 'at-once';
+  const count = result?.kind === 'sql' && client === 'ok' ? rowCountOf(result.tag) : null;
+  const subject = '';
+  return [
+    ...(hasUncommitted || right === 'error'
+      ? [{ kind: 'waits', subject, options: ['at-once', 'waits', 'error'], right } as const]
+      : []),
+    ...(count === null
+      ? []
+      : [{ kind: 'count', subject, options: numberOptions(0, 1, 2, count), right: String(count) } as const]),
+  ];
+}
+
+/** After a lost request or reply, the client and the server see different things. */
+function faultQuestions(operations: readonly OperationDone[]): QuestionBody[] {
+  const faulted = operations.find(({ fault }) => fault?.kind === 'lost-request' || fault?.kind === 'lost-reply');
+  if (!faulted?.fault) return [];
+  const { name: subject, server, client } = faulted;
+  const known = client === 'ok' ? 'done' : client === 'error' ? 'refused' : 'nothing';
+  return [
+    { kind: 'server', subject, options: ['done', 'nothing'], right: server === 'done' ? 'done' : 'nothing' },
+    { kind: 'client', subject, options: ['done', 'refused', 'nothing'], right: known },
+  ];
+}
+
+function outcomeQuestion({ began, events }: StepEvents, world: WorldState): QuestionBody[] {
+  const [concluded, ...more] = eventsOf(events, 'concluded').filter(({ process }) => process === began.actor);
+  // The author scripts an actor's outcome, so the user cannot deduce it.
+  if (!concluded || more.length > 0 || concluded.unit === 0) return [];
+  return [
+    {
+      kind: 'outcome',
+      subject: '',
+      place: concluded.record,
+      options: OUTCOMES.filter((each) => each !== 'rejected' || world.groupOf(concluded.process)?.deadLetter),
+      right: concluded.outcome,
+    },
+  ];
+}
+
+/** Asks for the row count of an effect table: one that the step changed, or else one that its group writes to. */
+function rowsQuestion({ began, events }: StepEvents, { rows }: StateBefore, world: WorldState): QuestionBody[] {
+  const changed = eventsOf(events, 'rows-committed').flatMap(({ database, changes }) =>
+    changes.map(({ table }) => `${database}.${table}`),
+  );
+  const group = world.processes.get(began.actor ?? '')?.group ?? null;
+  const groupTables = group === null ? [] : world.effectTablesOf(group).map(nameOf);
+  const effects = world.tablesOf('effect').map((each) => [nameOf(each), each.table.size] as const);
+  const [subject, size] =
+    effects.find(([name]) => changed.includes(name)) ?? effects.find(([name]) => groupTables.includes(name)) ?? [];
+  if (subject === undefined || size === undefined) return [];
+  const before = rows.get(subject) ?? 0;
+  return [{ kind: 'rows', subject, options: numberOptions(before, before + 1, before + 2, size), right: String(size) }];
+}
+
+function nameOf({ database, table }: ReturnType<WorldState['tablesOf']>[number]): string {
+  return `${database}.${table.info.name}`;
+}
+
+/** Asks for the record count after a produce, if the scenario has only one topic. */
+function recordsQuestion(
+  operations: readonly OperationDone[],
+  { records }: StateBefore,
+  world: WorldState,
+): QuestionBody[] {
+  const [topic, ...others] = world.partitions;
+  if (!topic || others.length > 0 || operations.every(({ name }) => name !== 'produce')) return [];
+  const [subject, partitions] = topic;
+  const size = recordsIn(partitions);
+  return [
+    { kind: 'records', subject, options: numberOptions(records, records + 1, records + 2, size), right: String(size) },
+  ];
+}
+
+function recordsIn(partitions: readonly PartitionState[]): number {
+  return partitions.reduce((sum, { records }) => sum + records.length, 0);
+}
+
+function offsetQuestion(step: StepEvents, { committed }: StateBefore, world: WorldState): QuestionBody[] {
+  const read = recordFetchedIn(step, world);
+  if (!read) return [];
+  const { group, topic, partition, offset } = read;
+  const now = world.committed(group, topic, partition);
+  const options = [
+    ...(committed === null || now === null ? ['none'] : []),
+    ...numberOptions(committed ?? offset, offset, offset + 1, now ?? offset),
+  ];
+  return [
+    {
+      kind: 'offset',
+      subject: group,
+      place: { topic, partition },
+      options,
+      right: now === null ? 'none' : String(now),
+    },
+  ];
+}
+
+/** The first record that the step's participant fetched, with its consumer group. */
+function recordFetchedIn({ began, events }: StepEvents, world: WorldState) {
+  const group = world.processes.get(began.actor ?? '')?.group ?? null;
+  const [record] = events.flatMap((event) =>
+    event.kind === 'operation' && event.actor === began.actor ? fetchedRecords(event) : [],
+  );
+  return group === null || !record ? null : { ...record, group };
+}
+
+function captureCounts(world: WorldState, step: StepEvents): Omit<StateBefore, 'hasUncommitted'> {
+  const read = recordFetchedIn(step, world);
+  return {
+    rows: new Map(world.tablesOf('effect').map((each) => [nameOf(each), each.table.size])),
+    records: recordsIn([...world.partitions.values()].flat()),
+    committed: read && world.committed(read.group, read.topic, read.partition),
+  };
+}

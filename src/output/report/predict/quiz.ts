@@ -1,0 +1,110 @@
+import type { WrittenQuestion } from '../../../simulator/course/questions.js';
+import { runsAsWritten } from '../../../simulator/engine/participants/running-variants.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import { stepsOf } from '../../../simulator/trace/steps.js';
+import type { Formatter } from '../formatter.js';
+import { stepText } from '../listing/step-text.js';
+import { statementLines } from '../story/step.js';
+import type { Story } from '../story/story.js';
+import { toSentence } from './answer.js';
+import { type Question, questionsOf } from './question.js';
+
+/** A possible answer. `code` selects it when answers come from a file or a pipe. */
+export interface Option {
+  readonly code: string;
+  readonly words: string;
+}
+
+/** A question to ask before a step, in the user's language. */
+export interface QuizQuestion {
+  readonly step: number;
+  /** Lines printed before the question that describe the next step. */
+  readonly lead: readonly string[];
+  readonly text: string;
+  readonly options: readonly Option[];
+  /** The code of the right answer. */
+  readonly right: string;
+  readonly because: string;
+  /** Absent if the question is generated. */
+  readonly written?: WrittenQuestion;
+}
+
+/**
+ * The questions of each run. Uses the author's quiz if the scenario ran as written, and otherwise generates questions
+ * from the trace. A question on a step that several branches share is asked once.
+ */
+export function quizOf(story: Story, runs: readonly Run[]): QuizQuestion[][] {
+  const { scenario, options, format } = story;
+  const isAsWritten =
+    runsAsWritten(scenario, options.variant) && runs.every(({ verdict }) => verdict !== 'not-as-announced');
+  const written = runs.map((run) => writtenQuestions(run, format));
+  const all = isAsWritten && written.flat().length > 0 ? written : generatedQuestions(story, runs);
+  const asked = new Set<string>();
+  return all.map((questions, index) =>
+    questions.filter(({ step, text, right }) => {
+      const key = JSON.stringify([runs[index]?.branch.steps[step - 1]?.line, text, right]);
+      return !asked.has(key) && asked.add(key);
+    }),
+  );
+}
+
+function writtenQuestions({ trace }: Run, format: Formatter): QuizQuestion[] {
+  const { language } = format;
+  return stepsOf(trace).flatMap((stepEvents) => {
+    const { step, ask, quiz } = stepEvents.began;
+    if (!ask || !quiz) return [];
+    const options = quiz.answers.map((answer, index) => ({ code: String(index + 1), words: answer[language] }));
+    return [
+      {
+        step,
+        lead: statementLines(stepEvents, format),
+        text: ask[language],
+        options,
+        right: String(quiz.right),
+        because: quiz.because[language],
+        written: { text: ask, ...quiz },
+      },
+    ];
+  });
+}
+
+function generatedQuestions({ scenario, format }: Story, runs: readonly Run[]): QuizQuestion[][] {
+  const { next, ask, option, because } = format.wording.prediction;
+  return questionsOf(runs).map((questions, index) =>
+    questions.map(({ step, kind, actor, subject, place, options, right }) => {
+      const nextStep = runs[index]?.branch.steps[step - 1];
+      return {
+        step,
+        // `concludes` would give the answer away.
+        lead: nextStep ? format.item(next(stepText({ ...nextStep, concludes: null }, scenario.events))) : [],
+        text: ask[kind](actor, place ? spelled(subject, place, format) : subject),
+        options: options.map((code) => ({ code, words: option[`${kind} ${code}`] ?? code })),
+        right,
+        because: because[`${kind} ${right}`] ?? because[kind] ?? '',
+      };
+    }),
+  );
+}
+
+function spelled(subject: string, place: NonNullable<Question['place']>, format: Formatter): string {
+  return 'offset' in place
+    ? format.record(place)
+    : `${format.words.ofGroup(subject)}, ${format.partition(place, 'alone')}`;
+}
+
+/** `given` is the code of the user's answer, or null if the user gave none. */
+export function feedbackLines(
+  { options, right, because }: QuizQuestion,
+  given: string | null,
+  format: Formatter,
+): string[] {
+  const {
+    wording: { prediction },
+    paint,
+  } = format;
+  if (given === right) return format.prose(`✓ ${prediction.right} ${toSentence(because)}`).map(paint.good);
+  const answer = toSentence(options.find(({ code }) => code === right)?.words ?? right);
+  const solution = `${prediction.correctAnswer(answer)} ${toSentence(because)}`;
+  if (given === null) return format.prose(`○ ${solution}`).map(paint.warning);
+  return [...format.prose(`✗ ${prediction.wrong}`).map(paint.bad), ...format.prose(solution)];
+}

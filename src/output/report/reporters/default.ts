@@ -1,0 +1,132 @@
+import { limits } from '../../../common/base/limits.js';
+import { differenceLine, hanging, paragraph } from '../../../common/text/layout.js';
+import { type Paint, paintFor } from '../../../common/text/paint.js';
+import { visible } from '../../../common/text/visible.js';
+import type { CaseStatus } from '../../../simulator/suite/case-status.js';
+import type { Wording } from '../../wording/wordings.js';
+import type { DiagnosticLayout } from '../errors/diagnostics.js';
+import { type Cause, groupByCause } from '../findings/causes.js';
+import type { TextOptions } from '../formatter.js';
+import { type SuiteReporter, type SuiteSummary, statusCounts, worstStatus } from './reporter.js';
+import type { CaseResult, Finding } from './result.js';
+
+export const signs: Readonly<Record<CaseStatus, string>> = {
+  passed: '✓',
+  failed: '✗',
+  inconclusive: '○',
+  invalid: '✗',
+  bug: '✗',
+};
+
+/** The human-readable report: a line per case, then the failures in detail, then totals. */
+export function defaultReporter(
+  wording: Wording,
+  { columns: wanted, color, wraps }: Pick<TextOptions, 'columns' | 'color'> & Pick<DiagnosticLayout, 'wraps'>,
+): SuiteReporter {
+  const paint = paintFor(color);
+  const columns = Math.max(limits.minimumColumns, wanted);
+  // A pipe has no width limit, and a diff is easier to read unwrapped.
+  const layout: Layout = { wording, paint, columns, differenceColumns: wraps ? columns : Infinity };
+  return {
+    begin: () => '',
+    caseEnded: (result) => joinLines([caseLine(result, wording, paint), ...noteLines(result, layout)]),
+    end: (summary) => joinLines(endLines(summary, layout)),
+  };
+}
+
+function caseLine({ name, status, snapshot }: CaseResult, { suite }: Wording, paint: Paint): string {
+  const done = snapshot === 'written' || snapshot === 'updated' ? suite[snapshot] : '';
+  const word = status === 'passed' ? done : suite.status[status];
+  const line = `${signs[status]} ${visible(name)}`;
+  return colourOf(status, paint)(line) + (word === '' ? '' : paint.quiet(` · ${word}`));
+}
+
+/** The notes of a case that did not pass follow with its failure. */
+function noteLines({ status, findings }: CaseResult, { paint, columns }: Layout): string[] {
+  return status === 'passed' ? findings.flatMap(({ text }) => paragraph(text, 4, columns).map(paint.warning)) : [];
+}
+
+export function colourOf(status: CaseStatus, paint: Paint): (text: string) => string {
+  return { passed: paint.good, inconclusive: paint.warning, failed: paint.bad, invalid: paint.bad, bug: paint.bad }[
+    status
+  ];
+}
+
+interface Layout {
+  readonly wording: Wording;
+  readonly paint: Paint;
+  readonly columns: number;
+  readonly differenceColumns: number;
+}
+
+function endLines(summary: SuiteSummary, layout: Layout): string[] {
+  const { wording, paint, columns } = layout;
+  const { suite } = wording;
+  const { results, notRun, endedBy, obsolete, pruned, pruneCommand } = summary;
+  const failures = results.filter(({ status }) => status !== 'passed');
+  const counts = statusCounts(results);
+  const [written, updated] = (['written', 'updated'] as const).map(
+    (kind) => results.filter(({ snapshot }) => snapshot === kind).length,
+  ) as [number, number];
+  const names = obsolete.map((name) => `  ${visible(name)}`);
+  const colour = colourOf(worstStatus(results), paint);
+  return [
+    ...(failures.length > 0 ? ['', paint.heading(suite.failures)] : []),
+    ...failures.flatMap((result) => ['', ...failureLines(result, layout)]),
+    ...(obsolete.length > 0
+      ? ['', ...paragraph((pruned ? suite.pruned : suite.obsolete)(obsolete.length), 0, columns), ...names]
+      : []),
+    ...(pruneCommand ? [paint.code(`$ ${pruneCommand}`)] : []),
+    '',
+    ...paragraph(suite.totals(counts, notRun.length), 0, columns).map(colour),
+    ...(written + updated > 0 ? [suite.snapshots(written, updated)] : []),
+    ...(endedBy ? paragraph(suite.notRun[endedBy](notRun.length), 0, columns).map(paint.warning) : []),
+  ];
+}
+
+function failureLines(result: CaseResult, layout: Layout): string[] {
+  const { wording, paint, columns } = layout;
+  const { name, file, status, findings, hint } = result;
+  const heading = `${signs[status]} ${visible(name)} · ${wording.suite.status[status]}`;
+  return [
+    ...paragraph(heading, 0, columns).map(colourOf(status, paint)),
+    ...groupByCause(findings).flatMap((cause) => causeLines(cause, file, layout)),
+    ...(hint ? paragraph(hint, 2, columns).map(paint.quiet) : []),
+  ];
+}
+
+/** The location, the source line, the message and its consequences. */
+function causeLines({ finding, consequences }: Cause<Finding>, file: string, layout: Layout): string[] {
+  const { line, text, frame } = finding;
+  const { wording, paint, columns } = layout;
+  const location = line === null ? visible(file) : `${visible(file)}:${line}`;
+  return [
+    // Never wrap the location, so that it stays clickable in a terminal.
+    `  ${location}`,
+    ...frame.map((each) => paint.quiet(`  ${each}`.trimEnd())),
+    ...messageLines(text, 4, layout),
+    ...(consequences.length > 0 ? paragraph(wording.suite.consequences, 4, columns).map(paint.quiet) : []),
+    ...consequences.flatMap((each) => messageLines(each, 6, layout)),
+  ];
+}
+
+function messageLines(text: string, indent: number, { paint, columns, differenceColumns }: Layout): string[] {
+  const [first = '', ...rest] = text.split('\n');
+  const paintBySign = { '-': paint.removed, '+': paint.added, ' ': paint.quiet };
+  return [
+    ...hanging(first, indent, columns),
+    ...rest.flatMap((each) => {
+      // Never wrap a command, so that the user can copy it.
+      if (each.startsWith('$ ')) return [paint.code(' '.repeat(indent) + visible(each))];
+      const [sign = ''] = /^[-+ ](?= )/.exec(each) ?? [];
+      const lines = differenceLine(each, indent, sign === '' ? columns : differenceColumns).map((part) =>
+        part.trimEnd(),
+      );
+      return sign === '' ? lines : lines.map(paintBySign[sign as keyof typeof paintBySign]);
+    }),
+  ];
+}
+
+function joinLines(lines: readonly string[]): string {
+  return `${lines.join('\n')}\n`;
+}

@@ -1,0 +1,82 @@
+import { visibleLines } from '../../../common/text/visible.js';
+import type { Wording } from '../../wording/wordings.js';
+import { type Cause, causeText, groupByCause, postgresFirst } from '../findings/causes.js';
+import type { SuiteReporter } from './reporter.js';
+import type { CaseResult, Finding } from './result.js';
+
+/**
+ * GitHub Actions annotations: workflow commands that mark the failing line of the scenario
+ * (https://docs.github.com/actions/reference/workflow-commands-for-github-actions).
+ * GitHub shows only ten errors of a step, so there is one for each cause, and PostgreSQL's errors come first.
+ * `toRepositoryPath` makes a file's name relative to the root of the repository.
+ */
+export function githubReporter(wording: Wording, toRepositoryPath = (file: string) => file): SuiteReporter {
+  const { suite } = wording;
+  return {
+    begin: () => '',
+    caseEnded: () => '',
+    end: ({ results, obsolete, pruned, pruneCommand, endedBy, notRun, skipped = [] }) => {
+      const errors = mergeIncluded(causesOf(results)).map((cause) => {
+        const { included, result } = cause.finding;
+        const { file, line } = included ?? { file: result.file, line: cause.finding.line };
+        const names = new Set(cause.findings.map((finding) => finding.result.name));
+        const title = `${[...names].join(', ')}: ${suite.status[result.status]}`;
+        const place = { file: toRepositoryPath(file), line: line === null ? null : String(line) };
+        return formatCommand('error', { ...place, title }, causeText(cause, wording));
+      });
+      const unused = suite.isObsolete + (pruneCommand ? `\n$ ${pruneCommand}` : '');
+      return [
+        ...errors,
+        ...skipped.map(({ name, file, text }) =>
+          formatCommand('warning', { file: toRepositoryPath(file), title: name }, text),
+        ),
+        ...(pruned ? [] : obsolete.map((file) => formatCommand('warning', { file: toRepositoryPath(file) }, unused))),
+        ...(endedBy ? [formatCommand('warning', {}, suite.notRun[endedBy](notRun.length))] : []),
+      ].join('');
+    },
+  };
+}
+
+type CaseCause = Cause<Finding & { readonly result: CaseResult }>;
+
+/** An error in an included file is one cause for all scenarios. Each consequence then names its scenario. */
+function mergeIncluded(causes: readonly CaseCause[]): CaseCause[] {
+  const merged = new Map<string | CaseCause, CaseCause>();
+  for (const cause of causes) {
+    const { included, causeKey, text, result } = cause.finding;
+    const key = included ? JSON.stringify([included, causeKey ?? text]) : cause;
+    const earlier = merged.get(key) ?? { finding: cause.finding, findings: [], consequences: [] };
+    const consequences = cause.consequences.map((each) => (included ? `${result.file}: ${each}` : each));
+    merged.set(key, {
+      finding: earlier.finding,
+      findings: [...earlier.findings, ...cause.findings],
+      consequences: [...earlier.consequences, ...consequences],
+    });
+  }
+  return [...merged.values()];
+}
+
+function causesOf(results: readonly CaseResult[]): CaseCause[] {
+  const findings = results
+    .filter(({ status }) => status !== 'passed')
+    .flatMap((result) => result.findings.map((finding) => ({ ...finding, result })));
+  const files = new Set(findings.map(({ result }) => result.file));
+  return [...files]
+    .flatMap((file) => groupByCause(findings.filter(({ result }) => result.file === file)))
+    .sort(postgresFirst);
+}
+
+function formatCommand(
+  kind: 'error' | 'warning',
+  properties: Readonly<Record<string, string | null>>,
+  text: string,
+): string {
+  const parts = Object.entries(properties).flatMap(([name, value]) =>
+    value === null ? [] : [`${name}=${escapeData(value).replaceAll(':', '%3A').replaceAll(',', '%2C')}`],
+  );
+  return `::${kind}${parts.length > 0 ? ` ${parts.join(',')}` : ''}::${escapeData(text)}\n`;
+}
+
+function escapeData(text: string): string {
+  return visibleLines(text).replaceAll('%', '%25').replaceAll('\n', '%0A');
+}

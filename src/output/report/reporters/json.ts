@@ -1,0 +1,33 @@
+import { escapedJson } from '../../../common/text/escaped-json.js';
+import { type SuiteReporter, type SuiteSummary, statusCounts, totalDurationMs } from './reporter.js';
+
+/** Prints one JSON object at the end. Increase `version` when an existing key changes or is removed. */
+export function jsonReporter(): SuiteReporter {
+  return {
+    begin: () => '',
+    caseEnded: () => '',
+    end: (summary) => `${escapedJson(suiteDocument(summary), 2)}\n`,
+  };
+}
+
+function suiteDocument({ results, notRun, endedBy, obsolete, pruned, skipped }: SuiteSummary) {
+  return {
+    format: 'inbox-sim/test',
+    version: 1,
+    totals: { ...statusCounts(results), notRun: notRun.length, ...(skipped && { skipped: skipped.length }) },
+    endedBy,
+    durationMs: totalDurationMs(results),
+    cases: results.map(({ name, file, status, snapshot, durationMs = 0, findings }) => ({
+      name,
+      file,
+      status,
+      snapshot,
+      durationMs,
+      findings: findings.map(({ code, line, text, included }) => ({ code, line, text, ...(included && { included }) })),
+    })),
+    notRun: notRun.map(({ name, file }) => ({ name, file })),
+    ...(skipped && { skipped }),
+    obsolete,
+    pruned,
+  };
+}

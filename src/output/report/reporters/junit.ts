@@ -1,0 +1,97 @@
+import { escapeXml } from '../../../common/text/xml.js';
+import type { Wording } from '../../wording/wordings.js';
+import { type SuiteReporter, type SuiteSummary, statusCounts, totalDurationMs } from './reporter.js';
+import type { CaseResult } from './result.js';
+
+/**
+ * JUnit XML in the Ant format that CI servers read, with one suite per file. A failed case is a `failure`; a case that
+ * cannot be judged (inconclusive, invalid, a bug) is an `error`.
+ */
+export function junitReporter({ suite }: Wording): SuiteReporter {
+  return {
+    begin: () => '',
+    caseEnded: () => '',
+    end: (summary) => {
+      const files = new Set(
+        [...summary.results, ...(summary.skipped ?? []), ...summary.notRun].map(({ file }) => file),
+      );
+      return [
+        '<?xml version="1.0" encoding="UTF-8"?>',
+        element(
+          'testsuites',
+          { name: 'inbox-sim', ...countsOf(summary) },
+          [...files].map((file) => suiteOf(file, summary, suite.status)),
+        ),
+        '',
+      ].join('\n');
+    },
+  };
+}
+
+type StatusWords = Wording['suite']['status'];
+
+function suiteOf(file: string, summary: SuiteSummary, words: StatusWords): string {
+  const results = summary.results.filter((result) => result.file === file);
+  const notRun = summary.notRun.filter((each) => each.file === file);
+  const skipped = summary.skipped?.filter((each) => each.file === file) ?? [];
+  return element('testsuite', { name: file, ...countsOf({ results, notRun, skipped }) }, [
+    ...results.map((result) => caseOf(result, words)),
+    ...skipped.map(({ name, text }) =>
+      element('testcase', { name, classname: file, file, time: seconds(0) }, [
+        `<skipped${attributesText({ message: text.split('\n')[0] ?? '' })}>${escapeXml(text)}</skipped>`,
+      ]),
+    ),
+    ...notRun.map(({ name }) =>
+      element('testcase', { name, classname: file, file, time: seconds(0) }, [element('skipped', {}, [])]),
+    ),
+  ]);
+}
+
+function countsOf({
+  results,
+  notRun,
+  skipped = [],
+}: Pick<SuiteSummary, 'results' | 'notRun' | 'skipped'>): Record<string, string> {
+  const { failed, inconclusive, invalid, bug } = statusCounts(results);
+  return {
+    tests: String(results.length + skipped.length + notRun.length),
+    failures: String(failed),
+    errors: String(inconclusive + invalid + bug),
+    skipped: String(skipped.length + notRun.length),
+    time: seconds(totalDurationMs(results)),
+  };
+}
+
+function seconds(milliseconds: number): string {
+  return (milliseconds / 1000).toFixed(3);
+}
+
+function caseOf({ name, file, status, durationMs = 0, findings }: CaseResult, words: StatusWords): string {
+  const attributes = { name, classname: file, file, time: seconds(durationMs) };
+  if (status === 'passed') return element('testcase', attributes, []);
+  const kind = status === 'failed' ? 'failure' : 'error';
+  const lines = findings.flatMap(({ line, text, frame }) => [
+    line === null ? file : `${file}:${line}`,
+    ...frame,
+    ...text.split('\n'),
+    '',
+  ]);
+  const [first] = findings;
+  const line = first?.line == null ? {} : { line: String(first.line) };
+  const message = first?.text.split('\n')[0] ?? words[status];
+  return element('testcase', { ...attributes, ...line }, [
+    `<${kind}${attributesText({ type: status, message })}>${escapeXml(lines.join('\n').trimEnd())}</${kind}>`,
+  ]);
+}
+
+function element(name: string, attributes: Readonly<Record<string, string>>, children: readonly string[]): string {
+  const head = `<${name}${attributesText(attributes)}`;
+  if (children.length === 0) return `${head}/>`;
+  return `${head}>\n${children.join('\n')}\n</${name}>`;
+}
+
+function attributesText(attributes: Readonly<Record<string, string>>): string {
+  return Object.entries(attributes)
+    .map(([name, value]) => ` ${name}="${escapeXml(value)}"`)
+    .join('');
+}

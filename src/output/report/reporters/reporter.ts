@@ -1,0 +1,52 @@
+import { CASE_STATUSES, type CaseStatus } from '../../../simulator/suite/case-status.js';
+import type { CaseResult } from './result.js';
+
+/** Reports a suite as it runs. Each method returns the next text to print. */
+export interface SuiteReporter {
+  /** `planned` is the number of cases. */
+  begin(planned: number): string;
+  /** Called in the order of the cases, even if they run concurrently. */
+  caseEnded(result: CaseResult): string;
+  end(summary: SuiteSummary): string;
+}
+
+/** A case that has neither passed nor failed, and needs a warning. */
+export interface SkippedCase extends Pick<CaseResult, 'name' | 'file'> {
+  readonly code: string;
+  /** One line, optionally followed by details. */
+  readonly text: string;
+}
+
+export interface SuiteSummary {
+  readonly results: readonly CaseResult[];
+  /** Cases skipped because the suite ended early; `endedBy` says why. */
+  readonly notRun: readonly Pick<CaseResult, 'name' | 'file'>[];
+  readonly endedBy: 'interrupted' | 'bail' | 'no-start' | 'not-written' | 'obstacle' | null;
+  /** Only `verify` has them. They are among the planned cases, and not among the results. */
+  readonly skipped?: readonly SkippedCase[];
+  /** Snapshot files that belong to no scenario. */
+  readonly obsolete: readonly string[];
+  /** Whether the obsolete files were removed. */
+  readonly pruned: boolean;
+  /** The shell command that removes the obsolete files; absent if none are left. */
+  readonly pruneCommand?: string;
+}
+
+export const SUITE_REPORTERS = ['default', 'junit', 'tap', 'github', 'json'] as const;
+export type ReporterName = (typeof SUITE_REPORTERS)[number];
+
+export function statusCounts(results: readonly CaseResult[]): Record<CaseStatus, number> {
+  const counts = Object.fromEntries(CASE_STATUSES.map((status) => [status, 0])) as Record<CaseStatus, number>;
+  for (const { status } of results) counts[status]++;
+  return counts;
+}
+
+/** The most severe status; `passed` if there are no results. */
+export function worstStatus(results: readonly CaseResult[]): CaseStatus {
+  return CASE_STATUSES.find((status) => results.some((result) => result.status === status)) ?? 'passed';
+}
+
+/** The sum over the cases. With several workers, it exceeds the elapsed time. */
+export function totalDurationMs(results: readonly CaseResult[]): number {
+  return results.reduce((sum, { durationMs = 0 }) => sum + durationMs, 0);
+}

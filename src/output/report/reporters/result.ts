@@ -1,0 +1,170 @@
+import { limits } from '../../../common/base/limits.js';
+import { visible } from '../../../common/text/visible.js';
+import { overallVerdict } from '../../../simulator/engine/run.js';
+import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
+import type { CaseStatus } from '../../../simulator/suite/case-status.js';
+import type { SuiteCase } from '../../../simulator/suite/cases.js';
+import type { PlayedCase } from '../../../simulator/suite/play-case.js';
+import type { SnapshotResult } from '../../../simulator/suite/snapshot.js';
+import { lineDifference } from '../../stored/problems/line-difference.js';
+import type { RunFinding } from '../../stored/problems/run-findings.js';
+import { scenarioLine } from '../../stored/snapshot/snapshot.js';
+import type { VerifyWording } from '../../wording/en/verify.js';
+import type { Wording } from '../../wording/wordings.js';
+import { type LinkedFinding, linkedFindings } from '../findings/causes.js';
+import { comparisonNotes } from '../findings/own-program.js';
+
+/** The result of one case, or of a file that could not be loaded. */
+export interface CaseResult {
+  /** The case's name, such as `duplicate-900.no-inbox`, or the file name if the file could not be loaded. */
+  readonly name: string;
+  /** The scenario's file as the user named it, with `/` between folders. */
+  readonly file: string;
+  readonly status: CaseStatus;
+  /** Null if no snapshot was compared: the case failed before that, or snapshots are off. */
+  readonly snapshot: SnapshotResult['kind'] | null;
+  readonly findings: readonly Finding[];
+  /** Advice on a failed case, which only the reports for people show. */
+  readonly hint?: string;
+  /** Wall-clock time; absent if nothing ran. */
+  readonly durationMs?: number;
+}
+
+export interface Finding extends LinkedFinding<FindingCode> {
+  /** The source line, optionally with a caret below it. */
+  readonly frame: readonly string[];
+}
+
+export type FindingCode =
+  | RunFinding['code']
+  | 'postgres'
+  | 'snapshot'
+  | 'challenge'
+  | 'unlike-runs'
+  | 'diagnostic'
+  | 'unreadable'
+  | 'same-id'
+  | 'refused'
+  | 'program'
+  | 'no-start'
+  | 'mistake'
+  | 'note'
+  | keyof VerifyWording['names']
+  | 'without-fault'
+  | 'unsent-outbox'
+  | 'uncommitted'
+  | 'sent-again'
+  | 'unused-entry'
+  | 'cannot-verify'
+  | 'bug';
+
+/** The files of a case, used to locate its findings. */
+export interface CaseSource {
+  readonly suiteCase: SuiteCase;
+  readonly file: string;
+  /** The name of the snapshot file. */
+  readonly snapshot: string;
+  /** The shell command that stores the snapshot. */
+  readonly updateCommand: string;
+  /** Renders a source line of the scenario. */
+  readonly frame: (line: number) => readonly string[];
+}
+
+export function toCaseResult(source: CaseSource, played: PlayedCase, wording: Wording): CaseResult {
+  const { suiteCase, file, frame } = source;
+  const { runs, snapshot, mismatch } = played;
+  const findings: Omit<Finding, 'frame'>[] = linkedFindings(runs, file, wording);
+  if (mismatch) {
+    const text = [wording.suite.repeatDiffers(mismatch.run), `- ${mismatch.first}`, `+ ${mismatch.other}`].join('\n');
+    const line = mismatch.line === null ? null : scenarioLine(suiteCase, runs, mismatch.line);
+    findings.push({ code: 'unlike-runs', line, text, causeKey: `unlike-runs ${line}` });
+  }
+  const snapshotProblem = snapshotFinding(source, played, findings[0], wording);
+  if (snapshotProblem) findings.push(snapshotProblem);
+  const [note] = runs.flatMap(({ invariants }) => comparisonNotes(invariants, wording));
+  if (note) findings.push({ code: 'note', line: null, text: visible(note) });
+  const hint = violatesHint(suiteCase, played, wording);
+  return {
+    ...(hint && { hint }),
+    name: suiteCase.name,
+    file,
+    status: statusOf(played),
+    snapshot: snapshot.kind === 'ignored' ? null : snapshot.kind,
+    findings: findings.map((finding) => ({ ...finding, frame: finding.line === null ? [] : frame(finding.line) })),
+  };
+}
+
+/** An own program must mend its violations, so it gets no hint on how to expect them. */
+function violatesHint({ scenario, variant }: SuiteCase, { runs }: PlayedCase, { suite }: Wording): string | null {
+  const violated = runs
+    .map(({ invariants }) => invariants.filter(({ verdict }) => verdict === 'violated'))
+    .find((invariants) => invariants.some(({ announced }) => !announced));
+  if (!violated || ownProgramsOf(scenario).size > 0) return null;
+  const list = `[${violated.map(({ name }) => name).join(', ')}]`;
+  return visible(suite.violatesHint(`violates: ${variant === null ? list : `{${variant}: ${list}}`}`));
+}
+
+function statusOf({ runs, snapshot, mismatch }: PlayedCase): CaseStatus {
+  if (snapshot.kind === 'unreadable' || snapshot.kind === 'unwritable') return 'invalid';
+  const verdict = overallVerdict(runs);
+  const snapshotFails = ['differs', 'conflict', 'missing'].includes(snapshot.kind);
+  if (verdict === 'not-as-announced' || snapshotFails || mismatch) return 'failed';
+  return verdict === 'inconclusive' ? 'inconclusive' : 'passed';
+}
+
+function snapshotFinding(
+  { suiteCase, snapshot: name, updateCommand }: CaseSource,
+  { runs, text, snapshot, mismatch }: PlayedCase,
+  cause: LinkedFinding | undefined,
+  wording: Wording,
+): Omit<Finding, 'frame'> | null {
+  const { differs, missing, conflict, unreadable, unwritable, differsToo, toUpdate } = wording.suite;
+  // -u stores only a run that ends as expected.
+  const canUpdate = overallVerdict(runs) === 'as-announced' && !mismatch;
+  const advice = canUpdate ? [toUpdate, `$ ${updateCommand}`] : [];
+  const toFinding = (sentence: string, ...rest: string[]) =>
+    ({
+      code: 'snapshot',
+      line: null,
+      text: [sentence, ...rest].join('\n'),
+      causeKey: `snapshot ${snapshot.kind}`,
+      brief: sentence,
+    }) as const;
+  switch (snapshot.kind) {
+    case 'differs': {
+      const [stored, found] = [linesOf(snapshot.stored), linesOf(text)];
+      const first = found.findIndex((line, index) => line !== stored[index]);
+      const lines = [differs(name), ...lineDifference(stored, found, wording, limits.report), ...advice];
+      const number = first < 0 ? found.length : first + 1;
+      const line = scenarioLine(suiteCase, runs, number);
+      // After an SQL error, the diff would only bury PostgreSQL's message.
+      const brief = cause?.code === 'postgres' && !canUpdate ? { brief: differsToo(name) } : {};
+      return {
+        code: 'snapshot',
+        line,
+        text: lines.join('\n'),
+        causeKey: cause?.causeKey ?? `snapshot ${line}`,
+        ...brief,
+      };
+    }
+    case 'missing':
+      return toFinding(missing(name), `$ ${updateCommand}`);
+    case 'conflict':
+      return toFinding(conflict(name, snapshot.line), ...advice);
+    case 'unreadable':
+      return toFinding(unreadable(name, snapshot.reason));
+    case 'unwritable':
+      return toFinding(unwritable(name, snapshot.reason));
+    case 'matched':
+    case 'written':
+    case 'updated':
+    case 'ignored':
+    case 'none':
+      return null;
+  }
+}
+
+/** Ignores a trailing newline. */
+function linesOf(text: string): string[] {
+  return text.replace(/\n$/, '').split('\n');
+}

@@ -1,0 +1,39 @@
+import { escapedJson } from '../../../common/text/escaped-json.js';
+import type { Wording } from '../../wording/wordings.js';
+import type { SuiteReporter } from './reporter.js';
+
+/** TAP version 14 (https://testanything.org/tap-version-14-specification.html), with findings in YAML blocks. */
+export function tapReporter({ suite }: Wording): SuiteReporter {
+  let number = 0;
+  return {
+    begin: (planned) => `TAP version 14\n1..${planned}\n`,
+    caseEnded: ({ name, file, status, findings }) => {
+      number++;
+      if (status === 'passed') return `ok ${number} - ${escapeName(name)}\n`;
+      const details = findings.map(({ code, line, text }) => ({ code, line, text }));
+      // JSON is valid YAML, and its escaping keeps a value from ending the block.
+      return [
+        `not ok ${number} - ${escapeName(name)}`,
+        '  ---',
+        `  message: ${escapedJson(suite.status[status])}`,
+        `  severity: ${status === 'inconclusive' ? 'todo' : 'fail'}`,
+        `  at: ${escapedJson({ file, line: findings[0]?.line ?? null })}`,
+        `  findings: ${escapedJson(details)}`,
+        '  ...',
+        '',
+      ].join('\n');
+    },
+    end: ({ endedBy, notRun, obsolete, skipped = [] }) => {
+      const lines = [
+        ...skipped.map(({ name, code }) => `ok ${++number} - ${escapeName(name)} # SKIP ${code}\n`),
+        ...obsolete.map((name) => `# ${escapeName(name)}: ${suite.isObsolete}\n`),
+      ].join('');
+      return endedBy ? `${lines}Bail out! ${suite.notRun[endedBy](notRun.length)}\n` : lines;
+    },
+  };
+}
+
+/** In TAP, `#` starts a directive and a backslash starts an escape. */
+function escapeName(name: string): string {
+  return escapedJson(name).slice(1, -1).replaceAll('\\"', '"').replaceAll('#', '\\#');
+}

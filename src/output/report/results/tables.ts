@@ -1,0 +1,138 @@
+import { type Language, toOneLine } from '../../../common/model/text.js';
+import { padEnd, paragraph, widthOf, wrap } from '../../../common/text/layout.js';
+import { type ColourLevel, paintFor } from '../../../common/text/paint.js';
+import { visible } from '../../../common/text/visible.js';
+import type { CourseResult, StudentResult } from '../../../simulator/course/class-results.js';
+import { type Course, lessonsOf } from '../../../simulator/course/course.js';
+import type { CheckScore } from '../../../simulator/course/progress.js';
+import type { WrongAnswer } from '../../../simulator/course/wrong-answers.js';
+import { courseWordings } from '../../wording/course-wordings.js';
+
+interface Display {
+  readonly columns: number;
+  readonly color: ColourLevel;
+}
+
+/** Rounds down, so that only a full score is 100. Null if there is nothing to count. */
+export function percent(part: number, whole: number): number | null {
+  return whole === 0 ? null : Math.floor((100 * part) / whole);
+}
+
+/** The students, and then every lesson of the course, with its most common wrong answer below it. */
+export function renderClassTable(
+  course: Course,
+  students: readonly StudentResult[],
+  wrongAnswers: readonly WrongAnswer[],
+  language: Language,
+  display: Display,
+): string {
+  const { columns, size, wrongAnswer } = courseWordings[language].results;
+  const lessons = lessonsOf(course);
+  const hasChallenges = students.some(({ challenges }) => challenges > 0);
+  const studentHeading = [
+    columns.name,
+    columns.read,
+    columns.answered,
+    columns.right,
+    columns.percent,
+    ...(hasChallenges ? [columns.won] : []),
+    columns.check,
+  ];
+  const byStudent = students.map(({ name, read, answered, right, questions, wins, challenges, check }) => [
+    name,
+    read,
+    answered,
+    right,
+    percent(right, questions),
+    ...(hasChallenges ? [`${wins.length}/${challenges}`] : []),
+    checkCell(check),
+  ]);
+  const byLesson = lessons.map(({ id }, index) => {
+    const results = students.flatMap((student) => student.lessons[index] ?? []);
+    const readBy = results.filter(({ isRead }) => isRead).length;
+    const answered = results.reduce((sum, each) => sum + each.answered, 0);
+    const right = results.reduce((sum, each) => sum + each.right, 0);
+    return [id, readBy, answered, right];
+  });
+  const notes = lessons.map(({ id }) => {
+    const wrong = wrongAnswers.find(({ lesson }) => lesson === id);
+    return wrong && wrongAnswer(toOneLine(wrong.question[language]), toOneLine(wrong.answer[language]), wrong.chosenBy);
+  });
+  return paragraphs([
+    [
+      ...titleLines(course, language, display),
+      size(students.length, lessons.length, lessons.flatMap(({ questions }) => questions).length),
+    ],
+    table(studentHeading, byStudent, display),
+    table([columns.lesson, columns.readBy, columns.answered, columns.right], byLesson, display, notes),
+  ]);
+}
+
+export function renderOwnResults(course: Course, own: CourseResult, language: Language, display: Display): string {
+  const { columns, ...texts } = courseWordings[language].results;
+  const rows = own.lessons
+    .filter(({ isRead, answered }) => isRead || answered > 0)
+    .map(({ id, isRead, answered, questions, right }) => [id, isRead ? '✓' : null, `${answered}/${questions}`, right]);
+  const totals = [
+    texts.own(own.read, own.lessons.length, own.answered, own.questions, own.right),
+    ...(own.challenges > 0 ? [texts.ownWins(own.wins.length, own.challenges)] : []),
+    ...(own.check ? [texts.ownCheck(own.check.passed, own.check.total)] : []),
+  ];
+  return paragraphs([
+    titleLines(course, language, display),
+    table([columns.lesson, columns.read, columns.answered, columns.right], rows, display),
+    table(
+      [columns.challenge, columns.won],
+      own.wins.map((id) => [id, '✓']),
+      display,
+    ),
+    (isEmpty(own) ? [texts.nothingYet] : totals).flatMap((line) => paragraph(line, 0, display.columns)),
+  ]);
+}
+
+export function isEmpty({ read, answered, wins, check }: CourseResult): boolean {
+  return read + answered + wins.length === 0 && check === null;
+}
+
+function checkCell(check: CheckScore | null): string | null {
+  return check && `${check.passed}/${check.total}`;
+}
+
+export function renderResultsJson(
+  course: Course,
+  students: readonly StudentResult[],
+  wrongAnswers: readonly WrongAnswer[],
+): string {
+  const document = { format: 'inbox-sim/class', version: 1, course: course.id, students, wrongAnswers };
+  return `${JSON.stringify(document, null, 2)}\n`;
+}
+
+function titleLines({ title }: Course, language: Language, { columns, color }: Display): string[] {
+  return paragraph(toOneLine(title[language]), 0, columns).map(paintFor(color).heading);
+}
+
+/** The first column is text and wraps. The others are aligned to the right. A note goes below the row with its index. */
+function table(
+  heading: readonly string[],
+  rows: readonly (readonly (string | number | null)[])[],
+  { columns, color }: Display,
+  notes: readonly (string | undefined)[] = [],
+): string[] {
+  if (rows.length === 0) return [];
+  const all = [heading, ...rows].map((row) => row.map((cell) => visible(String(cell ?? '-'))));
+  const [natural = 0, ...widths] = heading.map((_, index) =>
+    all.reduce((widest, row) => Math.max(widest, widthOf(row[index] ?? '')), 0),
+  );
+  const first = Math.min(natural, Math.max(12, columns - widths.reduce((sum, width) => sum + width + 2, 0)));
+  return all.flatMap(([text = '', ...numbers], row) => {
+    const [start = '', ...rest] = wrap(text, first);
+    const line = [padEnd(start, first), ...numbers.map((cell, index) => cell.padStart(widths[index] ?? 0))].join('  ');
+    const { quiet } = paintFor(color);
+    const note = notes[row - 1];
+    return [row === 0 ? quiet(line) : line, ...rest, ...(note ? paragraph(visible(note), 2, columns).map(quiet) : [])];
+  });
+}
+
+function paragraphs(blocks: readonly (readonly string[])[]): string {
+  return blocks.flatMap((lines) => (lines.length > 0 ? `${lines.join('\n')}\n` : [])).join('\n');
+}

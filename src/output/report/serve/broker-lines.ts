@@ -1,0 +1,136 @@
+import type { PartitionPlace, PlaceForm } from '../../../common/model/place-text.js';
+import type { BrokerEvent, CompactionCause, GroupView } from '../../../servers/kafka/broker/broker-event.js';
+import {
+  type Assignment,
+  consumerProtocolType,
+  decodeAssignment,
+} from '../../../servers/kafka/protocol/consumer-protocol.js';
+import type { BatchRecord } from '../../../servers/kafka/protocol/record-batch.js';
+import type { ServeWording } from '../../wording/en/serve.js';
+import type { MemberNames } from './member-names.js';
+import { replicaLine } from './replica-lines.js';
+import type { Told, Tone } from './serve-line.js';
+import { bytesText, nameText, placeOf } from './shown-text.js';
+import { transactionLine } from './transaction-lines.js';
+
+export type { Told };
+
+type EventOf<Kind> = Extract<BrokerEvent, { kind: Kind }>;
+
+/** A batch with more records gets one line. */
+const linesPerBatch = 5;
+const shownBytes = { key: 64, value: 160 };
+
+/** Returns null if the event is no news, and otherwise a function that words it. Keeps `names` up to date either way. */
+export function tellBrokerEvent(event: BrokerEvent, names: MemberNames, words: ServeWording): (() => Told[]) | null {
+  const { facts, places } = words;
+  const logOf = (place: PartitionPlace, form: PlaceForm = 'alone') => places.partition(placeOf(place), form);
+  const one = (sign: string, tone: Tone, text: () => string) => (): Told[] => [[sign, text(), tone]];
+  switch (event.kind) {
+    case 'batch-appended':
+      return () => recordTexts(event, words).map((text) => ['+', text, 'added']);
+    case 'batch-repeated':
+      return one('=', 'warning', () =>
+        words.repeated(nameText(event.clientId), places.records(placeOf(event), event.baseOffset)),
+      );
+    case 'topic-created':
+      return one('+', 'plain', () => words.topicCreated(event.topic, event.partitions, senderOf(event)));
+    case 'topic-deleted':
+      return one('-', 'removed', () => words.topicDeleted(event.topic, senderOf(event)));
+    case 'partitions-added':
+      return one('+', 'plain', () => words.partitionsAdded(event.topic, event.from, event.to));
+    case 'log-start-moved':
+      return one('-', 'removed', () => facts.logStart(logOf(event), event.from, event.to, event.cause));
+    case 'log-truncated':
+      return one('-', 'removed', () => facts.truncated(logOf(event), event.to));
+    case 'offset-committed': {
+      const { group, offset, previous } = event;
+      // A client's timer commits the same offset again and again.
+      if (offset === previous) return null;
+      const backFrom = previous !== null && previous > offset ? previous : null;
+      return one('✓', backFrom === null ? 'plain' : 'warning', () =>
+        words.committed(nameText(group), logOf(event, 'inside'), offset, senderOf(event), backFrom),
+      );
+    }
+    case 'offset-expired':
+      return one('-', 'removed', () => facts.expired(nameText(event.group), logOf(event, 'inside'), event.offset));
+    case 'member-joined': {
+      const name = names.of(event);
+      return one('·', 'quiet', () => words.joins(name, nameText(event.group)));
+    }
+    case 'member-removed': {
+      const name = names.remove(event);
+      const tone = event.cause === 'left' ? 'plain' : 'warning';
+      return one('-', tone, () => facts.removed(name, nameText(event.group), event.cause));
+    }
+    case 'transaction-began':
+      return null;
+    case 'producer-initialized':
+    case 'transaction-ended':
+    case 'marker-appended':
+    case 'offset-sent':
+    case 'transactional-id-expired':
+      return () => [transactionLine(event, words)];
+    case 'log-compacted':
+      return one('-', 'removed', () => words.compacted(logOf(event), countsOf(event.removed)));
+    case 'node-changed':
+      return one('»', 'code', () => words.replicas.node[event.state](event.node));
+    case 'replicas-changed': {
+      const line = replicaLine(event, words);
+      return line && (() => [line]);
+    }
+    case 'group-changed': {
+      if (event.state !== 'Stable') return null;
+      const handedOver = names.noteAssignments(event);
+      return one('·', 'plain', () => groupText(event, handedOver, names, words));
+    }
+  }
+}
+
+function countsOf(removed: EventOf<'log-compacted'>['removed']): [CompactionCause, number][] {
+  const counts = new Map<CompactionCause, number>();
+  for (const { cause } of removed) counts.set(cause, (counts.get(cause) ?? 0) + 1);
+  return [...counts];
+}
+
+/** The set-up has no client id. */
+function senderOf({ clientId }: { readonly clientId: string }): string | null {
+  return clientId === '' ? null : nameText(clientId);
+}
+
+function recordTexts(event: EventOf<'batch-appended'>, words: ServeWording): string[] {
+  const { records, baseOffset } = event.batch;
+  const id = event.transactionalId === undefined ? null : nameText(event.transactionalId);
+  const line = (from: BatchRecord, to: BatchRecord, content: string) => {
+    const place = words.places.records(placeOf(event), baseOffset + from.offsetDelta, baseOffset + to.offsetDelta);
+    return words.record(place, senderOf(event), content, id);
+  };
+  const contentOf = ({ key, value }: BatchRecord) =>
+    words.content(
+      key && bytesText(key, shownBytes.key, words.bytes),
+      value && bytesText(value, shownBytes.value, words.bytes),
+    );
+  const [first, last] = [records[0], records.at(-1)];
+  if (!first || !last || records.length <= linesPerBatch)
+    return records.map((record) => line(record, record, contentOf(record)));
+  return [line(first, last, words.batch(records.length, contentOf(first)))];
+}
+
+function groupText(view: GroupView, handedOver: Assignment, names: MemberNames, words: ServeWording): string {
+  const { group, generation, members, protocolType } = view;
+  const shares = members.map((member) => {
+    const name = names.of({ ...member, group });
+    return protocolType === consumerProtocolType
+      ? words.share(name, listOf(decodeAssignment(member.assignment)))
+      : name;
+  });
+  if (handedOver.size > 0) shares.push(words.handedOver(listOf(handedOver)));
+  return words.rebalanced(nameText(group), generation, shares.join('; '));
+}
+
+function listOf(assignment: Assignment): string {
+  return [...assignment]
+    .filter(([, partitions]) => partitions.length > 0)
+    .map(([topic, partitions]) => `${nameText(topic)} [${partitions.toSorted((a, b) => a - b).join(', ')}]`)
+    .join(', ');
+}

@@ -1,0 +1,55 @@
+// The lines of the PostgreSQL port: what a commit wrote, and both sides of its fault.
+
+import { builtInOperations } from '../../../common/model/operations.js';
+import type { RowChange } from '../../../common/model/sql.js';
+import type { Language } from '../../../common/model/text.js';
+import type { ProxyEvent, ProxyRefusal } from '../../../servers/wire/postgres-proxy/proxy-event.js';
+import { proxyLimits, reportLimits } from '../../../servers/wire/postgres-proxy/proxy-limits.js';
+import type { ServeWording } from '../../wording/en/serve.js';
+import type { Told } from './broker-lines.js';
+import { tellSides } from './fault-lines.js';
+import { nameText } from './shown-text.js';
+
+type FaultEvent = Extract<ProxyEvent, { kind: 'fault' | 'released' }>;
+
+const shownWrites = 6;
+const shownRowLength = 60;
+
+export function tellCommit(rows: readonly RowChange[], { postgres }: ServeWording): Told[] {
+  const groups = new Map<string, { first: RowChange; count: number }>();
+  for (const row of rows) {
+    const key = `${row.kind} ${nameText(row.table)}`;
+    groups.set(key, { first: groups.get(key)?.first ?? row, count: (groups.get(key)?.count ?? 0) + 1 });
+  }
+  const writes = [...groups]
+    .slice(0, shownWrites)
+    .map(([write, { first, count }]) => write + (count > 1 ? ` (${postgres.rows(count)})` : valuesText(first)));
+  if (groups.size > shownWrites || rows.length >= reportLimits.rows) writes.push('…');
+  return [['✓', `COMMIT: ${writes.join('; ')}`, 'plain']];
+}
+
+function valuesText({ before, after }: RowChange): string {
+  const text = (after ?? before)?.map((value) => value?.slice(0, shownRowLength + 1) ?? 'NULL').join(', ');
+  if (text === undefined) return '';
+  return ` (${text.length > shownRowLength ? `${text.slice(0, shownRowLength)}…` : text})`;
+}
+
+export function tellCommitFault(event: FaultEvent, words: ServeWording, lang: Language): Told[] {
+  const tables = [...new Set(event.rows.map(({ table }) => nameText(table)))];
+  const shown = tables.length > shownWrites ? [...tables.slice(0, shownWrites), '…'] : tables;
+  return tellSides(event, `commit (${shown.join(', ')})`, serverSide(event, words, lang), words, lang);
+}
+
+function serverSide({ kind, rule, committed }: FaultEvent, words: ServeWording, lang: Language): string {
+  if (committed) return `PostgreSQL ${builtInOperations.commit.done[lang]}`;
+  if (kind === 'fault' && rule.fault.kind === 'delay') return words.postgres.keepsLocks;
+  return `PostgreSQL ${builtInOperations.rollback.done[lang]}`;
+}
+
+export function proxyRefusalText(refusal: ProxyRefusal, { postgres, refusals }: ServeWording): string {
+  if ('detail' in refusal) return postgres.refusals[refusal.reason](nameText(refusal.detail));
+  if (refusal.reason !== 'limit') return postgres.refusals[refusal.reason];
+  if (refusal.limit === 'connections') return refusals.limits.connections(proxyLimits.connections);
+  if (refusal.limit === 'messageBytes') return postgres.refusals.messageBytes(proxyLimits.messageBytes / 2 ** 20);
+  return refusals.limits.requestMilliseconds(proxyLimits.startupMilliseconds / 1000);
+}

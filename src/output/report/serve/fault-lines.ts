@@ -1,0 +1,78 @@
+// Both sides of a fault: what the client knows, and what the broker has.
+
+import { faultTexts } from '../../../common/model/fault.js';
+import { builtInOperations } from '../../../common/model/operations.js';
+import type { Language } from '../../../common/model/text.js';
+import { durationText } from '../../../common/text/duration.js';
+import type { WireFault } from '../../../servers/wire/armed-faults.js';
+import type { RequestMeaning } from '../../../servers/wire/kafka/faults/fault-rule.js';
+import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
+import type { ServeWording } from '../../wording/en/serve.js';
+import type { Told } from './serve-line.js';
+import { nameText, placeOf } from './shown-text.js';
+
+type FaultEvent = Extract<PortEvent, { kind: 'fault' | 'released' }>;
+
+/** A fault on either port. */
+type AnyFaultEvent = { readonly rule: { readonly fault: WireFault<string> } } & (
+  | { readonly kind: 'fault' }
+  | { readonly kind: 'released'; readonly clientWaits: boolean }
+);
+
+const shownPartitions = 4;
+
+export function tellFault(event: FaultEvent, words: ServeWording, lang: Language): Told[] {
+  return tellSides(event, requestText(event.request, words), brokerSide(event, words, lang), words, lang);
+}
+
+export function tellSides(
+  event: AnyFaultEvent,
+  request: string,
+  server: string,
+  words: ServeWording,
+  lang: Language,
+): Told[] {
+  const { fault } = event.rule;
+  const sides: Told = ['▶', `${clientSide(event, words)}; ${server}`, 'alarm'];
+  if (event.kind === 'released') return [['…', words.holdEnds(request, fault.kind === 'delay'), 'warning'], sides];
+  const text = `${request}: ${faultNote(fault, words, lang)}`;
+  return ['milliseconds' in fault ? ['…', text, 'warning'] : ['✗', text, 'bad'], sides];
+}
+
+function requestText({ operation, clientId, group, partitions }: RequestMeaning, words: ServeWording): string {
+  const hasOffsets = operation === 'commit-offset' || operation === 'send-offsets';
+  const places = partitions.slice(0, shownPartitions).map((each) => {
+    if (!hasOffsets) return `${nameText(each.topic)} [${each.partition}]`;
+    return words.offsetOf(each.offset ?? 0, words.places.partition(placeOf(each), 'inside'));
+  });
+  if (partitions.length > places.length) places.push('…');
+  const about = places.length > 0 || group === null ? places.join(', ') : words.ofGroup(nameText(group));
+  return words.request(operation, nameText(clientId), about);
+}
+
+function faultNote(fault: WireFault<string>, words: ServeWording, lang: Language): string {
+  if (fault.kind === 'error') return words.injectedError;
+  const note = faultTexts[fault.kind].note?.[lang] ?? fault.kind;
+  if (!('milliseconds' in fault)) return note;
+  return words.heldFor(note, fault.milliseconds === null ? null : durationText(fault.milliseconds, lang));
+}
+
+function clientSide(event: AnyFaultEvent, words: ServeWording): string {
+  const { client } = words.sides;
+  const { fault } = event.rule;
+  if (event.kind === 'released') return event.clientWaits ? words.clientGetsReply : words.clientHasGone;
+  if (fault.kind === 'error') return client.gets(fault.code);
+  return 'milliseconds' in fault ? client.waits : client.knowsNothing;
+}
+
+function brokerSide({ kind, rule, request, broker }: FaultEvent, words: ServeWording, lang: Language): string {
+  const { server, broker: name } = words.sides;
+  if (broker.did === 'refused') return `${server.refused(name)} (${broker.error})`;
+  if (broker.did === 'applied') {
+    const [only, ...others] = request.partitions;
+    const offset = request.operation === 'commit-offset' && others.length === 0 ? (only?.offset ?? null) : null;
+    return offset === null ? `${name} ${builtInOperations[request.operation].done[lang]}` : server.offset(name, offset);
+  }
+  if (rule.fault.kind === 'error') return server.refused(name);
+  return rule.fault.kind === 'delay' && kind === 'fault' ? server.pending(name) : server.nothing(name);
+}

@@ -1,0 +1,65 @@
+import type { GroupView } from '../../../servers/kafka/broker/broker-event.js';
+import { type Assignment, decodeAssignment } from '../../../servers/kafka/protocol/consumer-protocol.js';
+import type { GroupMember } from '../../../servers/wire/kafka/cluster.js';
+import { nameText } from './shown-text.js';
+
+interface Named {
+  readonly clientId: string;
+  readonly number: number;
+  /** Whether another member has had the same client id. */
+  isShared: boolean;
+  /** What it had after the last rebalance. */
+  assignment?: Uint8Array;
+}
+
+/** Names a member by its client id. Many clients have the same id by default; such members become `id#1`, `id#2`. */
+export class MemberNames {
+  /** By group, then by member id. */
+  readonly #groups = new Map<string, Map<string, Named>>();
+
+  of(member: GroupMember): string {
+    const { clientId, number, isShared } = this.#named(member);
+    return nameText(clientId) + (isShared ? `#${number}` : '');
+  }
+
+  /** Returns the name that the member had. */
+  remove(member: GroupMember): string {
+    const name = this.of(member);
+    const members = this.#groups.get(member.group);
+    members?.delete(member.memberId);
+    if (members?.size === 0) this.#groups.delete(member.group);
+    return name;
+  }
+
+  /** Takes a Stable group. Returns the partitions that a cooperative rebalance has taken away and given to nobody yet. */
+  noteAssignments({ group, members, protocolName }: GroupView): Assignment {
+    const handedOver = new Map<string, number[]>();
+    if (protocolName !== 'cooperative-sticky') return handedOver;
+    const pairsOf = (bytes: Uint8Array = new Uint8Array()) =>
+      [...decodeAssignment(bytes)].flatMap(([topic, numbers]) => numbers.map((number) => [topic, number] as const));
+    const owned = new Set(members.flatMap(({ assignment }) => pairsOf(assignment).map(String)));
+    for (const member of members) {
+      const named = this.#named({ ...member, group });
+      for (const [topic, number] of pairsOf(named.assignment).filter((pair) => !owned.has(String(pair)))) {
+        if (!handedOver.has(topic)) handedOver.set(topic, []);
+        handedOver.get(topic)?.push(number);
+      }
+      named.assignment = member.assignment;
+    }
+    return handedOver;
+  }
+
+  #named(member: GroupMember): Named {
+    return this.#groups.get(member.group)?.get(member.memberId) ?? this.#add(member);
+  }
+
+  #add({ group, memberId, clientId }: GroupMember): Named {
+    const members = this.#groups.get(group) ?? new Map<string, Named>();
+    const namesakes = [...members.values()].filter((each) => each.clientId === clientId);
+    for (const each of namesakes) each.isShared = true;
+    const last = namesakes.at(-1)?.number ?? 0;
+    const named = { clientId, number: last + 1, isShared: last > 0 };
+    this.#groups.set(group, members.set(memberId, named));
+    return named;
+  }
+}

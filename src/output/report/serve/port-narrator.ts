@@ -1,0 +1,105 @@
+import type { Instant } from '../../../common/base/time.js';
+import type { Language } from '../../../common/model/text.js';
+import type { PortEvent, Refusal } from '../../../servers/wire/kafka/port-event.js';
+import { portLimits } from '../../../servers/wire/kafka/port-limits.js';
+import { serve as en, type ServeWording } from '../../wording/en/serve.js';
+import { serve as ru } from '../../wording/ru/serve.js';
+import { type Told, tellBrokerEvent } from './broker-lines.js';
+import { tellFault } from './fault-lines.js';
+import { MemberNames } from './member-names.js';
+import type { ServeLine, Tone } from './serve-line.js';
+import { nameText } from './shown-text.js';
+
+export const serveWordings: Readonly<Record<Language, ServeWording>> = { en, ru };
+
+/** A client retries for ever, so the same complaint comes at most once in this time. */
+const silenceMilliseconds = 60_000;
+const rememberedComplaints = 1000;
+
+export interface NarratorOptions {
+  readonly lang: Language;
+  now(): Instant;
+  bugText(error: unknown): string;
+}
+
+/** Turns the events of the Kafka port into the lines of `serve`. */
+export class PortNarrator {
+  readonly words: ServeWording;
+  readonly names = new MemberNames();
+  /** When each complaint was last shown, oldest first. */
+  readonly #complaints = new Map<string, Instant>();
+
+  constructor(private readonly options: NarratorOptions) {
+    this.words = serveWordings[options.lang];
+  }
+
+  /** Call it for every event. Returns null if the event is no news; words cost nothing until the result is called. */
+  tell(event: PortEvent): (() => ServeLine[]) | null {
+    const told = this.#tell(event);
+    return told && (() => this.lines(told()));
+  }
+
+  lines(told: readonly Told[]): ServeLine[] {
+    return told.map(([sign, text, tone]) => this.line(sign, text, tone));
+  }
+
+  line(sign: string, text: string, tone: Tone): ServeLine {
+    return { stamp: { time: new Date(this.options.now()).toTimeString().slice(0, 8), sign }, text, tone };
+  }
+
+  #tell(event: PortEvent): (() => Told[]) | null {
+    const { words } = this;
+    switch (event.kind) {
+      case 'broker':
+        return tellBrokerEvent(event.event, this.names, words);
+      case 'fault':
+      case 'released':
+        return () => tellFault(event, words, this.options.lang);
+      case 'refused': {
+        const client = event.clientId === null ? null : nameText(event.clientId);
+        const text = words.refused(client, refusalText(event.refusal, words));
+        // The details of a broken request may change from retry to retry.
+        return this.complain(text, 'detail' in event.refusal ? `${client} ${event.refusal.reason}` : text);
+      }
+      case 'cluster-unreachable':
+        return this.complain(words.unreachable(event.address, event.detail), event.address);
+      case 'bug':
+        return this.complain(this.options.bugText(event.error).replaceAll('\n', ' '));
+    }
+  }
+
+  /** Null if the same complaint has been shown lately. */
+  complain(text: string, key = text): (() => Told[]) | null {
+    const now = this.options.now();
+    if (now - (this.#complaints.get(key) ?? -Infinity) < silenceMilliseconds) return null;
+    this.#complaints.delete(key);
+    this.#complaints.set(key, now);
+    const [oldest = ''] = this.#complaints.keys();
+    if (this.#complaints.size > rememberedComplaints) this.#complaints.delete(oldest);
+    return () => [['✗', text, 'bad']];
+  }
+}
+
+export function refusalText(refusal: Refusal, { refusals }: ServeWording): string {
+  switch (refusal.reason) {
+    case 'unsupported-request':
+      return refusals.unsupported(refusal.api, refusal.version);
+    case 'broken-request':
+    case 'broken-batch':
+      return refusals[refusal.reason](nameText(refusal.detail));
+    case 'limit':
+      return refusals.limits[refusal.limit](inUsualUnit(refusal.limit));
+    case 'topic-setting':
+      return refusals.topicSetting(nameText(refusal.topic), nameText(refusal.setting));
+    case 'foreign':
+      return refusals.foreign[refusal.what](nameText(refusal.name));
+    default:
+      return refusals[refusal.reason];
+  }
+}
+
+/** Bytes as MiB, and milliseconds as seconds. */
+function inUsualUnit(limit: keyof typeof portLimits): number {
+  if (limit.endsWith('Bytes')) return portLimits[limit] / 1024 / 1024;
+  return limit.endsWith('Milliseconds') ? portLimits[limit] / 1000 : portLimits[limit];
+}

@@ -1,0 +1,42 @@
+import { formatDuration } from '../../../common/base/time.js';
+import type { WireFault } from '../../../servers/wire/armed-faults.js';
+import type { FaultRule, PortOperation } from '../../../servers/wire/kafka/faults/fault-rule.js';
+import type { CommitRule } from '../../../servers/wire/postgres-proxy/commit-rule.js';
+
+export type ServeRule = FaultRule | CommitRule;
+
+/** A rule as `--fault` takes it. */
+export function ruleText(rule: ServeRule): string {
+  const { operation, fault, times = 1 } = rule;
+  const conditions = conditionsOf(rule).flatMap(([word, value]) =>
+    value === undefined ? [] : ` ${word} ${quoted(String(value))}`,
+  );
+  return `${operation}${conditions.join('')}: ${faultText(fault)}${times > 1 ? ` ${times} times` : ''}`;
+}
+
+function conditionsOf(rule: ServeRule): [word: string, value: string | number | undefined][] {
+  if (rule.operation === 'commit') return [['to', rule.table]];
+  const { operation, topic, partition, pastOffset, group, clientId } = rule;
+  return [
+    [topicWord(operation), topic],
+    ['partition', partition],
+    ['past', pastOffset],
+    ['group', group],
+    ['client', clientId],
+  ];
+}
+
+function topicWord(operation: PortOperation): string {
+  if (operation === 'produce') return 'to';
+  return operation === 'fetch' ? 'from' : 'of';
+}
+
+function faultText(fault: WireFault<string>): string {
+  if (fault.kind === 'error') return `error ${fault.code}`;
+  const milliseconds = 'milliseconds' in fault ? fault.milliseconds : null;
+  return milliseconds === null ? fault.kind : `${fault.kind} ${formatDuration(milliseconds)}`;
+}
+
+function quoted(name: string): string {
+  return /^[^\s:"]+$/.test(name) ? name : `"${name.replace(/["\\]/g, '\\$&')}"`;
+}

@@ -1,0 +1,113 @@
+import type { Run } from '../../../simulator/engine/run.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
+import { topicsOf } from '../../../simulator/trace/world-event.js';
+import type { Formatter } from '../formatter.js';
+import { unusedTopicsOf } from '../narration/unused-topics.js';
+import { uncommittedNote } from './store-counts.js';
+import { databasesOf, namedTables } from './tables.js';
+
+const maxFacts = 4;
+const maxValueLength = 16;
+
+/** Short descriptions of a run's final state, keyed by subject. An empty one differs from others, but is not shown. */
+type Facts = ReadonlyMap<string, string>;
+
+/** For each run, the facts that distinguish its final state. If no fact differs, compares the last outcomes. */
+export function differingEnds(scenario: Scenario, runs: readonly Run[], format: Formatter): string[][] {
+  const stores = differingStores(scenario, runs, format);
+  return stores.flat().length > 0 ? stores : differences(runs.map((run) => lastOutcome(run, format)));
+}
+
+export function differingStores(scenario: Scenario, runs: readonly Run[], format: Formatter): string[][] {
+  const updated = updatedColumns(runs);
+  const foreign = foreignTopics(runs);
+  return differences(
+    runs.map(
+      (run, index) =>
+        new Map([...tableFacts(scenario, run, updated, format), ...kafkaFacts(run, foreign[index] ?? [], format)]),
+    ),
+  );
+}
+
+/**
+ * For each run, the topics that other runs use instead of its own. A topic that they use as well, such as a dead-letter
+ * topic, is worth naming when it stays empty.
+ */
+function foreignTopics(runs: readonly Run[]): string[][] {
+  const unused = runs.map(unusedTopicsOf);
+  const usesMore = (other: string[], own: string[]) => other.every((topic) => own.includes(topic));
+  return unused.map((own) =>
+    own.filter((topic) => !unused.some((other) => !other.includes(topic) && usesMore(other, own))),
+  );
+}
+
+function differences(ends: readonly Facts[]): string[][] {
+  const differs = (key: string) => new Set(ends.flatMap((end) => end.get(key) ?? [])).size > 1;
+  const keys = new Set([...new Set(ends.flatMap((end) => [...end.keys()]))].filter(differs));
+  return ends.map((end) => {
+    const facts = [...end].filter(([key, fact]) => keys.has(key) && fact !== '').map(([, fact]) => fact);
+    return facts.length > maxFacts + 1 ? [...facts.slice(0, maxFacts), '…'] : facts;
+  });
+}
+
+/** The columns that some run updates, as `table.column`. */
+function updatedColumns(runs: readonly Run[]): ReadonlySet<string> {
+  const names = runs.flatMap(({ trace, world }) =>
+    eventsOf(trace, 'rows-committed').flatMap(({ database, changes }) =>
+      changes.flatMap(({ table, before, after }) => {
+        const { columns } = world.table(database, table).info;
+        return columns
+          .filter((_, index) => before && after && before[index] !== after[index])
+          .map((column) => `${table}.${column}`);
+      }),
+    ),
+  );
+  return new Set(names);
+}
+
+/** The number of effects, each table's row count, and the updated values of one-row tables such as counters. */
+function tableFacts(
+  scenario: Scenario,
+  { world, branch }: Run,
+  updated: ReadonlySet<string>,
+  format: Formatter,
+): Facts {
+  const facts = new Map([['effects', format.words.effects(world.ledger.length)]]);
+  for (const { name, table } of namedTables(world, databasesOf(scenario, branch))) {
+    facts.set(`table ${name}`, format.words.size(name, table.size));
+    const [row] = table.size === 1 ? table.rows() : [];
+    for (const [index, column] of table.info.columns.entries()) {
+      const value = format.value(row?.values[index] ?? null);
+      if (row && updated.has(`${table.info.name}.${column}`) && value.length <= maxValueLength)
+        facts.set(`column ${name} ${column}`, `${name}.${column} = ${value}`);
+    }
+  }
+  return facts;
+}
+
+function kafkaFacts({ world }: Run, foreign: readonly string[], format: Formatter): Facts {
+  const { words } = format;
+  const logs = [...world.partitions.values()].flat();
+  const offsets = [...world.groups.values()].flatMap((group) =>
+    logs.flatMap(({ topic, partition }) =>
+      topicsOf(group).includes(topic) ? (world.committed(group.name, topic, partition) ?? []) : [],
+    ),
+  );
+  const facts = new Map(
+    [...world.partitions].map(([topic, partitions]): [string, string] => {
+      const records = partitions.reduce((sum, log) => sum + log.records.length, 0);
+      const size = world.partitions.size > 1 ? words.logSize(topic, records) : words.inKafka(records);
+      return [`records ${topic}`, foreign.includes(topic) ? '' : size + uncommittedNote(partitions, format)];
+    }),
+  );
+  // Omit the offsets if there are several: the cell has no room for their groups and partitions.
+  return offsets.length > 1 ? facts : facts.set('offset', words.committed(offsets[0] ?? null));
+}
+
+function lastOutcome({ trace, invariants }: Run, { words }: Formatter): Facts {
+  // After a violation, the consumer's outcome may itself be wrong.
+  if (invariants.some(({ verdict }) => verdict === 'violated')) return new Map();
+  const last = eventsOf(trace, 'concluded').findLast(({ outcome }) => outcome !== 'unknown');
+  return new Map(last ? [['outcome', `${last.process}: ${words.outcome[last.outcome]}`]] : []);
+}

@@ -1,0 +1,36 @@
+import type { PartitionPlace } from '../../../common/model/place-text.js';
+import type { Row } from '../../../common/model/sql.js';
+import type { Violation } from '../narration/violation.js';
+
+/** The rows, records and outside actions that the violations of a step are about. */
+export class Culprits {
+  readonly #keys: ReadonlySet<string>;
+
+  constructor(violations: readonly Violation[]) {
+    const keys = violations.flatMap(({ breaches }) =>
+      breaches.flatMap(({ rows, records, calls }) => [
+        ...rows.map(({ database, table, values }) => [database, table, values]),
+        ...records.map(({ topic, partition, offset }) => [topic, partition, offset]),
+        ...calls,
+      ]),
+    );
+    this.#keys = new Set(keys.map((key) => JSON.stringify(key)));
+  }
+
+  hasRow(database: string, table: string, values: Row): boolean {
+    return this.#has([database, table, values]);
+  }
+
+  hasRecord({ topic, partition }: PartitionPlace, offset: number): boolean {
+    return this.#has([topic, partition, offset]);
+  }
+
+  /** `index` is the place in the world's ledger. */
+  hasCall(index: number): boolean {
+    return this.#has(index);
+  }
+
+  #has(key: unknown): boolean {
+    return this.#keys.size > 0 && this.#keys.has(JSON.stringify(key));
+  }
+}

@@ -1,0 +1,35 @@
+import { limits } from '../../../common/base/limits.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import { parkedRecords } from '../../../simulator/trace/parked-records.js';
+import { topicsOf } from '../../../simulator/trace/world-event.js';
+import type { WorldState } from '../../../simulator/trace/world-state.js';
+import type { Formatter } from '../formatter.js';
+
+/** A sentence for each record that waits in a dead-letter topic. */
+export function parkedTexts(world: WorldState, format: Formatter): string[] {
+  const { words, wording } = format;
+  const all = parkedRecords(world);
+  const texts = all
+    .slice(0, limits.report.evidence)
+    .map(({ group, event, record, copy }) =>
+      format.truncate(words.parked(group, event ?? format.record(record), format.record(copy))),
+    );
+  return all.length > texts.length ? [...texts, wording.furtherItems(all.length - texts.length)] : texts;
+}
+
+/** Names the key `dead-letter` if an event that counts as lost, against expectation, has gone on to another topic. */
+export function deadLetterAdvice({ invariants, world }: Run, { words }: Formatter): string[] {
+  const losses = invariants.flatMap(({ evidence, announced }) => (announced ? [] : evidence));
+  const advice = losses.flatMap(({ code, args: { event = '', group: name = '' } }) => {
+    const [group, topic] = [world.groups.get(name), world.recordsOf(event).at(-1)?.topic];
+    if (
+      code !== 'lost-behind-offset' ||
+      topic === undefined ||
+      group?.deadLetter ||
+      (group && topicsOf(group).includes(topic))
+    )
+      return [];
+    return words.maybeParked(event, topic, name);
+  });
+  return advice.slice(0, 1);
+}

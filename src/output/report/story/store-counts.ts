@@ -1,0 +1,93 @@
+import { inSyncBrokers } from '../../../simulator/trace/log-event.js';
+import type { PartitionState } from '../../../simulator/trace/partition-state.js';
+import { topicsOf } from '../../../simulator/trace/world-event.js';
+import type { WorldState } from '../../../simulator/trace/world-state.js';
+import type { Formatter } from '../formatter.js';
+import { namedTables } from './tables.js';
+
+/** The size of a table or a log, or a committed offset. */
+export interface StoreCount {
+  /** The partition that the count belongs to. Null for a table, and empty for a topic without records. */
+  readonly log: string | null;
+  /** Tells the count from the others of a run. */
+  readonly key: string;
+  readonly text: string;
+  /** Null if the group has no offset, and absent if the text is no count. */
+  readonly value?: number | null;
+}
+
+export function tableCounts(world: WorldState, { words }: Formatter): StoreCount[] {
+  return namedTables(world, null).map(({ name, table: { size } }) => ({
+    log: null,
+    key: `table ${name}`,
+    text: words.size(name, size),
+    value: size,
+  }));
+}
+
+/** Each log that has had a record, followed by the offsets of its groups. */
+export function kafkaCounts(world: WorldState, format: Formatter): StoreCount[] {
+  return [...world.partitions].flatMap(([topic, logs]) => {
+    const used = logs.filter(({ end }) => end > 0);
+    if (used.length === 0) return [{ log: '', key: `topic ${topic}`, text: format.words.logSize(topic, 0), value: 0 }];
+    return used.flatMap((log) =>
+      logCounts(log, used.length > 1 ? `${format.partition(log, 'alone')}:` : topic, world, format),
+    );
+  });
+}
+
+function logCounts(state: PartitionState, name: string, world: WorldState, format: Formatter): StoreCount[] {
+  const {
+    words,
+    wording: { kafka },
+  } = format;
+  const { topic, partition, records, markers, replicas, highWatermark } = state;
+  const log = `${topic} ${partition}`;
+  const remark = (text: string): StoreCount => ({ log, key: '', text });
+  const groups = [...world.groups.values()].filter((group) => topicsOf(group).includes(topic));
+  const paused = [...world.processes.keys()].filter((each) => world.pausedOf(each, topic).includes(partition));
+  const inSync = replicas && kafka.inSyncCount(inSyncBrokers(replicas).length, replicas.replicas.length);
+  return [
+    {
+      log,
+      key: `log ${log}`,
+      text: words.logSize(name, records.length) + uncommittedNote([state], format),
+      value: records.length,
+    },
+    ...(markers.length > 0 ? [remark(kafka.markers(markers.length))] : []),
+    ...(inSync ? [remark(replicas.leader === null ? kafka.noLeader : inSync)] : []),
+    ...groups.map(({ name: group }) => {
+      const value = world.committed(group, topic, partition);
+      // A transaction marker counts as lag, which the number of records does not show.
+      const lag = markers.length > 0 && value !== null ? ` ${kafka.lag(highWatermark - value)}` : '';
+      return { log, key: `group ${group} ${log}`, text: words.groupAt(group, value) + lag, value };
+    }),
+    ...paused.map((consumer) => remark(kafka.isPaused(consumer))),
+  ];
+}
+
+/** Follows a number of records, if some are in an open or aborted transaction. */
+export function uncommittedNote(logs: readonly PartitionState[], { wording }: Formatter): string {
+  const count = (wanted: string) =>
+    logs.reduce(
+      (sum, { records }) => sum + records.filter(({ transaction }) => transaction?.state === wanted).length,
+      0,
+    );
+  const note = wording.kafka.ofThem(count('open'), count('aborted'));
+  return note && ` (${note})`;
+}
+
+/** Adds the earlier value to each count that has changed. A log that `before` lacks was empty, with unknown offsets. */
+export function withChanges(
+  now: readonly StoreCount[],
+  before: readonly StoreCount[],
+  { words }: Formatter,
+): StoreCount[] {
+  const earlier = new Map(before.map(({ key, value }) => [key, value]));
+  return now.map((count) => {
+    const was = earlier.has(count.key) || count.key.startsWith('group ') ? earlier.get(count.key) : 0;
+    return before.length === 0 || count.value === undefined || was === undefined || was === count.value
+      ? count
+      : { ...count, text: `${count.text} (${words.was(was)})` };
+  });
+}

@@ -1,0 +1,29 @@
+import type { GridRow } from '../../../common/text/table.js';
+import { visible } from '../../../common/text/visible.js';
+import type { StoreRow } from '../../stored/state-rows.js';
+import { type Formatter, indent } from '../formatter.js';
+
+export interface ShownRow extends StoreRow {
+  /** The row or record breaks an invariant in this step. */
+  readonly isCulprit?: boolean;
+}
+
+export function omittedNote(omitted: number, text: (count: number) => string, format: Formatter): string[] {
+  return omitted > 0 ? format.item(text(omitted), indent + 2).map(format.paint.quiet) : [];
+}
+
+export function drawTable(header: readonly string[], rows: readonly ShownRow[], format: Formatter): string[] {
+  return format.table(gridRows(header, rows, format));
+}
+
+export function gridRows(header: readonly string[], rows: readonly ShownRow[], format: Formatter): GridRow[] {
+  const { added, changed, removed, quiet, bad } = format.paint;
+  const paints = { '+': added, '~': changed, '-': removed };
+  const body = rows.map(({ sign, values, isCulprit }) => {
+    // Keep a row without columns visible.
+    const cells = values.length === 0 ? ['()'] : values.map((value) => format.value(value));
+    if (isCulprit) return { sign: '✗', cells, paint: bad };
+    return sign === '' ? { cells } : { sign, cells, paint: paints[sign] };
+  });
+  return [{ cells: header.map(visible), paint: quiet }, ...body];
+}

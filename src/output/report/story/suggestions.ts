@@ -1,0 +1,82 @@
+import { shellWord } from '../../../common/text/visible.js';
+import { currentCourse } from '../../../simulator/course/current-course.js';
+import { runningVariants } from '../../../simulator/engine/participants/running-variants.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import { programOf } from '../../../simulator/programs/registry.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { Formatter } from '../formatter.js';
+import type { Report } from '../report.js';
+import { branchNumber, branchTitle } from './branches.js';
+import { nextInChapters, nextOnPath, type Suggestion } from './course-suggestions.js';
+
+/** The commands to suggest after a report. `shown` holds the runs that it printed in full. */
+export function suggestionsFor(
+  { scenario, runs, options }: Report,
+  shown: readonly Run[],
+  format: Formatter,
+): Suggestion[] {
+  const { suggestions } = format.words;
+  const target = shellWord(options.target);
+  const rerun = `run ${target}${options.variant === null ? '' : ` --variant ${options.variant}`}`;
+  const branch = (run: Run) => ({
+    command: `${rerun} --branch ${branchNumber(scenario, run.branch)}`,
+    why: branchTitle(run.branch, format),
+  });
+  // `--step` takes no replay token, so it would play other steps.
+  const stepping = format.options.isReplay ? [] : [{ command: `${rerun} --step`, why: suggestions.step }];
+  const failed = runs.find(({ verdict }) => verdict !== 'as-announced');
+  const replaced = scenario.processes.find(({ ownProgram }) => ownProgram);
+  if (replaced) {
+    if (format.options.isReplay) return [];
+    // Any other command would meet the same failure.
+    if (shown.some(({ trace }) => trace.some(({ kind }) => kind === 'program-failed'))) return [];
+    const { defaultVariant } = programOf(replaced);
+    const why = format.wording.programReport.compare(defaultVariant);
+    if (failed && !shown.includes(failed)) return [branch(failed)];
+    return [...(failed ? [{ command: `compare ${target} ${defaultVariant}`, why }] : []), ...stepping];
+  }
+  if (failed) return shown.includes(failed) ? stepping : [branch(failed)];
+  const later = runs[runs.findLastIndex((run) => shown.includes(run)) + 1];
+  const isNamedById = options.target === scenario.id;
+  const all = [
+    ...(isNamedById ? nextOnPath(currentCourse(), scenario.id, format.language) : []),
+    ...(later ? [branch(later)] : suggestComparison(scenario, target, options.variant, format)),
+    ...(isNamedById ? nextInChapters(currentCourse(), scenario.id, format.language) : []),
+  ];
+  return all.length > 0 ? all : stepping;
+}
+
+/**
+ * Suggests comparing a wrong variant with a correct one. If a wrong variant runs, pairs it with the program's default.
+ * If a correct one runs, pairs it with the first variant that is expected to violate an invariant.
+ */
+function suggestComparison(
+  scenario: Scenario,
+  target: string,
+  override: string | null,
+  { words, language }: Formatter,
+): Suggestion[] {
+  const breaking = scenario.branches.flatMap(({ end }) =>
+    Object.entries(end.violates?.byVariant ?? {}).flatMap(([name, violated]) => (violated.length > 0 ? [name] : [])),
+  );
+  const running = runningVariants(scenario, override).sort(
+    (one, other) => Number(one.variant.correct) - Number(other.variant.correct),
+  );
+  // A branch may rely on an operation that only its own variant sends, so another variant may not fit it.
+  const canSwitchVariant = override !== null || scenario.branches.length === 1;
+  for (const { program, variant } of running) {
+    const { variants, defaultVariant } = programOf({ program });
+    const wanted = variant.correct ? breaking : canSwitchVariant ? [defaultVariant] : [];
+    const [other] = wanted.flatMap((name) =>
+      variants.filter((each) => each.name === name && each.correct !== variant.correct),
+    );
+    if (!other || !variants.some(({ name }) => name === variant.name)) continue;
+    return [
+      {
+        command: `compare ${target} ${variant.name} ${other.name}`,
+        why: words.suggestions.compare(other.name, other.correct, other.summary[language]),
+      },
+    ];
+  }
+  return [];
+}

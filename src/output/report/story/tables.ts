@@ -1,0 +1,43 @@
+import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
+import type { TableRows } from '../../../simulator/trace/table-rows.js';
+import type { WorldState } from '../../../simulator/trace/world-state.js';
+
+export interface NamedTable {
+  readonly database: string;
+  readonly table: TableRows;
+  /** Qualified with the database only if another listed table has the same name. */
+  readonly name: string;
+}
+
+/** The databases of the participants that take a step in the branch. */
+export function databasesOf({ processes, actors }: Scenario, { steps }: BranchSpec): ReadonlySet<string> {
+  const acting = new Set(steps.flatMap((step) => ('actor' in step ? [step.actor] : [])));
+  return new Set([
+    ...processes.flatMap(({ name, database }) => (acting.has(name) && database !== null ? [database] : [])),
+    ...actors.flatMap(({ name, sessions }) => (acting.has(name) ? Object.values(sessions) : [])),
+  ]);
+}
+
+/** The names in the SQL of other branches that this branch never uses, such as the inbox that only the cure has. */
+export function namesOfOtherBranches({ processes, branches }: Scenario, branch: BranchSpec): ReadonlySet<string> {
+  // The SQL of a process is not in the steps.
+  if (processes.length > 0) return new Set();
+  const namesIn = ({ steps }: BranchSpec) =>
+    steps
+      .flatMap((step) => (step.action === 'sql' ? tokensOf(step.statement.source) : []))
+      .flatMap((token) => (token.kind === 'word' || token.kind === 'identifier' ? token.value : []));
+  const own = new Set(namesIn(branch));
+  return new Set(branches.flatMap(namesIn).filter((name) => !own.has(name)));
+}
+
+/** The tables of the given databases, or of all databases for null. */
+export function namedTables(world: WorldState, databases: ReadonlySet<string> | null): NamedTable[] {
+  const chosen = [...world.databases].filter(([database]) => databases?.has(database) ?? true);
+  return chosen.flatMap(([database, tables]) =>
+    [...tables].map(([name, table]) => {
+      const isUnique = chosen.every(([, others]) => others === tables || !others.has(name));
+      return { database, table, name: isUnique ? name : `${database}.${name}` };
+    }),
+  );
+}

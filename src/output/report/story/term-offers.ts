@@ -1,0 +1,114 @@
+import { widthOf } from '../../../common/text/layout.js';
+import { lessonsOf } from '../../../simulator/course/course.js';
+import { currentCourse } from '../../../simulator/course/current-course.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import { type GlossaryTerm, glossaries, termsInSentence } from '../../wording/glossary.js';
+import { type Formatter, indent } from '../formatter.js';
+
+/** A backend developer knows these, or the sentence around them says enough. */
+const everydayTerms = ['kafka', 'event', 'record', 'log', 'duplicate', 'transaction', 'commit', 'rollback'] as const;
+
+/** The first chapter of a course brings these in, and nearly every later lesson mentions them. */
+const basicTerms = [
+  'broker',
+  'topic',
+  'partition',
+  'offset',
+  'position',
+  'producer',
+  'consumer',
+  'consumer group',
+  'redelivery',
+  'inbox',
+] as const;
+
+/** The lessons that explain terms in their own text. The lessons after them in a course do not offer these again. */
+const explainedIn: Readonly<Record<string, readonly GlossaryTerm[]>> = {
+  'kafka-from-zero': [...basicTerms, 'committed offset', 'marker', 'invariant'],
+  'order-without-event': ['dual write'],
+  'outbox-keeps-the-order': ['outbox', 'relay'],
+  'poison-record': ['poison record', 'lag'],
+};
+
+/** A newcomer may run these before any other lesson. */
+const entryLessons = ['kafka-from-zero', 'duplicate-900'];
+
+function termsMetBefore(id: string): GlossaryTerm[] {
+  if (entryLessons.includes(id)) return [];
+  const course = currentCourse();
+  const ids = lessonsOf(course).map((lesson) => lesson.id);
+  const earlier = ids.slice(0, Math.max(0, ids.indexOf(id)));
+  const isLater = course.chapters.slice(1).some(({ lessons }) => lessons.some((lesson) => lesson.id === id));
+  return [
+    ...(isLater ? basicTerms : []),
+    ...earlier.flatMap((each) => (Object.hasOwn(explainedIn, each) && explainedIn[each]) || []),
+  ];
+}
+
+/** The line ends in this column at most, like the results of steps. */
+const lastColumn = 80;
+
+// biome-ignore lint/suspicious/noControlCharactersInRegex: it matches the escape sequences of colours.
+const colours = /\u001b\[[\d;]*m/g;
+
+/**
+ * Offers `explain` below the block of a lesson in which a term first appears. The line stands at the right, in place of
+ * the empty line before the next block, so the report does not grow. Pass every block through {@link next}, in order.
+ */
+export class TermOffers {
+  readonly #known: Set<GlossaryTerm>;
+  /** A participant may be called `publisher` or `consumer`. */
+  readonly #names: ReadonlySet<string>;
+  /** The terms that have appeared and are not offered yet. */
+  readonly #waiting: GlossaryTerm[] = [];
+  #endsWithOffer = false;
+
+  constructor(
+    { id, processes, actors }: Scenario,
+    readonly format: Formatter,
+  ) {
+    this.#known = new Set([...everydayTerms, ...termsMetBefore(id)]);
+    this.#names = new Set([...processes, ...actors].map(({ name }) => name));
+  }
+
+  /** Puts an offer in place of the empty line that starts the block. */
+  next(block: string): string {
+    if (block === '') return '';
+    const isReplaced = this.#endsWithOffer;
+    this.#endsWithOffer = false;
+    if (!block.startsWith('\n')) return block;
+    return (isReplaced ? '' : this.#offerLine() || '\n') + block.slice(1);
+  }
+
+  /** Notes the terms of a block. Call it after {@link next}. */
+  read(block: string): void {
+    const plain = block.replace(colours, '');
+    for (const { term, start, end } of termsInSentence(plain, this.format.language)) {
+      if (this.#known.has(term) || this.#names.has(plain.slice(start, end))) continue;
+      this.#known.add(term);
+      this.#waiting.push(term);
+    }
+  }
+
+  /** The offer at once, for a block that an empty line always follows. */
+  now(): string {
+    const line = this.#offerLine();
+    this.#endsWithOffer = line !== '';
+    return line;
+  }
+
+  /** Takes as many terms as fit. Empty if there is none, or if the screen is too narrow for the command. */
+  #offerLine(): string {
+    const { words, options, language, columns, paint } = this.format;
+    for (let count = this.#waiting.length; count > 0; count--) {
+      const names = this.#waiting.slice(0, count).map((term) => glossaries[language][term].name.replaceAll(' ', '-'));
+      const args = `explain ${names.join(' ')}`;
+      const text = words.newTerms(options.toCommand?.(args) ?? `inbox-sim ${args}`, count);
+      const margin = Math.min(columns, lastColumn) - widthOf(text);
+      if (margin < indent) continue;
+      this.#waiting.splice(0, count);
+      return `${' '.repeat(margin)}${paint.quiet(text)}\n`;
+    }
+    return '';
+  }
+}

@@ -1,0 +1,154 @@
+// The geometry of a timeline, for the page and for `--format svg`. Time runs to the right.
+
+import type { Language } from '../../../common/model/text.js';
+import { activeCast, brokerId, databaseId, outsideId, replicationOf } from '../../picture/cast.js';
+import { harmfulMoments } from '../../picture/harm.js';
+import type { Message, Moment, Picture } from '../../picture/picture.js';
+import { Canvas, type Column, type Span } from './canvas.js';
+import { drawChanges, laneKey } from './lifelines.js';
+import { fitText, textWidth } from './measure.js';
+import { drawMessage, LEG_WIDTH, messageKey } from './messages.js';
+import { label, line, type Tone } from './shapes.js';
+import { laneTitle, type Sign, signWords } from './words.js';
+
+/** The height of the row with the steps. */
+export const HEADER = 26;
+const LANE_GAP = { least: 32, most: 44 };
+const MIN_COLUMN = 52;
+const MAX_LABEL = 170;
+
+export interface Layout {
+  readonly width: number;
+  readonly height: number;
+  readonly lanes: readonly {
+    readonly id: string;
+    readonly name: string;
+    readonly detail: string;
+    readonly y: number;
+  }[];
+  readonly columns: readonly Column[];
+  readonly spans: readonly Span[];
+  readonly brackets: readonly Bracket[];
+  /** The signs that occur, each with its first column. */
+  readonly legend: readonly { readonly sign: Sign; readonly at: number }[];
+}
+
+/** The columns of one step. */
+interface Bracket {
+  readonly step: number;
+  readonly heading: string;
+  /** The heading sums up the step, so it waits for the column that answers the step's last question. */
+  headingFrom: number;
+  readonly first: Column;
+  last: Column;
+}
+
+/** The lanes move closer together, as far as their labels allow, to stay within `depth` from first to last. */
+export function layOut(picture: Picture, lang: Language, depth = Infinity): Layout {
+  const cast = activeCast(picture);
+  const gap = Math.max(LANE_GAP.least, Math.min(LANE_GAP.most, Math.floor(depth / (cast.length - 1))));
+  const harmful = harmfulMoments(picture.moments);
+  const lanes = cast.map((member, index) => ({
+    id: member.id,
+    ...laneTitle(member, lang),
+    y: HEADER + 28 + index * gap,
+  }));
+  const heights = new Map(lanes.map(({ id, y }) => [id, y]));
+  const height = (lanes.at(-1)?.y ?? HEADER) + 32;
+  const headings = new Map(picture.steps.map(({ index, heading }) => [index, heading[lang]]));
+  const abandoned = abandonedWaits(picture.moments);
+  const earlier = new Map<number, Message>();
+  const brackets: Bracket[] = [];
+  const canvas = new Canvas(gap);
+  for (const { id, y } of lanes) canvas.open(laneKey(id), 'running', [0, y]);
+  drawChanges(canvas, picture.initial, heights, false);
+
+  for (const moment of picture.moments) {
+    const { step, actor, message } = moment;
+    const text = fitText(moment.label[lang], MAX_LABEL);
+    canvas.addColumn(Math.max(MIN_COLUMN, textWidth(text) + 10));
+    const { column } = canvas;
+    const actorY = heights.get(actor ?? '');
+    const serverY = heights.get(message?.to ?? '');
+    const eventY = actorY ?? heights.get(brokenServerOf(moment)) ?? HEADER + 28;
+    let labelY = eventY - 13;
+    if (message && actorY !== undefined && serverY !== undefined) {
+      drawMessage(canvas, message, earlier.get(message.id), [actorY, serverY]);
+      earlier.set(message.id, message);
+      if (serverY < actorY) labelY = actorY + 20;
+    }
+    const primaryY = heights.get(replicationOf(picture, moment)?.from ?? '');
+    if (primaryY !== undefined && actorY !== undefined) {
+      canvas.arrow('replication', [column.middle - LEG_WIDTH, primaryY], [column.middle, actorY]);
+      if (primaryY < actorY) labelY = actorY + 20;
+    }
+    for (const wait of abandoned.get(moment) ?? []) canvas.close(messageKey(wait), column.middle + LEG_WIDTH);
+    drawChanges(canvas, moment.changes, heights, message !== undefined);
+    const isHarmful = harmful.has(moment);
+    if (!message && !(isHarmful && moment.outcome)) drawEvent(canvas, moment, actorY, height);
+    if (moment.breaches) canvas.mark('breach', [column.middle, serverY ?? eventY]);
+    else if (isHarmful && actorY !== undefined) canvas.mark('event', [column.middle, actorY]);
+    column.shapes.push(
+      label(text, [column.middle, labelY], isHarmful ? 'lost' : toneOf(moment), { 'text-anchor': 'middle' }),
+    );
+
+    const bracket = brackets.at(-1);
+    if (bracket?.step === step) {
+      bracket.last = column;
+      if (moment.question) bracket.headingFrom = column.at;
+    } else
+      brackets.push({ step, heading: headings.get(step) ?? '', headingFrom: column.at, first: column, last: column });
+  }
+
+  const legend = (Object.keys(signWords) as Sign[]).flatMap((sign) => {
+    const at = canvas.firstUse.get(sign);
+    return at === undefined ? [] : [{ sign, at }];
+  });
+  return { width: canvas.column.right, height, lanes, columns: canvas.columns, spans: canvas.spans, brackets, legend };
+}
+
+/** The id of the server that has the first row, record or call that the moment breaks. */
+function brokenServerOf({ breaches }: Moment): string {
+  const subject = breaches?.[0]?.subjects[0];
+  if (subject?.kind === 'row') return databaseId(subject.database);
+  return subject ? { record: brokerId, call: outsideId }[subject.kind] : '';
+}
+
+/** The blocked statements that never get a result, by the moment in which their client gives up or dies. */
+function abandonedWaits(moments: readonly Moment[]): Map<Moment, Message[]> {
+  const waits = new Map<Moment, Message[]>();
+  const seen = new Set<number>();
+  const nextEnd = new Map<string | null, Moment>();
+  for (const moment of moments.toReversed()) {
+    const { actor, message, changes } = moment;
+    if (message?.server === 'blocked' && !seen.has(message.id)) {
+      const end = message.client === 'waiting' ? nextEnd.get(actor) : moment;
+      if (end) waits.set(end, [...(waits.get(end) ?? []), message]);
+    }
+    if (message) seen.add(message.id);
+    for (const change of changes) {
+      if (change.kind === 'participant' && ['crashed', 'stopped'].includes(change.state))
+        nextEnd.set(change.name, moment);
+    }
+  }
+  return waits;
+}
+
+function drawEvent(canvas: Canvas, { outcome, changes }: Moment, y: number | undefined, height: number): void {
+  const { middle, shapes } = canvas.column;
+  if (y !== undefined) {
+    if (outcome) canvas.mark(outcome === 'unknown' ? 'unknown' : 'handled', [middle, y]);
+    else if (shapes.length === 0) canvas.mark('event', [middle, y]);
+  } else if (changes.some(({ kind }) => kind === 'clock')) {
+    canvas.add('clock', line('clock', [middle, HEADER + 20], [middle, height - 12]));
+    canvas.mark('clock', [middle, HEADER + 28]);
+  }
+}
+
+function toneOf({ message, outcome }: Moment): Tone {
+  // Red would say that the operation failed, which a client without a reply cannot know.
+  if (message?.client === 'waiting' || message?.client === 'no-reply') return 'unknown';
+  if (message) return message.client === 'ok' ? 'ink' : 'lost';
+  if (outcome) return outcome === 'unknown' ? 'unknown' : 'done';
+  return 'soft';
+}

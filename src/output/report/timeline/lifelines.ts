@@ -1,0 +1,74 @@
+import type { PictureChange } from '../../picture/picture.js';
+import type { Canvas } from './canvas.js';
+import { LEG_WIDTH } from './messages.js';
+
+export const laneKey = (id: string) => `lane ${id}`;
+
+/** Draws what the changes of one moment do to the lanes: crashes, restarts, freezes, pauses, outages and transactions. */
+export function drawChanges(
+  canvas: Canvas,
+  changes: readonly PictureChange[],
+  heights: ReadonlyMap<string, number>,
+  hasMessage: boolean,
+): void {
+  const { middle } = canvas.column;
+  for (const change of changes) {
+    if (change.kind === 'participant') {
+      const y = heights.get(change.name);
+      const own = changes.filter((other) => other.kind === 'participant' && other.name === change.name);
+      // A line starts before the moment's message and ends after it.
+      const aside = hasMessage ? (change.state === 'running' ? -LEG_WIDTH : LEG_WIDTH) : 0;
+      const shift = own.length > 1 ? (own[0] === change ? -12 : 12) : aside;
+      if (y !== undefined) drawState(canvas, change, middle + shift, y);
+    } else if (change.kind === 'eviction') {
+      const [key, y] = [`eviction ${change.consumer}`, heights.get(change.consumer)];
+      if (change.isEvicted && y !== undefined) canvas.open(key, 'evicted', [middle, y + 4]);
+      else canvas.close(key, middle);
+    } else if (change.kind === 'broker') {
+      const y = heights.get(':kafka');
+      if (y !== undefined) canvas.open(laneKey(':kafka'), change.isUp ? 'running' : 'outage', [middle, y]);
+    } else if (change.kind === 'transaction') {
+      const y = heights.get(`db:${change.database}`);
+      if (y !== undefined)
+        drawTransaction(canvas, JSON.stringify([change.database, change.session]), change.rows !== null, y);
+    } else if (change.kind === 'kafka-transaction') {
+      const y = heights.get(':kafka');
+      if (y !== undefined) drawTransaction(canvas, `transaction ${change.transaction}`, change.state === 'open', y);
+      const fencedY = heights.get(change.fenced ?? '');
+      if (change.state === 'ready') canvas.close(`of ${change.producer} fenced`, middle);
+      if (fencedY !== undefined) canvas.open(`of ${change.fenced} fenced`, 'fenced', [middle, fencedY - 5]);
+    } else if (change.kind === 'paused') {
+      const [key, y] = [`of ${change.consumer} paused ${change.topic}`, heights.get(change.consumer)];
+      if (change.partitions.length > 0 && y !== undefined) canvas.open(key, 'paused', [middle, y + 4]);
+      else canvas.close(key, middle);
+    }
+  }
+}
+
+function drawTransaction(canvas: Canvas, key: string, isOpen: boolean, y: number): void {
+  const { middle } = canvas.column;
+  if (!isOpen) canvas.close(key, middle);
+  else if (!canvas.openSpans.has(key))
+    canvas.open(key, 'transaction', [middle, canvas.freeHeight('transaction', [y, y + 11, y + 22, y - 11])]);
+}
+
+function drawState(
+  canvas: Canvas,
+  { name, state }: Extract<PictureChange, { kind: 'participant' }>,
+  x: number,
+  y: number,
+): void {
+  const key = laneKey(name);
+  if (state === 'crashed' || state === 'stopped') {
+    if (canvas.close(key, x)) canvas.mark(state, [x, y]);
+    for (const other of canvas.openSpans.keys()) if (other.startsWith(`of ${name} `)) canvas.close(other, x);
+    return;
+  }
+  if (state === 'running' && canvas.openSpans.get(key)?.stroke !== 'frozen' && canvas.column.at > 0) {
+    // The restart of a running process ends its old line too.
+    const end = canvas.close(key, x - 18);
+    if (end) canvas.mark('stopped', end);
+    canvas.mark('restart', [x, y]);
+  }
+  canvas.open(key, state, [x, y]);
+}

@@ -1,0 +1,57 @@
+// The page bundles these words, so they are not part of the large tables in ../wording.
+
+import type { Language, LocalText } from '../../../common/model/text.js';
+import type { CastMember } from '../../picture/picture.js';
+
+/** In the order of the legend. */
+export const signWords = {
+  request: { en: 'request', ru: 'запрос' },
+  reply: { en: 'reply', ru: 'ответ' },
+  done: { en: 'done at the server', ru: 'сервер выполнил' },
+  error: { en: 'error', ru: 'ошибка' },
+  lost: { en: 'never arrives', ru: 'не дошёл' },
+  unsent: { en: 'not sent', ru: 'не отправлен' },
+  delayed: { en: 'still on its way', ru: 'ещё в пути' },
+  blocked: { en: 'waits for a lock', ru: 'ждёт блокировку' },
+  transaction: { en: 'open transaction', ru: 'открытая транзакция' },
+  unknown: { en: 'outcome unknown', ru: 'результат неизвестен' },
+  handled: { en: 'record handled', ru: 'запись обработана' },
+  breach: { en: 'invariant violated', ru: 'нарушен инвариант' },
+  crashed: { en: 'crash', ru: 'падение' },
+  stopped: { en: 'stop', ru: 'остановка' },
+  restart: { en: 'restart', ru: 'перезапуск' },
+  frozen: { en: 'frozen', ru: 'процесс завис' },
+  evicted: { en: 'evicted from its group', ru: 'исключён из группы' },
+  fenced: { en: 'producer is fenced', ru: 'продюсер отстранён (fenced)' },
+  paused: { en: 'partition is paused', ru: 'партиция на паузе' },
+  replication: { en: 'replication', ru: 'репликация' },
+  outage: { en: 'broker is down', ru: 'брокер недоступен' },
+  clock: { en: 'time passes', ru: 'проходит время' },
+} satisfies Record<string, LocalText>;
+
+export type Sign = keyof typeof signWords;
+
+const roleWords = {
+  producer: { en: 'producer', ru: 'продюсер' },
+  relay: { en: 'relay', ru: 'relay' },
+  consumer: { en: 'consumer', ru: 'консьюмер' },
+  client: { en: 'client', ru: 'клиент' },
+  service: { en: 'service', ru: 'сервис' },
+  broker: { en: 'broker', ru: 'брокер' },
+  replica: { en: 'Replica', ru: 'Реплика' },
+  outside: { en: 'Outside', ru: 'Внешний мир' },
+} satisfies Record<string, LocalText>;
+
+/** The two lines that name a lane. A database often has the name of its consumer, so "PostgreSQL" comes first. */
+export function laneTitle(member: CastMember, lang: Language): { name: string; detail: string } {
+  switch (member.kind) {
+    case 'participant':
+      return { name: member.name, detail: roleWords[member.role][lang] };
+    case 'broker':
+      return { name: 'Kafka', detail: roleWords.broker[lang] };
+    case 'database':
+      return { name: member.replicaOf === null ? 'PostgreSQL' : roleWords.replica[lang], detail: member.name };
+    case 'outside':
+      return { name: roleWords.outside[lang], detail: '' };
+  }
+}

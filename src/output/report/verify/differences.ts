@@ -1,0 +1,83 @@
+import type { Difference, Item } from '../../../verify/judge/difference.js';
+import { groupBy } from '../../../verify/judge/groups.js';
+import { cut, type View } from './view.js';
+
+const shown = { places: 5, items: 3, fields: 3, value: 60, item: 130 };
+
+export interface PlaceDifferences {
+  readonly heading: string;
+  readonly items: readonly { readonly sign: '+' | '-' | '~' | '…'; readonly text: string }[];
+}
+
+/** The first few differences of the first few places, not yet escaped. */
+export function differencesByPlace(differences: readonly Difference[], view: View): PlaceDifferences[] {
+  const { words } = view;
+  const groups = [...groupBy(differences, ({ place }) => words.place(place))];
+  const places = groups.slice(0, shown.places).map(([name, group]): PlaceDifferences => {
+    const [first] = group;
+    const hasOtherCount = first !== undefined && first.count.found !== first.count.expected;
+    const rest = group.length - shown.items;
+    return {
+      heading: hasOtherCount
+        ? `${name}: ${words.count(first.place.kind, first.count.found, first.count.expected)}`
+        : name,
+      items: [
+        ...group.slice(0, shown.items).map((each) => itemOf(each, view)),
+        ...(rest > 0 ? [{ sign: '…', text: words.more(rest) } as const] : []),
+      ],
+    };
+  });
+  const rest = groups.length - places.length;
+  return rest > 0 ? [...places, { heading: `… ${words.more(rest)}`, items: [] }] : places;
+}
+
+export function differenceLines(differences: readonly Difference[], view: View): string[] {
+  const { added, removed, changed, quiet } = view.paint;
+  const colours = { '+': added, '-': removed, '~': changed, '…': quiet };
+  return differencesByPlace(differences, view).flatMap(({ heading, items }) => [
+    ...view.item(heading, 4),
+    ...items.flatMap(({ sign, text }) => view.data(`${sign} ${text}`, 6).map(colours[sign])),
+  ]);
+}
+
+/** One difference with its place, not yet escaped. */
+export function differenceText(difference: Difference, view: View): string {
+  const { place, count, kind } = difference;
+  const { words } = view;
+  const counts =
+    kind === 'changed' || count.found === count.expected
+      ? ''
+      : `${words.count(place.kind, count.found, count.expected)}; `;
+  return `${words.place(place)}: ${counts}${itemOf(difference, view).text}`;
+}
+
+function itemOf(difference: Difference, view: View): PlaceDifferences['items'][number] {
+  const { words } = view;
+  const item = itemText(difference.item);
+  if (difference.kind === 'extra') return { sign: '+', text: `${words.extra}: ${item}` };
+  if (difference.kind === 'missing') return { sign: '-', text: `${words.missing}: ${item}` };
+  if (difference.kind === 'early') return { sign: '~', text: words.early(item, itemText(difference.before)) };
+  const changes = difference.fields.map(({ field, found, expected }) => {
+    const from = firstShown(found ?? '', expected ?? '');
+    return words.changed(cut(field, shown.value), valueText(found, from), valueText(expected, from));
+  });
+  return { sign: '~', text: [item, view.few(changes, shown.fields).join('; ')].filter(Boolean).join(': ') };
+}
+
+export function itemText(item: Item): string {
+  const fields = item.filter(([, value]) => value !== null).slice(0, shown.item);
+  return cut(fields.map(([field, value]) => `${field}=${valueText(value)}`).join(', '), shown.item);
+}
+
+/** Two long values that begin alike are shown from shortly before their difference. */
+function firstShown(one: string, other: string): number {
+  let same = 0;
+  while (same < one.length && one[same] === other[same]) same++;
+  return same < shown.value - 10 ? 0 : same - 10;
+}
+
+function valueText(value: string | null, from = 0): string {
+  if (value === null) return 'NULL';
+  const text = cut(from > 0 ? `…${value.slice(from).replace(/^\p{Surrogate}/u, '')}` : value, shown.value);
+  return /^$|^NULL$|^\s|\s$/.test(text) ? `"${text}"` : text;
+}

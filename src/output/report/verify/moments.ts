@@ -1,0 +1,274 @@
+// The happenings of a schedule as the moments of a picture.
+
+import { eventIdOf, guessEventIdPlace } from '../../../common/model/event-id.js';
+import type { Row } from '../../../common/model/sql.js';
+import type { Language, LocalText } from '../../../common/model/text.js';
+import { logRecordOf } from '../../../servers/kafka/protocol/record-text.js';
+import { changeOf, isInput } from '../../../verify/change.js';
+import type { Happening, Played } from '../../../verify/result.js';
+import type { LastingChange } from '../../../verify/schedule.js';
+import { brokerId, databaseId, outsideId } from '../../picture/cast.js';
+import type { Message, Moment, PictureChange } from '../../picture/picture.js';
+import { HappeningNarrator } from './happenings.js';
+import { changeText, isSameChange, statementText } from './phrases.js';
+import { cut, type View } from './view.js';
+
+export type Localize = <Text>(write: (view: View) => Text) => Record<Language, Text>;
+
+export const actors = { client: 'client', first: 'service', second: 'service-2' } as const;
+export const database = { id: databaseId('PostgreSQL'), name: 'PostgreSQL' };
+
+const most = { moments: 300, rows: 50, value: 200 };
+const servers: Partial<Record<LastingChange['kind'], string>> = { commit: database.id, call: outsideId };
+
+type Client = Exclude<Message['client'], 'not-sent'>;
+type Server = Exclude<Message['server'], 'blocked'>;
+type Drawn = Pick<Moment, 'actor' | 'label'> & Partial<Pick<Moment, 'message' | 'changes' | 'notes'>>;
+type Of<Kind> = Extract<Happening, { kind: Kind }>;
+
+export const shownRow = (row: Row): Row => row.map((value) => value && cut(value, most.value));
+const same = (text: string): LocalText => ({ en: text, ru: text });
+
+export function momentsOf(played: Played, views: Readonly<Record<Language, View>>): Moment[] {
+  const drawer = new Drawer(played, (write) => ({ en: write(views.en), ru: write(views.ru) }));
+  const narrators = {
+    en: new HappeningNarrator(played.start, views.en),
+    ru: new HappeningNarrator(played.start, views.ru),
+  };
+  for (const [index, happening] of played.happenings.entries()) {
+    const [[en], [ru]] = [narrators.en.tell(happening), narrators.ru.tell(happening)];
+    if (en && ru) drawer.add(happening, { en: sentence(en[1]), ru: sentence(ru[1]) });
+    const left = played.happenings.length - index - 1;
+    if (drawer.moments.length < most.moments || left === 0) continue;
+    drawer.addNote(
+      drawer.moments.length - 1,
+      drawer.local(({ words }) => sentence(words.story.leftOut(left))),
+    );
+    break;
+  }
+  return drawer.moments;
+}
+
+/** A name keeps its case. */
+function sentence(text: string): string {
+  return `${text.replace(/^(?:[а-я]|(?:the|a|input|group|topic) )/, (start) => start.charAt(0).toUpperCase() + start.slice(1))}.`;
+}
+
+class Drawer {
+  readonly moments: Moment[] = [];
+  /** The change that each moment shows. */
+  readonly #changes: (LastingChange | null)[] = [];
+  /** Since the service last started. */
+  readonly #positions: Extract<PictureChange, { kind: 'position' }>[] = [];
+  #step = 1;
+  #service: string = actors.first;
+  /** The copy that has got each request. */
+  readonly #asked = new Map<number, string>();
+  #messages = 0;
+  #held: {
+    readonly change: LastingChange;
+    readonly actor: string;
+    readonly message: Message;
+    isReleased: boolean;
+  } | null = null;
+
+  constructor(
+    readonly played: Played,
+    readonly local: Localize,
+  ) {}
+
+  add(happening: Happening, text: LocalText): void {
+    const { schedule } = this.played;
+    if (happening.kind === 'input') this.#step = happening.index + 1;
+    if (happening.kind === 'fault' && happening.fault === 'lost-reply') {
+      const at = this.#spoilReply(happening.change, 'no-reply', 'lost-reply');
+      if (at >= 0) {
+        this.addNote(at, text);
+        return;
+      }
+    }
+    const kill = schedule.faults.find((fault) => fault.kind === 'kill');
+    if (happening.kind === 'service' && happening.what === 'killed' && kill && 'site' in kill)
+      this.#spoilReply(kill.site.change, 'crashed', 'crash-after');
+    const drawn = this.#draw(happening);
+    if (!drawn) return;
+    this.moments.push({ step: this.#step, text, changes: [], ...drawn });
+    this.#changes.push(changeOf(happening));
+  }
+
+  addNote(at: number, note: LocalText): void {
+    const moment = this.moments[at];
+    if (moment) this.moments[at] = { ...moment, notes: [...(moment.notes ?? []), note] };
+  }
+
+  /** The change has its moment already, so its reply is redrawn there. Returns that moment's index. */
+  #spoilReply(change: LastingChange, client: Client, fault: string): number {
+    const at = this.#changes.findLastIndex((each) => isSameChange(each, change));
+    const moment = this.moments[at];
+    if (moment?.message)
+      this.moments[at] = { ...moment, message: { ...moment.message, ...this.#sides(client, 'done'), fault } };
+    return at;
+  }
+
+  #draw(happening: Happening): Drawn | null {
+    const labelOf = (name: keyof View['words']['story']['page']['labels']) =>
+      this.local(({ words }) => words.story.page.labels[name]);
+    switch (happening.kind) {
+      case 'input': {
+        // The diagram draws arrows only to servers, so a request and its response are marks on the service's lane.
+        const { en: input } = this.local((view) => view.service.input[happening.index]);
+        if (input?.kind !== 'http') return null;
+        const notes = input.body ? [same(cut(input.body, most.value))] : [];
+        this.#service = happening.toSecond ? actors.second : actors.first;
+        this.#asked.set(happening.index, this.#service);
+        return { actor: this.#service, label: same(input.method), notes };
+      }
+      case 'response':
+        return { actor: this.#asked.get(happening.index) ?? actors.first, label: labelOf('response') };
+      case 'garbage':
+        return null;
+      case 'backlog':
+      case 'server':
+        return { actor: actors.first, label: labelOf(happening.what) };
+      case 'statement-fault': {
+        const { en: request } = this.local((view) => statementText(happening.shape, view));
+        const [client, server] =
+          happening.code === null ? (['no-reply', 'nothing'] as const) : (['error', 'refused'] as const);
+        const message = {
+          ...this.#message('sql', database.id, request, client, server),
+          fault: happening.code === null ? 'lost-request' : 'error',
+        };
+        return { actor: this.#service, label: same(request.split(' ')[0] ?? ''), message };
+      }
+      case 'fetched': {
+        const { topic, partition, offset } = happening;
+        const changes = [{ kind: 'position', consumer: this.#service, topic, partition, offset: offset + 1 } as const];
+        this.#positions.push(...changes);
+        return {
+          actor: this.#service,
+          label: same('fetch'),
+          message: this.#message('fetch', brokerId, `fetch ${topic}`),
+          changes,
+        };
+      }
+      case 'fault':
+        return this.#fault(happening);
+      case 'service':
+        return { ...this.#lifecycle(happening), label: labelOf(happening.what) };
+      case 'exited':
+        return { actor: this.#service, label: labelOf('exited') };
+      default:
+        return this.#lasting(happening);
+    }
+  }
+
+  #lasting(happening: Of<'broker' | 'commit' | 'call'>): Drawn | null {
+    const change = changeOf(happening);
+    if (!change) {
+      if (happening.kind !== 'broker' || happening.event.kind !== 'batch-appended' || !isInput(happening.event))
+        return null;
+      const message = this.#message('produce', brokerId, `produce ${happening.event.topic}`);
+      return { actor: actors.client, label: same('produce'), message, changes: sceneChanges(happening, actors.client) };
+    }
+    const held = this.#held?.isReleased && isSameChange(this.#held.change, change) ? this.#held.message : null;
+    if (held) this.#held = null;
+    const message = held
+      ? { ...held, ...this.#sides('ok', 'done'), late: true }
+      : this.#messageOf(change, 'ok', 'done');
+    return {
+      actor: this.#service,
+      label: same(message.operation),
+      message,
+      changes: sceneChanges(happening, this.#service),
+    };
+  }
+
+  #fault({ change, fault }: Of<'fault'>): Drawn | null {
+    if (fault === 'released') {
+      if (this.#held) [this.#held.isReleased, this.#service] = [true, this.#held.actor];
+      return null;
+    }
+    const sides = {
+      error: ['error', 'refused'],
+      held: ['waiting', 'pending'],
+      'lost-request': ['no-reply', 'nothing'],
+      'lost-reply': ['no-reply', 'done'],
+    } as const;
+    const [client, server] = sides[fault];
+    const message = { ...this.#messageOf(change, client, server), fault: fault === 'held' ? 'delay' : fault };
+    if (fault === 'held') this.#held = { change, actor: this.#service, message, isReleased: false };
+    return { actor: this.#service, label: same(message.operation), message };
+  }
+
+  #lifecycle({ what }: Of<'service'>): Omit<Drawn, 'label'> {
+    const states = {
+      killed: 'crashed',
+      stopped: 'stopped',
+      terminated: 'stopped',
+      'second-leaves': 'stopped',
+      frozen: 'frozen',
+    } as const;
+    const state = what in states ? states[what as keyof typeof states] : 'running';
+    const actor = what === 'second-copy' || what === 'second-leaves' ? actors.second : actors.first;
+    // Only after a takeover is it known that the second copy does the work.
+    this.#service = what === 'second-copy' && this.played.schedule.kind === 'two-copies' ? actor : actors.first;
+    const hasSecond = what === 'stopped' && this.moments.some((each) => each.actor === actors.second);
+    const names: string[] = [actor, ...(hasSecond ? [actors.second] : [])];
+    const changes: PictureChange[] = names.map((name) => ({ kind: 'participant', name, state }));
+    if (what === 'killed' || what === 'stopped' || what === 'terminated')
+      changes.push(...this.#positions.splice(0).map((each) => ({ ...each, offset: null })));
+    if (what === 'thawed') return { actor, changes, notes: [this.local(({ words }) => words.story.page.bothCopies)] };
+    if (what === 'second-copy' && this.#service === actors.first)
+      return { actor, changes, notes: [this.local(({ words }) => words.story.page.whichCopy)] };
+    const held = what === 'killed' ? this.#held?.message : undefined;
+    if (!held) return { actor, changes };
+    this.#held = null;
+    return { actor, changes, message: { ...held, ...this.#sides('crashed', 'nothing'), late: true } };
+  }
+
+  #messageOf(change: LastingChange, client: Client, server: Server): Message {
+    const { en: request } = this.local((view) => changeText(change, view));
+    const operation = change.kind === 'offset-commit' ? 'commit-offset' : change.kind;
+    return this.#message(operation, servers[change.kind] ?? brokerId, request, client, server);
+  }
+
+  #message(operation: string, to: string, request: string, client: Client = 'ok', server: Server = 'done'): Message {
+    return { id: ++this.#messages, late: false, operation, to, request, fault: null, ...this.#sides(client, server) };
+  }
+
+  #sides(client: Client, server: Server) {
+    return {
+      client,
+      server,
+      clientKnows: this.local(({ words }) => words.story.page.knows[client]),
+      serverHas: this.local(({ words }) => words.story.page.has[server]),
+      differs: client === 'no-reply' || (client === 'crashed' && server === 'done'),
+    };
+  }
+}
+
+function sceneChanges(happening: Of<'broker' | 'commit' | 'call'>, actor: string): PictureChange[] {
+  if (happening.kind === 'call') {
+    const { stub, method, path } = happening.call;
+    return [{ kind: 'effect', effect: cut(`${stub}: ${method} ${path}`, most.value), event: null, actor }];
+  }
+  if (happening.kind === 'commit') {
+    return happening.rows.slice(0, most.rows).map(({ table, kind, before, after }) => ({
+      ...{ kind: 'row', database: database.name, table, change: kind },
+      ...{ before: before && shownRow(before), after: after && shownRow(after) },
+    }));
+  }
+  const { event } = happening;
+  if (event.kind === 'offset-committed')
+    return [
+      { kind: 'committed', group: event.group, topic: event.topic, partition: event.partition, offset: event.offset },
+    ];
+  if (event.kind !== 'batch-appended') return [];
+  const { topic, partition, batch } = event;
+  return batch.records.slice(0, most.rows).map((each) => {
+    const record = logRecordOf(topic, partition, batch, each);
+    const place = guessEventIdPlace(record);
+    const [key = null, id = null] = shownRow([record.key, place && eventIdOf(record, [place])]);
+    return { kind: 'record', topic, partition, offset: record.offset, key, event: id };
+  });
+}

@@ -1,0 +1,130 @@
+// What the run without faults has shown.
+
+import { groupBy } from '../../../verify/judge/groups.js';
+import type { CleanRun, Hint } from '../../../verify/result.js';
+import { type Schedule, scheduleKinds } from '../../../verify/schedule.js';
+import { additionLines, splitSend, yamlText } from './addition.js';
+import { inputContent, inputText, scheduleText, siteText } from './phrases.js';
+import type { View } from './view.js';
+import { cleanWarning, warningLines } from './warnings.js';
+
+const shown = { numbers: 5, hints: 6 };
+
+export function cleanRunLines(clean: CleanRun, schedules: readonly Schedule[], view: View): string[] {
+  const { words, subject } = view;
+  const { shard, isVerbose } = subject;
+  const planned = isVerbose
+    ? words.planned(schedules.length)
+    : words.plannedBriefly(clean.sites.length, schedules.length);
+  const before = [...(isVerbose ? changeLines(clean, view) : []), ...remarkLines(clean, view)];
+  return [
+    ...(before.length > 0 ? [...before, ''] : []),
+    ...view.prose([...(shard ? [words.shard(shard.index, shard.count)] : []), planned].join(' '), 0),
+  ];
+}
+
+/** What `--list` prints. */
+export function listLines(clean: CleanRun, schedules: readonly Schedule[], view: View): string[] {
+  const { words } = view;
+  return [
+    ...changeLines(clean, view),
+    ...remarkLines(clean, view),
+    '',
+    ...view.prose(words.listed(schedules.length), 0),
+    ...scheduleLines(schedules, view),
+  ];
+}
+
+export function scheduleLines(schedules: readonly Schedule[], view: View): string[] {
+  const width = Math.max(0, ...schedules.map(({ id }) => id.length));
+  const byKind = groupBy(schedules, ({ kind }) => kind);
+  return scheduleKinds.flatMap((kind) => {
+    const rows = (byKind.get(kind) ?? []).flatMap((each) =>
+      view
+        .prose(scheduleText(each, view), width + 6)
+        .map((row, at) => (at === 0 ? `    ${each.id.padEnd(width)}${row.slice(width + 4)}` : row)),
+    );
+    return rows.length > 0 ? [`  ${view.paint.heading(kind)}`, ...rows] : [];
+  });
+}
+
+function remarkLines({ warnings, hints }: CleanRun, view: View): string[] {
+  const { words } = view;
+  return [
+    ...warnings.flatMap((each) => ['', ...warningLines(cleanWarning(each, view), view)]),
+    ...hints
+      .slice(0, shown.hints)
+      .flatMap((hint) => ['', ...view.item(`${words.note} ${hintText(hint, view)}`, 0), ...hintCure(hint, view)]),
+    ...(hints.length > shown.hints ? view.prose(`… ${words.more(hints.length - shown.hints)}`) : []),
+  ];
+}
+
+/** Each change has the number with which the ids of its schedules begin. */
+function changeLines({ sites, numbered }: CleanRun, view: View): string[] {
+  const { words, service } = view;
+  const width = String(numbered.length).length;
+  const byInput = groupBy(numbered.entries(), ([, { input }]) => input);
+  const heading = (inputs: readonly number[]) => {
+    const numbers = view.few(
+      inputs.map((index) => String(index + 1)),
+      shown.numbers,
+    );
+    return words.story.input(numbers.join(', '), inputs.length, inputContent(inputs[0] ?? 0, view, false));
+  };
+  const changes = new Set(sites.map(({ input }) => input));
+  const others = groupBy(
+    [...service.input.keys()].filter((index) => !byInput.has(index)),
+    (index) => `${changes.has(index)} ${inputContent(index, view, false)}`,
+  );
+  return [
+    '',
+    ...view.prose(words.cleanRun, 0),
+    ...[...byInput].flatMap(([index, own]) => [
+      ...view.item(heading([index])),
+      ...own.flatMap(([at, site]) => view.data(`${String(at + 1).padStart(width)}  ${siteText(site, view)}`, 4)),
+    ]),
+    ...[...others.values()].flatMap((inputs) =>
+      view.item(`${heading(inputs)}: ${changes.has(inputs[0] ?? 0) ? words.sameChanges : words.noChange}`),
+    ),
+  ];
+}
+
+export function hintText(hint: Hint, view: View): string {
+  const { advice } = view.words;
+  switch (hint.kind) {
+    case 'topic-without-input':
+      return advice.topicWithoutInput(hint.topic);
+    case 'input-changed-nothing':
+      return advice.changedNothing(inputText(hint.input, view), hint.status);
+    case 'no-second-record':
+      return advice.noSecondRecord(hint.topic);
+    case 'topic-created':
+      return advice.topicCreated(hint.topic);
+    case 'no-acks':
+      return advice.noAcks(hint.topic);
+    case 'no-free-pair':
+      return advice.noFreePair(hint.table);
+    case 'commit-without-fault':
+      return advice.commitWithoutFault(hint.table);
+  }
+}
+
+function hintCure(hint: Hint, view: View): string[] {
+  const { words, service, subject } = view;
+  if (!('topic' in hint) || hint.kind === 'topic-created' || hint.kind === 'no-acks') return [];
+  const { topic } = hint;
+  const record = (key: string | null, id: string) => [
+    'input:',
+    '  # ...',
+    `  - send: { topic: ${yamlText(topic)}, ${key === null ? '' : `key: ${yamlText(key)}, `}value: { id: ${id} } }`,
+  ];
+  if (hint.kind === 'topic-without-input') {
+    const send = [...subject.given.send, `${topic}=records.jsonl`];
+    return additionLines({ lines: record(null, 'e1'), inCommand: (given) => ({ ...given, send }) }, view);
+  }
+  const file = subject.given.send.map(splitSend).find((send) => send.topic === topic);
+  if (file) return view.prose(words.advice.addLine(file.path));
+  const first = service.input.find((input) => input.kind === 'send' && input.topic === topic);
+  if (first?.kind !== 'send') return view.prose(words.advice.addCause);
+  return [...view.prose(words.advice.addRecord), ...additionLines({ lines: record(first.key, 'e2') }, view)];
+}

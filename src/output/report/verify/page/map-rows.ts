@@ -1,0 +1,35 @@
+// Gives each schedule its one row on the map.
+
+import { groupBy } from '../../../../verify/judge/groups.js';
+import type { CleanRun } from '../../../../verify/result.js';
+import { inputOf, type Schedule, type Site, siteOf } from '../../../../verify/schedule.js';
+import { isSameChange } from '../phrases.js';
+
+export interface MapRow {
+  /** Null for the schedules that have no fault. */
+  readonly input: number | null;
+  /** Null for the faults that meet no change. */
+  readonly site: Site | null;
+  /** Null unless the clean run has numbered the change. */
+  readonly number: number | null;
+  readonly schedules: Schedule[];
+}
+
+/** By input, in the order of the map. A backlog or a race may put its fault at a change that has no number. */
+export function mapRowsOf({ numbered }: CleanRun, schedules: readonly Schedule[]): Map<number | null, MapRow[]> {
+  const rows = numbered.map((site, at): MapRow => ({ input: site.input, site, number: at + 1, schedules: [] }));
+  for (const schedule of schedules) {
+    const [fault] = schedule.faults;
+    const [input, site] = [fault ? inputOf(fault) : null, siteOf(schedule)];
+    const row = rows.find((each) => each.input === input && isSameSite(each.site, site));
+    if (row) row.schedules.push(schedule);
+    else rows.push({ input, site, number: null, schedules: [schedule] });
+  }
+  const placeOf = ({ input }: MapRow) => input ?? Number.MAX_SAFE_INTEGER;
+  rows.sort((one, other) => placeOf(one) - placeOf(other) || Number(!one.site) - Number(!other.site));
+  return groupBy(rows, ({ input }) => input);
+}
+
+function isSameSite(one: Site | null, other: Site | null): boolean {
+  return one && other ? one.occurrence === other.occurrence && isSameChange(one.change, other.change) : one === other;
+}

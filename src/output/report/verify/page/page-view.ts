@@ -1,0 +1,37 @@
+import type { Language } from '../../../../common/model/text.js';
+import { verifyPage as en, type VerifyPageWording } from '../../../wording/en/verify-page.js';
+import { verifyPage as ru } from '../../../wording/ru/verify-page.js';
+import type { FoundBug } from '../bugs.js';
+import type { Ending } from '../verdict.js';
+import { cut, type Subject, View } from '../view.js';
+import type { Stories } from './stories.js';
+
+export const pageWordings: Readonly<Record<Language, VerifyPageWording>> = { en, ru };
+
+interface Results {
+  readonly ending: Ending;
+  readonly bugs: readonly FoundBug[];
+  readonly stories: Stories;
+}
+
+/** The browser wraps the lines. */
+const unwrapped = { columns: 100_000, color: 0 } as const;
+const longestTarget = 200;
+
+/** One verification in one language. */
+export class PageView extends View {
+  readonly page: VerifyPageWording;
+
+  constructor(
+    subject: Subject,
+    lang: Language,
+    readonly results: Results,
+  ) {
+    super(subject, lang, unwrapped);
+    this.page = pageWordings[lang];
+  }
+
+  get title(): string {
+    return this.page.title(cut(this.subject.given.target, longestTarget));
+  }
+}

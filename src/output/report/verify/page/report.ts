@@ -1,0 +1,59 @@
+// The verdict, and the order of the sections below it.
+
+import { LANGUAGES } from '../../../../common/model/text.js';
+import { html, type Markup } from '../../html/template.js';
+import { totalOf } from '../closing.js';
+import { obstacleSentence } from '../obstacle.js';
+import { styleOf } from '../outcome.js';
+import { shortfallOf, statusOf } from '../verdict.js';
+import { bugCards } from './bug-cards.js';
+import { mapMarkup } from './map.js';
+import { type PageView, pageWordings } from './page-view.js';
+import { comparedMarkup, obstacleMarkup, questionsMarkup, triedMarkup, warningsMarkup } from './remarks.js';
+
+export function reportMarkup(view: PageView): Markup {
+  const { page, lang, title } = view;
+  const { clean } = view.results.ending;
+  const contents = {
+    obstacle: obstacleMarkup(view),
+    bugs: clean ? bugCards(clean, view) : [],
+    map: clean ? mapMarkup(clean, view) : [],
+    questions: questionsMarkup(view),
+    warnings: warningsMarkup(view),
+    tried: triedMarkup(view),
+    compared: comparedMarkup(view),
+  };
+  const names = (Object.keys(contents) as (keyof typeof contents)[]).filter((name) => contents[name].length > 0);
+  const languages = LANGUAGES.filter((each) => each !== lang).map(
+    (each) => html`<a href="#lang=${each}" lang="${each}" data-language>${pageWordings[each].languageName}</a>`,
+  );
+  const links = names.map((name) => html`<a href="#${name}">${page.headings[name]}</a>`);
+  return html`<main class="report" lang="${lang}">
+    <header class="report-title"><h1>${title}</h1>${languages}</header>
+    ${verdictMarkup(view)}
+    ${names.includes('map') && html`<p class="report-aside">${page.method}</p>`}
+    ${links.length > 1 && html`<nav aria-label="${page.contents}">${links}</nav>`}
+    ${names.map((name) => html`<section id="${name}"><h2>${page.headings[name]}</h2>${contents[name]}</section>`)}
+  </main>`;
+}
+
+function verdictMarkup(view: PageView): Markup {
+  const { words, page, subject } = view;
+  const { ending, bugs } = view.results;
+  const { stoppedBy, schedules } = ending;
+  const { weight, text } = totalOf(ending, bugs, view);
+  const isStopped = stoppedBy !== null && stoppedBy !== 'interrupt';
+  const hasKnown = weight === 'warning' && bugs.some(({ known }) => known);
+  const name = statusOf(ending, subject) === 'invalid' ? 'invalid' : hasKnown ? 'known' : weight;
+  const limits = [
+    isStopped ? obstacleSentence(stoppedBy, view) : shortfallOf(ending, view),
+    subject.part && words.parts[subject.part],
+    subject.shard && words.shard(subject.shard.index, subject.shard.count),
+    subject.replay && page.replayed(subject.replay.join(', ')),
+  ];
+  return html`<div class="report-verdict" data-weight="${weight}">
+    <h2><span aria-hidden="true">${styleOf(weight, view).sign}</span> ${page.verdicts[name]}</h2>
+    ${schedules.length > 0 && html`<p>${text}</p>`}
+    ${limits.map((limit) => limit && html`<p><b>${limit}</b></p>`)}
+  </div>`;
+}

@@ -1,0 +1,103 @@
+import { limits } from '../../../common/base/limits.js';
+import type { Language } from '../../../common/model/text.js';
+import { hanging, paragraph, wrapValue } from '../../../common/text/layout.js';
+import { type Paint, paintFor } from '../../../common/text/paint.js';
+import { visible } from '../../../common/text/visible.js';
+import type { Service } from '../../../verify/service-file/service.js';
+import { verify as en, type VerifyWording } from '../../wording/en/verify.js';
+import { verify as ru } from '../../wording/ru/verify.js';
+import type { TextOptions } from '../formatter.js';
+
+export const verifyWordings: Readonly<Record<Language, VerifyWording>> = { en, ru };
+
+/** What the command line says of the service. */
+export interface Invocation {
+  /** A service file or a command. */
+  readonly target: string;
+  /** Each is `topic=path`. */
+  readonly send: readonly string[];
+  readonly setup: readonly string[];
+}
+
+/** What a report is about. */
+export interface Subject {
+  readonly service: Service;
+  readonly given: Invocation;
+  /** Ids and kinds. */
+  readonly replay: readonly string[] | null;
+  /** Set if only such a part of the schedules is played. */
+  readonly part: 'quick' | 'failed' | null;
+  readonly isVerbose: boolean;
+  readonly shard: { readonly index: number; readonly count: number } | null;
+  /** In milliseconds. */
+  readonly budget: number;
+  /** Whether warnings fail. */
+  readonly isStrict: boolean;
+  readonly hasRealKafka: boolean;
+  /** The shell command that verifies `given` with the user's servers and patience. */
+  verifyCommand(given: Invocation, replay?: string): string;
+  lessonCommand(lesson: string): string;
+}
+
+/** So that the heading and the advice stay on the screen. */
+const mostLogRows = 16;
+const longestLogLine = 300;
+
+/** The language, width and colours of one report. Its methods escape the texts that they get. */
+export class View {
+  readonly words: VerifyWording;
+  readonly paint: Paint;
+  readonly columns: number;
+
+  constructor(
+    readonly subject: Subject,
+    readonly lang: Language,
+    { columns, color }: Pick<TextOptions, 'columns' | 'color'> = { columns: 80, color: 0 },
+  ) {
+    this.words = verifyWordings[lang];
+    this.paint = paintFor(color);
+    this.columns = Math.max(limits.minimumColumns, columns);
+  }
+
+  get service(): Service {
+    return this.subject.service;
+  }
+
+  prose(text: string, indent = 2): string[] {
+    return paragraph(text, indent, this.columns);
+  }
+
+  item(text: string, indent = 2): string[] {
+    return hanging(text, indent, this.columns);
+  }
+
+  /** Like {@link item}, but keeps the spaces of a value. */
+  data(text: string, indent = 4): string[] {
+    const rows = wrapValue(visible(text), this.columns - indent - 2);
+    return rows.map((row, index) => (' '.repeat(index === 0 ? indent : indent + 2) + row).trimEnd());
+  }
+
+  /** Never wraps, so that the user can copy it. */
+  code(lines: readonly string[], indent = 4): string[] {
+    return lines.map((line) => ' '.repeat(indent) + this.paint.code(visible(line)));
+  }
+
+  log(lines: readonly string[]): string[] {
+    if (lines.length === 0) return this.prose(this.words.noLog);
+    const wrapped = lines.map((line) =>
+      wrapValue(visible(cut(line.replaceAll('\t', '  '), longestLogLine)), this.columns - 6),
+    );
+    while (wrapped.length > 1 && wrapped.flat().length > mostLogRows) wrapped.shift();
+    const rows = wrapped.flat();
+    return [...this.prose(this.words.log), ...rows.map((row) => this.paint.quiet(`    │ ${row}`.trimEnd()))];
+  }
+
+  /** The first few, and how many more there are. */
+  few(items: readonly string[], most: number): string[] {
+    return items.length <= most + 1 ? [...items] : [...items.slice(0, most), this.words.more(items.length - most)];
+  }
+}
+
+export function cut(text: string, length: number): string {
+  return text.length <= length ? text : `${text.slice(0, length - 1).replace(/\p{Surrogate}$/u, '')}…`;
+}

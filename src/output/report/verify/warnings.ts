@@ -1,0 +1,93 @@
+// The warnings that belong to no schedule, and the questions.
+
+import type { Question } from '../../../verify/judge/difference.js';
+import { groupBy } from '../../../verify/judge/groups.js';
+import { copiesEntry } from '../../../verify/judge/roles/user-list.js';
+import type { CleanWarning, Played } from '../../../verify/result.js';
+import { additionLines, listLine } from './addition.js';
+import { differenceLines } from './differences.js';
+import { knownText } from './known.js';
+import { refusedText } from './phrases.js';
+import { type Ending, staleLinesOf } from './verdict.js';
+import type { View } from './view.js';
+
+export interface Warning {
+  readonly code: CleanWarning['kind'] | 'refused' | 'unused-entry';
+  readonly sentence: string;
+  /** Finished lines. */
+  readonly details: readonly string[];
+}
+
+const shownIds = 3;
+
+export function warningLines({ sentence, details }: Omit<Warning, 'code'>, view: View): string[] {
+  return [...view.item(`! ${sentence}`, 0).map(view.paint.warning), ...details];
+}
+
+export function cleanWarning(warning: CleanWarning, view: View): Warning {
+  const { advice } = view.words;
+  if (warning.kind === 'sent-again') {
+    const line = view.code([listLine('ignore', [copiesEntry(warning.topic)], view)]);
+    const details = [...view.prose(advice.markFails), ...line];
+    return { code: warning.kind, sentence: advice.sentAgain(warning.topic, warning.copies), details };
+  }
+  const [sentence, text, line] =
+    warning.kind === 'unsent-outbox'
+      ? [advice.unsentOutbox(warning.table), advice.relayElsewhere, 'relay: elsewhere']
+      : [
+          advice.uncommitted(warning.group, warning.topic, warning.hasCommitted),
+          advice.offsetsElsewhere,
+          'offsets: elsewhere',
+        ];
+  return { code: warning.kind, sentence, details: [...view.prose(text), ...additionLines({ lines: [line] }, view)] };
+}
+
+/** They are known only at the end. */
+export function lateWarnings(ending: Ending, view: View): Warning[] {
+  const { refused, unusedEntries } = ending;
+  const { words } = view;
+  return [
+    ...refused.map(
+      (each) => ({ code: 'refused', sentence: words.refused(each.server, refusedText(each, view)) }) as const,
+    ),
+    ...unusedEntries.map(
+      ({ list, entry }) => ({ code: 'unused-entry', sentence: words.unusedEntry(entry, list) }) as const,
+    ),
+    ...staleLinesOf(ending, view.subject).map(
+      (line) => ({ code: 'unused-entry', sentence: words.bug.staleLine(knownText(line)) }) as const,
+    ),
+  ].map((warning) => ({ ...warning, details: [] }));
+}
+
+/** A paragraph for each question, however many schedules raise it. */
+export function questionLines(played: readonly Played[], view: View): string[][] {
+  const asked = played.flatMap(({ schedule, questions }) =>
+    questions.map((question) => ({ id: schedule.id, question })),
+  );
+  return [...groupBy(asked, ({ question }) => question.entry).values()].flatMap((some) => {
+    const ids = view
+      .few(
+        some.map(({ id }) => id),
+        shownIds,
+      )
+      .join(', ');
+    const sentence = `${view.words.names.question} (${ids}): ${view.words.question.heading}`;
+    return some[0] ? [warningLines({ sentence, details: questionDetails(some[0].question, view) }, view)] : [];
+  });
+}
+
+/** Both values, and the two lines that settle the question. */
+export function questionDetails({ entry, isByName, isOfGrouping, differences }: Question, view: View): string[] {
+  const { question } = view.words;
+  const { file } = view.service;
+  return [
+    ...differenceLines(differences, view),
+    ...view.prose(
+      `${isOfGrouping ? question.byGrouping : isByName ? question.byName : question.byLikeness} ${question.settle(file)}`,
+    ),
+    ...view.prose(question.harmless),
+    ...view.code([listLine('ignore', [entry], view)]),
+    ...view.prose(question.work),
+    ...view.code([listLine('compare', [entry], view)]),
+  ];
+}

@@ -1,0 +1,52 @@
+import { align, commonEnds } from '../../../common/base/align.js';
+import type { ShownCounts } from '../limits.js';
+import type { TraceWords } from '../words/trace-en.js';
+
+/**
+ * A line diff: `-` marks lines only in `expected`, and `+` lines only in `found`. Unchanged lines appear only as
+ * context. A long diff is truncated and ends with the number of omitted lines.
+ */
+export function lineDifference(
+  expected: readonly string[],
+  found: readonly string[],
+  wording: Pick<TraceWords, 'furtherItems'>,
+  shown: ShownCounts,
+): string[] {
+  const lines = collapseUnchanged(compare(expected, found, shown.comparedPairs), shown.alike);
+  const omitted = lines.length - shown.differences;
+  return [...lines.slice(0, shown.differences), ...(omitted > 0 ? [wording.furtherItems(omitted)] : [])];
+}
+
+/** Replaces unchanged lines with `...`, except for `contextLines` lines around each change. */
+function collapseUnchanged(lines: readonly string[], contextLines: number): string[] {
+  const differs = (index: number) => /^[-+]/.test(lines[index] ?? '');
+  const near = lines.map((_, index) => {
+    for (let other = index - contextLines; other <= index + contextLines; other++) if (differs(other)) return true;
+    return false;
+  });
+  return lines.flatMap((line, index) => (near[index] ? [line] : near[index - 1] || index === 0 ? ['  ...'] : []));
+}
+
+function compare(expected: readonly string[], found: readonly string[], maxPairs: number): string[] {
+  const lines: string[] = [];
+  let [left, right] = [0, 0];
+  for (const line of [...commonLines(expected, found, maxPairs), null]) {
+    while (left < expected.length && expected[left] !== line) lines.push(`- ${expected[left++]}`);
+    while (right < found.length && found[right] !== line) lines.push(`+ ${found[right++]}`);
+    if (line === null) continue;
+    lines.push(`  ${line}`);
+    left++;
+    right++;
+  }
+  return lines;
+}
+
+/** The longest common subsequence. That is quadratic, so long inputs use only their common prefix and suffix. */
+function commonLines(first: readonly string[], second: readonly string[], maxPairs: number): string[] {
+  if (first.length * second.length > maxPairs) {
+    const [start, end] = commonEnds(first, second, Object.is);
+    return [...first.slice(0, start), ...first.slice(first.length - end)];
+  }
+  const pairs = align(first, second, (one, other) => (one === other ? 1 : -1), maxPairs);
+  return pairs.flatMap(({ left, right }) => (left === null || right === null ? [] : [left]));
+}

@@ -1,0 +1,79 @@
+import { hasChecks, type Run } from '../../../simulator/engine/run.js';
+import type { Expectation, StepBegan, TraceEvent } from '../../../simulator/trace/event.js';
+import { isOptionalOperation } from '../../../simulator/trace/own-program.js';
+import type { ProblemDocument } from '../../json-trace/document.js';
+import type { ShownCounts } from '../limits.js';
+import type { ProblemWords } from '../words/en.js';
+import type { TraceWords } from '../words/trace-en.js';
+import { differenceLines, summarizeUnmet } from './difference.js';
+import { stopText } from './stop.js';
+
+export interface Problem extends ProblemDocument {
+  /** Set for an unmet expectation of a step. A report prints it at the step and summarizes it at the end. */
+  readonly unmetInStep: UnmetInStep | null;
+  /** The trace event that shows the problem. */
+  readonly event?: TraceEvent;
+}
+
+interface UnmetInStep {
+  readonly step: number;
+  readonly expectation: Expectation;
+}
+
+/** The reasons why a run did not end as expected, in trace order. `runFindings` adds those about invariants. */
+export function problemsOf({ trace, invariants }: Run, wording: TraceWords, shown: ShownCounts): Problem[] {
+  const problems: Problem[] = [];
+  let step: StepBegan | null = null;
+  let withinStep = false;
+  const startedSteps: StepBegan[] = [];
+  for (const event of trace) {
+    if (isOptionalOperation(event)) continue;
+    if (event.kind === 'step-began') {
+      step = event;
+      startedSteps.push(event);
+      withinStep = true;
+    } else if (event.kind === 'step-ended') {
+      withinStep = false;
+    } else if (event.kind === 'expectation' && !event.met) {
+      const text = differenceLines(event, wording, shown).join('\n');
+      const unmetInStep = withinStep ? { step: stepOf(event, startedSteps), expectation: event } : null;
+      problems.push({ code: 'expectation', line: event.line, text, unmetInStep, event });
+    } else if (event.kind === 'fault-unfired') {
+      const { line, operation, fault, occurrence } = event;
+      const text = wording.unfired(line, event.step, operation, fault, occurrence);
+      problems.push({ code: 'fault-unfired', line, text, unmetInStep: null, event });
+    } else if (event.kind === 'step-skipped') {
+      const line = event.of?.line ?? step?.line ?? null;
+      const text = wording.skippedStep(String(line ?? '-'), event.of?.step ?? step?.step ?? 0, event.why);
+      problems.push({ code: 'step-skipped', line, text, unmetInStep: null, event });
+    } else if (event.kind === 'run-stopped') {
+      const { line } = event;
+      const failed = trace.find((each) => each.kind === 'program-failed');
+      const text =
+        failed && wording.programFailure
+          ? `${failed.process}: ${wording.programFailure(failed)}`
+          : wording.stoppedStep(String(line ?? '-'), event.step, stopText(event, wording));
+      problems.push({ code: 'stopped', line, text, unmetInStep: null, event });
+    }
+  }
+  if (!hasChecks(trace, invariants) && !problems.some(({ code }) => code === 'stopped')) {
+    problems.push({ code: 'nothing-judged', line: null, text: wording.nothingJudged, unmetInStep: null });
+  }
+  return problems;
+}
+
+/** Finds an expectation's step by its source line, because a delayed reply is checked during a later step. */
+function stepOf({ line }: Expectation, startedSteps: readonly StepBegan[]): number {
+  const step = startedSteps.findLast((each) => each.line !== null && each.line <= line) ?? startedSteps.at(-1);
+  return step?.step ?? 0;
+}
+
+/** A one-line summary of a step's unmet expectation, for the end of a report. */
+export function unmetInStepText(
+  { step, expectation }: UnmetInStep,
+  branch: string | null,
+  wording: ProblemWords,
+  shown: ShownCounts,
+): string {
+  return wording.atEnd.unmetInStep(branch, step, expectation.line, summarizeUnmet(expectation, wording, shown));
+}

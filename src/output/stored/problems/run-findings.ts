@@ -1,0 +1,78 @@
+import { INVARIANTS } from '../../../common/model/names.js';
+import { visibleLines } from '../../../common/text/visible.js';
+import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
+import type { ProblemDocument } from '../../json-trace/document.js';
+import type { ShownCounts } from '../limits.js';
+import type { ProblemWords } from '../words/en.js';
+import { problemsOf } from './problems.js';
+
+/** One reason why a run did not end as expected. */
+export interface RunFinding {
+  readonly code: ProblemDocument['code'] | 'invariant';
+  /** The 1-based line in the scenario, or null if no line applies. */
+  readonly line: number | null;
+  /** A sentence that names the line and branch, if any. A diff may follow on further lines. */
+  readonly text: string;
+}
+
+/**
+ * All reasons why the runs did not end as expected, including invariants. Empty if and only if their verdict is
+ * `as-announced`.
+ */
+export function runFindings(runs: readonly Run[], wording: ProblemWords, shown: ShownCounts): RunFinding[] {
+  return runs.flatMap((run) => {
+    const problems = problemsOf(run, wording, shown).map(({ code, line, text }) => ({ code, line, text }));
+    const { name } = run.branch;
+    return [...invariantFindings(run, wording, shown), ...problems].map(({ code, line, text }) => ({
+      code,
+      line,
+      text: visibleLines(name === null ? text : wording.atEnd.inBranch(name, text)),
+    }));
+  });
+}
+
+export function invariantFindings(
+  run: Pick<Run, 'trace' | 'invariants'>,
+  wording: ProblemWords,
+  shown: ShownCounts,
+): RunFinding[] {
+  // A stopped run is already reported as a problem. Its unexercised invariants say nothing about the scenario.
+  const isStopped = run.trace.some(({ kind }) => kind === 'run-stopped');
+  return run.invariants.flatMap((invariant): RunFinding[] => {
+    const { name, verdict, announced, needed } = invariant;
+    const finding = (text: string): RunFinding => ({ code: 'invariant', line: null, text: `${name}: ${text}` });
+    if (verdict === 'not-exercised')
+      return needed && !isStopped
+        ? [finding(`${wording.verdict[verdict]}. ${notExercisedReason(invariant, wording)}`)]
+        : [];
+    if ((verdict === 'violated') === announced) return [];
+    return verdict === 'holds'
+      ? [finding(wording.expectedViolationMissing)]
+      : [violation(invariant, run, wording, shown)];
+  });
+}
+
+export function notExercisedReason({ name, reason }: CheckedInvariant, { atEnd, evidence }: ProblemWords): string {
+  if (reason) return evidence[reason.code](reason.args);
+  const builtIn = INVARIANTS.find((each) => each === name);
+  return builtIn ? atEnd.notExercised[builtIn] : atEnd.queryNeverRan;
+}
+
+function violation(
+  { name, evidence, furtherEvidence }: CheckedInvariant,
+  { trace }: Pick<Run, 'trace'>,
+  wording: ProblemWords,
+  shown: ShownCounts,
+): RunFinding {
+  const shownEvidence = evidence.slice(0, shown.evidence);
+  const sentences = shownEvidence.map(
+    ({ code, step, args, shownArgs }) => wording.evidence[code](args, shownArgs) + wording.atStep(step),
+  );
+  const omitted = evidence.length - shownEvidence.length + furtherEvidence;
+  const further = omitted > 0 ? wording.atEnd.furtherEvidence(omitted) : null;
+  const began = eventsOf(trace, 'step-began').find(({ step }) => step === evidence[0]?.step);
+  const line = began?.line ?? null;
+  const text = `${name}: ${wording.verdict.violated}, ${wording.notExpected}. ${[...sentences, ...(further === null ? [] : [further])].join(' ')}`;
+  return { code: 'invariant', line, text: line === null ? text : wording.line(line, text) };
+}

@@ -1,0 +1,25 @@
+import { overallVerdict, type Run } from '../../simulator/engine/run.js';
+import { storedLimits } from './limits.js';
+import { runFindings } from './problems/run-findings.js';
+import type { Played } from './snapshot/pieces.js';
+import { renderSnapshot } from './snapshot/snapshot.js';
+import { storedWords } from './words/en.js';
+
+/** The result of `runScenario`. Users snapshot its enumerable properties, so every other one goes into `hidden`. */
+export function storedResult<Hidden extends object>(
+  played: Played,
+  runs: readonly Run[],
+  variant: string | null,
+  hidden: Hidden,
+) {
+  const result = {
+    id: played.scenario.id,
+    variant,
+    verdict: overallVerdict(runs),
+    problems: runFindings(runs, storedWords, storedLimits).map(({ text }) => text),
+    text: renderSnapshot(played, runs),
+    ...hidden,
+  };
+  for (const key of Object.keys(hidden)) Object.defineProperty(result, key, { enumerable: false });
+  return result;
+}

@@ -1,0 +1,41 @@
+/** Layout helpers for snapshots. They never wrap, so a changed word changes only one line. */
+import { padEnd, widthOf } from '../../../common/text/layout.js';
+import { visible } from '../../../common/text/visible.js';
+
+/** Escapes a text, collapses repeated spaces and drops a leading one. */
+export function collapseSpaces(text: string): string {
+  return visible(text).replace(/ +/g, ' ').replace(/^ /, '');
+}
+
+export function line(indent: number, text: string): string {
+  return (' '.repeat(indent) + collapseSpaces(text)).trimEnd();
+}
+
+/** Keeps the spaces of a diff line, which starts with `- `, `+ ` or two spaces. */
+export function differenceLine(indent: number, text: string): string {
+  return /^(?:[-+] | {2})/.test(text) ? ' '.repeat(indent) + visible(text) : line(indent, text);
+}
+
+export function cell(value: string | null): string {
+  return value === null ? 'NULL' : visible(value);
+}
+
+export interface MarkedRow {
+  /** The change marker: `+`, `~` or `-`. */
+  readonly sign?: string;
+  readonly cells: readonly string[];
+}
+
+/** Renders a table with two spaces between columns. */
+export function renderTable(indent: number, header: readonly string[], body: readonly MarkedRow[]): string[] {
+  const rows: MarkedRow[] = [{ cells: header.map(visible) }, ...body];
+  const count = Math.max(...rows.map(({ cells }) => cells.length));
+  if (count === 0) return [];
+  const widths = Array.from({ length: count }, (_, column) =>
+    Math.max(1, ...rows.map(({ cells }) => widthOf(cells[column] ?? ''))),
+  );
+  return rows.map(({ sign = '', cells }) => {
+    const padded = widths.map((width, column) => padEnd(cells[column] ?? '', width));
+    return `${' '.repeat(indent)}${sign.padEnd(2)}${padded.join('  ')}`.trimEnd();
+  });
+}

@@ -1,0 +1,105 @@
+import { type BuiltInOperation, isSqlOperation, type Operation } from '../../../common/model/names.js';
+import type { StatementKind } from '../../../common/model/operations.js';
+import { recordName } from '../../../common/model/record.js';
+import { rowCountOf } from '../../../common/model/sql.js';
+import { visible } from '../../../common/text/visible.js';
+import { statementKindOf } from '../../../simulator/programs/operations.js';
+import type { OperationDone, RecordRef } from '../../../simulator/trace/event.js';
+import { storedLimits } from '../limits.js';
+
+type Reply = readonly [reply: string, note?: string];
+
+const results: Readonly<Record<BuiltInOperation | StatementKind, string>> = {
+  begin: 'a transaction',
+  commit: 'committed',
+  rollback: 'rolled back',
+  sql: 'done',
+  fetch: 'answered',
+  'commit-offset': 'the offset',
+  produce: 'the record',
+  join: 'the request to join',
+  leave: 'the member gone',
+  'init-transactions': 'a new epoch',
+  'begin-transaction': 'nothing',
+  pause: 'nothing',
+  resume: 'nothing',
+  'send-offsets': 'the offsets, not committed',
+  'commit-transaction': 'committed',
+  'abort-transaction': 'aborted',
+  'read-changes': 'answered',
+  confirm: 'the position',
+  effect: 'the effect',
+  marker: 'done, not committed',
+  insert: 'done, not committed',
+  update: 'done, not committed',
+  poll: 'answered',
+  other: 'done',
+};
+const rolledBackInstead = 'the answer was ROLLBACK: the transaction had been aborted';
+
+/** Completes "the server has: ..." for an operation that the server has executed. */
+export function serverHas(operation: Operation): string {
+  return results[statementKindOf(operation) ?? (operation as BuiltInOperation)];
+}
+
+/** Describes an operation as the client saw it. */
+export function replyOf(event: OperationDone): Reply {
+  const { name, result, error, server, blockedBy } = event;
+  const has = result?.kind === 'offset' ? `offset ${result.offset}` : server === 'done' ? serverHas(name) : 'nothing';
+  const bothSides = `the client knows nothing; the server has: ${has}`;
+  // The violated constraint, or else the Kafka client's exception unless it repeats the error code.
+  const errorDetail = error?.constraint ?? (error?.exception === error?.code ? '' : (error?.exception ?? ''));
+  const producerState = error?.producerState && `producer state: ${error.producerState}`;
+  switch (event.client) {
+    case 'ok':
+      return error?.exception === null
+        ? [successReply(event)[0], 'the application sees no error']
+        : successReply(event);
+    case 'error':
+      return [`error ${error?.code ?? ''}`, server === 'done' ? rolledBackInstead : errorDetail];
+    case 'no-reply':
+      return ['no reply', event.fault === null && server === 'nothing' ? 'the broker is down' : bothSides];
+    case 'crashed':
+      return ['dies', `the process is gone; the server has: ${has}`];
+    case 'not-sent':
+      return [
+        'not sent',
+        isSqlOperation(name)
+          ? 'the session is gone'
+          : [error?.code, errorDetail, producerState].filter(Boolean).join('; '),
+      ];
+    case 'waiting':
+      if (blockedBy) return [`blocked (by ${blockedBy.map(visible).join(', ')})`];
+      return ['under way', server === 'pending' ? 'the server has nothing of it yet' : bothSides];
+  }
+}
+
+function successReply({ name, result, subject, server }: OperationDone): Reply {
+  if (result?.kind === 'transaction' && server === 'nothing')
+    return ['ok', 'the transaction is empty: nothing is sent'];
+  if (result?.kind === 'offsets') return [`offset ${result.offsets.map(({ offset }) => offset).join(', ')}`];
+  const label = (record: RecordRef) => recordName(record) + (record.event === null ? '' : ` ${record.event}`);
+  if (result?.kind === 'record') {
+    if (!result.record) return ['nothing new'];
+    return [name === 'produce' ? `acked ${recordName(result.record)}` : label(result.record)];
+  }
+  if (result?.kind === 'records') {
+    const shown = result.records.slice(0, storedLimits.records).map(label);
+    const omitted = result.records.length - shown.length;
+    return [(shown.join(', ') || 'nothing new') + (omitted > 0 ? ` ... ${omitted}` : '')];
+  }
+  if (result?.kind === 'changes') {
+    const count = result.transactions;
+    return [count === 0 ? 'nothing new' : `${count} ${count === 1 ? 'transaction' : 'transactions'}`];
+  }
+  if (result?.kind === 'position') return [`position ${result.position}`];
+  if (result?.kind === 'offset') return [`offset ${result.offset}`];
+  if (result?.kind !== 'sql') return ['ok'];
+  if (statementKindOf(name) === 'poll') return [result.rows.length === 0 ? 'nothing new' : result.tag];
+  // Show PostgreSQL's command tag for an actor's statement. A program's statement has no subject.
+  if (subject !== null) return [result.tag, name === 'commit' && result.tag === 'ROLLBACK' ? rolledBackInstead : ''];
+  if (statementKindOf(name) !== 'marker') return ['ok'];
+  return rowCountOf(result.tag)
+    ? ['true', 'the marker is new, not yet committed']
+    : ['false', 'no row came back: the marker is there already'];
+}

@@ -1,0 +1,55 @@
+// The words that `run` and `serve` share. Import only types here: `serve` must start quickly.
+
+import type { MemberRemoved } from '../../../simulator/trace/group-event.js';
+import type { LogStartMoved } from '../../../simulator/trace/store-event.js';
+
+/** What the broker does by itself. */
+export const brokerFacts = {
+  groupRebalancing: (group: string, members: string) =>
+    `group ${group} is rebalancing${members && ` (members: ${members})`}`,
+  groupStable: (group: string, generation: number, shares: string) =>
+    `group ${group} is stable (generation ${generation}): ${shares}`,
+  groupEmpty: (group: string) => `group ${group} has no members`,
+  groupDeleted: (group: string) => `the empty group ${group} is deleted`,
+  removed: (member: string, group: string, why: MemberRemoved['why']) =>
+    `${member} is out of group ${group}: ${
+      {
+        left: 'its client has sent LeaveGroup',
+        'session-timeout': 'no heartbeat within session.timeout.ms',
+        'rebalance-timeout': 'it did not join again in time',
+        'sync-timeout': 'it did not fetch its assignment in time',
+        fenced: 'another member has taken its group.instance.id',
+      }[why]
+    }`,
+  logStart: (partition: string, from: number, offset: number, cause: LogStartMoved['cause']) =>
+    `${partition}: ${offset - from === 1 ? `record ${from} is` : `records ${from} to ${offset - 1} are`} deleted (${
+      { 'retention-time': 'retention.ms', 'retention-size': 'retention.bytes', 'delete-records': 'DeleteRecords' }[
+        cause
+      ]
+    }); the log starts at ${offset}`,
+  truncated: (partition: string, offset: number) => `${partition}: the new leader has nothing from offset ${offset} on`,
+  expired: (group: string, partition: string, offset: number) =>
+    `group ${group}: its committed offset ${offset} of ${partition} has expired (offsets.retention.minutes)`,
+};
+
+/** What the client knows after a fault, and what the server has. */
+export const sides = {
+  endsLate: (operation: string) => `${operation} arrives at last`,
+  client: {
+    knowsNothing: 'the client knows nothing',
+    dead: (actor: string) => `${actor} is dead`,
+    timesOut: 'the client retries, then gets TimeoutException',
+    waits: 'the client has no answer yet',
+    noError: 'the client sees no error',
+    gets: (exception: string | null) => `the client gets ${exception ?? 'the error'}`,
+  },
+  broker: 'the broker',
+  server: {
+    name: 'the server',
+    offset: (server: string, offset: number) => `${server} has stored offset ${offset}`,
+    nothing: (server: string) => `${server} never got the request`,
+    refused: (server: string) => `${server} has not carried out the request`,
+    pending: (server: string) => `${server} has not got the request yet`,
+    blocked: (server: string) => `${server} still waits for a lock`,
+  },
+};

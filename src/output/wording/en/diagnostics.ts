@@ -1,0 +1,144 @@
+import { limits } from '../../../common/base/limits.js';
+import type { DiagnosticArgs, DiagnosticCode } from '../../../common/model/diagnostic.js';
+import { codePoint } from '../../../common/text/code-point.js';
+import { aroundWarnings, warnings } from '../../stored/words/warnings.js';
+import { parts } from './diagnostic-parts.js';
+import { describeMistakenWord } from './not-a-step.js';
+import { pluralize } from './pluralize.js';
+import { refusals } from './refusals.js';
+
+const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => string } = {
+  'yaml-syntax': ({ problem, message }) => `invalid YAML: ${problem === 'other' ? message : parts.yaml[problem]}`,
+  'too-deep': ({ limit }) => `more than ${limit} levels of nesting; flatten the structure`,
+  empty: () => 'the file contains no scenario; it needs at least an id',
+  'unknown-key': ({ key, step, nearest, known }) => {
+    if (!step) return `unknown key "${key}"${suggest(nearest, known)}`;
+    const hint =
+      nearest.length > 0 ? suggest(nearest, []) : `; define it in "actors", or use one of ${formatNames(known)}`;
+    return `"${key}" is not an actor or a step keyword${hint}`;
+  },
+  'unquoted-text': ({ rest }) =>
+    `"${rest}" is read as a key without a value, because a comma ends a string inside braces; if it is part of the string before it, quote the whole string`,
+  'look-alike-letter': ({ name, meant, letter, alphabet }) =>
+    `the "${letter}" (${codePoint(letter)}) in "${name}" is a ${alphabet === 'cyrillic' ? 'Cyrillic' : 'Latin'} letter, while ${meant} has a ${alphabet === 'cyrillic' ? 'Latin' : 'Cyrillic'} one that looks the same; retype it`,
+  'actor-runs': ({ actor, example }) =>
+    `${actor} is an actor and has no program to run; write each operation as a step, such as "${actor}: ${example}"`,
+  'operation-as-sql': ({ actor, found, right }) =>
+    `"${found}" is not valid SQL or a valid operation; write "${actor}: ${right}"`,
+  'not-a-step': describeMistakenWord,
+  'comment-cuts-text': () =>
+    '"#" after a space starts a YAML comment, which cuts off this statement inside SQL quotes; quote the whole statement, or use a "|" block',
+  'odd-character': ({ kind, character }) =>
+    kind === 'fence'
+      ? 'this line is a Markdown code fence, not YAML; delete it'
+      : `found ${parts.oddCharacter(character)}; ${parts.oddCharacterFix[kind]}`,
+  'each-missing': () =>
+    `${'${each}'} is only available in a step with "each"; add "each: name" to loop over the rows or records saved under that name`,
+  'duplicate-name': ({ what, name }) => `duplicate ${parts.named[what]} "${name}"; change or remove one of the two`,
+  'missing-key': ({ keys }) => `${keys.map((key) => `"${key}"`).join(' or ')} is required here; add it`,
+  'actor-lacks': describeLack,
+  'process-acts': ({ process, action }) =>
+    `${process} is a process and can only run its program; write "run: ${process}", or use an actor for ${action}`,
+  'wrong-type': ({ expected, found }) => describeMismatch(expected, found),
+  'wrong-value': ({ expected, found }) => describeMismatch(expected, found),
+  'unknown-name': ({ what, name, of, nearest, known }) =>
+    what === 'fault'
+      ? `unknown fault "${name}"${suggest([], known)}${nearest.length > 0 ? suggest(nearest, []) : ''}`
+      : `there is no ${parts.named[what]} "${name}"${of === undefined ? '' : ` of ${of}`}${suggest(nearest, known)}`,
+  'not-one-action': ({ actions }) =>
+    actions.length === 0
+      ? 'a step needs one action: an actor with SQL or an operation, or a word such as run, crash, restart, advance, check, say'
+      : `a step must have exactly one action, but this one has ${actions.join(', ')}; split it into separate steps`,
+  'impossible-fault': ({ operation, fault, why, detail }) =>
+    `${operation} does not support the fault ${fault}: ${parts.impossible[why](detail)}`,
+  'fault-not-in-step': ({ operation, known }) =>
+    known.length === 0
+      ? `this step does not send "${operation}"; move the fault to the step that does`
+      : `this step never sends "${operation}"; its operations are ${known.join(', ')}`,
+  'reserved-name': ({ name }) => `"${name}" is a reserved word; choose another name`,
+  'wrong-expression': ({ found, why }) => {
+    if (why === 'records') return 'expressions are not allowed in "records"; use literal values';
+    if (why === 'event') return 'expressions are not allowed in an event; use literal values';
+    if (why === 'invariant') return 'expressions are not allowed in an invariant; use literal values';
+    return `"${found}" is not a valid expression; write ${'${name}'} or ${'${name.first.column}'}, or escape it as ${'$${'}`;
+  },
+  'quoted-expression': ({ found }) =>
+    `${found} is quoted, so it is not substituted; remove the quotes to pass the value as a parameter`,
+  'missing-parameter': ({ parameter, given }) => {
+    if (given === null) return `an invariant has no parameters; replace ${parameter} with a literal value`;
+    const reason = given === 0 ? 'the step has no "params"' : `"params" has ${pluralize(given, 'value')}`;
+    return `no value for ${parameter}: ${reason}; add the value to "params", or write ${'${name}'} instead of ${parameter}`;
+  },
+  'not-remembered': ({ actor, name, nearest, known }) =>
+    `${actor} has no saved value "${name}" at this step${nearest.length === 0 && known.length === 0 ? `; save it with "as: ${name}" in an earlier step of ${actor}` : suggest(nearest, known)}`,
+  'modifier-not-here': ({ modifier, action }) =>
+    `"${modifier}" does not apply to ${action}; remove it or move it to the right step`,
+  'expectation-not-here': ({ key, action }) =>
+    `"${key}" cannot be expected from ${action}; remove it or move it to the right step`,
+  'refused-statement': ({ why, words, place, file }) =>
+    `${file === undefined ? '' : `${file}: `}${words} is not allowed ${place === 'step' ? 'in a step' : 'in a schema'}: ${refusals[why].why}; ${refusals[why].instead}${file !== undefined && why === 'copy' ? ' ("pg_dump --inserts" writes INSERT)' : ''}`,
+  'several-statements': () => 'a step can have only one SQL statement; move this one to a separate step',
+  'schema-file': ({ file, problem }) => `cannot use ${file}: ${parts.fileProblem[problem]}`,
+  'not-simulated': ({ setting, value, reason }) =>
+    `"${value === null ? setting : `${setting}: ${value}`}" is not simulated: ${parts.notSimulated[reason]}`,
+  'conflicting-settings': ({ conflict }) => parts.conflict[conflict],
+  'knobs-conflict': ({ program, knob, other, why }) => `${program} cannot combine "${knob}" with "${other}": ${why.en}`,
+  'wrong-code': ({ line, why }) => `in line ${line} of the code: ${why.en}`,
+  'wrong-challenge': ({ why }) => why.en,
+  'wrong-template': ({ found, why }) => `cannot fill in ${found}: ${why.en}`,
+  'unusable-file': ({ file, why }) =>
+    `cannot use ${file}: ${typeof why === 'string' ? parts.fileProblem[why] : why.en}`,
+  ...warnings,
+  'skipped-migration': (args) =>
+    args.advice ? `${args.file} is skipped: ${args.advice.en}` : warnings['skipped-migration'](args),
+};
+
+/** Scenario diagnostics. */
+export const en = {
+  error: 'error',
+  ...aroundWarnings,
+  errors: (count: number) => `${count} ${count === 1 ? 'error' : 'errors'}`,
+  invalidScenario: (file: string, errors: string) => `${file} is not a valid scenario (${errors}):`,
+  /** The last line of `validate` for several files. */
+  totals: (files: number, wrong: number, warnings: number, hasService = false) =>
+    `${pluralize(files, hasService ? 'file' : 'scenario')}, ${wrong} with errors, ${pluralize(warnings, 'warning')}`,
+  refusals,
+  sentences,
+};
+
+function describeMismatch(
+  expected: DiagnosticArgs['wrong-type']['expected'],
+  found: DiagnosticArgs['wrong-type']['found'],
+) {
+  const message = `expected ${parts.expected(expected)}`;
+  return found === null ? message : `${message}; found ${parts.found(found)}`;
+}
+
+function describeLack({ actor, lack, action }: DiagnosticArgs['actor-lacks']): string {
+  switch (lack) {
+    case 'database':
+      return `${actor} has no database for ${action}; write {${actor}: {database: ...}} in "actors"`;
+    case 'group':
+      return `${actor} has no consumer group, so it cannot ${action}; write {${actor}: {group: ...}} in "actors"`;
+    case 'record':
+      return `${actor} has no consumer group, so there is no record for "${action}" to refer to; write {${actor}: {group: ...}} in "actors", or remove "${action}"`;
+    case 'dead-letter':
+      return `"${action}" parks a record, but the group of ${actor} has no dead-letter topic; add "dead-letter: TOPIC" to it in "groups"`;
+    case 'transactional-id':
+      return `${actor} cannot ${action}: its producer has no transactional.id; write {${actor}: {producer: {transactional.id: ...}}} in "actors"`;
+    case 'subscribe':
+      return `${actor} cannot ${action}: it assigns its partitions manually and is not a group member; add "subscribe: true" next to its "group"`;
+  }
+}
+
+function suggest(nearest: readonly string[], known: readonly string[]): string {
+  if (nearest.length > 0) return `; did you mean ${nearest.join(', ').replace(/, ([^,]*)$/, ' or $1')}?`;
+  return known.length > 0 ? `; available: ${formatNames(known)}` : '; define it first';
+}
+
+function formatNames(names: readonly string[]): string {
+  const shown = names.slice(0, limits.shownNames).join(', ');
+  return names.length > limits.shownNames ? `${shown}, ...` : shown;
+}
+
+export type DiagnosticWording = typeof en;

@@ -1,0 +1,40 @@
+import type { FaultKind } from '../../../common/model/fault.js';
+import { faultNames } from '../fault-names.js';
+
+/** Texts about a run that the reader has changed in the page. */
+export const edits = {
+  unfitExpectation: 'The run goes on without this expectation.',
+  fault: (fault: FaultKind, operation: string) => `${operation}: ${faultNames.en[fault].toLowerCase()}`,
+  noFault: (operation: string) => `${operation}: no fault`,
+  wait: 'wait a minute',
+  before: (operation: string) => `before ${operation}`,
+  beforeStep: (step: number) => `before step ${step} of the original`,
+  atEnd: 'after the last step',
+  leftOut: (edit: string, why: string) => `The change "${edit}" is left out. ${why}`,
+  why: {
+    'no-point': 'This run never gets there.',
+    impossible: 'It is not possible there in this run.',
+    'follows-left-out': 'It builds on another change that is left out.',
+  },
+  summary: {
+    holds: 'It survived: no invariant is violated.',
+    violated: 'Your changes broke it.',
+    'still-violated': 'It is broken, as it was without your changes.',
+    mended: 'With your changes, no invariant is violated any more.',
+    unchecked: 'This run has nothing to check. The tables show what happened.',
+    stopped: 'The run stopped early, so the invariants are not fully checked.',
+  },
+  skipped: (steps: readonly number[]) =>
+    `With your changes, ${steps.length > 1 ? 'steps' : 'step'} ${steps.join(', ')} could not run as written.`,
+  scripted: (actors: string) =>
+    `The steps of ${actors} are a fixed script that does not react to your changes. A real program might retry or stop.`,
+  keptAsIs: 'Some steps cannot run as written, so this scenario replays your run but does not pass as a test.',
+  invalid: (max: number) => `These changes cannot be read, or there are more than ${max} of them.`,
+  noBranch: (name: string) => `The scenario has no branch "${name}".`,
+  noDatabase: (name: string) => `The scenario has no database "${name}".`,
+  notSql: 'Write one SQL statement, such as SELECT 1.',
+  longSql: (max: number) => `The statement is longer than ${max} characters.`,
+  blocked: (sessions: string) => `At this moment the statement would wait for a lock held by ${sessions}.`,
+  noQuery: 'The run stopped here. Ask at an earlier moment.',
+  cancelled: 'Cancelled.',
+};

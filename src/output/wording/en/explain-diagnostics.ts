@@ -1,0 +1,275 @@
+import type { DiagnosticCode } from '../../../common/model/diagnostic.js';
+
+/** What a diagnostic means, and why it matters. */
+export interface Meaning {
+  readonly means: string;
+  readonly why: string;
+}
+
+export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
+  'yaml-syntax': {
+    means: 'The file is not valid YAML: a bracket, quote, indent or colon is misplaced.',
+    why: 'The text after such an error cannot be parsed reliably, so inbox-sim does not check it. The usual fix is to quote a string that contains ": " or starts with a special character.',
+  },
+  'too-deep': {
+    means: 'Lists and mappings are nested more than a hundred levels deep.',
+    why: 'No scenario needs that depth, and parsing such a file could crash inbox-sim.',
+  },
+  empty: {
+    means: 'The file contains only whitespace and comments.',
+    why: 'A scenario needs at least an "id". For an example, run "inbox-sim show duplicate-900".',
+  },
+  'unknown-key': {
+    means:
+      'This key is not allowed here. It may be misspelt or misplaced, or it may name an actor that the scenario does not define.',
+    why: 'Ignoring the key would silently change the scenario. For example, a misspelt fault would never fire, and every invariant would hold.',
+  },
+  'unquoted-text': {
+    means: 'Inside braces, a comma ends the value. YAML reads the rest as another key, without a colon or a value.',
+    why: 'The string would lose everything after the comma. Inside {...}, quote strings that contain a comma. On a separate line they need no quotes.',
+  },
+  'look-alike-letter': {
+    means:
+      'The name looks like a known one but contains a letter from another alphabet, such as a Cyrillic Es for a Latin C or vice versa.',
+    why: 'The two names look the same but do not match. This happens when you switch keyboard layouts.',
+  },
+  'actor-runs': {
+    means: 'The step uses "run" on an actor, but an actor has no program.',
+    why: '"run" is for processes, which follow a program. For an actor, write each operation as a separate step.',
+  },
+  'operation-as-sql': {
+    means: 'An operation is written in capitals or with arguments after it, so it would be read as SQL.',
+    why: "A string after an actor's name goes to PostgreSQL, which would only report a syntax error. Write an operation with arguments as a mapping: {fetch: 3}.",
+  },
+  'not-a-step': {
+    means:
+      'The word names something that is not simulated, that Kafka does by itself, or that is written in another way.',
+    why: 'Share groups (KIP-932), the group protocol of KIP-848 and two-phase commit are not simulated. Heartbeats, compaction and elections happen by themselves.',
+  },
+  'comment-cuts-text': {
+    means: 'In an unquoted string, a "#" after a space starts a YAML comment, even inside SQL quotes.',
+    why: 'The rest of the statement would be lost. Quote the whole statement, or write it on the lines below a "|".',
+  },
+  'odd-character': {
+    means: 'The file has a look-alike or invisible character where YAML needs a space or punctuation.',
+    why: 'Text copied from web pages, chats and word processors often contains no-break spaces, zero-width spaces and typographic dashes. YAML treats them as letters.',
+  },
+  'each-missing': {
+    means: 'The step uses a value from "each" but does not say what to loop over.',
+    why: 'The key "each" names saved rows or records, and the step repeats its operation for every one of them. Without the key there is no current item.',
+  },
+  'duplicate-name': {
+    means: 'Two definitions of the same kind share a name, or an actor has the name of a process.',
+    why: 'A reference to that name would be ambiguous.',
+  },
+  'missing-key': {
+    means: 'A required key is missing, such as the topic that a group reads.',
+    why: 'You can omit a key that has a sensible default. This key has none: any default would be wrong for some lessons.',
+  },
+  'actor-lacks': {
+    means:
+      'The actor is not set up for this step. SQL needs a database, reading a record or reporting its outcome needs a group, joining needs a subscription, and a Kafka transaction needs a transactional.id.',
+    why: 'The entry in "actors" says what the actor connects to. An actor with a group assigns all partitions to itself. With "subscribe: true" it becomes a group member and has to "join".',
+  },
+  'process-acts': {
+    means: 'The step gives an operation to a process, but only the program of a process decides what it sends.',
+    why: 'If steps could act for a process, the scenario would prove nothing about its program. Use "run", inject a fault, or write the operations for an actor instead.',
+  },
+  'wrong-type': {
+    means: 'The file has a single value where a list or a mapping is expected, or vice versa.',
+    why: 'The message names the expected type. A common mistake is a missing colon: "run history" is a string, "run: history" is a step.',
+  },
+  'wrong-value': {
+    means:
+      'The value has the right type but is invalid: a number out of range, a duration without a unit, or two options that exclude each other.',
+    why: 'If inbox-sim corrected the value silently, the run would differ from what the scenario says.',
+  },
+  'unknown-name': {
+    means: 'The name is neither defined in the scenario nor built into inbox-sim.',
+    why: 'The message suggests similar names. A table name starts with its database: history.inbox.',
+  },
+  'not-one-action': {
+    means: 'The step has no action, or more than one.',
+    why: 'Steps run in order, but two actions in one mapping have no order. Failures depend on the order, so give each action its own step.',
+  },
+  'impossible-fault': {
+    means:
+      'This fault cannot happen to this operation in a real system. For example, ROLLBACK never fails with a serialization error.',
+    why: 'An impossible failure would mislead the student. The message says what can happen instead.',
+  },
+  'fault-not-in-step': {
+    means: 'The fault targets an operation that this step never sends.',
+    why: 'Put the fault on the step that sends the operation. A fault that never fires makes the run inconclusive.',
+  },
+  'reserved-name': {
+    means: 'The name is reserved by the scenario language, PostgreSQL or a built-in invariant.',
+    why: 'For example, "check: ..." always means the built-in step, so an actor named check could never act.',
+  },
+  'wrong-expression': {
+    means: `The text inside ${'${...}'} is not a name with a path, or the expression is in a place that has no saved values.`,
+    why: 'An expression only reads a value that an actor has saved: by name, row (first, last or a number) and column. Use SQL for calculations.',
+  },
+  'quoted-expression': {
+    means: `A ${'${...}'} is inside an SQL string literal, where it would not be replaced.`,
+    why: 'Like a driver, inbox-sim sends values as parameters and never pastes them into the statement. They need no quotes and cannot inject SQL.',
+  },
+  'missing-parameter': {
+    means: 'The statement uses a parameter such as $2, but "params" has no value for it.',
+    why: `Every ${'${...}'} also becomes a parameter, numbered after those in "params". The missing parameter would get the value of one of these expressions.`,
+  },
+  'not-remembered': {
+    means: 'The step uses a name that its actor has not saved yet.',
+    why: 'An actor knows the values in its "memory" and those that its own steps save with "as". It cannot read the values of other actors, and a crash clears its own.',
+  },
+  'modifier-not-here': {
+    means: 'A key such as "fault", "as" or "each" does not apply to this action.',
+    why: 'For example, a step that advances time sends no operation and has no result to save. Move the key to another step, or check the action.',
+  },
+  'expectation-not-here': {
+    means:
+      '"expect" asks for a result that this step never has: rows from a produce, records from SQL, or an outcome from advancing time.',
+    why: 'Such an expectation would fail every run. Expectations about state, such as tables and offsets, are allowed on any step.',
+  },
+  'refused-statement': {
+    means:
+      'The statement is valid PostgreSQL, but inbox-sim cannot simulate it correctly or does not allow it in a step.',
+    why: 'All sessions here share one PostgreSQL backend. State of the backend, the server or the machine would leak between sessions or make runs differ. The message gives the reason and an alternative, and "explain" knows each reason.',
+  },
+  'several-statements': {
+    means: 'The SQL has a second statement after a semicolon.',
+    why: 'A crash, a lock or another session can come between two statements. A single step cannot be interrupted that way, so it would hide these failures.',
+  },
+  'schema-file': {
+    means: 'A file or folder named in "schema" or "include" cannot be read from the project of the scenario.',
+    why: 'People share a scenario together with its project, so a file outside it would be missing. A path out of the project could also read any file on the machine.',
+  },
+  'not-simulated': {
+    means: 'Kafka has this setting or value, but inbox-sim does not simulate it.',
+    why: 'If inbox-sim accepted the setting and ignored it, you might think that it helped.',
+  },
+  'conflicting-settings': {
+    means: 'Each setting is valid, but Kafka rejects the combination.',
+    why: 'A real client would not start with these settings, so there is nothing to simulate.',
+  },
+  'wrong-code': {
+    means: 'A line in the code of a handler, an endpoint or a poller is neither SQL nor one of its own few words.',
+    why: 'The program could only guess what the line should do.',
+  },
+  'wrong-challenge': {
+    means: 'The solution of the challenge does not fit its kind, or names something that the scenario lacks.',
+    why: 'A student could not be judged, or could not be shown the solution.',
+  },
+  'knobs-conflict': {
+    means: 'Each knob is valid, but the program cannot use both.',
+    why: 'The program would have to ignore one of them, and the run would differ from what the scenario says.',
+  },
+  'fault-never-fires': {
+    means:
+      'The step never reaches the operation that the fault targets: it sends it too few times, this variant does not send it, the step pauses earlier, or the sender has crashed.',
+    why: 'A fault that never fires makes the run inconclusive. Otherwise the program would seem to survive a failure that never happened.',
+  },
+  'never-produced': {
+    means: 'The scenario defines an event, but no step sends it.',
+    why: 'Either a step is missing, or the event is no longer needed.',
+  },
+  'postgres-spelling': {
+    means: 'An expected row has a boolean or a timestamp in YAML format.',
+    why: 'Rows are compared as PostgreSQL prints them: t and f for booleans, 2026-10-03 09:00:00+00 for timestamps. This row would never match.',
+  },
+  'unused-actor': {
+    means: 'The scenario defines an actor or a process, but no step uses it.',
+    why: 'Usually a step has the wrong name in it.',
+  },
+  'keyless-outbox': {
+    means: 'The outbox has no column that the relay can use as the record key.',
+    why: 'Without a key, events of one entity may go to different partitions, and key-order cannot check them. A generated column aggregate_id can repeat your own key column.',
+  },
+  'skipped-migration': {
+    means: 'A file in the folder of migrations does not run, although it may be a migration.',
+    why: 'The scenario would run on another schema than yours, for example without a unique index. "inbox-sim show" lists the files that run. A file that "schema" names itself always runs.',
+  },
+  'array-as-record': {
+    means: 'The file of records of a service has only one line, which is a JSON array.',
+    why: 'Each line is one record, so the service gets the whole array at once. Most services expect its items, and skip such a record.',
+  },
+  'unused-label': {
+    means: 'The step has a label that no fault refers to.',
+    why: 'A label marks the step at which a delayed request or reply arrives. An unused label may mean that a fault refers to the wrong step.',
+  },
+  'lost-words': {
+    means: 'YAML read part of an unquoted string as a comment ("#" after a space) or an anchor ("&" at the start).',
+    why: 'That part silently disappears from the report and the data. Quote the string to keep every character.',
+  },
+  'missing-translation': {
+    means: 'Other texts of the scenario are in English and Russian, but this one is in one language only.',
+    why: 'Some users will see this sentence in the wrong language. A scenario written entirely in one language gets no warning.',
+  },
+  'numeric-event-id': {
+    means: 'The event_id in a record is a JSON number.',
+    why: 'Checks match event ids as strings, and a text column stores "900". A record with a numeric id counts as having no event_id, unless its topic says "event-id: value.event_id".',
+  },
+  'no-event-id': {
+    means: 'The event_id in a record is true, false, null, a list or a mapping.',
+    why: 'Checks match event ids as strings. A record with any other event_id counts as having no event, so the invariants ignore it.',
+  },
+  'topic-without-ids': {
+    means:
+      'No record of a topic has an event id where the topic looks for it: in value.event_id, unless "event-id" names another place.',
+    why: 'Invariants match records with rows and with each other by the event id. Without it, a published event looks lost, and a duplicate looks new.',
+  },
+  'never-pending': {
+    means:
+      '"pending" names only a column, so a row waits while that column is NULL. But the column is NOT NULL or has a default.',
+    why: 'Every new row would count as published, and no-lost-event would report it as lost. List the values of a waiting row instead.',
+  },
+  'repeated-event-id': {
+    means:
+      'Records that look like different events share an event id: "count" is used twice for one event, "each" sends a constant id, or two events have the same event_id. The "records" of a topic count too.',
+    why: 'An inbox and the invariants take such records for duplicates of one event. For a deliberate duplicate, send the same event in two steps, without "count".',
+  },
+  'wall-clock': {
+    means: 'The statement reads a random value, the id of a backend or the start time of the server.',
+    why: 'The output would change from run to run. inbox-sim controls the clock and gen_random_uuid(), but not random() or pg_backend_pid().',
+  },
+  'plain-transaction-id': {
+    means: 'The statement casts a transaction id column to text or a number.',
+    why: 'Transaction ids depend on the history of the server, so inbox-sim renumbers them in the output. It finds them by column type. A cast hides the type, and the output then differs between servers.',
+  },
+  'wrong-template': {
+    means: `A text in a service file has a \${...} that inbox-sim cannot fill in.`,
+    why: `The service would get a wrong address. If the text is meant for the shell or for Spring, write $\${ instead of \${. "inbox-sim explain template" lists the templates.`,
+  },
+  'unusable-file': {
+    means:
+      'A file or a folder that a service file or a course file names is missing, too large or in the wrong format.',
+    why: 'Paths start at the folder of the file that names them. A lesson of a course must be a valid scenario. In "setup" of a service, a plain path means SQL; write a command as {run: ...}.',
+  },
+  'server-only': {
+    means: 'The statement uses session state: a session lock, a prepared statement, a cursor WITH HOLD or currval().',
+    why: 'In the embedded PostgreSQL all actors share one session. With --postgres local each actor has its own, and the statement works.',
+  },
+  'ambiguous-date': {
+    means: 'In a date in the initial rows, it is unclear which number is the day and which is the month.',
+    why: 'PostgreSQL reads 02.01.2026 as February 1 unless DateStyle says otherwise. Write 2026-01-02, which means the same day everywhere.',
+  },
+  'dead-actor': {
+    means: 'This process or actor crashed in an earlier step and has not been restarted.',
+    why: 'The step will be skipped, and a skipped step makes the run inconclusive.',
+  },
+  'transaction-order': {
+    means: 'The producer is in no state for this step, so its client throws IllegalStateException.',
+    why: 'A producer with a transactional.id needs init-transactions after every start, and sends only between begin-transaction and a commit or an abort. To show the error, add "expect: {error: IllegalStateException}".',
+  },
+  'never-compacted': {
+    means: 'The topic is compacted, but all its records stay in the active segment.',
+    why: 'The cleaner works only on closed segments. The broker closes one when a record arrives after segment.ms, which is 7 days by default.',
+  },
+  'no-steps': {
+    means: 'The scenario has no steps in any branch.',
+    why: 'The checks would see only the initial state.',
+  },
+  'nothing-judged': {
+    means: 'The scenario has no "invariants", "end" or "expect".',
+    why: 'Without checks, every run is inconclusive. A scenario that cannot fail catches no bugs.',
+  },
+};

@@ -1,0 +1,37 @@
+import type { StopReason } from '../../../simulator/trace/end-event.js';
+import { errorNote } from '../../stored/words/warnings.js';
+import { engineRefusals, waitObstacles } from './engine-refusals.js';
+import { refusals } from './refusals.js';
+
+const stopped: Readonly<Record<StopReason, (limit: string) => string>> = {
+  'statement-time': (limit) => `a statement took longer than ${limit}`,
+  'scenario-time': (limit) => `the SQL of this scenario took longer than ${limit}`,
+  memory: (limit) => `inbox-sim used more than ${limit} of memory`,
+  'answer-rows': (limit) => `a statement returned more than ${limit} rows`,
+  'answer-bytes': (limit) => `a statement returned more than ${limit}; select less data`,
+  broken: () => 'PostgreSQL stopped responding: a statement ended its session or crashed the engine',
+  program: () => 'the program cannot continue',
+  'server-gone': () => 'the connection to the server was lost',
+};
+
+/** Errors that stop a run. */
+export const failure = {
+  ...errorNote,
+  refused: (words: string) => `${words} is not allowed`,
+  invariantWrites: (message: string) =>
+    `an invariant must be read-only, but this statement writes; PostgreSQL says: ${message}`,
+  noQuery: 'an invariant must be a query, but this statement has no result set',
+  /** Replaces `postgresSays` at the end of an aborted report. */
+  postgresRefuses: 'PostgreSQL rejects this SQL; see stderr for its message.',
+  extensionInUse: (extension: string, schema: string) =>
+    `the server has the extension ${extension} in the schema ${schema}, next to objects that a scenario must not touch; give --postgres an empty database`,
+  transactionLeftOpen: 'the schema leaves a transaction open',
+  noTable: (table: string, known: string) => `there is no table "${table}"${known === '' ? '' : `; it has ${known}`}`,
+  noColumn: (table: string, column: string, known: string) => `${table} has no column "${column}"; it has ${known}`,
+  afterTheSteps: 'after the steps',
+  engine: engineRefusals,
+  obstacles: waitObstacles,
+  refusals,
+  stopped,
+  raise: (flag: string) => ` (${flag} raises the limit)`,
+};

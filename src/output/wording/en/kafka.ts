@@ -1,0 +1,141 @@
+import type { TransactionOperation } from '../../../common/model/names.js';
+import type { PlaceForm } from '../../../common/model/place-text.js';
+import type { LogCompacted, PartitionReplica } from '../../../simulator/trace/log-event.js';
+import type { ProducerState, TransactionOutcome } from '../../../simulator/trace/transaction-event.js';
+import { pluralize } from './pluralize.js';
+
+const marker = (outcome: TransactionOutcome) => (outcome === 'committed' ? 'commit marker' : 'abort marker');
+const brokers = (ids: readonly number[]) => `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
+const mustRepeat = (call: string) => `${call} has timed out, and the producer may only repeat it`;
+
+/** Kafka's transactions, pauses, compaction and replicas. A `note` names a partition, or is empty. */
+export const kafka = {
+  labels: {
+    epoch: 'new epoch',
+    aborted: 'transaction aborted',
+    marker: 'transaction marker',
+    offset: 'offset',
+    unpaused: 'pause ends',
+    compaction: 'compaction',
+    'in-sync': 'in-sync replicas',
+    election: 'new leader',
+    'unclean-election': 'unclean election',
+    offline: 'no leader',
+  },
+
+  topic: (name: string, _form: PlaceForm) => `topic ${name}`,
+  registered: (id: string, owner: string, epoch: number) =>
+    `the broker gives the id ${id} to ${owner}, with epoch ${epoch}`,
+  fences: (id: string, owner: string, epoch: number, previous: string) =>
+    `the broker gives the id ${id} to ${owner}, with epoch ${epoch}: ${previous === owner ? 'its old producer' : previous} is fenced`,
+  abortedBy: {
+    timeout: (owner: string) => `the broker aborts the transaction of ${owner}: transaction.timeout.ms has run out`,
+    fenced: (owner: string) => `the broker aborts the transaction that ${owner} left open`,
+  },
+  flushed: (event: string | null, offset: number, note: string) =>
+    `first, ${event ?? 'a record'}, which was still on its way, takes offset ${offset}${note}`,
+  markerTakes: (outcome: TransactionOutcome, offset: number, note: string) =>
+    `the ${marker(outcome)} takes offset ${offset}${note}`,
+  offsetPending: (group: string, offset: number, note: string) =>
+    `group ${group} gets offset ${offset}${note} only if the transaction commits`,
+  offsetCommitted: (group: string, offset: number, note: string) =>
+    `group ${group} now has the committed offset ${offset}${note}`,
+  /** Follows the place of a record. */
+  recordIn: { open: ' (transaction open)', aborted: ' (aborted)' },
+  tombstone: (key: string) => `the tombstone of ${key}`,
+  skipsAborted: (records: string, count: number) =>
+    `read_committed skips the aborted ${count === 1 ? 'record' : 'records'}: ${records}`,
+  movesPast: (offset: number, note: string, what: 'marker' | 'aborted' | 'gap') =>
+    `moves on to offset ${offset}${note}, past ${{ marker: 'the transaction marker', aborted: 'aborted records', gap: 'a gap in the log' }[what]}`,
+  emptyTransaction: 'empty, so nothing is sent',
+  /** Why a fetch returns nothing. */
+  obstacles: {
+    transaction: (offset: number, note: string) =>
+      `an open transaction holds the last stable offset at ${offset}${note}`,
+    'pending-offset': "the group's offset is in an open transaction",
+    paused: (partition: string) => `${partition} is paused`,
+    'no-leader': (partition: string) => `${partition} has no leader`,
+  },
+  /** Why the client refuses a call. */
+  producerIs: {
+    uninitialized: 'init-transactions must come first',
+    initializing: mustRepeat('init-transactions'),
+    ready: 'no transaction is open',
+    'in-transaction': 'a transaction is open already',
+    committing: mustRepeat('commit-transaction'),
+    aborting: mustRepeat('abort-transaction'),
+    'abortable-error': 'the transaction has failed, and can only be aborted',
+    'fatal-error': 'this producer is finished, and only a new one can go on',
+  } satisfies Record<ProducerState, string>,
+  initializedTwice: 'the producer is initialised already',
+  notAssigned: 'the partition is not assigned to this consumer',
+  /** What an error of the broker means. */
+  errors: {
+    PRODUCER_FENCED: 'the producer is fenced',
+    INVALID_PRODUCER_EPOCH: 'the epoch is out of date, so the producer is fenced',
+    INVALID_TXN_STATE: 'the broker has ended this transaction already',
+    NOT_LEADER_OR_FOLLOWER: 'no leader answers',
+    NOT_ENOUGH_REPLICAS: 'too few replicas are in sync',
+  },
+  does: {
+    'init-transactions': (name: string) => `${name} registers its transactional.id`,
+    'send-offsets': (name: string, offsets: string) => `${name} adds ${offsets} to the Kafka transaction`,
+    'commit-transaction': (name: string) => `${name} commits the Kafka transaction`,
+    'abort-transaction': (name: string) => `${name} aborts the Kafka transaction`,
+  } satisfies Record<TransactionOperation, unknown>,
+  has: {
+    'init-transactions': 'The producer has a new epoch',
+    'send-offsets': 'The offset waits for the transaction',
+    'commit-transaction': 'The Kafka transaction is committed',
+    'abort-transaction': 'The Kafka transaction is aborted',
+  } satisfies Record<TransactionOperation, string>,
+  nothingToSend: 'The transaction was empty: no request',
+
+  givesUp: (process: string, partitions: string) =>
+    `${process} gives up only ${partitions}, which a second rebalance hands on`,
+  unpaused: (process: string, topic: string) =>
+    `the rebalance lifts the pause on what it takes from ${process} in topic ${topic}`,
+  partitionsOf: (topic: string, partitions: readonly number[]) =>
+    `${topic} ${partitions.length === 1 ? 'partition' : 'partitions'} ${partitions.join(', ')}`,
+  hasPartitions: (member: string, partitions: string) => `${member} has ${partitions}`,
+
+  compacts: (partition: string, records: string, cause: LogCompacted['causes'][number], count: number) =>
+    `compaction removes ${records} from ${partition}: ${
+      {
+        superseded: count === 1 ? 'its key has a later record' : 'their keys have later records',
+        tombstone: 'delete.retention.ms has run out',
+        aborted: 'the transaction was aborted',
+        marker: 'the transaction has no record left',
+      }[cause]
+    }`,
+  markerAt: (offset: number) => `the transaction marker at offset ${offset}`,
+
+  inSync: (partition: string, ids: readonly number[], all: number) =>
+    ids.length === all
+      ? `${partition}: all replicas are in sync`
+      : `${partition}: ${ids.length} of ${all} replicas ${ids.length === 1 ? 'is' : 'are'} in sync (${brokers(ids)})`,
+  belowMinimum: (minimum: number) =>
+    `min.insync.replicas=${minimum} is not met, so the leader refuses writes with acks=all`,
+  elected: (partition: string, leader: number) => `${partition}: broker ${leader} becomes the leader`,
+  electedUnclean: (partition: string, leader: number) =>
+    `${partition}: broker ${leader} becomes the leader although it is not in sync (unclean election)`,
+  offline: (partition: string) => `${partition} has no leader: no replica in sync is running`,
+
+  /** Tables and counts. */
+  markerCell: (outcome: TransactionOutcome) => `(${marker(outcome)})`,
+  tombstoneCell: '(tombstone)',
+  transactionCell: { open: 'open', committed: 'committed', aborted: 'aborted' },
+  lastStableOffset: (offset: number) => `last stable offset ${offset}`,
+  highWatermark: (offset: number) => `high watermark ${offset}`,
+  ofThem: (open: number, aborted: number) =>
+    [open > 0 && `${open} not committed`, aborted > 0 && `${aborted} aborted`].filter(Boolean).join(', '),
+  markers: (count: number) => pluralize(count, 'transaction marker'),
+  lag: (lag: number) => `with lag ${lag}`,
+  isPaused: (consumer: string) => `paused by ${consumer}`,
+  inSyncCount: (count: number, all: number) => `${count} of ${all} replicas in sync`,
+  noLeader: 'no leader',
+  replicaColumns: ['broker', 'role', 'in sync', 'log end'],
+  role: (isLeader: boolean, state: PartitionReplica['state']): string =>
+    isLeader ? 'leader' : { running: 'follower', stalled: 'stalled follower', stopped: 'stopped' }[state],
+  yesOrNo: (isSo: boolean): string => (isSo ? 'yes' : 'no'),
+};

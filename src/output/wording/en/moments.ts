@@ -1,0 +1,190 @@
+import type { InvariantName } from '../../../common/model/names.js';
+import { pluralize } from './pluralize.js';
+
+/** Labels and whole sentences, for the views that show a moment on its own: the page and the drawings. */
+export const moments = {
+  labels: {
+    started: 'start',
+    restarted: 'restart',
+    enqueue: 'enqueue',
+    commit: 'commit-offset',
+    rollback: 'rollback',
+    crashed: 'crash',
+    stopped: 'stop',
+    freeze: 'freeze',
+    thaw: 'wakes up',
+    rebalance: 'rebalance',
+    removed: 'member removed',
+    emptyGroup: 'group is empty',
+    latePoll: 'poll is overdue',
+    mustRejoin: 'must rejoin',
+    'add-partitions': 'new partitions',
+    down: 'goes down',
+    up: 'is back',
+    replay: 'replication',
+    sessionEnded: 'session ends',
+    deleted: 'records deleted',
+    truncated: 'records lost',
+    expired: 'offset expired',
+    check: 'what is stored',
+    say: 'remark',
+    retry: 'retry',
+    drain: 'last check',
+  },
+  positionLabel: (offset: number) => `reads from ${offset}`,
+  /** `processes` is empty for a variant of the scenario's own definitions. */
+  variant: (processes: readonly string[], name: string, isCorrect: boolean, summary: string) => {
+    const version = `the “${name}” variant${isCorrect ? '' : ', which is wrong on purpose'}`;
+    if (processes.length === 0) return `This run uses ${version}: ${summary}`;
+    return processes.length === 1
+      ? `The process ${processes[0]} runs ${version}. It ${summary}`
+      : `The processes ${processes.join(', ')} run ${version}. Each ${summary}`;
+  },
+  group: {
+    rebalancing: (group: string) => `Group ${group} is rebalancing: its partitions will be assigned anew`,
+    stable: (group: string, generation: number, shares: string) =>
+      `Group ${group} has rebalanced (generation ${generation}): ${shares}`,
+    share: (member: string, partitions: readonly number[]) =>
+      `${member} has ${partitions.length === 0 ? 'no partition' : `partition${partitions.length > 1 ? 's' : ''} ${partitions.join(', ')}`}`,
+    empty: (group: string) => `Group ${group} has no members now`,
+    deleted: (group: string) => `Kafka deletes the empty group ${group}`,
+  },
+  process: {
+    started: (name: string) => `${name} starts with an empty memory`,
+    crashed: (name: string) => `${name} crashes and loses everything in its memory`,
+    stopped: (name: string) => `${name} stops`,
+    restarted: (name: string) => `${name} restarts with an empty memory`,
+  },
+  outcome: {
+    applied: (name: string, event: string) => `${name} reports ${event} as applied`,
+    'already-applied': (name: string, event: string) => `${name} reports ${event} as already applied`,
+    unknown: (name: string, event: string) => `${name} cannot confirm that ${event} is stored, and returns unknown`,
+    rejected: (name: string, event: string) => `${name} rejects ${event}, which belongs in the dead-letter topic`,
+  },
+  does: {
+    begin: (name: string) => `${name} opens a transaction`,
+    commit: (name: string) => `${name} commits the transaction`,
+    rollback: (name: string) => `${name} sends ROLLBACK`,
+    fetch: (name: string, reply: string) => `${name} polls Kafka and gets ${reply}`,
+    produce: (name: string, event: string, place: string) =>
+      `${name} sends ${event || 'a record'}, and Kafka stores it at ${place}`,
+    produceOneWay: (name: string, event: string) =>
+      `${name} sends ${event || 'a record'} and waits for no reply (acks=0)`,
+    commitOffset: (name: string, offset: string) => `${name} commits ${offset}: after a restart, reading resumes there`,
+    join: (name: string) => `${name} asks to join its group`,
+    leave: (name: string) => `${name} leaves its group`,
+    effect: (name: string, effect: string) => `${name} calls an outside system: ${effect}`,
+    run: (name: string, operation: string) => `${name} runs ${operation}`,
+    send: (name: string, operation: string) => `${name} sends ${operation}`,
+    delay: (name: string, operation: string) => `${name} sends ${operation}, but the request is delayed in the network`,
+    cannotSend: (name: string, operation: string, why: string) => `${name} cannot send ${operation}: ${why}`,
+    cannotRollBack: (name: string) => `${name} tries ROLLBACK to clean up, but the connection is gone`,
+    wait: (name: string, operation: string, holders: string) =>
+      `${name} sends ${operation} and waits for a lock held by ${holders}`,
+    getReply: (name: string, operation: string) => `${name} finally gets the reply to ${operation}`,
+  },
+  client: {
+    unknown: (operation: string) => `No reply: ${operation} may or may not have happened`,
+    unknownCommit: 'No reply: committed or not?',
+    unknownRecord: 'No ack: is the record in Kafka or not?',
+    crashed: 'Nothing: the process has crashed',
+    waiting: 'No reply yet',
+    notSent: (operation: string) => `This ${operation} was not sent`,
+    noError: 'Sees no error',
+    sent: 'Sent, with no ack to confirm it',
+    noRecords: 'No new records',
+    error: (error: string) => `Error ${error}`,
+    got: (reply: string) => `Got ${reply}`,
+    markerNew: 'The event is new',
+    markerKnown: 'The event was seen before',
+  },
+  server: {
+    nothing: (operation: string) => `Never got this ${operation}`,
+    pending: 'The request has not arrived yet',
+    blocked: (holders: string) => `Waits for a lock held by ${holders}`,
+    refused: 'Refused the request',
+    begun: 'The transaction is open',
+    committed: 'The transaction is committed',
+    rolledBack: 'Rolled back; earlier commits stay',
+    noTransaction: 'No open transaction, so nothing changes',
+    uncommitted: 'Changed, not committed yet',
+    written: 'The change is committed',
+    aborted: 'The transaction is aborted',
+    records: (count: number) => pluralize(count, 'record'),
+    unchanged: 'No rows changed',
+    markerKnown: 'Already has this event id',
+    returned: (reply: string) => `Returned ${reply}`,
+    stored: 'The record is stored',
+    record: (place: string) => `The record is stored at ${place}`,
+    offset: (offset: string) => `Committed ${offset}`,
+    position: (position: string) => `Confirmed ${position}`,
+    joined: 'The join request has arrived',
+    left: 'The member has left',
+    effect: 'Done; no rollback can undo it',
+    done: 'Done',
+  },
+  world: {
+    timePasses: (duration: string) => `The clock moves on by ${duration}`,
+    replays: (replica: string, primary: string) => `${replica} replays a commit of ${primary}`,
+    rollsBack: (session: string) => `The session of ${session} has ended, so PostgreSQL rolls back its transaction`,
+    check: 'Look at what is stored at this point',
+    idle: 'A last check: after one more restart, no work is left',
+    retries: (name: string, event: string) => `${name} stops at the error, and will read ${event} again`,
+    endsCode: (name: string) => `${name} gets an error, and skips the rest of its lines`,
+    returnsError: (error: string) => `The handler returns ${error}`,
+    violated: (name: string) => `Invariant ${name} is violated`,
+  },
+  invariants: {
+    'one-row-per-event': { holds: 'No event is stored twice', violated: 'An event is stored more than once' },
+    'marker-with-row': {
+      holds: 'Every inbox marker is stored together with its row',
+      violated: 'An inbox marker and its row are not stored together',
+    },
+    'no-lost-event': { holds: 'No event is lost', violated: 'An event is lost' },
+    'no-phantom-event': {
+      holds: 'Every event in Kafka has a committed row behind it',
+      violated: 'Kafka has an event with no committed row behind it',
+    },
+    'effect-once': { holds: 'No outside action is repeated', violated: 'An outside action is repeated' },
+    'key-order': {
+      holds: 'Events with the same key stay in order',
+      violated: 'Events with the same key are out of order',
+    },
+    'read-your-writes': { holds: 'Every client sees its own writes', violated: 'A client does not see its own write' },
+    'monotonic-reads': {
+      holds: 'No client reads older data than before',
+      violated: 'A client reads older data than before',
+    },
+    'contiguous-checkpoint': {
+      holds: 'The committed offset passes only processed records',
+      violated: 'The committed offset passes a record that is not known to be processed',
+    },
+    'honest-outcome': {
+      holds: 'The handler reports success only for stored events',
+      violated: 'The handler reports success for an event that is not stored',
+    },
+    'repository-contract': {
+      holds: 'The handler uses its transaction correctly and reports the right result',
+      violated: 'The handler misuses its transaction or reports the wrong result',
+    },
+    drained: { holds: 'No work is left at the end', violated: 'Some work is still undone at the end' },
+  } satisfies Record<InvariantName, object>,
+  dataInvariants: {
+    /** These three are places, and follow "in". */
+    table: (name: string) => `the table ${name}`,
+    topic: (name: string) => `the topic ${name}`,
+    calls: (effect: string) => `the calls of ${effect}`,
+    copy: (copy: string, place: string) => ({
+      holds: `At the end, the copy ${copy} matches the newest data in ${place}`,
+      violated: `At the end, the copy ${copy} differs from the newest data in ${place}`,
+    }),
+    fact: (fact: string, place: string, isRequired: boolean) => ({
+      holds: `Each value of ${fact} occurs in ${place} ${isRequired ? 'exactly' : 'at most'} once`,
+      violated: `A value of ${fact} occurs in ${place} more than once${isRequired ? ', or not at all' : ''}`,
+    }),
+    counter: (counter: string, place: string) => ({
+      holds: `The counter ${counter} agrees with the events in ${place}`,
+      violated: `The counter ${counter} does not agree with the events in ${place}`,
+    }),
+  },
+};

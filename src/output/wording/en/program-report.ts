@@ -1,0 +1,56 @@
+import type { RunVerdict } from '../../../simulator/engine/run.js';
+import { mistakes } from './mistakes.js';
+
+const answers = 'Answer each record with one line: applied, already-applied or unknown: TEXT.';
+const noMigrations =
+  'The scenario has already created the tables, so turn off Flyway, Liquibase or any other migration at the start.';
+
+/** What reports say about an own program. */
+export const programReport = {
+  runs: (processes: string, command: string) => `Your program runs as ${processes}: ${command}`,
+  answersUnknown: (process: string, reason: string) => `${process} answers "unknown: ${reason}"`,
+  verdict: {
+    'as-announced': 'Your program passes this scenario.',
+    'not-as-announced': 'Your program does not pass this scenario.',
+    inconclusive: 'This run gives no verdict on your program.',
+  } satisfies Record<RunVerdict, string>,
+  unavoidable: (names: string) => `Not counted, because the correct built-in program fails here too: ${names}.`,
+  faultUnused: (step: number, operation: string, fault: string) =>
+    `Step ${step}: your program did not reach the ${operation} that ${fault} was to hit.`,
+  mistake: (step: number, name: string) => `Mistake in step ${step}: ${name}.`,
+  mistakes,
+  log: (process: string) => `The last lines that ${process} printed:`,
+  statements: (step: number) => `Your program in step ${step}:`,
+  compare: (variant: string) => `your program beside the correct variant ${variant}`,
+  toSeeSteps: 'To see every step:',
+
+  notStarted: 'The program could not be started.',
+  notFound:
+    'The command was not found (exit code 127). Check its spelling; a file in this folder needs "./" before its name.',
+  notExecutable: 'The command cannot be executed (exit code 126). Name its interpreter, or make the file executable.',
+  finished:
+    'The program exited with code 0 and left a record unanswered. It must keep reading its standard input, line by line.',
+  exited: (code: number) => `The program exited with code ${code} and left a record unanswered.`,
+  killed: (signal: string) => `The program was killed by ${signal} and left a record unanswered.`,
+  silent: (limit: string) =>
+    `The program did not answer within ${limit}. Flush standard output after each answer, and do not wait for the end of the input. If it is just slow, raise --program-timeout.`,
+  fellSilent: (limit: string) =>
+    `The program answered earlier records, but not this one within ${limit}. Every path must print an answer and return its connection to the pool, also after a duplicate, an error or a failed ROLLBACK. If it is just slow, raise --program-timeout.`,
+  garbage: (line: string) =>
+    `The program printed "${line}" but no answer in time. ${answers} Then flush the output. If it is just slow, raise --program-timeout.`,
+  nearMiss: (line: string, wanted: string) =>
+    `The program printed "${line}", but the answer must be exactly "${wanted}".`,
+  cannotReject: (line: string) =>
+    `The program printed "${line}", which is no answer here. "rejected: TEXT" is one only if the group has a dead-letter topic, which DEAD_LETTER_TOPIC then names, and only for an invalid record. Otherwise answer "unknown: TEXT".`,
+  missingTable: (message: string) =>
+    `At its start it asked for a table that the scenario does not have (${message}). ${noMigrations}`,
+  refusedAtStart: `The program sent this before it handled a record, as migration tools do. ${noMigrations}`,
+  wantsBroker:
+    'Its log mentions a Kafka broker, and there is none to connect to: records arrive on standard input. Write an entry point that passes each line to your handler and starts no Kafka client.',
+  misplaced: (line: string) =>
+    `The program printed "${line}", but not as an answer. Print exactly one answer for each record, on standard output, and end it with a line break.`,
+  blocksItself: (statement: string) =>
+    `The program waits for a lock that another of its own connections holds. Send the whole transaction over one connection, and end it before you answer. The waiting statement: ${statement}`,
+  endless: (count: number, statement: string) =>
+    `The program sent ${count} statements for one record without answering. Limit its retries, then answer "unknown: TEXT". The last statement: ${statement}`,
+};

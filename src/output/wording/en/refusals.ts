@@ -1,0 +1,61 @@
+import type { RefusalCode } from '../../../common/model/refusal.js';
+import { serverOnly } from '../../stored/words/warnings.js';
+
+const defineInSchema = 'define it in the database\'s "schema"';
+const removeIt = 'remove it';
+
+/** Why a SQL statement is not allowed, and what to use instead. */
+export const refusals: Readonly<Record<RefusalCode, { readonly why: string; readonly instead: string }>> = {
+  copy: {
+    why: 'it needs a data stream from the client or a file on the server',
+    instead: 'use INSERT, or list the rows in the database\'s "rows"',
+  },
+  'schema-change': { why: 'the schema cannot change once the steps start', instead: defineInSchema },
+  'temporary-table': {
+    why: 'all sessions share one backend, so they would share the table too',
+    instead: defineInSchema,
+  },
+  'select-into': {
+    why: 'it creates a table',
+    instead: `if you need a table, ${defineInSchema}; to save a value, use "as"`,
+  },
+  'session-setting': {
+    why: 'it outlives the transaction, and one backend serves all sessions',
+    instead: 'use SET LOCAL within the transaction',
+  },
+  'search-path': {
+    why: "the simulator uses search_path to select the session's database",
+    instead: 'set the actor\'s database in "actors"',
+  },
+  notification: { why: 'notifications are not simulated', instead: 'poll with SELECT, or send a Kafka record' },
+  ...serverOnly,
+  'transaction-id': {
+    why: 'a transaction id read as a number or text depends on what ran before',
+    instead: 'use pg_current_xact_id() and pg_current_snapshot() without a cast',
+  },
+  role: { why: 'roles and privileges are not simulated', instead: removeIt },
+  'two-phase-commit': {
+    why: 'the simulator reserves prepared transactions for switching between sessions',
+    instead: 'use two ordinary transactions, whose commits can fail independently',
+  },
+  library: { why: 'it loads a library file on the server', instead: removeIt },
+  maintenance: { why: 'the simulator handles maintenance, and no scenario depends on it', instead: removeIt },
+  server: { why: "it affects the whole server, not just the scenario's database", instead: removeIt },
+  extension: {
+    why: 'only the extensions that PGlite ships are available, and only in "schema"',
+    instead: 'leave it out (pg_dump has --exclude-extension)',
+  },
+  schema: {
+    why: 'each database in a scenario is a single schema, so names cannot repeat',
+    instead: 'add another entry to "databases"',
+  },
+  'server-file': {
+    why: 'it reads files on the server',
+    instead: 'list the rows in the database\'s "rows"',
+  },
+  sleep: { why: 'scenarios run on a simulated clock', instead: 'add a step such as "advance: 5s"' },
+  'other-server': {
+    why: 'one database cannot connect to another',
+    instead: 'read in one step, save the result with "as", and write in another step',
+  },
+};

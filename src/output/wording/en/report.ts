@@ -1,0 +1,157 @@
+import type { FaultKind } from '../../../common/model/fault.js';
+import type { InvariantVerdict, Operation } from '../../../common/model/names.js';
+import { placeText } from '../../../common/model/place-text.js';
+import type { RunVerdict } from '../../../simulator/engine/run.js';
+import type { ProgramFailed } from '../../../simulator/trace/program-event.js';
+import type { StepSkipped } from '../../../simulator/trace/skip-event.js';
+import { programFailureText } from '../program-failure.js';
+import { spelledEvidence } from '../spelled-evidence.js';
+import { brokerFacts } from './broker.js';
+import { comparison } from './comparison.js';
+import { end, subjects } from './end.js';
+import { exploration } from './exploration.js';
+import { failure } from './failure.js';
+import { kafka } from './kafka.js';
+import { moments } from './moments.js';
+import { prediction } from './prediction.js';
+import { programReport } from './program-report.js';
+import { step } from './step.js';
+import { story } from './story.js';
+import { suite } from './suite.js';
+
+/** Every text of a report. */
+export const en = {
+  wrongOnPurpose: 'wrong on purpose',
+  branch: (name: string, number: number, of: number) => `Branch ${number} of ${of}: ${name}`,
+  /** The author's question before a step. */
+  question: (text: string) => `Question: ${text}`,
+  noRows: 'no rows',
+  nothingCommitted: 'nothing in the log and nothing committed',
+  /** Appended to truncated text. */
+  furtherCharacters: (count: number) => `… (${count} more ${count === 1 ? 'character' : 'characters'})`,
+  furtherPartitions: (count: number) => `... ${count} more partitions`,
+  rowsAbove: (count: number) => `... ${count} more above`,
+  furtherItems: (count: number) => `... ${count} more`,
+  uncommitted: (session: string) => `not committed, visible only to ${session}:`,
+
+  step,
+  story,
+  moments,
+  kafka,
+  programReport,
+  programFailure: (failed: ProgramFailed) => programFailureText(failed, { programReport }),
+
+  /** Background activity of servers and client libraries. */
+  background: {
+    queued: (place: string) => `queued for ${place}; not sent to the broker yet`,
+    ...brokerFacts,
+    membershipLost: (process: string, group: string, cause: string) => {
+      if (cause === 'ILLEGAL_GENERATION')
+        return `${process} learns that group ${group} has a newer generation, and has to rejoin`;
+      if (cause === 'max.poll.interval.ms')
+        return `${process} has not polled within max.poll.interval.ms; its client takes it out of group ${group}`;
+      return `${process} learns that it is out of group ${group}: ${cause}`;
+    },
+    /** `partitions` can be empty if the group has more members than partitions. */
+    assigned: (process: string, partitions: string) => `${process} gets ${partitions || 'no partition'}`,
+    partitionsReleased: (process: string, cause: 'revoked' | 'lost') =>
+      cause === 'lost' ? `${process} has lost its partitions` : `${process} gives up its partitions`,
+    committed: (process: string, partition: string, offset: number) =>
+      `the client of ${process} commits offset ${offset} of ${partition} in the background`,
+    commitRefused: (process: string, code: string, exception: string) =>
+      `a commit of ${process} is refused: ${code} (${exception})`,
+    /** `timeout` names the PostgreSQL timeout setting that expired. */
+    sessionEnded: (session: string, timeout: string | undefined) =>
+      `the server has ended the session of ${session}${timeout ? ` (${timeout})` : ''}; the client does not know yet`,
+    brokerDown: 'the broker is down',
+  },
+  ledger: 'actions outside the databases',
+
+  /** The reply to an operation, printed after its name. */
+  reply: {
+    error: (code: string) => `error ${code}`,
+    changes: (count: number) => `${count} ${count === 1 ? 'transaction' : 'transactions'}`,
+    confirmed: (position: number) => `position ${position}`,
+    offset: (offset: number) => `offset ${offset}`,
+    nothingNew: 'nothing new',
+  },
+  checkpointPasses: (offset: number) => `the program skips the record anyway and commits offset ${offset}`,
+  furtherUnits: (count: number, outcomes: string) => `... ${count} more records: ${outcomes}`,
+  furtherOperations: (count: number) => `... ${count} more operations`,
+
+  verdict: { holds: 'holds', violated: 'violated', 'not-exercised': 'not exercised' } satisfies Record<
+    InvariantVerdict,
+    string
+  >,
+  notExpected: 'not expected',
+  expectedViolationMissing: 'expected a violation, found none',
+  atStep: (step: number) => (step === 0 ? '' : ` (step ${step})`),
+  evidence: spelledEvidence('en'),
+
+  run: {
+    'as-announced': 'The run ended as the scenario says.',
+    'not-as-announced': 'The run did not end as the scenario says.',
+    inconclusive: 'The run is inconclusive.',
+  } satisfies Record<RunVerdict, string>,
+  /** Stands instead of the verdict beside a violation that the scenario expects. */
+  brokenOnPurpose: 'This is the failure that the scenario sets out to show.',
+  unmetInRebalance: (group: string, expected: string, owners: string) =>
+    `group ${group} is still rebalancing (expected ${expected}${owners && `; not yet revoked from ${owners}`}). Use "advance" to let it finish; each member must poll to rejoin.`,
+  unmetRows: (line: number, subject: string) =>
+    `line ${line}: ${placeText(subject, 'en', 'alone')} (- expected, + found):`,
+  line: (line: number, what: string) => `line ${line}: ${what}`,
+  subjects,
+  /** `found` is an error code. */
+  unexpectedError: (found: string) => `no error expected, found ${found}`,
+  unmet: (subject: string, expected: string, found: string) =>
+    `${placeText(subject, 'en', 'alone')}: expected ${expected}, found ${found}`,
+  unfired: (line: number, step: number, operation: Operation, kind: FaultKind, occurrence: number) =>
+    `line ${line}: the fault ${kind} of step ${step} never fired: no ${operation} number ${occurrence} was sent`,
+  skippedStep: (line: string, step: number, why: StepSkipped['why']) =>
+    why === 'never-came'
+      ? `line ${line}: step ${step} did not reach the operation in "until"`
+      : why === 'transaction-open'
+        ? `line ${line}: step ${step}: the scenario's own invariants could not be asked, because a transaction was open`
+        : why === 'item-in-transaction' || why === 'no-column'
+          ? `line ${line}: what step ${step} writes or reads could not be judged`
+          : `line ${line}: step ${step} was ${why === 'endless' ? 'stopped: it would go on for ever' : 'skipped'}`,
+  nothingJudged: 'nothing to judge: add "invariants", "end" or an "expect"',
+  /** `line` is `-` after the steps; `why` is a sentence of `failure.stopped`. */
+  stoppedStep: (line: string, step: number, why: string) =>
+    line === '-' ? `stopped after the steps: ${why}` : `line ${line}: step ${step} was stopped: ${why}`,
+  noExpectationsFor: (variant: string) =>
+    `The scenario has no expectations for ${variant}, so those of its own variant apply.`,
+  atEnd: end,
+  suite,
+  comparison,
+  exploration,
+  prediction,
+  failure,
+  /** Labels that only `show` prints. */
+  script: {
+    databases: 'databases',
+    builtIn: (schema: string) => `built-in schema ${schema}`,
+    inlineSql: 'SQL of the scenario',
+    runsFile: 'runs',
+    replicaOf: (primary: string) => `replica of ${primary}`,
+    row: 'row of',
+    topics: 'topics',
+    partitions: (count: number) => `${count} ${count === 1 ? 'partition' : 'partitions'}`,
+    broker: 'broker',
+    events: 'events',
+    tombstone: 'no value (a tombstone)',
+    groups: 'groups',
+    processes: 'processes',
+    knobs: 'knobs (a key of the process; * marks the default)',
+    actors: 'actors',
+    record: 'record',
+    subscribes: 'subscribes',
+    customInvariants: 'invariants of its own',
+    steps: 'steps',
+    committed: 'committed',
+    expect: 'expect',
+    invariants: 'invariants',
+    violated: 'expected to be violated',
+    end: 'at the end',
+  },
+};

@@ -1,0 +1,251 @@
+import { type PartitionPlace, type PlaceForm, partitionText, recordText } from '../../../common/model/place-text.js';
+import type { CompactionCause, TransactionEndCause } from '../../../servers/kafka/broker/broker-event.js';
+import type { TransactionOutcome } from '../../../servers/kafka/protocol/transactions.js';
+import type { UnavailableReason } from '../../../servers/wire/kafka/forward/cluster-unavailable.js';
+import { brokerFacts, sides } from './broker.js';
+import { pluralize } from './pluralize.js';
+
+/** How much `serve` has not shown. */
+export type LeftOut = Readonly<Record<'records' | 'commits' | 'transactions' | 'other', number>>;
+
+const by = (client: string | null) => (client === null ? '' : ` by ${client}`);
+const example = '"commit-offset past 1: lost-reply"';
+
+/** The lines of `serve`. The line as a whole is escaped, so callers pass names as they are. */
+export const serve = {
+  facts: brokerFacts,
+  sides,
+  places: {
+    partition: (place: PartitionPlace, form: PlaceForm) => partitionText(place, 'en', form),
+    records: (place: PartitionPlace, first: number, last = first): string =>
+      first === last
+        ? recordText({ ...place, offset: first }, 'en')
+        : `records ${first} to ${last} of ${partitionText(place, 'en', 'inside')}`,
+  },
+
+  simulated: 'A simulated Kafka broker listens there, without TLS or SASL.',
+  forwarded: (address: string) =>
+    `Requests go on to the cluster at ${address}. Only new topics and groups are allowed, and they are removed at the end.`,
+  hints: {
+    stop: 'Ctrl-C stops it.',
+    lines: `Type a rule such as ${example}, or release, disarm or expire CLIENT. Ctrl-C stops it.`,
+  },
+  loaded: (scenario: string, branch: string | null, topics: number, records: number, offsets: number) =>
+    `From ${scenario}${branch === null ? '' : `, branch ${branch}`}: ${pluralize(topics, 'topic')}, ${pluralize(records, 'record')}${offsets > 0 ? `, ${pluralize(offsets, 'committed offset')}` : ''}.`,
+  stoppedAt: (step: number) => `Step ${step} needs more than a producer, so the steps from there on are not played.`,
+  settings: (settings: string) => `Broker settings: ${settings}.`,
+  notApplied: (settings: string) => `Not applied to the real cluster: ${settings}.`,
+  preparing: (done: number) => `Preparing the records of the scenario: ${done}`,
+  loading: (done: number, all: number) => `Sending the records of the scenario: ${done} of ${all}`,
+
+  topicCreated: (topic: string, partitions: number, client: string | null) =>
+    `topic ${topic} is created${by(client)}, with ${pluralize(partitions, 'partition')}`,
+  topicDeleted: (topic: string, client: string | null) => `topic ${topic} is deleted${by(client)}`,
+  partitionsAdded: (topic: string, from: number, to: number) => `topic ${topic} grows from ${from} to ${to} partitions`,
+  record: (place: string, client: string | null, content: string, transactionalId: string | null) =>
+    `${place}${client === null ? '' : ` from ${client}`}${transactionalId === null ? '' : `, in the transaction of ${transactionalId}`}: ${content}`,
+  content: (key: string | null, value: string | null) =>
+    `${key === null ? 'no key' : `key ${key}`}, ${value === null ? 'no value (a tombstone)' : `value ${value}`}`,
+  batch: (count: number, first: string) => `${count} records; the first has ${first}`,
+  bytes: (count: number) => `${count} bytes`,
+  repeated: (client: string, place: string) =>
+    `${client} sends ${place} again; the producer is idempotent, so the broker drops the copy`,
+  committed: (group: string, log: string, offset: number, client: string | null, backFrom: number | null) =>
+    `group ${group}: offset ${offset} of ${log} is committed${by(client)}${backFrom === null ? '' : `, back from ${backFrom}`}`,
+  joins: (member: string, group: string) => `${member} joins group ${group}`,
+  rebalanced: (group: string, generation: number, shares: string) =>
+    `group ${group} has rebalanced (generation ${generation}): ${shares}`,
+  share: (member: string, partitions: string) => `${member} has ${partitions || 'no partition'}`,
+  handedOver: (partitions: string) => `nobody has ${partitions} until the next rebalance`,
+  compacted: (log: string, counts: readonly (readonly [CompactionCause, number])[]) =>
+    `${log}: compaction removes ${counts
+      .map(([cause, count]) =>
+        pluralize(
+          count,
+          {
+            superseded: 'outdated record',
+            tombstone: 'tombstone',
+            aborted: 'aborted record',
+            marker: 'transaction marker',
+          }[cause],
+        ),
+      )
+      .join(', ')}`,
+  transactions: {
+    initialized: (client: string, id: string, epoch: number, fenced: string | null) =>
+      `${client} has the transactional id ${id} (epoch ${epoch})${fenced === null ? '' : `; the earlier producer ${fenced} is fenced`}`,
+    committed: (id: string) => `the transaction of ${id} is committed`,
+    aborted: (id: string, cause: TransactionEndCause) =>
+      `the transaction of ${id} is aborted${{ producer: ' by its producer', timeout: ': transaction.timeout.ms has passed', fenced: ': a producer has initialized this id again' }[cause]}`,
+    marker: (place: string, outcome: TransactionOutcome, id: string) => `${place}: the ${outcome} marker of ${id}`,
+    offsetSent: (group: string, log: string, offset: number, id: string) =>
+      `group ${group}: offset ${offset} of ${log} waits for the transaction of ${id}`,
+    idExpired: (id: string) => `the transactional id ${id} has expired (transactional.id.expiration.ms)`,
+    timingOut: (id: string) => `timing out: the transaction of ${id}`,
+    noneOpen: (wanted: string) => `not timed out: ${wanted} has no open transaction`,
+  },
+  replicas: {
+    node: {
+      running: (node: number) => `running: broker ${node}`,
+      stalled: (node: number) => `stalled: broker ${node} copies no records as a follower`,
+      stopped: (node: number) => `stopped: broker ${node}`,
+    },
+    offline: (log: string) => `${log} has no leader`,
+    elected: (log: string, leader: number, isUnclean: boolean, inSync: string) =>
+      `${log}: broker ${leader} is the new leader${isUnclean ? ' after an unclean election' : ''}; in sync: ${inSync}`,
+    inSync: (log: string, now: string, before: string) => `${log}: in sync: ${now} (before: ${before})`,
+    realCluster: 'The brokers of a real cluster cannot be changed from here.',
+    none: 'No topic has several replicas. Create one with a replication factor of 2 or more.',
+    noSuchNode: (count: number) => `The brokers are numbered from 1 to ${count}.`,
+    wrongState: {
+      running: (node: number) => `Broker ${node} is running. Write "stall ${node}" or "stop ${node}".`,
+      stalled: (node: number) => `Broker ${node} is stalled. Write "catch-up ${node}" or "stop ${node}".`,
+      stopped: (node: number) => `Broker ${node} is stopped. Write "start ${node}".`,
+    },
+  },
+  leftOut: ({ records, commits, transactions, other }: LeftOut) =>
+    `too many lines; not shown: ${[
+      ...(records > 0 ? [pluralize(records, 'stored record')] : []),
+      ...(commits > 0 ? [pluralize(commits, 'offset commit')] : []),
+      ...(transactions > 0 ? [pluralize(transactions, 'transaction')] : []),
+      ...(other > 0 ? [pluralize(other, 'other line')] : []),
+    ].join(', ')}`,
+
+  /** `about` names the partitions or the group. */
+  request: (operation: string, client: string, about: string) => `${operation} by ${client}${about && ` (${about})`}`,
+  offsetOf: (offset: number, log: string) => `offset ${offset} of ${log}`,
+  ofGroup: (group: string) => `group ${group}`,
+  injectedError: 'the reply is an error',
+  heldFor: (note: string, duration: string | null) =>
+    `${note} ${duration === null ? 'until you release it' : `for ${duration}`}`,
+  holdEnds: (request: string, isRequest: boolean) => `${request}: the ${isRequest ? 'request' : 'reply'} is released`,
+  clientGetsReply: 'the client gets the reply at last',
+  clientHasGone: 'the client has hung up and knows nothing',
+
+  refused: (client: string | null, why: string) => `${client ?? 'a client'} is refused: ${why}`,
+  refusals: {
+    tls: 'it speaks TLS, and this port does not. Set security.protocol=PLAINTEXT, or turn TLS off in the client.',
+    sasl: 'it logs in with SASL, and this port has no login. Set security.protocol=PLAINTEXT, or turn SASL off in the client.',
+    'consumer-protocol': 'it uses the new group protocol (KIP-848). Set group.protocol=classic.',
+    'share-groups': 'it uses a share group (KIP-932), which this port does not support. Use a consumer group.',
+    'not-kafka':
+      'it speaks another protocol, such as HTTP. Give this address to a Kafka client as its bootstrap server.',
+    unsupported: (api: string, version: number) =>
+      `this port does not support ${api} v${version}. Turn off the feature that sends it, or let the client choose its versions.`,
+    'broken-request': (detail: string) =>
+      `its request cannot be read (${detail}), so the connection is closed. Check the Kafka version in the client's settings.`,
+    'broken-batch': (detail: string) =>
+      `its batch of records cannot be stored (${detail}). The client must send the format of Kafka 0.11 or newer.`,
+    limits: {
+      connections: (count: number) => `${count} connections are open, which is the limit. Close unused clients.`,
+      requestBytes: (size: number) => `its request is larger than ${size} MiB. Send smaller batches.`,
+      bufferedBytes: (size: number) =>
+        `the unanswered requests of all clients take more than ${size} MiB. Send fewer at once.`,
+      unpackedBytes: (size: number) => `its request unpacks to more than ${size} MiB. Send smaller batches.`,
+      storedBytes: (size: number) => `the broker holds ${size} MiB, which is the limit. Delete records or topics.`,
+      requestMilliseconds: (seconds: number) =>
+        `its request was still incomplete after ${seconds} s. Check whether the client is paused.`,
+    },
+    topicSetting: (topic: string, setting: string) =>
+      `the simulated broker would not follow ${setting} of topic ${topic}. Remove that setting, or use --kafka.`,
+    foreign: {
+      topic: (name: string) => `this run has not created topic ${name} in the real cluster. Use a new name.`,
+      group: (name: string) => `this run has not created group ${name} in the real cluster. Use a new group.id.`,
+    },
+  },
+  unreachable: (address: string, detail: string) => `the real broker at ${address} cannot be reached (${detail})`,
+
+  postgres: {
+    local: 'DATABASE_URL leads to a new local PostgreSQL, which is removed at the end.',
+    onServer: (place: string) => `DATABASE_URL leads to the new database ${place}, which is dropped at the end.`,
+    tables: (schemas: string) => `The tables of the scenario: ${schemas}.`,
+    inSchema: (database: string, schema: string) => `those of ${database} are in the schema ${schema}`,
+    noTables: (database: string, detail: string) => `cannot create the tables of ${database}: ${detail}`,
+    rows: (count: number) => pluralize(count, 'row'),
+    keepsLocks: 'PostgreSQL has not committed yet, and keeps the locks',
+    refused: (why: string) => `a client of PostgreSQL is refused: ${why}`,
+    refusals: {
+      replication: 'it asks for replication, which this port does not support. Use a relay that polls.',
+      'not-postgres': 'it speaks another protocol, such as HTTP or TLS. Give DATABASE_URL to a PostgreSQL driver.',
+      'broken-message': (detail: string) => `its message cannot be read (${detail}), so the connection is closed.`,
+      server: (detail: string) => `the server does not let it in (${detail}).`,
+      messageBytes: (size: number) => `a statement or a row is larger than ${size} MiB. Use smaller values.`,
+    },
+    needed: '--postgres-port and the faults of commit need PostgreSQL; add --postgres local',
+    notArmed: 'not armed: a fault of commit needs PostgreSQL; start serve with --postgres local',
+    left: (place: string) => `the database ${place} could not be dropped; the next run on this server drops it`,
+  },
+
+  armed: (rule: string) => `armed: ${rule}`,
+  tooManyRules: (max: number) => `not armed: ${max} faults are armed already, which is the limit`,
+  disarmed: (count: number) => `disarmed: ${count === 0 ? 'nothing was armed' : pluralize(count, 'fault')}`,
+  released: (count: number) => `released: ${count === 0 ? 'nothing was held' : pluralize(count, 'message')}`,
+  expiring: (member: string, group: string) => `expiring: ${member} in group ${group}, as if its session had timed out`,
+  notExpired: (member: string, detail: string) => `not expired: ${member} (${detail})`,
+  nothingToExpire: 'not expired: there is no member to expire',
+  noSuchMember: (wanted: string, known: string) =>
+    `not expired: there is no member ${wanted}; the members are ${known}`,
+  notUnderstood: (line: string, why: string) => `not understood: "${line}". ${why}`,
+  unknownCommand: `Write a rule such as ${example}, or release, disarm, expire CLIENT, time-out CLIENT, or stall, catch-up, stop or start with a broker's number.`,
+  wrongRule: {
+    operation: (all: string) => `A rule begins with an operation: ${all}. For example: ${example}.`,
+    colon: (form: string) => `A colon must come before the fault. The form is: ${form}`,
+    condition: (operation: string, word: string, form: string) =>
+      `"${word}" is not a condition of ${operation}. The form is: ${form}`,
+    twice: (word: string, form: string) => `"${word}" repeats a condition. The form is: ${form}`,
+    needsNumber: (word: string, form: string) => `"${word}" needs a whole number. The form is: ${form}`,
+    needsName: (word: string, form: string) => `"${word}" needs a name. The form is: ${form}`,
+    fault:
+      'After the colon, write one of: lost-request, lost-reply, error NAME, delay [DURATION], late-reply [DURATION]. "N times" may follow.',
+    error: (operation: string, all: string) => `After "error", write an error that ${operation} can get: ${all}.`,
+    sqlState:
+      'After "error", write the SQLSTATE of an error, such as 40001 (serialization_failure) or 53100 (disk_full).',
+    duration: (kind: string, max: string) =>
+      `Write a duration of at most ${max}, such as "${kind} 5s". "${kind}" alone holds until you release it.`,
+    times: 'Before "times", write a whole number from 1 up, such as "3 times".',
+  },
+  legend: {
+    title: 'a key breaks the next request of its row',
+    actions: { expire: 'expire a member', release: 'release what is held', disarm: 'disarm', quit: 'quit' },
+    idle: 'nothing is armed or held',
+    held: (count: number) => `held: ${count}`,
+    armed: (count: number, rules: string) => `armed${count > 1 ? ` (${count})` : ''}: ${rules}`,
+    whichMember: 'which member expires?',
+    member: (name: string, group: string) => `${name} (group ${group})`,
+    moreMembers: 'more members',
+    cancel: 'cancel',
+  },
+
+  neverFired: (rule: string) => `This fault never fired: ${rule}`,
+  firedInPart: (rest: string) => `This fault fired fewer times than you asked for. Still armed: ${rest}`,
+  cleaningUp: 'Removing what this run has created in the cluster. Ctrl-C cuts this short.',
+  /** These two follow a colon. */
+  topics: (names: string, count: number) => `${count === 1 ? 'topic' : 'topics'} ${names}`,
+  groups: (names: string, count: number) => `${count === 1 ? 'group' : 'groups'} ${names}`,
+  removed: (what: string) => `Removed from the cluster: ${what || 'nothing, because this run has created nothing'}.`,
+  left: (what: string) => `left in the cluster, for you to delete: ${what}`,
+  cutShort: (what: string) => `the clean-up was cut short; the cluster may still have: ${what}`,
+
+  wrongFlag: (rule: string, why: string) => `--fault "${rule}" is not understood.\n${why}`,
+  branchNeedsScenario: '--branch needs a scenario: the id of a lesson or a YAML file',
+  topicOfScenario: (topic: string) => `the scenario already has the topic ${topic}; remove --topic ${topic}`,
+  cannotListen: (port: number, reason: string, flag: string) =>
+    `cannot use port ${port}: ${reason}; choose another with ${flag}, or leave that out to get a free one`,
+  clusterUnavailable: (address: string, why: string, detail: string) =>
+    `cannot use the Kafka at ${address}: ${why} (${detail})`,
+  unavailable: {
+    unreachable: 'it does not answer; check the address, and advertised.listeners of the cluster',
+    tls: 'it wants TLS; name a PLAINTEXT listener',
+    sasl: 'it wants SASL; name a PLAINTEXT listener',
+    'not-kafka': 'another program listens there',
+    'too-old': 'Kafka 3.1 or newer is needed',
+    'cannot-list': 'it does not list its topics and groups, so inbox-sim cannot protect them',
+  } satisfies Record<UnavailableReason, string>,
+  topicExists: (topic: string) =>
+    `the cluster already has the topic ${topic}, and serve touches only what it has created; use another name`,
+  groupExists: (group: string) =>
+    `the cluster already has the group ${group}, and serve touches only what it has created; use another name`,
+  notLoaded: (topic: string, error: string) => `cannot set up the topic ${topic} in the cluster: ${error}`,
+};
+
+export type ServeWording = typeof serve;

@@ -1,0 +1,17 @@
+import type { PositionMoved } from '../../../simulator/trace/group-event.js';
+import { skipped } from './skipped.js';
+
+/** Texts around steps. The heading of each step word is in its module, in `src/simulator/scenario/steps`. */
+export const step = {
+  drain: 'every process finishes, restarts once and runs until idle',
+  /** Replaces `drain` in a scenario without processes. */
+  nothingToDrain: 'the steps are over',
+  arrivals: 'delayed requests and replies arrive',
+  skipped,
+  /** Labels an event that belongs to an earlier step. */
+  ofStep: (step: number, text: string) => `step ${step}: ${text}`,
+  /** `place` is empty, or starts with a space. */
+  position: (place: string, offset: number, cause: PositionMoved['cause'], reset: string) =>
+    `continues from offset ${offset}${place} (${{ committed: 'the committed offset', reset: `no usable offset, auto.offset.reset=${reset}`, seek: 'seek', skipped: 'there is nothing to deliver before it', truncated: 'the new leader has a shorter log' }[cause]})`,
+  clock: (iso: string) => `the clock says ${iso}`,
+};

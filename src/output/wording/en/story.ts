@@ -1,0 +1,134 @@
+import type { Operation } from '../../../common/model/names.js';
+import { describeOperation } from '../../../simulator/programs/operations.js';
+import { sides } from './broker.js';
+import { pluralize } from './pluralize.js';
+
+/** Texts of the `run` report, which `src/output/report/story` lays out. */
+export const story = {
+  topic: (name: string) => `topic ${name}`,
+  database: (name: string) => `database ${name}`,
+  replica: (name: string) => `replica ${name}`,
+  variant: (processes: string, name: string, isCorrect: boolean, summary: string) =>
+    `${processes}: variant ${name}${isCorrect ? '' : ', wrong on purpose'}: ${summary}`,
+
+  recordAt: (event: string | null, place: string) => (event === null ? place : `${event} at ${place}`),
+  inPartition: (partition: number) => `in partition ${partition}`,
+  ofGroup: (group: string) => `group ${group}`,
+  inTopic: (topic: string) => `in topic ${topic}`,
+  inLog: (log: string) => `in ${log}`,
+  repeats: (offset: number, isSame: boolean) =>
+    `the same event_id as at offset ${offset}, ${isSame ? 'and the same' : 'but different'} content`,
+  rows: (count: number) => (count === 0 ? 'no rows' : pluralize(count, 'row')),
+  nothingChanged: 'no rows changed',
+  markerNew: 'true: new event',
+  markerKnown: 'false: already seen',
+  outcome: { applied: 'applied', 'already-applied': 'already applied', unknown: 'unknown', rejected: 'rejected' },
+  rejects: (process: string, reason: string | null) => `${process} rejects the record${reason ? `: ${reason}` : ''}`,
+  missingIds: (topic: string, place: string, example: string) =>
+    `No record of ${topic} has an event id in ${place}. Say in the topic where it is, as in "event-id: ${example}".`,
+  maybeParked: (event: string, topic: string, group: string) =>
+    `${event} is also in ${topic}. If that is the dead-letter topic of ${group}, write "dead-letter: ${topic}" in the group.`,
+  parked: (group: string, record: string, copy: string) => `Group ${group} has parked ${record} as ${copy}.`,
+  returnsUnknown: (process: string, error: string | null) =>
+    `${process} returns unknown${error === null ? '' : ` with ${error}`}`,
+  errorOf: (operation: string, error: string) => `the ${operation} error, ${error}`,
+  programError: (message: string) => `an error of its own: "${message}"`,
+  offsetStays: 'the committed offset stays where it was',
+  comesAgain: (hasSentCommit: boolean) =>
+    `no confirmed ${hasSentCommit ? 'COMMIT' : 'success'}, so the offset stays and the record can come again`,
+
+  timedOut: 'the client times out; the connection stays open',
+  deliveryTimedOut: 'the delivery timeout runs out',
+  /** The result next to a step's heading, keyed by what the client saw. */
+  failed: {
+    /** The client saw no error, for example because its COMMIT returned ROLLBACK. */
+    ok: 'failed',
+    error: 'failed',
+    'no-reply': 'no reply',
+    crashed: 'crashed',
+    'not-sent': 'not sent',
+    waiting: 'waits',
+  },
+  notReplicated: 'no ack, because the record is not replicated',
+  rolledBackInstead: 'the answer was ROLLBACK: the transaction had been aborted',
+  connectionGone: 'the connection is gone',
+  refusedByClient: (call: string, why: string) => `${call} fails: ${why}`,
+  crashesBeforeCall: 'the process crashes just before this call',
+  crashesAfterCall: 'the process crashes just after this call',
+  notSent: (operation: string, why: string) => `${operation} is not sent: ${why}`,
+  waitsFor: (operation: string, sessions: string) => `${operation} waits for ${sessions}`,
+  resumes: (operation: string) => `${operation} stops waiting`,
+  ...sides,
+  server: {
+    ...sides.server,
+    done: (server: string, operation: Operation) => `${server} ${describeOperation(operation).done.en}`,
+  },
+
+  emptyEach: (variable: string) => `nothing sent: "${variable}" is empty`,
+  furtherColumns: (count: number) => `... ${pluralize(count, 'more column')}`,
+  updated: (columns: string) => `updated ${columns}`,
+  /** Follows a count or an offset that has just changed. */
+  was: (value: number | null) => `was ${value ?? 'none'}`,
+  unchanged: 'unchanged',
+  tables: 'tables',
+  groups: 'consumer groups',
+  size: (table: string, rows: number) => `${table} ${rows === 0 ? 'empty' : pluralize(rows, 'row')}`,
+  logSize: (log: string, records: number) => `${log} ${records === 0 ? 'empty' : pluralize(records, 'record')}`,
+  effects: (count: number) => (count === 0 ? 'no outside action' : pluralize(count, 'outside action')),
+  inKafka: (records: number) => `${pluralize(records, 'record')} in Kafka`,
+  committed: (offset: number | null) => (offset === null ? 'no offset committed' : `group at offset ${offset}`),
+  ledgerColumns: ['action', 'event', 'done by'],
+  initialKafka: 'Kafka at the start',
+  rebalancing: (group: string) => `group ${group} is still rebalancing`,
+  awaitsGap: (relay: string, seq: string) => `${relay} waits for the missing seq ${seq} until gap-timeout expires`,
+  awaitsReplication: (record: string) => `${record} is not replicated yet`,
+  groupAt: (group: string, offset: number | null) =>
+    `group ${group} ${offset === null ? 'has no offset' : `at offset ${offset}`}`,
+  lags: (replica: string, commits: number) => `${replica} is ${pluralize(commits, 'commit')} behind`,
+  openTransaction: (session: string, tables: string) =>
+    `${session} still has a transaction open${tables === '' ? '' : `; not committed: ${tables}`}`,
+
+  answer: (text: string) => `Answer: ${text}`,
+  sharedSteps: (count: number) =>
+    `${count === 1 ? 'Step 1 is' : `Steps 1 to ${count} are`} the same as in the branch before.`,
+  allBranches: 'All branches',
+  branchColumns: ['branch', 'at the end', 'invariants'],
+  hold: 'hold',
+  branchVerdict: { 'not-as-announced': 'not as expected', inconclusive: 'inconclusive', refused: 'not played' },
+  branchStopped: (step: number | null) =>
+    `This branch stopped ${step === null ? 'after the steps' : `at step ${step}`}, and was not judged.`,
+  whatYouSaw: 'What you saw',
+  violated: (name: string, isExpected: boolean) => `Invariant ${name} is violated${isExpected ? ', as expected' : ''}:`,
+  /** `step` is null in the step that breaks the invariant. */
+  breaks: (name: string, step: number | null, what: string) =>
+    `Invariant ${name} ${step === null ? 'breaks here' : `broke at step ${step}`}: ${what}`,
+  isLost: (event: string) => `${event} is lost.`,
+  newTerms: (command: string, count: number) => `New ${count === 1 ? 'term' : 'terms'}? ${command}`,
+  comparedColumns: (name: string, compared: string) => `${name} compared: ${compared}.`,
+  skippedColumns: (skipped: string) => `Skipped, because the source lacks them: ${skipped}.`,
+  holdingNames: (names: string, count: number) =>
+    count === 1 ? `Invariant ${names} holds.` : `Invariants ${names} hold.`,
+  holdingCount: (count: number, isAll: boolean) =>
+    isAll ? `All ${count} invariants hold.` : `${count} other invariants hold.`,
+  notExercised: (names: string) => `Not exercised: ${names}.`,
+  expectedToHold: (name: string) => `${name}: expected to hold, found violated.`,
+  expectedViolated: (name: string) => `${name}: expected a violation, found none.`,
+  tryNext: 'Try next',
+  suggestions: {
+    compare: (name: string, isCorrect: boolean, summary: string) =>
+      `the ${isCorrect ? 'correct' : 'wrong'} variant ${name} ${summary}`,
+    twin: (isNext: boolean) =>
+      `${isNext ? 'the next lesson, and the twin of this one' : 'the twin lesson'}: compare the two`,
+    next: 'the next lesson',
+    newScenario: 'the course ends here; write a scenario of your own',
+    step: 'go through it operation by operation',
+  },
+  pager: {
+    keys: 'Space next · b back · a all · q quit',
+    playing: (step: number) => `playing step ${step} …`,
+  },
+  unknownBranch: (wanted: string, known: string) =>
+    `there is no branch "${wanted}"; ${known === '' ? 'this scenario has no branches' : `choose ${known} or all`}`,
+};
+
+export type StoryWording = typeof story;

@@ -1,0 +1,68 @@
+import { CASE_STATUSES, type CaseStatus } from '../../../simulator/suite/case-status.js';
+
+export type StatusCounts = Readonly<Record<CaseStatus, number>>;
+
+const status: Readonly<Record<CaseStatus, string>> = {
+  passed: 'passed',
+  failed: 'failed',
+  inconclusive: 'inconclusive',
+  invalid: 'invalid',
+  bug: 'stopped by a bug',
+};
+
+const notRun: Readonly<
+  Record<'interrupted' | 'bail' | 'no-start' | 'not-written' | 'obstacle', (count: number) => string>
+> = {
+  interrupted: (count) => `Interrupted: ${count} did not run.`,
+  'not-written': (count) => `The handler is still the template's, so ${count} did not run.`,
+  'no-start': (count) => `The program did not answer its first record, so ${count} did not run.`,
+  obstacle: (count) => `The service cannot be verified, so ${count} did not run.`,
+  bail: (count) => `Stopped at the first case that did not pass (--bail): ${count} did not run.`,
+};
+
+/** Texts of `test`. Callers escape the names that they pass. */
+export const suite = {
+  status,
+  written: 'snapshot written',
+  updated: 'snapshot updated',
+
+  /** `name` is the name of the snapshot file. */
+  differs: (name: string) => `${name} does not match (- stored, + this run):`,
+  differsToo: (name: string) => `${name} does not match`,
+  /** A command follows this text and `missing`. */
+  toUpdate: 'If this run is right, update the snapshots:',
+  missing: (name: string) =>
+    `${name} is missing, and snapshots are not written in CI. Run this on your machine and commit the new files:`,
+  conflict: (name: string, line: number) => `${name}:${line} has merge conflict markers; resolve the conflict.`,
+  unreadable: (name: string, reason: string) => `${name} cannot be read: ${reason}`,
+  unwritable: (name: string, reason: string) => `${name} cannot be written: ${reason}`,
+
+  /** `run` is the number of the repetition that differs, from 2. */
+  repeatDiffers: (run: number) => `run ${run} differs from the first (- run 1, + run ${run}):`,
+  sameId: (id: string, other: string) =>
+    `the id "${id}" is already used by ${other}; change one of them, because results are named by id`,
+
+  /** Between a cause and the findings that are grouped with it. */
+  consequences: 'Probably for the same reason:',
+  violatesHint: (yaml: string) =>
+    `If the scenario is meant to show this violation, list it in end.violates, as in "${yaml}".`,
+  failures: 'not passed',
+  totals: (counts: StatusCounts, notRun: number) => {
+    const all = Object.values(counts).reduce((sum, count) => sum + count, notRun);
+    const parts = CASE_STATUSES.toReversed().flatMap((each) =>
+      counts[each] > 0 ? [`${counts[each]} ${status[each]}`] : [],
+    );
+    const rest = notRun > 0 ? [`${notRun} not run`] : [];
+    return `${all} ${all === 1 ? 'case' : 'cases'}: ${[...parts, ...rest].join(', ')}`;
+  },
+  snapshots: (written: number, updated: number) => {
+    const parts = [...(written > 0 ? [`${written} written`] : []), ...(updated > 0 ? [`${updated} updated`] : [])];
+    return `snapshots: ${parts.join(', ')}`;
+  },
+  /** Above the names of unused snapshots. */
+  obsolete: (count: number) =>
+    `${count === 1 ? 'an unused snapshot' : `${count} unused snapshots`}; --prune removes ${count === 1 ? 'it' : 'them'}:`,
+  pruned: (count: number) => `removed ${count === 1 ? 'an unused snapshot' : `${count} unused snapshots`}:`,
+  isObsolete: 'no scenario uses this snapshot; --prune removes it',
+  notRun,
+};

@@ -1,0 +1,20 @@
+import type { Language } from '../../common/model/text.js';
+import { glossary as en, type GlossaryEntry } from './en/glossary.js';
+import { glossary as ru } from './ru/glossary.js';
+import { type TermMention, termFinder } from './term-finder.js';
+
+/** `inbox-sim explain` takes each of these, also with hyphens for its spaces. */
+export type GlossaryTerm = keyof typeof en;
+export const GLOSSARY_TERMS = Object.keys(en) as readonly GlossaryTerm[];
+
+export const glossaries: Readonly<Record<Language, Readonly<Record<GlossaryTerm, GlossaryEntry>>>> = { en, ru };
+
+const finders: Partial<Record<Language, (sentence: string) => TermMention<GlossaryTerm>[]>> = {};
+
+export function termsInSentence(sentence: string, language: Language): TermMention<GlossaryTerm>[] {
+  finders[language] ??= termFinder(
+    GLOSSARY_TERMS.map((term) => ({ term, forms: glossaries[language][term].forms })),
+    language,
+  );
+  return finders[language](sentence);
+}

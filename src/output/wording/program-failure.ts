@@ -1,0 +1,49 @@
+import { formatDuration } from '../../common/base/time.js';
+import { intendedAnswer } from '../../common/model/intended-answer.js';
+import { toOneLine } from '../../common/model/text.js';
+import type { ProgramFailed, ProgramProblem } from '../../simulator/trace/program-event.js';
+import type { programReport } from './en/program-report.js';
+
+type Words = { readonly programReport: typeof programReport };
+
+/** Says why an own program cannot continue, and what to do about it. The caller escapes the text. */
+export function programFailureText(
+  failed: Pick<ProgramFailed, 'problem' | 'log' | 'missingTable' | 'answers'>,
+  { programReport: texts }: Words,
+): string {
+  const { problem, log, missingTable, answers = 0 } = failed;
+  // A program that has answered before knows how to flush.
+  if (problem.kind === 'silent' && answers > 0) return texts.fellSilent(formatDuration(problem.milliseconds));
+  const givesUp = problem.kind === 'exited' || problem.kind === 'silent' || problem.kind === 'garbage';
+  const isKafka = log.some((line) => wantsBroker.test(line));
+  const cause = isKafka ? texts.wantsBroker : missingTable && texts.missingTable(missingTable);
+  return [problemText(problem, texts), ...(givesUp && cause ? [cause] : [])].join(' ');
+}
+
+/** What Kafka clients log if they reach no broker or have no address of one. */
+const wantsBroker =
+  /NoBrokersAvailable|KafkaJS|rdkafka|kafka[\w.]*(?:error|exception)|kafka: |kafka_\w+|bootstrap.servers?|\bbrokers?\b|:9092\b/i;
+
+function problemText(problem: ProgramProblem, texts: Words['programReport']): string {
+  switch (problem.kind) {
+    case 'exited': {
+      const { code, signal } = problem;
+      if (code === null) return signal === null ? texts.notStarted : texts.killed(signal);
+      return { 0: texts.finished, 126: texts.notExecutable, 127: texts.notFound }[code] ?? texts.exited(code);
+    }
+    case 'silent':
+      return texts.silent(formatDuration(problem.milliseconds));
+    case 'garbage': {
+      const { line } = problem;
+      const outcome = intendedAnswer(line);
+      if (outcome === null) return texts.garbage(line);
+      if (outcome === 'rejected') return texts.cannotReject(line);
+      if (outcome === 'unknown' ? line.startsWith('unknown:') : line === outcome) return texts.misplaced(line);
+      return texts.nearMiss(line, outcome === 'unknown' ? 'unknown: TEXT' : outcome);
+    }
+    case 'blocks-itself':
+      return texts.blocksItself(toOneLine(problem.statement));
+    case 'endless':
+      return texts.endless(problem.statements, toOneLine(problem.statement));
+  }
+}

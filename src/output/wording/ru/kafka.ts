@@ -1,0 +1,125 @@
+import type { TransactionOutcome } from '../../../simulator/trace/transaction-event.js';
+import type * as en from '../en/kafka.js';
+import { pluralize } from './pluralize.js';
+
+const marker = (outcome: TransactionOutcome) => (outcome === 'committed' ? 'маркер коммита' : 'маркер отмены');
+const mustRepeat = (call: string) => `после таймаута ${call} продюсер может только повторить этот вызов`;
+
+export const kafka = {
+  labels: {
+    epoch: 'новая эпоха',
+    aborted: 'транзакция отменена',
+    marker: 'маркер транзакции',
+    offset: 'offset',
+    unpaused: 'пауза снята',
+    compaction: 'компакция',
+    'in-sync': 'синхронные реплики',
+    election: 'новый лидер',
+    'unclean-election': 'unclean-выборы',
+    offline: 'лидера нет',
+  },
+
+  topic: (name, form) => `${form === 'alone' ? 'топик' : 'топика'} ${name}`,
+  registered: (id, owner, epoch) => `брокер закрепляет id ${id} за ${owner}, эпоха ${epoch}`,
+  fences: (id, owner, epoch, previous) =>
+    `брокер закрепляет id ${id} за ${owner}, эпоха ${epoch}: ${previous === owner ? 'его старый продюсер' : previous} больше не может писать (fencing)`,
+  abortedBy: {
+    timeout: (owner) => `брокер отменяет транзакцию ${owner}: истёк transaction.timeout.ms`,
+    fenced: (owner) => `брокер отменяет транзакцию, которую ${owner} не завершил`,
+  },
+  flushed: (event, offset, note) =>
+    `сначала доходит отправленная ранее запись${event === null ? '' : ` ${event}`}: offset ${offset}${note}`,
+  markerTakes: (outcome, offset, note) => `${marker(outcome)} занимает offset ${offset}${note}`,
+  offsetPending: (group, offset, note) =>
+    `группа ${group} получит offset ${offset}${note} только после коммита транзакции`,
+  offsetCommitted: (group, offset, note) => `у группы ${group} теперь закоммичен offset ${offset}${note}`,
+  recordIn: { open: ', транзакция открыта', aborted: ', транзакция отменена' },
+  tombstone: (key) => `tombstone ключа ${key}`,
+  skipsAborted: (records, count) =>
+    `в режиме read_committed ${count === 1 ? 'отменённая запись пропущена' : 'отменённые записи пропущены'}: ${records}`,
+  movesPast: (offset, note, what) =>
+    `переходит на offset ${offset}${note}, минуя ${{ marker: 'маркер транзакции', aborted: 'отменённые записи', gap: 'пропуск в логе' }[what]}`,
+  emptyTransaction: 'она пуста, запрос не нужен',
+  obstacles: {
+    transaction: (offset, note) => `открытая транзакция держит last stable offset на ${offset}${note}`,
+    'pending-offset': 'offset группы лежит в открытой транзакции',
+    paused: (partition) => `чтение ${partition} приостановлено`,
+    'no-leader': (partition) => `у ${partition} нет лидера`,
+  },
+  producerIs: {
+    uninitialized: 'сначала нужен init-transactions',
+    initializing: mustRepeat('init-transactions'),
+    ready: 'открытой транзакции нет',
+    'in-transaction': 'транзакция уже открыта',
+    committing: mustRepeat('commit-transaction'),
+    aborting: mustRepeat('abort-transaction'),
+    'abortable-error': 'в транзакции была ошибка, её можно только отменить',
+    'fatal-error': 'этот продюсер больше не работает, нужен новый',
+  },
+  initializedTwice: 'продюсер уже инициализирован',
+  notAssigned: 'эта партиция консьюмеру не назначена',
+  errors: {
+    PRODUCER_FENCED: 'продюсер отстранён: fencing',
+    INVALID_PRODUCER_EPOCH: 'эпоха продюсера устарела: fencing',
+    INVALID_TXN_STATE: 'брокер уже завершил эту транзакцию',
+    NOT_LEADER_OR_FOLLOWER: 'лидер не отвечает',
+    NOT_ENOUGH_REPLICAS: 'синхронных реплик слишком мало',
+  },
+  does: {
+    'init-transactions': (name) => `${name} регистрирует свой transactional.id`,
+    'send-offsets': (name, offsets) => `${name} добавляет ${offsets} в транзакцию Kafka`,
+    'commit-transaction': (name) => `${name} коммитит транзакцию Kafka`,
+    'abort-transaction': (name) => `${name} отменяет транзакцию Kafka`,
+  },
+  has: {
+    'init-transactions': 'У продюсера новая эпоха',
+    'send-offsets': 'Offset ждёт коммита транзакции',
+    'commit-transaction': 'Транзакция Kafka закоммичена',
+    'abort-transaction': 'Транзакция Kafka отменена',
+  },
+  nothingToSend: 'Транзакция пуста, запроса не было',
+
+  givesUp: (process, partitions) => `${process} отдаёт только ${partitions}; нового владельца назначит второй ребаланс`,
+  unpaused: (process, topic) => `ребаланс снимает паузу с партиций топика ${topic}, которые забирает у ${process}`,
+  partitionsOf: (topic, partitions) =>
+    `${topic} (${partitions.length === 1 ? 'партиция' : 'партиции'} ${partitions.join(', ')})`,
+  hasPartitions: (member, partitions) => `${member} читает ${partitions}`,
+
+  compacts: (partition, records, cause, count) =>
+    `компакция удаляет из ${partition} ${records}: ${
+      {
+        superseded: count === 1 ? 'с этим ключом есть запись новее' : 'с этими ключами есть записи новее',
+        tombstone: 'истёк delete.retention.ms',
+        aborted: 'транзакция была отменена',
+        marker: 'записей этой транзакции не осталось',
+      }[cause]
+    }`,
+  markerAt: (offset) => `маркер транзакции (offset ${offset})`,
+
+  inSync: (partition, ids, all) =>
+    ids.length === all
+      ? `${partition}: все реплики синхронны`
+      : `${partition}: синхронных реплик ${ids.length} из ${all} (${ids.length === 1 ? 'брокер' : 'брокеры'} ${ids.join(', ')})`,
+  belowMinimum: (minimum) => `min.insync.replicas=${minimum} не набирается, поэтому запись с acks=all не пройдёт`,
+  elected: (partition, leader) => `${partition}: лидером становится брокер ${leader}`,
+  electedUnclean: (partition, leader) =>
+    `${partition}: лидером становится брокер ${leader}, хотя его реплика не синхронна (unclean election)`,
+  offline: (partition) => `${partition}: лидера нет, потому что не работает ни одна синхронная реплика`,
+
+  markerCell: (outcome) => `(${marker(outcome)})`,
+  tombstoneCell: '(tombstone)',
+  transactionCell: { open: 'открыта', committed: 'закоммичена', aborted: 'отменена' },
+  lastStableOffset: (offset) => `last stable offset на ${offset}`,
+  highWatermark: (offset) => `high watermark на ${offset}`,
+  ofThem: (open, aborted) =>
+    [open > 0 && `без коммита: ${open}`, aborted > 0 && `отменено: ${aborted}`].filter(Boolean).join(', '),
+  markers: (count) => pluralize(count, 'маркер транзакции', 'маркера транзакций', 'маркеров транзакций'),
+  lag: (lag) => `с лагом ${lag}`,
+  isPaused: (consumer) => `${consumer} на паузе`,
+  inSyncCount: (count, all) => `синхронных реплик ${count} из ${all}`,
+  noLeader: 'лидера нет',
+  replicaColumns: ['брокер', 'роль', 'синхронна', 'конец лога'],
+  role: (isLeader, state) =>
+    isLeader ? 'лидер' : { running: 'фолловер', stalled: 'зависший фолловер', stopped: 'остановлен' }[state],
+  yesOrNo: (isSo) => (isSo ? 'да' : 'нет'),
+} satisfies typeof en.kafka;

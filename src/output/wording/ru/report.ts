@@ -1,0 +1,137 @@
+import { placeText } from '../../../common/model/place-text.js';
+import type { en } from '../en/report.js';
+import { programFailureText } from '../program-failure.js';
+import { spelledEvidence } from '../spelled-evidence.js';
+import { brokerFacts } from './broker.js';
+import { comparison } from './comparison.js';
+import { end, subjects } from './end.js';
+import { exploration } from './exploration.js';
+import { failure } from './failure.js';
+import { kafka } from './kafka.js';
+import { moments } from './moments.js';
+import { pluralize } from './pluralize.js';
+import { prediction } from './prediction.js';
+import { programReport } from './program-report.js';
+import { step } from './step.js';
+import { story } from './story.js';
+import { suite } from './suite.js';
+
+export const ru = {
+  wrongOnPurpose: 'с намеренной ошибкой',
+  branch: (name, number, of) => `Ветка ${number} из ${of}: ${name}`,
+  question: (text) => `Вопрос: ${text}`,
+  noRows: 'строк нет',
+  nothingCommitted: 'в логе пусто, закоммиченных offset нет',
+  furtherCharacters: (count) => `… (ещё символов: ${count})`,
+  furtherPartitions: (count) => `... ещё партиций: ${count}`,
+  rowsAbove: (count) => `... выше ещё ${count}`,
+  furtherItems: (count) => `... ещё ${count}`,
+  uncommitted: (session) => `не закоммичено, видно только сессии ${session}:`,
+
+  step,
+  story,
+  moments,
+  kafka,
+  programReport,
+  programFailure: (failed) => programFailureText(failed, { programReport }),
+
+  background: {
+    queued: (place) => `в очереди для ${place}; брокер о записи ещё не знает`,
+    ...brokerFacts,
+    membershipLost: (process, group, cause) => {
+      if (cause === 'ILLEGAL_GENERATION')
+        return `${process} узнаёт, что в группе ${group} прошёл ребаланс (новый generation), и должен войти в неё заново`;
+      if (cause === 'max.poll.interval.ms')
+        return `${process} не вызвал poll за max.poll.interval.ms; клиент сам выводит его из группы ${group}`;
+      return `${process} узнаёт, что он больше не в группе ${group}: ${cause}`;
+    },
+    assigned: (process, partitions) =>
+      partitions === '' ? `${process} не получает ни одной партиции` : `${process} получает ${partitions}`,
+    partitionsReleased: (process, cause) =>
+      cause === 'lost' ? `${process} потерял свои партиции` : `${process} отдаёт свои партиции`,
+    committed: (process, partition, offset) => `клиент ${process} в фоне коммитит offset ${offset} в ${partition}`,
+    commitRefused: (process, code, exception) => `коммит от ${process} отклонён: ${code} (${exception})`,
+    sessionEnded: (session, timeout) =>
+      `сервер завершил сессию ${session}${timeout ? ` (${timeout})` : ''}, клиент об этом ещё не знает`,
+    brokerDown: 'брокер недоступен',
+  },
+  ledger: 'действия вне баз данных',
+
+  reply: {
+    error: (code) => `ошибка ${code}`,
+    changes: (count) => pluralize(count, 'транзакция', 'транзакции', 'транзакций'),
+    confirmed: (position) => `позиция ${position}`,
+    offset: (offset) => `offset ${offset}`,
+    nothingNew: 'новых нет',
+  },
+  checkpointPasses: (offset) => `программа всё равно пропускает запись и коммитит offset ${offset}`,
+  furtherUnits: (count, outcomes) => `... ещё записей: ${count} (${outcomes})`,
+  furtherOperations: (count) => `... ещё операций: ${count}`,
+
+  verdict: { holds: 'соблюдён', violated: 'нарушен', 'not-exercised': 'не проверялся' },
+  notExpected: 'этого не ожидалось',
+  expectedViolationMissing: 'ожидалось нарушение, но его нет',
+  atStep: (step) => (step === 0 ? '' : ` (шаг ${step})`),
+  evidence: spelledEvidence('ru'),
+
+  run: {
+    'as-announced': 'Всё прошло, как описано в сценарии.',
+    'not-as-announced': 'Запуск закончился не так, как описано в сценарии.',
+    inconclusive: 'Вывод сделать нельзя.',
+  },
+  brokenOnPurpose: 'Именно эту поломку сценарий и должен был показать.',
+  unmetInRebalance: (group, expected, owners) =>
+    `в группе ${group} ещё идёт ребаланс (ожидалось ${expected}${owners && `; ещё не отозваны у ${owners}`}). Дождитесь его конца шагом "advance"; каждый участник должен сделать poll.`,
+  unmetRows: (line, subject) => `строка ${line}: ${placeText(subject, 'ru', 'alone')} (- ожидалось, + получено):`,
+  line: (line, what) => `строка ${line}: ${what}`,
+  subjects,
+  unexpectedError: (found) => `ошибки не ожидалось, получено ${found}`,
+  unmet: (subject, expected, found) => `${placeText(subject, 'ru', 'alone')}: ожидалось ${expected}, получено ${found}`,
+  unfired: (line, step, operation, kind, occurrence) =>
+    `строка ${line}: сбой ${kind} шага ${step} не сработал: операции ${operation} номер ${occurrence} не было`,
+  skippedStep: (line, step, why) =>
+    why === 'never-came'
+      ? `строка ${line}: шаг ${step} не дошёл до операции из "until"`
+      : why === 'transaction-open'
+        ? `строка ${line}: шаг ${step}: свои инварианты сценария не проверены, потому что была открыта транзакция`
+        : why === 'item-in-transaction' || why === 'no-column'
+          ? `строка ${line}: то, что пишет или читает шаг ${step}, проверить не удалось`
+          : `строка ${line}: шаг ${step} ${why === 'endless' ? 'остановлен: он никогда не закончился бы' : 'пропущен'}`,
+  nothingJudged: 'проверять нечего: добавьте "invariants", "end" или "expect"',
+  stoppedStep: (line, step, why) =>
+    line === '-' ? `остановлено после шагов: ${why}` : `строка ${line}: шаг ${step} остановлен: ${why}`,
+  noExpectationsFor: (variant) =>
+    `Для варианта ${variant} в сценарии нет ожиданий, поэтому взяты ожидания основного варианта.`,
+  atEnd: end,
+  suite,
+  comparison,
+  exploration,
+  prediction,
+  failure,
+  script: {
+    databases: 'базы данных',
+    builtIn: (schema) => `встроенная схема ${schema}`,
+    inlineSql: 'SQL сценария',
+    runsFile: 'выполняется',
+    replicaOf: (primary) => `реплика базы ${primary}`,
+    row: 'строка',
+    topics: 'топики',
+    partitions: (count) => `партиций: ${count}`,
+    broker: 'брокер',
+    events: 'события',
+    tombstone: 'без значения (tombstone)',
+    groups: 'группы',
+    processes: 'процессы',
+    knobs: 'настройки программ (ключи процесса; * — по умолчанию)',
+    actors: 'акторы',
+    record: 'запись',
+    subscribes: 'subscribe',
+    customInvariants: 'свои инварианты',
+    steps: 'шаги',
+    committed: 'закоммичено',
+    expect: 'ожидается',
+    invariants: 'инварианты',
+    violated: 'должен быть нарушен',
+    end: 'в конце',
+  },
+} satisfies typeof en;

@@ -1,0 +1,234 @@
+import { partitionText, recordText } from '../../../common/model/place-text.js';
+import type { ServeWording } from '../en/serve.js';
+import { brokerFacts, sides } from './broker.js';
+import { pluralize } from './pluralize.js';
+
+const from = (client: string | null) => (client === null ? '' : ` от ${client}`);
+const records = (count: number) => pluralize(count, 'запись', 'записи', 'записей');
+const example = '"commit-offset past 1: lost-reply"';
+
+export const serve = {
+  facts: brokerFacts,
+  sides,
+  places: {
+    partition: (place, form) => partitionText(place, 'ru', form),
+    records: (place, first, last = first) =>
+      first === last
+        ? recordText({ ...place, offset: first }, 'ru')
+        : `offset с ${first} по ${last} в ${partitionText(place, 'ru', 'inside')}`,
+  },
+
+  simulated: 'По этому адресу работает симулятор брокера Kafka, без TLS и SASL.',
+  forwarded: (address) =>
+    `Запросы уходят в кластер ${address}. Доступны только новые топики и группы, в конце они будут удалены.`,
+  hints: {
+    stop: 'Остановить: Ctrl-C.',
+    lines: `Введите правило, например ${example}, либо release, disarm или expire КЛИЕНТ. Остановить: Ctrl-C.`,
+  },
+  loaded: (scenario, branch, topics, count, offsets) =>
+    `Из ${scenario}${branch === null ? '' : `, ветка ${branch}`}: ${pluralize(topics, 'топик', 'топика', 'топиков')}, ${records(count)}${offsets > 0 ? `, закоммиченных offset: ${offsets}` : ''}.`,
+  stoppedAt: (step) => `Шагу ${step} мало одного продюсера, поэтому он и следующие шаги не выполняются.`,
+  settings: (settings) => `Настройки брокера: ${settings}.`,
+  notApplied: (settings) => `К настоящему кластеру не применяются: ${settings}.`,
+  preparing: (done) => `Подготовка записей сценария: ${done}`,
+  loading: (done, all) => `Отправка записей сценария: ${done} из ${all}`,
+
+  topicCreated: (topic, partitions, client) =>
+    `${client === null ? 'создан' : `${client} создал`} топик ${topic}: ${pluralize(partitions, 'партиция', 'партиции', 'партиций')}`,
+  topicDeleted: (topic, client) => `${client === null ? 'удалён' : `${client} удалил`} топик ${topic}`,
+  partitionsAdded: (topic, before, now) => `партиций в топике ${topic} теперь ${now}, было ${before}`,
+  record: (place, client, content, id) =>
+    `${place}${from(client)}${id === null ? '' : `, в транзакции ${id}`}: ${content}`,
+  content: (key, value) =>
+    `${key === null ? 'без ключа' : `ключ ${key}`}, ${value === null ? 'без значения (tombstone)' : `значение ${value}`}`,
+  batch: (count, first) => `${records(count)}; первая: ${first}`,
+  bytes: (count) => pluralize(count, 'байт', 'байта', 'байт'),
+  repeated: (client, place) => `${client} снова отправил ${place}; продюсер идемпотентный, и брокер отбросил дубль`,
+  committed: (group, log, offset, client, backFrom) =>
+    `группа ${group}: ${client === null ? 'закоммичен' : `${client} закоммитил`} offset ${offset} в ${log}${backFrom === null ? '' : `, откат с ${backFrom}`}`,
+  joins: (member, group) => `${member} вступает в группу ${group}`,
+  rebalanced: (group, generation, shares) => `ребаланс группы ${group} завершён (generation ${generation}): ${shares}`,
+  share: (member, partitions) => `у ${member} ${partitions || 'партиций нет'}`,
+  handedOver: (partitions) => `${partitions} до следующего ребаланса никто не читает`,
+  compacted: (log, counts) =>
+    `${log}: compaction удаляет ${counts
+      .map(
+        ([cause, count]) =>
+          ({
+            superseded: pluralize(count, 'устаревшую запись', 'устаревшие записи', 'устаревших записей'),
+            tombstone: `${count} tombstone`,
+            aborted: pluralize(count, 'отменённую запись', 'отменённые записи', 'отменённых записей'),
+            marker: pluralize(count, 'маркер транзакции', 'маркера транзакций', 'маркеров транзакций'),
+          })[cause],
+      )
+      .join(', ')}`,
+  transactions: {
+    initialized: (client, id, epoch, fenced) =>
+      `${client} получил transactional.id ${id} (эпоха ${epoch})${fenced === null ? '' : `; прежний продюсер ${fenced} отстранён (fenced)`}`,
+    committed: (id) => `транзакция ${id} закоммичена`,
+    aborted: (id, cause) =>
+      `транзакция ${id} отменена${{ producer: ' своим продюсером', timeout: ': истёк transaction.timeout.ms', fenced: ': продюсер заново инициализировал этот id' }[cause]}`,
+    marker: (place, outcome, id) => `${place}: маркер ${outcome === 'commit' ? 'коммита' : 'отмены'} транзакции ${id}`,
+    offsetSent: (group, log, offset, id) => `группа ${group}: offset ${offset} в ${log} ждёт конца транзакции ${id}`,
+    idExpired: (id) => `transactional.id ${id} истёк и удалён (transactional.id.expiration.ms)`,
+    timingOut: (id) => `отменяем транзакцию ${id}, как по таймауту`,
+    noneOpen: (wanted) => `отменять нечего: у ${wanted} нет открытой транзакции`,
+  },
+  replicas: {
+    node: {
+      running: (node) => `брокер ${node} работает`,
+      stalled: (node) => `брокер ${node} завис: как фолловер он не копирует записи`,
+      stopped: (node) => `брокер ${node} остановлен`,
+    },
+    offline: (log) => `${log}: лидера нет`,
+    elected: (log, leader, isUnclean, inSync) =>
+      `${log}: новый лидер — брокер ${leader}${isUnclean ? ' (unclean election)' : ''}; в ISR: ${inSync}`,
+    inSync: (log, now, before) => `${log}: в ISR теперь ${now} (было: ${before})`,
+    realCluster: 'Брокерами настоящего кластера отсюда управлять нельзя.',
+    none: 'Нет топика с несколькими репликами. Создайте топик с replication factor от 2.',
+    noSuchNode: (count) => `Номера брокеров: от 1 до ${count}.`,
+    wrongState: {
+      running: (node) => `Брокер ${node} работает. Напишите "stall ${node}" или "stop ${node}".`,
+      stalled: (node) => `Брокер ${node} завис. Напишите "catch-up ${node}" или "stop ${node}".`,
+      stopped: (node) => `Брокер ${node} остановлен. Напишите "start ${node}".`,
+    },
+  },
+  leftOut: ({ records: count, commits, transactions, other }) =>
+    `слишком много строк; не показано: ${[
+      ...(count > 0 ? [records(count)] : []),
+      ...(commits > 0 ? [`${pluralize(commits, 'коммит', 'коммита', 'коммитов')} offset`] : []),
+      ...(transactions > 0 ? [pluralize(transactions, 'транзакция', 'транзакции', 'транзакций')] : []),
+      ...(other > 0 ? [pluralize(other, 'другая строка', 'другие строки', 'других строк')] : []),
+    ].join(', ')}`,
+
+  request: (operation, client, about) => `${operation} от ${client}${about && ` (${about})`}`,
+  offsetOf: (offset, log) => `offset ${offset} в ${log}`,
+  ofGroup: (group) => `группа ${group}`,
+  injectedError: 'в ответе ошибка',
+  heldFor: (note, duration) => (duration === null ? `${note}, пока вы его не отпустите` : `${note} на ${duration}`),
+  holdEnds: (request, isRequest) => `${request}: ${isRequest ? 'запрос' : 'ответ'} отпущен`,
+  clientGetsReply: 'клиент наконец получил ответ',
+  clientHasGone: 'клиент уже отключился и ничего не знает',
+
+  refused: (client, why) => `отказ клиенту${client === null ? '' : ` ${client}`}: ${why}`,
+  refusals: {
+    tls: 'он подключается по TLS, а здесь TLS нет. Задайте security.protocol=PLAINTEXT или выключите TLS в клиенте.',
+    sasl: 'он входит через SASL, а здесь нет аутентификации. Задайте security.protocol=PLAINTEXT или выключите SASL в клиенте.',
+    'consumer-protocol': 'у него новый протокол групп (KIP-848). Задайте group.protocol=classic.',
+    'share-groups': 'ему нужна share group (KIP-932), а здесь их нет. Используйте группу консьюмеров.',
+    'not-kafka': 'у него другой протокол, например HTTP. Этот адрес нужно указать клиенту Kafka как bootstrap server.',
+    unsupported: (api, version) =>
+      `запрос ${api} v${version} не поддерживается. Выключите функцию, которая его шлёт, или дайте клиенту самому выбрать версии.`,
+    'broken-request': (detail) =>
+      `его запрос не удалось разобрать (${detail}), соединение закрыто. Проверьте версию Kafka в настройках клиента.`,
+    'broken-batch': (detail) => `его батч нельзя сохранить (${detail}). Нужен формат записей Kafka 0.11 или новее.`,
+    limits: {
+      connections: (count) => `открыто уже ${count} соединений, это лимит. Закройте ненужных клиентов.`,
+      requestBytes: (size) => `его запрос больше ${size} МиБ. Уменьшите батчи.`,
+      bufferedBytes: (size) => `запросы всех клиентов, ждущие ответа, заняли больше ${size} МиБ. Шлите меньше за раз.`,
+      unpackedBytes: (size) => `его запрос после распаковки больше ${size} МиБ. Уменьшите батчи.`,
+      storedBytes: (size) => `брокер хранит уже ${size} МиБ, это лимит. Удалите записи или топики.`,
+      requestMilliseconds: (seconds) =>
+        `его запрос не пришёл целиком за ${seconds} с. Проверьте, не на паузе ли клиент.`,
+    },
+    topicSetting: (topic, setting) =>
+      `симулятор не стал бы соблюдать ${setting} у топика ${topic}. Уберите эту настройку или используйте --kafka.`,
+    foreign: {
+      topic: (name) => `топик ${name} в настоящем кластере создан не этим запуском. Возьмите новое имя.`,
+      group: (name) => `группа ${name} в настоящем кластере создана не этим запуском. Возьмите новый group.id.`,
+    },
+  },
+  unreachable: (address, detail) => `настоящий брокер ${address} недоступен (${detail})`,
+
+  postgres: {
+    local: 'DATABASE_URL ведёт в новый локальный PostgreSQL; в конце он будет удалён.',
+    onServer: (place) => `DATABASE_URL ведёт в новую базу ${place}; в конце она будет удалена.`,
+    tables: (schemas) => `Таблицы сценария: ${schemas}.`,
+    inSchema: (database, schema) => `из базы ${database} — в схеме ${schema}`,
+    noTables: (database, detail) => `не удалось создать таблицы базы ${database}: ${detail}`,
+    rows: (count) => pluralize(count, 'строка', 'строки', 'строк'),
+    keepsLocks: 'PostgreSQL ещё не закоммитил и держит блокировки',
+    refused: (why) => `отказ клиенту PostgreSQL: ${why}`,
+    refusals: {
+      replication: 'ему нужна репликация, а этот порт её не поддерживает. Возьмите relay, который опрашивает таблицу.',
+      'not-postgres': 'у него другой протокол, например HTTP или TLS. Передайте DATABASE_URL драйверу PostgreSQL.',
+      'broken-message': (detail) => `его сообщение не читается (${detail}), поэтому соединение закрыто.`,
+      server: (detail) => `сервер его не пускает (${detail}).`,
+      messageBytes: (size) => `запрос или строка больше ${size} МиБ. Уменьшите значения.`,
+    },
+    needed: 'для --postgres-port и сбоев commit нужен PostgreSQL; добавьте --postgres local',
+    notArmed: 'не включён: для сбоя commit нужен PostgreSQL; запустите serve с --postgres local',
+    left: (place) => `не удалось удалить базу ${place}; её удалит следующий запуск на этом сервере`,
+  },
+
+  armed: (rule) => `сбой включён: ${rule}`,
+  tooManyRules: (max) => `сбой не включён: их уже ${max}, это лимит`,
+  disarmed: (count) => (count === 0 ? 'выключать нечего: сбоев нет' : `выключено сбоев: ${count}`),
+  released: (count) => (count === 0 ? 'отпускать нечего: ничего не задержано' : `отпущено сообщений: ${count}`),
+  expiring: (member, group) => `исключаем ${member} из группы ${group}, как по таймауту сессии`,
+  notExpired: (member, detail) => `не удалось исключить ${member} (${detail})`,
+  nothingToExpire: 'исключать некого: участников нет',
+  noSuchMember: (wanted, known) => `исключать некого: участника ${wanted} нет; есть ${known}`,
+  notUnderstood: (line, why) => `не понимаю "${line}". ${why}`,
+  unknownCommand: `Напишите правило, например ${example}, либо release, disarm, expire КЛИЕНТ, time-out КЛИЕНТ, либо stall, catch-up, stop или start с номером брокера.`,
+  wrongRule: {
+    operation: (all) => `Правило начинается с операции: ${all}. Например: ${example}.`,
+    colon: (form) => `Перед сбоем нужно двоеточие. Формат: ${form}`,
+    condition: (operation, word, form) => `У ${operation} нет условия "${word}". Формат: ${form}`,
+    twice: (word, form) => `"${word}" повторяет условие. Формат: ${form}`,
+    needsNumber: (word, form) => `После "${word}" нужно целое число. Формат: ${form}`,
+    needsName: (word, form) => `После "${word}" нужно имя. Формат: ${form}`,
+    fault:
+      'После двоеточия укажите один из сбоев: lost-request, lost-reply, error ИМЯ, delay [ВРЕМЯ], late-reply [ВРЕМЯ]. В конце можно добавить "N times".',
+    error: (operation, all) => `После "error" укажите ошибку, которая бывает у ${operation}: ${all}.`,
+    sqlState: 'После "error" укажите SQLSTATE ошибки, например 40001 (serialization_failure) или 53100 (disk_full).',
+    duration: (kind, max) =>
+      `Укажите длительность не больше ${max}, например "${kind} 5s". Просто "${kind}" держит сообщение, пока вы его не отпустите.`,
+    times: 'Перед "times" нужно целое число от 1, например "3 times".',
+  },
+  legend: {
+    title: 'клавиша ломает следующий запрос своей строки',
+    actions: {
+      expire: 'исключить участника',
+      release: 'отпустить задержанное',
+      disarm: 'выключить сбои',
+      quit: 'выйти',
+    },
+    idle: 'сбоев нет, ничего не задержано',
+    held: (count) => `задержано: ${count}`,
+    armed: (count, rules) => `${count > 1 ? `включены (${count})` : 'включён'}: ${rules}`,
+    whichMember: 'кого исключить из группы?',
+    member: (name, group) => `${name} (группа ${group})`,
+    moreMembers: 'другие участники',
+    cancel: 'отмена',
+  },
+
+  neverFired: (rule) => `Этот сбой не сработал: ${rule}`,
+  firedInPart: (rest) => `Этот сбой сработал меньше раз, чем задано. Осталось: ${rest}`,
+  cleaningUp: 'Удаляем из кластера то, что создал этот запуск. Прервать: Ctrl-C.',
+  topics: (names, count) => `${count === 1 ? 'топик' : 'топики'} ${names}`,
+  groups: (names, count) => `${count === 1 ? 'группа' : 'группы'} ${names}`,
+  removed: (what) => (what ? `Удалено из кластера: ${what}.` : 'Удалять нечего: этот запуск ничего не создал.'),
+  left: (what) => `осталось в кластере, удалите сами: ${what}`,
+  cutShort: (what) => `уборка прервана; в кластере могли остаться: ${what}`,
+
+  wrongFlag: (rule, why) => `не понимаю --fault "${rule}".\n${why}`,
+  branchNeedsScenario: 'для --branch нужен сценарий: id урока или файл YAML',
+  topicOfScenario: (topic) => `топик ${topic} уже есть в сценарии; уберите --topic ${topic}`,
+  cannotListen: (port, reason, flag) =>
+    `не удалось открыть порт ${port}: ${reason}; укажите другой в ${flag} или уберите эту опцию, чтобы получить свободный`,
+  clusterUnavailable: (address, why, detail) => `не удалось подключиться к Kafka ${address}: ${why} (${detail})`,
+  unavailable: {
+    unreachable: 'брокер не отвечает; проверьте адрес и advertised.listeners кластера',
+    tls: 'там нужен TLS; укажите listener с PLAINTEXT',
+    sasl: 'там нужен SASL; укажите listener с PLAINTEXT',
+    'not-kafka': 'по этому адресу работает другая программа',
+    'too-old': 'нужна Kafka 3.1 или новее',
+    'cannot-list': 'кластер не отдаёт список топиков и групп, и inbox-sim не сможет их защитить',
+  },
+  topicExists: (topic) =>
+    `топик ${topic} уже есть в кластере, а serve трогает только то, что создал сам; возьмите другое имя`,
+  groupExists: (group) =>
+    `группа ${group} уже есть в кластере, а serve трогает только то, что создал сам; возьмите другое имя`,
+  notLoaded: (topic, error) => `не удалось подготовить в кластере топик ${topic}: ${error}`,
+} satisfies ServeWording;

@@ -1,0 +1,15 @@
+import type * as en from '../en/step.js';
+import { afterColon } from './after-colon.js';
+import { skipped } from './skipped.js';
+
+/** Texts around steps. The heading of each step word is in its module, in `src/simulator/scenario/steps`. */
+export const step = {
+  drain: 'все процессы доделывают работу, перезапускаются и разбирают остаток',
+  nothingToDrain: 'шаги закончились',
+  arrivals: 'доходят застрявшие запросы и ответы',
+  skipped,
+  ofStep: (step, text) => `шаг ${step}: ${afterColon(text)}`,
+  position: (place, offset, cause, reset) =>
+    `продолжит с offset ${offset}${place} (${{ committed: 'закоммиченный offset', reset: `подходящего offset нет, auto.offset.reset=${reset}`, seek: 'seek', skipped: 'до него читать нечего', truncated: 'у нового лидера лог короче' }[cause]})`,
+  clock: (iso) => `на часах ${iso}`,
+} satisfies typeof en.step;

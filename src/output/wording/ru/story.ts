@@ -1,0 +1,124 @@
+import { describeOperation } from '../../../simulator/programs/operations.js';
+import type * as en from '../en/story.js';
+import { afterColon } from './after-colon.js';
+import { sides } from './broker.js';
+import { pluralize } from './pluralize.js';
+
+const rows = (count: number) => pluralize(count, 'строка', 'строки', 'строк');
+const records = (count: number) => pluralize(count, 'запись', 'записи', 'записей');
+
+export const story = {
+  topic: (name) => `топик ${name}`,
+  database: (name) => `база ${name}`,
+  replica: (name) => `реплика ${name}`,
+  variant: (processes, name, isCorrect, summary) =>
+    `${processes}: вариант ${name}${isCorrect ? '' : ', с намеренной ошибкой'}: ${summary}`,
+
+  recordAt: (event, place) => (event === null ? place : `${event} (${place})`),
+  inPartition: (partition) => `в партиции ${partition}`,
+  ofGroup: (group) => `группа ${group}`,
+  inTopic: (topic) => `в топике ${topic}`,
+  inLog: (log) => `в ${log}`,
+  repeats: (offset, isSame) =>
+    `event_id тот же, что на offset ${offset}, ${isSame ? 'и содержимое то же' : 'но содержимое другое'}`,
+  rows: (count) => (count === 0 ? 'строк нет' : rows(count)),
+  nothingChanged: 'строки не изменились',
+  markerNew: 'true: событие новое',
+  markerKnown: 'false: уже было',
+  outcome: { applied: 'обработано', 'already-applied': 'уже обработано', unknown: 'unknown', rejected: 'отклонено' },
+  rejects: (process, reason) => `${process} отклоняет запись${reason ? `: ${reason}` : ''}`,
+  missingIds: (topic, place, example) =>
+    `Ни у одной записи ${topic} нет id события в ${place}. Укажите у топика, где он лежит, например "event-id: ${example}".`,
+  maybeParked: (event, topic, group) =>
+    `${event} есть и в ${topic}. Если это DLQ группы ${group}, напишите у неё "dead-letter: ${topic}".`,
+  parked: (group, record, copy) => `Группа ${group} отложила ${record} в DLQ: ${copy}.`,
+  returnsUnknown: (process, error) => `${process} возвращает unknown${error === null ? '' : ` и ${error}`}`,
+  errorOf: (operation, error) => `ошибку от ${operation}: ${error}`,
+  programError: (message) => `ошибку "${message}"`,
+  offsetStays: 'закоммиченный offset остаётся на месте',
+  comesAgain: (hasSentCommit) =>
+    `${hasSentCommit ? 'COMMIT' : 'успех'} не подтверждён, поэтому offset на месте и запись может прийти снова`,
+
+  timedOut: 'у клиента сработал таймаут, но соединение осталось открытым',
+  deliveryTimedOut: 'истёк таймаут доставки',
+  failed: {
+    ok: 'не удалось',
+    error: 'ошибка',
+    'no-reply': 'ответа нет',
+    crashed: 'упал',
+    'not-sent': 'не отправлено',
+    waiting: 'ждёт',
+  },
+  notReplicated: 'ack не пришёл, потому что запись не дошла до реплики',
+  rolledBackInstead: 'в ответ пришёл ROLLBACK, потому что транзакция уже прервана',
+  connectionGone: 'соединения уже нет',
+  refusedByClient: (call, why) => `${call} завершается ошибкой ${why}`,
+  crashesBeforeCall: 'процесс падает прямо перед этим вызовом',
+  crashesAfterCall: 'процесс падает сразу после этого вызова',
+  notSent: (operation, why) => `${operation} не отправлен: ${why}`,
+  waitsFor: (operation, sessions) => `${operation} ждёт ${sessions}`,
+  resumes: (operation) => `${operation} больше не ждёт`,
+  ...sides,
+  server: {
+    ...sides.server,
+    done: (server, operation) => `${server} ${describeOperation(operation).done.ru}`,
+  },
+
+  emptyEach: (variable) => `не выполнено: в «${variable}» пусто`,
+  furtherColumns: (count) => `... ещё ${pluralize(count, 'столбец', 'столбца', 'столбцов')}`,
+  updated: (columns) => `изменилось: ${columns}`,
+  was: (value) => (value === null ? 'раньше не было' : `было ${value}`),
+  unchanged: 'без изменений',
+  tables: 'таблицы',
+  groups: 'группы консьюмеров',
+  size: (table, count) => `${table} ${rows(count)}`,
+  logSize: (log, count) => `${log} ${records(count)}`,
+  effects: (count) =>
+    count === 0 ? 'внешних действий нет' : pluralize(count, 'внешнее действие', 'внешних действия', 'внешних действий'),
+  inKafka: (count) => `${records(count)} в Kafka`,
+  committed: (offset) => (offset === null ? 'offset не закоммичен' : `группа на offset ${offset}`),
+  ledgerColumns: ['действие', 'событие', 'кто'],
+  initialKafka: 'Kafka до первого шага',
+  rebalancing: (group) => `в группе ${group} ещё идёт ребаланс`,
+  awaitsGap: (relay, seq) => `${relay} ждёт недостающий seq ${seq}, пока не истечёт gap-timeout`,
+  awaitsReplication: (record) => `запись на ${record} ещё не дошла до реплики`,
+  groupAt: (group, offset) => `группа ${group} ${offset === null ? 'без offset' : `на offset ${offset}`}`,
+  lags: (replica, commits) => `${replica} отстаёт на ${pluralize(commits, 'коммит', 'коммита', 'коммитов')}`,
+  openTransaction: (session, tables) =>
+    `у ${session} всё ещё открыта транзакция${tables === '' ? '' : `; не закоммичено: ${tables}`}`,
+
+  answer: (text) => `Ответ: ${text}`,
+  sharedSteps: (count) => `${count === 1 ? 'Шаг 1 тот же' : `Шаги 1–${count} те же`}, что в предыдущей ветке.`,
+  allBranches: 'Все ветки',
+  branchColumns: ['ветка', 'в конце', 'инварианты'],
+  hold: 'ок',
+  branchVerdict: { 'not-as-announced': 'не по сценарию', inconclusive: 'не проверено', refused: 'не выполнена' },
+  branchStopped: (step) => `Эта ветка остановлена ${step === null ? 'после шагов' : `на шаге ${step}`} и не проверена.`,
+  whatYouSaw: 'Итог',
+  violated: (name, isExpected) => `Инвариант ${name} нарушен${isExpected ? ', как и ожидалось' : ''}:`,
+  breaks: (name, step, what) =>
+    `${step === null ? 'Здесь' : `На шаге ${step}`} нарушен инвариант ${name}: ${afterColon(what)}`,
+  isLost: (event) => `событие ${event} потеряно.`,
+  newTerms: (command, count) => `${count === 1 ? 'Термин' : 'Термины'}: ${command}`,
+  comparedColumns: (name, compared) => `${name} сравнил колонки: ${compared}.`,
+  skippedColumns: (skipped) => `Пропущены, потому что их нет в источнике: ${skipped}.`,
+  holdingNames: (names, count) => (count === 1 ? `Инвариант ${names} соблюдён.` : `Инварианты ${names} соблюдены.`),
+  holdingCount: (count, isAll) => `${isAll ? 'Все' : 'Остальные'} инварианты соблюдены (${count}).`,
+  notExercised: (names) => `Не проверялось: ${names}.`,
+  expectedToHold: (name) => `${name}: должен соблюдаться, но нарушен.`,
+  expectedViolated: (name) => `${name}: ожидалось нарушение, но его нет.`,
+  tryNext: 'Что попробовать дальше',
+  suggestions: {
+    compare: (name, isCorrect, summary) => `${isCorrect ? 'правильный' : 'ошибочный'} вариант ${name} ${summary}`,
+    twin: (isNext) => `${isNext ? 'следующий урок, парный к этому' : 'парный урок'}: сравните их`,
+    next: 'следующий урок',
+    newScenario: 'это последний урок; напишите свой сценарий',
+    step: 'пройти по одной операции',
+  },
+  pager: {
+    keys: 'Пробел дальше · b назад · a всё · q выйти',
+    playing: (step) => `идёт шаг ${step} …`,
+  },
+  unknownBranch: (wanted, known) =>
+    `ветки "${wanted}" нет; ${known === '' ? 'в этом сценарии нет веток' : `выберите ${known} или all`}`,
+} satisfies typeof en.story;

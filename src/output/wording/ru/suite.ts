@@ -1,0 +1,55 @@
+import { CASE_STATUSES } from '../../../simulator/suite/case-status.js';
+import type * as en from '../en/suite.js';
+
+const status = {
+  passed: 'прошло',
+  failed: 'не прошло',
+  inconclusive: 'не проверено',
+  invalid: 'с ошибкой в файле',
+  bug: 'прервано багом inbox-sim',
+} satisfies typeof en.suite.status;
+
+export const suite = {
+  status,
+  written: 'снимок записан',
+  updated: 'снимок обновлён',
+
+  differs: (name) => `результат не совпал с ${name} (- снимок, + этот запуск):`,
+  differsToo: (name) => `результат не совпал с ${name}`,
+  toUpdate: 'Если новый результат верный, обновите снимки:',
+  missing: (name) =>
+    `нет снимка ${name}, а в CI снимки не создаются. Выполните команду локально и закоммитьте новые файлы:`,
+  conflict: (name, line) => `в ${name}:${line} остался merge-конфликт: исправьте файл.`,
+  unreadable: (name, reason) => `не удалось прочитать ${name}: ${reason}`,
+  unwritable: (name, reason) => `не удалось записать ${name}: ${reason}`,
+
+  repeatDiffers: (run) => `запуск ${run} отличается от первого (- запуск 1, + запуск ${run}):`,
+  sameId: (id, other) => `id "${id}" уже занят в ${other}; поменяйте один из них, иначе результаты не различить`,
+
+  consequences: 'Вероятно, по той же причине:',
+  violatesHint: (yaml) =>
+    `Если сценарий и должен показать это нарушение, укажите его в end.violates, например: "${yaml}".`,
+  failures: 'не прошли',
+  totals: (counts, notRun) => {
+    const all = Object.values(counts).reduce((sum, count) => sum + count, notRun);
+    const parts = CASE_STATUSES.toReversed().flatMap((each) =>
+      counts[each] > 0 ? [`${status[each]} ${counts[each]}`] : [],
+    );
+    const rest = notRun > 0 ? [`не запускалось ${notRun}`] : [];
+    return `всего ${all}: ${[...parts, ...rest].join(', ')}`;
+  },
+  snapshots: (written, updated) => {
+    const parts = [...(written > 0 ? [`записано ${written}`] : []), ...(updated > 0 ? [`обновлено ${updated}`] : [])];
+    return `снимки: ${parts.join(', ')}`;
+  },
+  obsolete: (count) => `лишние снимки (${count}); их удалит --prune:`,
+  pruned: (count) => `удалены лишние снимки (${count}):`,
+  isObsolete: 'для этого снимка нет сценария; его удалит --prune',
+  notRun: {
+    interrupted: (count) => `Прервано: не запускалось ${count}.`,
+    'not-written': (count) => `Обработчик пока из шаблона. Не запускалось: ${count}.`,
+    'no-start': (count) => `Программа не ответила на первую же запись. Не запускалось: ${count}.`,
+    obstacle: (count) => `Сервис не удаётся проверить, поэтому не запущено: ${count}.`,
+    bail: (count) => `Остановлено на первом непрошедшем тесте (--bail): не запускалось ${count}.`,
+  },
+} satisfies typeof en.suite;

@@ -1,0 +1,18 @@
+import { placeText } from '../../common/model/place-text.js';
+import type { Language } from '../../common/model/text.js';
+import type { EvidenceArgs } from '../../simulator/invariants/invariant.js';
+import { type EvidenceSentences, evidenceSentences } from '../../simulator/invariants/registry.js';
+
+/** The invariants' sentences for people. Their arguments name a record or a partition as stored output does. */
+export function spelledEvidence(language: Language): EvidenceSentences {
+  const spell = ({ record, partition, ...others }: EvidenceArgs): EvidenceArgs => ({
+    ...others,
+    ...(record !== undefined && { record: placeText(record, language, 'inside') }),
+    ...(partition !== undefined && { partition: placeText(partition, language, 'inside') }),
+  });
+  const sentences = Object.entries(evidenceSentences(language)).map(([code, sentence]) => [
+    code,
+    (args: EvidenceArgs, shownArgs = args) => sentence(spell(shownArgs)),
+  ]);
+  return Object.fromEntries(sentences);
+}

@@ -1,0 +1,79 @@
+// Knows no term itself, so that a page can bundle it and take only the terms of its run from the trace.
+
+import type { Language } from '../../common/model/text.js';
+
+/** A term in a sentence, at `sentence.slice(start, end)`. */
+export interface TermMention<Term extends string> {
+  readonly term: Term;
+  readonly start: number;
+  readonly end: number;
+}
+
+/** The endings of nouns and adjectives, as regular expressions. */
+export const wordEndings: Readonly<Record<Language, string>> = {
+  en: 's?',
+  ru: '(?:[аяыиеуюьйо]|[оеы][йм]|ью|ов|[ая](?:м|ми|х)|ая|ое|ые|ую|ого|ому|ых|ыми|и[йем]|его|ему|ём)?',
+};
+
+/** Phrases in which the word of a term means something else. */
+const otherSenses: Readonly<Record<Language, readonly string[]>> = {
+  en: [
+    'WAL position*',
+    'position* in the WAL',
+    'write-ahead log',
+    'replica lag',
+    'replicas lag',
+    'log* in',
+    'only logs',
+    'confirms its position',
+    'confirmed its position',
+    'confirmed position',
+    'read committed',
+  ],
+  ru: [
+    'сторон* записи',
+    'модел* записи',
+    'после записи',
+    'позици* в WAL',
+    'позици* WAL',
+    'лаг* реплики',
+    'слоту позицию',
+    'подтвердил позицию',
+    'подтвердив позицию',
+    'подтверждённ* позици*',
+  ],
+};
+
+/** Code in backticks, and an SQL statement up to the end of its sentence or the next Russian word. */
+const code =
+  /`[^`]*`|\b(?:SELECT\b[^.;]{0,200}?\bFROM|INSERT INTO|UPDATE \S+ SET|DELETE FROM|(?:CREATE|ALTER|DROP|LOCK) [A-Z]+)\b(?:[^.;\p{sc=Cyrillic}]|\.(?=\S))*/gu;
+
+/** Other words in capitals are SQL, such as OFFSET and GROUP. */
+const termsInCapitals = ['COMMIT', 'ROLLBACK', 'DLQ', 'ISR', 'LSO'];
+
+/** Finds the terms in a sentence, in order and without overlaps. Of two that start at one word, the longer one counts. */
+export function termFinder<Term extends string>(
+  terms: readonly { readonly term: Term; readonly forms: readonly string[] }[],
+  language: Language,
+): (sentence: string) => TermMention<Term>[] {
+  const all = [{ term: null, forms: otherSenses[language] }, ...terms]
+    .flatMap(({ term, forms }) => forms.map((form) => ({ form, term })))
+    .sort((first, second) => second.form.length - first.form.length);
+  const groups = all.map(({ form }) => {
+    const literal = form.replace(/[\\^$.+?()[\]{}|]/g, '\\$&');
+    return `(${literal.replaceAll('*', wordEndings[language]).replaceAll(' ', '\\s+')})`;
+  });
+  // Not inside a word, nor in a name such as event_id, no-inbox, history.inbox or commit().
+  const before = String.raw`(?<![\p{L}\d_]|[\p{L}\d_][-./@=:]|--)`;
+  const after = String.raw`(?![\p{L}\d_(]|[-./@=:][\p{L}\d_])`;
+  const pattern = new RegExp(`${before}(?:${groups.join('|')})${after}`, 'giu');
+  return (sentence) => {
+    const prose = sentence.replace(code, (text) => '_'.repeat(text.length));
+    return [...prose.matchAll(pattern)].flatMap((match) => {
+      const [text, ...found] = match;
+      const term = all[found.indexOf(text)]?.term;
+      const isSql = /^[A-Z ]+$/.test(text) && !termsInCapitals.includes(text);
+      return term && !isSql ? [{ term, start: match.index, end: match.index + text.length }] : [];
+    });
+  };
+}

@@ -1,9 +1,0 @@
-import type { Language } from '../../model/text.js';
-import type { Picture } from '../../picture/picture.js';
-
-/** What the page of a verification holds for its script, packed in the element `#data`. */
-export interface VerificationData {
-  readonly lang: Language;
-  /** `id` is that of the schedule. */
-  readonly stories: readonly { readonly id: string; readonly picture: Picture }[];
-}

@@ -1,0 +1,124 @@
+import type { Instant } from '../../../common/base/time.js';
+import { OffsetLog } from '../../../common/model/offset-log.js';
+import { batchBytes } from '../protocol/batch-size.js';
+import { LazyBatch, lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.js';
+import type { TransactionName } from './broker-event.js';
+import type { SegmentEntry } from './segments.js';
+
+export interface RecordPlace {
+  readonly offset: number;
+  readonly timestamp: Instant;
+}
+
+export interface StoredBatch {
+  readonly batch: RecordBatch;
+  readonly transaction?: TransactionName | undefined;
+}
+
+/** A batch with what a lookup needs, so that none has to read records or walk the log. */
+export interface Entry extends StoredBatch, SegmentEntry {
+  /** The bytes of the batches before it, from any origin. */
+  readonly position: number;
+  /** No timestamp up to here is larger. */
+  readonly newest: Instant;
+}
+
+/** The batches of a partition, and the ways to read them. */
+export class BatchLog extends OffsetLog<Entry> {
+  constructor() {
+    super(({ offset }) => offset, lastOffsetIn);
+  }
+
+  get size(): { readonly batches: number; readonly bytes: number } {
+    const { entries } = this;
+    return { batches: entries.length, bytes: endPositionOf(entries.at(-1)) - (entries[0]?.position ?? 0) };
+  }
+
+  /** The entry that `stored` would be at the end of the log. */
+  nextEntry(stored: StoredBatch): Entry {
+    return entryOf(stored, this.entries.at(-1));
+  }
+
+  /** Puts `kept` in place of the batches below `offset`. */
+  replaceBelow(offset: number, kept: readonly StoredBatch[]): void {
+    const entries: Entry[] = [];
+    for (const stored of [...kept, ...this.between(offset)]) entries.push(entryOf(stored, entries.at(-1)));
+    this.replace(entries);
+  }
+
+  /** The whole batches from `offset` to `limit` that fit in `maxBytes`. */
+  read(offset: number, limit: number, maxBytes: number, firstAlwaysFits: boolean) {
+    const batches: RecordBatch[] = [];
+    let bytes = 0;
+    for (let entry = this.#first(offset, limit); entry; entry = this.#first(lastOffsetIn(entry) + 1, limit)) {
+      if (bytes + entry.bytes > maxBytes && !(firstAlwaysFits && bytes === 0)) break;
+      batches.push(entry.batch);
+      bytes += entry.bytes;
+    }
+    return { batches, bytes };
+  }
+
+  /** The size of the batches from `offset` to `limit`, up to `maxBytes` or the size of the first. */
+  readableBytes(offset: number, limit: number, maxBytes: number): number {
+    const first = this.#first(offset, limit);
+    if (!first) return 0;
+    const end = this.firstFrom(limit)?.position ?? endPositionOf(this.entries.at(-1));
+    return Math.min(end - first.position, Math.max(maxBytes, first.bytes));
+  }
+
+  /** The first readable record with this timestamp or a later one. A marker counts as a record. */
+  firstRecordSince(timestamp: Instant): RecordPlace | null {
+    const { entries } = this;
+    for (let index = this.countBelow(timestamp, ({ newest }) => newest); index < entries.length; index++) {
+      const entry = entries[index] as Entry;
+      if (entry.timestamp < timestamp) continue;
+      const record = this.#readableRecords(entry).find((each) => each.timestamp >= timestamp);
+      if (record) return record;
+    }
+    return null;
+  }
+
+  /** The first of the readable records with the largest timestamp. */
+  newestRecord(): RecordPlace | null {
+    const { entries } = this;
+    const known = this.firstRecordSince(Math.max(0, entries.at(-1)?.newest ?? 0));
+    if (known) return known;
+    // That record is deleted or not replicated.
+    let newest = -1;
+    for (const entry of entries) {
+      const isWhole = entry.offset >= this.start && lastOffsetIn(entry) < this.highWatermark;
+      const isEmptied = !entry.batch.encoded && entry.batch.records.length === 0;
+      for (const { timestamp } of isWhole && !isEmptied ? [entry] : this.#readableRecords(entry))
+        newest = Math.max(newest, timestamp);
+    }
+    return newest < 0 ? null : this.firstRecordSince(newest);
+  }
+
+  /** The entry that spans `offset`, or else the next one; undefined if it is not below `limit`. */
+  #first(offset: number, limit: number): Entry | undefined {
+    const entry = this.firstFrom(offset);
+    return entry && lastOffsetIn(entry) < limit ? entry : undefined;
+  }
+
+  #readableRecords({ batch }: Entry): RecordPlace[] {
+    return (batch.marker ? [{ offsetDelta: 0, timestamp: batch.marker.timestamp }] : batch.records)
+      .map(({ offsetDelta, timestamp }) => ({ offset: batch.baseOffset + offsetDelta, timestamp }))
+      .filter(({ offset }) => offset >= this.start && offset < this.highWatermark);
+  }
+}
+
+function entryOf({ batch: given, transaction }: StoredBatch, previous: Entry | undefined): Entry {
+  const batch = given.encoded && !(given instanceof LazyBatch) ? new LazyBatch(given, given.encoded) : given;
+  const timestamp = maxTimestampOf(batch);
+  const newest = Math.max(previous?.newest ?? timestamp, timestamp);
+  const position = endPositionOf(previous);
+  return { batch, transaction, offset: batch.baseOffset, bytes: batchBytes(batch), timestamp, position, newest };
+}
+
+function lastOffsetIn({ batch }: Entry): number {
+  return lastOffsetOf(batch);
+}
+
+function endPositionOf(entry: Entry | undefined): number {
+  return entry ? entry.position + entry.bytes : 0;
+}

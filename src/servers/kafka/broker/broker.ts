@@ -1,0 +1,273 @@
+import { present } from '../../../common/base/assert.js';
+import { earliest, type Instant } from '../../../common/base/time.js';
+import { eventIdOf } from '../../../common/model/event-id.js';
+import { type BrokerOverrides, brokerSettings, type TopicOverrides } from '../config/broker-config.js';
+import { configure } from '../config/settings.js';
+import { scenarioSetup } from '../config/topic-setup.js';
+import type { Api, Endpoint, Request, Respond } from '../protocol/api.js';
+import type { RecordBatch } from '../protocol/record-batch.js';
+import type { BrokerEvent, Emit, GroupView, ReplicationView } from './broker-event.js';
+import type { BrokerState } from './broker-state.js';
+import type { CommittedOffset } from './committed-offset.js';
+import { cleanerCheck } from './compaction/cleaner.js';
+import { type FingerprintScope, fingerprintOf } from './fingerprint.js';
+import { GroupCoordinator } from './group-coordinator.js';
+import { Memory, memoryOfState, memoryOfTransactions } from './memory.js';
+import { OffsetStore } from './offset-store.js';
+import { type EventIdReader, Outages } from './outages.js';
+import type { PartitionLog } from './partition-log.js';
+import type { PeriodicCheck } from './periodic-check.js';
+import { syncErrorReply } from './rebalancer.js';
+import type { NodeState } from './replicas/replica-set.js';
+import { changeReplicas, lagCheck } from './replicas/replication.js';
+import { Replies } from './replies.js';
+import { handlers } from './requests/handlers.js';
+import { retentionChecks } from './retention.js';
+import { Topics } from './topics.js';
+import { transactionChecks } from './transactions/timeouts.js';
+import { TransactionCoordinator } from './transactions/transaction-coordinator.js';
+
+/**
+ * The simulated broker. Clients reach it only through `handle`; the other methods let its owner set it up, break it
+ * and inspect it. It is synchronous and has no clock: each request and each `tick` brings the time.
+ * Comments cite the rules of docs/kafka-rules.md; class names in parentheses refer to Apache Kafka's source.
+ */
+export class Broker implements Endpoint {
+  readonly outages: Outages;
+  readonly #state: BrokerState;
+  readonly #checks: readonly PeriodicCheck[];
+  readonly #startedAt: Instant;
+  readonly #events: BrokerEvent[] = [];
+
+  /** @throws KafkaRefusal ConfigException */
+  constructor(overrides: BrokerOverrides = {}, startedAt: Instant = 0, readEventId: EventIdReader = eventIdOf) {
+    const config = configure(brokerSettings, overrides);
+    const emit: Emit = (change, at) => void this.#events.push({ ...change, at });
+    const replies = new Replies();
+    this.outages = new Outages(readEventId);
+    const offsets = new OffsetStore();
+    const memory = new Memory(() => this.storedBytes());
+    const state: BrokerState = {
+      config,
+      topics: new Topics(),
+      coordinator: new GroupCoordinator(config, emit, replies),
+      offsets,
+      outages: this.outages,
+      replies,
+      memory,
+      emit,
+      transactions: new TransactionCoordinator(offsets, memory, emit),
+    };
+    this.#state = state;
+    this.#startedAt = startedAt;
+    this.#checks = [
+      lagCheck(state, startedAt),
+      ...transactionChecks(state, startedAt),
+      ...retentionChecks(state, startedAt),
+      cleanerCheck(state, startedAt),
+    ];
+  }
+
+  handle<A extends Api>(request: Request<A>, respond: Respond<A>): void {
+    if (this.outages.isDown && !request.ignoresOutage) return;
+    this.#state.memory.beginRequest();
+    handlers[request.api](this.#state, request, respond);
+    this.#state.replies.flush(request.now);
+  }
+
+  /** Drops the waiting Fetch or Produce that was to be answered through `respond`, because its client has gone. */
+  abandon<A extends Api>(respond: Respond<A>): void {
+    this.#state.replies.abandon(respond);
+  }
+
+  /** When the broker next needs a tick; null if it has no timer running. Any request can change this. */
+  nextInstant(): Instant | null {
+    const { coordinator, replies } = this.#state;
+    return earliest([
+      coordinator.nextInstant(),
+      replies.nextInstant(),
+      ...this.#checks.map((check) => check.nextInstant()),
+    ]);
+  }
+
+  /** Fires the timers that are due at `now`. On a virtual clock, skip no `nextInstant`; `Network.tick` shows how. */
+  tick(now: Instant): void {
+    const { coordinator, replies } = this.#state;
+    coordinator.tick(now);
+    replies.flush(now);
+    for (const check of this.#checks) check.tick(now);
+    replies.flush(now);
+  }
+
+  /** Returns the events since the last call, in order. */
+  takeEvents(): BrokerEvent[] {
+    return this.#events.splice(0);
+  }
+
+  /** Takes only the report of the latest commit, so that its sender can order it among its own events. */
+  takeLastCommit(): BrokerEvent & { readonly kind: 'offset-committed' } {
+    const commit = present(
+      this.#events.findLast((event) => event.kind === 'offset-committed'),
+      'commit',
+    );
+    this.#events.splice(this.#events.lastIndexOf(commit), 1);
+    return commit;
+  }
+
+  /** @throws KafkaRefusal ConfigException */
+  createTopic(
+    topic: string,
+    partitions: number,
+    config: TopicOverrides = {},
+    now = this.#startedAt,
+    replicas: number | null = null,
+  ): void {
+    this.#state.topics.create(topic, partitions, scenarioSetup(config), now, replicas);
+  }
+
+  /** From now on, a request that would take the state past `bytes` of memory fails and calls `onRefusal`. */
+  limitMemory(bytes: number, onRefusal: () => void): void {
+    this.#state.memory.limit(bytes, onRefusal);
+  }
+
+  /** An estimate, from above, of the memory that the state takes. */
+  storedBytes(): number {
+    const { topics, coordinator, offsets, transactions } = this.#state;
+    return (
+      memoryOfState(topics.all(), coordinator.groups(), offsets) + memoryOfTransactions(transactions.all(), offsets)
+    );
+  }
+
+  /** Removes the member, if it is there, as the end of its session would (rule G4). */
+  expireMember(groupId: string, memberId: string, now: Instant): void {
+    const { coordinator, replies } = this.#state;
+    const group = coordinator.group(groupId);
+    const member = group?.members.get(memberId);
+    if (!group || !member) return;
+    coordinator.rebalancer.replyToSync(member, syncErrorReply('UNKNOWN_MEMBER_ID'), now);
+    coordinator.rebalancer.remove(group, member, 'session-timeout', now);
+    replies.flush(now);
+  }
+
+  /**
+   * Empties all partitions, whose offsets go on, and removes the committed offsets that `keeps` does not pick. No real
+   * broker does the latter for a group with members.
+   */
+  forget(keeps: (group: string, topic: string) => boolean): void {
+    const { topics, offsets, coordinator } = this.#state;
+    for (const { name } of topics.all()) for (const log of this.partitions(name)) log.deleteBefore(log.highWatermark);
+    for (const { group } of coordinator.groups().map((each) => each.view()))
+      for (const committed of offsets.of(group)) if (!keeps(group, committed.topic)) offsets.delete(group, committed);
+  }
+
+  /** The transactions that have begun and are not decided. */
+  openTransactions(): readonly { readonly transactionalId: string; readonly clientId: string }[] {
+    const open = this.#state.transactions.all().filter(({ state }) => state === 'Ongoing');
+    return open.map(({ transactionalId, clientId }) => ({ transactionalId, clientId }));
+  }
+
+  /** Aborts the open transaction of this id, if there is one, as its timeout would (rule X5). */
+  timeOutTransaction(transactionalId: string, now: Instant): void {
+    const { transactions, replies } = this.#state;
+    const producer = transactions.get(transactionalId);
+    if (producer?.state === 'Ongoing') transactions.end(producer, 'abort', 'timeout', true, now);
+    replies.flush(now);
+  }
+
+  /**
+   * Appends a batch as compaction or a transaction marker leaves it: with offsets that have no record. Produce refuses
+   * such a batch.
+   * @throws KafkaRefusal an error of `PartitionLog.append`.
+   */
+  loadBatch(topic: string, partition: number, batch: RecordBatch, now: Instant): void {
+    const { stored } = this.partition(topic, partition).append(batch, now);
+    if (stored) this.#state.emit({ kind: 'batch-appended', clientId: '', topic, partition, batch: stored }, now);
+  }
+
+  /** The follower of each partition stops fetching, without leaving the in-sync replicas (rule P3). */
+  pauseReplication(topic: string): void {
+    for (const log of this.partitions(topic)) log.pauseReplication();
+  }
+
+  resumeReplication(topic: string, now: Instant): void {
+    for (const log of this.partitions(topic)) log.resumeReplication();
+    this.#afterReplication(now);
+  }
+
+  /** Promotes the follower of each partition to leader. Unreplicated records are lost (rule P3). */
+  failOver(topic: string, now: Instant): void {
+    for (const log of this.partitions(topic)) {
+      const { partition, end: from } = log;
+      log.failOver();
+      if (log.end < from) this.#state.emit({ kind: 'log-truncated', topic, partition, from, to: log.end }, now);
+    }
+    this.#afterReplication(now);
+  }
+
+  #afterReplication(now: Instant): void {
+    const { transactions, replies } = this.#state;
+    transactions.writeWaitingMarkers(now);
+    replies.flush(now);
+  }
+
+  /**
+   * Changes a node for all topics that declare their replicas. A `stalled` node stops fetching as a follower, a
+   * `stopped` one also gives up its leadership, and a `running` one catches up at once.
+   */
+  setNode(node: number, state: NodeState, now: Instant): void {
+    const { topics, emit, replies } = this.#state;
+    if (this.nodeState(node) === state) return;
+    if (state === 'running') topics.nodeStates.delete(node);
+    else topics.nodeStates.set(node, state);
+    emit({ kind: 'node-changed', node, state }, now);
+    changeReplicas(this.#state, (replicas) => replicas.followNodes(now), now);
+    replies.flush(now);
+  }
+
+  nodeState(node: number): NodeState {
+    return this.#state.topics.nodeStates.get(node) ?? 'running';
+  }
+
+  /** The nodes are numbered from 1. */
+  get nodeCount(): number {
+    return this.#state.topics.nodeCount;
+  }
+
+  /** Null unless the topic declares its replicas. */
+  replication(topic: string, partition: number): ReplicationView | null {
+    return this.partition(topic, partition).replicas?.view() ?? null;
+  }
+
+  /** Null if no topic has this id. */
+  topicName(topicId: string): string | null {
+    return this.#state.topics.withId(topicId)?.name ?? null;
+  }
+
+  /** Null if the topic does not exist. */
+  topicId(topic: string): string | null {
+    return this.#state.topics.named(topic)?.id ?? null;
+  }
+
+  /** Empty if the topic does not exist. */
+  partitions(topic: string): readonly PartitionLog[] {
+    return this.#state.topics.partitions(topic);
+  }
+
+  partition(topic: string, partition: number): PartitionLog {
+    return present(this.#state.topics.partition(topic, partition), `partition ${topic}-${partition}`);
+  }
+
+  committed(group: string, topic: string, partition: number): CommittedOffset | null {
+    return this.#state.offsets.get(group, topic, partition);
+  }
+
+  /** All groups, in creation order. */
+  groups(): readonly GroupView[] {
+    return this.#state.coordinator.groups().map((group) => group.view());
+  }
+
+  /** The broker's state as plain data, for comparing schedules. */
+  fingerprint(scope: FingerprintScope): unknown {
+    return fingerprintOf(this.#state, scope);
+  }
+}

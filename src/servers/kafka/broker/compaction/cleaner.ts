@@ -1,0 +1,61 @@
+// When a log is compacted, and how far (rule R7, `LogCleanerManager`).
+
+import { earliest, type Instant } from '../../../../common/base/time.js';
+import type { BrokerState } from '../broker-state.js';
+import type { PartitionLog } from '../partition-log.js';
+import { PeriodicCheck } from '../periodic-check.js';
+import { compact } from './compact.js';
+
+/** A way to compact the log: up to the end of one of its dirty segments. */
+interface Round {
+  readonly end: number;
+  /** When `min.compaction.lag.ms` has passed for all its segments. */
+  readonly allowedFrom: Instant;
+  /** When it is worth doing, by the dirty ratio or by `max.compaction.lag.ms`; null for never. */
+  readonly dueAt: Instant | null;
+}
+
+export function cleanerCheck({ topics, config, emit }: BrokerState, startedAt: Instant): PeriodicCheck {
+  const logs = () => topics.all().flatMap((topic) => (topic.setup.isCompacted ? topic.logs : []));
+  return new PeriodicCheck(
+    startedAt,
+    config['log.cleaner.backoff.ms'],
+    () => earliest(logs().flatMap((log) => roundsOf(log).map(({ dueAt }) => dueAt))),
+    (now) => {
+      for (const log of logs()) {
+        const round = roundsOf(log).findLast(({ allowedFrom }) => allowedFrom <= now);
+        if (!round || round.dueAt === null || round.dueAt > now) continue;
+        const removed = compact(log, round.end, now);
+        if (removed.length > 0)
+          emit({ kind: 'log-compacted', topic: log.topic, partition: log.partition, removed }, now);
+      }
+    },
+  );
+}
+
+/** No round reaches the active segment or passes the last stable offset. */
+function roundsOf(log: PartitionLog): Round[] {
+  if (log.isOffline) return [];
+  const { 'min.compaction.lag.ms': minLag, 'max.compaction.lag.ms': maxLag } = log.config;
+  const segments = log.segments();
+  const firstDirty = Math.max(log.cleanedUntil, log.start);
+  const dirty = segments.slice(0, -1).filter((_, index) => (segments[index + 1]?.base ?? 0) > firstDirty);
+  const oldest = earliest(dirty.map(({ firstTimestamp }) => firstTimestamp));
+  const overdueAt = oldest === null || maxLag === Number.MAX_SAFE_INTEGER ? null : oldest + maxLag + 1;
+  const cleanCount = segments.length - 1 - dirty.length;
+  const cleanBytes = segments.slice(0, cleanCount).reduce((sum, { bytes }) => sum + bytes, 0);
+  const { lastStableOffset } = log;
+  const rounds: Round[] = [];
+  let allowedFrom = Number.NEGATIVE_INFINITY;
+  let dirtyBytes = 0;
+  for (const [index, { bytes, largestTimestamp }] of dirty.entries()) {
+    const end = segments[cleanCount + index + 1]?.base ?? log.end;
+    if (end > lastStableOffset) break;
+    if (minLag > 0 && largestTimestamp !== null) allowedFrom = Math.max(allowedFrom, largestTimestamp + minLag);
+    dirtyBytes += bytes;
+    const isDirtyEnough = dirtyBytes / (cleanBytes + dirtyBytes) > log.config['min.cleanable.dirty.ratio'];
+    const dueAt = isDirtyEnough ? allowedFrom : overdueAt === null ? null : Math.max(allowedFrom, overdueAt);
+    rounds.push({ end, allowedFrom, dueAt });
+  }
+  return rounds;
+}

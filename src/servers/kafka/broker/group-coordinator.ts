@@ -1,0 +1,68 @@
+import { earliest, type Instant } from '../../../common/base/time.js';
+import type { BrokerConfig } from '../config/broker-config.js';
+import type { Emit } from './broker-event.js';
+import { Group, sessionDeadline } from './group.js';
+import { Rebalancer } from './rebalancer.js';
+import type { Replies } from './replies.js';
+
+/**
+ * The groups of the classic protocol and their timers (`GroupMetadataManager`). The members' metadata and assignments
+ * are opaque bytes, which the coordinator passes to the leader and back.
+ */
+export class GroupCoordinator {
+  readonly rebalancer: Rebalancer;
+  readonly #groups = new Map<string, Group>();
+  #memberCount = 0;
+
+  constructor(config: BrokerConfig, emit: Emit, replies: Replies) {
+    this.rebalancer = new Rebalancer(config, emit, replies);
+  }
+
+  /** How many member ids have been given out. */
+  get memberCount(): number {
+    return this.#memberCount;
+  }
+
+  /** A counter replaces Kafka's UUID, so that runs are repeatable. The id must fit in a string of the protocol. */
+  newMemberId(prefix: string): string {
+    return `${prefix.slice(0, 10_000)}-${++this.#memberCount}`;
+  }
+
+  group(id: string): Group | undefined {
+    return this.#groups.get(id);
+  }
+
+  groups(): readonly Group[] {
+    return [...this.#groups.values()];
+  }
+
+  /** Creates the group if needed. A commit from a non-member creates what Kafka calls a "simple" group. */
+  ensureGroup(id: string, now: Instant): Group {
+    const group = this.#groups.get(id) ?? new Group(id, now);
+    this.#groups.set(id, group);
+    return group;
+  }
+
+  /** Call this once the group has neither members nor offsets. */
+  deleteGroup(group: Group, now: Instant): void {
+    this.rebalancer.transitionTo(group, 'Dead', now);
+    this.#groups.delete(group.id);
+  }
+
+  /** When the next timer of any group fires; null if none is running. */
+  nextInstant(): Instant | null {
+    return earliest(
+      this.groups().flatMap((group) => [
+        group.joinPhase?.deadline ?? null,
+        group.syncDeadline,
+        ...group.pendingMembers.values(),
+        ...[...group.members.values()].map(sessionDeadline),
+      ]),
+    );
+  }
+
+  /** Fires the timers that are due. */
+  tick(now: Instant): void {
+    for (const group of this.groups()) this.rebalancer.tick(group, now);
+  }
+}

@@ -1,0 +1,50 @@
+import type { Instant } from '../../../common/base/time.js';
+import type { CommittedOffset } from './committed-offset.js';
+import type { Group } from './group.js';
+import { PendingOffsets } from './transactions/pending-offsets.js';
+
+/** The committed offsets of all groups, like Kafka's `__consumer_offsets` topic. */
+export class OffsetStore {
+  readonly pending = new PendingOffsets();
+  readonly #groups = new Map<string, Map<string, CommittedOffset>>();
+
+  get(group: string, topic: string, partition: number): CommittedOffset | null {
+    return this.#groups.get(group)?.get(keyOf(topic, partition)) ?? null;
+  }
+
+  set(group: string, committed: CommittedOffset): void {
+    const offsets = this.#groups.get(group) ?? new Map<string, CommittedOffset>();
+    this.#groups.set(group, offsets.set(keyOf(committed.topic, committed.partition), committed));
+  }
+
+  delete(group: string, { topic, partition }: CommittedOffset): void {
+    const offsets = this.#groups.get(group);
+    offsets?.delete(keyOf(topic, partition));
+    if (offsets?.size === 0) this.#groups.delete(group);
+  }
+
+  deleteTopics(topics: ReadonlySet<string>): void {
+    this.pending.deleteTopics(topics);
+    for (const group of this.#groups.keys())
+      for (const committed of this.of(group)) if (topics.has(committed.topic)) this.delete(group, committed);
+  }
+
+  /** The group's offsets, ordered by each partition's first commit. */
+  of(group: string): readonly CommittedOffset[] {
+    return [...(this.#groups.get(group)?.values() ?? [])];
+  }
+}
+
+function keyOf(topic: string, partition: number): string {
+  return JSON.stringify([topic, partition]);
+}
+
+/**
+ * The start of an offset's retention period; null if the offset cannot expire in the group's current state (rule C14,
+ * `ClassicGroup.offsetExpirationCondition`).
+ */
+export function unusedSince(group: Group, { topic, committedAt }: CommittedOffset): Instant | null {
+  if (group.protocolType === null) return committedAt;
+  if (group.state === 'Empty') return group.stateSince;
+  return group.state === 'Stable' && group.subscribedTopics?.has(topic) === false ? committedAt : null;
+}

@@ -1,0 +1,48 @@
+import type { LogRecord } from '../../../common/model/record.js';
+import type { InjectedErrorOf } from '../errors.js';
+import type { RecordBatch } from '../protocol/record-batch.js';
+import { logRecordOf } from '../protocol/record-text.js';
+
+/** The records of one event, by its id, or all records for one topic. The other field is null. */
+interface Target {
+  readonly event: string | null;
+  readonly topic: string | null;
+}
+
+export type EventIdReader = (record: LogRecord) => string | null;
+
+/** Whether the broker is down, and which records it refuses. */
+export class Outages {
+  /** While this is set, the broker neither applies nor answers new requests. */
+  isDown = false;
+  readonly #refusals = new Map<string, InjectedErrorOf<'produce'>>();
+
+  constructor(readonly eventIdOf: EventIdReader) {}
+
+  refuse(target: Target, error: InjectedErrorOf<'produce'>): void {
+    this.#refusals.set(keyOf(target), error);
+  }
+
+  accept(target: Target): void {
+    this.#refusals.delete(keyOf(target));
+  }
+
+  /** The error for a batch; null if the broker accepts it. One refused event fails its whole batch. */
+  refusalOf(topic: string, partition: number, batch: RecordBatch): InjectedErrorOf<'produce'> | null {
+    if (this.#refusals.size === 0) return null;
+    for (const record of batch.records) {
+      const event = this.eventIdOf(logRecordOf(topic, partition, batch, record));
+      const error = this.#refusals.get(keyOf({ event, topic: null }));
+      if (error) return error;
+    }
+    return this.#refusals.get(keyOf({ event: null, topic })) ?? null;
+  }
+
+  fingerprint(): unknown {
+    return [this.isDown, Object.fromEntries(this.#refusals)];
+  }
+}
+
+function keyOf({ event, topic }: Target): string {
+  return JSON.stringify([event, topic]);
+}

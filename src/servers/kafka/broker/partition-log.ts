@@ -1,0 +1,254 @@
+import type { Instant } from '../../../common/base/time.js';
+import { type TopicConfig, topicSettings } from '../config/broker-config.js';
+import { configure } from '../config/settings.js';
+import { KafkaRefusal } from '../errors.js';
+import { lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.js';
+import { BatchLog, type Entry, type RecordPlace, type StoredBatch } from './batch-log.js';
+import type { TransactionName } from './broker-event.js';
+import { LeaderEpochs } from './leader-epochs.js';
+import { type BatchPlace, ProducerState } from './producer-state.js';
+import type { ReplicaSet } from './replicas/replica-set.js';
+import { type RetentionCause, type Segment, Segments } from './segments.js';
+import { TransactionIndex } from './transactions/transaction-index.js';
+
+export interface AppendResult extends BatchPlace {
+  /** The batch as the log holds it. Null for a retry, which gets the place of the original (rule P5). */
+  readonly stored: RecordBatch | null;
+}
+
+/**
+ * The batches of one partition, in append order. Offsets never change and are not reused (rule L1), except after a
+ * failover (rule P3), and they may have gaps. The high watermark equals the log end unless replication holds
+ * it back (rule L4). With several replicas, this is the leader's log.
+ */
+export class PartitionLog {
+  readonly producers = new ProducerState();
+  readonly epochs = new LeaderEpochs();
+  readonly transactions = new TransactionIndex();
+  /** Null unless the topic declares its replicas. */
+  replicas: ReplicaSet | null = null;
+  /** Compaction has seen everything below this offset. */
+  cleanedUntil = 0;
+  /** Called after each change that a waiting request may see. */
+  readonly watchers = new Set<() => void>();
+  readonly #log = new BatchLog();
+  readonly #segments: Segments;
+  #isClosed = false;
+
+  constructor(
+    readonly topic: string,
+    readonly partition: number,
+    readonly config: TopicConfig = configure(topicSettings, {}),
+    created: Instant = 0,
+  ) {
+    this.#segments = new Segments(config, created);
+  }
+
+  /** The earliest offset that a consumer may ask for (rule L3). */
+  get start(): number {
+    return this.#log.start;
+  }
+
+  /** The offset that the next record will get (rule L4). */
+  get end(): number {
+    return this.#log.end;
+  }
+
+  /** Consumers read only below this offset. */
+  get highWatermark(): number {
+    return this.#log.highWatermark;
+  }
+
+  /** `read_committed` consumers read only below this offset (rule L5). */
+  get lastStableOffset(): number {
+    return Math.min(this.firstUnstable ?? Number.POSITIVE_INFINITY, this.highWatermark);
+  }
+
+  /** Where the oldest transaction starts that is open or whose marker is not replicated; null if there is none. */
+  get firstUnstable(): number | null {
+    const first = this.transactions.firstUnstable(this.highWatermark);
+    return first === null ? null : Math.max(first, this.#log.at(this.start)?.offset ?? this.start);
+  }
+
+  /** Whether the partition has no leader. */
+  get isOffline(): boolean {
+    return this.replicas?.leader === null;
+  }
+
+  /** Where replication holds the high watermark; null while it follows the log end. */
+  get followerEnd(): number | null {
+    return this.#log.followerEnd;
+  }
+
+  /** Whether the topic has been deleted. */
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  get size(): { readonly batches: number; readonly bytes: number } {
+    return this.#log.size;
+  }
+
+  /** Oldest first. The first batch may have records below the log start. */
+  batches(): readonly RecordBatch[] {
+    return this.#log.entries.map(({ batch }) => batch);
+  }
+
+  /** The batches that span an offset from `from` up to, but not including, `to`. */
+  between(from: number, to?: number): readonly Entry[] {
+    return this.#log.between(from, to);
+  }
+
+  /** Oldest first. */
+  segments(): readonly Segment[] {
+    return this.#segments.list();
+  }
+
+  /**
+   * Gives the batch its offsets and, under LogAppendTime, its timestamps (rule L10).
+   * @throws KafkaRefusal INVALID_TIMESTAMP for a CreateTime too far in the future, RECORD_LIST_TOO_LARGE above
+   * `segment.bytes`, or an error of `ProducerState.checkSequence`.
+   */
+  append(batch: RecordBatch, now: Instant, clientId = '', transaction?: TransactionName): AppendResult {
+    const leaderEpoch = this.epochs.current;
+    const stored = {
+      ...this.#withTimestamps(batch, now),
+      baseOffset: this.end,
+      ...(leaderEpoch > 0 && { leaderEpoch }),
+    };
+    const entry = this.#log.nextEntry({ batch: stored, transaction });
+    const limit = this.config['segment.bytes'];
+    if (entry.bytes > limit && !batch.marker) {
+      const message = `a batch of ${entry.bytes} bytes does not fit into segment.bytes=${limit} of ${this.#name}`;
+      throw new KafkaRefusal('RECORD_LIST_TOO_LARGE', message);
+    }
+    const original = batch.marker ? null : this.producers.checkSequence(stored);
+    if (original) return { ...original, stored: null };
+    if (!batch.isTransactional && this.transactions.isOpen(batch.producerId))
+      throw new KafkaRefusal('INVALID_TXN_STATE', 'the producer has an open transaction in this partition');
+    this.#write(entry, clientId, now);
+    return { baseOffset: stored.baseOffset, lastOffset: lastOffsetOf(stored), timestamp: entry.timestamp, stored };
+  }
+
+  /** The whole batches from `offset` to `limit` that fit in `maxBytes`. */
+  read(offset: number, maxBytes: number, firstAlwaysFits: boolean, limit = this.highWatermark) {
+    return this.#log.read(offset, limit, maxBytes, firstAlwaysFits);
+  }
+
+  /** See `BatchLog.readableBytes`. */
+  readableBytes(offset: number, maxBytes: number, limit = this.highWatermark): number {
+    return this.#log.readableBytes(offset, limit, maxBytes);
+  }
+
+  firstRecordSince(timestamp: Instant): RecordPlace | null {
+    return this.#log.firstRecordSince(timestamp);
+  }
+
+  newestRecord(): RecordPlace | null {
+    return this.#log.newestRecord();
+  }
+
+  /** Advances the log start to `offset`, at most to the high watermark, and never moves it back (rule L3). */
+  deleteBefore(offset: number): void {
+    const start = Math.min(offset, this.highWatermark);
+    if (start <= this.start) return;
+    this.#log.deleteBefore(start);
+    this.#segments.dropBelow(start);
+    this.transactions.forgetBelow(start);
+    this.#changed();
+  }
+
+  /** Applies retention (rules R1 to R5) and returns each move of the log start. */
+  deleteOldSegments(now: Instant): { readonly from: number; readonly to: number; readonly cause: RetentionCause }[] {
+    return this.#segments.deleteOld(this, now).flatMap(([base, cause]) => {
+      const from = this.start;
+      this.deleteBefore(base);
+      return from === this.start ? [] : [{ from, to: this.start, cause }];
+    });
+  }
+
+  /** See `Segments.nextDeletion`. */
+  nextDeletion(): Instant | null {
+    return this.#segments.nextDeletion(this);
+  }
+
+  /** Puts what compaction has kept in place of the segments below `offset`. */
+  replaceBelow(offset: number, kept: readonly StoredBatch[]): void {
+    this.#log.replaceBelow(offset, kept);
+    this.#segments.mergeBelow(offset, (from, to) => this.#log.between(from, to));
+    this.cleanedUntil = offset;
+  }
+
+  /** Null lets the high watermark follow the log end. */
+  holdHighWatermark(offset: number | null): void {
+    this.#log.holdAt(offset);
+    this.#changed();
+  }
+
+  /** The follower stops fetching: the high watermark stays where it is, and acks=all waits (rule P3). */
+  pauseReplication(): void {
+    this.#log.pauseReplication();
+  }
+
+  /** The follower catches up at once. */
+  resumeReplication(): void {
+    this.holdHighWatermark(null);
+  }
+
+  /** Promotes the follower to leader. Unreplicated records are lost, and their offsets will be reused. */
+  failOver(): void {
+    this.truncate(this.highWatermark);
+    this.epochs.begin(this.end);
+    this.holdHighWatermark(null);
+  }
+
+  /** Cuts the log at `end`, and returns the lost batches. */
+  truncate(end: number): readonly StoredBatch[] {
+    const lost = this.#log.truncate(end);
+    this.#segments.truncate(end, lost, (base) => this.#log.between(base).map(({ timestamp }) => timestamp));
+    this.cleanedUntil = Math.min(this.cleanedUntil, end);
+    this.epochs.truncate(end);
+    const batches = this.batches();
+    this.producers.truncate(end, this.replicas ? batches : batches.filter((each) => each.isTransactional));
+    if (lost.some(({ batch }) => batch.isTransactional)) this.transactions.truncate(end, batches);
+    return lost;
+  }
+
+  /** Appends a batch that a new leader has kept from an earlier epoch, with the offsets that it had. */
+  restore(stored: StoredBatch, now: Instant): void {
+    this.epochs.restore(stored.batch.leaderEpoch ?? 0, stored.batch.baseOffset);
+    this.#write(this.#log.nextEntry(stored), '', now);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#changed();
+  }
+
+  #changed(): void {
+    for (const watcher of this.watchers) watcher();
+  }
+
+  #write(entry: Entry, clientId: string, now: Instant): void {
+    // Records without a timestamp age from their append (`LogSegment.largestTimestamp`).
+    this.#segments.write(entry.timestamp === -1 ? { ...entry, timestamp: now } : entry, now);
+    this.#log.append(entry);
+    this.producers.addBatch(entry.batch, clientId);
+    this.transactions.add(entry.batch);
+    this.#changed();
+  }
+
+  get #name(): string {
+    return `${this.topic}-${this.partition}`;
+  }
+
+  #withTimestamps(batch: RecordBatch, now: Instant): RecordBatch {
+    if (this.config['message.timestamp.type'] === 'LogAppendTime') {
+      const records = batch.records.map((record) => ({ ...record, timestamp: now }));
+      return { ...batch, timestampType: 'LogAppendTime', records };
+    }
+    const maxAhead = this.config['message.timestamp.after.max.ms'];
+    if (maxTimestampOf(batch) - now <= maxAhead) return { ...batch, timestampType: 'CreateTime' };
+    throw new KafkaRefusal('INVALID_TIMESTAMP', `a CreateTime may lie at most ${maxAhead} ms after the broker's clock`);
+  }
+}

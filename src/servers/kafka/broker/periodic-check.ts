@@ -1,0 +1,29 @@
+import type { Instant } from '../../../common/base/time.js';
+
+/** A check that Kafka runs at multiples of an interval from its start. Only those that have work need a tick. */
+export class PeriodicCheck {
+  #checkedUntil: Instant;
+
+  constructor(
+    readonly startedAt: Instant,
+    readonly interval: number,
+    /** From when the check has work, perhaps in the past; null for never. */
+    readonly dueAt: () => Instant | null,
+    readonly run: (now: Instant) => void,
+  ) {
+    this.#checkedUntil = startedAt;
+  }
+
+  nextInstant(): Instant | null {
+    const { startedAt, interval } = this;
+    const due = this.dueAt();
+    if (due === null) return null;
+    const checksDone = Math.floor((this.#checkedUntil - startedAt) / interval);
+    return startedAt + Math.max(checksDone + 1, Math.ceil((due - startedAt) / interval)) * interval;
+  }
+
+  tick(now: Instant): void {
+    if ((this.nextInstant() ?? Number.POSITIVE_INFINITY) <= now) this.run(now);
+    this.#checkedUntil = Math.max(this.#checkedUntil, now);
+  }
+}

@@ -1,0 +1,134 @@
+import type { Instant } from '../../../common/base/time.js';
+import { KafkaRefusal } from '../errors.js';
+import { isControl, lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.js';
+
+/** What the partition remembers of a batch, even after the batch is deleted. */
+export interface BatchPlace {
+  readonly baseOffset: number;
+  readonly lastOffset: number;
+  readonly timestamp: Instant;
+}
+
+interface KnownProducer {
+  readonly clientId: string;
+  readonly epoch: number;
+  /** Of its last batch or marker. */
+  readonly lastOffset: number;
+  readonly batches: readonly (BatchPlace & { readonly baseSequence: number; readonly nextSequence: number })[];
+}
+
+/** The broker recognises a retry among this many of a producer's latest batches (`ProducerStateEntry`). */
+const batchesKept = 5;
+
+/** A partition's state for deduplicating and ordering the batches of idempotent producers (rules P5, P6). */
+export class ProducerState {
+  readonly #producers = new Map<number, KnownProducer>();
+  #nameLengths = 0;
+
+  get count(): number {
+    return this.#producers.size;
+  }
+
+  /** The length of all the client ids that it has kept. */
+  get nameLengths(): number {
+    return this.#nameLengths;
+  }
+
+  /**
+   * Returns the original's place for a retry, or null for a new batch in sequence. The first batch of an unknown
+   * producer may have any sequence number (`ProducerAppendInfo.checkSequence`).
+   * @throws KafkaRefusal OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_PRODUCER_EPOCH
+   */
+  checkSequence(batch: RecordBatch): BatchPlace | null {
+    const { producerId, producerEpoch: epoch, baseSequence } = batch;
+    const producer = this.#producers.get(producerId);
+    if (!producer) return null;
+    if (epoch < producer.epoch)
+      throw new KafkaRefusal('INVALID_PRODUCER_EPOCH', `epoch ${epoch} is older than ${producer.epoch}`);
+    const earlier = epoch === producer.epoch ? producer.batches : [];
+    const original = originalOf(batch, producer);
+    if (original) return original;
+    const expected = earlier.at(-1)?.nextSequence ?? 0;
+    if (baseSequence === expected) return null;
+    throw new KafkaRefusal(
+      'OUT_OF_ORDER_SEQUENCE_NUMBER',
+      `sequence number ${baseSequence} came where ${expected} was the next`,
+    );
+  }
+
+  /** Undefined for an unknown producer. */
+  epochOf(producerId: number): number | undefined {
+    return this.#producers.get(producerId)?.epoch;
+  }
+
+  /** Whether the partition has a batch of the producer's current epoch. */
+  hasBatches(producerId: number): boolean {
+    return (this.#producers.get(producerId)?.batches.length ?? 0) > 0;
+  }
+
+  /** Whether the batch holds the producer's last sequence number or, if it has none, its epoch. */
+  isLast(batch: RecordBatch): boolean {
+    const producer = this.#producers.get(batch.producerId);
+    const last = producer?.batches.at(-1);
+    if (last) return last.lastOffset === lastOffsetOf(batch);
+    return isControl(batch) && batch.producerEpoch === producer?.epoch;
+  }
+
+  isRetry(batch: RecordBatch): boolean {
+    return originalOf(batch, this.#producers.get(batch.producerId)) !== undefined;
+  }
+
+  /** Ignores the batch of a producer that is not idempotent. */
+  addBatch(batch: RecordBatch, clientId: string): void {
+    const { producerId, producerEpoch: epoch, baseSequence, baseOffset } = batch;
+    if (producerId < 0) return;
+    const producer = this.#producers.get(producerId);
+    const earlier = producer?.epoch === epoch ? producer.batches : [];
+    const place = { baseOffset, lastOffset: lastOffsetOf(batch), timestamp: maxTimestampOf(batch) };
+    const batches = isControl(batch)
+      ? earlier
+      : [...earlier, { ...place, baseSequence, nextSequence: nextSequenceOf(batch) }];
+    this.#nameLengths += clientId.length - (producer?.clientId.length ?? 0);
+    this.#producers.set(producerId, {
+      clientId,
+      epoch,
+      lastOffset: place.lastOffset,
+      batches: batches.slice(-batchesKept),
+    });
+  }
+
+  /** Forgets the batches that reach `offset`, which a failover lost. A producer left with none is read from `log`. */
+  truncate(offset: number, log: readonly RecordBatch[]): void {
+    const forgotten = new Map<number, string>();
+    for (const [producerId, producer] of this.#producers) {
+      if (producer.lastOffset < offset) continue;
+      const batches = producer.batches.filter(({ lastOffset }) => lastOffset < offset);
+      const last = batches.at(-1);
+      if (last) this.#producers.set(producerId, { ...producer, lastOffset: last.lastOffset, batches });
+      else forgotten.set(producerId, producer.clientId);
+    }
+    for (const producerId of forgotten.keys()) this.#producers.delete(producerId);
+    for (const batch of log) {
+      const clientId = forgotten.get(batch.producerId);
+      if (clientId !== undefined) this.addBatch(batch, clientId);
+    }
+  }
+
+  /** The state of the client's producers, as plain data without their ids. */
+  fingerprint(clientId: string): unknown {
+    return [...this.#producers.values()]
+      .filter((producer) => producer.clientId === clientId)
+      .map(({ epoch, batches }) => [epoch, batches.map(({ baseSequence, baseOffset }) => [baseSequence, baseOffset])]);
+  }
+}
+
+function originalOf(batch: RecordBatch, producer: KnownProducer | undefined): BatchPlace | undefined {
+  if (producer?.epoch !== batch.producerEpoch) return undefined;
+  const next = nextSequenceOf(batch);
+  return producer.batches.find((each) => each.baseSequence === batch.baseSequence && each.nextSequence === next);
+}
+
+/** Sequence numbers start again at 0 after the largest int32. */
+function nextSequenceOf({ baseSequence, lastOffsetDelta }: RecordBatch): number {
+  return (baseSequence + lastOffsetDelta + 1) % 2 ** 31;
+}

@@ -1,0 +1,186 @@
+import type { Instant } from '../../../../common/base/time.js';
+import type { TopicConfig } from '../../config/broker-config.js';
+import type { StoredBatch } from '../batch-log.js';
+import type { ReplicationView, ReplicaView } from '../broker-event.js';
+import type { LeaderEpochs } from '../leader-epochs.js';
+
+export type NodeState = ReplicaView['state'];
+
+/** What replication needs of a `PartitionLog`. */
+interface LeaderLog {
+  readonly partition: number;
+  readonly config: TopicConfig;
+  readonly epochs: LeaderEpochs;
+  readonly end: number;
+  readonly highWatermark: number;
+  readonly followerEnd: number | null;
+  holdHighWatermark(offset: number | null): void;
+  truncate(end: number): readonly StoredBatch[];
+  restore(stored: StoredBatch, now: Instant): void;
+}
+
+interface Replica {
+  readonly node: number;
+  state: NodeState;
+  /** Up to here it has the leader's log. Null while it has all of it, and gets each new batch at once. */
+  end: number | null;
+  /** What it has after `end`: the batches of an earlier leader, which it drops when it next fetches (rule N4). */
+  diverged: readonly StoredBatch[];
+  /** When it last had all; null while `end` is. */
+  caughtUpAt: Instant | null;
+  isInSync: boolean;
+  isEligible: boolean;
+}
+
+/** What a new leader has done to the log. */
+export interface Election {
+  readonly kind: 'clean' | 'unclean';
+  readonly truncated: { readonly from: number; readonly to: number };
+  /** The batches that only the new leader had. */
+  readonly restored: readonly StoredBatch[];
+}
+
+/**
+ * The replicas of one partition, as its leader and the controller see them (`Partition`, `PartitionChangeBuilder`).
+ * A running follower copies at once, so only the others need a log end of their own.
+ */
+export class ReplicaSet {
+  /** In the order of preference. */
+  readonly all: readonly Replica[];
+  #leader: Replica | null;
+  /** The log end at which the current leader began. */
+  #epochStart = 0;
+
+  /** The partitions of a topic prefer its nodes in turn. */
+  constructor(
+    readonly log: LeaderLog,
+    count: number,
+    readonly nodeStates: ReadonlyMap<number, NodeState>,
+    now: Instant,
+  ) {
+    this.all = Array.from({ length: count }, (_, index) => {
+      const node = ((log.partition + index) % count) + 1;
+      const state = nodeStates.get(node) ?? 'running';
+      return { node, state, end: null, diverged: [], caughtUpAt: null, isInSync: true, isEligible: false };
+    });
+    this.#leader = this.all.find(isUp) ?? null;
+    this.#shrink((replica) => !isUp(replica));
+    this.#replicate(now);
+  }
+
+  get leader(): number | null {
+    return this.#leader?.node ?? null;
+  }
+
+  /** `min.insync.replicas` asks for at most all replicas (rule N2). */
+  get isUnderMinimum(): boolean {
+    const minimum = Math.min(this.log.config['min.insync.replicas'], this.all.length);
+    return this.all.filter(({ isInSync }) => isInSync).length < minimum;
+  }
+
+  /** Whether the leader has records from before its election that are not yet below the high watermark. */
+  get isBehindItsEpoch(): boolean {
+    return this.log.highWatermark < this.#epochStart;
+  }
+
+  view(): ReplicationView {
+    const replicas = this.all.map(({ node, end, diverged, isInSync, isEligible, state }) => {
+      const last = diverged.at(-1)?.batch;
+      return { node, end: last ? last.baseOffset + last.lastOffsetDelta + 1 : end, isInSync, isEligible, state };
+    });
+    return { leader: this.leader, leaderEpoch: this.log.epochs.current, heldAt: this.log.followerEnd, replicas };
+  }
+
+  /** Applies the states of the nodes. A stopped one leaves the in-sync set at once (rules N1, N3). */
+  followNodes(now: Instant): Election | null {
+    for (const replica of this.all) replica.state = this.nodeStates.get(replica.node) ?? 'running';
+    this.#shrink((replica) => !isUp(replica));
+    const isLed = this.#leader !== null && isUp(this.#leader);
+    const election = isLed ? null : this.#lead(this.#candidate(), now);
+    this.#replicate(now);
+    return election;
+  }
+
+  /** From when a follower counts as lagging; null if none will. One that lacks nothing never does (rule N1). */
+  lagsFrom(maxLag: number): Instant | null {
+    const since = this.all.flatMap((replica) => this.#behindSince(replica) ?? []);
+    return since.length === 0 ? null : Math.min(...since) + maxLag + 1;
+  }
+
+  dropLagging(maxLag: number, now: Instant): null {
+    this.#shrink((replica) => now - (this.#behindSince(replica) ?? now) > maxLag);
+    this.#replicate(now);
+    return null;
+  }
+
+  #behindSince({ isInSync, end, caughtUpAt }: Replica): Instant | null {
+    return isInSync && end !== null && end < this.log.end ? caughtUpAt : null;
+  }
+
+  /** Those that leave a set which is then too small stay eligible, since the high watermark stops (rule N3). */
+  #shrink(leaves: (replica: Replica) => boolean): void {
+    const leaving = this.all.filter((replica) => replica.isInSync && leaves(replica));
+    for (const replica of leaving) replica.isInSync = false;
+    for (const replica of leaving) replica.isEligible = this.isUnderMinimum;
+  }
+
+  #candidate(): Replica | undefined {
+    const mayBeUnclean = this.log.config['unclean.leader.election.enable'];
+    const up = this.all.filter(isUp);
+    return up.find((each) => each.isInSync) ?? up.find((each) => each.isEligible) ?? (mayBeUnclean ? up[0] : undefined);
+  }
+
+  /** The log becomes that of `next`. Without one, the partition is offline. */
+  #lead(next: Replica | undefined, now: Instant): Election | null {
+    const { log } = this;
+    if (!next && !this.#leader) return null;
+    const from = log.end;
+    for (const replica of this.all) Object.assign(replica, { end: replica.end ?? from, caughtUpAt: now });
+    log.holdHighWatermark(log.highWatermark);
+    this.#leader = next ?? null;
+    const election = next ? this.#takeLogOf(next, now) : null;
+    log.epochs.begin(log.end);
+    this.#epochStart = log.end;
+    return election;
+  }
+
+  #takeLogOf(next: Replica, now: Instant): Election {
+    const { log } = this;
+    const kind = next.isInSync || next.isEligible ? 'clean' : 'unclean';
+    const truncated = { from: log.end, to: next.end ?? log.end };
+    const lost = truncated.to < truncated.from ? log.truncate(truncated.to) : [];
+    const restored = next.diverged;
+    for (const stored of restored) log.restore(stored, now);
+    for (const replica of this.all) {
+      if (kind === 'unclean') replica.isEligible = false;
+      const end = replica.end ?? truncated.to;
+      if (end > truncated.to) {
+        replica.diverged = [...lost.filter(({ batch }) => batch.baseOffset < end), ...replica.diverged];
+        replica.end = truncated.to;
+      }
+    }
+    return { kind, truncated, restored };
+  }
+
+  /** Lets the running followers catch up, and sets the high watermark (rules N1, N2). */
+  #replicate(now: Instant): void {
+    const { log } = this;
+    for (const replica of this.all) {
+      const hasAll = replica === this.#leader || (this.#leader !== null && replica.state === 'running');
+      if (hasAll)
+        Object.assign(replica, { end: null, diverged: [], caughtUpAt: null, isInSync: true, isEligible: false });
+      else if (replica.end === null) Object.assign(replica, { end: log.end, caughtUpAt: now });
+    }
+    if (this.isUnderMinimum) {
+      log.holdHighWatermark(log.highWatermark);
+      return;
+    }
+    for (const replica of this.all) replica.isEligible = false;
+    const ends = this.all.flatMap(({ isInSync, end }) => (isInSync && end !== null ? end : []));
+    log.holdHighWatermark(ends.length === 0 ? null : Math.min(...ends));
+  }
+}
+
+function isUp({ state }: Replica): boolean {
+  return state !== 'stopped';
+}

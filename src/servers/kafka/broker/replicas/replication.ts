@@ -1,0 +1,57 @@
+// Changes replicas, and reports what has come of it.
+
+import { earliest, type Instant } from '../../../../common/base/time.js';
+import type { Emit } from '../broker-event.js';
+import type { BrokerState } from '../broker-state.js';
+import type { PartitionLog } from '../partition-log.js';
+import { PeriodicCheck } from '../periodic-check.js';
+import type { Election, ReplicaSet } from './replica-set.js';
+
+export function changeReplicas(
+  { topics, emit, transactions }: BrokerState,
+  change: (replicas: ReplicaSet) => Election | null,
+  now: Instant,
+): void {
+  for (const log of topics.logs()) {
+    const { replicas } = log;
+    if (!replicas) continue;
+    const previous = replicas.view();
+    const election = change(replicas);
+    const view = replicas.view();
+    if (election) reportLog(log, election, emit, now);
+    if (JSON.stringify(view) === JSON.stringify(previous)) continue;
+    const { topic, partition } = log;
+    emit({ kind: 'replicas-changed', topic, partition, ...view, previous, election: election?.kind ?? null }, now);
+  }
+  transactions.writeWaitingMarkers(now);
+}
+
+function reportLog(
+  { topic, partition }: PartitionLog,
+  { truncated, restored }: Election,
+  emit: Emit,
+  now: Instant,
+): void {
+  if (truncated.to < truncated.from) emit({ kind: 'log-truncated', topic, partition, ...truncated }, now);
+  for (const { batch, transaction } of restored) {
+    const { baseOffset: offset, marker } = batch;
+    if (marker && transaction)
+      emit({ kind: 'marker-appended', topic, partition, offset, outcome: marker.outcome, ...transaction }, now);
+    else emit({ kind: 'batch-appended', clientId: '', topic, partition, batch, ...transaction }, now);
+  }
+}
+
+/** A leader looks for lagging followers twice in `replica.lag.time.max.ms` (rule N1). */
+export function lagCheck(state: BrokerState, startedAt: Instant): PeriodicCheck {
+  const { topics, config } = state;
+  const maxLag = config['replica.lag.time.max.ms'];
+  return new PeriodicCheck(
+    startedAt,
+    Math.floor(maxLag / 2),
+    () =>
+      topics.nodeStates.size === 0
+        ? null
+        : earliest(topics.logs().map((log) => log.replicas?.lagsFrom(maxLag) ?? null)),
+    (now) => changeReplicas(state, (replicas) => replicas.dropLagging(maxLag, now), now),
+  );
+}

@@ -1,0 +1,67 @@
+import { earliest, type Instant } from '../../../common/base/time.js';
+import type { PartitionLog } from './partition-log.js';
+
+/** A Fetch that waits for records, or a Produce that waits for the follower. Kafka calls it a delayed operation. */
+interface Wait {
+  /** The callback that came with the request. */
+  readonly sender: object;
+  readonly deadline: Instant;
+  /** Only a change of one of these can make it ready. */
+  readonly logs: readonly PartitionLog[];
+  isReady(): boolean;
+  respond(now: Instant): void;
+}
+
+/** The replies that are not sent yet. They go out only after the current request or tick is fully applied. */
+export class Replies {
+  readonly #queue: (() => void)[] = [];
+  /** Each wait with the watcher that it has on its logs. */
+  readonly #waits = new Map<Wait, () => void>();
+  readonly #changed = new Set<Wait>();
+  #flushing = false;
+
+  queue(respond: () => void): void {
+    this.#queue.push(respond);
+  }
+
+  /** Responds as soon as the request is ready, or else at its deadline. */
+  wait(wait: Wait, now: Instant): void {
+    if (wait.deadline <= now || wait.isReady()) {
+      wait.respond(now);
+      return;
+    }
+    const watcher = () => void this.#changed.add(wait);
+    for (const log of wait.logs) log.watchers.add(watcher);
+    this.#waits.set(wait, watcher);
+  }
+
+  abandon(sender: object): void {
+    for (const [wait, watcher] of this.#waits) if (wait.sender === sender) this.#end(wait, watcher);
+  }
+
+  nextInstant(): Instant | null {
+    return earliest([...this.#waits.keys()].map(({ deadline }) => deadline));
+  }
+
+  /** A callback may send another request at once. A queued reply to it goes behind the ones already queued. */
+  flush(now: Instant): void {
+    for (const [wait, watcher] of this.#waits) {
+      if (wait.deadline > now && !(this.#changed.delete(wait) && wait.isReady())) continue;
+      this.#end(wait, watcher);
+      this.queue(() => wait.respond(now));
+    }
+    if (this.#flushing) return;
+    this.#flushing = true;
+    try {
+      for (let respond = this.#queue.shift(); respond; respond = this.#queue.shift()) respond();
+    } finally {
+      this.#flushing = false;
+    }
+  }
+
+  #end(wait: Wait, watcher: () => void): void {
+    this.#waits.delete(wait);
+    this.#changed.delete(wait);
+    for (const log of wait.logs) log.watchers.delete(watcher);
+  }
+}

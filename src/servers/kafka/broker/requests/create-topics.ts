@@ -1,0 +1,99 @@
+import { limits } from '../../../../common/base/limits.js';
+import { describeSetup, misleadingSetting, requestedSetup } from '../../config/topic-setup.js';
+import { type ErrorCode, KafkaRefusal } from '../../errors.js';
+import type { Reply, Request } from '../../protocol/api.js';
+import type { CreatedTopic, NewTopic } from '../../protocol/create-topics.js';
+import { topicNamePattern } from '../../protocol/topic-name.js';
+import type { BrokerState } from '../broker-state.js';
+import { memoryMessage, memoryOfTopic } from '../memory.js';
+import { distinct } from './distinct.js';
+
+/** `ReplicationControlManager.MAX_PARTITIONS_PER_BATCH`. */
+export const partitionsPerRequest = 10_000;
+export const tooManyPartitions = `one request can create at most ${partitionsPerRequest} partitions`;
+
+/** Creates topics (rules T1, T2, `ReplicationControlManager.createTopics`). */
+export function createTopics(state: BrokerState, request: Request<'CreateTopics'>): Reply<'CreateTopics'> {
+  const { topics } = request.body;
+  const total = topics.reduce((sum, topic) => sum + Math.max(0, partitionCountOf(state, topic)), 0);
+  const results = distinct(topics, ({ name }) => name).map(({ entry, isRepeated }) => {
+    if (total > partitionsPerRequest) return failure(entry, 'POLICY_VIOLATION', tooManyPartitions);
+    if (isRepeated) return failure(entry, 'INVALID_REQUEST', 'the request names the topic twice');
+    try {
+      return create(state, request, entry);
+    } catch (error) {
+      if (error instanceof KafkaRefusal) return failure(entry, error.code as ErrorCode, error.message);
+      throw error;
+    }
+  });
+  return { topics: results };
+}
+
+function create(state: BrokerState, { body, clientId, now }: Request<'CreateTopics'>, topic: NewTopic): CreatedTopic {
+  const { name } = topic;
+  checkName(state, name);
+  const setup = requestedSetup(topic.configs);
+  checkPartitions(topic);
+  const notSimulated = misleadingSetting(setup);
+  if (notSimulated !== null) {
+    const message = `the simulated broker would not follow ${notSimulated}=${setup.given.get(notSimulated)}`;
+    return { ...failure(topic, 'INVALID_CONFIG', message), notSimulated };
+  }
+  const numPartitions = partitionCountOf(state, topic);
+  const replicationFactor = replicaCountOf(topic);
+  const replicas = replicationFactor > 1 ? replicationFactor : null;
+  const result = { ...failure(topic, null, null), numPartitions, replicationFactor, configs: describeSetup(setup) };
+  if (body.validateOnly) return result;
+  if (!state.memory.take(memoryOfTopic(name, setup, numPartitions, replicas), 'logs'))
+    throw new KafkaRefusal('POLICY_VIOLATION', memoryMessage);
+  const { id } = state.topics.create(name, numPartitions, setup, now, replicas);
+  state.emit({ kind: 'topic-created', clientId, topic: name, partitions: numPartitions }, now);
+  return { ...result, topicId: id };
+}
+
+function checkName({ topics }: BrokerState, name: string): void {
+  if (topics.named(name)) throw new KafkaRefusal('TOPIC_ALREADY_EXISTS', `Topic '${name}' already exists.`);
+  if (!topicNamePattern.test(name)) {
+    const message = 'a topic name has 1 to 249 Latin letters, digits, ".", "_" or "-", and is not "." or ".."';
+    throw new KafkaRefusal('INVALID_TOPIC_EXCEPTION', message);
+  }
+  const other = topics.collidingWith(name);
+  if (other) throw new KafkaRefusal('INVALID_TOPIC_EXCEPTION', `${name} collides with the topic ${other.name}`);
+}
+
+/** Any number of replicas passes, on any brokers, so that a service can create its topics as in production. */
+function checkPartitions({ numPartitions, replicationFactor, assignments }: NewTopic): void {
+  if (assignments.length > 0) {
+    if (numPartitions !== -1 || replicationFactor !== -1)
+      throw new KafkaRefusal('INVALID_REQUEST', 'with assignments, the numbers of partitions and replicas must be -1');
+    const indexes = new Set(assignments.map(({ partitionIndex }) => partitionIndex));
+    if (!assignments.every((_, index) => indexes.has(index)))
+      throw new KafkaRefusal('INVALID_REPLICA_ASSIGNMENT', 'the partitions must be numbered from 0, without gaps');
+  }
+  if (replicationFactor < -1 || replicationFactor === 0)
+    throw new KafkaRefusal('INVALID_REPLICATION_FACTOR', 'a topic needs at least one replica');
+  if (numPartitions < -1 || numPartitions === 0)
+    throw new KafkaRefusal('INVALID_PARTITIONS', 'a topic needs at least one partition');
+}
+
+function partitionCountOf({ config }: BrokerState, { numPartitions, assignments }: NewTopic): number {
+  return assignments.length || (numPartitions === -1 ? config['num.partitions'] : numPartitions);
+}
+
+/** A topic that asks for more than the limit gets the limit. */
+function replicaCountOf({ replicationFactor, assignments }: NewTopic): number {
+  return Math.min(Math.max(assignments[0]?.brokerIds?.length ?? replicationFactor, 1), limits.replicas);
+}
+
+function failure({ name }: NewTopic, errorCode: ErrorCode, errorMessage: string | null): CreatedTopic {
+  return {
+    name,
+    topicId: null,
+    errorCode,
+    errorMessage,
+    notSimulated: null,
+    numPartitions: -1,
+    replicationFactor: -1,
+    configs: [],
+  };
+}

@@ -1,0 +1,54 @@
+import { limits } from '../../../../common/base/limits.js';
+import type { ErrorCode } from '../../errors.js';
+import type { Reply, Request } from '../../protocol/api.js';
+import { mapPartitions } from '../../protocol/by-topic.js';
+import type { MemberIdentity } from '../../protocol/heartbeat.js';
+import type { BrokerState } from '../broker-state.js';
+import type { Group } from '../group.js';
+import { memoryOfOffset, memoryOfText, overhead } from '../memory.js';
+
+/** Overwrites offsets, ignoring their old values, the bounds of the logs and ownership (rules C8, C9). */
+export function offsetCommit(state: BrokerState, request: Request<'OffsetCommit'>): Reply<'OffsetCommit'> {
+  const { coordinator, offsets, emit } = state;
+  const { body, clientId, now } = request;
+  const { groupId: group, generationIdOrMemberEpoch: generationId, memberId, groupInstanceId } = body;
+  const senderError = commitError(coordinator.group(group), { generationId, memberId, groupInstanceId });
+  const commit = (
+    topic: string,
+    partition: number,
+    offset: number,
+    leaderEpoch: number,
+    metadata: string,
+  ): ErrorCode => {
+    if (!state.topics.partition(topic, partition)) return 'UNKNOWN_TOPIC_OR_PARTITION';
+    if (senderError) return senderError;
+    if (metadata.length > limits.offsetMetadataChars) return 'OFFSET_METADATA_TOO_LARGE';
+    const old = offsets.get(group, topic, partition);
+    const growth = memoryOfOffset(topic, metadata) - (old ? memoryOfOffset(topic, old.metadata) : 0);
+    const ofGroup = coordinator.group(group) ? 0 : overhead.group + memoryOfText(group);
+    if (!state.memory.take(growth + ofGroup, 'groups')) return 'INVALID_COMMIT_OFFSET_SIZE';
+    const sender = coordinator.ensureGroup(group, now).members.get(memberId);
+    if (sender) sender.lastSeen = Math.max(sender.lastSeen, now);
+    const previous = old?.offset ?? null;
+    offsets.pending.overtake(group, { topic, partition });
+    offsets.set(group, { topic, partition, offset, leaderEpoch, metadata, committedAt: now });
+    emit({ kind: 'offset-committed', clientId, group, topic, partition, previous, offset }, now);
+    return null;
+  };
+  const topics = mapPartitions(body.topics, (topic, each) => {
+    const { partitionIndex, committedOffset, committedLeaderEpoch = -1, committedMetadata } = each;
+    return { errorCode: commit(topic, partitionIndex, committedOffset, committedLeaderEpoch, committedMetadata ?? '') };
+  });
+  return { topics };
+}
+
+/**
+ * Decides whether `sender` may commit (rule 1.3), in the order of `OffsetMetadataManager.validateOffsetCommit` and
+ * `ClassicGroup.validateOffsetCommit`.
+ */
+export function commitError(group: Group | undefined, sender: MemberIdentity): ErrorCode {
+  if (!group) return sender.generationId < 0 ? null : 'GROUP_ID_NOT_FOUND';
+  if (group.state === 'Dead') return 'COORDINATOR_NOT_AVAILABLE';
+  if (sender.generationId < 0 && group.state === 'Empty') return null;
+  return group.validateGeneration(sender) ?? (group.state === 'CompletingRebalance' ? 'REBALANCE_IN_PROGRESS' : null);
+}

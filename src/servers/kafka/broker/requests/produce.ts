@@ -1,0 +1,112 @@
+import type { Instant } from '../../../../common/base/time.js';
+import type { TopicSetup } from '../../config/topic-setup.js';
+import { type ErrorCode, injectedMessage, KafkaRefusal } from '../../errors.js';
+import type { Request, Respond } from '../../protocol/api.js';
+import { batchBytes } from '../../protocol/batch-size.js';
+import type { ProducedPartition } from '../../protocol/produce.js';
+import type { BatchRecord, RecordBatch } from '../../protocol/record-batch.js';
+import type { BrokerState } from '../broker-state.js';
+import { memoryMessage, memoryOfText, overhead } from '../memory.js';
+import { admit, checkFirstSequence } from '../transactions/admission.js';
+
+/** The reply for one partition as it stands. It says REQUEST_TIMED_OUT while it waits for the follower. */
+type CurrentReply = () => ProducedPartition;
+
+/** Appends a batch to each partition. With acks=all the reply waits for the follower, up to `timeoutMs` (rule P3). */
+export function produce(state: BrokerState, request: Request<'Produce'>, respond: Respond<'Produce'>): void {
+  const { body, now } = request;
+  const topics = body.topicData.map(({ name, partitionData }) => ({
+    name,
+    replies: partitionData.map(({ index, records }) => append(state, request, name, index, records)),
+  }));
+  const isReady = () =>
+    topics.every(({ replies }) => replies.every((each) => each().errorCode !== 'REQUEST_TIMED_OUT'));
+  const responses = () =>
+    topics.map(({ name, replies }) => ({ name, partitionResponses: replies.map((each) => each()) }));
+  const logs = body.topicData.flatMap(({ name, partitionData }) =>
+    partitionData.flatMap(({ index }) => state.topics.partition(name, index) ?? []),
+  );
+  state.replies.wait(
+    {
+      sender: respond,
+      deadline: now + body.timeoutMs,
+      logs,
+      isReady,
+      respond: (at) => respond({ responses: responses() }, at),
+    },
+    now,
+  );
+}
+
+function append(
+  state: BrokerState,
+  request: Request<'Produce'>,
+  topic: string,
+  index: number,
+  [batch, ...otherBatches]: readonly RecordBatch[],
+): CurrentReply {
+  const { topics, outages, memory, emit } = state;
+  const { body, clientId, now } = request;
+  const { acks } = body;
+  const failure = (errorCode: ErrorCode, errorMessage: string | null = null, logStartOffset = -1): CurrentReply => {
+    return () => ({ index, errorCode, baseOffset: -1, logAppendTimeMs: -1, logStartOffset, errorMessage });
+  };
+  const { logs, setup } = topics.named(topic) ?? {};
+  const log = logs?.[index];
+  if (!log || !setup) return failure('UNKNOWN_TOPIC_OR_PARTITION');
+  if (acks !== 0 && acks !== 1 && acks !== -1) return failure('INVALID_REQUIRED_ACKS');
+  if (!batch || otherBatches.length > 0) return failure('INVALID_RECORD', 'a partition takes one batch');
+  if (log.isOffline) return failure('NOT_LEADER_OR_FOLLOWER');
+  // Only the batches of real clients have a size limit (rule P10).
+  const size = batch.encoded?.bytes.length ?? 0;
+  if (size > setup.maxBatchBytes)
+    return failure('MESSAGE_TOO_LARGE', `a batch of ${size} bytes exceeds max.message.bytes=${setup.maxBatchBytes}`);
+  if (!isWellNumbered(batch)) return failure('INVALID_RECORD', 'the records of a batch are numbered from 0', log.start);
+  const refusal = outages.refusalOf(topic, index, batch);
+  if (refusal) return failure(refusal, injectedMessage);
+  const { errorCode: notAdmitted, transaction } = admit(state, request, log, batch);
+  if (notAdmitted) return failure(notAdmitted);
+  if (acks === -1 && log.replicas?.isUnderMinimum)
+    return failure('NOT_ENOUGH_REPLICAS', 'fewer replicas are in sync than min.insync.replicas', log.start);
+  try {
+    checkRecords(batch, setup, now);
+    checkFirstSequence(state, request, log, batch);
+    const bytes = overhead.batch + overhead.segment + overhead.producer + memoryOfText(clientId) + batchBytes(batch);
+    // A retry needs no room, and its producer must learn that the batch is stored.
+    if (!log.producers.isRetry(batch) && !memory.take(bytes, 'logs')) return failure('POLICY_VIOLATION', memoryMessage);
+    const { baseOffset, lastOffset, timestamp, stored } = log.append(batch, now, clientId, transaction);
+    if (stored) emit({ kind: 'batch-appended', clientId, topic, partition: index, batch: stored, ...transaction }, now);
+    else emit({ kind: 'batch-repeated', clientId, topic, partition: index, baseOffset }, now);
+    const logAppendTimeMs = stored?.timestampType === 'CreateTime' ? -1 : timestamp;
+    const [leaderEpoch, logStartOffset] = [log.epochs.current, log.start];
+    let errorCode: ErrorCode = acks === -1 ? 'REQUEST_TIMED_OUT' : null;
+    return () => {
+      if (errorCode === 'REQUEST_TIMED_OUT' && (log.isClosed || log.epochs.current !== leaderEpoch))
+        errorCode = 'NOT_LEADER_OR_FOLLOWER';
+      if (errorCode === 'REQUEST_TIMED_OUT' && lastOffset < log.highWatermark) errorCode = null;
+      return { index, errorCode, baseOffset, logAppendTimeMs, logStartOffset, errorMessage: null };
+    };
+  } catch (error) {
+    if (error instanceof KafkaRefusal) return failure(error.code as ErrorCode, error.message, log.start);
+    throw error;
+  }
+}
+
+/** What the settings of a real client's topic may demand (rules T2, R9). */
+function checkRecords({ records }: RecordBatch, { maxRecordAge, isCompacted, config }: TopicSetup, now: Instant): void {
+  if (isCompacted && records.some(({ key }) => key === null))
+    throw new KafkaRefusal('INVALID_RECORD', 'a compacted topic takes no record without a key');
+  const isTooOld = ({ timestamp }: BatchRecord) => timestamp !== -1 && now - timestamp > maxRecordAge;
+  if (config['message.timestamp.type'] === 'CreateTime' && records.some(isTooOld))
+    throw new KafkaRefusal(
+      'INVALID_TIMESTAMP',
+      `a CreateTime may lie at most ${maxRecordAge} ms before the broker's clock`,
+    );
+}
+
+/** A producer cannot choose offsets or leave gaps (`LogValidator`). */
+function isWellNumbered({ baseOffset, records, lastOffsetDelta, producerId, baseSequence }: RecordBatch): boolean {
+  if (baseOffset !== 0 || (producerId >= 0 && baseSequence < 0)) return false;
+  const count = records.length;
+  return count > 0 && count === lastOffsetDelta + 1 && records.every(({ offsetDelta }, index) => offsetDelta === index);
+}

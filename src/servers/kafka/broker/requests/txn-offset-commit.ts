@@ -1,0 +1,59 @@
+import { limits } from '../../../../common/base/limits.js';
+import type { ErrorCode } from '../../errors.js';
+import type { Reply, Request } from '../../protocol/api.js';
+import { mapPartitions } from '../../protocol/by-topic.js';
+import type { MemberIdentity } from '../../protocol/heartbeat.js';
+import type { BrokerState } from '../broker-state.js';
+import type { Group } from '../group.js';
+import { memoryOfPendingOffset, memoryOfText, overhead } from '../memory.js';
+import { askCoordinator } from '../transactions/admission.js';
+import type { PendingOffset } from '../transactions/pending-offsets.js';
+
+/** Adds offsets to a transaction. They count only once it commits (rule X6). */
+export function txnOffsetCommit(state: BrokerState, request: Request<'TxnOffsetCommit'>): Reply<'TxnOffsetCommit'> {
+  const { topics, coordinator } = state;
+  const { body, now } = request;
+  const { groupId: group } = body;
+  const hasPartition = body.topics.some(({ name, partitions }) =>
+    partitions.some(({ partitionIndex }) => topics.partition(name, partitionIndex)),
+  );
+  const senderError = hasPartition
+    ? (askCoordinator(state, request, body, { group }) ?? groupError(coordinator.group(group), body))
+    : null;
+  return {
+    topics: mapPartitions(body.topics, (topic, each) => {
+      const { partitionIndex: partition, committedOffset: offset, committedLeaderEpoch: leaderEpoch = -1 } = each;
+      if (!topics.partition(topic, partition)) return { errorCode: 'UNKNOWN_TOPIC_OR_PARTITION' };
+      const metadata = each.committedMetadata ?? '';
+      const pending = { group, topic, partition, offset, leaderEpoch, metadata, committedAt: now };
+      return { errorCode: senderError ?? add(state, request, pending) };
+    }),
+  };
+}
+
+function add(
+  state: BrokerState,
+  { body, clientId, now }: Request<'TxnOffsetCommit'>,
+  pending: PendingOffset,
+): ErrorCode {
+  const { coordinator, offsets, transactions, memory, emit } = state;
+  const { group, topic, partition, offset, metadata } = pending;
+  const producer = transactions.get(body.transactionalId);
+  if (!producer) return 'INVALID_PRODUCER_ID_MAPPING';
+  if (metadata.length > limits.offsetMetadataChars) return 'OFFSET_METADATA_TOO_LARGE';
+  const ofGroup = coordinator.group(group) ? 0 : overhead.group + memoryOfText(group);
+  if (!memory.take(memoryOfPendingOffset(group, topic, metadata) + ofGroup, 'groups'))
+    return 'INVALID_COMMIT_OFFSET_SIZE';
+  coordinator.ensureGroup(group, now);
+  offsets.pending.add(body.transactionalId, pending);
+  emit({ kind: 'offset-sent', clientId, group, topic, partition, offset, ...producer.name }, now);
+  return null;
+}
+
+/** Unlike a plain commit, it passes without a member's identity, and during a rebalance (`validateOffsetCommit`). */
+function groupError(group: Group | undefined, sender: MemberIdentity): ErrorCode {
+  const { generationId, memberId, groupInstanceId } = sender;
+  if (!group) return generationId < 0 ? null : 'GROUP_ID_NOT_FOUND';
+  if (generationId < 0 && (group.state === 'Empty' || (memberId === '' && groupInstanceId === null))) return null;
+  return group.validateGeneration(sender);
+}

@@ -1,0 +1,66 @@
+// The periodic checks that delete old segments (rule R1) and unused offsets (rule C14).
+
+import { earliest, type Instant } from '../../../common/base/time.js';
+import type { BrokerState } from './broker-state.js';
+import type { CommittedOffset } from './committed-offset.js';
+import type { Group } from './group.js';
+import { unusedSince } from './offset-store.js';
+import { PeriodicCheck } from './periodic-check.js';
+
+export function retentionChecks(state: BrokerState, startedAt: Instant): PeriodicCheck[] {
+  const { config, topics } = state;
+  return [
+    new PeriodicCheck(
+      startedAt,
+      config['log.retention.check.interval.ms'],
+      () => earliest(topics.logs().map((log) => log.nextDeletion())),
+      (now) => deleteOldSegments(state, now),
+    ),
+    new PeriodicCheck(
+      startedAt,
+      config['offsets.retention.check.interval.ms'],
+      () => nextExpiry(state),
+      (now) => expireOffsets(state, now),
+    ),
+  ];
+}
+
+function deleteOldSegments({ topics, emit }: BrokerState, now: Instant): void {
+  for (const log of topics.logs()) {
+    const { topic, partition } = log;
+    for (const move of log.deleteOldSegments(now)) emit({ kind: 'log-start-moved', topic, partition, ...move }, now);
+  }
+}
+
+/** The check also deletes a group without members and offsets. */
+function nextExpiry(state: BrokerState): Instant | null {
+  const instants = state.coordinator.groups().flatMap((group) => {
+    if (isUnused(state, group)) return Number.NEGATIVE_INFINITY;
+    return state.offsets.of(group.id).map((committed) => expiryOf(state, group, committed));
+  });
+  return earliest(instants);
+}
+
+function expireOffsets(state: BrokerState, now: Instant): void {
+  const { coordinator, offsets, emit } = state;
+  for (const group of coordinator.groups()) {
+    for (const committed of offsets.of(group.id)) {
+      const due = expiryOf(state, group, committed);
+      if (due === null || due > now) continue;
+      offsets.delete(group.id, committed);
+      const { topic, partition, offset } = committed;
+      emit({ kind: 'offset-expired', group: group.id, topic, partition, offset }, now);
+    }
+    if (isUnused(state, group)) coordinator.deleteGroup(group, now);
+  }
+}
+
+function expiryOf({ config, offsets }: BrokerState, group: Group, committed: CommittedOffset): Instant | null {
+  const since = unusedSince(group, committed);
+  if (since === null || offsets.pending.has(group.id, committed)) return null;
+  return since + config['offsets.retention.minutes'] * 60_000;
+}
+
+function isUnused({ offsets }: BrokerState, group: Group): boolean {
+  return group.state === 'Empty' && offsets.of(group.id).length === 0 && !offsets.pending.hasGroup(group.id);
+}

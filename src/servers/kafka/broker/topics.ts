@@ -1,0 +1,94 @@
+import type { Instant } from '../../../common/base/time.js';
+import type { TopicSetup } from '../config/topic-setup.js';
+import { PartitionLog } from './partition-log.js';
+import { type NodeState, ReplicaSet } from './replicas/replica-set.js';
+
+export interface Topic {
+  readonly name: string;
+  /** A uuid as Kafka prints it. A topic that is created again gets another one (rule T3). */
+  readonly id: string;
+  readonly setup: TopicSetup;
+  /** Null unless the topic declares them. */
+  readonly replicas: number | null;
+  readonly logs: PartitionLog[];
+}
+
+/** All topics, in creation order. */
+export class Topics {
+  readonly #byName = new Map<string, Topic>();
+  readonly #byId = new Map<string, Topic>();
+  readonly #byMetricName = new Map<string, Topic>();
+  #created = 0;
+  /** The nodes that are not running. */
+  readonly nodeStates = new Map<number, NodeState>();
+  /** The nodes are numbered from 1. There are as many as any topic has ever had replicas. */
+  nodeCount = 1;
+
+  all(): Topic[] {
+    return [...this.#byName.values()];
+  }
+
+  named(name: string): Topic | undefined {
+    return this.#byName.get(name);
+  }
+
+  withId(id: string): Topic | undefined {
+    return this.#byId.get(id);
+  }
+
+  /** The topic whose name differs at most in `.` against `_`, which Kafka's metrics cannot tell apart. */
+  collidingWith(name: string): Topic | undefined {
+    return this.#byMetricName.get(metricNameOf(name));
+  }
+
+  logs(): PartitionLog[] {
+    return this.all().flatMap(({ logs }) => logs);
+  }
+
+  /** Empty if the topic does not exist. */
+  partitions(topic: string): readonly PartitionLog[] {
+    return this.#byName.get(topic)?.logs ?? [];
+  }
+
+  partition(topic: string, partition: number): PartitionLog | undefined {
+    return this.#byName.get(topic)?.logs[partition];
+  }
+
+  create(name: string, partitions: number, setup: TopicSetup, now: Instant, replicas: number | null = null): Topic {
+    const topic = { name, id: topicIdOf(++this.#created, now), setup, replicas, logs: [] };
+    this.nodeCount = Math.max(this.nodeCount, replicas ?? 1);
+    this.#byName.set(name, topic);
+    this.#byId.set(topic.id, topic);
+    this.#byMetricName.set(metricNameOf(name), topic);
+    this.grow(topic, partitions, now);
+    return topic;
+  }
+
+  grow({ name, setup, replicas, logs }: Topic, total: number, now: Instant): void {
+    while (logs.length < total) {
+      const log = new PartitionLog(name, logs.length, setup.config, now);
+      if (replicas !== null) log.replicas = new ReplicaSet(log, replicas, this.nodeStates, now);
+      logs.push(log);
+    }
+  }
+
+  delete({ name, id, logs }: Topic): void {
+    this.#byName.delete(name);
+    this.#byId.delete(id);
+    this.#byMetricName.delete(metricNameOf(name));
+    for (const log of logs) log.close();
+  }
+}
+
+function metricNameOf(name: string): string {
+  return name.replaceAll('.', '_');
+}
+
+/**
+ * A counter replaces Kafka's random uuid, so that runs are repeatable. The time keeps a client that has outlived an
+ * earlier broker from reaching another topic under an old id. The last of the 22 digits holds only two bits.
+ */
+function topicIdOf(number: number, now: Instant): string {
+  const digits = (value: number) => Math.abs(Math.trunc(value)).toString(36).padStart(10, '0').slice(-10);
+  return `T${digits(now)}${digits(number)}A`;
+}

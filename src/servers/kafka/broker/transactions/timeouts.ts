@@ -1,0 +1,36 @@
+// The periodic checks that abort slow transactions (rule X5) and forget unused transactional ids (rule X5).
+
+import { earliest, type Instant } from '../../../../common/base/time.js';
+import type { BrokerState } from '../broker-state.js';
+import { PeriodicCheck } from '../periodic-check.js';
+import type { Transactional } from './transactional.js';
+
+export function transactionChecks({ config, transactions }: BrokerState, startedAt: Instant): PeriodicCheck[] {
+  const check = (
+    interval: number,
+    dueAt: (producer: Transactional) => Instant | null,
+    act: (producer: Transactional, now: Instant) => void,
+  ) =>
+    new PeriodicCheck(
+      startedAt,
+      interval,
+      () => earliest(transactions.all().map(dueAt)),
+      (now) => {
+        for (const producer of transactions.all())
+          if ((dueAt(producer) ?? Number.POSITIVE_INFINITY) <= now) act(producer, now);
+      },
+    );
+  return [
+    check(
+      config['transaction.abort.timed.out.transaction.cleanup.interval.ms'],
+      (producer) => (producer.startedAt === null ? null : producer.startedAt + producer.timeoutMs + 1),
+      (producer, now) => transactions.end(producer, 'abort', 'timeout', true, now),
+    ),
+    check(
+      config['transaction.remove.expired.transaction.cleanup.interval.ms'],
+      ({ state, isEnding, updatedAt }) =>
+        state === 'Ongoing' || isEnding ? null : updatedAt + config['transactional.id.expiration.ms'],
+      (producer, now) => transactions.expire(producer, now),
+    ),
+  ];
+}

@@ -1,0 +1,153 @@
+import type { Instant } from '../../../../common/base/time.js';
+import type { BrokerErrorName } from '../../errors.js';
+import type { RecordBatch } from '../../protocol/record-batch.js';
+import type { TransactionalProducer, TransactionOutcome } from '../../protocol/transactions.js';
+import type { Emit, TransactionEndCause } from '../broker-event.js';
+import { type Memory, memoryOfText, overhead } from '../memory.js';
+import type { OffsetStore } from '../offset-store.js';
+import type { PartitionLog } from '../partition-log.js';
+import { lastUsableEpoch, Transactional, type WrittenMarker } from './transactional.js';
+
+/** What a producer writes to. */
+export interface Targets {
+  readonly logs?: readonly PartitionLog[];
+  readonly group?: string;
+}
+
+/** The transactional ids and their transactions (`TransactionCoordinator`). It also gives out all producer ids. */
+export class TransactionCoordinator {
+  readonly #producers = new Map<string, Transactional>();
+  #lastProducerId = 0;
+  #lastTransaction = 0;
+
+  constructor(
+    readonly offsets: OffsetStore,
+    readonly memory: Memory,
+    readonly emit: Emit,
+  ) {}
+
+  newProducerId(): number {
+    return ++this.#lastProducerId;
+  }
+
+  all(): Transactional[] {
+    return [...this.#producers.values()];
+  }
+
+  get(transactionalId: string): Transactional | undefined {
+    return this.#producers.get(transactionalId);
+  }
+
+  /** Undefined if there is no memory for it. */
+  create(transactionalId: string, clientId: string, now: Instant): Transactional | undefined {
+    if (!this.memory.take(overhead.transactionalId + memoryOfText(transactionalId, clientId), 'groups'))
+      return undefined;
+    const producer = new Transactional(transactionalId, clientId, this.newProducerId(), now);
+    this.#producers.set(transactionalId, producer);
+    return producer;
+  }
+
+  expire({ transactionalId }: Transactional, now: Instant): void {
+    this.#producers.delete(transactionalId);
+    this.emit({ kind: 'transactional-id-expired', transactionalId }, now);
+  }
+
+  /** Adds to the sender's transaction, which begins with its first partition or group (rule X3). */
+  add(sender: TransactionalProducer, { logs = [], group }: Targets, now: Instant): BrokerErrorName | null {
+    const producer = this.#current(sender);
+    if (typeof producer === 'string') return producer;
+    const added = logs.filter((log) => !producer.logs.has(log));
+    const ofGroup = group === undefined || producer.groups.has(group) ? 0 : overhead.setting + memoryOfText(group);
+    if (!this.memory.take(added.length * overhead.marker + ofGroup, 'groups')) return 'POLICY_VIOLATION';
+    for (const log of added) producer.logs.set(log, null);
+    if (group !== undefined) producer.groups.add(group);
+    producer.updatedAt = now;
+    if (producer.state === 'Ongoing') return null;
+    producer.state = 'Ongoing';
+    producer.startedAt = now;
+    producer.transaction = ++this.#lastTransaction;
+    this.emit({ kind: 'transaction-began', ...namesOf(producer) }, now);
+    return null;
+  }
+
+  /** Checks that the sender has added the targets to its transaction. */
+  verify(sender: TransactionalProducer, { logs = [], group }: Targets): BrokerErrorName | null {
+    const producer = this.#current(sender);
+    if (typeof producer === 'string') return producer;
+    const hasAll = logs.every((log) => producer.logs.has(log)) && (group === undefined || producer.groups.has(group));
+    return hasAll ? null : 'TRANSACTION_ABORTABLE';
+  }
+
+  /** Decides the transaction (rule X2). Without an open one, only the epoch and the state change. */
+  end(
+    producer: Transactional,
+    outcome: TransactionOutcome,
+    cause: TransactionEndCause,
+    raisesEpoch: boolean,
+    now: Instant,
+  ): void {
+    if (producer.state === 'Ongoing')
+      this.emit({ kind: 'transaction-ended', ...namesOf(producer), outcome, cause }, now);
+    if (raisesEpoch) {
+      if (producer.epoch >= lastUsableEpoch) producer.nextProducerId = this.newProducerId();
+      producer.lastEpoch = producer.epoch++;
+    }
+    producer.state = outcome === 'commit' ? 'PrepareCommit' : 'PrepareAbort';
+    producer.startedAt = null;
+    producer.groups.clear();
+    this.#writeMarkers(producer, now);
+    const { transactionalId, clientId, name } = producer;
+    for (const { group, ...committed } of this.offsets.pending.end(transactionalId, outcome === 'commit')) {
+      const { topic, partition, offset } = committed;
+      const previous = this.offsets.get(group, topic, partition)?.offset ?? null;
+      this.offsets.set(group, committed);
+      this.emit({ kind: 'offset-committed', clientId, group, topic, partition, previous, offset, ...name }, now);
+    }
+  }
+
+  /** Call this when the replicas of a partition have changed, or it is deleted. */
+  writeWaitingMarkers(now: Instant): void {
+    for (const producer of this.#producers.values()) if (producer.isEnding) this.#writeMarkers(producer, now);
+  }
+
+  #current({ transactionalId, producerId, producerEpoch }: TransactionalProducer): Transactional | BrokerErrorName {
+    if (transactionalId === '') return 'INVALID_REQUEST';
+    const producer = this.#producers.get(transactionalId);
+    if (producer?.producerId !== producerId) return 'INVALID_PRODUCER_ID_MAPPING';
+    if (producer.epoch !== producerEpoch) return 'PRODUCER_FENCED';
+    return producer.isEnding ? 'CONCURRENT_TRANSACTIONS' : producer;
+  }
+
+  /** A marker is written like a record with acks=all, and again if the leader changes before it is replicated. */
+  #writeMarkers(producer: Transactional, now: Instant): void {
+    for (const [log, earlier] of producer.logs) {
+      const marker = earlier?.leaderEpoch === log.epochs.current ? earlier : this.#writeMarker(producer, log, now);
+      if (log.isClosed || (marker && marker.offset < log.highWatermark)) producer.logs.delete(log);
+      else producer.logs.set(log, marker);
+    }
+    if (producer.logs.size > 0) return;
+    producer.state = producer.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort';
+    producer.updatedAt = now;
+    if (producer.nextProducerId !== -1) producer.changeProducerId(producer.nextProducerId);
+  }
+
+  /** Null if the partition takes no write now. */
+  #writeMarker(producer: Transactional, log: PartitionLog, now: Instant): WrittenMarker | null {
+    if (log.isClosed || log.isOffline || log.replicas?.isUnderMinimum) return null;
+    const { producerId, epoch: producerEpoch, clientId, name } = producer;
+    const outcome = producer.state === 'PrepareCommit' ? 'commit' : 'abort';
+    const batch: RecordBatch = {
+      ...{ baseOffset: 0, lastOffsetDelta: 0, timestampType: 'CreateTime', records: [] },
+      ...{ producerId, producerEpoch, baseSequence: -1, isTransactional: true },
+      marker: { outcome, timestamp: now },
+    };
+    producer.firstTries.delete(log);
+    const { baseOffset: offset } = log.append(batch, now, clientId, name);
+    this.emit({ kind: 'marker-appended', topic: log.topic, partition: log.partition, offset, outcome, ...name }, now);
+    return { offset, leaderEpoch: log.epochs.current };
+  }
+}
+
+function namesOf({ name, clientId, producerId, epoch }: Transactional) {
+  return { ...name, clientId, producerId, producerEpoch: epoch };
+}

@@ -1,0 +1,69 @@
+import type { Instant } from '../../../../common/base/time.js';
+import type { BrokerErrorName } from '../../errors.js';
+import type { TransactionName } from '../broker-event.js';
+import type { PartitionLog } from '../partition-log.js';
+
+/** Mirrors Kafka's `TransactionState`. In a `Prepare` state the outcome is decided, but a marker is not replicated. */
+export type TransactionState =
+  | 'Empty'
+  | 'Ongoing'
+  | 'PrepareCommit'
+  | 'PrepareAbort'
+  | 'CompleteCommit'
+  | 'CompleteAbort';
+
+export interface WrittenMarker {
+  readonly offset: number;
+  readonly leaderEpoch: number;
+}
+
+/** A producer never gets a higher epoch, so that the coordinator can always fence it with the next one. */
+export const lastUsableEpoch = 2 ** 15 - 2;
+
+/** All that the coordinator knows of a transactional id (`TransactionMetadata`). */
+export class Transactional {
+  state: TransactionState = 'Empty';
+  /** -1 until InitProducerId has succeeded. */
+  epoch = -1;
+  /** The epoch before the last rise, with which a producer may ask again for a reply that it has lost; or -1. */
+  lastEpoch = -1;
+  /** The id whose epochs ran out, and the one that takes over when the current transaction is complete; or -1. */
+  previousProducerId = -1;
+  nextProducerId = -1;
+  timeoutMs = 0;
+  /** The number of the current or last transaction. */
+  transaction = 0;
+  startedAt: Instant | null = null;
+  /** The partitions of the transaction, until their markers are replicated. */
+  readonly logs = new Map<PartitionLog, WrittenMarker | null>();
+  readonly groups = new Set<string>();
+  /** The lowest sequence number that has tried to begin the transaction in a partition, until its marker. */
+  readonly firstTries = new Map<PartitionLog, { readonly epoch: number; readonly sequence: number }>();
+
+  constructor(
+    readonly transactionalId: string,
+    public clientId: string,
+    public producerId: number,
+    public updatedAt: Instant,
+  ) {}
+
+  get name(): TransactionName {
+    return { transactionalId: this.transactionalId, transaction: this.transaction };
+  }
+
+  get isEnding(): boolean {
+    return this.state === 'PrepareCommit' || this.state === 'PrepareAbort';
+  }
+
+  changeProducerId(producerId: number): void {
+    this.previousProducerId = this.producerId;
+    this.producerId = producerId;
+    this.nextProducerId = -1;
+    this.epoch = 0;
+  }
+}
+
+/** Clients from before `since`, a version of the request, know only the older name of the error. */
+export function fencedAs(error: BrokerErrorName | null, since: number, apiVersion = since): BrokerErrorName | null {
+  return error === 'PRODUCER_FENCED' && apiVersion < since ? 'INVALID_PRODUCER_EPOCH' : error;
+}

@@ -1,0 +1,45 @@
+import type { Instant } from '../../../common/base/time.js';
+import { KafkaRefusal } from '../errors.js';
+import { noMember } from '../protocol/heartbeat.js';
+import { BrokerLink, type ClientNetwork, only } from './broker-link.js';
+import { sendOffsetCommit } from './offset-commit.js';
+
+/** The simulated `AdminClient`. Each method throws the broker's error as a `KafkaRefusal`. */
+export class Admin {
+  readonly #link: BrokerLink;
+
+  constructor(network: ClientNetwork) {
+    this.#link = new BrokerLink(network, '');
+  }
+
+  /** Grows the topic to `count` partitions (rule L11). */
+  createPartitions(name: string, count: number, now: Instant): void {
+    const { results } = this.#link.ask('CreatePartitions', { topics: [{ name, count }], validateOnly: false }, now);
+    const { errorCode, errorMessage } = only(results);
+    if (errorCode) throw new KafkaRefusal(errorCode, errorMessage ?? '');
+  }
+
+  /** Deletes the records below `offset` and returns the new log start (rule R6). */
+  deleteRecords(name: string, partitionIndex: number, offset: number, now: Instant): number {
+    const { topics } = this.#link.ask(
+      'DeleteRecords',
+      { topics: [{ name, partitions: [{ partitionIndex, offset }] }] },
+      now,
+    );
+    const { errorCode, lowWatermark } = only(only(topics).partitions);
+    if (errorCode)
+      throw new KafkaRefusal(errorCode, `cannot delete the records of ${name}-${partitionIndex} before ${offset}`);
+    return lowWatermark;
+  }
+
+  /** Sets an offset of a group that has no members (rule 1.3). */
+  commitOffset(group: string, topic: string, partition: number, offset: number, now: Instant): void {
+    const error = sendOffsetCommit(
+      this.#link,
+      group,
+      { topic, partition, offset, metadata: '', member: noMember },
+      now,
+    );
+    if (error) throw new KafkaRefusal(error, `cannot set the offset of ${group} for ${topic}-${partition}`);
+  }
+}

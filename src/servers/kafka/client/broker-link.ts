@@ -1,0 +1,48 @@
+import { present } from '../../../common/base/assert.js';
+import type { Instant } from '../../../common/base/time.js';
+import type { Api, Body, Endpoint, Reply, Respond } from '../protocol/api.js';
+
+/** A client with a background thread. */
+export interface BackgroundClient {
+  /** When the client next needs a tick; null if it has no timer running. */
+  nextInstant(): Instant | null;
+  tick(now: Instant): void;
+}
+
+/** All that a simulated client can reach: the broker's `handle`, and the virtual clock. */
+export interface ClientNetwork extends Endpoint {
+  /** The time of the latest tick. */
+  readonly now: Instant;
+  /** Starts ticking the client's background thread. */
+  attach(client: BackgroundClient): void;
+  detach(client: BackgroundClient): void;
+}
+
+/**
+ * A simulated client's connection. Its requests ignore an outage: the engine fails the application's call before the
+ * client sends anything, and the client's background work goes on (see "Deliberate differences" in docs/kafka-rules.md).
+ */
+export class BrokerLink {
+  constructor(
+    readonly network: ClientNetwork,
+    readonly clientId: string,
+  ) {}
+
+  send<A extends Api>(api: A, body: Body<A>, now: Instant, respond: Respond<A>): void {
+    this.network.handle({ api, clientId: this.clientId, now, ignoresOutage: true, body }, respond);
+  }
+
+  /** Sends a request that does not wait, and returns its reply. */
+  ask<A extends Api>(api: A, body: Body<A>, now: Instant = this.network.now): Reply<A> {
+    let answer: Reply<A> | null = null;
+    this.send(api, body, now, (reply) => {
+      answer = reply;
+    });
+    return present<Reply<A>>(answer, api);
+  }
+}
+
+/** The simulated clients ask about one topic and one partition at a time. */
+export function only<Entry>(entries: readonly Entry[]): Entry {
+  return present(entries[0], 'entry of a reply');
+}

@@ -1,0 +1,91 @@
+import type { Instant } from '../../../common/base/time.js';
+import { KafkaRefusal } from '../errors.js';
+import { type BrokerLink, only } from './broker-link.js';
+
+/** Asks the broker. 0 means that the topic does not exist. */
+function partitionCount(link: BrokerLink, name: string): number {
+  return only(link.ask('Metadata', { topics: [{ name }] }).topics).partitions.length;
+}
+
+/** @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION */
+export function requireTopic(link: BrokerLink, topic: string): number {
+  const count = partitionCount(link, topic);
+  if (count === 0) throw new KafkaRefusal('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic ${topic}`);
+  return count;
+}
+
+/** A client's cached partition count for a topic, valid for `metadata.max.age.ms` (rule L11). */
+export class TopicMetadata {
+  #cached: { readonly partitions: number; readonly at: Instant } | null = null;
+
+  constructor(
+    readonly link: BrokerLink,
+    readonly topic: string,
+    /** Milliseconds. */
+    readonly maxAge: number,
+  ) {}
+
+  /** 0 before the first refresh. */
+  get partitions(): number {
+    return this.#cached?.partitions ?? 0;
+  }
+
+  /** Whether the cached count differs from the real one. */
+  isOutdated(): boolean {
+    return this.#cached?.partitions !== partitionCount(this.link, this.topic);
+  }
+
+  /** Returns whether the count changed. */
+  refreshIfExpired(now: Instant): boolean {
+    return this.#cached && now < this.#cached.at + this.maxAge ? false : this.refresh(now);
+  }
+
+  /**
+   * Returns whether the count changed.
+   * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION
+   */
+  refresh(now: Instant): boolean {
+    const partitions = requireTopic(this.link, this.topic);
+    const changed = partitions !== this.#cached?.partitions;
+    this.#cached = { partitions, at: now };
+    return changed;
+  }
+
+  /** The time of the first periodic refresh after `now`. */
+  nextRefresh(now: Instant): Instant {
+    const age = Math.max(1, this.maxAge);
+    const at = this.#cached?.at ?? now;
+    return at + (Math.floor(Math.max(0, now - at) / age) + 1) * age;
+  }
+}
+
+/** The cached partition counts of a subscription. One request refreshes them all. */
+export class SubscribedTopics {
+  readonly #topics: readonly TopicMetadata[];
+
+  constructor(
+    readonly link: BrokerLink,
+    topics: readonly string[],
+    maxAge: number,
+  ) {
+    this.#topics = topics.map((topic) => new TopicMetadata(link, topic, maxAge));
+  }
+
+  /** The count of a topic outside the subscription comes from the broker. */
+  partitionsOf(name: string): number {
+    return this.#topics.find(({ topic }) => topic === name)?.partitions ?? partitionCount(this.link, name);
+  }
+
+  isOutdated(): boolean {
+    return this.#topics.some((metadata) => metadata.isOutdated());
+  }
+
+  /** Returns whether a count changed. */
+  refreshIfExpired(now: Instant): boolean {
+    return this.#topics.map((metadata) => metadata.refreshIfExpired(now)).includes(true);
+  }
+
+  nextRefresh(now: Instant): Instant {
+    return only(this.#topics).nextRefresh(now);
+  }
+}

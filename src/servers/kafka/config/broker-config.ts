@@ -1,0 +1,100 @@
+import { limits } from '../../../common/base/limits.js';
+import type { Overrides, ResolvedConfig, Settings, SettingTable } from './settings.js';
+
+const day = 86_400_000;
+const unlimited = Number.MAX_SAFE_INTEGER;
+const int32 = 2 ** 31 - 1;
+
+const topicTable = {
+  'cleanup.policy': {
+    type: 'enum',
+    default: 'delete',
+    values: ['delete', 'compact', 'compact,delete', 'delete,compact'],
+  },
+  /** -1 keeps records forever (rule R2). */
+  'retention.ms': { type: 'duration-ms', default: 7 * day, min: -1, max: unlimited },
+  /** Per partition; -1 means no limit (rule R3). */
+  'retention.bytes': { type: 'int', default: -1, min: -1, max: unlimited },
+  /** Kafka 4 requires at least 1 MiB, but lessons need segments of a few records. */
+  'segment.bytes': { type: 'int', default: 2 ** 30, min: 14, max: int32 },
+  'segment.ms': { type: 'duration-ms', default: 7 * day, min: 1, max: unlimited },
+  'message.timestamp.type': { type: 'enum', default: 'CreateTime', values: ['CreateTime', 'LogAppendTime'] },
+  /** How far in the future a CreateTime may be (rule L10). */
+  'message.timestamp.after.max.ms': { type: 'duration-ms', default: 3_600_000, min: 0, max: unlimited },
+  /** How long a tombstone stays after the first compaction that has seen it (rule R8). */
+  'delete.retention.ms': { type: 'duration-ms', default: day, min: 0, max: unlimited },
+  'min.cleanable.dirty.ratio': { type: 'ratio', default: 0.5, min: 0, max: 1 },
+  'min.compaction.lag.ms': { type: 'duration-ms', default: 0, min: 0, max: unlimited },
+  'max.compaction.lag.ms': { type: 'duration-ms', default: unlimited, min: 1, max: unlimited },
+  /** This and the next matter only if the topic declares its replicas. */
+  'min.insync.replicas': { type: 'int', default: 1, min: 1, max: int32 },
+  'unclean.leader.election.enable': { type: 'bool', default: false },
+} as const satisfies SettingTable;
+
+/** Mirrors Kafka's `TopicConfig`. */
+export const topicSettings: Settings<typeof topicTable> = {
+  of: 'topic',
+  known: topicTable,
+  notSimulated: {
+    'compression.type': 'uncompressed',
+    'file.delete.delay.ms': 'no-files',
+    'max.message.bytes': 'no-size-limit',
+    'message.timestamp.before.max.ms': 'default-only',
+    'remote.storage.enable': 'no-files',
+    'segment.jitter.ms': 'repeatable',
+  },
+};
+export type TopicConfig = ResolvedConfig<typeof topicTable>;
+export type TopicOverrides = Overrides<typeof topicTable>;
+
+const brokerTable = {
+  /** Whether a real client's Metadata request creates the topics that it names (rule T4). */
+  'auto.create.topics.enable': { type: 'bool', default: true },
+  /** For a topic that a real client creates without a number of its own. */
+  'num.partitions': { type: 'int', default: 1, min: 1, max: limits.partitions },
+  /** How long the first rebalance of an empty group waits for more members (rule G2). */
+  'group.initial.rebalance.delay.ms': { type: 'duration-ms', default: 3_000, min: 0, max: int32 },
+  'group.min.session.timeout.ms': { type: 'duration-ms', default: 6_000, min: 1, max: int32 },
+  'group.max.session.timeout.ms': { type: 'duration-ms', default: 1_800_000, min: 1, max: int32 },
+  /** How long unused committed offsets are kept (rule C14). */
+  'offsets.retention.minutes': { type: 'int', default: 10_080, min: 1, max: int32 },
+  'offsets.retention.check.interval.ms': { type: 'duration-ms', default: 600_000, min: 1, max: unlimited },
+  'log.retention.check.interval.ms': { type: 'duration-ms', default: 300_000, min: 1, max: unlimited },
+  /** How often the cleaner looks for a log to compact. */
+  'log.cleaner.backoff.ms': { type: 'duration-ms', default: 15_000, min: 1, max: unlimited },
+  /** A follower that lacks a record leaves the in-sync set if it has not caught up for this long (rule N1). */
+  'replica.lag.time.max.ms': { type: 'duration-ms', default: 30_000, min: 2, max: unlimited },
+  'transaction.max.timeout.ms': { type: 'duration-ms', default: 900_000, min: 1, max: int32 },
+  'transaction.abort.timed.out.transaction.cleanup.interval.ms': {
+    type: 'duration-ms',
+    default: 10_000,
+    min: 1,
+    max: int32,
+  },
+  'transactional.id.expiration.ms': { type: 'duration-ms', default: 7 * day, min: 1, max: int32 },
+  'transaction.remove.expired.transaction.cleanup.interval.ms': {
+    type: 'duration-ms',
+    default: 3_600_000,
+    min: 1,
+    max: int32,
+  },
+} as const satisfies SettingTable;
+
+export const brokerSettings: Settings<typeof brokerTable> = {
+  of: 'broker',
+  known: brokerTable,
+  notSimulated: {
+    'delete.topic.enable': 'no-deletion',
+    'group.consumer.session.timeout.ms': 'classic-protocol',
+    'group.max.size': 'no-size-limit',
+    'log.retention.bytes': 'of-topic',
+    'log.retention.hours': 'of-topic',
+    'log.retention.ms': 'of-topic',
+    'log.segment.bytes': 'of-topic',
+    'min.insync.replicas': 'of-topic',
+    'offset.metadata.max.bytes': 'default-only',
+    'transaction.state.log.replication.factor': 'no-influence',
+  },
+};
+export type BrokerConfig = ResolvedConfig<typeof brokerTable>;
+export type BrokerOverrides = Overrides<typeof brokerTable>;

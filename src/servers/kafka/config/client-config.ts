@@ -1,0 +1,141 @@
+import { limits } from '../../../common/base/limits.js';
+import type { SettingConflict } from '../../../common/model/kafka-setting.js';
+import { ASSIGNOR_WORDS } from '../consumer/assignors/names.js';
+import { KafkaRefusal } from '../errors.js';
+import { PARTITIONERS } from '../producer/partitioner.js';
+import { configure, type Overrides, type ResolvedConfig, type Settings, type SettingTable } from './settings.js';
+
+const int32 = 2 ** 31 - 1;
+
+const consumerTable = {
+  /** Makes the member static: it keeps its partitions across a restart (rule G7). */
+  'group.instance.id': { type: 'text', default: null },
+  /** Null means the Java client's default, `consumer-<group>-1`. */
+  'client.id': { type: 'text', default: null },
+  'session.timeout.ms': { type: 'duration-ms', default: 45_000, min: 1, max: int32 },
+  'heartbeat.interval.ms': { type: 'duration-ms', default: 3_000, min: 1, max: int32 },
+  /** The longest time between two polls, and the rebalance timeout of the member (rules G3, G5). */
+  'max.poll.interval.ms': { type: 'duration-ms', default: 300_000, min: 1, max: int32 },
+  'max.poll.records': { type: 'int', default: 500, min: 1, max: int32 },
+  'enable.auto.commit': { type: 'bool', default: true },
+  'auto.commit.interval.ms': { type: 'duration-ms', default: 5_000, min: 0, max: int32 },
+  /** How long the client caches a topic's partition count (rule L11). */
+  'metadata.max.age.ms': { type: 'duration-ms', default: 300_000, min: 0, max: int32 },
+  /** The assignors that the member offers, in order of preference (rule G16). */
+  'partition.assignment.strategy': {
+    type: 'enum',
+    default: 'range,cooperative-sticky',
+    values: ASSIGNOR_WORDS,
+    isList: true,
+  },
+  'group.protocol': {
+    type: 'enum',
+    default: 'classic',
+    values: ['classic'],
+    notSimulated: { consumer: 'classic-protocol' },
+  },
+  'isolation.level': { type: 'enum', default: 'read_uncommitted', values: ['read_uncommitted', 'read_committed'] },
+} as const satisfies SettingTable;
+
+/** Mirrors Kafka's `ConsumerConfig`. */
+export const consumerSettings: Settings<typeof consumerTable> = {
+  of: 'consumer',
+  known: consumerTable,
+  notSimulated: {
+    'auto.offset.reset': 'said-by-group',
+    'bootstrap.servers': 'one-cluster',
+    'client.rack': 'one-cluster',
+    'default.api.timeout.ms': 'network',
+    'exclude.internal.topics': 'one-topic',
+    'fetch.max.bytes': 'fetching',
+    'fetch.max.wait.ms': 'fetching',
+    'fetch.min.bytes': 'fetching',
+    'group.id': 'said-by-scenario',
+    'group.remote.assignor': 'classic-protocol',
+    'interceptor.classes': 'no-client-code',
+    'max.partition.fetch.bytes': 'fetching',
+    'request.timeout.ms': 'network',
+    'retry.backoff.ms': 'network',
+    'share.acknowledgement.mode': 'share-groups',
+  },
+};
+export type ConsumerConfig = ResolvedConfig<typeof consumerTable>;
+export type ConsumerOverrides = Overrides<typeof consumerTable>;
+
+export function findConsumerConflict(config: ConsumerConfig): SettingConflict | null {
+  return config['heartbeat.interval.ms'] >= config['session.timeout.ms'] ? 'heartbeat' : null;
+}
+
+/** @throws KafkaRefusal ConfigException for invalid or conflicting settings. */
+export function configureConsumer(overrides: ConsumerOverrides): ConsumerConfig {
+  const config = configure(consumerSettings, overrides);
+  if (findConsumerConflict(config)) {
+    throw new KafkaRefusal('ConfigException', 'heartbeat.interval.ms must be lower than session.timeout.ms');
+  }
+  return config;
+}
+
+const producerTable = {
+  acks: { type: 'enum', default: 'all', values: ['0', '1', 'all', '-1'] },
+  'enable.idempotence': { type: 'bool', default: true },
+  'max.in.flight.requests.per.connection': { type: 'int', default: 5, min: 1, max: int32 },
+  /** Records without a key switch partitions after this many bytes (rule P1). */
+  'batch.size': { type: 'int', default: limits.producerBatchBytes, min: 0, max: int32 },
+  /** How long the client caches a topic's partition count (rules L11, P2). */
+  'metadata.max.age.ms': { type: 'duration-ms', default: 300_000, min: 0, max: int32 },
+  retries: { type: 'int', default: int32, min: 0, max: int32 },
+  /** Selects the client library whose partitioner is simulated (rule P2). */
+  'partitioner.class': { type: 'enum', default: 'murmur2', values: PARTITIONERS },
+  /** Makes the producer transactional, and fences an earlier producer with the same id (rules X1, X4). */
+  'transactional.id': { type: 'text', default: null },
+  /** The coordinator aborts a transaction that stays open for longer (rule X5). */
+  'transaction.timeout.ms': { type: 'duration-ms', default: 60_000, min: 1, max: int32 },
+} as const satisfies SettingTable;
+
+/** Mirrors Kafka's `ProducerConfig`. */
+export const producerSettings: Settings<typeof producerTable> = {
+  of: 'producer',
+  known: producerTable,
+  notSimulated: {
+    'bootstrap.servers': 'one-cluster',
+    'buffer.memory': 'no-size-limit',
+    'client.id': 'no-influence',
+    'compression.type': 'uncompressed',
+    'delivery.timeout.ms': 'network',
+    'linger.ms': 'batch-of-one',
+    'max.block.ms': 'network',
+    'partitioner.ignore.keys': 'round-robin',
+    'request.timeout.ms': 'network',
+    'retry.backoff.ms': 'network',
+  },
+};
+export type ProducerConfig = ResolvedConfig<typeof producerTable>;
+export type ProducerOverrides = Overrides<typeof producerTable>;
+
+/**
+ * Idempotence needs acks=all, retries and at most 5 requests in flight (rule P5). Transactions need idempotence. If it is on
+ * only by default, breaking one of the first two conditions is no conflict: it silently turns idempotence off
+ * (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
+ */
+export function findIdempotenceConflict(overrides: ProducerOverrides): SettingConflict | null {
+  const config = configure(producerSettings, overrides);
+  const isTransactional = config['transactional.id'] !== null;
+  if (!config['enable.idempotence']) return isTransactional ? 'transactions-idempotence' : null;
+  const isExplicit = isTransactional || overrides['enable.idempotence'] !== undefined;
+  if (isExplicit && config.retries === 0) return 'idempotence-retries';
+  if (isExplicit && !awaitsAllReplicas(config)) return 'idempotence-acks';
+  return config['max.in.flight.requests.per.connection'] > 5 ? 'idempotence-in-flight' : null;
+}
+
+/** @throws KafkaRefusal ConfigException for invalid or conflicting settings. */
+export function configureProducer(overrides: ProducerOverrides): ProducerConfig {
+  const conflict = findIdempotenceConflict(overrides);
+  if (conflict) throw new KafkaRefusal('ConfigException', conflict);
+  const config = configure(producerSettings, overrides);
+  const isIdempotent = config['enable.idempotence'] && config.retries > 0 && awaitsAllReplicas(config);
+  return { ...config, acks: config.acks === '-1' ? 'all' : config.acks, 'enable.idempotence': isIdempotent };
+}
+
+function awaitsAllReplicas({ acks }: ProducerConfig): boolean {
+  return acks === 'all' || acks === '-1';
+}

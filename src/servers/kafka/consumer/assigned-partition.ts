@@ -1,0 +1,235 @@
+import type { Instant } from '../../../common/base/time.js';
+import type { LogRecord } from '../../../common/model/record.js';
+import { partitionName, type TopicPartition } from '../client/topic-partition.js';
+import { KafkaRefusal } from '../errors.js';
+import { specialTimestamps } from '../protocol/list-offsets.js';
+import type { ConsumerEvent, PositionCause } from './consumer-event.js';
+import type { Fetched, Fetcher, Position } from './fetcher.js';
+import type { ParsedReset } from './offset-reset.js';
+
+/** `request.timeout.ms`: how long the client waits before it retries an offset lookup that found nothing. */
+const requestTimeout = 30_000;
+
+/** Why a partition gives no records, although it may have some. */
+export type PartitionObstacle = 'paused' | 'pending-offset' | 'transaction' | 'no-leader';
+
+function hasNoLeader(error: unknown): boolean {
+  return error instanceof KafkaRefusal && ['NOT_LEADER_OR_FOLLOWER', 'OFFSET_NOT_AVAILABLE'].includes(error.code);
+}
+
+/**
+ * What a consumer remembers of a partition while it is assigned (rule C2). The position starts at the committed offset
+ * (rule C3). The reset policy applies only if there is none or the position is out of range (rule C4), and it commits
+ * nothing (rule C6).
+ */
+export class AssignedPartition implements TopicPartition {
+  readonly topic: string;
+  isPaused = false;
+  /** The first poll must look the position up again. */
+  isProvisional = false;
+  /** What the lookup of the position waits for. */
+  waitsFor: 'pending-offset' | 'no-leader' | null = null;
+  /** The log has no record for this consumer from here to the next one that it reads. */
+  gapStart = 0;
+  #position: Position | null = null;
+  /** The leader epoch under which the position is known to be right. */
+  #leaderEpoch = 0;
+  /** The time of the last lookup, if `by_duration` found no recent record. */
+  #failedLookup: Instant | null = null;
+
+  constructor(
+    readonly fetcher: Fetcher,
+    readonly partition: number,
+    readonly reset: ParsedReset,
+    readonly emit: (event: ConsumerEvent) => void,
+  ) {
+    this.topic = fetcher.topic;
+  }
+
+  get position(): Position | null {
+    return this.#position;
+  }
+
+  /** Null unless the partition has state that the trace does not show. */
+  get fingerprint(): unknown {
+    const epoch = Math.max(0, this.#position?.epoch ?? 0);
+    const hasEpoch = this.#leaderEpoch + epoch > 0;
+    if (!this.isPaused && !this.waitsFor && !hasEpoch) return null;
+    return [partitionName(this), this.isPaused, this.waitsFor, this.#leaderEpoch, this.#position?.epoch];
+  }
+
+  /** Starts at the committed offset, or else applies the reset policy. */
+  start(committed: Position | null, now: Instant): void {
+    this.waitsFor = null;
+    if (committed) this.#move(committed, 'committed');
+    else if (this.reset.to === 'none') this.#position = null;
+    else this.#resetPosition(now);
+  }
+
+  waitForOffset(): void {
+    this.waitsFor = 'pending-offset';
+    this.#position = null;
+  }
+
+  /**
+   * Mends the position if it is missing or wrong, and tells whether there is a record to read.
+   * @throws KafkaRefusal NoOffsetForPartitionException, OffsetOutOfRangeException, LogTruncationException
+   */
+  isReady(now: Instant): boolean {
+    const isLookupDue = this.#failedLookup !== null && now >= this.#failedLookup + requestTimeout;
+    if (isLookupDue || this.waitsFor === 'no-leader') this.#resetPosition(now);
+    if (this.#failedLookup !== null || this.waitsFor) return false;
+    if (!this.#position) this.#findCommitted();
+    if (this.isPaused) return false;
+    try {
+      return this.#hasRecord();
+    } catch (error) {
+      if (!(error instanceof KafkaRefusal)) throw error;
+      if (error.code === 'FENCED_LEADER_EPOCH') this.#followLeader(now);
+      else if (error.code === 'OFFSET_OUT_OF_RANGE') this.#resetOutOfRange(now);
+      else throw error;
+      return error.code === 'FENCED_LEADER_EPOCH' ? this.isReady(now) : this.#hasRecord();
+    }
+  }
+
+  get obstacle(): PartitionObstacle | null {
+    if (this.isPaused || this.waitsFor) return this.isPaused ? 'paused' : this.waitsFor;
+    const fetched = this.#position && this.#fetch(1);
+    if (this.#position && !fetched) return 'no-leader';
+    return fetched?.isHeldBack ? 'transaction' : null;
+  }
+
+  peek(max: number): LogRecord[] {
+    return this.#fetch(max)?.records ?? [];
+  }
+
+  read(): LogRecord | null {
+    const { records: [record] = [], next = null } = this.#fetch(1) ?? {};
+    if (!record) return null;
+    this.#position = next;
+    this.gapStart = record.offset + 1;
+    return record;
+  }
+
+  /** Moves past markers and aborted records, if nothing else follows. */
+  skipUnreadable(): void {
+    if (this.isPaused) return;
+    try {
+      this.#hasRecord();
+    } catch (error) {
+      // The next poll meets the error again, and deals with it.
+      if (!(error instanceof KafkaRefusal)) throw error;
+    }
+  }
+
+  seek(offset: number): void {
+    this.isProvisional = false;
+    this.waitsFor = null;
+    this.#failedLookup = null;
+    this.#position = null;
+    this.#move({ offset, epoch: -1 }, 'seek');
+  }
+
+  /** When a consumer that waits in poll next finds a position by a lookup; null if never. */
+  nextLookup(now: Instant): Instant | null {
+    const since = this.#failedLookup;
+    if (since === null && this.waitsFor !== 'no-leader') return null;
+    const at = since === null ? now : since + Math.max(1, Math.ceil((now - since) / requestTimeout)) * requestTimeout;
+    return typeof this.#offsetForReset(at) === 'number' ? at : null;
+  }
+
+  /** Accounts for the lookups that the consumer made while it waited in poll until `now`. */
+  catchUp(now: Instant): void {
+    if (this.waitsFor === 'no-leader') this.#resetPosition(now);
+    const since = this.#failedLookup;
+    if (since === null) return;
+    const last = since + Math.floor((now - since) / requestTimeout) * requestTimeout;
+    if (last === now && last > since) this.#resetPosition(now);
+    else this.#failedLookup = last;
+  }
+
+  /** Null without a position or a leader. */
+  #fetch(max: number, leaderEpoch = -1): Fetched | null {
+    try {
+      return this.#position && this.fetcher.fetch(this.partition, this.#position, max, leaderEpoch);
+    } catch (error) {
+      if (hasNoLeader(error)) return null;
+      throw error;
+    }
+  }
+
+  #hasRecord(): boolean {
+    const fetched = this.#fetch(1, this.#leaderEpoch);
+    if (fetched?.records.length === 0) this.#move(fetched.next, 'skipped');
+    return fetched !== null && fetched.records.length > 0;
+  }
+
+  /** With the policy `none`, a partition without a position tries this on every fetch. */
+  #findCommitted(): void {
+    const committed = this.fetcher.startingPoint(this.partition);
+    if (committed === 'pending') this.waitForOffset();
+    else if (committed) this.#move(committed, 'committed');
+    else {
+      throw new KafkaRefusal(
+        'NoOffsetForPartitionException',
+        `nothing is committed for ${partitionName(this)} and auto.offset.reset is none`,
+      );
+    }
+  }
+
+  /** A new leader may lack records that the consumer has read. It then goes back to where the logs differ (rule L12). */
+  #followLeader(now: Instant): void {
+    const { offset = 0, epoch = -1 } = this.#position ?? {};
+    const end = epoch < 0 ? null : this.fetcher.endOfEpoch(this.partition, epoch);
+    if (end && end.endOffset < offset) {
+      if (this.reset.to === 'none') {
+        throw new KafkaRefusal(
+          'LogTruncationException',
+          `the new leader of ${partitionName(this)} lacks records below position ${offset} and auto.offset.reset is none`,
+        );
+      }
+      if (end.endOffset < 0) this.#resetPosition(now);
+      else this.#move({ offset: end.endOffset, epoch: end.leaderEpoch }, 'truncated');
+    }
+    this.#leaderEpoch = this.fetcher.leaderEpoch(this.partition);
+  }
+
+  #resetOutOfRange(now: Instant): void {
+    if (this.reset.to === 'none') {
+      throw new KafkaRefusal(
+        'OffsetOutOfRangeException',
+        `position ${this.#position?.offset} of ${partitionName(this)} is outside the log and auto.offset.reset is none`,
+      );
+    }
+    this.#resetPosition(now);
+  }
+
+  /** If `by_duration` finds no recent record, the partition has no position until a retry finds one (rule C5). */
+  #resetPosition(now: Instant): void {
+    const offset = this.#offsetForReset(now);
+    this.#failedLookup = offset === null ? now : null;
+    this.waitsFor = offset === 'no-leader' ? offset : null;
+    if (typeof offset === 'number') this.#move({ offset, epoch: -1 }, 'reset');
+    else this.#position = null;
+  }
+
+  #offsetForReset(now: Instant): number | 'no-leader' | null {
+    const { reset } = this;
+    if (reset.to === 'none') return null;
+    const timestamp = reset.to === 'by_duration' ? Math.max(0, now - reset.duration) : specialTimestamps[reset.to];
+    try {
+      return this.fetcher.offsetFor(this.partition, timestamp);
+    } catch (error) {
+      if (hasNoLeader(error)) return 'no-leader';
+      throw error;
+    }
+  }
+
+  #move(position: Position, cause: PositionCause): void {
+    const { topic, partition } = this;
+    const { offset } = position;
+    if (this.#position?.offset !== offset) this.emit({ kind: 'position-moved', topic, partition, offset, cause });
+    this.#position = position;
+    if (cause !== 'skipped') this.gapStart = offset;
+  }
+}

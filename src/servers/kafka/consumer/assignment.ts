@@ -1,0 +1,174 @@
+import { present } from '../../../common/base/assert.js';
+import { earliest, type Instant } from '../../../common/base/time.js';
+import { TopicMetadata } from '../client/topic-metadata.js';
+import { numbersIn, partitionName, type TopicPartition } from '../client/topic-partition.js';
+import { KafkaRefusal } from '../errors.js';
+import { AssignedPartition } from './assigned-partition.js';
+import type { ConsumerEvent } from './consumer-event.js';
+import type { Fetcher } from './fetcher.js';
+import type { ParsedReset } from './offset-reset.js';
+
+/** The partitions that a consumer believes it owns. One that is revoked loses its position and its pause (rule G13). */
+export class Assignment {
+  /** By name, in the order of the topics. */
+  #partitions = new Map<string, AssignedPartition>();
+  /** Empty unless the consumer discovers partitions. */
+  #metadata: readonly TopicMetadata[] = [];
+
+  constructor(
+    /** By topic, in the order of the subscription. */
+    readonly fetchers: ReadonlyMap<string, Fetcher>,
+    readonly reset: ParsedReset,
+    readonly emit: (event: ConsumerEvent) => void,
+  ) {}
+
+  get all(): AssignedPartition[] {
+    return [...this.#partitions.values()];
+  }
+
+  find(partition: TopicPartition): AssignedPartition | undefined {
+    return this.#partitions.get(partitionName(partition));
+  }
+
+  /** @throws KafkaRefusal IllegalStateException */
+  require(partition: TopicPartition): AssignedPartition {
+    const assigned = this.find(partition);
+    if (assigned) return assigned;
+    throw new KafkaRefusal('IllegalStateException', `No current assignment for partition ${partitionName(partition)}`);
+  }
+
+  /** Takes what a rebalance has given. The partitions that the member still has keep their state. */
+  assign(
+    partitions: readonly TopicPartition[],
+    member: { readonly memberId: string; readonly generation: number; readonly cooperative: boolean },
+    now: Instant,
+  ): void {
+    const added = partitions.filter((each) => !this.find(each));
+    for (const topic of this.fetchers.keys()) {
+      const numbers = { partitions: numbersIn(partitions, topic), added: numbersIn(added, topic) };
+      this.emit({ kind: 'partitions-assigned', topic, ...numbers, ...member });
+    }
+    this.#replace(partitions, now);
+  }
+
+  /** Gives up all partitions but `kept`, and tells whether there were any. */
+  revoke(kept: readonly TopicPartition[], how: { readonly lost: boolean; readonly cooperative: boolean }): boolean {
+    const names = new Set(kept.map(partitionName));
+    const revoked = this.all.filter((each) => !names.has(partitionName(each)));
+    for (const each of revoked) this.#partitions.delete(partitionName(each));
+    for (const topic of new Set(revoked.map((each) => each.topic))) {
+      const numbers = { partitions: numbersIn(revoked, topic), kept: numbersIn(this.all, topic) };
+      if (revoked.some((each) => each.topic === topic && each.isPaused)) this.#reportPaused(topic, 'rebalance');
+      this.emit({ kind: 'partitions-revoked', topic, ...numbers, ...how });
+    }
+    return revoked.length > 0;
+  }
+
+  /** Assigns before the first poll, so that a report can show where the consumer would start. */
+  assignProvisionally(partitions: readonly TopicPartition[], now: Instant): void {
+    this.#replace(partitions, now);
+    this.#discover(now);
+    for (const each of this.all) each.isProvisional = true;
+  }
+
+  /** Extends a manual assignment to each partition that a metadata refresh shows (rule L11). */
+  discoverEvery(milliseconds: number): void {
+    this.#metadata = [...this.fetchers.values()].map(({ link, topic }) => new TopicMetadata(link, topic, milliseconds));
+  }
+
+  paused(topic: string): number[] {
+    return numbersIn(
+      this.all.filter(({ isPaused }) => isPaused),
+      topic,
+    );
+  }
+
+  /** @throws KafkaRefusal IllegalStateException at the first partition that is not assigned. */
+  setPaused(partitions: readonly TopicPartition[], isPaused: boolean): void {
+    const topics = new Set<string>();
+    try {
+      for (const each of partitions) {
+        this.require(each).isPaused = isPaused;
+        topics.add(each.topic);
+      }
+    } finally {
+      for (const topic of topics) this.#reportPaused(topic, isPaused ? 'pause' : 'resume');
+    }
+  }
+
+  /** Replaces provisional positions with real ones, and asks again for pending offsets. */
+  poll(now: Instant): void {
+    const starting = this.all.filter(({ isProvisional, waitsFor }) => isProvisional || waitsFor === 'pending-offset');
+    for (const each of starting) each.isProvisional = false;
+    this.#start(starting, now);
+    this.#discover(now);
+  }
+
+  /** When a consumer waiting in poll next discovers a partition or finds a position; null if never. */
+  nextInstant(now: Instant): Instant | null {
+    const waiting = this.#waitingForOffsets();
+    const isStable = waiting.length > 0 && !startingPoints(waiting).includes('pending');
+    return earliest([
+      isStable ? now : null,
+      ...this.all.map((each) => each.nextLookup(now)),
+      ...this.#metadata.map((metadata) => (metadata.isOutdated() ? metadata.nextRefresh(now) : null)),
+    ]);
+  }
+
+  /** Accounts for the refreshes and lookups that the consumer made while it waited in poll until `now`. */
+  catchUp(now: Instant): void {
+    this.#start(this.#waitingForOffsets(), now);
+    this.#discover(now);
+    for (const each of this.#partitions.values()) each.catchUp(now);
+  }
+
+  #waitingForOffsets(): AssignedPartition[] {
+    return this.all.filter(({ waitsFor }) => waitsFor === 'pending-offset');
+  }
+
+  #replace(partitions: readonly TopicPartition[], now: Instant): void {
+    const before = this.#partitions;
+    const create = ({ topic, partition }: TopicPartition) =>
+      new AssignedPartition(present(this.fetchers.get(topic), topic), partition, this.reset, this.emit);
+    this.#partitions = new Map(partitions.map((each) => [partitionName(each), this.find(each) ?? create(each)]));
+    this.#start(
+      this.all.filter((each) => !before.has(partitionName(each)) || each.waitsFor === 'pending-offset'),
+      now,
+    );
+  }
+
+  /** The client asks for all missing offsets at once, so one that is pending holds back the others (rule X7). */
+  #start(partitions: readonly AssignedPartition[], now: Instant): void {
+    const points = startingPoints(partitions);
+    const isPending = points.includes('pending');
+    for (const [index, each] of partitions.entries()) {
+      const point = points[index] ?? null;
+      if (isPending || point === 'pending') each.waitForOffset();
+      else each.start(point, now);
+    }
+  }
+
+  /** The old partitions keep their positions, as with a second call of Java's `assign`. */
+  #discover(now: Instant): void {
+    for (const metadata of this.#metadata) {
+      const { topic } = metadata;
+      if (!metadata.refreshIfExpired(now) || metadata.partitions === numbersIn(this.all, topic).length) continue;
+      const partitions = Array.from({ length: metadata.partitions }, (_, partition) => partition);
+      this.emit({ kind: 'partitions-discovered', topic, partitions });
+      const numbersOf = (name: string) => (name === topic ? partitions : numbersIn(this.all, name));
+      const topics = [...this.fetchers.keys()];
+      this.#replace(
+        topics.flatMap((name) => numbersOf(name).map((partition) => ({ topic: name, partition }))),
+        now,
+      );
+    }
+  }
+
+  #reportPaused(topic: string, cause: 'pause' | 'resume' | 'rebalance'): void {
+    this.emit({ kind: 'pause-changed', topic, partitions: this.paused(topic), cause });
+  }
+}
+
+function startingPoints(partitions: readonly AssignedPartition[]) {
+  return partitions.map(({ fetcher, partition }) => fetcher.startingPoint(partition));
+}

@@ -1,0 +1,53 @@
+// What the members tell the leader, and what the leader makes of it.
+
+import { present } from '../../../../common/base/assert.js';
+import { numbersIn } from '../../client/topic-partition.js';
+import { decodeSubscription, encodeAssignment, encodeSubscription } from '../../protocol/consumer-protocol.js';
+import type { JoinedMember, JoinGroupReply } from '../../protocol/join-group.js';
+import { bytesOf, textOf } from '../../protocol/record-text.js';
+import type { SyncGroupRequest } from '../../protocol/sync-group.js';
+import type { Assignor, Claim, Subscriber } from './assignor.js';
+import type { AssignorName } from './names.js';
+import { range } from './range.js';
+import { roundRobin } from './round-robin.js';
+import { cooperativeSticky, sticky } from './sticky.js';
+
+export const assignors: Readonly<Record<string, Assignor>> = {
+  range,
+  roundrobin: roundRobin,
+  sticky,
+  'cooperative-sticky': cooperativeSticky,
+} satisfies Record<AssignorName, Assignor>;
+
+export const noClaim: Claim = { partitions: [], generation: -1 };
+
+/**
+ * Only simulated members read the user data, so it is text: `version`, and the claim as JSON if there is one. A new
+ * version changes the metadata and nothing else.
+ */
+export function metadataOf(topics: readonly string[], generation: number, claim: Claim, version: number): Uint8Array {
+  const userData = claim.partitions.length > 0 ? `${version}\n${JSON.stringify(claim)}` : String(version);
+  return encodeSubscription(topics, bytesOf(userData), generation);
+}
+
+function subscriberOf({ memberId, groupInstanceId, metadata }: JoinedMember): Subscriber {
+  const { topics, userData, generationId } = present(decodeSubscription(metadata), 'subscription');
+  const [, claim] = textOf(userData).split('\n');
+  return { memberId, groupInstanceId, topics, generation: generationId, claim: claim ? JSON.parse(claim) : noClaim };
+}
+
+/** The leader's work. */
+export function assignGroup(
+  { members, protocolName }: JoinGroupReply,
+  partitionsOf: (topic: string) => number,
+): SyncGroupRequest['assignments'] {
+  if (members.length === 0) return [];
+  const subscribers = members.map(subscriberOf);
+  const counts = new Map(subscribers.flatMap(({ topics }) => topics.map((topic) => [topic, partitionsOf(topic)])));
+  const assignment = present(assignors[protocolName ?? ''], 'assignor')(subscribers, counts);
+  return subscribers.map(({ memberId, topics }) => {
+    const numbers = (topic: string) =>
+      numbersIn(assignment.get(memberId) ?? [], topic).sort((one, other) => one - other);
+    return { memberId, assignment: encodeAssignment(new Map(topics.map((topic) => [topic, numbers(topic)]))) };
+  });
+}

@@ -1,0 +1,74 @@
+// Kafka's StickyAssignor and CooperativeStickyAssignor, for members that read the same topics (rules G14, G15).
+
+import { present } from '../../../../common/base/assert.js';
+import { compareStrings } from '../../../../common/base/compare.js';
+import { partitionName, type TopicPartition } from '../../client/topic-partition.js';
+import { type Assignor, allPartitions, type Subscriber } from './assignor.js';
+
+export const sticky: Assignor = (members, counts) => balance(members, counts).assignment;
+
+/** A partition that changes hands stays unassigned until its owner has given it up and joined again. */
+export const cooperativeSticky: Assignor = (members, counts) => {
+  const { assignment, owners } = balance(members, counts);
+  const isFree = (partition: TopicPartition, memberId: string) => {
+    const owner = owners.get(partitionName(partition));
+    return owner === undefined || owner === memberId;
+  };
+  return new Map([...assignment].map(([id, partitions]) => [id, partitions.filter((each) => isFree(each, id))]));
+};
+
+/** The id of each claimed partition's owner, by the partition's name; null if two members have an equal claim. */
+type Owners = ReadonlyMap<string, string | null>;
+
+/** Each member keeps as much as an even share allows. The rest is dealt out, first to those below the share. */
+function balance(unordered: readonly Subscriber[], counts: ReadonlyMap<string, number>) {
+  const members = inHashOrder(unordered);
+  const owners = ownersOf(members);
+  const partitions = allPartitions(counts);
+  const share = Math.floor(partitions.length / members.length);
+  let extras = partitions.length % members.length;
+  const assignment = new Map<string, TopicPartition[]>();
+  const byNumber = partitions.toSorted((one, other) => one.partition - other.partition);
+  for (const { memberId } of members) {
+    const owned = byNumber.filter((each) => owners.get(partitionName(each)) === memberId);
+    const keepsExtra = owned.length > share && extras > 0;
+    if (keepsExtra) extras--;
+    assignment.set(memberId, owned.slice(0, keepsExtra ? share + 1 : share));
+  }
+  const partitionsOf = (memberId: string) => present(assignment.get(memberId), 'member');
+  const ids = [...assignment.keys()].sort(compareStrings);
+  const below = ids.filter((id) => partitionsOf(id).length < share);
+  const atShare = ids.filter((id) => partitionsOf(id).length === share);
+  const kept = new Set([...assignment.values()].flat());
+  for (const partition of partitions.filter((each) => !kept.has(each))) {
+    const id = present(below.shift() ?? atShare.shift(), 'member with room');
+    const count = partitionsOf(id).push(partition);
+    if (count <= share) (count < share ? below : atShare).push(id);
+  }
+  return { assignment, owners };
+}
+
+/** Of two claims the newer wins. Java compares the later member's claim with the earlier member's own generation. */
+function ownersOf(members: readonly Subscriber[]): Owners {
+  const claimants = new Map<string, Subscriber>();
+  const disputed = new Set<string>();
+  for (const member of members) {
+    for (const name of member.claim.partitions.map(partitionName)) {
+      const rival = claimants.get(name);
+      if (member.claim.generation === rival?.generation) disputed.add(name);
+      if (!rival || member.claim.generation >= rival.generation) claimants.set(name, member);
+    }
+  }
+  return new Map([...claimants].map(([name, { memberId }]) => [name, disputed.has(name) ? null : memberId]));
+}
+
+/** The order of a `HashMap` by member id, which decides who may keep an extra partition. */
+function inHashOrder(members: readonly Subscriber[]): Subscriber[] {
+  let buckets = 16;
+  while (members.length > buckets * 0.75) buckets *= 2;
+  const bucketOf = ({ memberId }: Subscriber) => {
+    const hash = memberId.split('').reduce((sum, unit) => (Math.imul(sum, 31) + unit.charCodeAt(0)) | 0, 0);
+    return (hash ^ (hash >>> 16)) & (buckets - 1);
+  };
+  return members.toSorted((one, other) => bucketOf(one) - bucketOf(other));
+}

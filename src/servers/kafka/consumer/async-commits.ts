@@ -1,0 +1,51 @@
+import type { Instant } from '../../../common/base/time.js';
+import type { SentCommit } from '../client/offset-commit.js';
+import { KafkaRefusal } from '../errors.js';
+import type { ConsumerEvent } from './consumer-event.js';
+
+/** A consumer's asynchronous commits in flight. They reach the broker in call order (rule C10). */
+export class AsyncCommits {
+  #pending: SentCommit[] = [];
+
+  constructor(
+    /** Delivers a commit to the broker. No caller waits for one that is `inBackground`. */
+    readonly send: (commit: SentCommit, now: Instant, inBackground: boolean) => void,
+    readonly emit: (event: ConsumerEvent) => void,
+  ) {}
+
+  add(commit: SentCommit): SentCommit {
+    this.#pending.push(commit);
+    return commit;
+  }
+
+  /** See `Consumer.deliver`. */
+  deliver(commit: SentCommit, now: Instant): boolean {
+    const arriving = this.#pending.splice(0, this.#pending.indexOf(commit) + 1);
+    const last = arriving.pop();
+    for (const earlier of arriving) this.trySend(earlier.topic, () => earlier, now);
+    if (last) this.send(last, now, false);
+    return last !== undefined;
+  }
+
+  /** Delivers all commits in flight. A synchronous commit must not overtake them. */
+  flush(now: Instant): void {
+    for (const earlier of this.#pending.splice(0)) this.trySend(earlier.topic, () => earlier, now);
+  }
+
+  /** Reports a failure as an event, since no caller waits for it. Returns false if the commit fails. */
+  trySend(topic: string, prepare: () => SentCommit, now: Instant): boolean {
+    try {
+      this.send(prepare(), now, true);
+      return true;
+    } catch (error) {
+      if (!(error instanceof KafkaRefusal)) throw error;
+      this.emit({ kind: 'commit-failed', topic, code: error.code, exception: error.exception });
+      return false;
+    }
+  }
+
+  /** Drops the request. The client never retries an asynchronous commit. */
+  lose(commit: SentCommit): void {
+    this.#pending = this.#pending.filter((pending) => pending !== commit);
+  }
+}

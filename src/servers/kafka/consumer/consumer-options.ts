@@ -1,0 +1,15 @@
+import type { ResetPolicy } from '../../../common/model/names.js';
+import type { ConsumerOverrides } from '../config/client-config.js';
+
+export interface ConsumerOptions {
+  readonly group: string;
+  readonly topics: readonly string[];
+  /** Manually assigned partitions (`assign`), in each topic that has them; null subscribes as a group member. */
+  readonly partitions: readonly number[] | null;
+  readonly discoversPartitions?: boolean | undefined;
+  /** `auto.offset.reset`. */
+  readonly reset: ResetPolicy;
+  readonly config?: ConsumerOverrides;
+  /** Called when the broker has accepted a commit. The application does not wait for one that is `inBackground`. */
+  readonly onCommit?: (inBackground: boolean) => void;
+}

@@ -1,0 +1,253 @@
+import { earliest, type Instant } from '../../../common/base/time.js';
+import type { LogRecord } from '../../../common/model/record.js';
+import type { BackgroundClient, ClientNetwork } from '../client/broker-link.js';
+import { commitException } from '../client/exceptions.js';
+import { type GroupMetadata, type SentCommit, sendOffsetCommit } from '../client/offset-commit.js';
+import { requireTopic } from '../client/topic-metadata.js';
+import { KafkaRefusal } from '../errors.js';
+import { noMember } from '../protocol/heartbeat.js';
+import { AsyncCommits } from './async-commits.js';
+import { AutoCommit } from './auto-commit.js';
+import type { ConsumerOptions } from './consumer-options.js';
+import { Membership } from './membership.js';
+import { RebalanceListener } from './rebalance-listener.js';
+import { RecordReader } from './record-reader.js';
+
+/**
+ * The simulated `KafkaConsumer`. Java's `poll()` is split up: `poll` does the housekeeping, `readyPartitions` finds
+ * partitions with records, and `read` takes one record. If there is none, the caller can `waitInPoll`.
+ */
+export class Consumer extends RecordReader implements BackgroundClient {
+  readonly #membership: Membership | null;
+  readonly #asyncCommits = new AsyncCommits(
+    (commit, now, inBackground) => this.#send(commit, 'async', now, inBackground),
+    this.emit,
+  );
+  readonly #autoCommit: AutoCommit;
+  #waitingInPoll = false;
+  #state: 'new' | 'alive' | 'frozen' | 'closed' = 'new';
+
+  /** @throws KafkaRefusal ConfigException */
+  constructor(network: ClientNetwork, options: ConsumerOptions) {
+    super(network, options);
+    const { config, partitions, link } = this;
+    if (options.discoversPartitions) partitions.discoverEvery(config['metadata.max.age.ms']);
+    this.#autoCommit = new AutoCommit(config, {
+      positions: () =>
+        partitions.all.flatMap(({ topic, partition, position, isProvisional }) =>
+          position && !isProvisional ? { topic, partition, ...position } : [],
+        ),
+      committed: ({ topic, partition }) => this.committed(partition, topic),
+      send: ({ topic, partition, offset, epoch }, now) =>
+        this.#asyncCommits.trySend(topic, () => ({ ...this.prepareCommit(partition, offset, '', topic), epoch }), now),
+    });
+    const { group, topics } = options;
+    this.#membership = options.partitions
+      ? null
+      : new Membership(link, { group, topics, config }, new RebalanceListener(partitions, this.#autoCommit));
+  }
+
+  /** Looks up provisional positions for manually assigned partitions. A subscriber joins at its first poll. */
+  start(now: Instant): void {
+    const { topics, partitions } = this.options;
+    this.#state = 'alive';
+    this.#autoCommit.restartInterval(now);
+    const counts = topics.map((topic) => requireTopic(this.link, topic));
+    this.network.attach(this);
+    if (!partitions) return;
+    const assigned = topics.flatMap((topic, index) =>
+      partitions.flatMap((partition) =>
+        topics.length > 1 && partition >= (counts[index] ?? 0) ? [] : { topic, partition },
+      ),
+    );
+    this.partitions.assignProvisionally(assigned, now);
+  }
+
+  /** Null with manual assignment, or while the consumer has no member id. */
+  get memberId(): string | null {
+    return this.#membership?.memberId || null;
+  }
+
+  /** Null with manual assignment. */
+  get membershipState(): 'unjoined' | 'joining' | 'syncing' | 'stable' | null {
+    return this.#membership?.state ?? null;
+  }
+
+  /** The identity from the last completed rebalance. A zombie keeps it, so that the group can refuse it (rule X6). */
+  groupMetadata(): GroupMetadata {
+    const groupInstanceId = this.config['group.instance.id'];
+    return { groupId: this.options.group, ...noMember, groupInstanceId, ...this.#membership?.listener.lastJoined };
+  }
+
+  /** What the trace does not show and a later step can depend on, as plain data; null if there is nothing. */
+  get fingerprint(): unknown {
+    const parts = [...this.readerFingerprint, ...(this.#membership?.fingerprint ?? [])];
+    return parts.length > 0 ? parts : null;
+  }
+
+  /**
+   * Sends a heartbeat, rejoins and auto-commits (rule C11), each only if due. Fetches nothing.
+   * @throws KafkaRefusal FENCED_INSTANCE_ID, INVALID_SESSION_TIMEOUT; IllegalStateException once closed.
+   */
+  poll(now: Instant): void {
+    if (this.#state === 'closed')
+      throw new KafkaRefusal('IllegalStateException', 'This consumer has already been closed.');
+    this.#poll(now);
+    this.#membership?.throwFailure();
+  }
+
+  /** Polls, then waits in poll. Any error is kept for the next `poll` to throw. */
+  pollAndWait(now: Instant): void {
+    this.#poll(now);
+    this.waitInPoll();
+  }
+
+  /** @throws KafkaRefusal if the group has refused the member because they share no assignor (rule G16). */
+  checkAssignors(): void {
+    const failure = this.#membership?.failure;
+    if (failure?.code === 'INCONSISTENT_GROUP_PROTOCOL') throw failure;
+  }
+
+  /** Stays inside an empty poll until the next `poll`. Meanwhile the consumer rejoins and auto-commits on ticks. */
+  waitInPoll(): void {
+    this.#waitingInPoll = true;
+    this.#autoCommit.waitInPoll(this.network.now);
+    this.#membership?.waitInPoll();
+  }
+
+  /** A cooperative member reads on during a rebalance, which then waits for its next poll (rule G15). */
+  override read(partition: number, topic = this.firstTopic): LogRecord | null {
+    const record = super.read(partition, topic);
+    if (record) this.#membership?.leavePoll();
+    return record;
+  }
+
+  /**
+   * `commitSync`. Asynchronous commits in flight arrive first (rule C10). The position does not move (rule C2).
+   * @throws KafkaRefusal an error of `prepareCommit` or of the broker.
+   */
+  commit(partition: number, offset: number, now: Instant, metadata = '', topic = this.firstTopic): void {
+    this.sendCommit(this.prepareCommit(partition, offset, metadata, topic), now);
+  }
+
+  /**
+   * Builds the request and runs the client-side checks.
+   * @throws KafkaRefusal IllegalArgumentException, CommitFailedException, RebalanceInProgressException
+   */
+  prepareCommit(partition: number, offset: number, metadata = '', topic = this.firstTopic): SentCommit {
+    if (offset < 0) throw new KafkaRefusal('IllegalArgumentException', `Invalid negative offset ${offset}`);
+    return { topic, partition, offset, metadata, member: this.#membership?.identity() ?? noMember };
+  }
+
+  /** Delivers a prepared commit synchronously; see `commit`. */
+  sendCommit(commit: SentCommit, now: Instant): void {
+    this.#asyncCommits.flush(now);
+    this.#send(commit, 'sync', now, false);
+  }
+
+  /** Puts a commit in flight; follow up with `deliver` or `loseCommit`. Throws like `prepareCommit`. */
+  commitAsync(partition: number, offset: number, metadata = '', topic = this.firstTopic): SentCommit {
+    return this.#asyncCommits.add(this.prepareCommit(partition, offset, metadata, topic));
+  }
+
+  /**
+   * Delivers an asynchronous commit, after those that were sent before it.
+   * @returns false if it is no longer in flight, because a later commit has delivered it.
+   * @throws KafkaRefusal the error that the commit's callback would get.
+   */
+  deliver(commit: SentCommit, now: Instant): boolean {
+    return this.#asyncCommits.deliver(commit, now);
+  }
+
+  loseCommit(commit: SentCommit): void {
+    this.#asyncCommits.lose(commit);
+  }
+
+  /** Updates the membership after a broker error and returns the exception that the application gets. */
+  handleCommitError(commit: SentCommit, kind: 'sync' | 'async', code: string): string {
+    return this.#membership?.handleCommitError(code, commit.member) ?? commitException(code, kind);
+  }
+
+  /**
+   * Auto-commits and, unless static, leaves the group (rules C11, G7). `leaveArrives` is false if the LeaveGroup
+   * request is lost.
+   */
+  close(now: Instant, leaveArrives = true): void {
+    this.#asyncCommits.flush(now);
+    this.#autoCommit.commit(now);
+    if (leaveArrives) this.#membership?.close(now);
+    else this.#membership?.crash(now);
+    this.#markClosed();
+  }
+
+  /** Stops without notifying the broker. The group notices when the session expires (rule G4). */
+  crash(now: Instant): void {
+    this.#catchUp(now);
+    this.#membership?.crash(now);
+    this.#markClosed();
+  }
+
+  /** Stops polls and heartbeats, as a long GC pause or a suspended machine does. */
+  freeze(now: Instant): void {
+    this.#catchUp(now);
+    if (this.#state === 'alive') this.#state = 'frozen';
+    this.#membership?.freeze(now);
+  }
+
+  /** Resumes a frozen consumer, which does not yet know what it has missed. */
+  thaw(now: Instant): void {
+    if (this.#state === 'frozen') this.#state = 'alive';
+    this.#autoCommit.waitInPoll(now);
+    this.#membership?.thaw(now);
+  }
+
+  /** Forces a rebalance: the next poll rejoins with changed metadata, such as new assignor user data. */
+  changeMetadata(): void {
+    this.#membership?.changeMetadata();
+  }
+
+  nextInstant(): Instant | null {
+    const inPoll = [this.#autoCommit.nextInstant(), this.partitions.nextInstant(this.network.now)];
+    return earliest([...(this.#isActiveInPoll() ? inPoll : []), this.#membership?.nextInstant() ?? null]);
+  }
+
+  tick(now: Instant): void {
+    this.#membership?.tick(now);
+    this.#catchUp(now);
+  }
+
+  #poll(now: Instant): void {
+    this.#catchUp(now);
+    this.#waitingInPoll = false;
+    this.#membership?.poll(now);
+    this.partitions.poll(now);
+    if (this.#inGroup()) this.#autoCommit.poll(now);
+  }
+
+  #catchUp(now: Instant): void {
+    if (!this.#isActiveInPoll()) return;
+    this.partitions.catchUp(now);
+    this.#autoCommit.catchUp(now);
+  }
+
+  /** Whether the consumer waits in poll and can work there: it is not frozen, rebalancing or out of its group. */
+  #isActiveInPoll(): boolean {
+    return this.#waitingInPoll && this.#state === 'alive' && this.#inGroup();
+  }
+
+  #inGroup(): boolean {
+    return !this.#membership || this.#membership.state === 'stable';
+  }
+
+  #markClosed(): void {
+    this.#state = 'closed';
+    this.network.detach(this);
+  }
+
+  #send(commit: SentCommit, kind: 'sync' | 'async', now: Instant, inBackground: boolean): void {
+    const error = sendOffsetCommit(this.link, this.options.group, commit, now);
+    if (error)
+      throw new KafkaRefusal(error, `the broker answers ${error}`, this.handleCommitError(commit, kind, error));
+    this.options.onCommit?.(inBackground);
+  }
+}

@@ -1,0 +1,133 @@
+import type { Instant } from '../../../common/base/time.js';
+import type { LogRecord } from '../../../common/model/record.js';
+import { type BrokerLink, only } from '../client/broker-link.js';
+import { KafkaRefusal } from '../errors.js';
+import { batchHeaderBytes } from '../protocol/batch-size.js';
+import { type FetchedPartition, isolationLevels } from '../protocol/fetch.js';
+import { specialTimestamps } from '../protocol/list-offsets.js';
+import type { EpochEnd } from '../protocol/offset-for-leader-epoch.js';
+import { lastOffsetOf, type RecordBatch } from '../protocol/record-batch.js';
+import { logRecordOf } from '../protocol/record-text.js';
+
+/** The next offset to read, and the leader epoch of the batch before it; -1 if the client has not seen that batch. */
+export interface Position {
+  readonly offset: number;
+  readonly epoch: number;
+}
+
+export interface Fetched {
+  readonly records: LogRecord[];
+  /** Just after the last record if there are as many as were wanted; otherwise after all that can be read. */
+  readonly next: Position;
+  /** Whether an open transaction hides more records. */
+  readonly isHeldBack: boolean;
+}
+
+/** Reads the records and offsets of one topic from the broker. It keeps no state and never waits. */
+export class Fetcher {
+  constructor(
+    readonly link: BrokerLink,
+    readonly group: string,
+    readonly topic: string,
+    readonly isolationLevel: number = isolationLevels.read_uncommitted,
+  ) {}
+
+  /** The group's committed offset; null if there is none. */
+  committed(partition: number): number | null {
+    const { committedOffset } = this.#fetchOffset(partition, false);
+    return committedOffset < 0 ? null : committedOffset;
+  }
+
+  /** Where a consumer starts. It is `pending` while an open transaction has an offset for the partition (rule X7). */
+  startingPoint(partition: number): Position | 'pending' | null {
+    const { committedOffset, committedLeaderEpoch, errorCode } = this.#fetchOffset(partition, true);
+    if (errorCode === 'UNSTABLE_OFFSET_COMMIT') return 'pending';
+    return committedOffset < 0 ? null : { offset: committedOffset, epoch: committedLeaderEpoch };
+  }
+
+  /**
+   * Null if all records are older than the timestamp (rule L8).
+   * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION, or an error of a partition without a leader.
+   */
+  offsetFor(partitionIndex: number, timestamp: Instant): number | null {
+    const topics = [{ name: this.topic, partitions: [{ partitionIndex, timestamp }] }];
+    const reply = this.link.ask('ListOffsets', { isolationLevel: this.isolationLevel, topics });
+    const { errorCode, offset } = only(only(reply.topics).partitions);
+    if (errorCode) throw new KafkaRefusal(errorCode, `${this.topic} has no partition ${partitionIndex}`);
+    return offset < 0 ? null : offset;
+  }
+
+  logStart(partition: number): number {
+    return this.offsetFor(partition, specialTimestamps.earliest) ?? 0;
+  }
+
+  /** Where the leader's log leaves an epoch (rule L12). */
+  endOfEpoch(partition: number, leaderEpoch: number): EpochEnd {
+    const topics = [{ topic: this.topic, partitions: [{ partition, leaderEpoch, currentLeaderEpoch: -1 }] }];
+    return only(only(this.link.ask('OffsetForLeaderEpoch', { topics }).topics).partitions);
+  }
+
+  leaderEpoch(partition: number): number {
+    const { topics } = this.link.ask('Metadata', { topics: [{ name: this.topic }] });
+    return only(topics).partitions[partition]?.leaderEpoch ?? 0;
+  }
+
+  /**
+   * Up to `max` records from a position on, without markers and, for `read_committed`, aborted records (rules L5, L7).
+   * @throws KafkaRefusal OFFSET_OUT_OF_RANGE, FENCED_LEADER_EPOCH, or an error of a partition without a leader.
+   */
+  fetch(partition: number, from: Position, max: number, leaderEpoch = -1): Fetched {
+    const records: LogRecord[] = [];
+    let next = from;
+    while (records.length < max) {
+      // Each batch is larger than its header, so this limit brings no more batches than records are wanted.
+      const reply = this.#fetch(partition, next.offset, (max - records.length) * batchHeaderBytes, leaderEpoch);
+      if (reply.errorCode)
+        throw new KafkaRefusal(reply.errorCode, `cannot fetch offset ${next.offset} of ${this.topic}-${partition}`);
+      if (reply.records.length === 0) {
+        const readsCommitted = this.isolationLevel === isolationLevels.read_committed;
+        const isHeldBack = readsCommitted && Math.max(next.offset, reply.lastStableOffset) < reply.highWatermark;
+        return { records, next, isHeldBack };
+      }
+      for (const batch of reply.records) {
+        const epoch = batch.leaderEpoch ?? 0;
+        for (const record of isAborted(batch, reply) ? [] : batch.records) {
+          const offset = batch.baseOffset + record.offsetDelta;
+          if (offset < from.offset) continue;
+          records.push(logRecordOf(this.topic, partition, batch, record));
+          if (records.length === max) return { records, next: { offset: offset + 1, epoch }, isHeldBack: false };
+        }
+        next = { offset: lastOffsetOf(batch) + 1, epoch };
+      }
+    }
+    return { records, next, isHeldBack: false };
+  }
+
+  #fetchOffset(partition: number, requireStable: boolean) {
+    const topics = [{ name: this.topic, partitionIndexes: [partition] }];
+    const { groups } = this.link.ask('OffsetFetch', { requireStable, groups: [{ groupId: this.group, topics }] });
+    return only(only(only(groups).topics).partitions);
+  }
+
+  #fetch(partition: number, fetchOffset: number, maxBytes: number, currentLeaderEpoch: number): FetchedPartition {
+    const { topic, isolationLevel } = this;
+    const topics = [
+      { topic, partitions: [{ partition, currentLeaderEpoch, fetchOffset, partitionMaxBytes: maxBytes }] },
+    ];
+    const { responses } = this.link.ask('Fetch', { maxWaitMs: 0, minBytes: 1, maxBytes, isolationLevel, topics });
+    return only(only(responses).partitions);
+  }
+}
+
+/** An aborted transaction of the reply lasts from its first offset to its producer's next marker. */
+function isAborted(batch: RecordBatch, { abortedTransactions, records: batches }: FetchedPartition): boolean {
+  if (!batch.isTransactional || !abortedTransactions?.length) return false;
+  const { producerId, baseOffset } = batch;
+  const marker = batches.findLast(
+    (each) => each.marker && each.producerId === producerId && each.baseOffset < baseOffset,
+  );
+  const since = marker?.baseOffset ?? -1;
+  return abortedTransactions.some(
+    ({ producerId: id, firstOffset }) => id === producerId && firstOffset > since && firstOffset <= baseOffset,
+  );
+}

@@ -1,0 +1,98 @@
+import type { Instant } from '../../../common/base/time.js';
+import type { BrokerLink } from '../client/broker-link.js';
+import type { TopicPartition } from '../client/topic-partition.js';
+import type { ConsumerConfig } from '../config/client-config.js';
+import type { ErrorCode } from '../errors.js';
+import type { Respond } from '../protocol/api.js';
+import { consumerProtocolType } from '../protocol/consumer-protocol.js';
+import type { MemberIdentity } from '../protocol/heartbeat.js';
+import type { HeartbeatSchedule } from '../protocol/implied-heartbeats.js';
+import type { JoinGroupReply } from '../protocol/join-group.js';
+import type { Claim } from './assignors/assignor.js';
+import { assignGroup, metadataOf, noClaim } from './assignors/group-assignment.js';
+import { type AssignorName, parseAssignors } from './assignors/names.js';
+
+export interface MembershipOptions {
+  readonly group: string;
+  readonly topics: readonly string[];
+  readonly config: ConsumerConfig;
+}
+
+/** A member's identity, and the requests that it sends to its coordinator under that identity. */
+export class GroupRequests {
+  /** Empty until the broker has given one. */
+  memberId = '';
+  generationId = -1;
+  /** Stands for the assignor's user data: a new value changes the member's metadata. */
+  userDataVersion = 0;
+  /** The sticky assignor remembers it across a revocation, and even outside the group. */
+  lastAssignment: Claim = noClaim;
+  readonly assignors: readonly AssignorName[];
+
+  constructor(
+    readonly link: BrokerLink,
+    readonly options: MembershipOptions,
+  ) {
+    this.assignors = parseAssignors(options.config['partition.assignment.strategy']);
+  }
+
+  get identity(): MemberIdentity {
+    const { generationId, memberId } = this;
+    return { generationId, memberId, groupInstanceId: this.options.config['group.instance.id'] };
+  }
+
+  /** A new dynamic member first gets its id, and joins again with it. */
+  join(owned: readonly TopicPartition[], now: Instant, respond: Respond<'JoinGroup'>): void {
+    const { group, topics, config } = this.options;
+    const { generationId: generation, userDataVersion } = this;
+    const common = metadataOf(topics, generation, { partitions: owned, generation }, userDataVersion);
+    const metadataFor = (name: AssignorName) =>
+      name === 'sticky' ? metadataOf(topics, generation, this.lastAssignment, userDataVersion) : common;
+    const request = {
+      groupId: group,
+      sessionTimeoutMs: config['session.timeout.ms'],
+      rebalanceTimeoutMs: config['max.poll.interval.ms'],
+      memberId: this.memberId,
+      groupInstanceId: config['group.instance.id'],
+      protocolType: consumerProtocolType,
+      protocols: this.assignors.map((name) => ({ name, metadata: metadataFor(name) })),
+    };
+    this.link.send('JoinGroup', request, now, (reply, at) => {
+      if (reply.errorCode !== 'MEMBER_ID_REQUIRED') return respond(reply, at);
+      this.memberId = reply.memberId;
+      this.join(owned, at, respond);
+    });
+  }
+
+  /** The leader sends the assignment of the whole group. */
+  sync(joined: JoinGroupReply, countOf: (topic: string) => number, now: Instant, respond: Respond<'SyncGroup'>): void {
+    const protocol = { protocolType: consumerProtocolType, protocolName: joined.protocolName };
+    const assignments = joined.skipAssignment ? [] : assignGroup(joined, countOf);
+    this.link.send('SyncGroup', { ...this.#sender(), ...protocol, assignments }, now, respond);
+  }
+
+  heartbeat(now: Instant): ErrorCode {
+    return this.link.ask('Heartbeat', this.#sender(), now).errorCode;
+  }
+
+  /** The error that a heartbeat would get now. Does not renew the session. */
+  heartbeatError(): ErrorCode {
+    return this.link.ask('ImpliedHeartbeats', this.#sender()).errorCode;
+  }
+
+  /** Starts the regular heartbeats, or with null stops them. */
+  implyHeartbeats(schedule: HeartbeatSchedule | null, now: Instant): void {
+    this.link.ask('ImpliedHeartbeats', { ...this.#sender(), schedule }, now);
+  }
+
+  /** A dynamic member leaves the group; a static one only stops its heartbeats (rule G7). */
+  leave(now: Instant): void {
+    const { groupId, memberId, groupInstanceId } = this.#sender();
+    if (groupInstanceId !== null) this.implyHeartbeats(null, now);
+    else this.link.ask('LeaveGroup', { groupId, members: [{ memberId, groupInstanceId }] }, now);
+  }
+
+  #sender(): MemberIdentity & { readonly groupId: string } {
+    return { groupId: this.options.group, ...this.identity };
+  }
+}

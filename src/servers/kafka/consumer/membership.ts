@@ -1,0 +1,305 @@
+import { earliest, type Instant } from '../../../common/base/time.js';
+import type { BrokerLink } from '../client/broker-link.js';
+import { SubscribedTopics } from '../client/topic-metadata.js';
+import { type ErrorCode, KafkaRefusal } from '../errors.js';
+import { decodeAssignment } from '../protocol/consumer-protocol.js';
+import type { MemberIdentity } from '../protocol/heartbeat.js';
+import type { JoinGroupReply } from '../protocol/join-group.js';
+import type { SyncGroupReply } from '../protocol/sync-group.js';
+import { isCooperative } from './assignors/names.js';
+import { GroupRequests, type MembershipOptions } from './group-requests.js';
+import { HeartbeatTimer } from './heartbeat-timer.js';
+import { checkCanCommit, type MembershipState } from './membership-state.js';
+import { PendingReply } from './pending-reply.js';
+import type { RebalanceListener } from './rebalance-listener.js';
+
+/**
+ * The client side of the classic group protocol (`AbstractCoordinator`). A background thread sends heartbeats, but the
+ * client rejoins only inside poll: at the next call, or at once if it is waiting in poll.
+ */
+export class Membership {
+  #state: MembershipState = 'unjoined';
+  #isLeader = false;
+  #rejoinNeeded = true;
+  /** The next poll throws this error, once. */
+  #failure: KafkaRefusal | null = null;
+  #frozen = false;
+  #closed = false;
+  /** While the client waits in poll, `max.poll.interval.ms` does not apply. */
+  #waitingInPoll = false;
+  /** The application has left poll with records in the middle of a rebalance. */
+  #isBusy = false;
+  /** An assignment that has arrived meanwhile. */
+  #untaken: Uint8Array | null = null;
+  #lastPoll: Instant = 0;
+  /** The background thread has run up to this time. */
+  #ranUntil: Instant = 0;
+  readonly #requests: GroupRequests;
+  readonly #heartbeats: HeartbeatTimer;
+  readonly #metadata: SubscribedTopics;
+  /** The JoinGroup or SyncGroup in flight. */
+  readonly #reply = new PendingReply(() => this.#frozen || this.#isDeaf);
+
+  constructor(
+    readonly link: BrokerLink,
+    readonly options: MembershipOptions,
+    readonly listener: RebalanceListener,
+  ) {
+    this.#requests = new GroupRequests(link, options);
+    this.#heartbeats = new HeartbeatTimer(options.config['heartbeat.interval.ms']);
+    this.#metadata = new SubscribedTopics(link, options.topics, options.config['metadata.max.age.ms']);
+  }
+
+  get memberId(): string {
+    return this.#requests.memberId;
+  }
+
+  get generation(): number {
+    return this.#requests.generationId;
+  }
+
+  get state(): MembershipState {
+    return this.#state;
+  }
+
+  get failure(): KafkaRefusal | null {
+    return this.#failure;
+  }
+
+  /** See `Consumer.fingerprint`. */
+  get fingerprint(): unknown[] {
+    const { assignors, lastAssignment } = this.#requests;
+    if (assignors.includes('sticky')) return [lastAssignment];
+    return isCooperative(assignors) ? [this.#state, this.#isBusy, this.#untaken && [...this.#untaken]] : [];
+  }
+
+  /** The identity to commit with. Throws like `checkCanCommit`. */
+  identity(): MemberIdentity {
+    checkCanCommit(this.#state, this.options.group);
+    return this.#requests.identity;
+  }
+
+  /**
+   * UNKNOWN_MEMBER_ID and ILLEGAL_GENERATION end the membership, unless the commit was sent with an older identity and
+   * the client is already rejoining (`OffsetCommitResponseHandler`).
+   * @returns the exception if it depends on the client's state, or null if the usual one for `code` applies.
+   */
+  handleCommitError(code: string, sender: MemberIdentity): string | null {
+    const isOutdated = sender.memberId !== this.memberId || sender.generationId !== this.generation;
+    if (code === 'REBALANCE_IN_PROGRESS') this.#rejoinNeeded = true;
+    if (code !== 'UNKNOWN_MEMBER_ID' && code !== 'ILLEGAL_GENERATION' && code !== 'FENCED_INSTANCE_ID') return null;
+    if (isOutdated && this.#state === 'joining') return 'RebalanceInProgressException';
+    if (code === 'FENCED_INSTANCE_ID') return isOutdated ? 'CommitFailedException' : null;
+    this.#resetMembership(code);
+    return null;
+  }
+
+  /** Sends a heartbeat if one is due, and rejoins if needed. */
+  poll(now: Instant): void {
+    this.#waitingInPoll = false;
+    this.#enterPoll(now);
+    this.#maintain(now);
+  }
+
+  leavePoll(): void {
+    this.#isBusy ||= this.#reply.isPending;
+    if (this.#isDeaf) this.#requests.implyHeartbeats(null, this.link.network.now);
+  }
+
+  /** @throws KafkaRefusal FENCED_INSTANCE_ID, INVALID_SESSION_TIMEOUT: once per such reply from the broker. */
+  throwFailure(): void {
+    const failure = this.#failure;
+    this.#failure = null;
+    if (failure) throw failure;
+  }
+
+  changeMetadata(): void {
+    this.#rejoinNeeded = true;
+    this.#requests.userDataVersion++;
+  }
+
+  /** See `Consumer.waitInPoll`. */
+  waitInPoll(): void {
+    this.#waitingInPoll = true;
+    this.#enterPoll(this.link.network.now);
+  }
+
+  /** When the client next needs a tick. Heartbeats that would succeed need no tick. */
+  nextInstant(): Instant | null {
+    if (this.#frozen || this.#closed || this.#failure) return null;
+    if (this.#waitingInPoll && this.#rejoinNeeded && !this.#reply.isPending) return this.link.network.now;
+    if (this.#state !== 'stable') return null;
+    const instants = this.#waitingInPoll ? [] : [this.#lastPoll + this.options.config['max.poll.interval.ms']];
+    if (!this.#rejoinNeeded && this.#requests.heartbeatError() !== null) instants.push(this.#nextHeartbeat());
+    if (this.#waitingInPoll && this.#isLeader && this.#metadata.isOutdated())
+      instants.push(this.#metadata.nextRefresh(this.#ranUntil));
+    return earliest(instants);
+  }
+
+  tick(now: Instant): void {
+    if (this.#frozen || this.#closed || this.#failure) return;
+    if (this.#state !== 'stable') {
+      if (this.#waitingInPoll) this.#maintain(now);
+      return;
+    }
+    if (!this.#waitingInPoll && now >= this.#lastPoll + this.options.config['max.poll.interval.ms']) {
+      // The application polled too late and is now a zombie (rule G5).
+      this.#requests.leave(now);
+      this.#resetMembership('max.poll.interval.ms');
+      return;
+    }
+    if (!this.#rejoinNeeded && now >= this.#nextHeartbeat()) this.#heartbeat(now);
+    this.#ranUntil = now;
+    if (this.#waitingInPoll) this.#maintain(now);
+  }
+
+  close(now: Instant): void {
+    this.#closed = true;
+    this.#reply.cancel();
+    this.#requests.leave(now);
+  }
+
+  crash(now: Instant): void {
+    this.#closed = true;
+    this.#reply.cancel();
+    this.#requests.implyHeartbeats(null, now);
+  }
+
+  /** Freezes the background thread too. */
+  freeze(now: Instant): void {
+    this.#frozen = true;
+    this.#heartbeats.freeze(now);
+    this.#requests.implyHeartbeats(null, now);
+  }
+
+  thaw(now: Instant): void {
+    this.#frozen = false;
+    this.#heartbeats.thaw(now);
+    this.#ranUntil = now;
+    this.#implyHeartbeats(this.#heartbeats.since, now);
+    this.#reply.release(now);
+  }
+
+  /** The background thread rests during a JoinGroup, so only poll can read the reply. */
+  get #isDeaf(): boolean {
+    return this.#isBusy && this.#state === 'joining';
+  }
+
+  #implyHeartbeats(since: Instant, now: Instant): void {
+    if (!this.#isDeaf) this.#requests.implyHeartbeats({ since, interval: this.#heartbeats.interval }, now);
+  }
+
+  #enterPoll(now: Instant): void {
+    if (!this.#isBusy) return;
+    this.#isBusy = false;
+    if (this.#state === 'joining') this.#implyHeartbeats(now, now);
+    this.#reply.release(now);
+    if (this.#untaken) this.#take(this.#untaken, now);
+  }
+
+  #maintain(now: Instant): void {
+    if (this.#failure || this.#closed) return;
+    this.#lastPoll = now;
+    if (this.#reply.isPending) return;
+    // Poll sends a heartbeat only if one is due (`AbstractCoordinator.pollHeartbeat`).
+    if (this.#state === 'stable' && now >= this.#nextHeartbeat()) this.#heartbeat(now);
+    // Only the leader starts a rebalance for new partitions, once a metadata refresh shows them (rule L11).
+    if (this.#metadata.refreshIfExpired(now) && this.#isLeader) this.#rejoinNeeded = true;
+    if (this.#rejoinNeeded && !this.#failure) this.#join(now);
+  }
+
+  #heartbeat(now: Instant): void {
+    this.#heartbeats.markSent();
+    this.#ranUntil = now;
+    const error = this.#requests.heartbeat(now);
+    // Another instance replaced this one. The next poll throws, and the one after it rejoins (rule G7).
+    if (error === 'FENCED_INSTANCE_ID') this.#fail(error);
+    if (error === 'REBALANCE_IN_PROGRESS') this.#rejoinNeeded = true;
+    else if (error) this.#resetMembership(error);
+  }
+
+  #join(now: Instant): void {
+    // A member that only repeats its JoinGroup has nothing more to commit or give up.
+    if (this.#state === 'stable' || this.#state === 'unjoined')
+      this.listener.beforeJoin(
+        { lost: this.generation < 0, cooperative: isCooperative(this.#requests.assignors) },
+        now,
+      );
+    this.#state = 'joining';
+    this.#rejoinNeeded = false;
+    const onReply = this.#reply.expect<JoinGroupReply>(
+      (reply, at) => (reply.errorCode ? this.#onError(reply.errorCode, at) : this.#onJoin(reply, at)),
+      ({ errorCode, memberId }, since) => {
+        // A static member learns its id only now, even if another instance has fenced it.
+        this.#requests.memberId ||= memberId;
+        if (!errorCode && !this.#frozen) this.#implyHeartbeats(since, since);
+      },
+    );
+    this.#requests.join(this.listener.owned, now, onReply);
+  }
+
+  #onJoin(reply: JoinGroupReply, now: Instant): void {
+    this.#state = 'syncing';
+    this.#requests.generationId = reply.generationId;
+    this.#isLeader = reply.leader === reply.memberId;
+    this.#heartbeats.restart(now);
+    this.#ranUntil = now;
+    const onReply = this.#reply.expect<SyncGroupReply>((sync, at) =>
+      sync.errorCode ? this.#onError(sync.errorCode, at) : this.#onSync(sync, at),
+    );
+    this.#requests.sync(reply, (topic) => this.#metadata.partitionsOf(topic), now, onReply);
+  }
+
+  #onSync({ assignment }: SyncGroupReply, now: Instant): void {
+    this.#state = 'stable';
+    if (this.#isBusy) this.#untaken = assignment;
+    else this.#take(assignment, now);
+  }
+
+  /** A cooperative member that has to give partitions up joins again at once, so that others get them (rule G15). */
+  #take(assignment: Uint8Array, now: Instant): void {
+    const { memberId, generation } = this;
+    const partitions = [...decodeAssignment(assignment)].flatMap(([topic, numbers]) =>
+      numbers.map((partition) => ({ topic, partition })),
+    );
+    this.#untaken = null;
+    this.#lastPoll = now;
+    this.#requests.lastAssignment = { partitions, generation };
+    const cooperative = isCooperative(this.#requests.assignors);
+    if (this.listener.afterSync(partitions, { memberId, generation, cooperative }, now)) this.#join(now);
+  }
+
+  /** After a JoinGroup or SyncGroup error, either rejoins at once or makes poll throw (`joinGroupIfNeeded`). */
+  #onError(error: NonNullable<ErrorCode>, now: Instant): void {
+    if (error === 'UNKNOWN_MEMBER_ID' || error === 'ILLEGAL_GENERATION') this.#resetMembership(error);
+    else if (error !== 'REBALANCE_IN_PROGRESS') {
+      // The client keeps its member id, so a fenced member fails on every poll until it restarts.
+      this.listener.onLost(this.memberId, error);
+      this.#rejoinNeeded = true;
+      this.#fail(error);
+      return;
+    }
+    if (this.#isBusy) this.#rejoinNeeded = true;
+    else this.#join(now);
+  }
+
+  #fail(error: NonNullable<ErrorCode>): void {
+    this.#failure = new KafkaRefusal(error, `the broker answers ${error} to ${this.memberId || 'the consumer'}`);
+  }
+
+  /** Marks the client as out of the group. It rejoins at its next poll (`resetStateAndRejoin`). */
+  #resetMembership(cause: string): void {
+    if (this.#state !== 'unjoined') this.listener.onLost(this.memberId, cause);
+    this.#state = 'unjoined';
+    this.#requests.generationId = -1;
+    this.#isLeader = false;
+    this.#rejoinNeeded = true;
+    this.#reply.cancel();
+    this.#untaken = null;
+    if (cause !== 'ILLEGAL_GENERATION') this.#requests.memberId = '';
+  }
+
+  #nextHeartbeat(): Instant {
+    return this.#heartbeats.nextAfter(Math.max(this.#ranUntil, this.link.network.now));
+  }
+}

@@ -1,0 +1,43 @@
+import type { Instant } from '../../../common/base/time.js';
+import type { TopicPartition } from '../client/topic-partition.js';
+import type { Assignment } from './assignment.js';
+import type { AutoCommit } from './auto-commit.js';
+
+/** What a rebalance does to a consumer's partitions and offsets (`ConsumerCoordinator`). */
+export class RebalanceListener {
+  /** Null until the first rebalance is complete. */
+  lastJoined: { readonly memberId: string; readonly generationId: number } | null = null;
+
+  constructor(
+    readonly partitions: Assignment,
+    readonly autoCommit: AutoCommit,
+  ) {}
+
+  get owned(): TopicPartition[] {
+    return this.partitions.all.map(({ topic, partition }) => ({ topic, partition }));
+  }
+
+  /** Auto-commits. Only a cooperative member that is still in the group keeps its partitions (rules C11, G6, G15). */
+  beforeJoin(how: { readonly lost: boolean; readonly cooperative: boolean }, now: Instant): void {
+    this.autoCommit.commit(now);
+    if (how.lost || !how.cooperative) this.partitions.revoke([], how);
+  }
+
+  /** Returns whether the member has given partitions up. Auto-commit does not cover those (rule G17). */
+  afterSync(
+    assigned: readonly TopicPartition[],
+    member: { readonly memberId: string; readonly generation: number; readonly cooperative: boolean },
+    now: Instant,
+  ): boolean {
+    this.lastJoined = { memberId: member.memberId, generationId: member.generation };
+    const hasRevoked = this.partitions.revoke(assigned, { lost: false, cooperative: member.cooperative });
+    this.autoCommit.restartInterval(now);
+    this.partitions.assign(assigned, member, now);
+    return hasRevoked;
+  }
+
+  /** The client is out of the group. `cause` is a broker error or `max.poll.interval.ms`. */
+  onLost(memberId: string, cause: string): void {
+    this.partitions.emit({ kind: 'membership-lost', memberId, cause });
+  }
+}

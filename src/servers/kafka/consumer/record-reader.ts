@@ -1,0 +1,155 @@
+import { present } from '../../../common/base/assert.js';
+import type { Instant } from '../../../common/base/time.js';
+import type { LogRecord } from '../../../common/model/record.js';
+import { BrokerLink, type ClientNetwork, only } from '../client/broker-link.js';
+import { numbersIn, type TopicPartition } from '../client/topic-partition.js';
+import { type ConsumerConfig, configureConsumer } from '../config/client-config.js';
+import { KafkaRefusal } from '../errors.js';
+import { isolationLevels } from '../protocol/fetch.js';
+import type { PartitionObstacle } from './assigned-partition.js';
+import { Assignment } from './assignment.js';
+import type { ConsumerEvent } from './consumer-event.js';
+import type { ConsumerOptions } from './consumer-options.js';
+import { Fetcher } from './fetcher.js';
+import { parseOffsetReset } from './offset-reset.js';
+
+/**
+ * The half of `Consumer` that hands out the records of the assigned partitions. Where a method takes a topic, the
+ * default is the consumer's first one.
+ */
+export abstract class RecordReader {
+  readonly config: ConsumerConfig;
+  protected readonly link: BrokerLink;
+  protected readonly partitions: Assignment;
+  protected readonly firstTopic: string;
+  protected readonly emit = (event: ConsumerEvent): void => void this.#events.push(event);
+  #events: ConsumerEvent[] = [];
+  /** The partition that the last record came from; the next fetch begins with the one after it. */
+  #lastRead: TopicPartition;
+
+  /** @throws KafkaRefusal ConfigException */
+  constructor(
+    readonly network: ClientNetwork,
+    readonly options: ConsumerOptions,
+  ) {
+    const { group, topics } = options;
+    this.config = configureConsumer(options.config ?? {});
+    this.link = new BrokerLink(network, this.config['client.id'] ?? `consumer-${group}-1`);
+    const isolationLevel = isolationLevels[this.config['isolation.level']];
+    const fetchers = new Map(topics.map((topic) => [topic, new Fetcher(this.link, group, topic, isolationLevel)]));
+    this.partitions = new Assignment(fetchers, parseOffsetReset(options.reset), this.emit);
+    this.firstTopic = only(topics);
+    this.#lastRead = { topic: this.firstTopic, partition: -1 };
+  }
+
+  /** The partitions that the consumer believes it owns. A zombie still lists the ones it has lost. */
+  assigned(): TopicPartition[] {
+    return this.partitions.all.map(({ topic, partition }) => ({ topic, partition }));
+  }
+
+  /** The same for one topic. */
+  assignment(topic = this.firstTopic): readonly number[] {
+    return numbersIn(this.partitions.all, topic);
+  }
+
+  /** The next offset to fetch; null if the partition is not assigned or has no position yet. */
+  position(partition: number, topic = this.firstTopic): number | null {
+    return this.partitions.find({ topic, partition })?.position?.offset ?? null;
+  }
+
+  /** Where the consumer began to look for its next record. The position may have passed a gap since. */
+  gapStart(partition: number, topic = this.firstTopic): number | undefined {
+    return this.partitions.find({ topic, partition })?.gapStart;
+  }
+
+  /** The group's committed offset; null if there is none. */
+  committed(partition: number, topic = this.firstTopic): number | null {
+    return this.#fetcherOf(topic).committed(partition);
+  }
+
+  logStart(partition: number, topic = this.firstTopic): number {
+    return this.#fetcherOf(topic).logStart(partition);
+  }
+
+  /**
+   * Mends the positions and returns the partitions that have a record to read. The list starts after the partition
+   * read last and wraps around, so that no partition starves.
+   * @throws KafkaRefusal NoOffsetForPartitionException, OffsetOutOfRangeException or LogTruncationException if the
+   * policy is `none` (rules C5, L12).
+   */
+  readyPartitions(now: Instant): TopicPartition[] {
+    const { topics } = this.options;
+    const last = this.#lastRead;
+    const isAfter = ({ topic, partition }: TopicPartition) =>
+      (topics.indexOf(topic) - topics.indexOf(last.topic) || partition - last.partition) > 0;
+    const ready = this.partitions.all.filter((each) => each.isReady(now));
+    const inTurn = [...ready.filter(isAfter), ...ready.filter((each) => !isAfter(each))];
+    return inTurn.map(({ topic, partition }) => ({ topic, partition }));
+  }
+
+  /** Why a partition that is not ready gives no records; null if it has none, or is not assigned. */
+  obstacle(partition: number, topic = this.firstTopic): PartitionObstacle | null {
+    return this.partitions.find({ topic, partition })?.obstacle ?? null;
+  }
+
+  /** Up to `max` records from the position on. The position stays where it is. */
+  peek(partition: number, max: number, topic = this.firstTopic): LogRecord[] {
+    return this.partitions.find({ topic, partition })?.peek(max) ?? [];
+  }
+
+  /** Returns the next record and moves the position past it; null at the end of the partition. */
+  read(partition: number, topic = this.firstTopic): LogRecord | null {
+    const record = this.partitions.find({ topic, partition })?.read() ?? null;
+    if (record) this.#lastRead = { topic, partition };
+    return record;
+  }
+
+  /** Ends a poll that has room for more records: the positions pass the markers after the last ones (rule L7). */
+  skipUnreadable(): void {
+    for (const each of this.partitions.all) each.skipUnreadable();
+  }
+
+  /**
+   * Sets the position for the next fetch. Commits nothing (rule C12).
+   * @throws KafkaRefusal IllegalArgumentException below 0, IllegalStateException if the partition is not assigned.
+   */
+  seek(partition: number, offset: number, topic = this.firstTopic): void {
+    if (offset < 0) throw new KafkaRefusal('IllegalArgumentException', 'seek offset must not be a negative number');
+    this.partitions.require({ topic, partition }).seek(offset);
+  }
+
+  /**
+   * Polls go on, but return no records of these partitions (rule G13).
+   * @throws KafkaRefusal IllegalStateException if one is not assigned.
+   */
+  pause(partitions: readonly TopicPartition[]): void {
+    this.partitions.setPaused(partitions, true);
+  }
+
+  /** Throws like `pause`. */
+  resume(partitions: readonly TopicPartition[]): void {
+    this.partitions.setPaused(partitions, false);
+  }
+
+  paused(topic = this.firstTopic): readonly number[] {
+    return this.partitions.paused(topic);
+  }
+
+  /** Returns the events since the last call, in order. */
+  takeEvents(): ConsumerEvent[] {
+    const events = this.#events;
+    this.#events = [];
+    return events;
+  }
+
+  /** What the trace does not show of the partitions, as plain data. */
+  protected get readerFingerprint(): unknown[] {
+    const { topic } = this.#lastRead;
+    const partitions = this.partitions.all.map(({ fingerprint }) => fingerprint);
+    return [...partitions, topic === this.firstTopic ? null : topic].filter((each) => each !== null);
+  }
+
+  #fetcherOf(topic: string): Fetcher {
+    return present(this.partitions.fetchers.get(topic), topic);
+  }
+}

@@ -1,0 +1,57 @@
+import { seededRandom } from '../../../common/base/random.js';
+import type { Instant } from '../../../common/base/time.js';
+import type { ProducerConfig } from '../config/client-config.js';
+import type { PartitionerName } from './partitioner.js';
+
+/**
+ * When each client library switches partitions for records without a usable key:
+ * - `batch`: after a full batch (Java, franz-go);
+ * - `time`: after `sticky.partitioning.linger.ms` (librdkafka);
+ * - `next`: on every record, round robin (kafkajs, kafka-go);
+ * - `random`: on every record, at random (sarama).
+ */
+const switchPolicies = {
+  murmur2: 'batch',
+  kafkajs: 'next',
+  crc32: 'time',
+  'fnv-1a': 'random',
+  'round-robin': 'next',
+} as const satisfies Record<PartitionerName, string>;
+
+const lingerMilliseconds = 10;
+
+/**
+ * Partitions the records without a usable key, for one producer and topic. Real sticky partitioners pick the next
+ * partition at random; this one takes them in order.
+ */
+export class KeylessPartitioner {
+  readonly #random: (count: number) => number;
+  #partition = 0;
+  #bytes = 0;
+  #since: Instant | null = null;
+
+  constructor(
+    readonly config: ProducerConfig,
+    seed: number,
+  ) {
+    this.#random = seededRandom(seed);
+  }
+
+  /** Picks the partition for a record of size `bytes`. */
+  next(partitions: number, bytes: number, now: Instant): number {
+    const policy = switchPolicies[this.config['partitioner.class']];
+    if (policy === 'random') return this.#random(partitions);
+    this.#since ??= now;
+    if (policy === 'time' && now - this.#since > lingerMilliseconds) {
+      this.#partition++;
+      this.#since = now;
+    }
+    const partition = this.#partition % partitions;
+    this.#bytes += bytes;
+    if (policy === 'next' || (policy === 'batch' && this.#bytes >= this.config['batch.size'])) {
+      this.#partition = (partition + 1) % partitions;
+      this.#bytes = 0;
+    }
+    return partition;
+  }
+}

@@ -1,0 +1,291 @@
+import type { Instant } from '../../../common/base/time.js';
+import type { LogRecord, NewRecord } from '../../../common/model/record.js';
+import { BrokerLink, type ClientNetwork, only } from '../client/broker-link.js';
+import { isRetriedSend, produceException } from '../client/exceptions.js';
+import { TopicMetadata } from '../client/topic-metadata.js';
+import { partitionName } from '../client/topic-partition.js';
+import { configureProducer, type ProducerConfig, type ProducerOverrides } from '../config/client-config.js';
+import { injectedMessage, KafkaRefusal } from '../errors.js';
+import { batchBytes } from '../protocol/batch-size.js';
+import type { ProducedPartition } from '../protocol/produce.js';
+import { type BatchIdentity, noProducer } from '../protocol/record-batch.js';
+import { batchOf } from '../protocol/record-text.js';
+import { KeylessPartitioner } from './keyless-partitioner.js';
+import { partitionOfKey } from './partitioner.js';
+import { Sequences } from './sequences.js';
+import { TransactionRecords } from './transaction-records.js';
+import { Transactions } from './transactions.js';
+
+/** A record that the producer has accepted and given a partition. It may never reach the broker. */
+export interface EnqueuedRecord {
+  readonly record: NewRecord & { readonly partition: number };
+  /** The producer's timestamp; null means the time of arrival at the broker. */
+  readonly createTime: Instant | null;
+  readonly state: 'pending' | 'acked' | 'nacked';
+  /** Numbers the producer's sends. A retry keeps the number; a resend by the application gets a new one. */
+  readonly send: number;
+}
+
+/** The result of delivering a record to the broker. */
+export interface Acknowledgement {
+  /** Stays `pending` while acks=all waits for the follower. Call `ack` again later to get the reply. */
+  readonly enqueued: EnqueuedRecord;
+  /** The record in the log; null if the broker rejected it and acks=0 hides the error. */
+  readonly appended: LogRecord | null;
+  /** The offset that the client sees: -1 with acks=0, null while there is no reply (rule P3). */
+  readonly offset: number | null;
+  /** The broker error that acks=0 hides from the client. */
+  readonly refusal: KafkaRefusal | null;
+}
+
+/**
+ * The simulated `KafkaProducer`: call `enqueue`, then `ack` or `nack`. A second `ack` of one send is a client retry,
+ * which the broker deduplicates if the producer is idempotent (rule P5). A second `enqueue` of the same data is always
+ * a new record, in this session or the next (rules P4, P7).
+ */
+export class Producer {
+  readonly config: ProducerConfig;
+  readonly transactions: Transactions;
+  readonly #link: BrokerLink;
+  readonly #producerId: number;
+  readonly #sequences = new Sequences();
+  /** By topic. */
+  readonly #keyless = new Map<string, KeylessPartitioner>();
+  readonly #metadata = new Map<string, TopicMetadata>();
+  /** By partition, the numbers of the sends that have no reply yet, oldest first. */
+  readonly #inFlight = new Map<string, number[]>();
+  /** Empty without a transactional id. */
+  readonly #records = new TransactionRecords<EnqueuedRecord, Acknowledgement>();
+  #lastSend = 0;
+  #firstOfTransaction = 0;
+  #hasFatalError = false;
+
+  /** @throws KafkaRefusal ConfigException */
+  constructor(network: ClientNetwork, config: ProducerOverrides = {}, clientId = 'producer-1') {
+    this.config = configureProducer(config);
+    this.#link = new BrokerLink(network, clientId);
+    // Every producer takes an id, because it also seeds the partitioner.
+    this.#producerId = this.#link.ask('InitProducerId', { transactionalId: null }).producerId;
+    this.transactions = new Transactions(this.#link, this.config, {
+      begin: () => {
+        this.#firstOfTransaction = this.#lastSend + 1;
+      },
+      flush: (now) => this.#flush(now),
+      dropUnsent: () => this.#dropUnsent(),
+    });
+  }
+
+  /**
+   * Accepts a record and chooses its partition (rules P1, P2).
+   * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION; KafkaException after a fatal error; what
+   * `Transactions.addRecord` throws.
+   */
+  enqueue(record: NewRecord, createTime: Instant | null = null): EnqueuedRecord {
+    const partition = this.#partitionFor(record);
+    if (this.#hasFatalError) throw new KafkaRefusal('KafkaException', 'the producer is unusable after a fatal error');
+    this.transactions.addRecord();
+    const enqueued: EnqueuedRecord = {
+      record: { ...record, partition },
+      createTime,
+      state: 'pending',
+      send: ++this.#lastSend,
+    };
+    const identity = this.#identityOf(enqueued);
+    if (this.transactions.id !== null) this.#records.add(enqueued, identity);
+    this.#inFlightOf(enqueued.record).push(enqueued.send);
+    return enqueued;
+  }
+
+  /**
+   * Throws if the client could not have sent the record yet, because too many earlier records of its partition are in
+   * flight (rule P5).
+   * @throws KafkaRefusal max.in.flight.requests.per.connection
+   */
+  checkInFlight({ record, send }: Pick<EnqueuedRecord, 'record' | 'send'>): void {
+    const max = this.config['max.in.flight.requests.per.connection'];
+    if (this.#inFlightOf(record).indexOf(send) < max) return;
+    throw new KafkaRefusal(
+      'max.in.flight.requests.per.connection',
+      `the client sends it when fewer than ${max} records before it wait for their answers`,
+    );
+  }
+
+  /**
+   * Delivers the record to the broker, which appends it and replies. The reply can still be lost.
+   * @throws KafkaRefusal the broker's error, unless acks=0. After OUT_OF_ORDER_SEQUENCE_NUMBER the client keeps the
+   * record, to retry it after the earlier one.
+   */
+  ack(enqueued: EnqueuedRecord, now: Instant): Acknowledgement {
+    const outcome = this.#records.outcomeOf(enqueued.send);
+    if (outcome instanceof KafkaRefusal) throw outcome;
+    if (outcome) return outcome;
+    if (!this.#records.isSent(enqueued.send)) this.transactions.beforeRecord(now);
+    const timestamp = enqueued.createTime ?? now;
+    const { errorCode, errorMessage, baseOffset, logAppendTimeMs } = this.#deliver(enqueued, timestamp, now);
+    const acked: EnqueuedRecord = { ...enqueued, state: 'acked' };
+    // Without a leader the real client sends nothing, so neither `retries` nor `acks` matters (rule N3).
+    if (errorCode === 'NOT_LEADER_OR_FOLLOWER' && errorMessage !== injectedMessage)
+      throw new KafkaRefusal(errorCode, errorMessage ?? '', 'TimeoutException');
+    this.markSent(enqueued);
+    if (errorCode !== null && errorCode !== 'REQUEST_TIMED_OUT') {
+      const refusal = new KafkaRefusal(errorCode, errorMessage ?? '', produceException(errorCode, this.config.retries));
+      if (this.#records.isUnanswered(enqueued.send) && !isRetriedSend(errorCode))
+        this.handleSendError(enqueued, errorCode);
+      if (this.config.acks !== '0') throw refusal;
+      this.#removeFromInFlight(enqueued);
+      return { enqueued: acked, appended: null, offset: -1, refusal };
+    }
+    this.#sequences.settle(enqueued);
+    const { topic, partition, key, value, headers } = enqueued.record;
+    const storedAt = logAppendTimeMs === -1 ? timestamp : logAppendTimeMs;
+    const appended: LogRecord = { topic, partition, offset: baseOffset, key, value, headers, timestamp: storedAt };
+    if (errorCode) return { enqueued, appended, offset: null, refusal: null };
+    this.#removeFromInFlight(enqueued);
+    const answer = { enqueued: acked, appended, offset: this.config.acks === '0' ? -1 : baseOffset, refusal: null };
+    this.#records.setOutcome(enqueued.send, answer);
+    return answer;
+  }
+
+  /**
+   * Abandons a send after a permanent error or after `delivery.timeout.ms`. An idempotent producer starts a new epoch
+   * for the partition and renumbers the remaining sends (KIP-360). A transactional one can only abort (rule X8).
+   */
+  nack(enqueued: EnqueuedRecord, code = 'REQUEST_TIMED_OUT'): EnqueuedRecord {
+    if (this.transactions.id === null) this.#sequences.renumber(enqueued, true);
+    else if (enqueued.send >= this.#firstOfTransaction) this.transactions.failRecord(code);
+    this.#removeFromInFlight(enqueued);
+    return { ...enqueued, state: 'nacked' };
+  }
+
+  /**
+   * Abandons the send. CLUSTER_AUTHORIZATION_FAILED is also fatal for an idempotent producer
+   * (`TransactionManager.maybeTransitionToErrorState`).
+   */
+  handleSendError(enqueued: EnqueuedRecord, code: string): void {
+    this.nack(enqueued, code);
+    this.#hasFatalError ||= code === 'CLUSTER_AUTHORIZATION_FAILED' && this.config['enable.idempotence'];
+  }
+
+  /**
+   * A fatal error also fails the records that were queued before it (`Sender.maybeAbortBatches`).
+   * @throws KafkaRefusal ClusterAuthorizationException
+   */
+  checkUsable(): void {
+    if (this.#hasFatalError)
+      throw new KafkaRefusal('ClusterAuthorizationException', 'the producer has dropped its queue');
+  }
+
+  /** The record is on the network, and so are the earlier ones of its partition. Nothing can call them back (rule X2). */
+  markSent({ record, send }: EnqueuedRecord): void {
+    if (this.transactions.id === null) return;
+    for (const each of this.#inFlightOf(record)) {
+      if (each > send) break;
+      this.#records.markSent(each);
+    }
+  }
+
+  /** Delivers the transaction's records before its end. Returns false if one has to wait for a retry. */
+  #flush(now: Instant): boolean {
+    for (const enqueued of this.#records.unanswered()) {
+      try {
+        if (this.ack(enqueued, now).offset === null) return false;
+      } catch (error) {
+        if (!(error instanceof KafkaRefusal)) throw error;
+        // The earlier records have their replies, so no retry can close the gap.
+        if (error.code === 'OUT_OF_ORDER_SEQUENCE_NUMBER') this.nack(enqueued, error.code);
+        if (this.#records.isUnanswered(enqueued.send)) return false;
+        this.#records.setOutcome(enqueued.send, error);
+        if (this.transactions.state !== 'aborting') return false;
+      }
+    }
+    return true;
+  }
+
+  #dropUnsent(): void {
+    const aborted = new KafkaRefusal('TransactionAbortedException', 'the transaction was aborted before it was sent');
+    for (const enqueued of this.#records.unanswered().filter(({ send }) => !this.#records.isSent(send))) {
+      this.#records.setOutcome(enqueued.send, aborted);
+      this.#removeFromInFlight(enqueued);
+    }
+  }
+
+  #inFlightOf(record: EnqueuedRecord['record']): number[] {
+    const name = partitionName(record);
+    const sends = this.#inFlight.get(name) ?? [];
+    this.#inFlight.set(name, sends);
+    return sends;
+  }
+
+  #removeFromInFlight({ record, send }: EnqueuedRecord): void {
+    const sends = this.#inFlightOf(record);
+    this.#records.settle(send);
+    if (sends.includes(send)) sends.splice(sends.indexOf(send), 1);
+  }
+
+  /** If the next send is out of order, the log has lost acknowledged records. A new epoch gets past that (rule P6). */
+  #deliver(enqueued: EnqueuedRecord, timestamp: Instant, now: Instant): ProducedPartition {
+    const reply = this.#produce(enqueued, timestamp, now);
+    if (reply.errorCode !== 'OUT_OF_ORDER_SEQUENCE_NUMBER' || this.transactions.id !== null) return reply;
+    if (this.#inFlightOf(enqueued.record)[0] !== enqueued.send || this.#sequences.isOvertaken(enqueued)) return reply;
+    this.#sequences.renumber(enqueued, false);
+    return this.#produce(enqueued, timestamp, now);
+  }
+
+  /** Replication cannot catch up during a step, so the request does not wait for the follower. */
+  #produce(enqueued: EnqueuedRecord, timestamp: Instant, now: Instant): ProducedPartition {
+    const { record } = enqueued;
+    const transactionalId = this.transactions.id;
+    const plain = batchOf(record, timestamp, this.#records.identityOf(enqueued.send) ?? this.#identityOf(enqueued));
+    const batch = transactionalId === null ? plain : { ...plain, isTransactional: true };
+    const topicData = [{ name: record.topic, partitionData: [{ index: record.partition, records: [batch] }] }];
+    const acks = this.config.acks === 'all' ? -1 : Number(this.config.acks);
+    const { responses } = this.#link.ask('Produce', { transactionalId, acks, timeoutMs: 0, topicData }, now);
+    return only(only(responses).partitionResponses);
+  }
+
+  #identityOf(enqueued: EnqueuedRecord): BatchIdentity {
+    if (!this.config['enable.idempotence']) return noProducer;
+    return this.#sequences.identityOf(
+      enqueued,
+      this.transactions.producer ?? { producerId: this.#producerId, producerEpoch: 0 },
+    );
+  }
+
+  #partitionFor(record: NewRecord): number {
+    try {
+      const count = this.#partitionCount(record);
+      const partition = record.partition ?? this.#byKey(record.key, count) ?? this.#keylessPartition(record, count);
+      if (Number.isInteger(partition) && partition >= 0 && partition < count) return partition;
+      throw new KafkaRefusal('UNKNOWN_TOPIC_OR_PARTITION', `${record.topic} has no partition ${partition}`);
+    } catch (error) {
+      if (!(error instanceof KafkaRefusal)) throw error;
+      this.transactions.failRecord(error.code);
+      // The real client waits for the partition to appear in the metadata, and times out after `max.block.ms`.
+      throw new KafkaRefusal(error.code, error.message, 'TimeoutException');
+    }
+  }
+
+  /**
+   * The cached partition count. The client refreshes it after `metadata.max.age.ms`, or when a record names an unknown
+   * partition (`KafkaProducer.waitOnMetadata`).
+   */
+  #partitionCount({ topic, partition }: NewRecord): number {
+    const { now } = this.#link.network;
+    const metadata =
+      this.#metadata.get(topic) ?? new TopicMetadata(this.#link, topic, this.config['metadata.max.age.ms']);
+    this.#metadata.set(topic, metadata);
+    metadata.refreshIfExpired(now);
+    if (partition !== null && partition >= metadata.partitions) metadata.refresh(now);
+    return metadata.partitions;
+  }
+
+  #byKey(key: string | null, partitions: number): number | null {
+    return key === null ? null : partitionOfKey(this.config['partitioner.class'], key, partitions);
+  }
+
+  #keylessPartition(record: NewRecord, partitions: number): number {
+    const keyless = this.#keyless.get(record.topic) ?? new KeylessPartitioner(this.config, this.#producerId);
+    this.#keyless.set(record.topic, keyless);
+    return keyless.next(partitions, batchBytes(batchOf(record, 0)), this.#link.network.now);
+  }
+}

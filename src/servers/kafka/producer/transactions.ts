@@ -1,0 +1,265 @@
+import type { Instant } from '../../../common/base/time.js';
+import { type BrokerLink, only } from '../client/broker-link.js';
+import type { GroupMetadata } from '../client/offset-commit.js';
+import type { TopicPartition } from '../client/topic-partition.js';
+import type { ProducerConfig } from '../config/client-config.js';
+import { type ErrorCode, KafkaRefusal } from '../errors.js';
+import type { ProducerIdentity } from './sequences.js';
+import {
+  failureOfCall,
+  failureOfRecord,
+  type TransactionCallName,
+  type TransactionFailure,
+} from './transaction-errors.js';
+
+interface SendOffsets {
+  readonly name: 'send-offsets';
+  readonly group: GroupMetadata;
+  readonly offsets: readonly (TopicPartition & { readonly offset: number; readonly metadata: string })[];
+}
+
+export type TransactionCall = { readonly name: Exclude<TransactionCallName, 'send-offsets'> } | SendOffsets;
+
+/** A call that has passed the client's checks. */
+export interface TransactionRequest {
+  /** The broker has not heard of the transaction, so its end sends nothing. */
+  readonly isLocal: boolean;
+  /** @throws KafkaRefusal the broker's error, with the exception that the application gets. */
+  send(now: Instant): void;
+  /** The application gets no reply, whether or not the request was sent. */
+  timeOut(): void;
+  /** The broker answers with this error instead. Returns the exception that the application gets. */
+  refuse(code: string): string;
+}
+
+/** The producer's records that have no reply yet. */
+export interface RecordQueue {
+  /** Later records belong to a new transaction. */
+  begin(): void;
+  /** Delivers them. Returns false if one fails or has to wait. */
+  flush(now: Instant): boolean;
+  /** Fails those that have not left the buffer. */
+  dropUnsent(): void;
+}
+
+/** The state during each call that Java makes the application repeat after a timeout. */
+const statesDuring = {
+  'init-transactions': 'initializing',
+  'commit-transaction': 'committing',
+  'abort-transaction': 'aborting',
+} as const;
+
+/** Corresponds to `TransactionManager.State`. */
+export type TransactionState =
+  | (typeof statesDuring)[keyof typeof statesDuring]
+  | TransactionFailure['state']
+  | 'ready'
+  | 'in-transaction';
+
+interface Memory {
+  readonly state: TransactionState;
+  /** The exception that has led to an error state. */
+  readonly error: string | null;
+  /** Null until the coordinator has given an id and an epoch. */
+  readonly producer: ProducerIdentity | null;
+  /** Whether the transaction has a record or an offset. */
+  readonly isStarted: boolean;
+  /** Calls that have timed out. The client still sends them, before its next request. */
+  readonly lateOffsets: readonly SendOffsets[];
+}
+
+/** Java's `TransactionManager`, with transaction version 2 (rules X1 to X9). */
+export class Transactions {
+  /** Null for a producer without transactions. */
+  readonly id: string | null;
+  #memory: Memory = { state: 'uninitialized', error: null, producer: null, isStarted: false, lateOffsets: [] };
+
+  constructor(
+    readonly link: BrokerLink,
+    readonly config: ProducerConfig,
+    readonly records: RecordQueue,
+  ) {
+    this.id = config['transactional.id'];
+  }
+
+  get state(): TransactionState {
+    return this.#memory.state;
+  }
+
+  get producer(): ProducerIdentity | null {
+    return this.#memory.producer;
+  }
+
+  /** Plain data; null without a transactional id. */
+  get fingerprint(): unknown {
+    return this.id === null ? null : this.#memory;
+  }
+
+  /** @throws KafkaRefusal IllegalStateException, or the exception of an error state. */
+  checkReady(): void {
+    this.#require('ready', 'begin a transaction');
+  }
+
+  /** Throws like `checkReady`. */
+  begin(): void {
+    this.checkReady();
+    this.#update({ state: 'in-transaction' });
+    this.records.begin();
+  }
+
+  /** Runs the client's checks. Throws like `begin`. */
+  prepare(call: TransactionCall): TransactionRequest {
+    this.#admit(call);
+    const isEnd = call.name === 'commit-transaction' || call.name === 'abort-transaction';
+    const isLocal = isEnd && !this.#memory.isStarted;
+    /** What the client would know if the reply were lost. */
+    let unanswered: Memory | null = null;
+    let hasTimedOut = false;
+    const timeOut = () => {
+      if (hasTimedOut) return;
+      hasTimedOut = true;
+      this.#memory = unanswered ?? this.#memory;
+      if (call.name === 'send-offsets') this.#update({ lateOffsets: [...this.#memory.lateOffsets, call] });
+    };
+    const refuse = (code: string) => {
+      const failure = failureOfCall(call.name, code);
+      if (failure) this.#fail(failure);
+      else timeOut();
+      return failure?.exception ?? 'TimeoutException';
+    };
+    const send = (now: Instant) => {
+      const isClear = this.#sendLateOffsets(now) && (!isEnd || this.records.flush(now));
+      this.#throwError();
+      unanswered = this.#memory;
+      const code = isClear ? this.#ask(call, isLocal, now) : 'REQUEST_TIMED_OUT';
+      if (code) throw new KafkaRefusal(code, `the broker answers ${code}`, refuse(code));
+    };
+    return { isLocal, send, timeOut, refuse };
+  }
+
+  /** A producer that is closed aborts its open transaction, and still sends a call that has timed out (rule X9). */
+  close(now: Instant): void {
+    if (!this.#memory.isStarted || this.state === 'fatal-error') return;
+    try {
+      this.prepare({ name: this.state === 'committing' ? 'commit-transaction' : 'abort-transaction' }).send(now);
+    } catch (error) {
+      if (!(error instanceof KafkaRefusal)) throw error;
+    }
+  }
+
+  /** A transactional producer takes a record only inside a transaction. Throws like `begin`. */
+  addRecord(): void {
+    if (this.id === null) return;
+    this.#require('in-transaction', 'send a record');
+    this.#update({ isStarted: true });
+  }
+
+  /** @throws KafkaRefusal if the transaction has failed since the record was queued. */
+  beforeRecord(now: Instant): void {
+    this.#sendLateOffsets(now);
+    this.#throwError();
+  }
+
+  /** The producer has given up on a record. */
+  failRecord(code: string): void {
+    if (this.state === 'in-transaction' || this.state === 'committing') this.#fail(failureOfRecord(code));
+  }
+
+  #admit(call: TransactionCall): void {
+    if (call.name === 'send-offsets') {
+      const negative = call.offsets.find(({ offset }) => offset < 0);
+      if (negative) throw new KafkaRefusal('IllegalArgumentException', `Invalid negative offset ${negative.offset}`);
+      this.#require('in-transaction', 'send offsets');
+      this.#update({ isStarted: true });
+      return;
+    }
+    const state = statesDuring[call.name];
+    const isAbort = call.name === 'abort-transaction';
+    if (this.state === state) return;
+    if (call.name === 'init-transactions') this.#require('uninitialized', 'initialize transactions');
+    else if (!isAbort || this.state !== 'abortable-error')
+      this.#require('in-transaction', isAbort ? 'abort' : 'commit');
+    if (isAbort) this.records.dropUnsent();
+    this.#update({ state, error: null });
+  }
+
+  #require(state: TransactionState, action: string): void {
+    const { error } = this.#memory;
+    if (this.id !== null && this.state === state) return;
+    if (error === 'ProducerFencedException') throw new KafkaRefusal(error, `cannot ${action}: the producer is fenced`);
+    if (error === 'InvalidProducerEpochException')
+      throw new KafkaRefusal(error, `cannot ${action}: the producer has sent a record with an old epoch`);
+    if (error) throw new KafkaRefusal('KafkaException', `cannot ${action} after ${error}: ${obstacles[this.state]}`);
+    const obstacle = this.id === null ? 'the producer has no transactional.id' : obstacles[this.state];
+    throw new KafkaRefusal('IllegalStateException', `cannot ${action}: ${obstacle}`);
+  }
+
+  /** What was queued before an error fails with that error. */
+  #throwError(): void {
+    const { error } = this.#memory;
+    if (error) throw new KafkaRefusal('KafkaException', `the transaction has failed with ${error}`, error);
+  }
+
+  /** Returns false if the client has to retry one. */
+  #sendLateOffsets(now: Instant): boolean {
+    for (let [call] = this.#memory.lateOffsets; call; [call] = this.#memory.lateOffsets) {
+      const code = this.#commitOffsets(call, now);
+      const failure = code && failureOfCall(call.name, code);
+      if (code && !failure) return false;
+      this.#update({ lateOffsets: this.#memory.lateOffsets.slice(1) });
+      if (failure && (this.state !== 'aborting' || failure.state === 'fatal-error')) this.#fail(failure);
+    }
+    return true;
+  }
+
+  #ask(call: TransactionCall, isLocal: boolean, now: Instant): ErrorCode {
+    if (call.name === 'send-offsets') return this.#commitOffsets(call, now);
+    if (isLocal) {
+      this.#update({ state: 'ready' });
+      return null;
+    }
+    const { id: transactionalId, config, link } = this;
+    const ask = () =>
+      call.name === 'init-transactions'
+        ? link.ask('InitProducerId', { transactionalId, transactionTimeoutMs: config['transaction.timeout.ms'] }, now)
+        : link.ask('EndTxn', { ...this.#sender(), committed: call.name === 'commit-transaction' }, now);
+    const first = ask();
+    // The coordinator answers so while it aborts the transaction of an earlier producer.
+    const { errorCode, producerId, producerEpoch } = first.errorCode === 'CONCURRENT_TRANSACTIONS' ? ask() : first;
+    if (!errorCode) this.#update({ state: 'ready', producer: { producerId, producerEpoch }, isStarted: false });
+    return errorCode;
+  }
+
+  #commitOffsets({ group, offsets }: SendOffsets, now: Instant): ErrorCode {
+    const topics = offsets.map(({ topic, partition, offset, metadata }) => ({
+      name: topic,
+      partitions: [{ partitionIndex: partition, committedOffset: offset, committedMetadata: metadata }],
+    }));
+    const reply = this.link.ask('TxnOffsetCommit', { ...this.#sender(), ...group, topics }, now);
+    return reply.topics.map(({ partitions }) => only(partitions).errorCode).find((code) => code !== null) ?? null;
+  }
+
+  #sender() {
+    return { transactionalId: this.id ?? '', producerId: -1, producerEpoch: -1, ...this.producer };
+  }
+
+  #fail({ state, exception }: TransactionFailure): void {
+    this.#update({ state, error: state === 'uninitialized' ? null : exception, lateOffsets: [] });
+  }
+
+  #update(change: Partial<Memory>): void {
+    this.#memory = { ...this.#memory, ...change };
+  }
+}
+
+/** Why a state allows no other call than its own. */
+const obstacles: Readonly<Record<TransactionState, string>> = {
+  uninitialized: 'the producer has not called initTransactions',
+  initializing: 'initTransactions has timed out and must be called again',
+  ready: 'the producer is initialized and has no open transaction',
+  'in-transaction': 'a transaction is open',
+  committing: 'commitTransaction has timed out and must be called again',
+  aborting: 'abortTransaction has timed out and must be called again',
+  'abortable-error': 'the transaction must be aborted',
+  'fatal-error': 'the producer must be closed',
+};

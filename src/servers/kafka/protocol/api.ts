@@ -1,0 +1,90 @@
+// Kafka's protocol as plain data. Fields have the names and meanings of Kafka's message definitions
+// (`common/message/*.json`), in the layout of the newest version that names topics. Three things differ: an error code
+// is its name, or null for NONE; record batches are parsed; fields about nodes, racks and throttling are left out.
+
+import type { Instant } from '../../../common/base/time.js';
+import type { CreatePartitionsReply, CreatePartitionsRequest } from './create-partitions.js';
+import type { CreateTopicsReply, CreateTopicsRequest } from './create-topics.js';
+import type { DeleteRecordsReply, DeleteRecordsRequest } from './delete-records.js';
+import type { DeleteTopicsReply, DeleteTopicsRequest } from './delete-topics.js';
+import type { DescribeConfigsReply, DescribeConfigsRequest } from './describe-configs.js';
+import type { DescribeGroupsReply, DescribeGroupsRequest } from './describe-groups.js';
+import type { FetchReply, FetchRequest } from './fetch.js';
+import type { HeartbeatReply, HeartbeatRequest } from './heartbeat.js';
+import type { ImpliedHeartbeatsRequest } from './implied-heartbeats.js';
+import type { InitProducerIdReply, InitProducerIdRequest } from './init-producer-id.js';
+import type { JoinGroupReply, JoinGroupRequest } from './join-group.js';
+import type { LeaveGroupReply, LeaveGroupRequest } from './leave-group.js';
+import type { ListGroupsReply, ListGroupsRequest } from './list-groups.js';
+import type { ListOffsetsReply, ListOffsetsRequest } from './list-offsets.js';
+import type { MetadataReply, MetadataRequest } from './metadata.js';
+import type { OffsetCommitReply, OffsetCommitRequest } from './offset-commit.js';
+import type { OffsetFetchReply, OffsetFetchRequest } from './offset-fetch.js';
+import type { OffsetForLeaderEpochReply, OffsetForLeaderEpochRequest } from './offset-for-leader-epoch.js';
+import type { ProduceReply, ProduceRequest } from './produce.js';
+import type { SyncGroupReply, SyncGroupRequest } from './sync-group.js';
+import type {
+  AddOffsetsToTxnReply,
+  AddOffsetsToTxnRequest,
+  AddPartitionsToTxnReply,
+  AddPartitionsToTxnRequest,
+  EndTxnReply,
+  EndTxnRequest,
+  TxnOffsetCommitReply,
+  TxnOffsetCommitRequest,
+} from './transactions.js';
+
+interface Messages {
+  AddOffsetsToTxn: [AddOffsetsToTxnRequest, AddOffsetsToTxnReply];
+  AddPartitionsToTxn: [AddPartitionsToTxnRequest, AddPartitionsToTxnReply];
+  CreatePartitions: [CreatePartitionsRequest, CreatePartitionsReply];
+  CreateTopics: [CreateTopicsRequest, CreateTopicsReply];
+  DeleteRecords: [DeleteRecordsRequest, DeleteRecordsReply];
+  DeleteTopics: [DeleteTopicsRequest, DeleteTopicsReply];
+  DescribeConfigs: [DescribeConfigsRequest, DescribeConfigsReply];
+  DescribeGroups: [DescribeGroupsRequest, DescribeGroupsReply];
+  EndTxn: [EndTxnRequest, EndTxnReply];
+  Fetch: [FetchRequest, FetchReply];
+  Heartbeat: [HeartbeatRequest, HeartbeatReply];
+  ImpliedHeartbeats: [ImpliedHeartbeatsRequest, HeartbeatReply];
+  InitProducerId: [InitProducerIdRequest, InitProducerIdReply];
+  JoinGroup: [JoinGroupRequest, JoinGroupReply];
+  LeaveGroup: [LeaveGroupRequest, LeaveGroupReply];
+  ListGroups: [ListGroupsRequest, ListGroupsReply];
+  ListOffsets: [ListOffsetsRequest, ListOffsetsReply];
+  Metadata: [MetadataRequest, MetadataReply];
+  OffsetCommit: [OffsetCommitRequest, OffsetCommitReply];
+  OffsetFetch: [OffsetFetchRequest, OffsetFetchReply];
+  OffsetForLeaderEpoch: [OffsetForLeaderEpochRequest, OffsetForLeaderEpochReply];
+  Produce: [ProduceRequest, ProduceReply];
+  SyncGroup: [SyncGroupRequest, SyncGroupReply];
+  TxnOffsetCommit: [TxnOffsetCommitRequest, TxnOffsetCommitReply];
+}
+
+export type Api = keyof Messages;
+export type Body<A extends Api> = Messages[A][0];
+export type Reply<A extends Api> = Messages[A][1];
+
+export interface Request<A extends Api> {
+  readonly api: A;
+  /** Absent for the newest version. */
+  readonly apiVersion?: number;
+  readonly clientId: string;
+  /** When the request arrives. The broker has no clock. */
+  readonly now: Instant;
+  /** Makes the broker answer even while it is down. */
+  readonly ignoresOutage?: boolean;
+  readonly body: Body<A>;
+}
+
+/** `now` is the time of the request or tick that has completed the reply. */
+export type Respond<A extends Api> = (reply: Reply<A>, now: Instant) => void;
+
+/** All that a client knows of the broker. */
+export interface Endpoint {
+  /**
+   * Calls `respond` at most once: at once, or during a later request or tick if this one has to wait. `respond` may
+   * send the next request.
+   */
+  handle<A extends Api>(request: Request<A>, respond: Respond<A>): void;
+}

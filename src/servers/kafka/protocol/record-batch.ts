@@ -1,0 +1,120 @@
+import type { Instant } from '../../../common/base/time.js';
+import type { TransactionOutcome } from './transactions.js';
+
+export interface BatchRecord {
+  /** The record's offset minus the batch's `baseOffset`. */
+  readonly offsetDelta: number;
+  readonly timestamp: Instant;
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+  readonly headers: readonly { readonly key: string; readonly value: Uint8Array | null }[];
+}
+
+/** The fields that an idempotent producer sets. Any other producer leaves them at -1. */
+export interface BatchIdentity {
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  readonly baseSequence: number;
+}
+
+export const noProducer: BatchIdentity = { producerId: -1, producerEpoch: -1, baseSequence: -1 };
+
+/** A batch as a real client has sent it, perhaps compressed. */
+export interface EncodedBatch {
+  readonly bytes: Uint8Array;
+  readRecords(): readonly BatchRecord[];
+  /** Encodes what compaction has left of this batch. */
+  rewrite(batch: RecordBatch): EncodedBatch;
+}
+
+/** The control record that ends a producer's transaction in one partition. */
+export interface TransactionMarker {
+  readonly outcome: TransactionOutcome;
+  readonly timestamp: Instant;
+}
+
+/** A batch of message format v2. Compaction removes records from it but keeps `lastOffsetDelta`. */
+export interface RecordBatch extends BatchIdentity {
+  /** The broker sets it. */
+  readonly baseOffset: number;
+  readonly lastOffsetDelta: number;
+  readonly timestampType: 'CreateTime' | 'LogAppendTime';
+  readonly records: readonly BatchRecord[];
+  readonly isTransactional?: boolean;
+  /** A batch with a marker takes one offset and has no `records`. */
+  readonly marker?: TransactionMarker;
+  /** Set by compaction: from this time on, it may remove the batch's tombstones or its marker (rule R8). */
+  readonly deleteHorizon?: Instant | undefined;
+  /** What the header still says when compaction has removed all else. */
+  readonly emptied?: { readonly timestamp: Instant; readonly wasMarker: boolean };
+  /** The leader epoch in which the broker appended it; absent for 0. */
+  readonly leaderEpoch?: number;
+  /** The log keeps these bytes in place of `records`, which take many times the memory. */
+  readonly encoded?: EncodedBatch;
+}
+
+export function lastOffsetOf({ baseOffset, lastOffsetDelta }: RecordBatch): number {
+  return baseOffset + lastOffsetDelta;
+}
+
+/** Whether the batch is a marker, or was one before compaction. */
+export function isControl({ marker, emptied }: RecordBatch): boolean {
+  return marker !== undefined || emptied?.wasMarker === true;
+}
+
+/** The time from which the batch's records count theirs. */
+export function baseTimestampOf(batch: RecordBatch): Instant {
+  return batch.deleteHorizon ?? batch.marker?.timestamp ?? batch.records[0]?.timestamp ?? -1;
+}
+
+/** The records as they are written. A marker's key has its type, and its value the coordinator's epoch, here 0. */
+export function writtenRecordsOf({ marker, records }: RecordBatch): readonly BatchRecord[] {
+  if (!marker) return records;
+  const key = Uint8Array.of(0, 0, 0, marker.outcome === 'commit' ? 1 : 0);
+  return [{ offsetDelta: 0, timestamp: marker.timestamp, key, value: new Uint8Array(6), headers: [] }];
+}
+
+/** -1 for a batch without records. */
+export function maxTimestampOf(batch: RecordBatch): Instant {
+  if (batch instanceof LazyBatch) return batch.maxTimestamp;
+  const header = batch.marker ?? batch.emptied;
+  if (header) return header.timestamp;
+  const { records } = batch;
+  return records.reduce((max, { timestamp }) => Math.max(max, timestamp), records[0]?.timestamp ?? -1);
+}
+
+/** A stored batch that parses its records anew for each reader. */
+export class LazyBatch implements RecordBatch {
+  readonly baseOffset: number;
+  readonly lastOffsetDelta: number;
+  readonly timestampType: RecordBatch['timestampType'];
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  readonly baseSequence: number;
+  readonly isTransactional: boolean;
+  readonly deleteHorizon: Instant | undefined;
+  readonly leaderEpoch: number;
+  readonly maxTimestamp: Instant;
+
+  constructor(
+    batch: RecordBatch,
+    readonly encoded: EncodedBatch,
+  ) {
+    this.baseOffset = batch.baseOffset;
+    this.lastOffsetDelta = batch.lastOffsetDelta;
+    this.timestampType = batch.timestampType;
+    this.producerId = batch.producerId;
+    this.producerEpoch = batch.producerEpoch;
+    this.baseSequence = batch.baseSequence;
+    this.isTransactional = batch.isTransactional ?? false;
+    this.deleteHorizon = batch.deleteHorizon;
+    this.leaderEpoch = batch.leaderEpoch ?? 0;
+    this.maxTimestamp = maxTimestampOf(batch);
+  }
+
+  get records(): readonly BatchRecord[] {
+    const records = this.encoded.readRecords();
+    if (this.timestampType === 'CreateTime') return records;
+    return records.map((record) => ({ ...record, timestamp: this.maxTimestamp }));
+  }
+}

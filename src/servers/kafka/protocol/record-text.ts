@@ -1,0 +1,63 @@
+// The broker stores bytes. Scenarios, programs and the trace use text.
+
+import type { Instant } from '../../../common/base/time.js';
+import type { LogRecord, NewRecord } from '../../../common/model/record.js';
+import { type BatchIdentity, type BatchRecord, noProducer, type RecordBatch } from './record-batch.js';
+
+const encoder = new TextEncoder();
+const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+
+export function bytesOf(text: string): Uint8Array {
+  return encoder.encode(text);
+}
+
+/** Bytes that are not UTF-8 become `\x` and hexadecimal digits, as PostgreSQL prints a bytea. */
+export function textOf(bytes: Uint8Array): string {
+  try {
+    return decoder.decode(bytes);
+  } catch {
+    return `\\x${hexOf(bytes)}`;
+  }
+}
+
+export function hexOf(bytes: Uint8Array): string {
+  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+}
+
+/** A batch with only this record. */
+export function batchOf(
+  { key, value, headers }: Pick<NewRecord, 'key' | 'value' | 'headers'>,
+  timestamp: Instant,
+  { producerId, producerEpoch, baseSequence }: BatchIdentity = noProducer,
+): RecordBatch {
+  const encode = (text: string | null) => (text === null ? null : bytesOf(text));
+  const record: BatchRecord = {
+    offsetDelta: 0,
+    timestamp,
+    key: encode(key),
+    value: encode(value),
+    headers: headers.map(([name, text]) => ({ key: name, value: encode(text) })),
+  };
+  const records = [record];
+  return {
+    baseOffset: 0,
+    lastOffsetDelta: 0,
+    timestampType: 'CreateTime',
+    producerId,
+    producerEpoch,
+    baseSequence,
+    records,
+  };
+}
+
+export function logRecordOf(topic: string, partition: number, batch: RecordBatch, record: BatchRecord): LogRecord {
+  return {
+    topic,
+    partition,
+    offset: batch.baseOffset + record.offsetDelta,
+    key: record.key && textOf(record.key),
+    value: record.value && textOf(record.value),
+    headers: record.headers.map(({ key, value }) => [key, value && textOf(value)]),
+    timestamp: record.timestamp,
+  };
+}

@@ -1,0 +1,19 @@
+import type { ErrorFields, SqlFailure, SqlValue } from '../../common/model/sql.js';
+import type { ReplyLimits } from './reply-reader.js';
+import type { TypedResult } from './server-ids.js';
+
+/** The status in ReadyForQuery: idle, in a transaction, in an aborted transaction. */
+export type TransactionStatus = 'I' | 'T' | 'E';
+
+/** A parameter's value. Bytes are sent in the binary format. */
+export type BoundValue = SqlValue | Uint8Array;
+
+export interface BackendReply {
+  /** One per successful statement. */
+  readonly results: readonly TypedResult[];
+  readonly failure: SqlFailure | null;
+  readonly errorFields: ErrorFields;
+  readonly status: TransactionStatus;
+  /** The limit that the reply exceeded; rows beyond it were dropped. */
+  readonly overflow: keyof ReplyLimits | null;
+}

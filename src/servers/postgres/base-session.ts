@@ -1,0 +1,68 @@
+import type { SqlValue } from '../../common/model/sql.js';
+import { executeOnStandby } from './changes/hot-standby.js';
+import type { Converted, SessionResult } from './database.js';
+import { type Conversion, convertToBinary, convertToText, withTextRows } from './driver/binary-format.js';
+import type { DriverSql } from './driver/driver-sql.js';
+import type { SessionCall } from './session-call.js';
+
+/** Turns a session's methods into calls, in the same way for both engines. */
+export abstract class BaseSession {
+  constructor(
+    readonly name: string,
+    /** Whether its database is a replica. */
+    readonly standby: boolean,
+    /** Null unless it is a driver session. */
+    readonly driver: DriverSql | null,
+  ) {}
+
+  protected abstract call(call: SessionCall): Promise<SessionResult>;
+  protected abstract convert(conversion: Conversion): Promise<Converted<string>>;
+
+  begin(): Promise<SessionResult> {
+    return this.call({ kind: 'begin', text: '', parameters: [] });
+  }
+
+  execute(
+    text: string,
+    parameters: readonly SqlValue[] = [],
+    types: readonly number[] = [],
+    binaryColumns: readonly boolean[] = [],
+  ): Promise<SessionResult> {
+    const send = () => this.#send({ kind: 'execute', text, parameters, types, binaryColumns });
+    if (!this.standby) return send();
+    return executeOnStandby(text, send, (code, message) =>
+      this.call({ kind: 'raise', text: code, parameters: [message] }),
+    );
+  }
+
+  describe(text: string, types: readonly number[] = []): Promise<SessionResult> {
+    return this.#send({ kind: 'describe', text, parameters: [], types });
+  }
+
+  commit(): Promise<SessionResult> {
+    return this.call({ kind: 'commit', text: '', parameters: [] });
+  }
+
+  rollback(): Promise<SessionResult> {
+    return this.call({ kind: 'rollback', text: '', parameters: [] });
+  }
+
+  raise(code: string): Promise<SessionResult> {
+    return this.call({ kind: 'raise', text: code, parameters: [] });
+  }
+
+  toText(type: number, value: Uint8Array): Promise<Converted<string>> {
+    return convertToText(type, value, (conversion) => this.convert(conversion));
+  }
+
+  toBinary(type: number, value: string): Promise<Converted<Uint8Array>> {
+    return convertToBinary(type, value, (conversion) => this.convert(conversion));
+  }
+
+  #send(call: SessionCall): Promise<SessionResult> {
+    if (!this.driver) return this.call(call);
+    return this.driver
+      .run(this.name, call, (adapted) => this.call(adapted))
+      .then((sent) => withTextRows(sent, call.binaryColumns ?? [], (conversion) => this.convert(conversion)));
+  }
+}

@@ -1,0 +1,52 @@
+import { present } from '../../../common/base/assert.js';
+import type { Instant } from '../../../common/base/time.js';
+import type { Row } from '../../../common/model/sql.js';
+
+/** The captured rows of one committed transaction, in write order. */
+export interface Commit {
+  readonly at: Instant;
+  readonly rows: readonly Row[];
+}
+
+/** The position of a database that has just been defined: its definition counts as its first commit. */
+export const firstPosition = 1;
+
+/** The commits of each database that has a replica, in commit order. Replicas replay this log instead of the WAL. */
+export class CommitLog {
+  readonly #commits = new Map<string, Commit[]>();
+
+  /** Starts recording the commits of `database`. */
+  track(database: string): void {
+    if (!this.#commits.has(database)) this.#commits.set(database, []);
+  }
+
+  isTracked(database: string): boolean {
+    return this.#commits.has(database);
+  }
+
+  /** Ignores a commit without row changes, because there is nothing to replay. */
+  add(database: string, captured: readonly Row[], at: Instant): void {
+    if (captured.length === 0) return;
+    // DELETE ... RETURNING yields rows in physical order, so sort them by `seq`.
+    const rows = captured.toSorted(([first], [second]) => Number(first) - Number(second));
+    this.#commits.get(database)?.push({ at, rows });
+  }
+
+  /** The position after the last commit. */
+  position(database: string): number {
+    return firstPosition + this.#commitsOf(database).length;
+  }
+
+  /** The `count` commits that follow `position`. */
+  after(database: string, position: number, count: number): readonly Commit[] {
+    return this.#commitsOf(database).slice(position - firstPosition, position - firstPosition + count);
+  }
+
+  reset(): void {
+    this.#commits.clear();
+  }
+
+  #commitsOf(database: string): readonly Commit[] {
+    return present(this.#commits.get(database), `commits of ${database}`);
+  }
+}

@@ -1,0 +1,33 @@
+import { assert, present } from '../../../common/base/assert.js';
+import type { Row, RowChange } from '../../../common/model/sql.js';
+import { parseRowText } from './row-text.js';
+
+/** The layout of a captured row. Code reads these columns by position. */
+export const captureColumns = 'seq, database, relation, kind, before, after';
+
+/** Converts rows of the capture table to changes of `database`, in write order. */
+export function toRowChanges(
+  captured: readonly Row[],
+  database: string,
+  columnTypes: ReadonlyMap<string, readonly number[]>,
+  normalise: (row: Row, types: readonly number[]) => Row,
+): RowChange[] {
+  const parseRow = (text: string, table: string): Row => {
+    const types = present(columnTypes.get(table), `columns of ${table}`);
+    // A row without columns prints as "()", which would parse as one null.
+    return types.length === 0 ? [] : normalise(parseRowText(text), types);
+  };
+  // DELETE ... RETURNING yields rows in physical order, so sort them by `seq`.
+  return captured
+    .toSorted(([first], [second]) => Number(first) - Number(second))
+    .map(([, schema, relation, kind, before, after]) => {
+      assert(schema === database, `a session of ${database} wrote to ${schema}`);
+      const table = present(relation, 'relation');
+      return {
+        table,
+        kind: present(kind, 'kind').toLowerCase() as RowChange['kind'],
+        before: before == null ? null : parseRow(before, table),
+        after: after == null ? null : parseRow(after, table),
+      };
+    });
+}

@@ -1,0 +1,216 @@
+// The database interfaces that the simulator uses. Two engines implement them: `pglite/` (in process) and `server/` (a
+// real PostgreSQL).
+
+import type { Instant } from '../../common/base/time.js';
+import type { WaitObstacle } from '../../common/model/refusal.js';
+import type { Row, RowChange, SqlFailure, SqlResult, SqlValue } from '../../common/model/sql.js';
+
+/** The reply to a statement, or the notice that it is blocked. */
+export type Answer =
+  | { readonly kind: 'done'; readonly result: SqlResult }
+  | { readonly kind: 'error'; readonly failure: SqlFailure }
+  /**
+   * The statement waits for other sessions. `by` names the sessions that block it directly, oldest first. Until
+   * another session's call resumes the statement, its session accepts only `cancel` and `close`.
+   */
+  | { readonly kind: 'blocked'; readonly by: readonly string[] };
+
+/** A statement that was blocked and has now finished. */
+export interface ResumedStatement {
+  /** The same object that executed the statement, so callers can compare by identity. */
+  readonly session: Session;
+  readonly answer: Exclude<Answer, { kind: 'blocked' }>;
+  /** The changes that it committed, in write order. Only a COMMIT or a statement outside a transaction has any. */
+  readonly changes: readonly RowChange[];
+  readonly transaction: SessionResult['transaction'];
+}
+
+export interface SessionResult {
+  readonly answer: Answer;
+  /** The changes that this call committed, in write order; empty while a transaction stays open. */
+  readonly changes: readonly RowChange[];
+  /**
+   * The session's transaction status after this call. A blocked statement reports the status from before it was sent,
+   * so one that waits outside a transaction reports `none`.
+   */
+  readonly transaction: 'none' | 'open' | 'aborted';
+  /**
+   * Statements of other sessions that this call unblocked, directly or indirectly, in the order they finished. If
+   * PostgreSQL does not determine that order, they come in the order they blocked.
+   */
+  readonly resumed: readonly ResumedStatement[];
+}
+
+/** The engine cannot reproduce PostgreSQL's behaviour for a request, so it refuses instead of giving a wrong result. */
+export class EngineRefusal extends Error {
+  override readonly name = 'EngineRefusal';
+
+  constructor(
+    readonly reason: /** A session changed a protected setting, such as the search path or the clock. */
+      | 'setting'
+      /** A transaction above READ COMMITTED would lose its snapshot while another session runs. */
+      | 'isolation'
+      /** Parking the open transaction would run its deferred constraints and triggers too early. */
+      | 'deferred'
+      /** The transaction cannot be restored exactly after another session has run, so it can only end. */
+      | 'comes-back'
+      /** The transaction could not be parked to let another session run. */
+      | 'not-parked'
+      /** Too many transactions are parked at once. */
+      | 'too-many'
+      /** A statement would have to wait, and its result could differ from a real server's. */
+      | 'waits'
+      /** Lock waits cannot be detected in this PGlite build. */
+      | 'lock-waits'
+      /** A statement reads a system view of the server's sessions. */
+      | 'views'
+      /** A name is qualified with the session's own database, whose schema has a different name on a server. */
+      | 'own-schema'
+      /** A statement uses a feature that needs one backend per session. */
+      | 'server-only'
+      /** A driver sent SQL that neither engine runs. The details are the SQL words and the `RefusalCode`. */
+      | 'refused-sql'
+      /** A table cannot be read because a session holds an ACCESS EXCLUSIVE lock on it. */
+      | 'locked-table'
+      /** A real server does not support `save` and `restore`. */
+      | 'saved-state',
+    /**
+     * The refused session, followed by a detail that depends on the reason: the conflicting session, the changed
+     * setting, the offending SQL words or the database. For `locked-table`, the lock holders.
+     */
+    readonly sessions: readonly string[],
+    /** The part of the statement that prevents it from waiting, if known. */
+    readonly obstacle: WaitObstacle | null = null,
+  ) {
+    super(`${reason}: ${sessions.join(', ')}`);
+  }
+}
+
+/**
+ * A limit was exceeded. After a time or memory limit, every call fails with the same error until the next reset. After
+ * an `answer-` limit only that call fails, although its statement has run.
+ */
+export class LimitExceeded extends Error {
+  override readonly name = 'LimitExceeded';
+
+  constructor(
+    readonly limit: 'statement-time' | 'scenario-time' | 'memory' | 'answer-rows' | 'answer-bytes',
+    readonly value: number,
+    readonly unit: 'ms' | 'bytes' | 'rows',
+  ) {
+    super(`${limit}: more than ${value} ${unit}`);
+  }
+}
+
+/** PostgreSQL stopped replying or sent an unexpected reply. Its state is unreliable until the next reset. */
+export class EngineBroken extends Error {
+  override readonly name = 'EngineBroken';
+}
+
+/**
+ * A connection to one database. It behaves as in PostgreSQL: an error aborts an open transaction, later statements fail
+ * with 25P02, and COMMIT then returns the tag ROLLBACK. The session that completes a deadlock cycle gets 40P01. Every
+ * method may throw {@link EngineRefusal}, {@link LimitExceeded} or {@link EngineBroken}.
+ */
+export interface Session {
+  readonly name: string;
+  begin(): Promise<SessionResult>;
+  /** One statement; `parameters` fill `$1`, `$2`, ... as text. */
+  execute(statement: string, parameters?: readonly SqlValue[]): Promise<SessionResult>;
+  commit(): Promise<SessionResult>;
+  rollback(): Promise<SessionResult>;
+  /** Raises SQLSTATE `code` inside PostgreSQL, which aborts an open transaction. */
+  raise(code: string): Promise<SessionResult>;
+  /**
+   * Fails the blocked statement with this error, as a PostgreSQL timeout would. Returns that statement and the ones
+   * that it unblocked.
+   */
+  cancel(code: string, message: string): Promise<readonly ResumedStatement[]>;
+  /** The changes of this session's open transaction, which other sessions cannot see yet. */
+  uncommitted(): Promise<readonly RowChange[]>;
+  /**
+   * Closes the connection, even in mid-statement, and waits for the rollback. Returns the statements that this
+   * unblocked.
+   */
+  close(): Promise<readonly ResumedStatement[]>;
+}
+
+/**
+ * A session for the driver of an own program. Results have `typedColumns` and PostgreSQL's own ids, and errors have
+ * `fields`. Its SQL was not checked at load time, so it is checked here; that refusal leaves the transaction as it was.
+ */
+export interface DriverSession extends Session {
+  /**
+   * `parameterTypes` are OIDs. PostgreSQL infers a type that is 0 or missing. `binaryColumns` is empty or has a flag for
+   * each column: those values come in the binary format, as hexadecimal text in `rawRows ?? rows`.
+   */
+  execute(
+    statement: string,
+    parameters?: readonly SqlValue[],
+    parameterTypes?: readonly number[],
+    binaryColumns?: readonly boolean[],
+  ): Promise<SessionResult>;
+  /** Parses a statement without running it. Like `execute`, it may abort the transaction or wait for a table lock. */
+  describe(statement: string, parameterTypes?: readonly number[]): Promise<SessionResult>;
+  /** Converts a value from PostgreSQL's binary format. A failed conversion aborts no transaction. */
+  toText(type: number, value: Uint8Array): Promise<Converted<string>>;
+  toBinary(type: number, value: string): Promise<Converted<Uint8Array>>;
+}
+
+export type Converted<Value> =
+  | { readonly kind: 'done'; readonly value: Value }
+  | { readonly kind: 'error'; readonly failure: SqlFailure };
+
+export interface TableRows {
+  readonly table: string;
+  readonly columns: readonly string[];
+  /** Sorted by value, column by column, or by their text if a column type has no ordering. */
+  readonly rows: readonly Row[];
+}
+
+/** A scenario's database, implemented as a schema. Its sessions own nothing and cannot access other databases. */
+export interface Database {
+  readonly name: string;
+  /** The result of {@link tables} right after the definition ran. */
+  readonly initial: readonly TableRows[];
+  session(name: string): Session;
+  driverSession(name: string): DriverSession;
+  /** The committed rows of all tables, as a new session sees them. Tables come in creation order. */
+  tables(): Promise<readonly TableRows[]>;
+}
+
+/**
+ * A hot standby: a read-only database that replays the commits of its primary and may lag behind it. Sessions read the
+ * position with `pg_last_wal_replay_lsn()` on the replica and `pg_current_wal_lsn()` on the primary. Positions count
+ * commits; the definition is commit 1.
+ */
+export interface Replica extends Database {
+  /** Replays the primary's next `count` commits, one transaction each. Returns the changes of each commit. */
+  replay(count: number): Promise<readonly (readonly RowChange[])[]>;
+}
+
+/** A restorable copy of the rows and sequences of all databases, with the id numbering at that time. */
+export interface SavedState {
+  /** A version number for each database's rows, so that `restore` can skip unchanged databases. */
+  readonly versions?: Readonly<Record<string, number>>;
+  readonly tables: readonly { readonly database: string; readonly table: string; readonly rows: readonly string[] }[];
+  readonly sequences: readonly { readonly name: string; readonly lastValue: string; readonly called: boolean }[];
+  /** The stable numbers assigned to transaction ids and OIDs so far. */
+  readonly numbers: { readonly [kind: string]: readonly (readonly [id: string, number: string])[] };
+}
+
+/** A PostgreSQL server that serves many scenarios, one after another. */
+export interface DatabaseServer {
+  /** @throws DefinitionFailed if the definition is rejected. The partly created database stays until the next reset. */
+  createDatabase(name: string, definition: string): Promise<Database>;
+  /** Creates a replica of the database `primary`. Call it before any session writes to the primary. */
+  createReplica(name: string, primary: string): Promise<Replica>;
+  /** Sets the time of the next statements. As in PostgreSQL, `now()` stays the time of the transaction's start. */
+  setClock(now: Instant): void;
+  save(): Promise<SavedState>;
+  /** Rolls back every open transaction and restores a state from {@link save}. */
+  restore(state: SavedState): Promise<void>;
+  /** Closes every session and drops every database. */
+  reset(): Promise<void>;
+  close(): Promise<void>;
+}

@@ -1,0 +1,63 @@
+import { type SqlFailure, textOffset } from '../../common/model/sql.js';
+import type { Span } from './sql/lexer.js';
+import type { Refusal } from './sql/refusal.js';
+import { splitStatements } from './sql/split.js';
+import { describeDefinition, statementAt } from './sql/statement.js';
+
+/** Why a definition was rejected: a PostgreSQL error, unsupported SQL, or a BEGIN without an end. */
+export type DefinitionProblem =
+  | { readonly kind: 'error'; readonly failure: SqlFailure }
+  | { readonly kind: 'refused'; readonly refusal: Refusal }
+  /** A server has the extension in a schema that also holds the user's own objects. */
+  | { readonly kind: 'extension-in-use'; readonly extension: string; readonly schema: string }
+  | { readonly kind: 'transaction-left-open' };
+
+/** The scenario's database definition is invalid. This is a user error. */
+export class DefinitionFailed extends Error {
+  override readonly name = 'DefinitionFailed';
+
+  constructor(
+    readonly database: string,
+    readonly problem: DefinitionProblem,
+    /** The failing statement's place in the definition; null if unknown. */
+    readonly statement: Span | null,
+  ) {
+    super(`the definition of ${database}: ${describeProblem(problem)}`);
+  }
+}
+
+function describeProblem(problem: DefinitionProblem): string {
+  switch (problem.kind) {
+    case 'error':
+      return `${problem.failure.code}: ${problem.failure.message}`;
+    case 'refused':
+      return `${problem.refusal.code}: ${problem.refusal.words}`;
+    case 'extension-in-use':
+      return `${problem.extension} is installed in ${problem.schema}`;
+    case 'transaction-left-open':
+      return 'it leaves a transaction open';
+  }
+}
+
+/** Checks `definition` for unsupported SQL without running it. */
+export function refusalOfDefinition(database: string, definition: string): DefinitionFailed | null {
+  const { refusal } = describeDefinition(definition);
+  if (!refusal) return null;
+  return new DefinitionFailed(database, { kind: 'refused', refusal }, statementAt(definition, refusal.start));
+}
+
+/** The error for a definition that has run; null if it succeeded. `done` counts the completed statements. */
+export function failureOfDefinition(
+  database: string,
+  definition: string,
+  { done, failure, open }: { readonly done: number; readonly failure: SqlFailure | null; readonly open: boolean },
+): DefinitionFailed | null {
+  if (!failure) return open ? new DefinitionFailed(database, { kind: 'transaction-left-open' }, null) : null;
+  // Prefer the error's position to the count: after a syntax error anywhere in the text, no statement runs at all.
+  const failing = splitStatements(definition)[done];
+  const statement =
+    failure.position === null
+      ? failing && { start: failing.start, end: failing.end }
+      : statementAt(definition, textOffset(definition, failure.position));
+  return new DefinitionFailed(database, { kind: 'error', failure }, statement ?? null);
+}

@@ -1,0 +1,41 @@
+import { type RefusalCode, SERVER_ONLY } from '../../../common/model/refusal.js';
+import type { SqlValue } from '../../../common/model/sql.js';
+import { blockTokens } from '../sql/code.js';
+import { type Refusal, refusalOf, refusedCallIn } from '../sql/refusal.js';
+import { splitStatements } from '../sql/split.js';
+import { type Assignment, parseSet, setConfigCalls } from './set-command.js';
+
+/** Settings are checked by name below, and a driver gets PostgreSQL's own ids. The embedded engine itself refuses what needs a server. */
+const allowedCodes: readonly RefusalCode[] = ['session-setting', 'transaction-id', ...SERVER_ONLY];
+
+/** The simulator reads SQL and values in these formats only. */
+const supportedValues = new Map([
+  ['client_encoding', /^(?:utf-?8|unicode|default)$/],
+  ['standard_conforming_strings', /^(?:on|true|yes|1|default)$/],
+  ['datestyle', /^(?!.*(?:sql|postgres|german))/],
+]);
+
+type DriverRefusal = Pick<Refusal, 'code' | 'words'>;
+
+/** A driver may send what a scenario's step may, and may also change most settings of its session. */
+export function driverRefusalOf(text: string, parameters: readonly SqlValue[]): DriverRefusal | null {
+  for (const statement of splitStatements(text)) {
+    const command = refusalOf(statement, 'step');
+    if (command && !allowedCodes.includes(command.code)) return command;
+    const tokens = [...statement.tokens, ...blockTokens(statement)];
+    const assignments = [parseSet(statement.tokens) ?? [], setConfigCalls(tokens, parameters)].flat();
+    const refusal = refusedCallIn(tokens, allowedCodes) ?? assignments.map(checkAssignment).find(Boolean);
+    if (refusal) return refusal;
+  }
+  return null;
+}
+
+function checkAssignment({ name, value }: Assignment): DriverRefusal | null {
+  const words = `SET ${name}`;
+  if (name === 'role' || name === 'session_authorization') return { code: 'role', words };
+  if (name === 'search_path') return { code: 'search-path', words };
+  if (/^inbox_sim\b/.test(name)) return { code: 'session-setting', words };
+  return supportedValues.get(name)?.test(value) === false
+    ? { code: 'session-setting', words: `${words} = ${value}` }
+    : null;
+}

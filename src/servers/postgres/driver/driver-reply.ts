@@ -1,0 +1,44 @@
+import type { HostResult, StatementShape } from '../../../common/model/own-program.js';
+import { ERROR_FIELDS, type ErrorFields, type SqlResult } from '../../../common/model/sql.js';
+import type { TypedResult } from '../server-ids.js';
+
+/** `result` must come from a driver session. */
+export function shapeOf({ parameterTypes = [], typedColumns = null }: SqlResult): StatementShape {
+  return { parameterTypes, columns: typedColumns };
+}
+
+/** `result` must come from a driver session. */
+export function hostResultOf({ tag, rows, rawRows, typedColumns = null, reportedSettings }: SqlResult): HostResult {
+  return { tag, rows: rawRows ?? rows, columns: typedColumns, ...(reportedSettings && { reportedSettings }) };
+}
+
+/** Ids are not renumbered, because a driver compares the OIDs in `pg_type` with those of the columns. */
+export function driverResult({ types, ...result }: TypedResult): SqlResult {
+  // `SELECT FROM inbox` returns rows without columns.
+  const returnsRows = types.length > 0 || result.tag.startsWith('SELECT');
+  const columns = result.columns.map((name, index) => ({ name, type: types[index] ?? 0 }));
+  return { ...result, typedColumns: returnsRows ? columns : null };
+}
+
+/** The result of a `describe` call. Its tag only tells whether the statement returns rows. */
+export function describedResult(
+  parameterTypes: readonly number[],
+  columns: readonly string[] | null,
+  types: readonly number[],
+): TypedResult {
+  return { tag: columns ? 'SELECT 0' : '', columns: columns ?? [], types, rows: [], parameterTypes };
+}
+
+/** Call for each ParameterStatus, which follows the last result of a reply. */
+export function noteReportedSetting(results: TypedResult[], name: string, value: string): void {
+  const last = results.pop();
+  if (last) results.push({ ...last, reportedSettings: { ...last.reportedSettings, [name]: value } });
+}
+
+/** Copies the fields that are set. To a driver, the schema of every table is `public`. */
+export function errorFieldsOf(error: ErrorFields, normalise = (text: string) => text): ErrorFields {
+  const fields = Object.fromEntries(
+    ERROR_FIELDS.flatMap((name) => (error[name] ? [[name, normalise(error[name])]] : [])),
+  );
+  return error.schema ? { ...fields, schema: 'public' } : fields;
+}

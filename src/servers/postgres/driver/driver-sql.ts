@@ -1,0 +1,88 @@
+import type { SqlResult } from '../../../common/model/sql.js';
+import { EngineRefusal, type SessionResult, type TableRows } from '../database.js';
+import type { SessionCall } from '../session-call.js';
+import { withoutPublic } from '../sql/adapted-sql.js';
+import { tokensOf } from '../sql/lexer.js';
+import { literal } from '../sql/quote.js';
+import { driverRefusalOf } from './driver-refusal.js';
+import { skippedTagOf, withoutSkippedSetConfig } from './skipped-statements.js';
+
+/** The catalogue columns and the function that give a schema's name. */
+const schemaColumn = /\b(?:nspname|schemaname|(?:current|table|constraint|sequence|udt)_schema)\b/i;
+
+/** ORMs list the tables with this call. The simulator's own tables are on the search path too. */
+const visibilityCall = /\b(?:pg_catalog\.)?pg_table_is_visible\(([\w."]+)\)/gi;
+
+/** Stands in for a skipped statement: it fails in an aborted transaction and takes no snapshot. */
+const harmlessSql = 'SHOW server_encoding';
+
+/**
+ * Checks and adapts the SQL of drivers, as loading a scenario does for the SQL of its steps. To a driver, the schema of
+ * the database is called `public`.
+ */
+export class DriverSql {
+  constructor(
+    /** The schema's real name. */
+    readonly schema: string,
+    readonly tables: readonly TableRows[],
+  ) {}
+
+  /** @throws EngineRefusal without sending anything, if neither engine runs the statement. */
+  async run(
+    session: string,
+    call: SessionCall,
+    send: (call: SessionCall) => Promise<SessionResult>,
+  ): Promise<SessionResult> {
+    const text = withoutSkippedSetConfig(withoutPublic(call.text), call.parameters);
+    const tag = skippedTagOf(text, this.tables);
+    if (tag !== null) {
+      const sent = await send({ ...call, text: harmlessSql });
+      return mapResult(sent, (result) => ({ ...result, tag, columns: [], rows: [], typedColumns: null }));
+    }
+    const refusal = driverRefusalOf(text, call.parameters);
+    if (refusal) throw new EngineRefusal('refused-sql', [session, refusal.words, refusal.code]);
+    const sent = await send(this.#withRealSchema({ ...call, text }));
+    return mapResult(sent, (result) => this.#withPublicSchema(result, text));
+  }
+
+  /** Lets a catalogue query for the schema `public` find the database's tables. */
+  #withRealSchema(call: SessionCall): SessionCall {
+    if (!readsSchemaNames(call.text)) return call;
+    const text = tokensOf(call.text)
+      .filter((token) => token.text === "'public'")
+      .reduceRight((sql, { start, end }) => sql.slice(0, start) + literal(this.schema) + sql.slice(end), call.text);
+    return {
+      ...call,
+      text: this.#withOwnTablesOnly(text),
+      parameters: call.parameters.map((value) => (value === 'public' ? this.schema : value)),
+    };
+  }
+
+  #withOwnTablesOnly(text: string): string {
+    const starts = new Set(tokensOf(text).map(({ start }) => start));
+    const visible = `SELECT c.oid FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
+      WHERE n.nspname IN (${literal(this.schema)}, 'pg_catalog')`;
+    return text.replace(visibilityCall, (found, oid: string, at: number) =>
+      starts.has(at) ? `(${found} AND ${oid} IN (${visible}))` : found,
+    );
+  }
+
+  #withPublicSchema(result: SqlResult, text: string): SqlResult {
+    const { tag, columns, rows } = result;
+    if (tag === 'SHOW' && columns[0] === 'search_path') return { ...result, rows: [['"$user", public']] };
+    if (!readsSchemaNames(text)) return result;
+    const isSchema = columns.map((name) => /schem|nspname/i.test(name));
+    return {
+      ...result,
+      rows: rows.map((row) => row.map((value, at) => (isSchema[at] && value === this.schema ? 'public' : value))),
+    };
+  }
+}
+
+function readsSchemaNames(text: string): boolean {
+  return schemaColumn.test(text) && /\b(?:pg_|information_schema|current_schema)/i.test(text);
+}
+
+function mapResult(sent: SessionResult, map: (result: SqlResult) => SqlResult): SessionResult {
+  return sent.answer.kind === 'done' ? { ...sent, answer: { kind: 'done', result: map(sent.answer.result) } } : sent;
+}

@@ -1,0 +1,38 @@
+import type { SqlValue } from '../../../common/model/sql.js';
+import type { Token } from '../sql/lexer.js';
+import { isOperator, isWord } from '../sql/split.js';
+
+/** Both parts are in lower case. */
+export interface Assignment {
+  readonly name: string;
+  /** The items of a list are joined by commas. */
+  readonly value: string;
+}
+
+const settingOfKeyword = new Map([
+  ['schema', 'search_path'],
+  ['names', 'client_encoding'],
+  ['authorization', 'session_authorization'],
+]);
+
+/** Reads a SET, or a RESET as SET ... TO DEFAULT. Null for other statements. */
+export function parseSet(tokens: readonly Token[]): Assignment | null {
+  if (!isWord(tokens[0], 'set', 'reset')) return null;
+  const [name = '', ...values] = tokens
+    .slice(1)
+    .filter((token) => token.kind !== 'operator' && !isWord(token, 'local', 'session', 'to'))
+    .map(({ value }) => value.toLowerCase());
+  return { name: settingOfKeyword.get(name) ?? name, value: isWord(tokens[0], 'reset') ? 'default' : values.join(',') };
+}
+
+export function setConfigCalls(tokens: readonly Token[], parameters: readonly SqlValue[]): Assignment[] {
+  // A statement that is only described has no values yet.
+  const argumentOf = (token: Token | undefined) =>
+    (token?.kind === 'parameter' ? parameters[Number(token.text.slice(1)) - 1] : token?.value)?.toLowerCase() ??
+    'default';
+  return tokens.flatMap((token, at) =>
+    token.value === 'set_config' && isOperator(tokens[at + 1], '(')
+      ? [{ name: argumentOf(tokens[at + 2]), value: argumentOf(tokens[at + 4]) }]
+      : [],
+  );
+}

@@ -1,0 +1,50 @@
+import type { SqlValue } from '../../../common/model/sql.js';
+import type { TableRows } from '../database.js';
+import type { Token } from '../sql/lexer.js';
+import { isOperator, isWord, splitStatements } from '../sql/split.js';
+import { type Assignment, parseSet, setConfigCalls } from './set-command.js';
+
+/**
+ * The command tag of a statement that would change nothing for the program on its own server, but that a session may
+ * not run here. Pools and start-up code send these. Null for any other statement.
+ */
+export function skippedTagOf(text: string, tables: readonly TableRows[]): string | null {
+  const [statement, second] = splitStatements(text);
+  if (!statement || second) return null;
+  const { tokens } = statement;
+  const assignment = parseSet(tokens);
+  if (assignment) return changesNothing(assignment) ? (tokens[0]?.value.toUpperCase() ?? null) : null;
+  if (isWord(tokens[0], 'unlisten')) return 'UNLISTEN';
+  const isTableAt = (at: number) =>
+    tables.some(({ table }) => table === tokens[at]?.value) && !isOperator(tokens[at + 1], '.');
+  if (createsIfMissing(tokens, 'table') && isTableAt(5)) return 'CREATE TABLE';
+  // An index that is not unique affects only speed.
+  if (createsIfMissing(tokens, 'index') && isTableAt(7)) return 'CREATE INDEX';
+  return createsIfMissing(tokens, 'schema') && tokens[5]?.value === 'public' ? 'CREATE SCHEMA' : null;
+}
+
+/** Makes a lone `SELECT set_config(...)` only return its value if the same SET would be skipped. */
+export function withoutSkippedSetConfig(text: string, parameters: readonly SqlValue[]): string {
+  const [statement, second] = splitStatements(text);
+  if (!statement || second) return text;
+  const { tokens } = statement;
+  const [assignment] = setConfigCalls(tokens, parameters);
+  const [call, , name, , value, , isLocal] = tokens.slice(-8);
+  const before = tokens.slice(0, -8).map((token) => token.value);
+  const isLone = call?.value === 'set_config' && ['select', 'select pg_catalog .'].includes(before.join(' '));
+  if (!isLone || !assignment || !changesNothing(assignment)) return text;
+  // Every argument stays in the text, because it may be a parameter.
+  return `SELECT (ARRAY[${name?.text}, ${value?.text}, ${isLocal?.text}::bool::text])[2] AS set_config`;
+}
+
+function createsIfMissing(tokens: readonly Token[], object: string): boolean {
+  return ['create', object, 'if', 'not', 'exists'].every((word, at) => isWord(tokens[at], word));
+}
+
+function changesNothing({ name, value }: Assignment): boolean {
+  // No other schema of the program exists, and PostgreSQL ignores missing ones.
+  if (name === 'search_path') return value === 'default' || /(?:^|,)\s*("?)public\1\s*(?:,|$)/.test(value);
+  if (name === 'role' || name === 'session_authorization') return value === 'default' || value === 'none';
+  // The program gets no notices, and on a server the engine needs them to detect lock waits.
+  return name === 'client_min_messages';
+}

@@ -1,0 +1,94 @@
+// Which files of a folder run, and in which order, by the conventions of migration tools.
+
+import type { SkipReason } from '../../../common/model/diagnostic.js';
+import { isWord, splitStatements } from '../sql/split.js';
+
+export interface MigrationPlan {
+  /** The files that build a new database, in the order in which they run. */
+  readonly applied: readonly string[];
+  /** The other files, unless they are certainly not meant to run. */
+  readonly skipped: readonly { readonly file: string; readonly why: SkipReason }[];
+}
+
+/** `paths` start at the folder. `textOf` reads a file whose name does not tell its direction. */
+export function planMigrations(paths: readonly string[], textOf: (path: string) => string): MigrationPlan {
+  const sorted = sortBy(paths.toSorted(), padNumbers);
+  const sql = sorted.filter((path) => /\.sql$/i.test(path));
+  const { applied, skipped } = planFlyway(sql) ?? planByName(sql, textOf);
+  // Some tools keep a script next to the SQL of the same migration.
+  const versions = new Set(sql.map(versionOf));
+  const code = sorted.filter((path) => codePattern.test(path) && !versions.has(versionOf(path)));
+  return { applied, skipped: [...skipped, ...code.map((file) => ({ file, why: 'not-sql' as const }))] };
+}
+
+const codePattern = /(?:^|\/)V?\d[^/]*\.(?:[cm]?[jt]s|go|java|kt|py|rb|php|cs|exs|sh|xml|pg?sql|sql\.gz)$/i;
+
+function versionOf(path: string): string | undefined {
+  return /(?:^|\/)(V?\d+)[^/]*$/.exec(path)?.[1];
+}
+
+/** Null unless some file has a name of Flyway. */
+function planFlyway(paths: readonly string[]): MigrationPlan | null {
+  const flyway = paths.flatMap((path) => {
+    const [, kind, version = '', description = ''] = /(?:^|\/)([VBR])(\d[\d._]*?)?__([^/]*)\.sql$/.exec(path) ?? [];
+    return kind ? [{ path, kind, version: padNumbers(version.replaceAll('_', '.')), description }] : [];
+  });
+  if (flyway.length === 0) return null;
+  const byVersion = sortBy(flyway, ({ version }) => version);
+  // A baseline replaces all versions up to its own.
+  const baseline = byVersion.findLast(({ kind }) => kind === 'B');
+  const repeatable = flyway.filter(({ kind }) => kind === 'R');
+  const applied = [
+    ...(baseline ? [baseline] : []),
+    ...byVersion.filter(({ kind, version }) => kind === 'V' && version > (baseline?.version ?? '')),
+    ...sortBy(repeatable, ({ description }) => description.replaceAll('_', ' ')),
+  ].map(({ path }) => path);
+  const known = new Set(flyway.flatMap(({ path, kind, version }) => (kind === 'V' && version === '' ? [] : path)));
+  const others = paths.filter((path) => !known.has(path) && !/(?:^|\/)U\d[\d._]*__/.test(path) && !downName.test(path));
+  const isCallback = (path: string) => /(?:^|\/)(?:before|after)[A-Z][^/]*$/.test(path);
+  return { applied, skipped: others.map((file) => ({ file, why: isCallback(file) ? 'callback' : 'not-flyway' })) };
+}
+
+/** The names of golang-migrate, Prisma, Diesel, yoyo and Postgrator, which leave no doubt. */
+const downName = /(?:^|[./])down\.sql$|\.rollback\.sql$|(?:^|\/)\d+\.undo\.[^/]*$/i;
+const upWords = ['up', 'do', 'apply', 'deploy'];
+const downWords = ['down', 'undo', 'rollback', 'revert'];
+
+/**
+ * A word such as `down` may also be part of a description, as in `3_drill_down.sql`. It is the direction if another file
+ * has the same name without it. If there is none, the statements decide.
+ */
+function planByName(paths: readonly string[], textOf: (path: string) => string): MigrationPlan {
+  const named = paths.map((path) => {
+    const words = path.toLowerCase().split(/[\s._/-]+/);
+    const stem = words.filter((word) => !upWords.includes(word) && !downWords.includes(word)).join(' ');
+    const saysUp = /[\s._/-]up\.sql$/i.test(path);
+    return { path, stem, saysDown: !saysUp && words.some((word) => downWords.includes(word)) };
+  });
+  const upStems = new Set(named.flatMap(({ path, stem, saysDown }) => (saysDown || downName.test(path) ? [] : stem)));
+  const left = named.filter(({ path, stem, saysDown }) => !downName.test(path) && !(saysDown && upStems.has(stem)));
+  const endsWithDown = /(?:^|[\s._/-])(?:down|rollback)\.sql$|(?:^|\/)(?:down|rollback)\//i;
+  const all = left.map(({ path }) => path);
+  const doubtful = new Set(all.filter((path) => endsWithDown.test(path) && removesSomething(textOf(path))));
+  return {
+    applied: all.filter((path) => !doubtful.has(path)),
+    skipped: [...doubtful].map((file) => ({ file, why: 'looks-down' })),
+  };
+}
+
+/** Whether the statements drop or delete something, and create nothing. */
+function removesSomething(sql: string): boolean {
+  const statements = splitStatements(sql);
+  const has = (...words: string[]) => statements.some(({ tokens }) => tokens.some((token) => isWord(token, ...words)));
+  return has('drop', 'delete', 'truncate') && !has('create', 'add', 'insert');
+}
+
+/** Makes 2 sort before 10. */
+function padNumbers(text: string): string {
+  return text.replace(/\d+/g, (digits) => digits.padStart(30, '0'));
+}
+
+function sortBy<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
+  const keyed = items.map((item) => ({ item, key: keyOf(item) }));
+  return keyed.sort((one, other) => Number(one.key > other.key) - Number(one.key < other.key)).map(({ item }) => item);
+}

@@ -1,0 +1,243 @@
+import { platform } from '#platform';
+import { Bug, present } from '../../../common/base/assert.js';
+import type { Host } from '../../../common/base/host.js';
+import { limits as defaultLimits } from '../../../common/base/limits.js';
+import type { Instant } from '../../../common/base/time.js';
+import type { Thread } from '../../../common/platform/platform.js';
+import {
+  type Database,
+  type DatabaseServer,
+  type DriverSession,
+  EngineBroken,
+  type Replica,
+  type SavedState,
+  type Session,
+  type TableRows,
+} from '../database.js';
+import { DriverSql } from '../driver/driver-sql.js';
+import { type EngineLimits, Watchdog } from '../watchdog.js';
+import { PgliteSession, type SendRequest } from './pglite-session.js';
+import {
+  deserialiseError,
+  type WorkerReply,
+  type WorkerRequest,
+  type WorkerStart,
+  type WorkerStarted,
+  type WorkerValue,
+} from './worker-messages.js';
+
+export interface PgliteOptions {
+  /** Replaces the worker's module, for tests. */
+  readonly worker?: URL;
+  /** False runs `initdb` even if there is an archive. */
+  readonly useArchive?: boolean;
+  /** Enables the time and memory limits; without it only the size of a reply is limited. */
+  readonly host?: Host;
+  /** Overrides of `limits.engine`. */
+  readonly limits?: Partial<EngineLimits>;
+  /** Called when the thread ends before the server is closed. */
+  readonly onFailure?: (error: Error) => void;
+}
+
+/** The WASM module that the last thread compiled, which lets the next one start faster; null at first. */
+let compiledModule: unknown = null;
+
+/**
+ * The main thread's client for PGlite, which runs in a worker thread. If PostgreSQL breaks or exceeds a time or memory
+ * limit, the thread is terminated: nothing else stops a runaway statement or frees its memory. Pending and later
+ * requests then reject until a reset starts a new thread. The thread keeps the process alive only while it starts or a
+ * request is pending.
+ */
+export class PgliteServer implements DatabaseServer {
+  readonly #file: URL;
+  readonly #pending = new Map<number, { resolve: (value: unknown) => void; reject: (error: Error) => void }>();
+  readonly #watchdog: Watchdog | null;
+  readonly #onFailure: PgliteOptions['onFailure'];
+  /** The sessions of the current scenario, by id. */
+  readonly #sessions = new Map<number, Session>();
+  #startOptions: { readonly useArchive: boolean; readonly limits: EngineLimits };
+  #worker: Thread;
+  #started: Promise<WorkerStarted>;
+  #lastRequest = 0;
+  #lastSession = 0;
+  /** Why the thread ended; null while it runs. */
+  #endReason: Error | null = null;
+  #closed = false;
+  /** Set when the memory limit is lowered: the thread may already exceed it, and frees memory only by ending. */
+  #mayBeTooLarge = false;
+
+  /** Starts PostgreSQL in the background; the first request waits for it. */
+  constructor({ worker, useArchive = true, host, limits: overrides, onFailure }: PgliteOptions = {}) {
+    const limits: EngineLimits = { ...defaultLimits.engine, ...overrides };
+    this.#file = worker ?? new URL('./worker.js', import.meta.url);
+    this.#startOptions = { useArchive, limits };
+    this.#onFailure = onFailure;
+    this.#watchdog = host ? new Watchdog(host, limits, (error) => this.#abort(error)) : null;
+    this.#worker = this.#startWorker();
+    this.#started = this.#waitForStart();
+  }
+
+  /** False if the thread had to run `initdb`. */
+  async startedFromArchive(): Promise<boolean> {
+    return (await this.#started).fromArchive;
+  }
+
+  async createDatabase(name: string, definition: string): Promise<Database> {
+    return this.#database(name, await this.#request('createDatabase', name, definition), false);
+  }
+
+  async createReplica(name: string, primary: string): Promise<Replica> {
+    const initial = await this.#request('createReplica', name, primary);
+    return { ...this.#database(name, initial, true), replay: (count) => this.#request('replay', name, count) };
+  }
+
+  #database(name: string, initial: readonly TableRows[], standby: boolean): Database {
+    return {
+      name,
+      initial,
+      session: (session) => this.#openSession(name, session, standby, null),
+      driverSession: (session) => this.#openSession(name, session, standby, new DriverSql(name, initial)),
+      tables: (): Promise<readonly TableRows[]> => this.#request('tables', name),
+    };
+  }
+
+  setClock(now: Instant): void {
+    this.#request('setClock', now).catch(() => {});
+  }
+
+  /** Applies to later requests. Limits that are not given return to their defaults. */
+  setLimits(overrides: Partial<EngineLimits>): void {
+    const before = this.#startOptions.limits;
+    const limits = { ...defaultLimits.engine, ...overrides };
+    this.#mayBeTooLarge ||= limits.residentBytes < before.residentBytes;
+    this.#startOptions = { ...this.#startOptions, limits };
+    this.#watchdog?.setLimits(limits);
+    this.#request('setLimits', limits).catch(() => {});
+  }
+
+  save(): Promise<SavedState> {
+    return this.#request('save');
+  }
+
+  restore(state: SavedState): Promise<void> {
+    return this.#request('restore', state);
+  }
+
+  async reset(): Promise<void> {
+    if (this.#endReason || this.#mayBeTooLarge) await this.#restart();
+    this.#sessions.clear();
+    this.#watchdog?.beginScenario();
+    const isClean = await this.#request('reset');
+    if (!isClean) await this.#restart();
+  }
+
+  /** Replaces the thread, unless the server is closed. */
+  async #restart(): Promise<void> {
+    // The old thread's memory must be freed before the watchdog measures again.
+    await this.#worker.terminate();
+    if (this.#closed) return;
+    this.#endReason = null;
+    this.#mayBeTooLarge = false;
+    this.#worker = this.#startWorker();
+    this.#started = this.#waitForStart();
+  }
+
+  async close(): Promise<void> {
+    this.#closed = true;
+    this.#end(new Bug('the database server is closed'));
+    await this.#worker.terminate();
+  }
+
+  #startWorker(): Thread {
+    // A thread that has been replaced may still send events.
+    const ifCurrent = (handle: () => void) => {
+      if (worker === this.#worker) handle();
+    };
+    const worker = platform.startThread(
+      this.#file,
+      { ...this.#startOptions, module: compiledModule } satisfies WorkerStart,
+      {
+        onMessage: (reply) => ifCurrent(() => this.#handleReply(reply as WorkerReply)),
+        onError: (error) => ifCurrent(() => this.#end(new EngineBroken(error.message, { cause: error }))),
+        onExit: () => ifCurrent(() => this.#end(new EngineBroken('the database thread has ended'))),
+      },
+    );
+    return worker;
+  }
+
+  #waitForStart(): Promise<WorkerStarted> {
+    const started = this.#awaitReply(0) as Promise<WorkerStarted>;
+    // Requests report a failed start too, so this promise must not cause an unhandled rejection.
+    started.then(
+      ({ module }) => {
+        compiledModule = module;
+      },
+      () => {},
+    );
+    return started;
+  }
+
+  /** The main thread assigns the id, so the session's requests need not wait for a reply and stay in order. */
+  #openSession(database: string, name: string, standby: boolean, driver: DriverSql | null): DriverSession {
+    const id = ++this.#lastSession;
+    this.#request('openSession', id, database, name, driver !== null).catch(() => {});
+    const sessionOf = (other: number) => present(this.#sessions.get(other), 'session');
+    const session = new PgliteSession(name, id, this.#request, sessionOf, standby, driver);
+    this.#sessions.set(id, session);
+    return session;
+  }
+
+  readonly #request: SendRequest = (method, ...args) => {
+    const id = ++this.#lastRequest;
+    const isFirst = this.#pending.size === 0;
+    const reply = this.#awaitReply(id);
+    if (!this.#endReason) {
+      this.#worker.post({ id, method, args } satisfies WorkerRequest);
+      if (isFirst) this.#watchdog?.beginStatement();
+    }
+    // Messages between threads are untyped; the method determines the type of the reply.
+    return reply as Promise<WorkerValue<typeof method>>;
+  };
+
+  #awaitReply(id: number): Promise<unknown> {
+    if (this.#endReason) return Promise.reject(this.#endReason);
+    this.#worker.keepAlive(true);
+    return new Promise((resolve, reject) => this.#pending.set(id, { resolve, reject }));
+  }
+
+  #handleReply(reply: WorkerReply): void {
+    // Ignore a late reply. Going idle here could let the process exit while a caller awaits the termination.
+    if (this.#endReason) return;
+    const pending = this.#pending.get(reply.id);
+    this.#pending.delete(reply.id);
+    // The next queued request begins now, so start-up does not count as statement time.
+    if (this.#pending.size > 0) this.#watchdog?.beginStatement();
+    else this.#becomeIdle();
+    if (reply.kind === 'done') {
+      pending?.resolve(reply.value);
+      return;
+    }
+    const error = deserialiseError(reply.failure);
+    pending?.reject(error);
+    if (error instanceof EngineBroken) this.#abort(error);
+  }
+
+  /** Rejects the pending requests and terminates the thread, even in the middle of a statement. */
+  #abort(error: Error): void {
+    this.#end(error);
+    void this.#worker.terminate();
+  }
+
+  #end(error: Error): void {
+    if (!this.#endReason && !this.#closed) this.#onFailure?.(error);
+    this.#endReason ??= error;
+    for (const { reject } of this.#pending.values()) reject(this.#endReason);
+    this.#pending.clear();
+    this.#becomeIdle();
+  }
+
+  #becomeIdle(): void {
+    this.#watchdog?.pause();
+    this.#worker.keepAlive(false);
+  }
+}

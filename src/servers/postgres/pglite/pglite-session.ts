@@ -1,0 +1,57 @@
+import type { RowChange } from '../../../common/model/sql.js';
+import { BaseSession } from '../base-session.js';
+import type { Converted, DriverSession, ResumedStatement, Session, SessionResult } from '../database.js';
+import type { Conversion } from '../driver/binary-format.js';
+import type { DriverSql } from '../driver/driver-sql.js';
+import type { SessionCall } from '../session-call.js';
+import type { ResumedCall } from '../sessions/wait-queue.js';
+import type { WorkerArguments, WorkerMethod, WorkerValue } from './worker-messages.js';
+
+/** Calls a method of `Instance` in the worker thread. */
+export type SendRequest = <M extends WorkerMethod>(method: M, ...args: WorkerArguments<M>) => Promise<WorkerValue<M>>;
+
+/** The main thread's proxy for a session in the worker thread. */
+export class PgliteSession extends BaseSession implements DriverSession {
+  readonly #id: number;
+  readonly #request: SendRequest;
+  readonly #sessionOf: (id: number) => Session;
+
+  constructor(
+    name: string,
+    id: number,
+    request: SendRequest,
+    sessionOf: (id: number) => Session,
+    standby: boolean,
+    driver: DriverSql | null,
+  ) {
+    super(name, standby, driver);
+    this.#id = id;
+    this.#request = request;
+    this.#sessionOf = sessionOf;
+  }
+
+  uncommitted(): Promise<readonly RowChange[]> {
+    return this.#request('uncommitted', this.#id);
+  }
+
+  async cancel(code: string, message: string): Promise<readonly ResumedStatement[]> {
+    return this.#resolveSessions(await this.#request('cancel', this.#id, code, message));
+  }
+
+  async close(): Promise<readonly ResumedStatement[]> {
+    return this.#resolveSessions(await this.#request('closeSession', this.#id));
+  }
+
+  protected convert(conversion: Conversion): Promise<Converted<string>> {
+    return this.#request('convert', this.#id, conversion);
+  }
+
+  protected async call(call: SessionCall): Promise<SessionResult> {
+    const { resumed, ...result } = await this.#request('call', this.#id, call);
+    return { ...result, resumed: this.#resolveSessions(resumed) };
+  }
+
+  #resolveSessions(ended: readonly ResumedCall[]): ResumedStatement[] {
+    return ended.map(({ session, ...rest }) => ({ session: this.#sessionOf(session), ...rest }));
+  }
+}

@@ -1,0 +1,27 @@
+import { limits } from '../../../common/base/limits.js';
+import { maySurviveReset } from '../sql/setting-changes.js';
+
+/** Tracks the changes that a reset cannot undo: catalogue bloat and settings that persist. */
+export class RestartPolicy {
+  #databases = 0;
+  #resets = 0;
+  #hasLastingSetting = false;
+
+  get needsRestart(): boolean {
+    return (
+      this.#hasLastingSetting || this.#databases >= limits.databasesPerThread || this.#resets >= limits.resetsPerThread
+    );
+  }
+
+  recordSql(text: string): void {
+    this.#hasLastingSetting ||= maySurviveReset(text);
+  }
+
+  recordDatabase(): void {
+    this.#databases++;
+  }
+
+  recordReset(): void {
+    this.#resets++;
+  }
+}

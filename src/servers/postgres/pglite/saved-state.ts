@@ -1,0 +1,145 @@
+import { present } from '../../../common/base/assert.js';
+import { rowTextSql } from '../changes/row-text.js';
+import type { SavedState } from '../database.js';
+import { identifier, literal } from '../sql/quote.js';
+import type { Table } from '../table.js';
+import type { Backend } from './backend.js';
+
+type Databases = ReadonlyMap<string, { readonly tables: readonly Table[] }>;
+
+/** PostgreSQL's page size. */
+const pageBytes = 8192;
+
+/** Saves and restores the rows and sequences of all databases. */
+export class SavedRows {
+  /** The version of each database's rows, so a restore can skip unchanged ones. Missing if changed since a save. */
+  readonly #versions = new Map<string, number>();
+  #lastVersion = 0;
+  readonly #columns = new Map<string, readonly string[]>();
+  /** Databases whose tables have grown beyond a page. */
+  readonly #large = new Set<string>();
+
+  constructor(
+    readonly backend: Backend,
+    readonly databases: Databases,
+  ) {}
+
+  /** Call this after creating a database or committing to it. */
+  markChanged(database: string): void {
+    this.#versions.delete(database);
+  }
+
+  reset(): void {
+    for (const known of [this.#versions, this.#columns, this.#large]) known.clear();
+  }
+
+  /** Saves each row as text, and all sequences, including the one that generates UUIDs. */
+  save(): Omit<SavedState, 'numbers'> {
+    const tables = [...this.databases].flatMap(([database, { tables }]) =>
+      tables.map(({ name, source }) => ({ database, table: name, source })),
+    );
+    const names = [...[...this.databases.keys()].flatMap((database) => this.#sequencesOf(database)), 'inbox_sim.uuid'];
+    const results = this.backend.runInternalBatch([
+      ...tables.map(({ source }) => `SELECT ${rowTextSql('t')} FROM ${source} t`),
+      ...names.map((name) => `SELECT last_value, is_called FROM ${name}`),
+    ]);
+    for (const database of this.databases.keys()) {
+      if (!this.#versions.has(database)) this.#versions.set(database, ++this.#lastVersion);
+    }
+    return {
+      tables: tables.map(({ database, table }, index) => ({
+        database,
+        table,
+        rows: present(results[index], 'rows').rows.map(([row]) => present(row, 'row')),
+      })),
+      sequences: names.map((name, index) => {
+        const [lastValue, called] = present(results[tables.length + index]?.rows[0], 'state');
+        return { name, lastValue: present(lastValue, 'last value'), called: called === 't' };
+      }),
+      versions: Object.fromEntries(this.#versions),
+    };
+  }
+
+  /** Triggers and foreign keys are disabled during a restore: the rows have already passed them. */
+  restore({ tables, sequences, versions = {} }: Omit<SavedState, 'numbers'>): void {
+    const calls = sequences.map(({ name, lastValue, called }) => `setval(${literal(name)}, ${lastValue}, ${called})`);
+    const statements = calls.length > 0 ? [`SELECT ${calls.join(', ')}`] : [];
+    const stale = [...new Set(tables.map(({ database }) => database))].filter(
+      (database) => versions[database] === undefined || versions[database] !== this.#versions.get(database),
+    );
+    const rewrite = [
+      'SET LOCAL session_replication_role = replica',
+      ...stale.flatMap((each) => this.#deleteSql(each)),
+      ...tables.flatMap((table) => (stale.includes(table.database) ? this.#insertSql(table) : [])),
+    ];
+    if (stale.length > 0) statements.push('BEGIN', ...rewrite, 'COMMIT');
+    if (statements.length > 0 && this.backend.script(statements.join(';\n')).failure) {
+      // A CHECK that reads the clock may reject a row that it once accepted. PostgreSQL skips the checks of a table
+      // unless their count is positive. Changing that count is slow, so it is only the second attempt.
+      const toggleChecks = 'UPDATE pg_catalog.pg_class SET relchecks = -relchecks WHERE relchecks <> 0';
+      this.backend.runInternalBatch(['ROLLBACK', 'BEGIN', toggleChecks, ...rewrite, toggleChecks, 'COMMIT']);
+    }
+    for (const database of stale) {
+      const version = versions[database];
+      if (version === undefined) this.#versions.delete(database);
+      else this.#versions.set(database, version);
+      this.#measure(database);
+    }
+  }
+
+  #sequencesOf(database: string): readonly string[] {
+    const { rows } = this.backend.runInternal(
+      `SELECT c.oid::regclass::text FROM pg_catalog.pg_class c
+       WHERE c.relnamespace = ${literal(identifier(database))}::regnamespace AND c.relkind = 'S' ORDER BY c.oid`,
+    );
+    return rows.map(([found]) => present(found, 'sequence'));
+  }
+
+  /**
+   * Restored rows must have the same physical order every time. After DELETE they do only if the table fits one page;
+   * larger tables need the much slower TRUNCATE.
+   */
+  #deleteSql(database: string): string[] {
+    const sources = present(this.databases.get(database), `database ${database}`).tables.map(({ source }) => source);
+    if (sources.length === 0) return [];
+    return this.#large.has(database)
+      ? [`TRUNCATE ${sources.join(', ')}`]
+      : sources.map((source) => `DELETE FROM ${source}`);
+  }
+
+  #insertSql({ database, table, rows }: SavedState['tables'][number]): string[] {
+    if (rows.length === 0) return [];
+    const target = `${identifier(database)}.${identifier(table)}`;
+    const columns = this.#storedColumns(target);
+    // A table with only generated columns has no column list.
+    const list = columns.length > 0 ? `(${columns.map(identifier).join(', ')})` : '';
+    const values = columns.map((column) => `(r::${target}).${identifier(column)}`).join(', ');
+    const texts = `{${rows.map((row) => `"${row.replaceAll(/["\\]/g, '\\$&')}"`).join(',')}}`;
+    return [
+      `INSERT INTO ${target} ${list} OVERRIDING SYSTEM VALUE SELECT ${values} FROM unnest(${literal(texts)}::text[]) r`,
+    ];
+  }
+
+  /** Every column but the generated ones, which PostgreSQL computes again. */
+  #storedColumns(target: string): readonly string[] {
+    const known = this.#columns.get(target);
+    if (known) return known;
+    const { rows } = this.backend.runInternal(
+      `SELECT attname FROM pg_catalog.pg_attribute
+       WHERE attrelid = ${literal(target)}::regclass
+         AND attnum > 0 AND NOT attisdropped AND attgenerated = '' ORDER BY attnum`,
+    );
+    const columns = rows.map(([column]) => present(column, 'column'));
+    this.#columns.set(target, columns);
+    return columns;
+  }
+
+  #measure(database: string): void {
+    const { tables } = present(this.databases.get(database), `database ${database}`);
+    if (tables.length === 0) return;
+    const sizes = tables.map(({ source }) => `pg_relation_size(${literal(source.replace(/^ONLY /, ''))})`);
+    const [[largest] = []] = this.backend.runInternal(`SELECT greatest(${sizes.join(', ')})`).rows;
+    if (Number(largest) > pageBytes) this.#large.add(database);
+    else this.#large.delete(database);
+  }
+}

@@ -1,0 +1,88 @@
+import { Bug } from '../../../common/base/assert.js';
+import { EngineBroken, EngineRefusal, LimitExceeded } from '../database.js';
+import { DefinitionFailed } from '../definition-failed.js';
+import type { ReplyLimits } from '../reply-reader.js';
+import type { Instance } from './instance.js';
+
+/** The start options of a worker. Without the archive it runs `initdb`. */
+export interface WorkerStart {
+  readonly useArchive: boolean;
+  readonly limits: ReplyLimits;
+  /** The WASM module that an earlier thread compiled; null for the first thread. */
+  readonly module: unknown;
+}
+
+/** The worker's first reply. */
+export interface WorkerStarted {
+  readonly fromArchive: boolean;
+  readonly module: unknown;
+}
+
+/** The methods of {@link Instance} that another thread may call. */
+export type WorkerMethod =
+  | 'createDatabase'
+  | 'createReplica'
+  | 'replay'
+  | 'openSession'
+  | 'call'
+  | 'convert'
+  | 'cancel'
+  | 'uncommitted'
+  | 'closeSession'
+  | 'tables'
+  | 'setClock'
+  | 'setLimits'
+  | 'save'
+  | 'restore'
+  | 'reset';
+
+export interface WorkerRequest {
+  readonly id: number;
+  readonly method: WorkerMethod;
+  readonly args: readonly unknown[];
+}
+
+/** An error as plain data, because its class and fields would not survive the transfer between threads. */
+export type WorkerFailure =
+  | Pick<EngineRefusal, 'name' | 'reason' | 'sessions' | 'obstacle'>
+  | Pick<LimitExceeded, 'name' | 'limit' | 'value' | 'unit'>
+  | Pick<DefinitionFailed, 'name' | 'database' | 'problem' | 'statement'>
+  | Pick<EngineBroken, 'name' | 'message'>
+  | { readonly name: 'Bug'; readonly message: string };
+
+/** A reply has the id of its request. Id 0 reports whether the worker started. */
+export type WorkerReply =
+  | { readonly id: number; readonly kind: 'done'; readonly value: unknown }
+  | { readonly id: number; readonly kind: 'failed'; readonly failure: WorkerFailure };
+
+export type WorkerArguments<M extends WorkerMethod> = Parameters<Instance[M]>;
+export type WorkerValue<M extends WorkerMethod> = ReturnType<Instance[M]>;
+
+export function serialiseError(error: unknown): WorkerFailure {
+  if (error instanceof EngineRefusal) {
+    return { name: error.name, reason: error.reason, sessions: error.sessions, obstacle: error.obstacle };
+  }
+  if (error instanceof LimitExceeded) {
+    return { name: error.name, limit: error.limit, value: error.value, unit: error.unit };
+  }
+  if (error instanceof DefinitionFailed) {
+    return { name: error.name, database: error.database, problem: error.problem, statement: error.statement };
+  }
+  if (error instanceof EngineBroken) return { name: error.name, message: error.message };
+  return { name: 'Bug', message: error instanceof Error ? error.message : String(error) };
+}
+
+export function deserialiseError(failure: WorkerFailure): Error {
+  switch (failure.name) {
+    case 'EngineRefusal':
+      return new EngineRefusal(failure.reason, failure.sessions, failure.obstacle);
+    case 'LimitExceeded':
+      return new LimitExceeded(failure.limit, failure.value, failure.unit);
+    case 'DefinitionFailed':
+      return new DefinitionFailed(failure.database, failure.problem, failure.statement);
+    case 'EngineBroken':
+      return new EngineBroken(failure.message);
+    case 'Bug':
+      return new Bug(failure.message);
+  }
+}

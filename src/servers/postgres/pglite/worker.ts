@@ -1,0 +1,60 @@
+// The entry point of PGlite's worker thread. A statement blocks its thread until it ends, so PGlite runs here, and the
+// main thread stays free to handle Ctrl-C and terminate the worker.
+
+import { platform } from '#platform';
+import type { ParentThread } from '../../../common/platform/platform.js';
+import { readArchive, readWaitOffset } from './archive.js';
+import { Backend } from './backend.js';
+import { Instance } from './instance.js';
+import {
+  serialiseError,
+  type WorkerReply,
+  type WorkerRequest,
+  type WorkerStart,
+  type WorkerStarted,
+} from './worker-messages.js';
+
+type Starting = Promise<{ readonly instance: Instance; readonly fromArchive: boolean }>;
+
+// No top-level await: a browser runs this file as a classic script.
+void platform.parentThread().then((parent) => {
+  const started = start(parent.data as WorkerStart);
+  void started.then(
+    ({ instance, fromArchive }) => {
+      const module = platform.canShareWasm ? instance.backend.waitDetector.module : null;
+      const value: WorkerStarted = { fromArchive, module };
+      parent.post({ id: 0, kind: 'done', value } satisfies WorkerReply);
+    },
+    (error: unknown) => parent.post({ id: 0, kind: 'failed', failure: serialiseError(error) } satisfies WorkerReply),
+  );
+  parent.onMessage((request) => void handleRequest(parent, started, request as WorkerRequest));
+});
+
+async function handleRequest(parent: ParentThread, started: Starting, request: WorkerRequest): Promise<void> {
+  const { id, method, args } = request;
+  let reply: WorkerReply;
+  try {
+    const { instance } = await started;
+    // The caller's types have checked the method and its arguments against Instance.
+    const call = instance[method] as (...values: readonly unknown[]) => unknown;
+    reply = { id, kind: 'done', value: call.apply(instance, [...args]) };
+  } catch (error) {
+    reply = { id, kind: 'failed', failure: serialiseError(error) };
+  }
+  parent.post(reply);
+}
+
+/** Keeps no reference to the archive, so its memory is freed after the start. */
+async function start({ useArchive, limits, module }: WorkerStart): Starting {
+  const archive = useArchive ? readArchive() : null;
+  const open = async (from: typeof archive) =>
+    new Instance(await Backend.start(from, readWaitOffset(), module), from !== null, limits);
+  if (archive) {
+    try {
+      return { instance: await open(archive), fromArchive: true };
+    } catch {
+      // The archive is damaged: fall back to initdb.
+    }
+  }
+  return { instance: await open(null), fromArchive: false };
+}

@@ -1,0 +1,109 @@
+import type { Row, SqlResult } from '../../common/model/sql.js';
+
+/** The types whose values come from server-wide counters, by type OID. Each is followed by its array type. */
+const kindOfType = new Map<number, 'transaction' | 'object'>([
+  // xid, xid8, pg_snapshot and txid_snapshot: one transaction has the same number in all of them.
+  ...[28, 1011, 5069, 271, 5038, 5039, 2970, 2949].map((type) => [type, 'transaction'] as const),
+  // oid and oidvector. The reg* types, such as regclass, print names and need no renumbering.
+  ...[26, 1028, 30, 1013].map((type) => [type, 'object'] as const),
+]);
+
+/** The bounds that an array may begin with, such as `[0:1]=`. */
+const arrayBounds = /^\[[^=]*\]=/;
+
+/** A result with its column types, before ids are renumbered. */
+export interface TypedResult extends SqlResult {
+  /** The OID of each column's type; for a domain, that of its base type. */
+  readonly types: readonly number[];
+}
+
+/**
+ * Replaces transaction ids and OIDs with stable numbers, from 1 in order of appearance, because the real values depend
+ * on the server's history. Zero means "no id" and is kept. A transaction id that the scenario writes as a literal is
+ * kept too. Any other transaction id gets the first free number above the numbers of all smaller ids seen so far.
+ */
+export class ServerIds {
+  readonly #numbers = { transaction: new Map<string, string>(), object: new Map<string, string>() };
+  /** The scenario's transaction ids: `first` inclusive, `next()` exclusive. */
+  #idRange: readonly [first: number, next: () => number] = [0, () => Number.POSITIVE_INFINITY];
+
+  /** The numbers that occur in SQL which uses transaction ids. */
+  readonly #literals = new Set<string>();
+
+  /** Starts a scenario. `next` must return the server's next transaction id whenever it is called. */
+  begin(next: () => number): void {
+    this.#idRange = [next(), next];
+  }
+
+  /** Records the numbers in SQL that uses transaction ids, to tell them from ids the server assigned. */
+  recordLiterals(...texts: readonly (string | null)[]): void {
+    for (const text of texts) for (const [number] of (text ?? '').matchAll(/\d+/g)) this.#literals.add(number);
+  }
+
+  /** Restarts the numbering at 1. */
+  reset(): void {
+    this.#numbers.transaction.clear();
+    this.#numbers.object.clear();
+    this.#literals.clear();
+  }
+
+  /** The numbers assigned so far, as plain data. */
+  save(): { readonly [kind: string]: readonly (readonly [id: string, number: string])[] } {
+    return { transaction: [...this.#numbers.transaction], object: [...this.#numbers.object] };
+  }
+
+  /** Continues the numbering from the point of {@link save}. */
+  restore({ transaction = [], object = [] }: ReturnType<ServerIds['save']>): void {
+    this.#numbers.transaction.clear();
+    this.#numbers.object.clear();
+    for (const [id, number] of transaction) this.#numbers.transaction.set(id, number);
+    for (const [id, number] of object) this.#numbers.object.set(id, number);
+  }
+
+  /** If the result has id columns, `rawRows` keeps the original rows, for values that are sent back to PostgreSQL. */
+  renumberResult({ tag, columns, rows, types }: TypedResult): SqlResult {
+    return holdsIds(types)
+      ? { tag, columns, rows: rows.map((row) => this.renumberRow(row, types)), rawRows: rows }
+      : { tag, columns, rows };
+  }
+
+  renumberRow(row: Row, types: readonly number[]): Row {
+    if (!holdsIds(types)) return row;
+    return row.map((value, index) => {
+      const kind = kindOfType.get(types[index] ?? 0);
+      return value === null || kind === undefined ? value : this.#renumberText(value, kind);
+    });
+  }
+
+  #renumberText(text: string, kind: 'transaction' | 'object'): string {
+    const numbers = this.#numbers[kind];
+    const [bounds = ''] = arrayBounds.exec(text) ?? [];
+    const renumbered = text.slice(bounds.length).replaceAll(/\d+/g, (id) => {
+      if (id === '0') return id;
+      const known = numbers.get(id) ?? (kind === 'object' ? String(numbers.size + 1) : this.#numberOf(Number(id)));
+      numbers.set(id, known);
+      return known;
+    });
+    return bounds + renumbered;
+  }
+
+  #numberOf(id: number): string {
+    const [first, next] = this.#idRange;
+    // `next()` itself counts as a server id, because a snapshot contains it.
+    if ((id < first || id > next()) && this.#literals.has(String(id))) return String(id);
+    const assigned = this.#numbers.transaction;
+    const below = [...assigned].flatMap(([other, number]) => (Number(other) < id ? [Number(number)] : []));
+    const taken = new Set(assigned.values());
+    let number = below.reduce((most, each) => Math.max(most, each), 0) + 1;
+    while (taken.has(String(number))) number++;
+    return String(number);
+  }
+}
+
+function holdsIds(types: readonly number[]): boolean {
+  return types.some((type) => kindOfType.has(type));
+}
+
+export function holdsTransactionIds(types: readonly number[]): boolean {
+  return types.some((type) => kindOfType.get(type) === 'transaction');
+}

@@ -1,0 +1,293 @@
+import { assert, present } from '../../../common/base/assert.js';
+import type { Row, RowChange } from '../../../common/model/sql.js';
+import { captureColumns, toRowChanges } from '../changes/row-changes.js';
+import {
+  type Converted,
+  EngineBroken,
+  EngineRefusal,
+  LimitExceeded,
+  type ResumedStatement,
+  type SessionResult,
+} from '../database.js';
+import { type Conversion, convertedValueOf } from '../driver/binary-format.js';
+import { driverResult, errorFieldsOf } from '../driver/driver-reply.js';
+import type { DriverSql } from '../driver/driver-sql.js';
+import { hasErrorFields, type SessionCall, sendCall } from '../session-call.js';
+import { identifier, literal } from '../sql/quote.js';
+import { describeStatement } from '../sql/statement.js';
+import { usesTransactionIds } from '../sql/transaction-ids.js';
+import { cancelStatement, terminateBackends, waitForExit } from './clean-up.js';
+import { chainClock, statementClock } from './clock-functions.js';
+import { ServerConnection } from './connection.js';
+import { type EndedCall, sortByEndOrder } from './end-order.js';
+import type { ServerReplicas } from './replicas.js';
+import { type RunContext, trackTransactionIds } from './run-context.js';
+import { captureTable } from './run-schema.js';
+import { translateSchemaError } from './schema-errors.js';
+import { endsTransaction, type SentCall, type ServerDatabase, ServerSession } from './server-session.js';
+import { checkSettings, initSession, refreshSession, setLocalClock, settingsFor } from './session-setup.js';
+import { withVirtualClock } from './virtual-clock.js';
+import { WaitDetector } from './wait-detector.js';
+
+type ConnectedSession = ServerSession & { readonly connection: ServerConnection };
+type CallResult = Omit<ResumedStatement, 'session'>;
+
+const transactionStates = { I: 'none', T: 'open', E: 'aborted' } as const;
+
+/**
+ * Executes the calls of one scenario's sessions, one call at a time. A call returns once every statement in flight has
+ * finished or is blocked, and reports the statements of other sessions that finished in the meantime.
+ */
+export class CallExecutor {
+  /** In the order in which they were opened. */
+  readonly sessions: ServerSession[] = [];
+  readonly #waitDetector: WaitDetector;
+  /** Conversions run on a separate connection of each database, outside every transaction. */
+  readonly #converters = new Map<ServerDatabase, ServerSession>();
+  #lastBlockOrder = 0;
+
+  constructor(
+    readonly run: RunContext,
+    readonly replicas: ServerReplicas,
+  ) {
+    this.#waitDetector = new WaitDetector(run);
+  }
+
+  /** `request` queues each call of the session. */
+  openSession(
+    name: string,
+    database: ServerDatabase,
+    driver: DriverSql | null,
+    request: <T>(act: () => Promise<T>) => Promise<T>,
+  ): ServerSession {
+    const executor: ServerSession['executor'] = {
+      call: (session, call) => request(() => this.call(session, call)),
+      convert: (session, conversion) => request(() => this.#convert(session, conversion)),
+      cancel: (session, code, message) => request(() => this.cancel(session, code, message)),
+      uncommitted: (session) => request(() => this.uncommitted(session)),
+      close: (session) => request(() => this.close(session)),
+    };
+    const opened = new ServerSession(name, database, executor, driver);
+    this.sessions.push(opened);
+    return opened;
+  }
+
+  async #convert({ database, executor }: ServerSession, { text, type, value }: Conversion): Promise<Converted<string>> {
+    const converter = this.#converters.get(database) ?? new ServerSession('conversions', database, executor, null);
+    this.#converters.set(database, converter);
+    const { connection } = await this.#connect(converter);
+    return convertedValueOf(await this.run.aborter.guard(connection.statement(text, [value], null, [type])));
+  }
+
+  async call(session: ServerSession, call: SessionCall): Promise<SessionResult> {
+    assert(!session.closed, `session ${session.name} is closed`);
+    assert(session.sent === null, `session ${session.name} is blocked`);
+    const { aborter } = this.run;
+    const connected = await this.#connect(session);
+    const { connection } = connected;
+    const before = connection.status;
+    if (before === 'I') await aborter.guard(refreshSession(session, connection, this.run.names.shared, this.run.now()));
+    if (before === 'T') await aborter.guard(setLocalClock(session, connection, statementClock, this.run.now()));
+    if (!endsTransaction(call)) await this.#waitDetector.awaitDeadlockChecks(connected, this.#connectedSessions());
+    const sent = this.#send(session, connection, call);
+    await this.#waitDetector.settle(this.#connectedSessions());
+    if (sent.ended) {
+      const own = await this.#finish(connected, await this.#takeCaptured(connected));
+      return { ...own, resumed: await this.#collectResumed() };
+    }
+    sent.blockOrder = ++this.#lastBlockOrder;
+    const by = this.sessions.filter((other) => session.waitsFor.includes(other as ConnectedSession));
+    const names = [...new Set(by.map(({ name }) => name))];
+    const resumed = await this.#collectResumed();
+    return { answer: { kind: 'blocked', by: names }, changes: [], transaction: transactionStates[before], resumed };
+  }
+
+  async uncommitted(session: ServerSession): Promise<RowChange[]> {
+    assert(session.sent === null, `session ${session.name} is blocked`);
+    return session.connection ? this.#changes(session, await this.#readUncommitted(session as ConnectedSession)) : [];
+  }
+
+  /** The captured rows of the session's open transaction. */
+  async #readUncommitted({ connection }: ConnectedSession): Promise<readonly Row[]> {
+    // An aborted transaction cannot be queried, so it reports no changes.
+    if (connection.status !== 'T') return [];
+    const { aborter, admin, names } = this.run;
+    const table = captureTable(names.shared, connection.process.pid);
+    // Query the session only if its locks show that it has written. Otherwise this could be the transaction's first
+    // query, which would take its REPEATABLE READ snapshot too early.
+    const written = await aborter.guard(
+      admin.runInternal(`SELECT FROM pg_catalog.pg_locks WHERE pid = ${connection.process.pid} AND mode = 'RowExclusiveLock'
+        AND relation = ${literal(table)}::pg_catalog.regclass`),
+    );
+    if (written.rows.length === 0) return [];
+    return (await aborter.guard(connection.runInternal(`SELECT ${captureColumns} FROM ${names.shared}.pending()`)))
+      .rows;
+  }
+
+  /** Cancels the blocked statement and replaces the server's cancellation error with `code` and `message`. */
+  async cancel(session: ServerSession, code: string, message: string): Promise<ResumedStatement[]> {
+    assert(session.sent && session.connection, `session ${session.name} is not blocked`);
+    await this.run.aborter.guard(cancelStatement(this.run.admin, session.connection.process));
+    while (!session.sent.ended) await this.run.pause();
+    await this.#waitDetector.settle(this.#connectedSessions());
+    const resumed = await this.#collectResumed();
+    const own = present(
+      resumed.find((each) => each.session === session),
+      'cancelled statement',
+    );
+    assert(own.answer.kind === 'error', `cancelling ${session.name} raised no error`);
+    const failure = { ...own.answer.failure, code, message };
+    const cancelled: ResumedStatement = { ...own, answer: { kind: 'error', failure } };
+    return [cancelled, ...resumed.filter((each) => each !== own)];
+  }
+
+  async close(session: ServerSession): Promise<ResumedStatement[]> {
+    if (session.closed) return [];
+    session.closed = true;
+    const { connection, sent } = session;
+    this.sessions.splice(this.sessions.indexOf(session), 1);
+    if (!connection) return [];
+    const { admin, aborter, names, pause } = this.run;
+    session.sent = null;
+    if (sent && !sent.ended) await aborter.guard(terminateBackends(admin, [connection.process]));
+    connection.close();
+    await aborter.guard(connection.ended);
+    await aborter.guard(waitForExit(admin, [connection.process], pause));
+    await aborter.guard(admin.runInternal(`DROP TABLE ${captureTable(names.shared, connection.process.pid)}`));
+    await this.#waitDetector.settle(this.#connectedSessions());
+    return this.#collectResumed();
+  }
+
+  /** The names of the sessions that hold or await an ACCESS EXCLUSIVE lock on a table of the database. */
+  async lockersOf({ schema }: ServerDatabase): Promise<string[]> {
+    const { admin, aborter } = this.run;
+    const { rows } = await aborter.guard(
+      admin.runInternal(`SELECT DISTINCT pid FROM pg_catalog.pg_locks WHERE mode = 'AccessExclusiveLock' AND relation IN (
+        SELECT oid FROM pg_catalog.pg_class WHERE relnamespace = ${literal(identifier(schema))}::regnamespace)`),
+    );
+    const pids = rows.map(([pid]) => Number(pid));
+    return this.#connectedSessions()
+      .filter(({ connection }) => pids.includes(connection.process.pid))
+      .map(({ name }) => name);
+  }
+
+  #connectedSessions(): ConnectedSession[] {
+    return this.sessions.filter((session): session is ConnectedSession => session.connection !== null);
+  }
+
+  async #connect(session: ServerSession): Promise<ConnectedSession> {
+    if (session.connection) return session as ConnectedSession;
+    const { address, names, facts, aborter, admin } = this.run;
+    const now = this.run.now();
+    const settings = settingsFor(session.database, names.shared, facts, now);
+    const connection = await this.run.connect(
+      ServerConnection.open(address, `${names.shared} ${session.name}`, settings),
+    );
+    session.connection = connection;
+    const table = captureTable(names.shared, connection.process.pid);
+    await aborter.guard(admin.runInternal(`CREATE TABLE ${table} (LIKE ${names.shared}.capture)`));
+    await aborter.guard(initSession(session, connection, names.shared, now));
+    return session as ConnectedSession;
+  }
+
+  #send(session: ServerSession, connection: ServerConnection, call: SessionCall): SentCall {
+    const checksBefore = connection.deadlockChecks;
+    const sent: SentCall = {
+      call,
+      ended: false,
+      checksBefore,
+      since: null,
+      reply: null,
+      error: null,
+      blockOrder: null,
+    };
+    session.sent = sent;
+    session.waitsFor = [];
+    const { text, restorePosition } = withVirtualClock(call.text, this.run.names.shared);
+    sendCall(connection, { ...call, text }, this.run.limits)
+      .then(
+        (reply) => {
+          sent.reply = { ...reply, failure: reply.failure && restorePosition(reply.failure) };
+        },
+        (error: Error) => {
+          sent.error = error;
+        },
+      )
+      .finally(() => {
+        sent.ended = true;
+        this.#waitDetector.wake();
+      });
+    return sent;
+  }
+
+  async #collectResumed(): Promise<ResumedStatement[]> {
+    const ended: EndedCall[] = [];
+    const sessions = this.#connectedSessions().filter(({ sent }) => sent?.ended);
+    for (const session of sessions) {
+      const captured = await this.#takeCaptured(session);
+      // Uncommitted changes also show which statement finished first.
+      const pending = sessions.length > 1 ? await this.#readUncommitted(session) : [];
+      ended.push({ session, captured, written: [...captured, ...pending] });
+    }
+    const resumed: ResumedStatement[] = [];
+    for (const { session, captured } of sortByEndOrder(ended)) {
+      resumed.push({ session, ...(await this.#finish(session as ConnectedSession, captured)) });
+    }
+    return resumed;
+  }
+
+  /** Builds the result of the session's finished statement and frees the session for its next call. */
+  async #finish(session: ConnectedSession, captured: readonly Row[]): Promise<CallResult> {
+    const { call, reply, error } = present(session.sent, 'statement');
+    session.sent = null;
+    session.waitsFor = [];
+    if (error) throw error;
+    const { results, failure, errorFields, status, overflow } = present(reply, 'reply');
+    const result = failure ? null : results.at(-1);
+    if (result === undefined) throw new EngineBroken('PostgreSQL has no answer to a statement');
+    const { names, aborter, limits, normaliser } = this.run;
+    if (session.database.usesTransactionIds || usesTransactionIds(call.text))
+      await trackTransactionIds(this.run, call.text, ...call.parameters);
+    const changes = this.#changes(session, captured);
+    await this.replicas.recordCommit(session.database, captured);
+    const { text } = call;
+    await aborter.guard(checkSettings(session, session.connection, names.shared, { text, tag: result?.tag ?? '' }));
+    if (status === 'T' && result && call.kind === 'execute' && describeStatement(text).chain)
+      await aborter.guard(setLocalClock(session, session.connection, chainClock, this.run.now()));
+    if (overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', limits.rowsPerAnswer, 'rows');
+    if (overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', limits.answerBytes, 'bytes');
+    const transaction = transactionStates[status];
+    if (result && session.driver)
+      return { answer: { kind: 'done', result: driverResult(result) }, changes, transaction };
+    if (result) return { answer: { kind: 'done', result: normaliser.result(result) }, changes, transaction };
+    const { name: own } = session.database;
+    const others = [...names.databases.filter((name) => name !== own), 'inbox_sim'];
+    const translated = translateSchemaError(text, present(failure, 'failure'), { own, others });
+    if (translated.kind === 'own-name') throw new EngineRefusal('own-schema', [session.name, own]);
+    const extra = session.driver &&
+      hasErrorFields(call) && { fields: errorFieldsOf(errorFields, (field) => names.normalise(field)) };
+    return {
+      answer: { kind: 'error', failure: { ...normaliser.failure(translated.failure), ...extra } },
+      changes,
+      transaction,
+    };
+  }
+
+  /**
+   * Removes and returns the session's committed changes; the admin connection cannot see uncommitted ones. A failed DO
+   * block may have committed some changes. COMMIT AND CHAIN commits too, although it leaves a transaction open.
+   */
+  async #takeCaptured({ connection, sent }: ConnectedSession): Promise<readonly Row[]> {
+    const { results, status } = sent?.reply ?? { results: [], status: 'E' };
+    if (status !== 'I' && results.at(-1)?.tag !== 'COMMIT') return [];
+    const { admin, aborter, names } = this.run;
+    const table = captureTable(names.shared, connection.process.pid);
+    return (await aborter.guard(admin.runInternal(`DELETE FROM ${table} RETURNING ${captureColumns}`))).rows;
+  }
+
+  #changes({ database }: ServerSession, captured: readonly Row[]): RowChange[] {
+    return toRowChanges(captured, database.schema, database.columnTypes, (row, types) =>
+      this.run.normaliser.row(row, types),
+    );
+  }
+}

@@ -1,0 +1,59 @@
+import { isoInstant, scenarioStart } from '../../../common/base/time.js';
+
+/** The keywords that read the clock, with their types. */
+export const clockKeywords: ReadonlyMap<string, string> = new Map([
+  ['current_timestamp', 'timestamptz'],
+  ['localtimestamp', 'timestamp'],
+  ['current_time', 'timetz'],
+  ['localtime', 'time'],
+  ['current_date', 'date'],
+]);
+
+/** The built-in functions that {@link clockFunctionsSql} replaces. */
+export const clockFunctions: ReadonlySet<string> = new Set([
+  ...['now', 'transaction_timestamp', 'statement_timestamp', 'clock_timestamp', 'timeofday', 'age'],
+]);
+
+/** The settings that hold the virtual time if it has moved since BEGIN. They end with the transaction. */
+export const statementClock = 'inbox_sim.statement_start';
+export const chainClock = 'inbox_sim.chain_start';
+
+/**
+ * Creates functions that read the virtual clock in `schema`, which precedes `pg_catalog` on the search path. A keyword
+ * gets a function of its own name, so that a result column keeps its name. The clock is a setting, because functions
+ * can read a setting without a table access.
+ */
+export function clockFunctionsSql(schema: string): string {
+  const create = (signature: string, type: string, value: string, volatility = 'STABLE') =>
+    `CREATE FUNCTION ${schema}.${signature} RETURNS ${type} LANGUAGE sql ${volatility} PARALLEL SAFE RETURN ${value};`;
+  const read = (setting: string) => `nullif(current_setting('${setting}', true), '')::timestamptz`;
+  const [now, statement] = [`${schema}.now()`, `${schema}.statement_timestamp()`];
+  const withWords = [
+    ['now', now],
+    ['today', `${now}::date`],
+    ['tomorrow', `${now}::date + 1`],
+    ['yesterday', `${now}::date - 1`],
+  ].reduce((text, [word, value]) => `replace(${text}, '${word}', (${value})::text)`, 'lower($1)');
+  return [
+    create(
+      'now()',
+      'timestamptz',
+      `coalesce(${read(chainClock)}, ${read('inbox_sim.now')}, '${isoInstant(scenarioStart)}')`,
+    ),
+    create('transaction_timestamp()', 'timestamptz', now),
+    create('statement_timestamp()', 'timestamptz', `coalesce(${read(statementClock)}, ${now})`),
+    create('clock_timestamp()', 'timestamptz', statement, 'VOLATILE'),
+    create('timeofday()', 'text', `to_char(${statement}, 'Dy Mon DD HH24:MI:SS.US YYYY TZ')`, 'VOLATILE'),
+    ...['timestamptz', 'timestamp'].map((type) =>
+      create(`age(${type})`, 'interval', `pg_catalog.age(${now}::date::${type}, $1)`),
+    ),
+    create('age(xid)', 'integer', 'pg_catalog.age($1)'),
+    ...[...clockKeywords].flatMap(([word, type]) => [
+      create(`"${word}"()`, type, `${now}::${type}`),
+      ...(type === 'date'
+        ? []
+        : [create(`"${word}"(int)`, type, `pg_catalog."${type}"(${now}::${type}, least($1, 6))`)]),
+    ]),
+    create('with_clock(text)', 'text', withWords),
+  ].join('\n');
+}

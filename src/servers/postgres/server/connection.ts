@@ -1,0 +1,222 @@
+import pg from 'pg';
+import { assert, Bug, present } from '../../../common/base/assert.js';
+import type { SqlValue } from '../../../common/model/sql.js';
+import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
+import { withHexColumns } from '../driver/binary-columns.js';
+import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
+import type { TypedResult } from '../server-ids.js';
+import { type ServerAddress, withoutSecrets } from './address.js';
+import { connectMilliseconds, markKnown } from './connect-time.js';
+import { Exchange, type Query } from './exchange.js';
+import { reasonOf, ServerUnavailable } from './unavailable.js';
+
+/** The startup settings of a connection. RESET and DISCARD return to these values. */
+export type Settings = Readonly<Record<string, string>>;
+
+/** Identifies a connection's backend process. `started` is its `backend_start` as text. */
+export interface ServerProcess {
+  readonly pid: number;
+  readonly started: string;
+}
+
+/** The part of a socket that the protocol parser of `pg` uses. */
+interface ByteStream {
+  on(event: string, listener: (chunk: Uint8Array) => void): unknown;
+}
+
+/** The result of an empty statement. */
+const emptyResult: TypedResult = { tag: '', columns: [], types: [], rows: [] };
+
+/** A connection to a server. Queries run one at a time, and values stay in PostgreSQL's text format. */
+export class ServerConnection {
+  readonly #client: pg.Client;
+  readonly #address: ServerAddress;
+  readonly #reader: ReplyReader;
+  /** Resolves when either side has closed the connection. */
+  readonly ended: Promise<void>;
+  #process: ServerProcess = { pid: 0, started: '' };
+  #status: TransactionStatus = 'I';
+  #deadlockChecks = 0;
+  #isStillWaiting = false;
+  #current: Exchange | null = null;
+  #lostError: ServerUnavailable | null = null;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  private constructor(address: ServerAddress, applicationName: string, settings: Settings) {
+    this.#address = address;
+    this.#client = new pg.Client({
+      connectionString: address.connectionString,
+      options: `${address.options} ${optionsOf(settings)}`.trim(),
+      application_name: applicationName,
+      connectionTimeoutMillis: connectMilliseconds(address),
+      keepAlive: true,
+    });
+    let forward: (messages: Uint8Array) => void = () => {};
+    this.#reader = new ReplyReader(null, (messages) =>
+      forward(withHexColumns(messages, this.#current?.query.binaryColumns)),
+    );
+    // `pg` would buffer rows of any size, so route the socket through a reader that drops rows beyond the limits.
+    const { connection } = this.#client as unknown as { connection: { attachListeners(stream: ByteStream): void } };
+    const attach = connection.attachListeners.bind(connection);
+    connection.attachListeners = (stream) => {
+      attach({
+        on: (event, listener) => {
+          if (event === 'data') forward = listener;
+          else stream.on(event, listener);
+        },
+      });
+      stream.on('data', (chunk) => this.#reader.read(chunk));
+    };
+    this.#client.on('error', (error) => this.#markLost(error));
+    this.#client.on('notice', ({ routine, message }) => this.#onNotice(routine, message));
+    this.ended = new Promise((resolve) => {
+      this.#client.on('end', () => {
+        this.#markLost(new Error('the connection has ended'));
+        resolve();
+      });
+    });
+  }
+
+  /**
+   * Connects; `applicationName` appears in `pg_stat_activity`.
+   * @throws ServerUnavailable if the connection fails.
+   */
+  static async open(address: ServerAddress, applicationName: string, settings: Settings): Promise<ServerConnection> {
+    const connection = new ServerConnection(address, applicationName, settings);
+    try {
+      await connection.#client.connect();
+    } catch (error) {
+      // If the password is missing, `pg` leaves the socket open, and the server would wait a minute for it.
+      connection.close();
+      throw toUnavailable(error, address);
+    }
+    markKnown(address);
+    const { rows } = await connection.runInternal(
+      // Faster than the view pg_stat_activity, which joins two catalogues that a new connection would have to load.
+      'SELECT pid, backend_start FROM pg_catalog.pg_stat_get_activity(pg_catalog.pg_backend_pid())',
+    );
+    connection.#process = { pid: Number(rows[0]?.[0]), started: present(rows[0]?.[1], 'start of the process') };
+    return connection;
+  }
+
+  /** Whether the connection is closed or broken. */
+  get lost(): boolean {
+    return this.#lostError !== null;
+  }
+
+  get process(): ServerProcess {
+    return this.#process;
+  }
+
+  /** The transaction status after the last reply. */
+  get status(): TransactionStatus {
+    return this.#status;
+  }
+
+  /**
+   * Counts the server's "still waiting for" notices, each of which follows a deadlock check that found no deadlock. The
+   * server sends at least one per lock wait, but only with `lockNoticeSettings`.
+   */
+  get deadlockChecks(): number {
+    return this.#deadlockChecks;
+  }
+
+  /** Whether the latest lock notice was "still waiting for", rather than the end of a wait. */
+  get isStillWaiting(): boolean {
+    return this.#isStillWaiting;
+  }
+
+  /** One or more statements without parameters, in the simple query protocol. */
+  script(text: string, limits: ReplyLimits | null = null): Promise<BackendReply> {
+    return this.#send({ kind: 'script', text }, limits);
+  }
+
+  /** One statement in the extended query protocol, with values as text. Without `limits`, all rows are kept. */
+  statement(
+    text: string,
+    values: readonly BoundValue[],
+    limits: ReplyLimits | null = null,
+    types: readonly number[] = [],
+    binaryColumns: readonly boolean[] = [],
+  ): Promise<BackendReply> {
+    return this.#send({ kind: 'statement', text, values, types, binaryColumns }, limits);
+  }
+
+  describe(text: string, types: readonly number[]): Promise<BackendReply> {
+    return this.#send({ kind: 'describe', text, types }, null);
+  }
+
+  /**
+   * Runs the engine's own SQL and returns the last result.
+   * @throws ServerUnavailable if the server rejects it, for example for lack of disk space or privileges.
+   */
+  async runInternal(text: string, values?: readonly SqlValue[]): Promise<TypedResult> {
+    const { results, failure } = values ? await this.statement(text, values) : await this.script(text);
+    if (!failure) return results.at(-1) ?? emptyResult;
+    const { code, message } = failure;
+    if (code.startsWith('42') && code !== '42501') throw new Bug(`PostgreSQL answered ${code}: ${message}`);
+    throw new ServerUnavailable('other', this.#address.place, withoutSecrets(message, this.#address));
+  }
+
+  /** Starts to disconnect; await {@link ended}. The backend exits only after finishing its current statement. */
+  close(): void {
+    this.#markLost(new Error('closed'));
+    this.#client.end().catch(() => {});
+  }
+
+  async #send(query: Query, limits: ReplyLimits | null): Promise<BackendReply> {
+    const before = this.#queue;
+    const reply = before.then(() => this.#sendNow(query, limits));
+    this.#queue = reply.catch(() => {});
+    return reply;
+  }
+
+  async #sendNow(query: Query, limits: ReplyLimits | null): Promise<BackendReply> {
+    if (this.#lostError) throw this.#lostError;
+    assert(this.#current === null, 'a query is already in flight');
+    this.#reader.beginReply(limits);
+    const exchange = new Exchange(query);
+    this.#current = exchange;
+    this.#client.query(exchange);
+    try {
+      const reply = await exchange.complete;
+      this.#status = reply.status;
+      return { ...reply, overflow: this.#reader.overflow };
+    } finally {
+      this.#current = null;
+    }
+  }
+
+  #onNotice(routine: string | undefined, message: string | undefined): void {
+    if (routine !== 'ProcSleep') return;
+    this.#isStillWaiting = message?.includes('still waiting for') ?? false;
+    if (this.#isStillWaiting) this.#deadlockChecks++;
+  }
+
+  #markLost(error: unknown): void {
+    const message = this.#current?.failure?.message ?? (error as { message?: string }).message ?? null;
+    this.#lostError ??= new ServerUnavailable(
+      'gone',
+      this.#address.place,
+      message === null ? null : withoutSecrets(message, this.#address),
+    );
+    this.#current?.fail(this.#lostError);
+  }
+}
+
+/** Formats `settings` as the startup parameter `options`, in which spaces and backslashes must be escaped. */
+function optionsOf(settings: Settings): string {
+  return Object.entries(settings)
+    .map(([name, value]) => `-c ${name}=${value.replaceAll(/[\\ ]/g, '\\$&')}`)
+    .join(' ');
+}
+
+function toUnavailable(error: unknown, address: ServerAddress): ServerUnavailable {
+  const reason = reasonOf(error);
+  const { message = '' } = error as { message?: string };
+  return new ServerUnavailable(
+    reason,
+    address.place,
+    reason === 'other' && message !== '' ? withoutSecrets(message, address) : null,
+  );
+}

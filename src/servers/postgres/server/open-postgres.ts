@@ -1,0 +1,36 @@
+import { present } from '../../../common/base/assert.js';
+import { readAddress, type ServerAddress } from './address.js';
+import { dropAbandoned } from './clean-up.js';
+import { ServerConnection } from './connection.js';
+import { type OpenedServer, PostgresServer, type ServerOptions } from './postgres-server.js';
+import { sharedSchema } from './run-names.js';
+import { readFacts } from './server-facts.js';
+import { commonSettings } from './settings.js';
+
+/**
+ * Connects to `url` (`postgres://user:password@host:port/database`), checks that the server is usable, and drops the
+ * leftovers of killed runs. The user needs the CREATE privilege on the database. If the user is a superuser, sessions
+ * get separate roles.
+ * @throws ServerUnavailable with the reason. The error never contains the user name or the password.
+ */
+export async function openPostgres(url: string, options: ServerOptions): Promise<PostgresServer> {
+  const address = readAddress(url);
+  const open = () => openServer(address);
+  return new PostgresServer(address, await open(), open, options);
+}
+
+async function openServer(address: ServerAddress): Promise<OpenedServer> {
+  const admin = await ServerConnection.open(address, 'inbox_sim', commonSettings);
+  try {
+    const facts = await readFacts(admin, address.place);
+    const { rows } = await admin.runInternal('SELECT left(pg_catalog.gen_random_uuid()::text, 8)');
+    const run = present(rows[0]?.[0], 'id of the run');
+    // Marks the run as alive, so that `dropAbandoned` in another run leaves it alone.
+    await admin.runInternal(`SET application_name = ${sharedSchema(run)}`);
+    await dropAbandoned(admin, facts.hasSeparateRoles);
+    return { admin, facts, run };
+  } catch (error) {
+    admin.close();
+    throw error;
+  }
+}

@@ -1,0 +1,298 @@
+import { assert, Bug, present } from '../../../common/base/assert.js';
+import type { Host } from '../../../common/base/host.js';
+import { limits as defaultLimits } from '../../../common/base/limits.js';
+import { type Instant, scenarioStart } from '../../../common/base/time.js';
+import {
+  type Database,
+  type DatabaseServer,
+  type DriverSession,
+  EngineRefusal,
+  type Replica,
+  type SavedState,
+  type TableRows,
+} from '../database.js';
+import { DriverSql } from '../driver/driver-sql.js';
+import { usesTransactionIds } from '../sql/transaction-ids.js';
+import type { TypedTable } from '../table.js';
+import { type EngineLimits, Watchdog } from '../watchdog.js';
+import { Aborter } from './aborter.js';
+import type { ServerAddress } from './address.js';
+import { CallExecutor } from './call-executor.js';
+import { dropRun, terminateBackends, waitForExit } from './clean-up.js';
+import type { ServerConnection } from './connection.js';
+import { defineDatabase } from './define.js';
+import { releaseExtensions } from './extensions.js';
+import { ServerReplicas } from './replicas.js';
+import { ReplyNormaliser } from './reply-normaliser.js';
+import { type RunContext, trackTransactionIds } from './run-context.js';
+import { RunNames } from './run-names.js';
+import { runSchemaSql } from './run-schema.js';
+import type { ServerFacts } from './server-facts.js';
+import type { ServerDatabase } from './server-session.js';
+import { readTables, TableLocked } from './tables.js';
+import { ServerUnavailable } from './unavailable.js';
+
+export interface ServerOptions {
+  /** Provides the timers for time limits and polling. */
+  readonly host: Host;
+  /** Overrides for `limits.engine`. */
+  readonly limits?: Partial<EngineLimits> | undefined;
+}
+
+/** The engine's admin connection, and the facts about its server. */
+export interface OpenedServer {
+  readonly admin: ServerConnection;
+  readonly facts: ServerFacts;
+  /** The run's id: eight hexadecimal digits. */
+  readonly run: string;
+}
+
+const pollMilliseconds = 1;
+
+/**
+ * The engine for a real PostgreSQL server. Each session has its own connection, so transactions overlap and statements
+ * wait for locks natively. A run keeps its objects in separate schemas and roles, which `reset` and `close` drop; it
+ * changes nothing else on the server. Requests run one at a time, in call order. After a time limit is exceeded or the
+ * server is lost, every request rejects until the next reset.
+ */
+export class PostgresServer implements DatabaseServer {
+  readonly #aborter = new Aborter();
+  readonly #watchdog: Watchdog;
+  readonly #limits: EngineLimits;
+  readonly #connections = new Set<ServerConnection>();
+  readonly #opening = new Set<Promise<unknown>>();
+  readonly #databases = new Map<string, ServerDatabase>();
+  #opened: OpenedServer;
+  #executor: CallExecutor;
+  #clock: Instant = scenarioStart;
+  /** Resolves when all queued requests have finished. */
+  #queue: Promise<unknown> = Promise.resolve();
+  /** Whether the run has created objects that a reset must drop. */
+  #hasObjects = false;
+  #closing: Promise<void> | null = null;
+
+  /** Use `openPostgres` to create one. */
+  constructor(
+    readonly address: ServerAddress,
+    opened: OpenedServer,
+    readonly open: () => Promise<OpenedServer>,
+    readonly options: ServerOptions,
+  ) {
+    this.#opened = opened;
+    this.#limits = { ...defaultLimits.engine, ...options.limits };
+    this.#watchdog = new Watchdog(options.host, this.#limits, (error) => this.#abort(error));
+    this.#executor = this.#newExecutor();
+  }
+
+  get facts(): ServerFacts {
+    return this.#opened.facts;
+  }
+
+  createDatabase(name: string, definition: string): Promise<Database> {
+    return this.#request(async () => {
+      const { run } = this.#executor;
+      const database = this.#register(name, definition, false);
+      if (!this.#hasObjects) {
+        this.#hasObjects = true;
+        await this.#aborter.guard(run.admin.runInternal(runSchemaSql(run.names.shared)));
+        // Record the scenario's first transaction id.
+        await trackTransactionIds(run);
+      }
+      const initial = await defineDatabase(run, database, definition);
+      if (database.usesTransactionIds) await trackTransactionIds(run, definition);
+      return this.#toDatabase(database, initial);
+    });
+  }
+
+  createReplica(name: string, primary: string): Promise<Replica> {
+    return this.#request(async () => {
+      const { replicas } = this.#executor;
+      const original = present(this.#databases.get(primary), `database ${primary}`);
+      const database = this.#register(name, original.definition, true);
+      const initial = await replicas.create(database, original);
+      const replay = (count: number) => this.#request(() => replicas.replay(name, count));
+      return { ...this.#toDatabase(database, initial), replay };
+    });
+  }
+
+  #register(name: string, definition: string, readOnly: boolean): ServerDatabase {
+    assert(!this.#databases.has(name), `database ${name} already exists`);
+    assert(this.#databases.size < defaultLimits.databases, `more than ${defaultLimits.databases} databases`);
+    const { names, facts } = this.#executor.run;
+    const roles = facts.hasSeparateRoles ? names.roles(this.#databases.size + 1) : null;
+    const schema = names.schemaOf(name);
+    const state = { tables: [], columnTypes: new Map(), usesTransactionIds: usesTransactionIds(definition) };
+    const database = { name, schema, definition, readOnly, roles, ...state };
+    this.#databases.set(name, database);
+    return database;
+  }
+
+  #toDatabase(state: ServerDatabase, tables: readonly TypedTable[]): Database {
+    const initial = this.#toTableRows(tables);
+    return {
+      name: state.name,
+      initial,
+      session: (session) => this.#newSession(session, state, null),
+      driverSession: (session) => this.#newSession(session, state, new DriverSql(state.schema, initial)),
+      tables: () => this.#request(() => this.#readTables(state)),
+    };
+  }
+
+  setClock(now: Instant): void {
+    this.#clock = now;
+  }
+
+  /** Not supported: restoring rows must bypass foreign keys and triggers, which only a superuser may do. */
+  save(): Promise<SavedState> {
+    return Promise.reject(new EngineRefusal('saved-state', []));
+  }
+
+  restore(_state: SavedState): Promise<void> {
+    return Promise.reject(new EngineRefusal('saved-state', []));
+  }
+
+  /** @throws ServerUnavailable if the connection was lost and reconnecting fails. */
+  reset(): Promise<void> {
+    return this.#enqueue(async () => {
+      if (this.#closing) this.#aborter.throwIfAborted();
+      await this.#cleanUp();
+      this.#hasObjects = false;
+      this.#databases.clear();
+      this.#clock = scenarioStart;
+      this.#executor = this.#newExecutor();
+      this.#aborter.reset();
+      this.#watchdog.beginScenario();
+    });
+  }
+
+  /** Terminates every session and drops the run's objects. Safe to call at any time, and more than once. */
+  close(): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  async #close(): Promise<void> {
+    this.#aborter.abort(new Bug('the database server is closed'));
+    await this.#queue;
+    // If the server is unreachable, the next run cleans up instead.
+    await this.#cleanUp().catch(() => {});
+    this.#opened.admin.close();
+    await this.#opened.admin.ended;
+  }
+
+  /** Runs `act` after all earlier requests, even if they failed. */
+  #enqueue<T>(act: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(act);
+    this.#queue = result.catch(() => {});
+    return result;
+  }
+
+  /** Queues a scenario's request under the time limits. It rejects if the run has been aborted. */
+  #request<T>(act: () => Promise<T>): Promise<T> {
+    return this.#enqueue(async () => {
+      this.#aborter.throwIfAborted();
+      this.#watchdog.beginStatement();
+      try {
+        return await act();
+      } catch (error) {
+        if (error instanceof ServerUnavailable) this.#aborter.abort(error);
+        throw this.#aborter.error ?? error;
+      } finally {
+        this.#watchdog.pause();
+      }
+    });
+  }
+
+  #newExecutor(): CallExecutor {
+    const { admin, facts, run } = this.#opened;
+    const names = new RunNames(run);
+    const context: RunContext = {
+      address: this.address,
+      facts,
+      names,
+      normaliser: new ReplyNormaliser(names),
+      admin,
+      host: this.options.host,
+      aborter: this.#aborter,
+      limits: this.#limits,
+      now: () => this.#clock,
+      pause: () => this.#pause(),
+      connect: (opening) => this.#connect(opening),
+    };
+    return new CallExecutor(context, new ServerReplicas(context));
+  }
+
+  #newSession(name: string, database: ServerDatabase, driver: DriverSql | null): DriverSession {
+    const executor = this.#executor;
+    return executor.openSession(name, database, driver, (act) =>
+      this.#request(() => {
+        assert(executor === this.#executor, `session ${name} was used after a reset`);
+        return act();
+      }),
+    );
+  }
+
+  async #readTables(database: ServerDatabase): Promise<TableRows[]> {
+    for (;;) {
+      try {
+        return this.#toTableRows(await this.#aborter.guard(readTables(this.#executor.run.admin, database.tables)));
+      } catch (error) {
+        if (!(error instanceof TableLocked)) throw error;
+        const holders = await this.#executor.lockersOf(database);
+        if (holders.length > 0) throw new EngineRefusal('locked-table', holders);
+        // No session holds the lock, so it is a brief one, such as autovacuum's. Retry.
+        await this.#pause();
+      }
+    }
+  }
+
+  #toTableRows(tables: readonly TypedTable[]): TableRows[] {
+    return tables.map(({ table, result }) => {
+      const { columns, rows } = this.#executor.run.normaliser.result(result);
+      return { table, columns, rows };
+    });
+  }
+
+  async #connect(opening: Promise<ServerConnection>): Promise<ServerConnection> {
+    const registered = opening.then((connection) => {
+      this.#connections.add(connection);
+      void connection.ended.then(() => this.#connections.delete(connection));
+      return connection;
+    });
+    this.#opening.add(registered);
+    registered.catch(() => {}).finally(() => this.#opening.delete(registered));
+    return this.#aborter.guard(registered);
+  }
+
+  /** Called when a limit is exceeded. Terminating the backends is the only sure way to stop a runaway statement. */
+  #abort(error: Error): void {
+    this.#aborter.abort(error);
+    this.#endConnections().catch(() => {});
+  }
+
+  async #endConnections(): Promise<void> {
+    await Promise.allSettled(this.#opening);
+    const connections = [...this.#connections];
+    const processes = connections.map(({ process }) => process);
+    await terminateBackends(this.#opened.admin, processes);
+    for (const connection of connections) connection.close();
+    await Promise.all(connections.map(({ ended }) => ended));
+    await waitForExit(this.#opened.admin, processes, () => this.#pause());
+  }
+
+  /** Reconnects first if the admin connection is lost. That assigns a new run id, so the old one is read beforehand. */
+  async #cleanUp(): Promise<void> {
+    const { run } = this.#opened;
+    if (this.#opened.admin.lost) this.#opened = await this.open();
+    await this.#endConnections();
+    if (!this.#hasObjects) return;
+    const { admin, facts } = this.#opened;
+    await admin.runInternal('ROLLBACK');
+    await dropRun(admin, run, facts.hasSeparateRoles);
+    await releaseExtensions(admin, this.#databases.values());
+  }
+
+  #pause(): Promise<void> {
+    return new Promise((resolve) => void this.options.host.setTimer(pollMilliseconds, resolve));
+  }
+}

@@ -1,0 +1,99 @@
+import { present } from '../../../common/base/assert.js';
+import type { Row, RowChange } from '../../../common/model/sql.js';
+import { CommitLog, firstPosition } from '../changes/commit-log.js';
+import {
+  makePassiveSql,
+  parseReplicaTables,
+  primaryRowsQuery,
+  primarySql,
+  type ReplicaTables,
+  replaceRowsSql,
+  replaySql,
+  replicaTablesQuery,
+  setPositionSql,
+  standbySql,
+} from '../changes/replica-sql.js';
+import { toRowChanges } from '../changes/row-changes.js';
+import { identifier } from '../sql/quote.js';
+import type { TypedTable } from '../table.js';
+import { createSchema, readInitialRows, runDefinition } from './define.js';
+import type { RunContext } from './run-context.js';
+import type { ServerDatabase } from './server-session.js';
+
+interface ReplicaState {
+  readonly primary: ServerDatabase;
+  readonly schema: string;
+  readonly tables: ReplicaTables;
+  position: number;
+}
+
+/** The replicas of a scenario on a server, with their replay positions. The admin connection replays the commits. */
+export class ServerReplicas {
+  readonly #log = new CommitLog();
+  readonly #replicas = new Map<string, ReplicaState>();
+
+  constructor(readonly run: RunContext) {}
+
+  /** Creates `replica` as a copy of `primary` and returns its initial rows. */
+  async create(replica: ServerDatabase, primary: ServerDatabase): Promise<TypedTable[]> {
+    const { run } = this;
+    const { name, schema, roles } = replica;
+    if (!this.#log.isTracked(primary.name)) {
+      await this.#queryAll(primarySql(primary.schema));
+      this.#log.track(primary.name);
+    }
+    await createSchema(run, replica);
+    // Restore the UUID sequence afterwards, so that adding a replica does not change the scenario's UUIDs.
+    const uuid = `${run.names.shared}.uuid`;
+    const [[lastValue, called] = []] = (await this.#query(`SELECT last_value, is_called FROM ${uuid}`)).rows;
+    await runDefinition(run, replica, primary.definition);
+    await this.#queryAll([
+      `SELECT pg_catalog.setval('${uuid}', ${lastValue}, '${called}')`,
+      ...makePassiveSql(schema, roles?.session ?? null),
+      ...standbySql(schema, primary.schema),
+    ]);
+    const tables = parseReplicaTables(schema, (await this.#query(replicaTablesQuery(schema))).rows);
+    for (const table of tables.keys()) {
+      const { rows } = await this.#query(primaryRowsQuery(table, tables, primary.schema));
+      await this.#queryAll(replaceRowsSql(table, rows, tables));
+    }
+    const [replicaSchema, primarySchema] = [identifier(schema), identifier(primary.schema)];
+    replica.tables = primary.tables.map((table) => ({
+      ...table,
+      source: table.source.replace(`${primarySchema}.`, `${replicaSchema}.`),
+    }));
+    this.#replicas.set(name, { primary, schema, tables, position: firstPosition });
+    return readInitialRows(run, replica);
+  }
+
+  /** Logs a commit and advances `pg_current_wal_lsn()`, if the database has a replica. */
+  async recordCommit({ name, schema }: ServerDatabase, captured: readonly Row[]): Promise<void> {
+    if (!this.#log.isTracked(name) || captured.length === 0) return;
+    this.#log.add(name, captured, this.run.now());
+    await this.#query(setPositionSql(schema, this.#log.position(name)));
+  }
+
+  async replay(name: string, count: number): Promise<RowChange[][]> {
+    const replica = present(this.#replicas.get(name), `replica ${name}`);
+    const { primary, schema, tables } = replica;
+    const changes: RowChange[][] = [];
+    for (const { at, rows } of this.#log.after(primary.name, replica.position, count)) {
+      await this.#query(replaySql(rows, tables));
+      await this.#query(setPositionSql(schema, ++replica.position, at));
+      changes.push(this.#changes(primary, rows));
+    }
+    return changes;
+  }
+
+  #changes({ schema, columnTypes }: ServerDatabase, captured: readonly Row[]): RowChange[] {
+    return toRowChanges(captured, schema, columnTypes, (row, types) => this.run.normaliser.row(row, types));
+  }
+
+  async #queryAll(statements: readonly string[]): Promise<void> {
+    for (const statement of statements) await this.#query(statement);
+  }
+
+  #query(statement: string) {
+    return this.run.aborter.guard(this.run.admin.runInternal(statement));
+  }
+}

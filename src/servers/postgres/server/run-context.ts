@@ -1,0 +1,40 @@
+import type { Host } from '../../../common/base/host.js';
+import type { Instant } from '../../../common/base/time.js';
+import type { EngineLimits } from '../watchdog.js';
+import type { Aborter } from './aborter.js';
+import type { ServerAddress } from './address.js';
+import type { ServerConnection } from './connection.js';
+import type { ReplyNormaliser } from './reply-normaliser.js';
+import type { RunNames } from './run-names.js';
+import type { ServerFacts } from './server-facts.js';
+
+/** Call after SQL that uses transaction ids: gives the normaliser the literals of `texts` and the server's next id. */
+export async function trackTransactionIds(
+  { aborter, admin, normaliser }: RunContext,
+  ...texts: readonly (string | null)[]
+): Promise<void> {
+  normaliser.recordLiterals(...texts);
+  const { rows } = await aborter.guard(
+    admin.runInternal('SELECT pg_catalog.pg_snapshot_xmax(pg_catalog.pg_current_snapshot())'),
+  );
+  normaliser.setNextId(Number(rows[0]?.[0]));
+}
+
+/** The state and services that the parts of the server engine share during a scenario. */
+export interface RunContext {
+  readonly address: ServerAddress;
+  readonly facts: ServerFacts;
+  readonly names: RunNames;
+  readonly normaliser: ReplyNormaliser;
+  /** The engine's own connection, which reads system views and tables, and cleans up. */
+  readonly admin: ServerConnection;
+  readonly host: Host;
+  readonly aborter: Aborter;
+  readonly limits: EngineLimits;
+  /** The virtual clock. */
+  now(): Instant;
+  /** Sleeps briefly between two polls. */
+  pause(): Promise<void>;
+  /** Awaits a new connection and registers it, so that clean-up closes it even after an abort. */
+  connect(opening: Promise<ServerConnection>): Promise<ServerConnection>;
+}

@@ -1,0 +1,57 @@
+import { type SqlFailure, textOffset } from '../../../common/model/sql.js';
+import { type Token, tokensOf } from '../sql/lexer.js';
+import { isOperator } from '../sql/split.js';
+
+/** The SQLSTATEs for an undefined table, schema, function and type. */
+const undefinedNameCodes = ['42P01', '3F000', '42883', '42704'];
+
+/** Schema names as the scenario writes them. */
+export interface KnownSchemas {
+  readonly own: string;
+  readonly others: readonly string[];
+}
+
+export type TranslatedError =
+  | { readonly kind: 'error'; readonly failure: SqlFailure }
+  /**
+   * The statement qualifies a name with its own database. That works in PGlite, but the schema has another name here.
+   */
+  | { readonly kind: 'own-name' };
+
+/**
+ * Translates the error for a schema-qualified name into PGlite's. On a server, a run's schemas have prefixed names, so
+ * `other_database.table` is undefined there, whereas PGlite reports "permission denied" (42501).
+ */
+export function translateSchemaError(
+  text: string,
+  failure: SqlFailure,
+  { own, others }: KnownSchemas,
+): TranslatedError {
+  if (!undefinedNameCodes.includes(failure.code)) return { kind: 'error', failure };
+  const qualifiers = qualifiersIn(text, failure);
+  const other = qualifiers.find((name) => others.includes(name));
+  if (other !== undefined) {
+    const message = `permission denied for schema ${other}`;
+    return { kind: 'error', failure: { ...failure, code: '42501', message } };
+  }
+  return qualifiers.includes(own) ? { kind: 'own-name' } : { kind: 'error', failure };
+}
+
+/** The qualifiers in `text`. If the error points at a token, only that token is considered. */
+function qualifiersIn(text: string, { position }: SqlFailure): string[] {
+  const tokens = tokensOf(text).filter(({ kind }) => kind !== 'comment');
+  const errorOffset = position === null ? null : textOffset(text, position);
+  const errorIndex = errorOffset === null ? -1 : tokens.findIndex(({ start }) => start === errorOffset);
+  return tokens.flatMap((_, index) => {
+    const name = qualifierAt(tokens, index);
+    return name !== null && (errorIndex < 0 || errorIndex === index) ? [name] : [];
+  });
+}
+
+function qualifierAt(tokens: readonly Token[], index: number): string | null {
+  const token = tokens[index];
+  if (!token || isOperator(tokens[index - 1], '.')) return null;
+  if (token.kind === 'string') return /^"?([a-z][a-z0-9_]*)"?\./.exec(token.value)?.[1] ?? null;
+  const isName = token.kind === 'word' || token.kind === 'identifier';
+  return isName && isOperator(tokens[index + 1], '.') ? token.value : null;
+}

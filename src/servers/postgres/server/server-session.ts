@@ -1,0 +1,101 @@
+import type { Instant } from '../../../common/base/time.js';
+import type { Row, RowChange } from '../../../common/model/sql.js';
+import type { BackendReply } from '../backend-reply.js';
+import { BaseSession } from '../base-session.js';
+import type { Converted, DriverSession, ResumedStatement, SessionResult } from '../database.js';
+import type { Conversion } from '../driver/binary-format.js';
+import type { DriverSql } from '../driver/driver-sql.js';
+import type { SessionCall } from '../session-call.js';
+import type { DatabaseRoles } from '../setup-sql.js';
+import { isWord, splitStatements } from '../sql/split.js';
+import type { ServerConnection } from './connection.js';
+import type { ServerTable } from './tables.js';
+import type { SentStatement, Waiter } from './wait-detector.js';
+
+/** A scenario's database on a server. */
+export interface ServerDatabase {
+  /** The quoted schemas of its extensions; missing if its definition asks for none. */
+  extensionSchemas?: Set<string>;
+  readonly name: string;
+  /** The schema's name on the server, unquoted. */
+  readonly schema: string;
+  readonly definition: string;
+  /** Whether its definition may expose or compare transaction ids. */
+  readonly usesTransactionIds: boolean;
+  /** True for a replica. */
+  readonly readOnly: boolean;
+  /** Null if the URL's user is not a superuser. Sessions then run as that user, who also owns the tables. */
+  readonly roles: DatabaseRoles | null;
+  tables: readonly ServerTable[];
+  /** The OIDs of each table's column types, in `SELECT *` order. */
+  readonly columnTypes: Map<string, readonly number[]>;
+}
+
+/** A call in flight, and its reply once it arrives. */
+export interface SentCall extends SentStatement {
+  readonly call: SessionCall;
+  reply: BackendReply | null;
+  /** Why no reply came. */
+  error: Error | null;
+  /** The statement's position in the order of blocking; null if it has not blocked. */
+  blockOrder: number | null;
+}
+
+/** Executes the calls of a {@link ServerSession}. */
+export interface SessionExecutor {
+  call(session: ServerSession, call: SessionCall): Promise<SessionResult>;
+  convert(session: ServerSession, conversion: Conversion): Promise<Converted<string>>;
+  uncommitted(session: ServerSession): Promise<readonly RowChange[]>;
+  cancel(session: ServerSession, code: string, message: string): Promise<readonly ResumedStatement[]>;
+  close(session: ServerSession): Promise<readonly ResumedStatement[]>;
+}
+
+/** A session on a server. Its connection is opened by the first call. */
+export class ServerSession extends BaseSession implements DriverSession {
+  connection: ServerConnection | null = null;
+  sent: SentCall | null = null;
+  waitsFor: readonly Waiter[] = [];
+  closed = false;
+  /** False if the role and search path may have changed and must be set again. */
+  identityIsSet = false;
+  /** The virtual time last set on the connection. */
+  clock: Instant | null = null;
+  /** The expected values of the protected settings. */
+  settings: Row = [];
+
+  constructor(
+    name: string,
+    readonly database: ServerDatabase,
+    readonly executor: SessionExecutor,
+    driver: DriverSql | null = null,
+  ) {
+    super(name, database.readOnly, driver);
+  }
+
+  protected call(call: SessionCall): Promise<SessionResult> {
+    return this.executor.call(this, call);
+  }
+
+  protected convert(conversion: Conversion): Promise<Converted<string>> {
+    return this.executor.convert(this, conversion);
+  }
+
+  uncommitted(): Promise<readonly RowChange[]> {
+    return this.executor.uncommitted(this);
+  }
+
+  cancel(code: string, message: string): Promise<readonly ResumedStatement[]> {
+    return this.executor.cancel(this, code, message);
+  }
+
+  close(): Promise<readonly ResumedStatement[]> {
+    return this.executor.close(this);
+  }
+}
+
+/** Checks only the first keyword of a statement, so ROLLBACK TO counts too. */
+export function endsTransaction({ kind, text }: SessionCall): boolean {
+  if (kind === 'describe') return false;
+  const [first] = splitStatements(text)[0]?.tokens ?? [];
+  return kind === 'commit' || kind === 'rollback' || isWord(first, 'commit', 'end', 'rollback', 'abort');
+}

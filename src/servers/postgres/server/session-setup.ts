@@ -1,0 +1,128 @@
+import { type Instant, isoInstant } from '../../../common/base/time.js';
+import type { Row } from '../../../common/model/sql.js';
+import { EngineRefusal } from '../database.js';
+import { findChangedSetting, resetsSettings } from '../protected-settings.js';
+import { identifier, literal } from '../sql/quote.js';
+import type { ServerConnection, Settings } from './connection.js';
+import type { ServerFacts } from './server-facts.js';
+import type { ServerDatabase, ServerSession } from './server-session.js';
+import {
+  clientCheckSettings,
+  commonSettings,
+  lockNoticeSettings,
+  sessionSettings,
+  version17Settings,
+} from './settings.js';
+
+/** The settings checked after each statement. The first five must be in the order that `findChangedSetting` expects. */
+const checkedSettings = [
+  ...['search_path', '"inbox_sim.now"', 'TimeZone', 'DateStyle', 'IntervalStyle'],
+  ...['session_authorization', 'role'],
+];
+const roleSettings = ['session_authorization', 'role'];
+const clockIndex = 1;
+
+function searchPath(shared: string, { schema, extensionSchemas }: ServerDatabase): string {
+  return [identifier(schema), shared, 'pg_catalog', ...(extensionSchemas ?? [])].join(', ');
+}
+
+/** The startup settings for a connection to `database`. */
+export function settingsFor(database: ServerDatabase, shared: string, facts: ServerFacts, now: Instant): Settings {
+  return {
+    ...commonSettings,
+    ...(facts.majorVersion >= 17 ? version17Settings : {}),
+    ...(facts.detectsLostClient ? clientCheckSettings : {}),
+    ...(facts.hasLockNotices ? lockNoticeSettings : {}),
+    ...sessionSettings(searchPath(shared, database), now),
+    ...(database.readOnly ? { default_transaction_read_only: 'on' } : {}),
+  };
+}
+
+/** Switches the session user to `role`, or to the URL's user if it is null. */
+export function setRoleSql(role: string | null): string {
+  return role === null ? 'SET SESSION AUTHORIZATION DEFAULT' : `SET SESSION AUTHORIZATION ${identifier(role)}`;
+}
+
+/** Sets a new session's role and search path, and records its settings for later comparison. */
+export async function initSession(
+  session: ServerSession,
+  connection: ServerConnection,
+  shared: string,
+  now: Instant,
+): Promise<void> {
+  await connection.runInternal(identitySql(session, shared));
+  session.settings = (await readSettings(connection)) ?? [];
+  session.identityIsSet = true;
+  session.clock = now;
+}
+
+/** Between transactions, restores the role and search path if needed and updates the clock. */
+export async function refreshSession(
+  session: ServerSession,
+  connection: ServerConnection,
+  shared: string,
+  now: Instant,
+): Promise<void> {
+  const statements = session.identityIsSet ? [] : [identitySql(session, shared)];
+  if (!session.identityIsSet || session.clock !== now) {
+    statements.push(`SET inbox_sim.now = ${literal(isoInstant(now))}`);
+    session.settings = session.settings.with(clockIndex, isoInstant(now));
+  }
+  session.identityIsSet = true;
+  session.clock = now;
+  if (statements.length > 0) await connection.runInternal(statements.join('; '));
+}
+
+/** Inside a transaction, puts `now` into one of the clock's local settings, if the clock has moved since BEGIN. */
+export async function setLocalClock(
+  session: ServerSession,
+  connection: ServerConnection,
+  setting: string,
+  now: Instant,
+): Promise<void> {
+  if (session.clock !== now) await connection.runInternal(`SET LOCAL ${setting} = ${literal(isoInstant(now))}`);
+}
+
+/**
+ * Checks the protected settings after a statement. After an explicit SET, RESET or DISCARD, the role and search path
+ * are set again. Any remaining change to them, the clock or the output formats, as by dynamic SQL, is refused.
+ * @throws EngineRefusal naming the changed setting.
+ */
+export async function checkSettings(
+  session: ServerSession,
+  connection: ServerConnection,
+  shared: string,
+  { text, tag }: { readonly text: string; readonly tag: string },
+): Promise<void> {
+  const { status } = connection;
+  if (/^(SET|RESET|DISCARD)\b/.test(tag) || /authorization/i.test(text)) {
+    session.identityIsSet = false;
+    if (status === 'T') await connection.runInternal(identitySql(session, shared));
+  }
+  if (session.driver && resetsSettings(tag)) {
+    const clock = literal(session.settings[clockIndex] ?? '');
+    await connection.runInternal(`${identitySql(session, shared)}; SET inbox_sim.now = ${clock}`);
+  }
+  const current = await readSettings(connection);
+  if (current === null) return;
+  const changedRole = roleSettings.find(
+    (_, index) => current.at(index - roleSettings.length) !== session.settings.at(index - roleSettings.length),
+  );
+  const changed = findChangedSetting(session.settings, current, status, session.driver !== null) ?? changedRole ?? null;
+  if (changed === null) return;
+  session.identityIsSet = false;
+  throw new EngineRefusal('setting', [session.name, changed]);
+}
+
+function identitySql({ database }: ServerSession, shared: string): string {
+  return `SET search_path = ${searchPath(shared, database)}; ${setRoleSql(database.roles?.session ?? null)}`;
+}
+
+/** Returns null in an aborted transaction. Uses SHOW because, unlike SELECT, it takes no snapshot. */
+async function readSettings(connection: ServerConnection): Promise<Row | null> {
+  if (connection.status === 'E') return null;
+  const { results, failure } = await connection.script(checkedSettings.map((name) => `SHOW ${name}`).join('; '));
+  // SHOW fails if a custom setting has been removed, which counts as a change.
+  if (failure) return checkedSettings.map(() => null);
+  return results.map(({ rows }) => rows[0]?.[0] ?? null);
+}

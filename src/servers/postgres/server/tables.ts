@@ -1,0 +1,90 @@
+import { present } from '../../../common/base/assert.js';
+import { captureStatements, columnListsQuery, needsColumnLists, tablesQuery } from '../changes/capture-triggers.js';
+import type { TypedResult } from '../server-ids.js';
+import type { DatabaseRoles } from '../setup-sql.js';
+import { identifier, literal } from '../sql/quote.js';
+import type { Table, TypedTable } from '../table.js';
+import type { ServerConnection } from './connection.js';
+
+export interface ServerTable extends Table {
+  /** The ORDER BY clause; empty for a table without columns. */
+  readonly order: string;
+}
+
+/** A table cannot be read because of an ACCESS EXCLUSIVE lock, as after an uncommitted TRUNCATE. */
+export class TableLocked extends Error {
+  override readonly name = 'TableLocked';
+}
+
+/**
+ * The fallback if a column type, such as json, has no ordering. A column named `t` shadows the alias and becomes the
+ * only sort key. That must stay, because snapshots store the order.
+ */
+const orderByText = 'ORDER BY t::text COLLATE "C"';
+
+/** Returns the tables of `schema` in creation order, after attaching the capture triggers of the schema `shared`. */
+export async function captureTables(
+  admin: ServerConnection,
+  shared: string,
+  schema: string,
+  roles: DatabaseRoles,
+): Promise<ServerTable[]> {
+  const { rows } = await admin.runInternal(tablesQuery(schema));
+  const columnLists = needsColumnLists(rows) ? (await admin.runInternal(columnListsQuery(schema))).rows : [];
+  const { tables, statements } = captureStatements(rows, columnLists, { database: schema, shared, roles });
+  if (statements.length > 0) await admin.runInternal(statements.join('; '));
+  const columns = await admin.runInternal(columnsQuery(schema));
+  const ordered: ServerTable[] = [];
+  for (const table of tables) {
+    const sorted = { ...table, order: orderOf(columns.rows.filter(([tableName]) => tableName === table.name)) };
+    const { failure } = await admin.script(`${queryOf(sorted)} LIMIT 0`);
+    ordered.push(failure ? { ...table, order: orderByText } : sorted);
+  }
+  return ordered;
+}
+
+/** Selects the columns of all tables in `schema`, and whether each has a collation. */
+function columnsQuery(schema: string): string {
+  return `SELECT c.relname, a.attname, a.attcollation <> 0 FROM pg_catalog.pg_class c
+    JOIN pg_catalog.pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped
+    WHERE c.relnamespace = to_regnamespace(${literal(identifier(schema))}) AND c.relkind IN ('r', 'p') ORDER BY a.attnum`;
+}
+
+/** Sorts text by bytes, as PGlite does, regardless of the server's locale. */
+function orderOf(columns: readonly TypedResult['rows'][number][]): string {
+  const keys = columns.map(
+    ([, name, isText]) => `t.${identifier(present(name, 'column'))}${isText === 't' ? ' COLLATE "C"' : ''}`,
+  );
+  return keys.length === 0 ? '' : `ORDER BY ${keys.join(', ')}`;
+}
+
+function queryOf({ source, order }: ServerTable): string {
+  return `SELECT * FROM ${source} t ${order}`;
+}
+
+/**
+ * Reads the committed rows of `tables` from one snapshot.
+ * @throws TableLocked instead of waiting for a lock.
+ */
+export async function readTables(admin: ServerConnection, tables: readonly ServerTable[]): Promise<TypedTable[]> {
+  if (tables.length === 0) return [];
+  const sources = tables.map(({ source }) => source).join(', ');
+  const { results, failure } = await admin.script(
+    [
+      'BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY',
+      `LOCK TABLE ${sources} IN ACCESS SHARE MODE NOWAIT`,
+      ...tables.map(queryOf),
+      'COMMIT',
+    ].join('; '),
+  );
+  if (!failure) return tables.map(({ name: table }, index) => ({ table, result: present(results[index + 2], table) }));
+  await admin.runInternal('ROLLBACK');
+  if (failure.code === '55P03') throw new TableLocked(failure.message);
+  const failing = results.length - 2;
+  if (failing < 0 || tables[failing]?.order === orderByText) throw new Error(failure.message);
+  // An array or composite type may contain a type without an ordering, which shows only now. Sort by text instead.
+  return readTables(
+    admin,
+    tables.map((table, index) => (index === failing ? { ...table, order: orderByText } : table)),
+  );
+}

@@ -1,0 +1,167 @@
+// A server's own clock cannot be set. The search path leads most calls to the functions of clock-functions.ts; this file
+// rewrites the SQL that does not use the search path: keywords, qualified calls and constants such as 'now'.
+
+import { type Instant, isoInstant } from '../../../common/base/time.js';
+import { type SqlFailure, textOffset } from '../../../common/model/sql.js';
+import { bodiesOf, calledAt, codeTokens, isString, maxCodeDepth, offsetsIn } from '../sql/code.js';
+import type { Span, Token } from '../sql/lexer.js';
+import { isOperator, isWord, splitStatements } from '../sql/split.js';
+import { clockFunctions, clockKeywords } from './clock-functions.js';
+
+interface Edit extends Span {
+  readonly text: string;
+}
+
+interface Scope {
+  /** The schema of the clock functions. */
+  readonly schema: string;
+  /** Set if PostgreSQL stores a constant as it reads it now, as in a default or a view. */
+  readonly storedAt: Instant | null;
+  /** Whether the code is in a function that has its own search path. */
+  readonly hasOwnPath: boolean;
+  readonly depth: number;
+}
+
+export interface RewrittenSql {
+  readonly text: string;
+  /** Makes the position of an error refer to the original text. */
+  restorePosition(failure: SqlFailure): SqlFailure;
+}
+
+/** A quick filter, so that most statements need no tokens. */
+const mayReadClock = /current_(?:time|date)|localtime|now|today|tomorrow|yesterday|_timestamp|timeofday|\bage\b/i;
+const clockWords = /\b(?:now|today|tomorrow|yesterday)\b/gi;
+const timeTypes = ['timestamp', 'timestamptz', 'date', 'time', 'timetz'];
+const dayMilliseconds = 86_400_000;
+
+/** Makes `sql` read the clock functions of `schema`. For a database definition, pass the time at which it runs. */
+export function withVirtualClock(sql: string, schema: string, definedAt: Instant | null = null): RewrittenSql {
+  const statements = mayReadClock.test(sql) ? splitStatements(sql) : [];
+  const edits = statements
+    .flatMap(({ tokens }) => {
+      const scope = { schema, storedAt: definedAt, hasOwnPath: false, depth: 0 };
+      const inBody = { ...scope, hasOwnPath: tokens.some((token) => isWord(token, 'search_path')) };
+      return [...editsIn(tokens, scope), ...bodiesOf(tokens).flatMap((body) => editsInString(body, inBody))];
+    })
+    .toSorted((one, other) => one.start - other.start);
+  const text =
+    edits.map((edit, index) => sql.slice(edits[index - 1]?.end ?? 0, edit.start) + edit.text).join('') +
+    sql.slice(edits.at(-1)?.end ?? 0);
+  return {
+    text,
+    restorePosition(failure) {
+      if (failure.position === null || edits.length === 0) return failure;
+      const offset = originalOffset(edits, textOffset(text, failure.position));
+      return { ...failure, position: [...sql.slice(0, offset)].length + 1 };
+    },
+  };
+}
+
+function originalOffset(edits: readonly Edit[], offset: number): number {
+  let growth = 0;
+  for (const { start, end, text } of edits) {
+    if (offset - growth < start) break;
+    if (offset - growth < start + text.length) return start;
+    growth += text.length - (end - start);
+  }
+  return offset - growth;
+}
+
+function editsIn(tokens: readonly Token[], scope: Scope): Edit[] {
+  return tokens.flatMap((token, index) => {
+    if (!isString(token)) return keywordEdit(tokens, index, scope) ?? callEdit(tokens, index, scope) ?? [];
+    const before = isOperator(tokens[index - 1], '(') && isWord(tokens[index - 2], 'format') ? index - 3 : index - 1;
+    if (scope.depth > 0 && isWord(tokens[before], 'execute')) return editsInString(token, scope);
+    return constantEdit(tokens, index, scope) ?? [];
+  });
+}
+
+/** The edits of the code in a string: a body, or dynamic SQL. */
+function editsInString(string: Token, outer: Scope): Edit[] {
+  if (outer.depth === maxCodeDepth) return [];
+  const offsetOf = offsetsIn(string);
+  const edits = editsIn(codeTokens(string.value), { ...outer, storedAt: null, depth: outer.depth + 1 });
+  return edits.map(({ start, end, text }) => ({
+    start: string.start + offsetOf(start),
+    end: string.start + offsetOf(end),
+    text: string.kind === 'string' ? text.replaceAll("'", "''") : text,
+  }));
+}
+
+function keywordEdit(tokens: readonly Token[], index: number, { schema }: Scope): Edit | null {
+  const [previous, token, next] = [tokens[index - 1], tokens[index], tokens[index + 1]];
+  if (token?.kind !== 'word' || !clockKeywords.has(token.value)) return null;
+  // A column may have the name of a keyword.
+  if (isWord(previous, 'as') || isOperator(previous, '.') || isString(previous) || previous?.kind === 'number')
+    return null;
+  const { start, end, value } = token;
+  if (!isOperator(next, '(')) return { start, end, text: `${schema}."${value}"()` };
+  // Anything but a precision must stay a syntax error.
+  const hasPrecision = value !== 'current_date' && tokens[index + 2]?.kind === 'number';
+  return hasPrecision ? { start, end, text: `${schema}."${value}"` } : null;
+}
+
+function callEdit(tokens: readonly Token[], index: number, { schema, hasOwnPath }: Scope): Edit | null {
+  const [token, qualifier] = [tokens[index], tokens[index - 2]];
+  if (!token || !clockFunctions.has(calledAt(tokens, index))) return null;
+  const isQualified = isOperator(tokens[index - 1], '.');
+  if (isQualified ? qualifier?.value !== 'pg_catalog' : !hasOwnPath) return null;
+  if (token.value === 'age' && !hasOneArgument(tokens, index + 1)) return null;
+  return { start: (isQualified ? qualifier : token)?.start ?? 0, end: token.start, text: `${schema}.` };
+}
+
+/** Caps the search for the end of an argument, to keep the scan linear. */
+const maxArgumentTokens = 200;
+
+/** `age(x)` counts from today, `age(x, y)` does not. */
+function hasOneArgument(tokens: readonly Token[], opening: number): boolean {
+  let depth = 0;
+  for (const token of tokens.slice(opening, opening + maxArgumentTokens)) {
+    if (isOperator(token, '(') || isOperator(token, '[')) depth++;
+    if (isOperator(token, ')') || isOperator(token, ']')) depth--;
+    if (depth === 0) return true;
+    if (depth === 1 && isOperator(token, ',')) return false;
+  }
+  return false;
+}
+
+/** Rewrites `'now'` or `'today 12:00'` if the text names its type. Otherwise it may be an ordinary string. */
+function constantEdit(tokens: readonly Token[], index: number, { schema, storedAt }: Scope): Edit | null {
+  const token = tokens[index];
+  if (!token || token.value.search(clockWords) < 0) return null;
+  const { start, end } = token;
+  // The cast of a text is not stored: `DEFAULT ('now'::text)::date` reads the clock for each row.
+  const isText = isOperator(tokens[index + 1], '::') && isWord(tokens[index + 2], 'text');
+  const next = isText ? index + (isOperator(tokens[index + 3], ')') ? 4 : 3) : index + 1;
+  const type = tokens[next + (tokens[next + 1]?.value === 'pg_catalog' ? 3 : 1)];
+  const hasCast = isOperator(tokens[next], '::') || (isWord(tokens[next], 'as') && isWord(tokens[index - 2], 'cast'));
+  const isArgument = isOperator(tokens[index - 1], '(') && isWord(tokens[index - 2], 'date', 'timestamptz');
+  const prefix = typeBefore(tokens, index);
+  if (!(hasCast && timeTypes.includes(type?.value ?? '')) && !isArgument && !prefix) return null;
+  if (storedAt !== null && !isText) {
+    return { start, end, text: token.text.replace(clockWords, (word) => valueAt(word.toLowerCase(), storedAt)) };
+  }
+  // Unlike a bare call, CASE lets the cast name the result column.
+  const text = `CASE WHEN true THEN ${schema}.with_clock(${token.text}) END`;
+  if (!prefix) return { start, end, text };
+  return {
+    start: prefix[0]?.start ?? start,
+    end,
+    text: `CAST(${text} AS ${prefix.map((each) => each.text).join(' ')})`,
+  };
+}
+
+/** The tokens of a type such as `timestamp(3) with time zone` that ends before `index`; null if there is none. */
+function typeBefore(tokens: readonly Token[], index: number): Token[] | null {
+  let at = index - 1;
+  if (isWord(tokens[at], 'zone') && isWord(tokens[at - 2], 'with', 'without')) at -= 3;
+  if (isOperator(tokens[at], ')') && isOperator(tokens[at - 2], '(')) at -= 3;
+  if (!isWord(tokens[at], ...timeTypes)) return null;
+  return tokens.slice(isOperator(tokens[at - 1], '.') ? at - 2 : at, index);
+}
+
+function valueAt(word: string, now: Instant): string {
+  if (word === 'now') return isoInstant(now).replace('T', ' ');
+  const days = ['yesterday', 'today', 'tomorrow'].indexOf(word) - 1;
+  return isoInstant(now + days * dayMilliseconds).slice(0, 10);
+}

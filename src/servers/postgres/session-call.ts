@@ -1,0 +1,56 @@
+import type { SqlValue } from '../../common/model/sql.js';
+import type { ReplyLimits } from './reply-reader.js';
+import { literal } from './sql/quote.js';
+
+/** A request to a session. For `raise`, `text` is the SQLSTATE and the optional parameter is the message. */
+export interface SessionCall {
+  readonly kind: 'begin' | 'execute' | 'describe' | 'commit' | 'rollback' | 'raise';
+  readonly text: string;
+  readonly parameters: readonly SqlValue[];
+  /** The type OIDs that a driver declared for the parameters. */
+  readonly types?: readonly number[];
+  /** The result columns that a driver wants in the binary format. */
+  readonly binaryColumns?: readonly boolean[];
+}
+
+/** The context of a raised error would only show our DO block to a driver. */
+export function hasErrorFields({ kind }: SessionCall): boolean {
+  return kind !== 'raise';
+}
+
+/** PGlite's synchronous backend or an asynchronous server connection. */
+interface SqlRunner<Reply> {
+  script(text: string): Reply;
+  statement(
+    text: string,
+    values: readonly SqlValue[],
+    limits: ReplyLimits,
+    types: readonly number[],
+    binaryColumns?: readonly boolean[],
+  ): Reply;
+  describe(text: string, types: readonly number[]): Reply;
+}
+
+/** `backend` must already have the session's role and search path. */
+export function sendCall<Reply>(
+  backend: SqlRunner<Reply>,
+  { kind, text, parameters, types = [], binaryColumns }: SessionCall,
+  limits: ReplyLimits,
+): Reply {
+  switch (kind) {
+    case 'begin':
+      return backend.script('BEGIN');
+    case 'commit':
+      return backend.script('COMMIT');
+    case 'rollback':
+      return backend.script('ROLLBACK');
+    case 'execute':
+      return backend.statement(text, parameters, limits, types, binaryColumns);
+    case 'describe':
+      return backend.describe(text, types);
+    case 'raise':
+      return backend.script(
+        `DO $inbox_sim$ BEGIN RAISE EXCEPTION USING ERRCODE = ${literal(text)}, MESSAGE = ${literal(parameters[0] ?? 'injected')}; END $inbox_sim$`,
+      );
+  }
+}

@@ -1,0 +1,188 @@
+// Detects unsupported SQL before it runs: statements that would outlive the scenario, reach outside its database or
+// make runs differ.
+
+import type { RefusalCode } from '../../../common/model/refusal.js';
+import { calledAt } from './code.js';
+import { createdExtension, extensionBundles } from './extensions.js';
+import type { Span, Token } from './lexer.js';
+import { isOperator, isWord, type StatementTokens } from './split.js';
+import { losesIdType } from './transaction-ids.js';
+
+export interface Refusal extends Span {
+  readonly code: RefusalCode;
+  /** The offending words, such as `CREATE TABLE` or `pg_sleep`. */
+  readonly words: string;
+}
+
+/** Where a statement occurs: in a scenario step or in a database definition. */
+export type Place = 'step' | 'definition';
+
+const byFirstWord = new Map<string, RefusalCode>([
+  ...['listen', 'notify', 'unlisten'].map(pairWith('notification')),
+  ...['execute', 'deallocate'].map(pairWith('prepared-statement')),
+  ...['vacuum', 'cluster', 'checkpoint', 'reindex', 'analyze', 'analyse'].map(pairWith('maintenance')),
+  ['copy', 'copy'],
+  ['load', 'library'],
+  ['discard', 'session-setting'],
+  ['reassign', 'role'],
+]);
+
+const schemaWords = ['create', 'alter', 'drop', 'comment', 'grant', 'revoke', 'refresh', 'security', 'import'];
+
+/** Kinds of object that cannot be created, altered or dropped, even in a definition. */
+const byObject = new Map<string, RefusalCode>([
+  ...['role', 'user', 'group', 'default', 'owned'].map(pairWith('role')),
+  ...['database', 'tablespace', 'system', 'server', 'subscription'].map(pairWith('server')),
+  ...['publication', 'language', 'foreign', 'event'].map(pairWith('server')),
+  ['schema', 'schema'],
+  ['extension', 'extension'],
+]);
+
+const lockFunctions = ['lock', 'lock_shared', 'unlock', 'unlock_shared', 'unlock_all'].map(
+  (end) => `pg_advisory_${end}`,
+);
+const fileFunctions = [
+  ...['pg_read_file', 'pg_read_binary_file', 'pg_ls_dir', 'pg_stat_file', 'pg_ls_logdir', 'pg_ls_waldir'],
+  ...['pg_ls_tmpdir', 'pg_ls_archive_statusdir', 'pg_file_write', 'lo_import', 'lo_export'],
+];
+
+/** These expose transaction ids as bigint, which looks like any other number and cannot be renumbered. */
+const transactionIdFunctions = [
+  ...['txid_current', 'txid_current_if_assigned', 'txid_snapshot_xmin', 'txid_snapshot_xmax', 'txid_snapshot_xip'],
+  'txid_current_snapshot',
+];
+/** These return an id type, which can be renumbered. They are refused only if the result is cast to another type. */
+const typedIdFunctions = ['pg_current_xact_id', 'pg_current_xact_id_if_assigned', 'pg_current_snapshot'];
+
+/** Functions that are refused everywhere, including DO blocks and function bodies. */
+const byFunction = new Map<string, RefusalCode>([
+  ...[...lockFunctions, 'pg_try_advisory_lock', 'pg_try_advisory_lock_shared'].map(pairWith('session-lock')),
+  ...fileFunctions.map(pairWith('server-file')),
+  ...['currval', 'lastval'].map(pairWith('sequence-memory')),
+  ...['pg_sleep', 'pg_sleep_for', 'pg_sleep_until'].map(pairWith('sleep')),
+  ...['dblink', 'dblink_connect', 'dblink_exec', 'dblink_send_query'].map(pairWith('other-server')),
+  ...transactionIdFunctions.map(pairWith('transaction-id')),
+  ['pg_notify', 'notification'],
+  ...['pg_terminate_backend', 'pg_cancel_backend', 'pg_reload_conf'].map(pairWith('server')),
+]);
+
+function pairWith(code: RefusalCode): (name: string) => [string, RefusalCode] {
+  return (name) => [name, code];
+}
+
+/** Why `statement` is refused at `place`; null if it is allowed. {@link refusedCallIn} checks its function calls. */
+export function refusalOf(statement: StatementTokens, place: Place): Refusal | null {
+  return checkCommand(statement.tokens, place) ?? (place === 'step' ? checkSelectInto(statement.tokens) : null);
+}
+
+/** Finds the first call of a refused function, or the words SESSION AUTHORIZATION, which may be inside a DO block. */
+export function refusedCallIn(tokens: readonly Token[], allowed: readonly RefusalCode[] = []): Refusal | null {
+  for (const [index, token] of tokens.entries()) {
+    const next = tokens[index + 1];
+    if (isWord(token, 'session') && isWord(next, 'authorization'))
+      return refuse('role', tokens.slice(index, index + 2));
+    const code = checkCall(calledAt(tokens, index), tokens, index);
+    if (code && !allowed.includes(code)) return { code, words: token.value, start: token.start, end: token.end };
+  }
+  return null;
+}
+
+/** Why the call of the function at `index` is refused, if it is. */
+function checkCall(name: string, tokens: readonly Token[], index: number): RefusalCode | undefined {
+  if (name === 'set_config') return checkSetConfig(tokens.slice(index + 2, index + 2 + maxArgumentTokens));
+  if (typedIdFunctions.includes(name) && isOperator(tokens[index + 2], ')') && losesIdType(tokens, index, index + 3)) {
+    return 'transaction-id';
+  }
+  return byFunction.get(name);
+}
+
+function checkCommand(tokens: readonly Token[], place: Place): Refusal | null {
+  const [first, second] = tokens;
+  if (first?.kind !== 'word') return null;
+  const code = byFirstWord.get(first.value);
+  if (code) return refuse(code, [first]);
+  if (isWord(first, 'prepare', 'commit', 'rollback')) {
+    if (isWord(second, 'transaction') && first.value === 'prepare')
+      return refuse('two-phase-commit', tokens.slice(0, 2));
+    if (isWord(second, 'prepared')) return refuse('two-phase-commit', tokens.slice(0, 2));
+    return first.value === 'prepare' ? refuse('prepared-statement', [first]) : null;
+  }
+  if (isWord(first, 'declare')) {
+    const hold = tokens.findIndex((token, index) => isWord(token, 'with') && isWord(tokens[index + 1], 'hold'));
+    return hold < 0 ? null : refuse('cursor-with-hold', tokens.slice(hold, hold + 2));
+  }
+  if (isWord(first, 'set', 'reset')) return checkSet(tokens, place);
+  return schemaWords.includes(first.value) ? checkSchemaChange(tokens, place) : null;
+}
+
+function checkSchemaChange(tokens: readonly Token[], place: Place): Refusal | null {
+  const [first] = tokens;
+  let words = tokens.slice(0, 2);
+  if (place === 'definition' && isWord(first, 'create') && isWord(tokens[1], 'extension')) {
+    const name = createdExtension(tokens);
+    // A statement without a readable name is a syntax error, which PostgreSQL reports.
+    if (!name || extensionBundles.has(name.value)) return null;
+    return { ...refuse('extension', [...words, name]), words: `CREATE EXTENSION ${name.text}` };
+  }
+  if (isWord(first, 'create', 'alter', 'drop')) {
+    const object = tokens.findIndex(
+      (token, index) => index > 0 && !isWord(token, 'or', 'replace', 'global', 'local', 'unlogged'),
+    );
+    const target = tokens[object];
+    if (first && target?.kind === 'word') {
+      if (isWord(target, 'temp', 'temporary')) return refuse('temporary-table', [first, target]);
+      const code = byObject.get(target.value);
+      if (code) return refuse(code, [first, target]);
+      words = [first, target];
+    }
+  }
+  return place === 'step' ? refuse('schema-change', words) : null;
+}
+
+/**
+ * A step may use SET LOCAL, SET TRANSACTION and SET CONSTRAINTS, which end with the transaction. A definition may also
+ * use plain SET, because its settings are discarded afterwards.
+ */
+function checkSet(tokens: readonly Token[], place: Place): Refusal | null {
+  const [first, second] = tokens;
+  const at = isWord(second, 'local', 'session') && !isWord(tokens[2], 'authorization') ? 2 : 1;
+  const target = tokens[at];
+  const until = (end: number) => tokens.slice(0, end);
+  if (isWord(target, 'role')) return refuse('role', until(at + 1));
+  if (isWord(target, 'session') && isWord(tokens[at + 1], 'authorization')) return refuse('role', until(at + 2));
+  if (target?.value === 'search_path' || (isWord(target, 'schema') && isWord(first, 'set')))
+    return refuse('search-path', until(at + 1));
+  if (target?.value === 'inbox_sim') return refuse('session-setting', until(at + 1));
+  const endsWithTransaction = isWord(first, 'set') && isWord(second, 'local', 'transaction', 'constraints');
+  return endsWithTransaction || place === 'definition' ? null : refuse('session-setting', until(2));
+}
+
+/** Caps the scan of an argument list; otherwise nested calls would take quadratic time. */
+const maxArgumentTokens = 1000;
+
+/**
+ * Checks `set_config(name, value, is_local)`. `rest` starts after the opening parenthesis. `is_local` is not checked if
+ * the arguments contain parentheses, because release 229c51d ran such calls.
+ */
+function checkSetConfig(rest: readonly Token[]): RefusalCode | undefined {
+  const name = rest[0]?.kind === 'string' ? rest[0].value.toLowerCase() : '';
+  if (name === 'role' || name === 'session_authorization') return 'role';
+  if (name === 'search_path') return 'search-path';
+  const closing = rest.findIndex((token) => isOperator(token, ')'));
+  if (closing < 0 && rest.length === maxArgumentTokens) return 'session-setting';
+  const isNested = rest.slice(0, closing).some((token) => isOperator(token, '('));
+  const isLocal = isNested ? undefined : rest[closing - 1];
+  return name.startsWith('inbox_sim.') || isWord(isLocal, 'false') ? 'session-setting' : undefined;
+}
+
+function checkSelectInto(tokens: readonly Token[]): Refusal | null {
+  if (!isWord(tokens[0], 'select', 'with', 'explain') && !isOperator(tokens[0], '(')) return null;
+  const into = tokens.find((token, index) => isWord(token, 'into') && !isWord(tokens[index - 1], 'insert', 'merge'));
+  return into ? refuse('select-into', [into]) : null;
+}
+
+function refuse(code: RefusalCode, tokens: readonly Token[]): Refusal {
+  // Keywords are printed in upper case. A word with an underscore is a name and keeps its spelling.
+  const words = tokens.map(({ kind, text }) => (kind === 'word' && !text.includes('_') ? text.toUpperCase() : text));
+  return { code, words: words.join(' '), start: tokens[0]?.start ?? 0, end: tokens.at(-1)?.end ?? 0 };
+}

@@ -1,0 +1,123 @@
+import type { Host } from '../../common/base/host.js';
+import type { limits as defaultLimits } from '../../common/base/limits.js';
+import { LimitExceeded } from './database.js';
+
+/** `limits.engine` has the defaults. */
+export type EngineLimits = { readonly [Name in keyof typeof defaultLimits.engine]: number };
+
+const pollMilliseconds = 25;
+
+/**
+ * The time per statement that does not count towards the scenario's limit. Without it, a hundred thousand short
+ * statements could exceed the limit on a busy machine; a runaway statement takes far longer.
+ */
+const freeMilliseconds = 5;
+
+/** A statement that uses no CPU is stopped too, but only when its wall-clock time exceeds limit * this factor. */
+const waitingFactor = 10;
+
+/** Wall-clock time and the CPU time of the process, in milliseconds. */
+interface Time {
+  readonly wall: number;
+  readonly cpu: number;
+}
+
+const noTime: Time = { wall: 0, cpu: 0 };
+
+/**
+ * Enforces PostgreSQL's time and memory limits by polling from the main thread. PGlite cannot do it: a runaway
+ * statement blocks its thread, and WASM memory is not capped.
+ */
+export class Watchdog {
+  /** When the current statement began to count towards the scenario's limit; null while idle. */
+  #busySince: Time | null = null;
+  /** The time counted for the scenario's earlier statements. */
+  #busyBefore = noTime;
+  #statementSince = noTime;
+  #statement = 0;
+  /** The statement that was over its limit at the last poll. */
+  #overdueStatement: number | null = null;
+  #polling = false;
+
+  constructor(
+    readonly host: Host,
+    private limits: EngineLimits,
+    readonly onExceeded: (error: LimitExceeded) => void,
+  ) {}
+
+  setLimits(limits: EngineLimits): void {
+    this.limits = limits;
+  }
+
+  beginScenario(): void {
+    this.#busyBefore = noTime;
+    if (this.#busySince !== null) this.#busySince = this.#now();
+  }
+
+  /** Also ends the previous statement, if there is one. */
+  beginStatement(): void {
+    if (this.#busySince !== null) this.pause();
+    this.#statementSince = this.#now();
+    this.#statement++;
+    this.#busySince = this.#statementSince;
+    if (!this.#polling) this.#schedulePoll();
+  }
+
+  /** Stops counting time until the next statement. */
+  pause(): void {
+    this.#busyBefore = this.#busyTime();
+    this.#busySince = null;
+  }
+
+  #schedulePoll(): void {
+    this.#polling = true;
+    this.host.setTimer(pollMilliseconds, () => {
+      this.#polling = false;
+      this.#poll();
+      if (this.#busySince !== null) this.#schedulePoll();
+    });
+  }
+
+  #poll(): void {
+    if (this.#busySince === null) return;
+    const { statementMilliseconds, scenarioMilliseconds, residentBytes } = this.limits;
+    if (this.host.residentBytes() > residentBytes) {
+      this.onExceeded(new LimitExceeded('memory', residentBytes, 'bytes'));
+    } else if (exceeds(this.#busyTime(), scenarioMilliseconds)) {
+      this.onExceeded(new LimitExceeded('scenario-time', scenarioMilliseconds, 'ms'));
+    } else if (!exceeds(difference(this.#now(), this.#statementSince), statementMilliseconds)) {
+      this.#overdueStatement = null;
+    } else if (this.#overdueStatement === this.#statement) {
+      this.onExceeded(new LimitExceeded('statement-time', statementMilliseconds, 'ms'));
+    } else {
+      // If the main thread was busy, the reply may already be queued. Wait for the next poll.
+      this.#overdueStatement = this.#statement;
+    }
+  }
+
+  #now(): Time {
+    return { wall: this.host.milliseconds(), cpu: this.host.cpuMilliseconds() };
+  }
+
+  /** The total statement time of this scenario, minus each statement's free allowance. */
+  #busyTime(): Time {
+    if (this.#busySince === null) return this.#busyBefore;
+    const { wall, cpu } = difference(this.#now(), this.#busySince);
+    return {
+      wall: this.#busyBefore.wall + Math.max(0, wall - freeMilliseconds),
+      cpu: this.#busyBefore.cpu + Math.max(0, cpu - freeMilliseconds),
+    };
+  }
+}
+
+function difference(later: Time, earlier: Time): Time {
+  return { wall: later.wall - earlier.wall, cpu: later.cpu - earlier.cpu };
+}
+
+/**
+ * Needs both clocks: on a busy machine wall-clock time passes while PostgreSQL gets no CPU, and CPU time includes other
+ * threads.
+ */
+function exceeds({ wall, cpu }: Time, limit: number): boolean {
+  return wall > limit && (cpu > limit || wall > waitingFactor * limit);
+}

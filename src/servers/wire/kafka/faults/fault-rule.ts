@@ -1,0 +1,48 @@
+import type { KafkaOperation, TransactionOperation } from '../../../../common/model/names.js';
+import type { ArmedFaults, WireFault, WireRule } from '../../armed-faults.js';
+import type { ErrorName } from '../codec/error-codes.js';
+
+export type PortOperation = KafkaOperation | TransactionOperation;
+export type LinkFault = WireFault<ErrorName>;
+
+/** Picks the first request that meets every condition given. */
+export interface FaultRule extends WireRule<RequestMeaning> {
+  readonly operation: PortOperation;
+  readonly fault: LinkFault;
+  readonly clientId?: string;
+  /** For `commit-offset`, `send-offsets`, `join` and `leave`. */
+  readonly group?: string;
+  /** For `produce`, `fetch`, `commit-offset` and `send-offsets`, like `partition`. */
+  readonly topic?: string;
+  readonly partition?: number;
+  /** A commit of a greater offset, or a fetch that brings a record with a greater offset. */
+  readonly pastOffset?: number;
+}
+
+/** What a request means, whatever its version. */
+export interface RequestMeaning {
+  readonly operation: PortOperation;
+  readonly clientId: string;
+  readonly group: string | null;
+  /** `offset` is the one to commit, or the last one that a fetch brings; null for a produce. */
+  readonly partitions: readonly {
+    readonly topic: string;
+    readonly partition: number;
+    readonly offset: number | null;
+  }[];
+}
+
+export type KafkaFaults = ArmedFaults<FaultRule, RequestMeaning>;
+
+export function meetsRule(rule: FaultRule, request: RequestMeaning): boolean {
+  const meets = <Value>(wanted: Value | undefined, found: Value) => wanted === undefined || wanted === found;
+  if (rule.operation !== request.operation) return false;
+  if (!meets(rule.clientId, request.clientId) || !meets<string | null>(rule.group, request.group)) return false;
+  if (rule.topic === undefined && rule.partition === undefined && rule.pastOffset === undefined) return true;
+  return request.partitions.some(
+    ({ topic, partition, offset }) =>
+      meets(rule.topic, topic) &&
+      meets(rule.partition, partition) &&
+      (rule.pastOffset === undefined || (offset !== null && offset > rule.pastOffset)),
+  );
+}

@@ -1,0 +1,77 @@
+import { present } from '../../../../common/base/assert.js';
+import { type Address, type Cluster, ConnectionLost, type GroupMember, type PortHost } from '../cluster.js';
+import { errorName } from '../codec/error-codes.js';
+import { addressText } from './broker-socket.js';
+import { Brokers } from './brokers.js';
+import { cleanUp } from './cleanup.js';
+import type { Forwarding } from './exchange.js';
+import { ForwardedConnection } from './forwarded-connection.js';
+import { GroupEvents } from './group-events.js';
+import { LogEvents } from './log-events.js';
+import { OwnGroups } from './own-groups.js';
+import { OwnTopics } from './own-topics.js';
+import { OwnTransactions } from './own-transactions.js';
+import { survey } from './survey.js';
+import type { Tell } from './verdict.js';
+
+/**
+ * A real Kafka behind the port. Clients can touch only the topics and groups that they have created through it, and
+ * `close` removes those. Throws `ClusterUnavailable`.
+ */
+export async function forwardedCluster(bootstrap: Address): Promise<Cluster> {
+  const brokers = new Brokers(bootstrap);
+  const before = await survey(brokers).catch((error: unknown) => {
+    brokers.close();
+    throw error;
+  });
+  let host: PortHost | null = null;
+  let cleanup: ReturnType<typeof cleanUp> | null = null;
+  const tell: Tell = (change) => host?.report({ kind: 'broker', event: { ...change, at: Date.now() } });
+  const topics = new OwnTopics(brokers, tell, before.topics);
+  const groups = new OwnGroups(brokers, topics, before.groups);
+  const groupEvents = new GroupEvents(tell);
+  const transactions = new OwnTransactions(brokers, tell);
+  const forwarding: Forwarding = {
+    brokers,
+    topics,
+    groups,
+    transactions,
+    groupEvents,
+    logEvents: new LogEvents(tell),
+    tell,
+  };
+  brokers.onUnreachable = ({ address, message }) =>
+    host?.report({ kind: 'cluster-unreachable', address: addressText(address), detail: message });
+  return {
+    attach(given) {
+      host = given;
+    },
+    versions: brokers.versions,
+    transactionVersion: before.transactionVersion,
+    nodes: null,
+    connect: (nodeId, hangUp) => new ForwardedConnection(forwarding, present(host, 'the port'), nodeId, hangUp),
+    topicName: (topicId) => topics.nameOf(topicId),
+    members: () => groupEvents.members().filter(({ group }) => groups.has(group)),
+    expire: (member) => expire(forwarding, member),
+    transactions: () => transactions.open,
+    timeOut: async ({ transactionalId }) => void (await transactions.abort(transactionalId)),
+    close() {
+      cleanup ??= cleanUp(forwarding);
+      return cleanup;
+    },
+  };
+}
+
+/** Leaves the group in the member's name. If the cluster cannot be reached, the member stays. */
+async function expire({ brokers, groups, groupEvents }: Forwarding, { group, memberId }: GroupMember): Promise<void> {
+  if (!groups.memberIdsOf(group).includes(memberId)) return;
+  try {
+    const coordinator = await brokers.askAny('FindCoordinator', { key: group });
+    if (coordinator.errorCode !== 0) return;
+    const reply = await brokers.ask(coordinator, 'LeaveGroup', { groupId: group, members: [{ memberId }] });
+    const error = errorName(reply.errorCode || (reply.members[0]?.errorCode ?? 0));
+    if (error === null || error === 'UNKNOWN_MEMBER_ID') groupEvents.removed(group, memberId, 'session-timeout');
+  } catch (error) {
+    if (!(error instanceof ConnectionLost)) throw error;
+  }
+}

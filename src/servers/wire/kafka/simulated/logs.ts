@@ -1,0 +1,51 @@
+// The requests that read and trim logs.
+
+import { present } from '../../../../common/base/assert.js';
+import { isolationLevels } from '../../../kafka/protocol/fetch.js';
+import { errorNumber } from '../codec/error-codes.js';
+import { encodeKept } from '../codec/kept-batches.js';
+import { type Converter, errorFor, nameOf, numbered, numberedByTopic } from './exchange.js';
+
+/** The session id 0 in the reply declines a fetch session, so each request names all its partitions (KIP-227). */
+export const fetch: Converter<'Fetch'> = async (body, exchange) => {
+  if (body.sessionEpoch > 0) return { errorCode: errorNumber('FETCH_SESSION_ID_NOT_FOUND') };
+  const { maxWaitMs, minBytes, maxBytes, isolationLevel } = body;
+  const { responses } = await exchange.ask('Fetch', {
+    maxWaitMs,
+    minBytes,
+    maxBytes,
+    isolationLevel,
+    topics: body.topics.map(({ topic, topicId, partitions }) => ({
+      topic: nameOf(exchange, topic, topicId),
+      partitions,
+    })),
+  });
+  return {
+    responses: body.topics.map(({ topic, topicId }, position) => ({
+      topic,
+      topicId,
+      partitions: present(responses[position], 'topic of a reply').partitions.map((each) => ({
+        ...each,
+        errorCode: errorFor(exchange, topicId, each.errorCode),
+        abortedTransactions:
+          isolationLevel === isolationLevels.read_committed || each.errorCode === 'UNKNOWN_TOPIC_OR_PARTITION'
+            ? (each.abortedTransactions ?? [])
+            : null,
+        records: encodeKept(each.records),
+      })),
+    })),
+  };
+};
+
+export const listOffsets: Converter<'ListOffsets'> = async (body, { ask }) => ({
+  topics: numberedByTopic((await ask('ListOffsets', body)).topics),
+});
+
+export const offsetForLeaderEpoch: Converter<'OffsetForLeaderEpoch'> = async (body, { ask }) => {
+  const { topics } = await ask('OffsetForLeaderEpoch', body);
+  return { topics: topics.map(({ topic, partitions }) => ({ topic, partitions: partitions.map(numbered) })) };
+};
+
+export const deleteRecords: Converter<'DeleteRecords'> = async (body, { ask }) => ({
+  topics: numberedByTopic((await ask('DeleteRecords', body)).topics),
+});

@@ -1,0 +1,66 @@
+// The requests that write and read committed offsets.
+
+import { present } from '../../../../common/base/assert.js';
+import { errorNumber } from '../codec/error-codes.js';
+import { noUuid, type RequestBody } from '../codec/messages.js';
+import { type Converter, type Exchange, errorFor, nameOf, numbered, numberedByTopic } from './exchange.js';
+
+/** Older clients know no GROUP_ID_NOT_FOUND in the reply to a commit, and get ILLEGAL_GENERATION. */
+const knowsMissingGroup = 9;
+/** Before this version, a request asks about one group. */
+const fetchesInBatches = 8;
+
+export const offsetCommit: Converter<'OffsetCommit'> = async (body, exchange) => {
+  const { topics } = await exchange.ask('OffsetCommit', {
+    ...body,
+    topics: body.topics.map(({ name, topicId, partitions }) => ({ name: nameOf(exchange, name, topicId), partitions })),
+  });
+  return {
+    topics: body.topics.map(({ name, topicId }, position) => ({
+      name,
+      topicId,
+      partitions: present(topics[position], 'topic of a reply').partitions.map(({ partitionIndex, errorCode }) => {
+        const isTooNew = errorCode === 'GROUP_ID_NOT_FOUND' && exchange.version < knowsMissingGroup;
+        return { partitionIndex, errorCode: errorFor(exchange, topicId, isTooNew ? 'ILLEGAL_GENERATION' : errorCode) };
+      }),
+    })),
+  };
+};
+
+export const offsetFetch: Converter<'OffsetFetch'> = async (body, exchange) => {
+  const { requireStable } = body;
+  if (exchange.version < fetchesInBatches) {
+    const { groups } = await exchange.ask('OffsetFetch', {
+      requireStable,
+      groups: [{ groupId: body.groupId, topics: body.topics }],
+    });
+    const group = present(groups[0], 'group of a reply');
+    return { ...numbered(group), topics: numberedByTopic(group.topics) };
+  }
+  const asked = body.groups.map(({ groupId, topics }) => ({ groupId, ...byKnownNames(topics, exchange) }));
+  const unknownOf = new Map(asked.map(({ groupId, unknown }) => [groupId, unknown]));
+  const { groups } = await exchange.ask('OffsetFetch', { requireStable, groups: asked });
+  return {
+    groups: groups.map((group) => {
+      const known = numberedByTopic(group.topics).map((topic) => ({
+        ...topic,
+        topicId: exchange.topics.topicId(topic.name) ?? noUuid,
+      }));
+      return { ...numbered(group), topics: [...known, ...(unknownOf.get(group.groupId) ?? [])] };
+    }),
+  };
+};
+
+/** The topics to ask the broker about, and the answers for the ids that no topic has. */
+function byKnownNames(asked: RequestBody<'OffsetFetch'>['groups'][number]['topics'], exchange: Exchange) {
+  const named = asked?.map((topic) => ({ ...topic, name: nameOf(exchange, topic.name, topic.topicId) }));
+  const isUnknown = ({ name, topicId }: { name: string; topicId: string }) => name === '' && topicId !== noUuid;
+  const failure = { committedOffset: -1, metadata: '', errorCode: errorNumber('UNKNOWN_TOPIC_ID') };
+  return {
+    topics: named?.filter((topic) => !isUnknown(topic)) ?? null,
+    unknown: (named ?? []).filter(isUnknown).map(({ topicId, partitionIndexes }) => ({
+      topicId,
+      partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, ...failure })),
+    })),
+  };
+}

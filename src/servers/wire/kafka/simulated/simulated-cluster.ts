@@ -1,0 +1,167 @@
+import { present } from '../../../../common/base/assert.js';
+import type { Broker } from '../../../kafka/broker/broker.js';
+import type { Api, Body, Reply, Respond } from '../../../kafka/protocol/api.js';
+import {
+  type AnyReply,
+  type Cluster,
+  type ClusterConnection,
+  ConnectionLost,
+  type GroupMember,
+  type Nodes,
+  type OpenTransaction,
+  type PortHost,
+} from '../cluster.js';
+import type { WireRequest } from '../codec/frames.js';
+import { type ApiName, apiNames, apis } from '../codec/messages.js';
+import type { Refusal } from '../port-event.js';
+import { type Converter, type Exchange, numbered } from './exchange.js';
+import { describeGroups, joinGroup, leaveGroup, syncGroup } from './groups.js';
+import { deleteRecords, fetch, listOffsets, offsetForLeaderEpoch } from './logs.js';
+import { describeCluster, findCoordinator, metadata } from './nodes.js';
+import { offsetCommit, offsetFetch } from './offsets.js';
+import { produce } from './produce.js';
+import { RealTime } from './real-time.js';
+import { createPartitions, createTopics, deleteTopics, describeConfigs } from './topics.js';
+import { addPartitionsToTxn, txnOffsetCommit } from './transactions.js';
+
+const converters: { readonly [A in ApiName]?: Converter<A> } = {
+  AddOffsetsToTxn: async (body, { ask }) => numbered(await ask('AddOffsetsToTxn', body)),
+  AddPartitionsToTxn: addPartitionsToTxn,
+  CreatePartitions: createPartitions,
+  CreateTopics: createTopics,
+  DeleteRecords: deleteRecords,
+  DeleteTopics: deleteTopics,
+  DescribeCluster: describeCluster,
+  DescribeConfigs: describeConfigs,
+  DescribeGroups: describeGroups,
+  EndTxn: async (body, { ask }) => numbered(await ask('EndTxn', body)),
+  Fetch: fetch,
+  FindCoordinator: findCoordinator,
+  Heartbeat: async (body, { ask }) => numbered(await ask('Heartbeat', body)),
+  InitProducerId: async (body, { ask }) => numbered(await ask('InitProducerId', body)),
+  JoinGroup: joinGroup,
+  LeaveGroup: leaveGroup,
+  ListGroups: (body, { ask }) => ask('ListGroups', body),
+  ListOffsets: listOffsets,
+  Metadata: metadata,
+  OffsetCommit: offsetCommit,
+  OffsetFetch: offsetFetch,
+  OffsetForLeaderEpoch: offsetForLeaderEpoch,
+  Produce: produce,
+  SyncGroup: syncGroup,
+  TxnOffsetCommit: txnOffsetCommit,
+};
+
+/** The broker as a cluster, on the system's clock. Events that it already holds are reported too. */
+export function simulatedCluster(broker: Broker): Cluster {
+  return new SimulatedCluster(broker);
+}
+
+class SimulatedCluster implements Cluster {
+  readonly versions = new Map(
+    apiNames
+      .filter((api) => api in converters)
+      .map((api) => [api, { min: apis[api].minVersion, max: apis[api].maxVersion }]),
+  );
+  readonly transactionVersion = 2;
+  readonly nodes: Nodes = {
+    count: () => this.#broker.nodeCount,
+    state: (node) => this.#broker.nodeState(node),
+    set: (node, state) => this.#time.run((now) => this.#broker.setNode(node, state, now)),
+  };
+  readonly #broker: Broker;
+  readonly #time: RealTime;
+  #attachedTo: PortHost | undefined;
+  #isClosed = false;
+  /** Whether the broker has had no memory for a part of the current request. */
+  #wasFull = false;
+
+  constructor(broker: Broker) {
+    this.#broker = broker;
+    this.#time = new RealTime(broker, () => {
+      for (const event of broker.takeEvents()) this.#host.report({ kind: 'broker', event });
+    });
+  }
+
+  get #host(): PortHost {
+    return present(this.#attachedTo, 'port of the cluster');
+  }
+
+  attach(host: PortHost): void {
+    this.#attachedTo = host;
+    this.#broker.limitMemory(host.limits.storedBytes, () => {
+      this.#wasFull = true;
+    });
+    this.#time.start();
+  }
+
+  connect(): ClusterConnection {
+    let abandon = () => {};
+    let isOpen = true;
+    const ask = <A extends Api>(sender: WireRequest, api: A, body: Body<A>) =>
+      new Promise<Reply<A>>((resolve) => {
+        if (!isOpen || this.#isClosed) throw new ConnectionLost();
+        abandon = () => this.#broker.abandon(resolve);
+        this.#handle(sender, api, body, resolve);
+      });
+    return {
+      send: (request) =>
+        convert(request, {
+          version: request.version,
+          host: this.#host,
+          topics: this.#broker,
+          ask: (api, body) => ask(request, api, body),
+          refused: (refusal) => this.#refused(request, refusal),
+        }),
+      close: () => {
+        isOpen = false;
+        abandon();
+      },
+    };
+  }
+
+  topicName(topicId: string): string | null {
+    return this.#broker.topicName(topicId);
+  }
+
+  members(): readonly GroupMember[] {
+    return this.#broker
+      .groups()
+      .flatMap(({ group, members }) => members.map(({ memberId, clientId }) => ({ group, memberId, clientId })));
+  }
+
+  async expire({ group, memberId }: GroupMember): Promise<void> {
+    this.#time.run((now) => this.#broker.expireMember(group, memberId, now));
+  }
+
+  transactions(): readonly OpenTransaction[] {
+    return this.#broker.openTransactions();
+  }
+
+  async timeOut({ transactionalId }: OpenTransaction): Promise<void> {
+    this.#time.run((now) => this.#broker.timeOutTransaction(transactionalId, now));
+  }
+
+  async close(): Promise<null> {
+    this.#isClosed = true;
+    this.#time.stop();
+    return null;
+  }
+
+  /** `respond` resolves a promise, so the events are reported before anything sees the reply. */
+  #handle<A extends Api>(sender: WireRequest, api: A, body: Body<A>, respond: Respond<A>): void {
+    const { clientId, version: apiVersion } = sender;
+    this.#wasFull = false;
+    this.#time.run((now) => this.#broker.handle({ api, apiVersion, clientId, now, body }, respond));
+    if (this.#wasFull) this.#refused(sender, { reason: 'limit', limit: 'storedBytes' });
+  }
+
+  #refused({ clientId }: WireRequest, refusal: Refusal): void {
+    this.#host.report({ kind: 'refused', clientId, refusal });
+  }
+}
+
+function convert<A extends ApiName>(request: WireRequest<A>, exchange: Exchange): Promise<AnyReply> {
+  const converter: Converter<A> | undefined = converters[request.api];
+  return present(converter, `converter of ${request.api}`)(request.body, exchange);
+}

@@ -1,0 +1,44 @@
+// The requests of a transactional producer that differ from the broker's plain data.
+
+import { present } from '../../../../common/base/assert.js';
+import { errorNumber } from '../codec/error-codes.js';
+import { type Converter, errorFor, nameOf } from './exchange.js';
+
+/** Older clients know no GROUP_ID_NOT_FOUND in this reply, and get ILLEGAL_GENERATION. */
+const knowsMissingGroup = 6;
+
+export const addPartitionsToTxn: Converter<'AddPartitionsToTxn'> = async (body, { ask }) => {
+  const { topics } = await ask('AddPartitionsToTxn', {
+    transactionalId: body.v3AndBelowTransactionalId,
+    producerId: body.v3AndBelowProducerId,
+    producerEpoch: body.v3AndBelowProducerEpoch,
+    topics: body.v3AndBelowTopics,
+  });
+  return {
+    resultsByTopicV3AndBelow: topics.map(({ name, partitions }) => ({
+      name,
+      resultsByPartition: partitions.map(({ partitionIndex, errorCode }) => ({
+        partitionIndex,
+        partitionErrorCode: errorNumber(errorCode),
+      })),
+    })),
+  };
+};
+
+export const txnOffsetCommit: Converter<'TxnOffsetCommit'> = async (body, exchange) => {
+  const { topics } = await exchange.ask('TxnOffsetCommit', {
+    ...body,
+    generationId: body.generationIdOrMemberEpoch,
+    topics: body.topics.map(({ name, topicId, partitions }) => ({ name: nameOf(exchange, name, topicId), partitions })),
+  });
+  return {
+    topics: body.topics.map(({ name, topicId }, position) => ({
+      name,
+      topicId,
+      partitions: present(topics[position], 'topic of a reply').partitions.map(({ partitionIndex, errorCode }) => {
+        const isTooNew = errorCode === 'GROUP_ID_NOT_FOUND' && exchange.version < knowsMissingGroup;
+        return { partitionIndex, errorCode: errorFor(exchange, topicId, isTooNew ? 'ILLEGAL_GENERATION' : errorCode) };
+      }),
+    })),
+  };
+};

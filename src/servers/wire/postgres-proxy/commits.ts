@@ -1,0 +1,129 @@
+import type { RowChange } from '../../../common/model/sql.js';
+import type { CommitFaults, CommitRule } from './commit-rule.js';
+import type { Gatekeeper, Verdict } from './gatekeeper.js';
+import type { PreparedTransaction, PreparedTransactions } from './prepared-transactions.js';
+import type { ProxyEvent } from './proxy-event.js';
+import { type CommitMoment, type InjectedError, injectedError } from './real-errors.js';
+import type { AtGate } from './written-rows.js';
+
+export interface CommitHost {
+  readonly faults: CommitFaults;
+  readonly gatekeeper: Gatekeeper;
+  readonly prepared: PreparedTransactions;
+  report(event: ProxyEvent): void;
+}
+
+/** What a fault does to the session of its commit. */
+export interface CommitSession {
+  clientWaits(): boolean;
+  /** Closes both sides at once. */
+  cut(): void;
+  /** Sends a FATAL error, and closes both sides. */
+  endWith(error: InjectedError): Promise<void>;
+  place(): CommitMoment['place'];
+}
+
+interface OpenCommit {
+  /** A PREPARE TRANSACTION has a name. */
+  readonly form: 'commit' | 'commit-prepared' | { readonly name: string };
+  readonly transaction: string;
+  readonly rule: CommitRule | null;
+  readonly error: InjectedError | null;
+  rows: readonly RowChange[];
+  /** Null while it is held. */
+  verdict: Verdict | null;
+}
+
+/** Leads the commits of one session from the gate to their end, each with the fault of the first rule that picks it. */
+export class Commits {
+  #open: OpenCommit | null = null;
+
+  constructor(
+    private readonly host: CommitHost,
+    private readonly session: CommitSession,
+  ) {}
+
+  /** The transaction that has reached the gate, and whose end is not known yet. */
+  get transaction(): string | null {
+    return this.#open?.transaction ?? null;
+  }
+
+  get isHeld(): boolean {
+    return this.#open?.verdict === null;
+  }
+
+  /** What the client is to get for the gate's refusal. */
+  get injectedError(): InjectedError | null {
+    return this.#open?.error ?? null;
+  }
+
+  /** A COMMIT PREPARED passes no gate, so only its own tag or an error tells its end. */
+  get isOfPrepared(): boolean {
+    return this.#open?.form === 'commit-prepared';
+  }
+
+  /** `name` is that of a PREPARE TRANSACTION, which commits nothing and so takes no fault. */
+  async atGate({ transaction, isolation, rows }: AtGate, name: string | null): Promise<void> {
+    // A chain of deferred triggers has written after the gate, and has queued it again.
+    if (this.#open) {
+      this.#open.rows = rows;
+      return;
+    }
+    if (name !== null) this.#open = { form: { name }, transaction, rule: null, error: null, rows, verdict: 'pass' };
+    const moment = { rows, isolation, place: this.session.place() };
+    const verdict = name === null ? await this.#begin('commit', transaction, moment) : 'pass';
+    if (verdict) await this.host.gatekeeper.decide(transaction, verdict);
+  }
+
+  /** Call it before the request goes to the server. Null if a fault has ended the session. */
+  beforeCommitPrepared({ transaction, rows }: PreparedTransaction): Promise<Verdict | null> {
+    // PREPARE TRANSACTION has done the checks of the isolation level.
+    return this.#begin('commit-prepared', transaction, { rows, isolation: 'read committed', place: 'commit' });
+  }
+
+  async #begin(form: OpenCommit['form'], transaction: string, moment: CommitMoment): Promise<Verdict | null> {
+    const { faults, report } = this.host;
+    const { rows } = moment;
+    const rule = faults.take(() => ({ rows }))?.rule ?? null;
+    const error = rule?.fault.kind === 'error' ? injectedError(rule.fault.code, moment) : null;
+    const open: OpenCommit = { form, transaction, rule, error, rows, verdict: null };
+    this.#open = open;
+    if (rule && rule.fault.kind !== 'lost-reply' && rule.fault.kind !== 'late-reply') {
+      const { fault } = rule;
+      // The hold begins first, so that a listener can count or release it.
+      const goesOn = fault.kind === 'delay' ? faults.hold(fault.milliseconds) : error?.severity === 'ERROR';
+      report({ kind: 'fault', rule, rows, committed: false, ...(error && { code: error.code }) });
+      if (!(await goesOn)) {
+        this.#open = null;
+        if (error) await this.session.endWith(error);
+        else this.session.cut();
+        return null;
+      }
+    }
+    open.verdict = error ? 'refuse' : 'pass';
+    return open.verdict;
+  }
+
+  /** Call it before any reply to the commit goes on. Unless the commit `isCertain`, the server is asked. */
+  async end(isCertain: boolean): Promise<void> {
+    const { faults, gatekeeper, prepared, report } = this.host;
+    if (!this.#open?.verdict) return;
+    const { form, transaction, rule, rows, verdict } = this.#open;
+    const committed = verdict === 'pass' && (isCertain || (await gatekeeper.statusOf(transaction)) === 'committed');
+    this.#open = null;
+    if (form !== 'commit-prepared') gatekeeper.forget(transaction, verdict).catch(() => {});
+    if (typeof form === 'object') prepared.add({ name: form.name, transaction, rows });
+    if (form !== 'commit') await prepared.settle();
+    else if (committed) report({ kind: 'committed', rows });
+    if (!rule) return;
+    const { fault } = rule;
+    if (fault.kind === 'lost-reply' || fault.kind === 'late-reply') {
+      const goesOn = fault.kind === 'late-reply' && faults.hold(fault.milliseconds);
+      report({ kind: 'fault', rule, rows, committed });
+      if (!(await goesOn)) return this.session.cut();
+    }
+    if (fault.kind === 'delay' || fault.kind === 'late-reply') {
+      report({ kind: 'released', rule, rows, committed, clientWaits: this.session.clientWaits() });
+    }
+  }
+}

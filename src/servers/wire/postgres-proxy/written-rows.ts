@@ -1,0 +1,54 @@
+import type { RowChange } from '../../../common/model/sql.js';
+import { parseRowText } from '../../postgres/changes/row-text.js';
+import { reportLimits } from './proxy-limits.js';
+
+type RowMessage = [
+  transaction: string,
+  number: number,
+  table: string,
+  kind: RowChange['kind'],
+  before: string | null,
+  after: string | null,
+];
+
+export interface AtGate {
+  readonly transaction: string;
+  readonly isolation: string;
+  /** The query that runs. Empty unless it may have a PREPARE TRANSACTION. */
+  readonly query: string;
+  readonly rows: readonly RowChange[];
+}
+
+/** The rows that a session's transaction has written, from the messages of gate-sql.ts. */
+export class WrittenRows {
+  #transaction = '';
+  #rows: RowChange[] = [];
+  #bytes = 0;
+
+  /** Returns the id of the row's transaction. */
+  add(message: string): string {
+    const [transaction, number, table, kind, before, after]: RowMessage = JSON.parse(
+      Buffer.from(message, 'hex').toString(),
+    );
+    if (transaction !== this.#transaction) this.clear();
+    this.#transaction = transaction;
+    this.#bytes += message.length / 2;
+    const rowOf = (text: string | null) =>
+      text === null || this.#bytes > reportLimits.bytes ? null : parseRowText(text);
+    // A number comes again if a rollback to a savepoint has undone its row.
+    this.#rows.splice(number - 1, Infinity, { table, kind, before: rowOf(before), after: rowOf(after) });
+    return transaction;
+  }
+
+  /** Reads the gate's message. It has no count of rows after RESET ALL. */
+  atGate(message: string): AtGate {
+    const [transaction = '', count, isolation = '', hex = ''] = message.split(',');
+    const query = Buffer.from(hex, 'hex').toString();
+    return { transaction, isolation, query, rows: this.#rows.slice(0, count ? Number(count) : undefined) };
+  }
+
+  clear(): void {
+    this.#rows = [];
+    this.#bytes = 0;
+  }
+}

@@ -1,0 +1,130 @@
+import { present } from '../../../common/base/assert.js';
+import type { StatementShape } from '../../../common/model/own-program.js';
+import { identifier } from '../../postgres/sql/quote.js';
+import { isWord } from '../../postgres/sql/split.js';
+import { isQuery } from '../../postgres/sql/statement.js';
+import { type Command, commandsOf } from './command.js';
+import { noValues } from './host-calls.js';
+import { type BoundStatement, Portal, type StoredResult } from './portal.js';
+import { binaryColumnsOf } from './result-rows.js';
+import { sqlError } from './wire-error.js';
+import { type EndsBatch, type WireSession, withoutRows } from './wire-session.js';
+
+type Columns = StatementShape['columns'];
+
+/** The first words of statements that may change rows. */
+const writingWords = ['insert', 'update', 'delete', 'merge', 'with', 'truncate', 'call', 'do'];
+
+/**
+ * Runs statements and portals. In PostgreSQL, portals and SQL cursors are one thing with one name space. Here the port
+ * keeps the first and the host the second, so a command or a message for one kind is translated for the other.
+ */
+export class Cursors {
+  constructor(private readonly session: WireSession) {}
+
+  async describe(command: Command, parameterTypes: readonly number[]): Promise<StatementShape> {
+    const portal = command.cursor?.kind === 'fetch' && this.session.portals.get(command.cursor.name);
+    if (!portal) return this.session.describe(command, parameterTypes);
+    this.session.refuseIfAborted(command);
+    return { parameterTypes, columns: portal.statement.columns };
+  }
+
+  async open(name: string, statement: BoundStatement): Promise<void> {
+    const { portals } = this.session;
+    if (name !== '' && (portals.get(name) || (await this.isDeclared(name)))) throw duplicateError(name);
+    portals.add(new Portal(name, statement));
+  }
+
+  /** The portal with this name, or a stand-in that fetches `count` rows from the host's cursor. */
+  async find(name: string, count = 0): Promise<Portal> {
+    const { portals, host } = this.session;
+    const portal = portals.get(name);
+    if (portal) return portal;
+    if (portals.declared.has(name)) this.session.refuseIfAborted(null);
+    const command = commandOn(name, `FETCH ${count > 0 ? count : 'ALL'} FROM`);
+    const { columns } = name === '' || host.transaction === 'aborted' ? noRows : await host.describe(command, []);
+    if (!columns) throw sqlError('34000', `portal "${name}" does not exist`);
+    return new Portal(name, { command, columns, values: noValues, isBinary: [] });
+  }
+
+  async close(name: string): Promise<void> {
+    if (await this.isDeclared(name)) await this.session.host.execute(commandOn(name, 'CLOSE'));
+    this.session.portals.close(name);
+  }
+
+  /** Runs the portal's statement on first use. `read` moves the portal. After an error, it cannot be used again. */
+  async use(
+    portal: Portal,
+    endsBatch: EndsBatch,
+    read: () => StoredResult['rows'],
+    isBinary = portal.statement.isBinary,
+  ): Promise<StoredResult> {
+    const { statement } = portal;
+    if (!portal.isReady) throw sqlError('55000', `portal "${portal.name}" cannot be run`);
+    portal.isReady = false;
+    const formats = statement.columns?.map((_, index) => Boolean(isBinary[index] || statement.isBinary[index])) ?? [];
+    portal.result ??= await this.run({ ...statement, isBinary: formats }, endsBatch);
+    const rows = read();
+    portal.isReady = statement.columns !== null;
+    return { ...portal.result, rows };
+  }
+
+  async run(statement: BoundStatement, endsBatch: EndsBatch): Promise<StoredResult> {
+    const { session } = this;
+    const command = present(statement.command, 'command');
+    const { cursor } = command;
+    const portal = cursor?.name && session.portals.get(cursor.name);
+    if (!cursor || !portal) {
+      await this.startQueriesBefore(command);
+      const binaryColumns = await binaryColumnsOf(session.host, statement);
+      return { ...(await session.run(command, { ...statement.values, binaryColumns }, endsBatch)), binaryColumns };
+    }
+    session.refuseIfAborted(command);
+    if (cursor.kind === 'declare') throw duplicateError(portal.name);
+    if (cursor.kind !== 'fetch' && cursor.kind !== 'move') {
+      session.portals.close(portal.name);
+      return withoutRows('CLOSE CURSOR');
+    }
+    if (portal.isReady && !portal.statement.columns) throw sqlError('XX000', 'unsupported portal strategy');
+    const { kind, direction } = cursor;
+    const result = await this.use(portal, endsBatch, () => portal.move(direction, kind), statement.isBinary);
+    const count = result.rows.length;
+    return kind === 'fetch' ? { ...result, tag: `FETCH ${count}` } : withoutRows(`MOVE ${count}`);
+  }
+
+  /** The columns that a FETCH in a simple query returns in the binary format; null for any other command. */
+  async binaryCursorColumns(command: Command): Promise<Columns> {
+    const isBinary =
+      command.cursor?.kind === 'fetch' && this.session.portals.declared.get(command.cursor.name)?.isBinary;
+    return isBinary && !this.session.portals.get(command.cursor.name)
+      ? (await this.describe(command, [])).columns
+      : null;
+  }
+
+  /** A portal does not see the changes that follow its Bind, so the queries that have not run yet run before a write. */
+  private async startQueriesBefore({ tokens, text }: Command): Promise<void> {
+    if (!isWord(tokens[0], ...writingWords) || this.session.host.transaction === 'aborted') return;
+    const waiting = this.session.portals.all().filter(({ isReady, result }) => isReady && !result);
+    if (waiting.length === 0 || isQuery(text)) return;
+    for (const portal of waiting.filter(({ statement }) => isQuery(statement.command?.text ?? ''))) {
+      await this.use(portal, continuesBatch, () => []);
+    }
+  }
+
+  private async isDeclared(name: string): Promise<boolean> {
+    const { portals, host } = this.session;
+    if (!portals.declared.has(name) || host.transaction === 'aborted') return false;
+    return (await host.describe(commandOn(name, 'FETCH'), [])).columns !== null;
+  }
+}
+
+const noRows = { columns: null };
+const continuesBatch: EndsBatch = async () => false;
+
+function commandOn(name: string, words: string): Command {
+  return present(commandsOf(`${words} ${identifier(name)}`)[0], 'command');
+}
+
+function duplicateError(name: string): Error {
+  return sqlError('42P03', `cursor "${name}" already exists`);
+}

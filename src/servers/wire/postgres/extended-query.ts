@@ -1,0 +1,129 @@
+import type { SqlValue } from '../../../common/model/sql.js';
+import * as backend from './backend-messages.js';
+import type { ClientSocket } from './client-socket.js';
+import { commandsOf } from './command.js';
+import { Cursors } from './cursors.js';
+import { decodeText, type MessageBody } from './message-body.js';
+import { sendRows } from './result-rows.js';
+import { sqlError } from './wire-error.js';
+import type { WireSession } from './wire-session.js';
+
+/** Drivers close a portal and a statement between Execute and Sync. Past this many, the batch counts as a pipeline. */
+const maxSkippedCloses = 4;
+
+/** Answers the messages of the extended query protocol. */
+export class ExtendedQuery {
+  private readonly cursors: Cursors;
+
+  constructor(
+    private readonly client: ClientSocket,
+    private readonly session: WireSession,
+  ) {
+    this.cursors = new Cursors(session);
+  }
+
+  async parse(body: MessageBody): Promise<void> {
+    const name = body.string();
+    const [command = null, second] = commandsOf(body.string());
+    const parameterTypes = body.list(() => body.oid());
+    body.expectEnd();
+    const { statements } = this.session;
+    if (name === '') statements.delete(name);
+    if (second) throw sqlError('42601', 'cannot insert multiple commands into a prepared statement');
+    const shape = command ? await this.cursors.describe(command, parameterTypes) : { parameterTypes, columns: null };
+    if (statements.has(name)) throw sqlError('42P05', `prepared statement "${name}" already exists`);
+    statements.set(name, { ...shape, command });
+    this.client.send(backend.parseComplete);
+  }
+
+  async bind(body: MessageBody): Promise<void> {
+    const [name, statementName] = [body.string(), body.string()];
+    const statement = this.session.statement(statementName);
+    const parameterFormats = body.list(() => body.uint16());
+    const values = body.list(() => body.value());
+    const resultFormats = body.list(() => body.uint16());
+    body.expectEnd();
+    const { parameterTypes, command } = statement;
+    const isBinaryValue = binaryFlags(parameterFormats, values.length, 'parameters');
+    if (values.length !== parameterTypes.length) {
+      const required = `prepared statement "${statementName}" requires ${parameterTypes.length}`;
+      throw sqlError('08P01', `bind message supplies ${values.length} parameters, but ${required}`);
+    }
+    this.session.refuseIfAborted(command);
+    const parameters: SqlValue[] = [];
+    for (const [index, type] of parameterTypes.entries()) {
+      const value = values[index];
+      if (!value) parameters.push(null);
+      else parameters.push(isBinaryValue[index] ? await this.session.host.toText(type, value) : decodeText(value));
+    }
+    // The name in a FETCH may belong to another cursor by now.
+    const { columns } = command?.cursor?.kind === 'fetch' ? await this.cursors.describe(command, []) : statement;
+    const isBinary = columns ? binaryFlags(resultFormats, columns.length, 'columns') : [];
+    await this.cursors.open(name, { command, columns, values: { parameters, parameterTypes }, isBinary });
+    this.client.send(backend.bindComplete);
+  }
+
+  async describe(body: MessageBody): Promise<void> {
+    const { isPortal, name } = readTarget(body, 'DESCRIBE');
+    const statement = isPortal ? (await this.cursors.find(name)).statement : this.session.statement(name);
+    if (statement.columns) this.session.refuseIfAborted(statement.command);
+    if ('parameterTypes' in statement) this.client.send(backend.parameterDescription(statement.parameterTypes));
+    this.client.send(backend.rowDescription(statement.columns, 'isBinary' in statement ? statement.isBinary : []));
+  }
+
+  async execute(body: MessageBody): Promise<void> {
+    const [name, maxRows] = [body.string(), body.int32()];
+    body.expectEnd();
+    const portal = await this.cursors.find(name, maxRows);
+    const { command, columns, isBinary } = portal.statement;
+    if (!command) return this.client.send(backend.emptyQueryResponse);
+    this.session.refuseIfAborted(command);
+    const isHostCursor = portal !== this.session.portals.get(name);
+    const count = maxRows > 0 ? maxRows : Number.POSITIVE_INFINITY;
+    const page = await this.cursors.use(
+      portal,
+      () => this.isSyncNext(),
+      () => portal.take(count),
+    );
+    await sendRows(this.session.host, page, isBinary, (row) => this.client.send(row));
+    if (page.rows.length === count) return this.client.send(backend.portalSuspended);
+    const tag = isHostCursor ? 'SELECT 0' : page.tag;
+    // The tag counts only the rows of this Execute.
+    this.client.send(backend.commandComplete(columns ? tag.replace(/\d+$/, String(page.rows.length)) : tag));
+  }
+
+  async close(body: MessageBody): Promise<void> {
+    const { isPortal, name } = readTarget(body, 'CLOSE');
+    if (isPortal) await this.cursors.close(name);
+    else this.session.statements.delete(name);
+    this.client.send(backend.closeComplete);
+  }
+
+  /** Waiting is safe: a client has to send Sync or Flush before it can expect a reply. */
+  private async isSyncNext(): Promise<boolean> {
+    for (let index = 0; index <= maxSkippedCloses; index++) {
+      const type = await this.client.peekType(index);
+      if (type !== 'C') return type === 'S';
+    }
+    return false;
+  }
+}
+
+/** No format code means text, and a single one applies to all values. */
+function binaryFlags(formats: readonly number[], count: number, counted: 'parameters' | 'columns'): boolean[] {
+  if (formats.length > 1 && formats.length !== count) {
+    throw sqlError('08P01', `bind message has ${formats.length} formats for ${count} ${counted}`);
+  }
+  return Array.from({ length: count }, (_, index) => {
+    const format = formats[index] ?? formats[0] ?? 0;
+    if (format > 1) throw sqlError('22023', `unsupported format code: ${format}`);
+    return format === 1;
+  });
+}
+
+function readTarget(body: MessageBody, message: 'DESCRIBE' | 'CLOSE'): { isPortal: boolean; name: string } {
+  const [kind, name] = [body.bytes(1).toString('latin1'), body.string()];
+  body.expectEnd();
+  if (kind !== 'P' && kind !== 'S') throw sqlError('08P01', `invalid ${message} message subtype ${kind.charCodeAt(0)}`);
+  return { isPortal: kind === 'P', name };
+}

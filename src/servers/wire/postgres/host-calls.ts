@@ -1,0 +1,94 @@
+import type {
+  HostReply,
+  HostRequest,
+  HostResult,
+  HostSession,
+  StatementShape,
+} from '../../../common/model/own-program.js';
+import { closesSession } from '../../../common/model/sql.js';
+import type { Command } from './command.js';
+import { type ConnectionNames, withConnectionNames } from './connection-names.js';
+import { Disconnected, WireError } from './wire-error.js';
+
+type QueryPart = Pick<Command, 'text' | 'prefix'>;
+export type BoundValues = Pick<HostRequest, 'parameters' | 'parameterTypes' | 'binaryColumns'>;
+
+export const noValues: BoundValues = { parameters: [], parameterTypes: [] };
+
+/** Calls a host session and throws its errors. After the server has closed, it makes no further call. */
+export class HostCalls {
+  /** The latest value of each setting that the host has reported. The caller may clear it. */
+  readonly reportedSettings = new Map<string, string>();
+
+  constructor(
+    private readonly session: HostSession,
+    private readonly serverClosed: AbortSignal,
+    private readonly names: ConnectionNames,
+  ) {}
+
+  get transaction(): HostSession['transaction'] {
+    return this.openSession().transaction;
+  }
+
+  async describe({ text, prefix }: QueryPart, parameterTypes: readonly number[]): Promise<StatementShape> {
+    const statement = withConnectionNames(text, this.names);
+    return unwrap(await this.openSession().describe(statement, parameterTypes), statement === text ? prefix : null);
+  }
+
+  async execute({ text, prefix }: QueryPart, values = noValues): Promise<HostResult> {
+    const statement = withConnectionNames(text, this.names);
+    return this.send({ statement, ...values }, statement === text ? prefix : null);
+  }
+
+  async setting(name: string): Promise<string> {
+    const { rows } = await this.send({ statement: `SHOW ${name}`, ...noValues }, null);
+    return rows[0]?.[0] ?? '';
+  }
+
+  async executeImplicit(statement: 'BEGIN' | 'COMMIT' | 'ROLLBACK'): Promise<void> {
+    await this.send({ statement, ...noValues, isImplicit: true }, null);
+  }
+
+  async toText(type: number, value: Uint8Array): Promise<string> {
+    const reply = await this.openSession().toText(type, value);
+    // A value that is too short gives 08P01, which does not close the connection here.
+    if (reply.kind === 'error' && reply.failure.code === '08P01') throw new WireError(reply.failure, 'ERROR');
+    return unwrap(reply);
+  }
+
+  async toBinary(type: number, value: string): Promise<Uint8Array> {
+    return unwrap(await this.openSession().toBinary(type, value));
+  }
+
+  abort(): Promise<void> {
+    return this.openSession().abort();
+  }
+
+  cancel(): void {
+    this.openSession().cancel();
+  }
+
+  close(): void {
+    this.openSession().close();
+  }
+
+  private async send(request: HostRequest, prefix: string | null): Promise<HostResult> {
+    const result = unwrap(await this.openSession().execute(request), prefix);
+    for (const [name, value] of Object.entries(result.reportedSettings ?? {})) this.reportedSettings.set(name, value);
+    return result;
+  }
+
+  private openSession(): HostSession {
+    if (this.serverClosed.aborted) throw new Disconnected();
+    return this.session;
+  }
+}
+
+/** `prefix` is null if the client did not write the statement, so that a position would mean nothing to it. */
+function unwrap<Value>(reply: HostReply<Value>, prefix: string | null = null): Value {
+  if (reply.kind === 'done') return reply.value;
+  if (reply.kind === 'lost') throw new Disconnected();
+  const { failure, hint } = reply;
+  const position = failure.position === null || prefix === null ? null : failure.position + [...prefix].length;
+  throw new WireError({ ...failure, position }, closesSession(failure.code) ? 'FATAL' : 'ERROR', hint);
+}

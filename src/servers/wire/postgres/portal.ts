@@ -1,0 +1,63 @@
+import type { HostResult, StatementShape } from '../../../common/model/own-program.js';
+import type { Row } from '../../../common/model/sql.js';
+import type { Command } from './command.js';
+import type { Direction } from './cursor-command.js';
+import type { BoundValues } from './host-calls.js';
+import { sqlError } from './wire-error.js';
+
+/** A statement with its parameters and result formats. */
+export interface BoundStatement extends Pick<StatementShape, 'columns'> {
+  /** Null for an empty query. */
+  readonly command: Command | null;
+  readonly values: BoundValues;
+  /** The format of each result column. */
+  readonly isBinary: readonly boolean[];
+}
+
+export interface StoredResult extends HostResult {
+  /** The columns whose values are in the binary format, as hexadecimal text. */
+  readonly binaryColumns?: readonly boolean[];
+}
+
+/** A cursor that Bind has opened. Its first use runs the whole statement; it then moves forward through the rows. */
+export class Portal {
+  result: StoredResult | null = null;
+  /** False while it runs, after it has failed, and after it has run a statement without rows. */
+  isReady = true;
+  /** 0 before the first row, and one more than the number of rows after the last. */
+  private position = 0;
+
+  constructor(
+    readonly name: string,
+    readonly statement: BoundStatement,
+  ) {}
+
+  /** Returns the rows that a NO SCROLL cursor gives to FETCH, or counts for MOVE. */
+  move({ kind, count }: Direction, command: 'fetch' | 'move'): readonly Row[] {
+    const { position } = this;
+    const rows = this.result?.rows ?? [];
+    const current = position > 0 ? rows.slice(position - 1, position) : [];
+    if (kind === 'absolute') {
+      if (count > position) return this.skipTo(count);
+      if (count === 0 && position === 0) return [];
+    } else if (count === 0) {
+      // FETCH steps back to read the current row again.
+      if (command === 'move' || (current.length === 0 && kind !== 'backward')) return current;
+    } else if (kind === 'backward' ? count < 0 : count > 0) {
+      return kind === 'relative' ? this.skipTo(position + count) : this.take(Math.abs(count));
+    } else if (command === 'move' && count === Number.POSITIVE_INFINITY && position === 0) return [];
+    throw sqlError('55000', 'cursor can only scan forward', 'Declare it with SCROLL option to enable backward scan.');
+  }
+
+  take(count: number): readonly Row[] {
+    const rows = this.result?.rows ?? [];
+    const taken = rows.slice(this.position, this.position + count);
+    this.position = Math.min(this.position + count, rows.length + 1);
+    return taken;
+  }
+
+  private skipTo(position: number): readonly Row[] {
+    this.position = position - 1;
+    return this.take(1);
+  }
+}

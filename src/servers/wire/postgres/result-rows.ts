@@ -1,0 +1,56 @@
+// The host returns rows as text, which the trace needs, and the port converts the columns that a client wants in the
+// binary format. Where the text would lose something, the host is asked for the binary value instead.
+
+import { present } from '../../../common/base/assert.js';
+import type { SqlValue } from '../../../common/model/sql.js';
+import { bytesOf } from '../../postgres/driver/binary-format.js';
+import { holdsAnonymousRecords } from '../../postgres/driver/binary-records.js';
+import { dataRow } from './backend-messages.js';
+import type { HostCalls } from './host-calls.js';
+import type { BoundStatement, StoredResult } from './portal.js';
+
+/** The catalogue's own types have lower OIDs. A user's type may contain any other. */
+const firstUserType = 16384;
+
+/** Settings that make the text of some types inexact. The lists include the arrays of these types. */
+const formatSettings = [
+  {
+    name: 'extra_float_digits',
+    // real, double precision and the geometric types.
+    types: [700, 701, 1021, 1022, 600, 601, 602, 603, 604, 628, 718, 1017, 1018, 1019, 1020, 1027, 629, 719],
+    isInexact: (value: string) => Number(value) < 1,
+  },
+  // In this style a leading minus applies to all fields, but not when another style reads the text.
+  { name: 'IntervalStyle', types: [1186, 1187], isInexact: (value: string) => value === 'sql_standard' },
+];
+
+/** The columns that the host must return in the binary format; empty if there are none. */
+export async function binaryColumnsOf(host: HostCalls, { columns, isBinary }: BoundStatement): Promise<boolean[]> {
+  const types = (columns ?? []).map(({ type }, index) => (isBinary[index] ? type : 0));
+  const inexact = new Set(types.filter(holdsAnonymousRecords));
+  for (const setting of formatSettings) {
+    const affected = types.filter((type) => type >= firstUserType || setting.types.includes(type));
+    if (affected.length === 0 || !setting.isInexact(await host.setting(setting.name))) continue;
+    for (const type of affected) inexact.add(type);
+  }
+  return inexact.size === 0 ? [] : types.map((type) => inexact.has(type));
+}
+
+/** Passes a DataRow message for each row to `send`, in the formats of `isBinary`. */
+export async function sendRows(
+  host: HostCalls,
+  { columns, rows, binaryColumns = [] }: StoredResult,
+  isBinary: readonly boolean[],
+  send: (message: Buffer) => void,
+): Promise<void> {
+  for (const row of rows) {
+    const values: (Uint8Array | SqlValue)[] = [...row];
+    for (const [index, value] of row.entries()) {
+      if (value === null || !(isBinary[index] || binaryColumns[index])) continue;
+      const { type } = present(columns?.[index], 'column');
+      if (!binaryColumns[index]) values[index] = await host.toBinary(type, value);
+      else values[index] = isBinary[index] ? bytesOf(value) : await host.toText(type, bytesOf(value));
+    }
+    send(dataRow(values));
+  }
+}

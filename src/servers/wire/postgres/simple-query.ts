@@ -1,0 +1,71 @@
+import type { SqlFailure } from '../../../common/model/sql.js';
+import { commandComplete, emptyQueryResponse, rowDescription } from './backend-messages.js';
+import type { ClientSocket } from './client-socket.js';
+import { type Command, commandsOf } from './command.js';
+import { Cursors } from './cursors.js';
+import { noValues } from './host-calls.js';
+import type { MessageBody } from './message-body.js';
+import { sendRows } from './result-rows.js';
+import { sqlError, WireError } from './wire-error.js';
+import type { WireSession } from './wire-session.js';
+
+/** Answers a Query message, except for the final ReadyForQuery. */
+export async function runSimpleQuery(client: ClientSocket, session: WireSession, body: MessageBody): Promise<void> {
+  const commands = commandsOf(body.string());
+  body.expectEnd();
+  session.statements.delete('');
+  session.portals.close('');
+  if (commands.length === 0) {
+    await session.finishBatch();
+    client.send(emptyQueryResponse);
+  }
+  await checkSyntaxAfterCommit(session, commands);
+  const cursors = new Cursors(session);
+  for (const command of commands) {
+    await refuseParameters(session, command);
+    const isLast = command === commands.at(-1);
+    const columns = await cursors.binaryCursorColumns(command);
+    const isBinary = columns?.map(() => true) ?? [];
+    const result = await cursors.run({ command, columns, values: noValues, isBinary }, async () => isLast);
+    if (result.columns) client.send(rowDescription(result.columns, isBinary));
+    await sendRows(session.host, result, isBinary, (row) => client.send(row));
+    // If the commit fails, its error replaces the last tag.
+    if (isLast) await session.finishBatch();
+    client.send(commandComplete(result.tag));
+  }
+}
+
+/** The host uses the extended protocol, where a parameter without a value is a protocol error. */
+async function refuseParameters(session: WireSession, command: Command): Promise<void> {
+  const parameter = command.tokens.find(({ kind }) => kind === 'parameter');
+  if (!parameter) return;
+  const position = [...(command.prefix + command.text.slice(0, parameter.start - command.prefix.length))].length + 1;
+  try {
+    // The parameters of PREPARE are not those of the query.
+    if ((await session.describe(command, [])).parameterTypes.length === 0) return;
+  } catch (error) {
+    if (!(error instanceof WireError) || comesBefore(error.failure, position)) throw error;
+  }
+  throw new WireError({ ...sqlError('42P02', `there is no parameter ${parameter.text}`).failure, position }, 'ERROR');
+}
+
+/** Whether PostgreSQL raises this error of a description before it looks at the parameter at `position`. */
+function comesBefore(failure: SqlFailure, position: number): boolean {
+  if (failure.code === '42703') return (failure.position ?? 0) < position;
+  return ['42601', '42P01'].includes(failure.code) || !/^(?:42|22)/.test(failure.code);
+}
+
+/**
+ * PostgreSQL runs no part of a query that has a syntax error. Before a COMMIT, the rollback has the same effect. An open
+ * transaction is not checked, because other errors of `describe` would abort it too early.
+ */
+async function checkSyntaxAfterCommit(session: WireSession, commands: readonly Command[]): Promise<void> {
+  const end = commands.findIndex(({ kind }) => kind === 'end');
+  if (end < 0 || session.host.transaction !== 'none') return;
+  for (const command of commands.slice(end + 1)) {
+    await session.describe(command, []).catch((error: unknown) => {
+      const comesLater = error instanceof WireError && error.severity === 'ERROR' && error.failure.code !== '42601';
+      if (!comesLater) throw error;
+    });
+  }
+}

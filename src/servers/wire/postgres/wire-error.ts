@@ -1,0 +1,28 @@
+import type { SqlFailure } from '../../../common/model/sql.js';
+
+/** An error that the client receives as an ErrorResponse. */
+export class WireError extends Error {
+  override readonly name = 'WireError';
+
+  constructor(
+    readonly failure: SqlFailure,
+    /** The connection closes after a FATAL error. */
+    readonly severity: 'ERROR' | 'FATAL',
+    readonly hint?: string,
+  ) {
+    super(failure.message);
+  }
+}
+
+/** Ends a connection without a reply: the client has left, the server has closed, or a fault lost the reply. */
+export class Disconnected extends Error {
+  override readonly name = 'Disconnected';
+}
+
+export function sqlError(code: string, message: string, hint?: string): WireError {
+  return new WireError({ code, message, constraint: null, position: null }, 'ERROR', hint);
+}
+
+export function fatalError(code: string, message: string, hint?: string): WireError {
+  return new WireError({ code, message, constraint: null, position: null }, 'FATAL', hint);
+}

@@ -1,0 +1,116 @@
+import { randomBytes, randomInt } from 'node:crypto';
+import { once } from 'node:events';
+import { type AddressInfo, createServer, type Socket } from 'node:net';
+import type { SqlHost } from '../../../common/model/own-program.js';
+import type { Language } from '../../../common/model/text.js';
+import { authenticationOk, backendKeyData, errorResponse, parameterStatus } from './backend-messages.js';
+import { ClientSocket } from './client-socket.js';
+import { HostCalls } from './host-calls.js';
+import { answerMessages } from './message-loop.js';
+import { SessionSettings } from './session-settings.js';
+import { type Credentials, readStartup } from './startup.js';
+import { Disconnected, fatalError, WireError } from './wire-error.js';
+import { wireLimits } from './wire-limits.js';
+import { WireSession } from './wire-session.js';
+import { type WireHints, wireHints } from './wire-words.js';
+
+export interface WireServer {
+  /** On 127.0.0.1. */
+  readonly port: number;
+  readonly user: string;
+  readonly password: string;
+  /**
+   * Closes the port and all connections. The host gets no further call, not even `close`. If the host or the server
+   * has thrown an unexpected error, the promise then rejects with it, so that the program is not blamed.
+   */
+  close(): Promise<void>;
+}
+
+/** Serves `host` over the PostgreSQL protocol on a free loopback port. `language` is that of the error hints. */
+export async function serveWire(host: SqlHost, language: Language = 'en'): Promise<WireServer> {
+  const [user, password] = ['inbox_sim', randomBytes(16).toString('hex')];
+  const connections = new Connections(host, { user, password, database: host.database }, wireHints[language]);
+  const server = createServer({ noDelay: true, allowHalfOpen: true }, (socket) => void connections.serve(socket));
+  server.maxConnections = wireLimits.sockets;
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  server.on('error', (error) => connections.unexpectedErrors.push(error));
+  const close = async () => {
+    connections.closeAll();
+    await new Promise((resolve) => server.close(resolve));
+    const [error] = connections.unexpectedErrors.splice(0);
+    if (error) throw error;
+  };
+  return { port: (server.address() as AddressInfo).port, user, password, close };
+}
+
+class Connections {
+  readonly unexpectedErrors: unknown[] = [];
+  private readonly sockets = new Set<Socket>();
+  /** By the process id that a cancel request names. */
+  private readonly sessions = new Map<number, { readonly secret: number; readonly calls: HostCalls }>();
+  private readonly closing = new AbortController();
+  private lastProcessId = 0;
+
+  constructor(
+    private readonly host: SqlHost,
+    private readonly credentials: Credentials,
+    private readonly hints: WireHints,
+  ) {}
+
+  /** Never rejects. */
+  async serve(socket: Socket): Promise<void> {
+    const client = new ClientSocket(socket, this.hints);
+    const deadline = setTimeout(() => socket.destroy(), wireLimits.startupMilliseconds).unref();
+    this.sockets.add(socket);
+    socket.on('close', () => {
+      clearTimeout(deadline);
+      this.sockets.delete(socket);
+    });
+    try {
+      const startup = await readStartup(client, this.credentials, this.hints);
+      if (startup.kind === 'cancel') {
+        const session = this.sessions.get(startup.processId);
+        if (session?.secret === startup.secret) session.calls.cancel();
+      } else if (!this.closing.signal.aborted) {
+        clearTimeout(deadline);
+        await this.serveSession(client, startup.settings);
+      }
+    } catch (error) {
+      if (!(error instanceof Disconnected)) this.sendFatal(client, error);
+    }
+    client.end();
+  }
+
+  closeAll(): void {
+    this.closing.abort();
+    for (const socket of this.sockets) socket.destroy();
+  }
+
+  private async serveSession(client: ClientSocket, startup: ReadonlyMap<string, string>): Promise<void> {
+    if (this.sessions.size >= wireLimits.connections) {
+      throw fatalError('53300', 'sorry, too many clients already', this.hints.connections);
+    }
+    const [processId, secret] = [++this.lastProcessId, randomInt(2 ** 31)];
+    const { user, database } = this.credentials;
+    const calls = new HostCalls(this.host.connect(), this.closing.signal, { user, database, processId });
+    this.sessions.set(processId, { secret, calls });
+    try {
+      client.send(authenticationOk);
+      const settings = new SessionSettings(calls, startup, user, this.hints);
+      await settings.start();
+      for (const [name, value] of await settings.takeChanges()) client.send(parameterStatus(name, value));
+      client.send(backendKeyData(processId, secret));
+      await answerMessages(client, new WireSession(calls, this.hints, settings));
+    } finally {
+      this.sessions.delete(processId);
+      calls.close();
+    }
+  }
+
+  private sendFatal(client: ClientSocket, error: unknown): void {
+    if (!(error instanceof WireError)) this.unexpectedErrors.push(error);
+    const { failure, hint } = error instanceof WireError ? error : fatalError('XX000', `inbox-sim failed: ${error}`);
+    client.send(errorResponse(new WireError(failure, 'FATAL', hint)));
+    client.flush();
+  }
+}

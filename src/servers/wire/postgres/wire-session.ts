@@ -1,0 +1,137 @@
+import type { HostResult, StatementShape } from '../../../common/model/own-program.js';
+import { isWord } from '../../postgres/sql/split.js';
+import { type Command, needsTransactionBlock } from './command.js';
+import type { BoundValues, HostCalls } from './host-calls.js';
+import { PortalTable } from './portal-table.js';
+import type { SessionSettings } from './session-settings.js';
+import { sqlError, WireError } from './wire-error.js';
+import type { WireHints } from './wire-words.js';
+
+export interface PreparedStatement extends StatementShape {
+  /** Null for an empty query. */
+  readonly command: Command | null;
+}
+
+/** Whether the statement is the last of its batch. It may wait for the client's next message, so call it only if needed. */
+export type EndsBatch = () => Promise<boolean>;
+
+/**
+ * The state of a connection that the host does not keep: prepared statements, portals and the implicit transaction.
+ *
+ * PostgreSQL runs a batch (the statements up to Sync, or those of one Query) in one transaction. The host runs each
+ * statement on its own, so a batch of several statements gets a BEGIN and a COMMIT from here.
+ */
+export class WireSession {
+  readonly statements = new Map<string, PreparedStatement>();
+  readonly portals = new PortalTable();
+  private isImplicit = false;
+
+  constructor(
+    readonly host: HostCalls,
+    readonly hints: WireHints,
+    readonly settings: SessionSettings,
+  ) {}
+
+  statement(name: string): PreparedStatement {
+    const statement = this.statements.get(name);
+    if (statement) return statement;
+    throw sqlError('26000', `${name ? `prepared statement "${name}"` : 'unnamed prepared statement'} does not exist`);
+  }
+
+  /** An aborted transaction accepts only the commands that end it or roll it back. */
+  refuseIfAborted(command: Command | null): void {
+    if (this.host.transaction !== 'aborted' || command?.kind === 'end' || command?.kind === 'rollback-to') return;
+    throw sqlError('25P02', 'current transaction is aborted, commands ignored until end of transaction block');
+  }
+
+  async describe(command: Command, parameterTypes: readonly number[]): Promise<StatementShape> {
+    this.refuseIfAborted(command);
+    return runsLocally(command) ? { parameterTypes, columns: null } : this.host.describe(command, parameterTypes);
+  }
+
+  async run(command: Command, values: BoundValues, endsBatch: EndsBatch): Promise<HostResult> {
+    const { kind, tokens } = command;
+    if (runsLocally(command)) return withoutRows(await this.runLocally(command));
+    if (this.isImplicit && needsTransactionBlock(command)) {
+      throw sqlError('25P01', `${command.text} can only be used in transaction blocks`);
+    }
+    if (this.isImplicit && /^(?:begin(?:\s+(?:work|transaction))?|start\s+transaction)$/i.test(command.text)) {
+      // The transaction becomes explicit, and the host has seen its BEGIN already.
+      this.isImplicit = false;
+      return withoutRows(isWord(tokens[0], 'begin') ? 'BEGIN' : 'START TRANSACTION');
+    }
+    if (kind === 'other' && this.host.transaction === 'none' && !(await endsBatch())) {
+      this.isImplicit = true;
+      await this.host.executeImplicit('BEGIN');
+    }
+    const opensTransaction = kind === 'begin' && this.host.transaction === 'none';
+    const result = await this.host.execute(command, values).catch((error: unknown) => {
+      throw opensTransaction ? beginError(error) : error;
+    });
+    if (kind === 'begin' || kind === 'end') this.isImplicit = false;
+    this.portals.follow(command);
+    await this.settings.follow(command);
+    return result;
+  }
+
+  async finishBatch(): Promise<void> {
+    if (this.isImplicit) await this.host.executeImplicit('COMMIT');
+    this.isImplicit = false;
+    if (this.host.transaction === 'none') this.portals.endTransaction();
+  }
+
+  /** After an error, rolls back an implicit transaction or aborts an explicit one. */
+  async failBatch(): Promise<void> {
+    if (this.isImplicit && this.host.transaction !== 'none') await this.host.executeImplicit('ROLLBACK');
+    this.isImplicit = false;
+    if (this.host.transaction === 'open') await this.host.abort();
+    if (this.host.transaction === 'none') this.portals.endTransaction();
+  }
+
+  /** Returns the command tag. */
+  private async runLocally(command: Command): Promise<string> {
+    this.refuseIfAborted(command);
+    if (command.kind === 'copy') throw sqlError('0A000', 'inbox-sim does not support COPY', this.hints.copy);
+    const target = command.tokens.at(-1);
+    const name = target?.value ?? '';
+    if (command.kind === 'discard') {
+      if (name === 'all') await this.discardAll(command);
+      return `DISCARD ${name === 'temporary' ? 'TEMP' : name.toUpperCase()}`;
+    }
+    if (isWord(target, 'all')) {
+      this.deallocateAll();
+      return 'DEALLOCATE ALL';
+    }
+    if (!this.statements.delete(name)) throw sqlError('26000', `prepared statement "${name}" does not exist`);
+    return 'DEALLOCATE';
+  }
+
+  private async discardAll(command: Command): Promise<void> {
+    if (this.host.transaction !== 'none') throw sqlError('25001', 'DISCARD ALL cannot run inside a transaction block');
+    this.deallocateAll();
+    this.portals.closeAll();
+    await this.host.execute(command);
+    await this.settings.follow(command);
+  }
+
+  private deallocateAll(): void {
+    for (const name of this.statements.keys()) if (name !== '') this.statements.delete(name);
+  }
+}
+
+/**
+ * A valid BEGIN fails only by a fault, which must close the connection. JDBC sends its first statement without waiting
+ * for the reply to BEGIN, and that statement would otherwise commit on its own.
+ */
+function beginError(error: unknown): unknown {
+  if (!(error instanceof WireError) || ['42601', '0A000'].includes(error.failure.code)) return error;
+  return new WireError(error.failure, 'FATAL', error.hint);
+}
+
+function runsLocally({ kind }: Command): boolean {
+  return kind === 'deallocate' || kind === 'discard' || kind === 'copy';
+}
+
+export function withoutRows(tag: string): HostResult {
+  return { tag, columns: null, rows: [] };
+}

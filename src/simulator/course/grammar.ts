@@ -1,0 +1,78 @@
+import { list, localText, located, mapping, oneOrMore, optional, required } from '../../common/yaml/collections.js';
+import { described, integer, matching, type Read, type Rule } from '../../common/yaml/rules.js';
+import { courseLimits } from './limits.js';
+import { expected } from './texts.js';
+
+// The grammar checks only the shape of a course file. `link.ts` finds the lessons afterwards.
+
+const key = <T>(description: string, rule: Rule<T>) => optional(described(description, rule));
+const requiredKey = <T>(description: string, rule: Rule<T>) => required(described(description, rule));
+
+const id = matching(/^[a-z0-9][a-z0-9-]{0,63}$/, 'scenario-id');
+
+const lesson = matching(/^.{1,500}$/, expected.lesson);
+
+const chapter = mapping({
+  id: key(
+    'The name of the chapter in addresses and in the JSON of "list". The default is chapter-1, chapter-2 and so on.',
+    id,
+  ),
+  title: requiredKey('The heading of the chapter.', localText),
+  audience: key('One sentence on who needs the chapter. The contents show it under the heading.', localText),
+  lessons: requiredKey(
+    'The lessons in reading order. Each is the id of a bundled lesson, or the path of a scenario from the folder of the course file.',
+    located(list(lesson)),
+  ),
+});
+
+const task = mapping({
+  title: requiredKey('The heading of the task.', localText),
+  text: requiredKey('What the student should do, and when it is done.', localText),
+  commands: key(
+    'Commands for the student to type. They are only shown, and never run.',
+    oneOrMore(matching(/^.{1,500}$/, expected.command)),
+  ),
+});
+
+const stop = mapping({
+  lesson: requiredKey(
+    'The lesson of this stop: the id of a bundled lesson, or the path of a scenario. Do not list it in a chapter too.',
+    lesson,
+  ),
+  minutes: requiredKey(
+    'How long the lesson and its challenges take, without the homework.',
+    integer(1, courseLimits.minutes),
+  ),
+  challenge: key(
+    'The challenge that follows the lesson, or a list of them. Each is the id of a bundled challenge, or the path of a scenario with the key "challenge".',
+    oneOrMore(matching(/^.{1,500}$/, expected.challenge)),
+  ),
+  homework: key('Tasks that a student can first do after this stop.', located(list(task))),
+});
+
+export const courseFile = mapping({
+  id: key(
+    'Names the course in stored progress and in files of results. The default is made from the title, so without an id a new title starts a new course.',
+    id,
+  ),
+  title: requiredKey('The name of the course.', localText),
+  about: key('A few sentences under the title in the contents.', localText),
+  path: key(
+    'The short way through the course, as a list of stops. Students see it first, with its minutes, and may stop at its end.',
+    located(list(stop)),
+  ),
+  chapters: requiredKey(
+    'The chapters in reading order. In a course with a path they go deeper, and the list may be empty.',
+    located(list(chapter)),
+  ),
+  twins: key(
+    'Pairs of ids of lessons that differ in one detail. The end of each suggests the other.',
+    list(located(list(id))),
+  ),
+  homework: key('Tasks that follow the last lesson.', located(list(task))),
+});
+
+export type ReadCourse = Read<typeof courseFile>;
+export type ReadStop = Read<typeof stop>;
+export type ReadTask = Read<typeof task>;
+export type ReadChapter = Read<typeof chapter>;

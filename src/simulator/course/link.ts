@@ -1,0 +1,177 @@
+import { platform } from '#platform';
+import type { FileProblem } from '../../common/model/diagnostic.js';
+import type { LocalText } from '../../common/model/text.js';
+import { toLocalText } from '../../common/yaml/collections.js';
+import { nearest } from '../../common/yaml/nearest.js';
+import type { Located, Reader } from '../../common/yaml/reader.js';
+import {
+  type CatalogueEntry,
+  type ChallengeEntry,
+  type Chapter,
+  type Course,
+  isChallenge,
+  type PathStop,
+} from './course.js';
+import type { ReadChapter, ReadCourse, ReadStop, ReadTask } from './grammar.js';
+import { courseLimits } from './limits.js';
+import { expected, lessonProblems } from './texts.js';
+
+export type LessonProblem = FileProblem | 'not-lesson' | 'invalid';
+
+type EntryKind = 'lesson' | 'challenge';
+
+/** Where a course finds its lessons and challenges. */
+export interface LessonSources {
+  readonly bundled: readonly CatalogueEntry[];
+  /** Takes a path as the course file has it. */
+  load(path: string): CatalogueEntry | LessonProblem;
+  exists(path: string): boolean;
+}
+
+/** Finds the lessons of a course. The result counts only without errors. */
+export class CourseLinker {
+  readonly #lessonIds = new Set<string>();
+  readonly #challengeIds = new Set<string>();
+  readonly #onPath = new Set<string>();
+  readonly #chapterIds = new Set<string>();
+  #isLessonMissing = false;
+
+  constructor(
+    private readonly reader: Reader,
+    private readonly sources: LessonSources,
+  ) {}
+
+  link(read: ReadCourse): Course | undefined {
+    const { id, title, about, path, chapters, twins = [], homework } = read;
+    const { reader } = this;
+    if (!this.#checkSizes(read)) return undefined;
+    const stops = path?.value ?? [];
+    const tasks = [...stops.flatMap((stop) => stop.homework?.value ?? []), ...(homework?.value ?? [])];
+    // `list` and the contents use these names beside the ids of the chapters.
+    if (tasks.length > 0) this.#chapterIds.add('homework');
+    if (path) this.#chapterIds.add('path').add('deeper');
+    this.#isLessonMissing = [chapters, path].some((part) => part && reader.hasReportedIn(part.span));
+    return {
+      id: id?.value ?? `course-${platform.sha256(title.en.trim()).slice(0, 8)}`,
+      title: toLocalText(title),
+      about: about ? toLocalText(about) : null,
+      ...(path && { path: stops.flatMap((stop) => this.#stop(stop, tasks) ?? []) }),
+      chapters: chapters.value.map((chapter, index) => this.#chapter(chapter, index + 1)),
+      twins: twins.map((pair) => this.#twins(pair)),
+      homework: tasks.map((task) => ({
+        title: toLocalText(task.title),
+        text: toLocalText(task.text),
+        commands: (task.commands ?? []).map(({ value }) => value),
+      })),
+    };
+  }
+
+  /** Returns false if the course names too many files to load them. */
+  #checkSizes({ path, chapters, homework }: ReadCourse): boolean {
+    const { reader } = this;
+    const stops = path?.value ?? [];
+    const lessons = [...stops.map(({ lesson }) => lesson), ...chapters.value.flatMap(({ lessons }) => lessons.value)];
+    const lesson = lessons[courseLimits.lessons];
+    const challenge = stops.flatMap((stop) => stop.challenge ?? [])[courseLimits.challenges];
+    if (lesson) reader.wrongValue(lesson.span, expected.fewerLessons);
+    if (challenge) reader.wrongValue(challenge.span, expected.fewerChallenges);
+    if (lesson || challenge) return false;
+    const lists = [...stops.map((stop) => stop.homework), homework];
+    const tooLong = lists.flatMap((tasks) => tasks?.value.map(() => tasks.span) ?? [])[courseLimits.homework];
+    if (tooLong) reader.wrongValue(tooLong, expected.fewerTasks);
+    const { value, span } = path ?? chapters;
+    if (value.length === 0 && !reader.hasReportedIn(span))
+      reader.wrongValue(span, path ? expected.someStop : expected.someChapter);
+    return true;
+  }
+
+  #stop({ lesson, minutes, challenge = [], homework }: ReadStop, tasks: readonly ReadTask[]): PathStop | undefined {
+    const entry = this.#lesson(lesson);
+    const challenges = challenge.flatMap((name) => this.#challenge(name) ?? []);
+    if (!entry) return undefined;
+    this.#onPath.add(entry.id);
+    const indexes = (homework?.value ?? []).map((task) => tasks.indexOf(task));
+    return { lesson: entry, minutes: minutes.value, challenges, homework: indexes };
+  }
+
+  #chapter({ id, title, audience, lessons }: ReadChapter, number: number): Chapter {
+    const name = id?.value ?? `chapter-${number}`;
+    if (this.#chapterIds.has(name)) this.reader.report('duplicate-name', (id ?? title).span, { what: 'chapter', name });
+    this.#chapterIds.add(name);
+    if (lessons.value.length === 0 && !this.reader.hasReportedIn(lessons.span))
+      this.reader.wrongValue(lessons.span, expected.someLesson);
+    return {
+      id: name,
+      title: toLocalText(title),
+      ...(audience && { audience: toLocalText(audience) }),
+      lessons: lessons.value.flatMap((each) => this.#lesson(each, true) ?? []),
+    };
+  }
+
+  #lesson(name: Located<string>, isInChapter = false): CatalogueEntry | undefined {
+    let entry = this.#entry(name, 'lesson');
+    if (entry && isChallenge(entry)) entry = this.reader.wrongValue(name.span, expected.notChallenge, name.value);
+    if (!entry) this.#isLessonMissing = true;
+    else if (isInChapter && this.#onPath.has(entry.id))
+      this.reader.wrongValue(name.span, expected.notOnPath, name.value);
+    else if (this.#isNew(entry, name)) this.#lessonIds.add(entry.id);
+    return entry;
+  }
+
+  #challenge(name: Located<string>): ChallengeEntry | undefined {
+    const entry = this.#entry(name, 'challenge');
+    if (!entry) return undefined;
+    if (!isChallenge(entry)) return this.reader.wrongValue(name.span, expected.notLesson, name.value);
+    if (this.#isNew(entry, name)) this.#challengeIds.add(entry.id);
+    return entry;
+  }
+
+  /** Lessons and challenges share their ids, because commands and addresses name both. */
+  #isNew({ id, challenge }: CatalogueEntry, { span }: Located<string>): boolean {
+    const isNew = !this.#lessonIds.has(id) && !this.#challengeIds.has(id);
+    if (!isNew) this.reader.report('duplicate-name', span, { what: challenge ? 'challenge' : 'lesson', name: id });
+    return isNew;
+  }
+
+  #entry(name: Located<string>, kind: EntryKind): CatalogueEntry | undefined {
+    return /[/\\]|\.ya?ml$/i.test(name.value) ? this.#ownEntry(name, kind) : this.#bundledEntry(name, kind);
+  }
+
+  #bundledEntry(name: Located<string>, kind: EntryKind): CatalogueEntry | undefined {
+    const { bundled } = this.sources;
+    const entry = bundled.find(({ id }) => id === name.value);
+    if (entry) return entry;
+    if (this.#suggestPath(name, kind)) return undefined;
+    const ids = bundled.filter((each) => isChallenge(each) === (kind === 'challenge')).map(({ id }) => id);
+    const known = kind === 'challenge' ? expected.knownChallenge : expected.knownLesson;
+    return this.reader.wrongValue(name.span, known(nearest(name.value, ids)[0]), name.value);
+  }
+
+  #ownEntry(name: Located<string>, kind: EntryKind): CatalogueEntry | undefined {
+    const loaded = this.sources.load(name.value);
+    if (typeof loaded !== 'string' && loaded.id !== 'index') return loaded;
+    if (loaded === 'missing' && this.#suggestPath(name, kind)) return undefined;
+    const problem = typeof loaded === 'string' ? loaded : 'reserved-id';
+    const own: Partial<Record<string, LocalText>> = lessonProblems;
+    return this.reader.report('unusable-file', name.span, {
+      file: name.value,
+      why: own[problem] ?? (problem as FileProblem),
+    });
+  }
+
+  /** Reports an own file that is named by its id, or without its ending. */
+  #suggestPath({ value, span }: Located<string>, kind: EntryKind): boolean {
+    const path = [`${value}.yaml`, `${value}.yml`, `${kind}s/${value}.yaml`].find((each) => this.sources.exists(each));
+    if (path !== undefined) this.reader.wrongValue(span, expected.pathOfFile(path), value);
+    return path !== undefined;
+  }
+
+  #twins({ value: pair, span }: Located<readonly Located<string>[]>): string[] {
+    const ids = pair.map(({ value }) => value);
+    if ((ids.length !== 2 || ids[0] === ids[1]) && !this.reader.hasReportedIn(span))
+      this.reader.wrongValue(span, expected.pair);
+    for (const name of this.#isLessonMissing ? [] : pair)
+      if (!this.#lessonIds.has(name.value)) this.reader.unknownName('lesson', name, [...this.#lessonIds]);
+    return ids;
+  }
+}

@@ -1,0 +1,31 @@
+import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
+import { openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.js';
+import type { Course } from './course.js';
+import { courseFile } from './grammar.js';
+import { CourseLinker, type LessonSources } from './link.js';
+import { expected } from './texts.js';
+
+export type LoadedCourse =
+  | { readonly kind: 'course'; readonly course: Course; readonly warnings: readonly Diagnostic[] }
+  | { readonly kind: 'diagnostics'; readonly diagnostics: readonly Diagnostic[] };
+
+/** Checks a course file. Does not throw on a bad one, but returns its diagnostics in source order. */
+export function loadCourse(source: string, sources: LessonSources): LoadedCourse {
+  const opened = openDocument(source);
+  if (opened.kind === 'diagnostics') return { ...opened, diagnostics: opened.diagnostics.map(explained) };
+  const { root, reader, lost } = opened;
+  const read = courseFile.read(root, reader);
+  const course = read && new CourseLinker(reader, sources).link(read);
+  reader.diagnostics.push(...lost);
+  if (reader.errorCount > 0) reportOddCharacters(reader.text, reader);
+  const diagnostics = sortAndDeduplicate(reader.diagnostics);
+  return course && diagnostics.every(({ code }) => isWarning(code))
+    ? { kind: 'course', course, warnings: diagnostics }
+    : { kind: 'diagnostics', diagnostics };
+}
+
+/** The message of `empty` speaks of a scenario. */
+function explained(diagnostic: Diagnostic): Diagnostic {
+  const { code, span } = diagnostic;
+  return code === 'empty' ? { code: 'wrong-type', span, args: { expected: expected.course, found: null } } : diagnostic;
+}

@@ -1,0 +1,77 @@
+import type { FileProblem } from '../../common/model/diagnostic.js';
+import type { Expected } from '../../common/model/expected.js';
+import type { LocalText } from '../../common/model/text.js';
+import { courseLimits } from './limits.js';
+
+const expect = (en: string, ru: string): Expected => ({ is: 'described', text: { en, ru } });
+
+/** Each text follows the word "expected". */
+export const expected = {
+  course: expect('a course with "title" and "chapters"', 'описание курса с ключами "title" и "chapters"'),
+  lesson: expect(
+    'the id of a bundled lesson, or the path of a file such as lessons/my-lesson.yaml',
+    'id встроенного урока или путь к файлу, например lessons/my-lesson.yaml',
+  ),
+  knownLesson: (similar: string | undefined) =>
+    expect(
+      `the id of a bundled lesson (${similar ? `did you mean ${similar}?` : 'see "inbox-sim list --all"'}) or, for your own lesson, the path of its file, such as lessons/my-lesson.yaml`,
+      `id встроенного урока (${similar ? `может быть, ${similar}?` : 'см. "inbox-sim list --all"'}), а для своего урока — путь к его файлу, например lessons/my-lesson.yaml`,
+    ),
+  challenge: expect(
+    'the id of a bundled challenge, or the path of a file such as challenges/my-challenge.yaml',
+    'id встроенной задачи или путь к файлу, например challenges/my-challenge.yaml',
+  ),
+  knownChallenge: (similar: string | undefined) =>
+    expect(
+      `the id of a bundled challenge (${similar ? `did you mean ${similar}?` : 'see "inbox-sim list path"'}) or, for your own challenge, the path of its file`,
+      `id встроенной задачи (${similar ? `может быть, ${similar}?` : 'см. "inbox-sim list path"'}), а для своей задачи — путь к её файлу`,
+    ),
+  notChallenge: expect(
+    'a lesson (a challenge belongs in "path", under the key "challenge" of a stop)',
+    'урок (задачу указывают в "path", в ключе "challenge" одного из этапов)',
+  ),
+  notLesson: expect(
+    'a challenge, which is a scenario with the key "challenge"',
+    'задача, то есть сценарий с ключом "challenge"',
+  ),
+  notOnPath: expect(
+    'a lesson that is not on the path (the chapters hold only the other lessons)',
+    'урок не из маршрута (в главах перечисляют только остальные уроки)',
+  ),
+  someStop: expect('at least one stop with "lesson" and "minutes"', 'хотя бы один этап с ключами "lesson" и "minutes"'),
+  fewerChallenges: expect(
+    `at most ${courseLimits.challenges} challenges`,
+    `не больше ${courseLimits.challenges} задач`,
+  ),
+  someChapter: expect('at least one chapter', 'хотя бы одна глава'),
+  someLesson: expect('at least one lesson', 'хотя бы один урок'),
+  fewerLessons: expect(
+    `a course of at most ${courseLimits.lessons} lessons`,
+    `курс не больше чем из ${courseLimits.lessons} уроков`,
+  ),
+  fewerTasks: expect(`at most ${courseLimits.homework} tasks`, `не больше ${courseLimits.homework} заданий`),
+  pair: expect('the ids of two different lessons', 'пара id двух разных уроков'),
+  command: expect('a command on one line', 'команда в одну строку'),
+  pathOfFile: (path: string) => expect(`the path with its ending: ${path}`, `путь вместе с расширением: ${path}`),
+};
+
+/** Each text follows "cannot use FILE:". */
+export const lessonProblems = {
+  outside: {
+    en: 'the path must be relative and stay in the project: the nearest folder with .git, or else with package.json, or else the folder of the course file',
+    ru: 'путь должен быть относительным и не выходить из проекта: это ближайшая папка с .git, иначе с package.json, иначе папка с файлом курса',
+  },
+  missing: {
+    en: 'there is no such file; the path starts in the folder of the course file',
+    ru: 'такого файла нет; путь отсчитывается от папки с файлом курса',
+  },
+  'not-lesson': {
+    en: 'it is not a scenario; a lesson has "id", "title" and "steps"',
+    ru: 'это не сценарий; в уроке должны быть "id", "title" и "steps"',
+  },
+  invalid: { en: 'the lesson has errors', ru: 'в уроке есть ошибки' },
+  'reserved-id': {
+    en: 'its id is "index", and a site needs index.html for its contents; change the id',
+    ru: 'у урока id "index", а index.html на сайте занят оглавлением; измените id',
+  },
+} satisfies Partial<Record<FileProblem, LocalText>> & Record<string, LocalText>;

@@ -1,0 +1,37 @@
+import type { LocalText } from '../../common/model/text.js';
+import { classAnswers, type HandedIn } from './class-results.js';
+import { type Course, lessonsOf } from './course.js';
+import { signatureOf, type WrittenQuestion } from './questions.js';
+
+export interface WrongAnswer {
+  readonly lesson: string;
+  readonly question: LocalText;
+  readonly answer: LocalText;
+  /** How many students chose it. */
+  readonly chosenBy: number;
+}
+
+/**
+ * For each lesson with a wrong answer, the one that most students chose; of equals, the first. A course holds no
+ * texts of questions, so `questionsOf` supplies them, and only for such lessons.
+ */
+export function commonWrongAnswers(
+  course: Course,
+  files: readonly HandedIn[],
+  questionsOf: (lesson: string) => readonly WrittenQuestion[],
+): WrongAnswer[] {
+  const students = classAnswers(files);
+  return lessonsOf(course).flatMap(({ id, questions }) => {
+    const missed = questions.filter(({ key, right }) => students.some((own) => (own.get(key) ?? right) !== right));
+    const written = missed.length > 0 ? questionsOf(id) : [];
+    const wrong = missed.flatMap(({ key, signature, right }) => {
+      const question = written.find((each) => signatureOf(each) === signature);
+      if (!question) return [];
+      return question.answers.flatMap((answer, index) => {
+        const chosenBy = students.filter((own) => own.get(key) === index + 1).length;
+        return index + 1 === right || chosenBy === 0 ? [] : { lesson: id, question: question.text, answer, chosenBy };
+      });
+    });
+    return wrong.sort((one, other) => other.chosenBy - one.chosenBy).slice(0, 1);
+  });
+}

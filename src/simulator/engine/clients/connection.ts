@@ -1,0 +1,211 @@
+import { present } from '../../../common/base/assert.js';
+import type { Instant } from '../../../common/base/time.js';
+import type { RowChange } from '../../../common/model/sql.js';
+import type { Database, ResumedStatement, Session, SessionResult } from '../../../servers/postgres/database.js';
+import { type Failure, failureResult, type ReleaseHandler, type ServerResult } from '../operations/server-call.js';
+import type { LockWaits } from '../world/lock-waits.js';
+import { SessionTimeouts, type Timeout } from './session-timeouts.js';
+
+/** What a connection needs from a statement that waits for a lock. */
+interface BlockedStatement {
+  handleAnswer(resumed: ResumedStatement): ServerResult;
+  leavesTransactionOpen(): boolean;
+}
+
+/** The server's side of a connection. It exists until the session ends. */
+interface Backend {
+  inTransaction: boolean;
+  /** Delayed requests that have not reached the server yet. */
+  requestsInFlight: number;
+  blocked: { readonly statement: BlockedStatement; readonly onRelease: ReleaseHandler } | null;
+  /** A cache; null if a statement has ended since it was filled. */
+  uncommitted: readonly RowChange[] | null;
+}
+
+/** Why the server ended a session, and whether a transaction was open in it. */
+interface Kill {
+  readonly failure: Failure;
+  readonly inTransaction: boolean;
+}
+
+/**
+ * Client and server learn at different times that a connection is gone:
+ *
+ *     client first:  open -> lost -> (closing ->) closed
+ *     server first:  open -> killed -> closed
+ */
+type State =
+  | { readonly kind: 'open'; readonly backend: Backend }
+  /** The client can send nothing more. The server has not noticed, so the session keeps its locks. */
+  | { readonly kind: 'lost'; readonly backend: Backend; readonly lostInTransaction: boolean }
+  /** The session ends as soon as the requests in flight have arrived. */
+  | { readonly kind: 'closing'; readonly backend: Backend; readonly lostInTransaction: boolean }
+  /** The server has ended the session. The client finds out with its next request. */
+  | { readonly kind: 'killed'; readonly kill: Kill }
+  | { readonly kind: 'closed'; readonly kill: Kill | null; readonly lostInTransaction: boolean };
+
+const adminShutdown: Failure = {
+  code: '57P01',
+  constraint: null,
+  position: null,
+  message: 'the server has ended the session',
+};
+
+/** One database connection, as the client and the server see it. */
+export class Connection {
+  readonly #timeouts: SessionTimeouts;
+  #state: State = {
+    kind: 'open',
+    backend: { inTransaction: false, requestsInFlight: 0, blocked: null, uncommitted: [] },
+  };
+
+  constructor(
+    readonly database: Database,
+    readonly owner: string,
+    /** The name of the session in the trace. */
+    public name: string,
+    readonly lockWaits: LockWaits,
+    readonly session: Session = database.session(name),
+  ) {
+    this.#timeouts = new SessionTimeouts(this.session);
+  }
+
+  get #backend(): Backend | null {
+    return 'backend' in this.#state ? this.#state.backend : null;
+  }
+
+  get #kill(): Kill | null {
+    return 'kill' in this.#state ? this.#state.kill : null;
+  }
+
+  /** Whether the session has ended at the server. */
+  get sessionEnded(): boolean {
+    return this.#backend === null;
+  }
+
+  /** Whether the client knows that the connection is gone. */
+  get lost(): boolean {
+    return this.#state.kind !== 'open' && this.#state.kind !== 'killed';
+  }
+
+  get lostInTransaction(): boolean {
+    return 'lostInTransaction' in this.#state && this.#state.lostInTransaction;
+  }
+
+  /** The error with which the server ended the session, if it did. */
+  get killed(): Failure | null {
+    return this.#kill?.failure ?? null;
+  }
+
+  /** Whether a transaction is open at the server. */
+  get inTransaction(): boolean {
+    return this.#backend?.inTransaction ?? false;
+  }
+
+  set inTransaction(isOpen: boolean) {
+    if (this.#backend) this.#backend.inTransaction = isOpen;
+  }
+
+  /** Whether the client believes that a transaction is open. A kill does not change that belief. */
+  get clientInTransaction(): boolean {
+    return this.#kill?.inTransaction ?? this.inTransaction;
+  }
+
+  /** Whether a statement waits for a lock. */
+  get blocked(): boolean {
+    return Boolean(this.#backend?.blocked);
+  }
+
+  /** The timeout that expires first if nothing else happens. */
+  get timeout(): Timeout | null {
+    return this.sessionEnded ? null : this.#timeouts.next(this.blocked);
+  }
+
+  /** `send` runs the statement in this connection's session. */
+  execute(statement: string, send: () => Promise<SessionResult>, now: Instant): Promise<SessionResult> {
+    return this.#timeouts.execute(statement, send, now);
+  }
+
+  statementEnded(now: Instant): void {
+    this.#timeouts.statementEnded(now);
+    if (this.#backend) this.#backend.uncommitted = null;
+  }
+
+  /** Registers a statement that waits for a lock. Does nothing if the session has already ended. */
+  block(statement: BlockedStatement, onRelease: ReleaseHandler): void {
+    if (!this.#backend) return;
+    this.#backend.blocked = { statement, onRelease };
+    this.lockWaits.addWaiter(this);
+  }
+
+  /** Records the result of the blocked statement. Returns a function that resumes the statement's sender. */
+  release(resumed: ResumedStatement): () => Promise<void> {
+    const backend = present(this.#backend, `backend of ${this.session.name}`);
+    const { statement, onRelease } = present(backend.blocked, `blocked statement of ${this.session.name}`);
+    backend.blocked = null;
+    return onRelease(statement.handleAnswer(resumed));
+  }
+
+  /**
+   * The session's uncommitted changes. They are queried again only after the session has run a statement: above READ
+   * COMMITTED, an extra query can abort the transaction once another session has committed.
+   */
+  async uncommitted(): Promise<readonly RowChange[]> {
+    const backend = this.#backend;
+    if (!backend) return [];
+    backend.uncommitted ??= backend.blocked ? [] : await this.session.uncommitted();
+    return backend.uncommitted;
+  }
+
+  /** Call with true when a request is delayed, and with false when it has arrived. */
+  async setInFlight(isInFlight: boolean): Promise<void> {
+    if (this.#backend) this.#backend.requestsInFlight += isInFlight ? 1 : -1;
+    if (this.#state.kind === 'closing') await this.close();
+  }
+
+  /** The client finds out that the connection is gone. Only the first call counts. */
+  lose(lostInTransaction: boolean): void {
+    const state = this.#state;
+    if (state.kind === 'open') this.#state = { kind: 'lost', backend: state.backend, lostInTransaction };
+    else if (state.kind === 'killed') this.#state = { kind: 'closed', kill: state.kill, lostInTransaction };
+  }
+
+  /** The client disconnects. It cannot close a connection that it has lost: the server must notice that loss itself. */
+  async disconnect(): Promise<void> {
+    if (!this.lost) await this.close();
+  }
+
+  /** Ends the session and rolls back its transaction. Requests in flight are executed first. */
+  async close(): Promise<void> {
+    // Two losses may be noticed at once, and the first may have unblocked this session.
+    if (this.lockWaits.hasResult(this.session)) this.lockWaits.recordResults();
+    this.lose(this.inTransaction);
+    const backend = this.#backend;
+    if (!backend) return;
+    const { lostInTransaction } = this;
+    if (backend.requestsInFlight > 0) this.#state = { kind: 'closing', backend, lostInTransaction };
+    else await this.#endSession({ kind: 'closed', kill: null, lostInTransaction });
+  }
+
+  /** The server ends the session, as `pg_terminate_backend` does. */
+  async kill(failure: Failure = adminShutdown): Promise<void> {
+    const { inTransaction, blocked } = present(this.#backend, `backend of ${this.session.name}`);
+    const { lost, lostInTransaction } = this;
+    const kill = { failure, inTransaction };
+    await this.#endSession(lost ? { kind: 'closed', kill, lostInTransaction } : { kind: 'killed', kill });
+    if (!blocked) return;
+    // A client that waits for a reply gets the error at once.
+    this.lose(blocked.statement.leavesTransactionOpen());
+    this.lockWaits.addContinuation(blocked.onRelease(failureResult(failure)));
+  }
+
+  async timeOut({ ends, failure }: Timeout): Promise<void> {
+    if (ends === 'session') await this.kill(failure);
+    else this.lockWaits.addResumed(await this.session.cancel(failure.code, failure.message));
+  }
+
+  async #endSession(next: State & { readonly kind: 'killed' | 'closed' }): Promise<void> {
+    this.#state = next;
+    this.lockWaits.addResumed(await this.session.close());
+  }
+}

@@ -1,0 +1,46 @@
+import { present } from '../../../common/base/assert.js';
+import type { SqlOperation } from '../../../common/model/names.js';
+import { sessionName } from '../../../common/model/session-name.js';
+import type { Database } from '../../../servers/postgres/database.js';
+import type { SqlWorld } from '../operations/sql-call.js';
+import type { Connection } from './connection.js';
+
+/**
+ * The database connections of a participant until it crashes or stops, by session. The default session is called ''.
+ */
+export class Connections {
+  readonly #bySession = new Map<string, Connection>();
+
+  constructor(
+    readonly world: SqlWorld,
+    readonly owner: string,
+    readonly databases: ReadonlyMap<string, Database>,
+  ) {}
+
+  /** The session's latest connection, even if it is lost; null before the first statement. */
+  latest(session = ''): Connection | null {
+    return this.#bySession.get(session) ?? null;
+  }
+
+  /**
+   * The connection to send `operation` on. Connects on first use and reconnects after a loss. After a loss inside a
+   * transaction only BEGIN reconnects: the remaining statements must fail instead of running in autocommit mode.
+   */
+  acquire(operation: SqlOperation, session = ''): Connection {
+    const latest = this.latest(session);
+    if (latest && !latest.lost) return latest;
+    if (latest?.lostInTransaction && operation !== 'begin') return latest;
+    const name = sessionName(this.owner, session);
+    const connection = this.world.connect(
+      present(this.databases.get(session), `database of ${name}`),
+      this.owner,
+      name,
+    );
+    this.#bySession.set(session, connection);
+    return connection;
+  }
+
+  async disconnectAll(): Promise<void> {
+    for (const connection of this.#bySession.values()) await connection.disconnect();
+  }
+}

@@ -1,0 +1,228 @@
+import type { Instant } from '../../../common/base/time.js';
+import type { Outcome } from '../../../common/model/names.js';
+import type { LogRecord } from '../../../common/model/record.js';
+import type { TopicPartition } from '../../../servers/kafka/client/topic-partition.js';
+import { Consumer } from '../../../servers/kafka/consumer/consumer.js';
+import type { ConsumerEvent } from '../../../servers/kafka/consumer/consumer-event.js';
+import type { ConsumerSpec, GroupSpec } from '../../scenario/setup.js';
+import type { Selection } from '../../scenario/steps/consuming.js';
+import type { RecordConcluded, TraceEvent } from '../../trace/event.js';
+import type { OffsetCommitted } from '../../trace/store-event.js';
+import { topicsOf } from '../../trace/world-event.js';
+import { offsetCommittedEvent } from '../world/broker-events.js';
+import type { KafkaWorld } from '../world/kafka-world.js';
+
+type ConcludedRecord = Omit<LogRecord, 'timestamp'>;
+
+/**
+ * The Kafka consumer of a participant until it crashes or stops. Wraps the client and copies its events into the trace.
+ */
+export class ConsumerSession {
+  /** The partition that a fetch reads first if it has records; null for round robin. */
+  firstPartition: number | null = null;
+  #client: Consumer;
+  #started = false;
+  #frozen = false;
+  #hasFailed = false;
+  /** The client's events and the broker's reports of its commits that are not in the trace yet. */
+  readonly #pendingEvents: (ConsumerEvent | OffsetCommitted)[] = [];
+
+  constructor(
+    readonly world: KafkaWorld,
+    /** The participant's name. */
+    readonly owner: string,
+    readonly spec: ConsumerSpec,
+    readonly group: GroupSpec,
+  ) {
+    this.#client = this.#createClient();
+  }
+
+  get client(): Consumer {
+    return this.#client;
+  }
+
+  /** Subscribes, or assigns the fixed partitions. Polls only if `poll` is given. */
+  subscribe(poll: (now: Instant) => void = () => {}): void {
+    const now = this.world.now();
+    if (!this.#started) this.client.start(now);
+    this.#started = true;
+    poll(now);
+    this.world.recordKafkaEvents();
+    this.recordEvents();
+  }
+
+  /** Subscribes and polls. A consumer whose partitions can change then waits in poll, to learn of the changes. */
+  start(): void {
+    const isFixed = this.spec.partitions !== null && !this.spec.discoversPartitions;
+    this.subscribe((now) => (isFixed ? this.client.poll(now) : this.client.pollAndWait(now)));
+  }
+
+  /** @throws KafkaRefusal if the client's poll fails. The consumer then stays inactive until the next fetch. */
+  poll(): void {
+    this.#hasFailed = true;
+    this.client.poll(this.world.now());
+    this.#hasFailed = false;
+  }
+
+  /** Whether the last poll threw. */
+  get hasFailed(): boolean {
+    return this.#hasFailed;
+  }
+
+  /**
+   * Ends the client and replaces it with a new one. A crashed consumer sends nothing to the broker, and a stopped one
+   * leaves its group. With `leave-lost` it stops, but the group does not find out.
+   */
+  end(state: 'crashed' | 'stopped' | 'leave-lost'): void {
+    const now = this.world.now();
+    // A frozen consumer cannot shut down cleanly.
+    if (state === 'crashed' || this.#frozen) this.client.crash(now);
+    else this.client.close(now, state === 'stopped');
+    this.recordEvents();
+    this.world.recordKafkaEvents();
+    this.#client = this.#createClient();
+    this.#started = false;
+    this.#frozen = false;
+    this.#hasFailed = false;
+  }
+
+  get frozen(): boolean {
+    return this.#frozen;
+  }
+
+  freeze(): void {
+    this.#frozen = true;
+    this.client.freeze(this.world.now());
+    this.world.recordKafkaEvents();
+  }
+
+  thaw(): void {
+    this.#frozen = false;
+    this.client.thaw(this.world.now());
+    this.world.recordKafkaEvents();
+  }
+
+  /** Between two units of work a program waits in poll. */
+  waitInPoll(): void {
+    this.client.waitInPoll();
+  }
+
+  /** @throws KafkaRefusal if the partition is not assigned or the offset is negative. */
+  seek(partition: number, offset: number, topic: string | null = null): void {
+    this.client.seek(partition, offset, topic ?? this.group.topic);
+    this.recordEvents();
+  }
+
+  /** The assigned partitions that a step selects. */
+  selected({ topic, partition }: Omit<Selection, 'actor'>, among = this.client.assigned()): TopicPartition[] {
+    return among.filter(
+      (each) => (topic ?? each.topic) === each.topic && (partition ?? each.partition) === each.partition,
+    );
+  }
+
+  /** @throws KafkaRefusal if the selection names a partition that is not assigned. */
+  setPaused(call: 'pause' | 'resume', selection: Selection): void {
+    const { topic, partition } = selection;
+    this.client[call](
+      partition === null ? this.selected(selection) : [{ topic: topic ?? this.group.topic, partition }],
+    );
+    this.recordEvents();
+  }
+
+  /** Adds the participant's outcome for a record to the trace. */
+  conclude(
+    record: ConcludedRecord,
+    outcome: Outcome,
+    unit = 0,
+    error: Pick<RecordConcluded, 'errorFrom' | 'reason'> = { errorFrom: null, reason: null },
+  ): void {
+    const { topic, partition, offset } = record;
+    this.world.recorder.emit({
+      kind: 'concluded',
+      process: this.owner,
+      unit,
+      record: { topic, partition, offset, event: this.world.recorder.eventIdOf(record) },
+      outcome,
+      ...error,
+    });
+  }
+
+  #createClient(): Consumer {
+    const { world, spec, group, owner } = this;
+    // Participants commit offsets explicitly unless the scenario enables auto-commit.
+    const config = { 'client.id': owner, 'enable.auto.commit': false, ...spec.config };
+    const { name, reset } = group;
+    const { partitions, discoversPartitions } = spec;
+    const onCommit = (inBackground: boolean) => this.#queueCommit(inBackground);
+    return new Consumer(world.network, {
+      group: name,
+      topics: topicsOf(group),
+      partitions,
+      discoversPartitions,
+      reset,
+      config,
+      onCommit,
+    });
+  }
+
+  /**
+   * Puts the broker's report of a commit in its place among the client's events. The trace leaves out a commit in the
+   * background that repeats the offset.
+   */
+  #queueCommit(inBackground: boolean): void {
+    this.#pendingEvents.push(...this.client.takeEvents());
+    const commit = offsetCommittedEvent(this.world.broker.takeLastCommit(), this.owner);
+    if (!inBackground) this.#pendingEvents.push(commit);
+    else if (commit.previous !== commit.offset) this.#pendingEvents.push({ ...commit, unasked: true });
+  }
+
+  /** Records the client's events up to and including the last one of `lastKind`. The rest stay pending. */
+  recordEventsUpTo(lastKind: 'membership-lost' | 'partitions-revoked'): void {
+    this.#pendingEvents.push(...this.client.takeEvents());
+    const last = this.#pendingEvents.findLastIndex(({ kind }) => kind === lastKind);
+    this.#emit(this.#pendingEvents.splice(0, last + 1));
+  }
+
+  recordEvents(): void {
+    this.#emit([...this.#pendingEvents.splice(0), ...this.client.takeEvents()]);
+  }
+
+  #emit(events: readonly (ConsumerEvent | OffsetCommitted)[]): void {
+    for (const event of events) {
+      const traced = event.kind === 'offset-committed' ? event : this.#toTraceEvent(event);
+      if (traced) this.world.recorder.emit(traced);
+    }
+  }
+
+  #toTraceEvent(event: ConsumerEvent): TraceEvent | null {
+    const topic = 'topic' in event ? event.topic : this.group.topic;
+    const source = { process: this.owner, group: this.group.name, topic };
+    switch (event.kind) {
+      case 'position-moved': {
+        const { partition, offset, cause } = event;
+        // The fetch has already moved the trace past a marker between two of its records.
+        const traced = this.world.recorder.monitor.world.position(this.owner, topic, partition) ?? -1;
+        return cause === 'skipped' && offset <= traced
+          ? null
+          : { kind: event.kind, partition, offset, cause, ...source };
+      }
+      case 'partitions-assigned': {
+        const change = event.cooperative && { added: event.added, removed: [] };
+        return { kind: 'assignment-changed', ...source, partitions: event.partitions, cause: 'assigned', ...change };
+      }
+      case 'partitions-discovered':
+        return { kind: 'assignment-changed', ...source, partitions: event.partitions, cause: 'discovered' };
+      case 'partitions-revoked': {
+        const change = event.cooperative && { added: [], removed: event.partitions };
+        const cause = event.lost ? 'lost' : 'revoked';
+        return { kind: 'assignment-changed', ...source, partitions: event.kept, cause, ...change };
+      }
+      case 'pause-changed':
+        return { kind: event.kind, ...source, partitions: event.partitions, cause: event.cause };
+      case 'commit-failed':
+        return { kind: 'commit-refused', ...source, code: event.code, exception: event.exception };
+      case 'membership-lost':
+        return { kind: 'membership-lost', ...source, cause: event.cause };
+    }
+  }
+}

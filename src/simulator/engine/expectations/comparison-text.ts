@@ -1,0 +1,119 @@
+import { isoInstant } from '../../../common/base/time.js';
+import type { Row, SqlValue } from '../../../common/model/sql.js';
+import type { ExpectedRecord, ExpectedRow } from '../../scenario/expectation.js';
+import type { RecordRef } from '../../trace/event.js';
+import type { StoredRecord } from '../../trace/partition-state.js';
+
+/** Expected and actual values, printed so that equal values give equal lines. */
+export type ComparisonLines = [expected: string[], found: string[]];
+
+/**
+ * Prints rows in the scenario's notation. Use `any-order` for a table and `in-order` for a query result. If an expected
+ * row names columns, only these are compared.
+ */
+export function printRows(
+  expected: readonly ExpectedRow[],
+  columns: readonly string[],
+  found: readonly Row[],
+  order: 'any-order' | 'in-order',
+): ComparisonLines {
+  const expectedLines = expected.map((row) => printAs(row, row, columns));
+  const printFound = (foundIndex: number, expectedIndex: number | undefined) =>
+    printAs(found[foundIndex] ?? [], expected[expectedIndex ?? -1] ?? expected.at(-1) ?? [], columns);
+  if (order === 'in-order') return [expectedLines, found.map((_, index) => printFound(index, index))];
+  const sameColumns = new Set(expected.map((row) => JSON.stringify(namedColumns(row)))).size < 2;
+  const matches = sameColumns ? [] : matchRows(expectedLines, found.length, printFound);
+  return [expectedLines.sort(), found.map((_, index) => printFound(index, matches[index])).sort()];
+}
+
+/**
+ * Returns, for each of the `count` actual rows, the index of its expected row. This is a maximum bipartite matching by
+ * augmenting paths. Rows without a match are paired with the remaining expected rows in order.
+ */
+function matchRows(
+  expectedLines: readonly string[],
+  count: number,
+  printFound: (foundIndex: number, expectedIndex: number) => string,
+): readonly (number | undefined)[] {
+  const matches: (number | undefined)[] = new Array(count).fill(undefined);
+  const tryMatch = (expectedIndex: number, visited: Set<number>): boolean => {
+    for (let foundIndex = 0; foundIndex < count; foundIndex++) {
+      if (visited.has(foundIndex) || printFound(foundIndex, expectedIndex) !== expectedLines[expectedIndex]) continue;
+      visited.add(foundIndex);
+      const previous = matches[foundIndex];
+      if (previous !== undefined && !tryMatch(previous, visited)) continue;
+      matches[foundIndex] = expectedIndex;
+      return true;
+    }
+    return false;
+  };
+  const unmatched = expectedLines.flatMap((_, expectedIndex) =>
+    tryMatch(expectedIndex, new Set()) ? [] : [expectedIndex],
+  );
+  return matches.map((expectedIndex) => expectedIndex ?? unmatched.shift());
+}
+
+function printAs(row: ExpectedRow, pattern: ExpectedRow, columns: readonly string[]): string {
+  if (isList(pattern)) return JSON.stringify(row);
+  const value = (name: string) => (isList(row) ? row[columns.indexOf(name)] : row[name]);
+  return printNamed(namedColumns(pattern).map((name) => [name, value(name)]));
+}
+
+/** Sorted; empty for a row written as a list. */
+function namedColumns(row: ExpectedRow): string[] {
+  return isList(row) ? [] : Object.keys(row).sort();
+}
+
+/** What a scenario can expect of a record. `stored` is undefined if the log no longer has it. */
+export function recordFields(
+  { topic, partition, offset, event }: RecordRef,
+  stored?: StoredRecord,
+): Required<ExpectedRecord> {
+  const record = stored?.record;
+  return {
+    topic,
+    partition: String(partition),
+    offset: String(offset),
+    event,
+    key: record?.key ?? null,
+    value: record?.value ?? null,
+    timestamp: record ? isoInstant(record.timestamp) : '-',
+    marker: null,
+    transaction: stored?.transaction?.state ?? 'none',
+  };
+}
+
+/** Prints only the fields that each expected record names. Extra records show the fields of all expected ones. */
+export function printRecords(expected: readonly ExpectedRecord[], found: readonly ExpectedRecord[]): ComparisonLines {
+  const parts = [...new Set(expected.flatMap((record) => Object.keys(record)))];
+  const extraParts = parts.length > 0 ? parts : ['event'];
+  return [
+    expected.map((record) => printRecord(record, Object.keys(record))),
+    found.map((record, index) => printFound(record, expected[index] ? Object.keys(expected[index]) : extraParts)),
+  ];
+}
+
+/** A transaction marker must not pass for a record without an event id, so each shows what it is. */
+function printFound(found: ExpectedRecord, parts: readonly string[]): string {
+  if (parts.includes('marker') === Boolean(found.marker)) return printRecord(found, parts);
+  return printRecord(found, found.marker ? ['offset', 'marker'] : ['offset', 'event']);
+}
+
+export function printNames(names: readonly string[]): string[] {
+  return names.length === 0 ? ['-'] : [...names].sort();
+}
+
+function printRecord(record: ExpectedRecord, parts: readonly string[]): string {
+  const [only] = parts;
+  if (parts.length === 1 && only === 'event') return record.event ?? '~';
+  return printNamed(parts.map((part) => [part, record[part as keyof ExpectedRecord]]));
+}
+
+function printNamed(values: readonly (readonly [name: string, value: SqlValue | undefined])[]): string {
+  const parts = values.map(([name, value]) => `${name}: ${value === undefined ? '-' : JSON.stringify(value)}`);
+  return `{${parts.join(', ')}}`;
+}
+
+function isList(row: ExpectedRow): row is readonly SqlValue[] {
+  return Array.isArray(row);
+}

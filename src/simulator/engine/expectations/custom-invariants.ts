@@ -1,0 +1,32 @@
+import { assert } from '../../../common/base/assert.js';
+import type { Database } from '../../../servers/postgres/database.js';
+import type { CustomInvariantSpec } from '../../scenario/setup.js';
+import type { QueryAnswered } from '../../trace/store-event.js';
+import { ScenarioFailed, type ScenarioProblem } from '../scenario-failed.js';
+
+/** SQLSTATE read_only_sql_transaction. */
+const readOnly = '25006';
+
+/**
+ * Runs the query of an invariant that the scenario defines. The transaction is read-only because a rollback does not
+ * undo everything, for example `nextval()`.
+ * @throws ScenarioFailed if PostgreSQL rejects the statement, or if it is not a query.
+ */
+export async function queryInvariant(invariant: CustomInvariantSpec, database: Database): Promise<QueryAnswered> {
+  const session = database.session(`invariant ${invariant.name}`);
+  await session.execute('BEGIN READ ONLY');
+  const { answer, transaction } = await session.execute(invariant.sql);
+  await session.close();
+  const toError = (problem: ScenarioProblem, position: number | null) =>
+    new ScenarioFailed(`invariants: ${invariant.name}`, invariant.line, problem, { text: invariant.sql, position });
+  if (answer.kind === 'error') {
+    const { message, position, code } = answer.failure;
+    throw toError(code === readOnly ? { kind: 'changes-something', message } : { kind: 'postgres', message }, position);
+  }
+  assert(answer.kind === 'done', 'an invariant query is blocked although no transaction is open');
+  // COMMIT, SET and the like are not queries. A SELECT without columns is one.
+  const { columns, rows, tag } = answer.result;
+  if (transaction !== 'open' || (columns.length === 0 && !tag.startsWith('SELECT')))
+    throw toError({ kind: 'no-query' }, null);
+  return { kind: 'query-answered', invariant: invariant.name, columns, rows };
+}

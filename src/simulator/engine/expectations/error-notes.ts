@@ -1,0 +1,41 @@
+import { isSqlOperation } from '../../../common/model/names.js';
+import type { Step } from '../../scenario/scenario.js';
+import type { OperationDone } from '../../trace/event.js';
+import type { ErrorNote } from '../recorder.js';
+import { unexpectedErrors } from './step-expectations.js';
+
+/** Notes on the unexpected SQL errors of a finished step. A repeated message, as with `each`, gives one note. */
+export function errorNotes(
+  step: Step,
+  number: number,
+  operations: readonly OperationDone[],
+  serverMessages: ReadonlyMap<number, string>,
+): ErrorNote[] {
+  const notes = new Map<string, ErrorNote>();
+  for (const { id, name, subject, error } of failedOperations(step, operations)) {
+    const message = serverMessages.get(id);
+    if (message === undefined || !isSqlOperation(name)) continue;
+    const { line } = step;
+    notes.set(message, { step: number, line, message, statement: subject, position: error?.position ?? null });
+  }
+  return [...notes.values()];
+}
+
+function failedOperations(step: Step, operations: readonly OperationDone[]): readonly OperationDone[] {
+  const mismatched = errorsWithOtherCode(step, operations);
+  if (step.action !== 'run') return [...unexpectedErrors(step, operations), ...mismatched];
+  // Programs handle their errors. Class 42 is the exception: the program's SQL does not fit the schema.
+  return operations.filter(
+    (each) => mismatched.includes(each) || (each.fault === null && each.error?.code.startsWith('42')),
+  );
+}
+
+/** The errors that differ from `expect.error`. For a `run` step, only the program's first error counts. */
+function errorsWithOtherCode({ action, expect }: Step, operations: readonly OperationDone[]): OperationDone[] {
+  const codes = expect?.error?.value;
+  if (!codes) return [];
+  const compared = action === 'run' ? operations.filter(({ error }) => error !== null).slice(0, 1) : operations;
+  return compared.filter(
+    ({ fault, error }, index) => error && fault === null && error.code !== codes[codes.length === 1 ? 0 : index],
+  );
+}

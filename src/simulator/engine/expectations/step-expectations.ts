@@ -1,0 +1,130 @@
+import { rowCountOf } from '../../../common/model/sql.js';
+import { exceptionOf } from '../../../servers/kafka/errors.js';
+import type { ExpectedValue, StepExpectation } from '../../scenario/expectation.js';
+import type { Step } from '../../scenario/scenario.js';
+import type { OperationDone, OperationError, RecordRef, TraceEvent } from '../../trace/event.js';
+import { isActorStep } from '../steps/actor-steps.js';
+import { printRecords, printRows, recordFields } from './comparison-text.js';
+import type { ExpectationChecker } from './expectation-checker.js';
+
+/**
+ * Checks a finished step against its `expect`. `events` holds everything since the step began, because a late reply
+ * belongs to the step that sent the request.
+ */
+export function checkStep(
+  checker: ExpectationChecker,
+  step: Step,
+  events: readonly TraceEvent[],
+  operations: readonly OperationDone[],
+): void {
+  if (step.expect) checkResults(checker, step, step.expect, operations, lastOutcome(step, events));
+  checkUnexpectedErrors(checker, step, operations);
+  if (step.expect) checker.checkState(step.expect.state);
+}
+
+function checkResults(
+  checker: ExpectationChecker,
+  step: Step,
+  expect: StepExpectation,
+  operations: readonly OperationDone[],
+  outcome: string | null,
+): void {
+  const checkField = (
+    field: 'outcome' | 'tag' | 'constraint' | 'client' | 'server' | 'count',
+    found: string | null,
+  ) => {
+    const expected = expect[field];
+    if (expected) checker.compare(expected.line, field, [String(expected.value)], [found ?? '-']);
+  };
+  const results = operations.flatMap(({ result }) => (result?.kind === 'sql' ? [result] : []));
+  const last = operations.at(-1);
+  const failed = operations.find(({ error }) => error !== null)?.error;
+  const counts = results.flatMap(({ tag }) => rowCountOf(tag) ?? []);
+  checkField('outcome', outcome);
+  checkField('tag', results.at(-1)?.tag ?? null);
+  checkField('count', counts.length > 0 ? String(counts.reduce((sum, count) => sum + count, 0)) : null);
+  if (expect.error) checkExpectedErrors(checker, step, expect.error, operations);
+  checkField('constraint', failed?.constraint ?? null);
+  checkField('client', last?.client ?? null);
+  checkField('server', last?.server ?? null);
+  if (expect.rows) {
+    const rows = results.flatMap((result) => result.rows);
+    const columns = results.at(-1)?.columns ?? [];
+    checker.compare(expect.rows.line, 'rows', ...printRows(expect.rows.value, columns, rows, 'in-order'));
+  }
+  if (expect.records) {
+    const { world } = checker.recorder.monitor;
+    const records = operations
+      .flatMap(recordsOf)
+      .map((record) => recordFields(record, world.partition(record.topic, record.partition).at(record.offset)));
+    checker.compare(expect.records.line, 'records', ...printRecords(expect.records.value, records));
+  }
+}
+
+/**
+ * Compares the error of every operation. A Kafka error matches by the broker's name or by the client's exception. For a
+ * `run` step, only the program's first error counts.
+ */
+function checkExpectedErrors(
+  checker: ExpectationChecker,
+  step: Step,
+  { line, value }: ExpectedValue<readonly string[]>,
+  operations: readonly OperationDone[],
+): void {
+  const all = operations.map(({ error }) => error);
+  const errors = step.action === 'run' || all.length === 0 ? [all.find((error) => error !== null) ?? null] : all;
+  const [only = '-'] = value;
+  const expected = value.length === 1 ? errors.map(() => only) : value;
+  const found = errors.map((error, at) => (error ? nameOf(error, expected[at] ?? '') : '-'));
+  checker.compare(line, 'error', expected, found);
+}
+
+/** `expected` if that is a name of the error, or else its code. */
+function nameOf({ code, exception = exceptionOf(code) }: OperationError, expected: string): string {
+  // An error that the client raises itself has the exception as its code.
+  return expected === exception || exceptionOf(expected) === code ? expected : code;
+}
+
+/** An actor's operation must succeed unless the step expects an error or injects a fault. */
+function checkUnexpectedErrors(checker: ExpectationChecker, step: Step, operations: readonly OperationDone[]): void {
+  for (const { error } of unexpectedErrors(step, operations)) {
+    checker.unexpectedError(step.line, error?.code ?? '-');
+  }
+}
+
+export function unexpectedErrors(step: Step, operations: readonly OperationDone[]): readonly OperationDone[] {
+  if (!isActorStep(step) || step.action === 'nack' || expectsErrors(step)) return [];
+  return operations.filter(({ fault, error, client }) => error && fault === null && client !== 'ok');
+}
+
+/** Whether the step's `expect` replaces the default that every operation succeeds. */
+export function expectsErrors({ expect }: Step): boolean {
+  return Boolean(expect?.error || expect?.client);
+}
+
+/** The latest event of each operation of the step. A delayed or blocked operation has several. */
+export function operationsOf(step: Step, events: readonly TraceEvent[], sentIds: ReadonlySet<number>): OperationDone[] {
+  const byId = new Map<number, OperationDone>();
+  let withinStep = true;
+  for (const event of events) {
+    if (event.kind === 'step-ended') withinStep = false;
+    if (event.kind !== 'operation' || !('actor' in step) || event.actor !== step.actor) continue;
+    // With `each`, a step that has waited for a reply may send requests while a later step runs.
+    const isOfThisStep = (withinStep && !event.arrived) || byId.has(event.id);
+    const belongsToStep = sentIds.has(event.id) || (step.action !== 'sql' && isOfThisStep);
+    if (belongsToStep || step.action === 'run') byId.set(event.id, event);
+  }
+  return [...byId.values()];
+}
+
+function recordsOf({ result }: OperationDone): readonly RecordRef[] {
+  if (result?.kind === 'records') return result.records;
+  return result?.kind === 'record' && result.record ? [result.record] : [];
+}
+
+function lastOutcome(step: Step, events: readonly TraceEvent[]): string | null {
+  const concluded = events.findLast(
+    (event) => event.kind === 'concluded' && 'actor' in step && event.process === step.actor,
+  );
+  return concluded?.kind === 'concluded' ? concluded.outcome : null;
+}

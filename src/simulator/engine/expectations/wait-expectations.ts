@@ -1,0 +1,42 @@
+import { rowCountOf } from '../../../common/model/sql.js';
+import type { Step } from '../../scenario/scenario.js';
+import type { OperationDone, TraceEvent } from '../../trace/event.js';
+import type { ExpectationChecker } from './expectation-checker.js';
+
+/**
+ * Checks `expect.blocked` and `expect.resumed`. Unlike other expectations, these do not wait for the step's reply.
+ * `events` holds the events of this step only.
+ */
+export function checkWaits(checker: ExpectationChecker, step: Step, events: readonly TraceEvent[]): void {
+  if (!step.expect) return;
+  const operations = events.filter((event) => event.kind === 'operation');
+  const { blocked, resumed } = step.expect;
+  if (blocked) {
+    const blockers = operations.find(
+      ({ actor, blockedBy }) => 'actor' in step && actor === step.actor && blockedBy,
+    )?.blockedBy;
+    // An empty list expects any blocker, and ['false'] expects none.
+    const expectedBlockers = blocked.value.join(', ') || 'yes';
+    const found = blockers ? (expectedBlockers === 'yes' ? 'yes' : blockers.join(', ')) : 'no';
+    checker.compare(blocked.line, 'blocked', [expectedBlockers === 'false' ? 'no' : expectedBlockers], [found]);
+  }
+  if (resumed) {
+    const expectedSessions = resumed.value;
+    // If the scenario only names a session, its result is not compared.
+    const isNamedOnly = (session: string) =>
+      expectedSessions.some((each) => each.session === session && each.rows === null);
+    const found = operations.flatMap((operation) => {
+      const { resumed: session } = operation;
+      if (session === undefined) return [];
+      return [isNamedOnly(session) ? session : `${session}: ${rowCountOrError(operation)}`];
+    });
+    const expected = expectedSessions.map(({ session, rows }) => (rows === null ? session : `${session}: ${rows}`));
+    checker.compare(resumed.line, 'resumed', expected, found);
+  }
+}
+
+function rowCountOrError({ result, error }: OperationDone): string {
+  if (error) return error.code;
+  const rows = result?.kind === 'sql' ? rowCountOf(result.tag) : null;
+  return rows === null ? '-' : String(rows);
+}

@@ -1,0 +1,79 @@
+import { type Instant, scenarioStart } from '../../common/base/time.js';
+import type { LogRecord } from '../../common/model/record.js';
+import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
+import type { ConfigValues, TopicSpec } from '../scenario/setup.js';
+import { FaultPlan } from './operations/fault-plan.js';
+import { Actor } from './participants/actor.js';
+import { NoValue } from './participants/memory.js';
+import { Recorder } from './recorder.js';
+import { castOf } from './world/cast.js';
+import { Servers } from './world/servers.js';
+
+/** What a broker holds before the first real client comes. */
+export interface KafkaContents {
+  readonly settings: ConfigValues;
+  readonly topics: readonly Pick<TopicSpec, 'name' | 'partitions' | 'replicas' | 'config'>[];
+  /** In the order in which they were stored. */
+  readonly records: readonly LogRecord[];
+  readonly offsets: readonly {
+    readonly group: string;
+    readonly topic: string;
+    readonly partition: number;
+    readonly offset: number;
+  }[];
+}
+
+/**
+ * Sets up a scenario's Kafka without PostgreSQL, and plays the leading steps that need only producers. The timestamps
+ * move as if the scenario began at `now`, so a record keeps its age.
+ */
+export async function leadingContents(
+  scenario: Scenario,
+  { groups, steps }: BranchSpec,
+  now: Instant,
+  onRecord: (count: number) => void = () => {},
+): Promise<{ readonly contents: KafkaContents; readonly playedSteps: number }> {
+  const { broker, topics } = scenario;
+  const records: LogRecord[] = [];
+  const recorder = new Recorder({}, (event) => {
+    if (event.kind !== 'record-appended') return;
+    const timestamp = Math.max(0, event.record.timestamp - scenarioStart + now);
+    onRecord(records.push({ ...event.record, timestamp }));
+  });
+  const servers = await Servers.start({ recorder, broker, topics, groups, clients: castOf(scenario, undefined) });
+  const actors = new Map(scenario.actors.map((spec) => [spec.name, new Actor(servers, spec, new Map(), null)]));
+  for (const actor of actors.values()) actor.start();
+  let playedSteps = 0;
+  for (const step of steps) {
+    if (!(await playWithoutDatabase(step, actors))) break;
+    playedSteps++;
+  }
+  servers.recordKafkaEvents();
+  const offsets = groups.flatMap(({ name, topic, committed }) =>
+    committed.map((each) => ({ group: name, topic, ...each })),
+  );
+  return { contents: { settings: broker, topics, records, offsets }, playedSteps };
+}
+
+/** Returns false if the step needs more than a producer: a database, a consumer, a program or the clock. */
+async function playWithoutDatabase(step: Step, actors: ReadonlyMap<string, Actor>): Promise<boolean> {
+  if (step.action === 'say' || step.action === 'check') return true;
+  if (step.action !== 'produce' && step.action !== 'crash' && step.action !== 'restart') return false;
+  const actor = actors.get(step.actor);
+  // The contents have no transactions, and a transactional producer sends only inside one.
+  if (
+    !actor ||
+    actor.spec.producer['transactional.id'] !== undefined ||
+    step.faults.some(({ fault }) => fault.kind === 'delay')
+  )
+    return false;
+  try {
+    if (step.action === 'crash') await actor.end('crashed');
+    else if (step.action === 'restart') await actor.restart();
+    else if (actor.stateFor(step) === 'ready') await actor.runStep(step, new FaultPlan(step.faults));
+    return true;
+  } catch (error) {
+    if (error instanceof NoValue) return false;
+    throw error;
+  }
+}

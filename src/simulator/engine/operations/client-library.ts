@@ -1,0 +1,45 @@
+// The half of a call that knows the client library: what the application gets for each thing that the server may do.
+
+import type { SqlResult } from '../../../common/model/sql.js';
+import { EffectError, KafkaError, SqlError } from '../../programs/ports.js';
+import type { ClientLibrary } from './server-call.js';
+
+/** If `checksCommit` is set, a COMMIT fails unless its command tag is COMMIT. */
+export function postgresDriver(connection: { readonly lost: boolean }, checksCommit: boolean): ClientLibrary {
+  return {
+    prepare: () => (connection.lost ? new SqlError('08003', null, 'the connection is gone') : null),
+    receive: (result: SqlResult) =>
+      checksCommit && result.tag !== 'COMMIT'
+        ? new SqlError('40000', null, `COMMIT was answered ${result.tag}: the transaction had been aborted`)
+        : result,
+    errorFor: ({ code, constraint, message }) => new SqlError(code, constraint, message),
+    noReply: () => ({
+      error: connection.lost ? lostConnection() : new SqlError('08007', null, 'no reply to COMMIT came in time'),
+    }),
+  };
+}
+
+export const replicationDriver: ClientLibrary = {
+  errorFor: ({ code, message }) => new SqlError(code, null, message),
+  noReply: () => ({ error: lostConnection() }),
+};
+
+export const kafkaClient: ClientLibrary = {
+  errorFor: ({ code, exception, message }) => new KafkaError(code, message, exception),
+  noReply: () => ({ error: new KafkaError('REQUEST_TIMED_OUT', 'no answer came in time', 'TimeoutException') }),
+};
+
+/** For a join or a leave. The application does not see their timeout, but a scenario can still expect it. */
+export const silentKafkaClient: ClientLibrary = {
+  ...kafkaClient,
+  noReply: () => ({ value: undefined, swallowed: new KafkaError('REQUEST_TIMED_OUT', 'no answer came in time', null) }),
+};
+
+export const effectClient: ClientLibrary = {
+  errorFor: ({ code, message }) => new EffectError(code, message),
+  noReply: () => ({ error: new EffectError('NO_REPLY', 'no answer came') }),
+};
+
+function lostConnection(): Error {
+  return new SqlError('08006', null, 'the connection was lost before the reply came');
+}

@@ -1,0 +1,230 @@
+import { present } from '../../../common/base/assert.js';
+import type { LogRecord, PartitionOffset } from '../../../common/model/record.js';
+import { pollException } from '../../../servers/kafka/client/exceptions.js';
+import type { SentCommit } from '../../../servers/kafka/client/offset-commit.js';
+import type { ConsumedRecord } from '../../programs/ports.js';
+import type { Selection } from '../../scenario/steps/consuming.js';
+import type { RecordRef } from '../../trace/event.js';
+import type { FetchObstacle } from '../../trace/group-event.js';
+import type { ConsumerSession } from '../clients/consumer-session.js';
+import { kafkaClient, silentKafkaClient } from './client-library.js';
+import { injectedFailure, KafkaCall, preparing } from './kafka-call.js';
+import { type ClientLibrary, type ServerCall, type ServerResult, successResult } from './server-call.js';
+
+/** Programs fetch one record at a time. */
+export function fetchOne(consumer: ConsumerSession): ServerCall {
+  return new FetchCall(consumer, 1, { topic: null, partition: null }, 'one');
+}
+
+/** Programs commit one offset at a time, synchronously. */
+export function commitOne(consumer: ConsumerSession, committed: PartitionOffset): ServerCall {
+  return new CommitOffsetCall(consumer, committed, '', false);
+}
+
+/** Fetches the next records. The consumer's positions advance only when it receives the reply. */
+export class FetchCall extends KafkaCall {
+  readonly name = 'fetch';
+  override readonly client: ClientLibrary = {
+    ...kafkaClient,
+    receive: (fetched: readonly RecordRef[]) => {
+      const { client } = this.consumer;
+      const gapStart = fetched[0] && client.gapStart(fetched[0].partition, fetched[0].topic);
+      const records = fetched.flatMap(({ topic, partition }) => client.read(partition, topic) ?? []);
+      if (records.length > 0 && records.length < this.max) client.skipUnreadable();
+      return this.shape === 'many' ? records : this.#toConsumedRecord(records[0], gapStart);
+    },
+    afterReply: () => this.consumer.recordEvents(),
+    // A fetch without a reply is an empty poll. The next poll retries.
+    noReply: () => ({ value: this.shape === 'one' ? null : [] }),
+  };
+
+  constructor(
+    readonly consumer: ConsumerSession,
+    readonly max: number,
+    readonly selection: Omit<Selection, 'actor'>,
+    /** An actor gets a list. A program gets one record, with the log start offset from the fetch response. */
+    readonly shape: 'one' | 'many',
+  ) {
+    super(consumer.world);
+  }
+
+  execute(): ServerResult {
+    const { client, firstPartition } = this.consumer;
+    const { world, max } = this;
+    const now = world.now();
+    this.consumer.poll();
+    const ready = this.consumer.selected(this.selection, client.readyPartitions(now));
+    world.recordKafkaEvents();
+    if (ready.length === 0) {
+      client.waitInPoll();
+      return this.#resultFor([], this.#findObstacle());
+    }
+    const partitions = ready.toSorted(
+      (one, other) => Number(other.partition === firstPartition) - Number(one.partition === firstPartition),
+    );
+    const records: RecordRef[] = [];
+    for (const { topic, partition } of partitions) {
+      for (const record of client.peek(partition, max - records.length, topic))
+        records.push({ topic, partition, offset: record.offset, event: world.recorder.eventIdOf(record) });
+    }
+    return this.#resultFor(records);
+  }
+
+  async refuse(code: string): Promise<ServerResult> {
+    return injectedFailure(code, pollException('fetch', code), this.#resultFor([]));
+  }
+
+  /** Null if the consumer has simply read everything. */
+  #findObstacle(): FetchObstacle | null {
+    const { client, group } = this.consumer;
+    const state = client.membershipState;
+    if (state === 'joining' || state === 'syncing') return { kind: 'rebalance', group: group.name };
+    for (const { topic, partition } of this.consumer.selected(this.selection)) {
+      const kind = client.obstacle(partition, topic);
+      if (kind !== null && kind !== 'transaction') return { kind, topic, partition };
+      const offset = client.position(partition, topic);
+      if (offset === null) continue;
+      if (kind !== null) return { kind, topic, partition, offset };
+      const { highWatermark, end } = this.world.broker.partition(topic, partition);
+      if (Math.max(offset, highWatermark) < end) return { kind: 'replication', topic, partition, offset };
+    }
+    return null;
+  }
+
+  #resultFor(records: readonly RecordRef[], obstacle: FetchObstacle | null = null): ServerResult {
+    const why = obstacle ? { obstacle } : {};
+    if (this.shape === 'many') return successResult({ kind: 'records', records, ...why }, records);
+    return successResult({ kind: 'record', record: records[0] ?? null, ...why }, records);
+  }
+
+  #toConsumedRecord(record: LogRecord | undefined, gapStart: number | undefined): ConsumedRecord | null {
+    if (!record) return null;
+    const { topic, partition, offset, key, value, headers } = record;
+    const logStart = this.consumer.client.logStart(partition, topic);
+    return { topic, partition, offset, key, value, headers, logStart, gapStart };
+  }
+}
+
+/** Overwrites the group's committed offset. */
+export class CommitOffsetCall extends KafkaCall {
+  readonly name = 'commit-offset';
+  #sent: SentCommit | null = null;
+  /**
+   * An async commit is in flight once it is prepared, and the consumer's later commits queue behind it (rule C10). A
+   * consumer that knows it is no longer a member sends nothing, so no fault can hit its commit.
+   */
+  override readonly client = preparing(() => {
+    const { consumer, metadata } = this;
+    const { topic, partition, offset } = this.committed;
+    if (this.async) this.#sent = consumer.client.commitAsync(partition, offset, metadata, topic);
+    else this.#sent = consumer.client.prepareCommit(partition, offset, metadata, topic);
+  });
+
+  constructor(
+    readonly consumer: ConsumerSession,
+    readonly committed: PartitionOffset,
+    readonly metadata: string,
+    readonly async: boolean,
+  ) {
+    super(consumer.world);
+  }
+
+  override async loseConnection(): Promise<void> {
+    if (this.async) this.consumer.client.loseCommit(this.#sentCommit());
+  }
+
+  /**
+   * The client handles an injected error like a real one. For a sync commit, a retriable error stands for all retries
+   * within `default.api.timeout.ms`: the commit throws TimeoutException, although the clock does not advance.
+   */
+  async refuse(code: string): Promise<ServerResult> {
+    await this.loseConnection();
+    const exception = this.consumer.client.handleCommitError(this.#sentCommit(), this.async ? 'async' : 'sync', code);
+    this.world.recordKafkaEvents();
+    return injectedFailure(code, exception);
+  }
+
+  #sentCommit(): SentCommit {
+    return present(this.#sent, 'sent commit');
+  }
+
+  execute(): ServerResult {
+    const { client, group, owner } = this.consumer;
+    const { world } = this;
+    const { topic, partition, offset } = this.committed;
+    const now = world.now();
+    const { name } = group;
+    let isNew = true;
+    if (this.async) isNew = client.deliver(this.#sentCommit(), now);
+    else client.sendCommit(this.#sentCommit(), now);
+    this.consumer.recordEvents();
+    // A later commit has already delivered this one. Stored traces show it once more, unless it is overwritten.
+    if (!isNew && world.broker.committed(name, topic, partition)?.offset === offset)
+      world.recorder.emit({
+        kind: 'offset-committed',
+        group: name,
+        topic,
+        partition,
+        previous: null,
+        offset,
+        process: owner,
+      });
+    return successResult({ kind: 'offset', topic, partition, offset });
+  }
+}
+
+/** Joins the group. The assignment arrives with a later poll, once all members have joined. */
+export class JoinCall extends KafkaCall {
+  readonly name = 'join';
+  override readonly client = silentKafkaClient;
+
+  constructor(readonly consumer: ConsumerSession) {
+    super(consumer.world);
+  }
+
+  execute(): ServerResult {
+    this.consumer.start();
+    this.consumer.client.checkAssignors();
+    return successResult({ kind: 'membership', group: this.consumer.group.name });
+  }
+
+  /** The poll throws or keeps retrying. Either way the consumer is subscribed and joins on its next attempt. */
+  async refuse(code: string): Promise<ServerResult> {
+    const exception = pollException('join', code);
+    this.consumer.subscribe();
+    if (exception === null) this.consumer.waitInPoll();
+    return injectedFailure(code, exception);
+  }
+
+  override async loseConnection(): Promise<void> {
+    this.consumer.subscribe();
+    if (!this.world.broker.outages.isDown) this.consumer.waitInPoll();
+  }
+}
+
+/** Leaves the group, which reassigns the partitions to the remaining members. */
+export class LeaveCall extends KafkaCall {
+  readonly name = 'leave';
+  override readonly client = silentKafkaClient;
+  #arrived = false;
+
+  constructor(readonly consumer: ConsumerSession) {
+    super(consumer.world);
+  }
+
+  execute(): ServerResult {
+    this.#arrived = true;
+    this.consumer.end('stopped');
+    return successResult({ kind: 'membership', group: this.consumer.group.name });
+  }
+
+  /** The client closes anyway. The group notices when the session times out. */
+  async refuse(code: string): Promise<ServerResult> {
+    this.consumer.end('leave-lost');
+    return injectedFailure(code, pollException('leave', code));
+  }
+
+  override async loseConnection(): Promise<void> {
+    if (!this.#arrived) this.consumer.end(this.world.broker.outages.isDown ? 'crashed' : 'leave-lost');
+  }
+}

@@ -1,0 +1,43 @@
+import type { SqlValue } from '../../../common/model/sql.js';
+import type { Recorder } from '../recorder.js';
+import { effectClient } from './client-library.js';
+import { failureResult, type ServerCall, type ServerResult, successResult } from './server-call.js';
+
+/** A call to an outside system, such as a mail or a charge. It happens on arrival and cannot be rolled back. */
+export class EffectCall implements ServerCall {
+  readonly name = 'effect';
+  readonly client = effectClient;
+
+  constructor(
+    readonly world: { readonly recorder: Recorder },
+    readonly actor: string,
+    readonly effect: string,
+    readonly event: string | null,
+  ) {}
+
+  get subject(): string {
+    return this.event === null ? this.effect : `${this.effect} ${this.event}`;
+  }
+
+  get values(): readonly SqlValue[] {
+    return this.event === null ? [] : [this.event];
+  }
+
+  isServerDown(): boolean {
+    return false;
+  }
+
+  async apply(): Promise<ServerResult> {
+    const { actor, effect, event } = this;
+    this.world.recorder.emit({ kind: 'effect-done', actor, effect, event });
+    return successResult({ kind: 'effect' });
+  }
+
+  async refuse(code: string): Promise<ServerResult> {
+    return failureResult({ code, constraint: null, position: null, message: 'refused' });
+  }
+
+  async loseConnection(): Promise<void> {}
+
+  async setInFlight(): Promise<void> {}
+}

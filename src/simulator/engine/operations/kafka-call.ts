@@ -1,0 +1,87 @@
+import type { KafkaOperation, TransactionOperation } from '../../../common/model/names.js';
+import { type ClientExceptionName, injectedMessage, KafkaRefusal } from '../../../servers/kafka/errors.js';
+import type { KafkaWorld } from '../world/kafka-world.js';
+import { kafkaClient } from './client-library.js';
+import { type ClientLibrary, type Failure, failureResult, type ServerCall, type ServerResult } from './server-call.js';
+
+/**
+ * The base of all Kafka requests, which the simulated client takes to `Broker.handle`. Unlike in PostgreSQL, a lost
+ * connection rolls nothing back.
+ */
+export abstract class KafkaCall implements ServerCall {
+  abstract readonly name: KafkaOperation | TransactionOperation;
+  readonly subject: string | null = null;
+  readonly client: ClientLibrary = kafkaClient;
+
+  constructor(readonly world: KafkaWorld) {}
+
+  abstract execute(): ServerResult | Promise<ServerResult>;
+
+  isServerDown(): boolean {
+    return this.world.broker.outages.isDown;
+  }
+
+  async apply(): Promise<ServerResult> {
+    try {
+      return await this.execute();
+    } catch (error) {
+      if (error instanceof KafkaRefusal) return failureResult(failureOf(error));
+      throw error;
+    } finally {
+      this.world.recordKafkaEvents();
+    }
+  }
+
+  abstract refuse(code: string): Promise<ServerResult>;
+
+  async loseConnection(): Promise<void> {}
+
+  async setInFlight(): Promise<void> {}
+}
+
+/** The client's work before sending, which may refuse to send. */
+export function preparing(work: () => void): ClientLibrary {
+  const prepare = () => {
+    try {
+      work();
+      return null;
+    } catch (error) {
+      if (error instanceof KafkaRefusal) return kafkaClient.errorFor(failureOf(error));
+      throw error;
+    }
+  };
+  return { ...kafkaClient, prepare };
+}
+
+function failureOf({ code, exception, message }: KafkaRefusal): Failure {
+  return { code, constraint: null, position: null, exception, message, sent: !clientSideExceptions.includes(code) };
+}
+
+/**
+ * The client throws these without sending a request. NoOffsetForPartitionException is not among them, because the
+ * client must first ask the broker for the committed offset.
+ */
+const clientSideExceptions: readonly string[] = [
+  'ClusterAuthorizationException',
+  'CommitFailedException',
+  'ConfigException',
+  'IllegalArgumentException',
+  'IllegalStateException',
+  'InvalidProducerEpochException',
+  'KafkaException',
+  'ProducerFencedException',
+  'RebalanceInProgressException',
+  'TransactionAbortedException',
+] satisfies ClientExceptionName[];
+
+/**
+ * The broker replies with an injected error, and the Java client throws `exception`. If that is null, the client
+ * swallows the error and the application gets `fallback`.
+ */
+export function injectedFailure(
+  code: string,
+  exception: string | null,
+  fallback: Pick<ServerResult, 'summary' | 'reply'> = { summary: null },
+): ServerResult {
+  return { ...fallback, failure: { code, constraint: null, position: null, exception, message: injectedMessage } };
+}

@@ -1,0 +1,47 @@
+import { Bug } from '../../../common/base/assert.js';
+import type { LocalCall } from '../../../common/model/names.js';
+import { KafkaRefusal } from '../../../servers/kafka/errors.js';
+import type { ProducerState } from '../../trace/transaction-event.js';
+import type { ProducerSession } from '../clients/producer-session.js';
+import { preparing } from './kafka-call.js';
+import type { ServerCall } from './server-call.js';
+
+/** Makes a call that sends nothing. Returns it as a failing operation if the client refuses it, and otherwise null. */
+export function refusedLocalCall(name: LocalCall, call: () => void, producerState?: ProducerState): ServerCall | null {
+  try {
+    call();
+    return null;
+  } catch (error) {
+    if (!(error instanceof KafkaRefusal)) throw error;
+    const refuse = () => {
+      throw error;
+    };
+    return { ...localCall(name, refuse, call), producerState };
+  }
+}
+
+/** `begin-transaction` as an operation, so that a crash can hit it. */
+export function beginCall(producer: ProducerSession): ServerCall {
+  const check = () => producer.client.transactions.checkReady();
+  const call = localCall('begin-transaction', check, () => producer.beginTransaction());
+  return { ...call, producerState: producer.transactionState };
+}
+
+function localCall(name: LocalCall, check: () => void, act: () => void): ServerCall {
+  const neverSent = () => {
+    throw new Bug(`${name} reaches no server`);
+  };
+  return {
+    name,
+    subject: null,
+    client: preparing(check),
+    isServerDown: () => false,
+    async apply() {
+      act();
+      return { failure: null, summary: null, isLocal: true };
+    },
+    refuse: neverSent,
+    loseConnection: neverSent,
+    setInFlight: neverSent,
+  };
+}

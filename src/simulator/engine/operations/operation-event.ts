@@ -1,0 +1,69 @@
+import type { Fault } from '../../../common/model/fault.js';
+import { KafkaError } from '../../programs/ports.js';
+import type { ClientView, OperationDone, ServerView } from '../../trace/event.js';
+import { itemAccessResult } from './item-access.js';
+import type { Sender } from './sender.js';
+import type { ServerCall, ServerResult } from './server-call.js';
+
+/** When an operation's event occurs: on sending, after a delay, or after a lock wait. */
+export type ResultTiming = 'at-once' | 'late' | 'after-waiting';
+
+export interface SentOperation {
+  readonly id: number;
+  readonly sender: Sender;
+  readonly call: ServerCall;
+  readonly fault: Fault | null;
+}
+
+export function operationEvent(
+  { id, sender, call, fault }: SentOperation,
+  timing: ResultTiming,
+  client: ClientView,
+  result: ServerResult | null,
+  error: Error | undefined,
+): OperationDone {
+  const server = serverViewOf(result, client);
+  const code = error && 'code' in error ? String(error.code) : result?.failure?.code;
+  const exception = result?.failure ? result.failure.exception : exceptionOf(error);
+  return {
+    kind: 'operation',
+    id,
+    arrived: timing !== 'at-once',
+    ...(result?.blocked ? { blockedBy: result.blocked.by } : {}),
+    ...(timing === 'after-waiting' ? { resumed: call.session ?? '' } : {}),
+    actor: sender.name,
+    unit: sender.unit,
+    name: call.name,
+    subject: call.subject,
+    ...(call.values && call.values.length > 0 ? { values: call.values } : {}),
+    ...(call.sql ? { sql: call.sql } : {}),
+    ...(call.isPassive === undefined ? {} : { ofProgram: { session: call.session ?? '', isPassive: call.isPassive } }),
+    ...(sender.items ? itemAccessResult(sender.items, client, server, result) : {}),
+    fault,
+    client,
+    server,
+    result: result?.summary ?? null,
+    error:
+      code === undefined
+        ? null
+        : {
+            code,
+            constraint: result?.failure?.constraint ?? null,
+            position: result?.failure?.position ?? null,
+            ...(exception === undefined ? {} : { exception }),
+            ...(call.producerState && { producerState: call.producerState }),
+          },
+  };
+}
+
+/** The Java exception of a client-side error, if its name differs from the error code. */
+function exceptionOf(error: Error | undefined): string | null | undefined {
+  return error instanceof KafkaError && error.exception !== error.code ? error.exception : undefined;
+}
+
+function serverViewOf(result: ServerResult | null, client: ClientView): ServerView {
+  if (!result) return client === 'waiting' ? 'pending' : 'nothing';
+  if (result.blocked) return 'blocked';
+  if (result.isLocal || result.failure?.sent === false) return 'nothing';
+  return result.failure ? 'refused' : 'done';
+}

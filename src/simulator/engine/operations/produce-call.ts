@@ -1,0 +1,105 @@
+import { present } from '../../../common/base/assert.js';
+import type { LogRecord } from '../../../common/model/record.js';
+import type { SqlValue } from '../../../common/model/sql.js';
+import { produceException } from '../../../servers/kafka/client/exceptions.js';
+import { injectedMessage, KafkaRefusal } from '../../../servers/kafka/errors.js';
+import type { Acknowledgement, EnqueuedRecord } from '../../../servers/kafka/producer/producer.js';
+import type { ProducerSession } from '../clients/producer-session.js';
+import type { KafkaWorld } from '../world/kafka-world.js';
+import { injectedFailure, KafkaCall, preparing } from './kafka-call.js';
+import { type ServerResult, successResult } from './server-call.js';
+
+/** Sends one record to the broker. */
+export class ProduceCall extends KafkaCall {
+  readonly name = 'produce';
+  #enqueued: EnqueuedRecord | null = null;
+  override readonly client = preparing(() => {
+    this.#enqueued = this.enqueue();
+    this.producer.client.checkUsable();
+  });
+
+  constructor(
+    world: KafkaWorld,
+    readonly producer: ProducerSession,
+    override readonly subject: string | null,
+    /** Enqueues the record, or returns one that is already in the producer's buffer. */
+    readonly enqueue: () => EnqueuedRecord,
+    /** Whether an unacknowledged record stays in the buffer for a retry. Otherwise the producer drops it. */
+    readonly staysQueued: boolean,
+  ) {
+    super(world);
+  }
+
+  get values(): readonly SqlValue[] {
+    return this.subject === null ? [] : [this.subject];
+  }
+
+  get producerState() {
+    return this.producer.transactionState;
+  }
+
+  execute(): ServerResult {
+    const { producer, subject: event } = this;
+    const ack = this.#send(this.#record());
+    if (ack.refusal?.message === injectedMessage) producer.client.handleSendError(this.#record(), ack.refusal.code);
+    if (ack.refusal) return this.#resultWithoutAck();
+    const { appended, offset } = ack;
+    const reported = appended && { ...appended, offset: offset ?? appended.offset };
+    const record = reported && { topic: reported.topic, partition: reported.partition, offset: reported.offset, event };
+    // With acks=all the broker does not reply until the followers have the record.
+    return {
+      ...successResult({ kind: 'record', record }, reported),
+      unanswered: appended !== null && offset === null,
+    };
+  }
+
+  /** Unless `staysQueued` is set, a rejected or unreplicated record is dropped with its sequence number. */
+  #send(enqueued: EnqueuedRecord): Acknowledgement {
+    const { client } = this.producer;
+    try {
+      const ack = client.ack(enqueued, this.world.now());
+      if (ack.offset === null && !this.staysQueued) client.nack(enqueued);
+      return ack;
+    } catch (error) {
+      if (error instanceof KafkaRefusal && error.message === injectedMessage) {
+        // Like an injected fault, the refusal stands for all the client's retries.
+        client.handleSendError(enqueued, error.code);
+        throw new KafkaRefusal(error.code, error.message, this.#exceptionFor(error.code));
+      }
+      if (!this.staysQueued) client.nack(enqueued);
+      throw error;
+    }
+  }
+
+  async refuse(code: string): Promise<ServerResult> {
+    const { client } = this.producer;
+    client.handleSendError(this.#record(), code);
+    if (client.config.acks === '0') return injectedFailure(code, null, this.#resultWithoutAck());
+    return injectedFailure(code, this.#exceptionFor(code));
+  }
+
+  /** With acks=0 the producer waits for no reply. A rejected record looks sent, with the usual offset of -1. */
+  #resultWithoutAck(): ServerResult {
+    const { record, createTime } = this.#record();
+    const { topic, partition } = record;
+    const sent: LogRecord = { ...record, offset: -1, timestamp: createTime ?? this.world.now() };
+    return successResult({ kind: 'record', record: { topic, partition, offset: -1, event: this.subject } }, sent);
+  }
+
+  #exceptionFor(code: string): string {
+    return produceException(code, this.producer.client.config.retries);
+  }
+
+  override async loseConnection(): Promise<void> {
+    if (!this.staysQueued) this.producer.client.nack(this.#record());
+    else if (!this.isServerDown()) this.producer.client.markSent(this.#record());
+  }
+
+  override async setInFlight(): Promise<void> {
+    this.producer.client.markSent(this.#record());
+  }
+
+  #record(): EnqueuedRecord {
+    return present(this.#enqueued, 'enqueued record');
+  }
+}

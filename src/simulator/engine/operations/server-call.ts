@@ -1,0 +1,103 @@
+import type { Arrival } from '../../../common/model/fault.js';
+import type { Operation } from '../../../common/model/names.js';
+import type { SentSql, SqlValue } from '../../../common/model/sql.js';
+import type { OperationResult } from '../../trace/event.js';
+import type { ProducerState } from '../../trace/transaction-event.js';
+import type { LoggedConnection } from '../session-log.js';
+
+/** The error with which a request was rejected. */
+export interface Failure {
+  readonly code: string;
+  readonly constraint: string | null;
+  /** The position of the error in the statement, in characters from 1. */
+  readonly position: number | null;
+  /** The exception that Kafka's Java client throws. If null, the application gets the reply. */
+  readonly exception?: string | null;
+  readonly message: string;
+  /** False if the client rejected the request without sending it. */
+  readonly sent?: boolean;
+}
+
+/** What a request did at the server. `summary` is the part that goes into the trace. */
+export interface ServerResult {
+  readonly failure: Failure | null;
+  readonly summary: OperationResult | null;
+  /** Whether the session has an open transaction afterwards. */
+  readonly inTransaction?: boolean;
+  /** The server executed the request but sends no reply. */
+  readonly unanswered?: boolean;
+  /** The client has done it all by itself. */
+  readonly isLocal?: true;
+  /** Set if the request waits for a lock and has no result yet. */
+  readonly blocked?: LockWait;
+  /** What the server sends back, for `ClientLibrary.receive`. */
+  readonly reply?: unknown;
+}
+
+/** Records the result of a request that was blocked. Returns the sender's continuation, which runs later. */
+export type ReleaseHandler = (result: ServerResult) => () => Promise<void>;
+
+export interface LockWait {
+  /** The sessions that block the request directly. */
+  readonly by: readonly string[];
+  whenReleased(handler: ReleaseHandler): void;
+}
+
+/** What the application gets if no reply comes: an error, or a value if the client library swallows the error. */
+export type NoReply = { readonly error: Error } | { readonly value: unknown; readonly swallowed?: Error };
+
+/** The client's half of a call. */
+export interface ClientLibrary {
+  /** Does the client's work before sending. Returns an error if the client refuses to send. */
+  prepare?(): Error | null;
+  /**
+   * Called at most once, when the reply arrives. Updates client state, such as the fetch position, and returns the
+   * value or the Error for the application. Without it the application gets the reply.
+   */
+  receive?(reply: unknown): unknown;
+  /** Called when the trace has the reply. */
+  afterReply?(): void;
+  /** Whether the prepared call needs no request after all. No fault and no outage can then hit it. */
+  sendsNothing?(): boolean;
+  /** The error that the client library throws for a failure. */
+  errorFor(failure: Failure): Error;
+  noReply(): NoReply;
+}
+
+/**
+ * One request, ready to be sent. Its methods are the server's half. Every kind of operation implements this interface,
+ * so that `sendWithFault` can apply the same faults to all of them.
+ */
+export interface ServerCall {
+  readonly name: Operation;
+  /** A detail for the trace, such as the statement or the event id. */
+  readonly subject: string | null;
+  /** The database session; SQL only. */
+  readonly session?: string;
+  readonly connection?: LoggedConnection;
+  /** The values of the step's expressions. They distinguish the requests of one step. */
+  readonly values?: readonly SqlValue[];
+  readonly sql?: SentSql;
+  /** Set for a statement of an own program that takes no fault or pause. */
+  readonly isPassive?: boolean;
+  /** The current state of the sender's transactional producer, if the call goes through one. */
+  readonly producerState?: ProducerState | undefined;
+  readonly client: ClientLibrary;
+  isServerDown(): boolean;
+  /** The server executes the request. */
+  apply(): Promise<ServerResult>;
+  /** The server replies with this error code instead of executing the request. */
+  refuse(code: string): Promise<ServerResult>;
+  /** The connection breaks during this request. The server notices at `noticed`, or else at once. */
+  loseConnection(noticed: Arrival | undefined): Promise<void>;
+  /** Called with true when the request is delayed, and with false when it has arrived. */
+  setInFlight(isInFlight: boolean): Promise<void>;
+}
+
+export function successResult(summary: OperationResult, reply?: unknown): ServerResult {
+  return { failure: null, summary, reply };
+}
+
+export function failureResult(failure: Failure): ServerResult {
+  return { failure, summary: null };
+}

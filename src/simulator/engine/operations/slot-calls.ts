@@ -1,0 +1,89 @@
+import type { Arrival } from '../../../common/model/fault.js';
+import type { SlotOperation } from '../../../common/model/names.js';
+import type { Slot, Slots, Stream } from '../world/slots.js';
+import { replicationDriver } from './client-library.js';
+import { type ClientLibrary, failureResult, type ServerCall, type ServerResult, successResult } from './server-call.js';
+
+/** A request on a replication connection. */
+abstract class SlotCall implements ServerCall {
+  abstract readonly name: SlotOperation;
+  readonly subject = null;
+  readonly client = replicationDriver;
+
+  constructor(
+    readonly world: { readonly slots: Slots },
+    readonly owner: string,
+    readonly stream: Stream,
+  ) {}
+
+  abstract execute(slot: Slot): ServerResult;
+
+  isServerDown(): boolean {
+    return false;
+  }
+
+  async apply(): Promise<ServerResult> {
+    const slot = this.world.slots.slotOf(this.owner);
+    if (this.stream.slot !== slot) {
+      this.stream.slot = slot;
+      this.stream.position = slot.confirmed;
+    }
+    return this.execute(slot);
+  }
+
+  async refuse(code: string): Promise<ServerResult> {
+    this.stream.slot = null;
+    return failureResult({ code, constraint: null, position: null, message: 'injected' });
+  }
+
+  async loseConnection(_noticed: Arrival | undefined): Promise<void> {
+    this.stream.slot = null;
+  }
+
+  async setInFlight(): Promise<void> {}
+}
+
+export class ReadChangesCall extends SlotCall {
+  readonly name = 'read-changes';
+  override readonly client: ClientLibrary = {
+    ...replicationDriver,
+    receive: (found: readonly { readonly position: number }[]) => {
+      this.stream.position = found.at(-1)?.position ?? this.stream.position;
+      return found;
+    },
+  };
+
+  constructor(
+    world: { readonly slots: Slots },
+    owner: string,
+    stream: Stream,
+    readonly maxRows: number,
+  ) {
+    super(world, owner, stream);
+  }
+
+  execute({ database }: Slot): ServerResult {
+    const found = this.world.slots.commitsAfter(database, this.stream.position, this.maxRows);
+    const position = found.at(-1)?.position ?? null;
+    return successResult({ kind: 'changes', transactions: found.length, position }, found);
+  }
+}
+
+/** Confirms a position, so that the slot can discard everything up to it. The position never moves back. */
+export class ConfirmCall extends SlotCall {
+  readonly name = 'confirm';
+
+  constructor(
+    world: { readonly slots: Slots },
+    owner: string,
+    stream: Stream,
+    readonly position: number,
+  ) {
+    super(world, owner, stream);
+  }
+
+  execute(slot: Slot): ServerResult {
+    slot.confirmed = Math.max(slot.confirmed, this.position);
+    return successResult({ kind: 'position', position: slot.confirmed });
+  }
+}

@@ -1,0 +1,186 @@
+import type { Arrival } from '../../../common/model/fault.js';
+import type { SqlOperation } from '../../../common/model/names.js';
+import { closesSession, type SentSql, type SqlValue, textOffset } from '../../../common/model/sql.js';
+import type { Database, ResumedStatement, Session, SessionResult } from '../../../servers/postgres/database.js';
+import type { Connection } from '../clients/connection.js';
+import type { DriverSessions } from '../own-program/driver-sessions.js';
+import type { Replication } from '../world/replication.js';
+import { postgresDriver } from './client-library.js';
+import type { OperationWorld } from './send-with-fault.js';
+import {
+  type ClientLibrary,
+  type Failure,
+  failureResult,
+  type ReleaseHandler,
+  type ServerCall,
+  type ServerResult,
+} from './server-call.js';
+
+/** A statement and its parameters. BEGIN, COMMIT and ROLLBACK are statements too. */
+export interface SqlRequest {
+  readonly name: SqlOperation;
+  readonly statement: string;
+  readonly parameters: readonly SqlValue[];
+  /**
+   * The parameters for the trace, with server ids renumbered. Empty for a program: `SqlCall.sql` traces its
+   * `parameters` instead.
+   */
+  readonly tracedParameters: readonly SqlValue[];
+  /** The scenario's text, with its expressions; null for a program's statement. */
+  readonly source: string | null;
+}
+
+/** BEGIN, COMMIT or ROLLBACK as a program sends them. */
+export function transactionRequest(name: 'begin' | 'commit' | 'rollback'): SqlRequest {
+  return { name, statement: name.toUpperCase(), parameters: [], tracedParameters: [], source: null };
+}
+
+export interface SqlWorld extends OperationWorld {
+  readonly replication: Replication;
+  readonly driverSessions: DriverSessions;
+  /** Opens a connection and tracks it until its session ends. */
+  connect(database: Database, owner: string, name?: string, session?: Session): Connection;
+}
+
+export class SqlCall implements ServerCall {
+  readonly name: SqlOperation;
+  readonly client: ClientLibrary;
+
+  constructor(
+    readonly world: SqlWorld,
+    readonly connection: Connection,
+    readonly request: SqlRequest,
+  ) {
+    this.name = request.name;
+    // An actor gets the tag of a COMMIT unchanged.
+    this.client = postgresDriver(connection, request.name === 'commit' && request.source === null);
+  }
+
+  get session(): string {
+    return this.connection.name;
+  }
+
+  get subject(): string | null {
+    return this.request.source;
+  }
+
+  get values(): readonly SqlValue[] {
+    return this.request.tracedParameters;
+  }
+
+  get sql(): SentSql {
+    const { statement, source, parameters, tracedParameters } = this.request;
+    return { text: statement, values: source === null ? parameters : tracedParameters };
+  }
+
+  async apply(): Promise<ServerResult> {
+    const ended = this.#failIfEnded();
+    if (ended) return ended;
+    const executed = await this.execute();
+    const { sessions } = this.world.recorder;
+    if (sessions) await sessions.addStatement(this.connection, this.request.statement, executed);
+    return this.handleAnswer(executed);
+  }
+
+  protected execute(): Promise<SessionResult> {
+    const { connection } = this;
+    const { statement, parameters } = this.request;
+    this.world.recorder.onStatement({ session: this.session, text: statement, parameters });
+    return connection.execute(statement, () => connection.session.execute(statement, parameters), this.world.now());
+  }
+
+  isServerDown(): boolean {
+    return false;
+  }
+
+  async refuse(code: string): Promise<ServerResult> {
+    const ended = this.#failIfEnded();
+    if (ended) return ended;
+    const { session } = this.connection;
+    const endsTransaction = this.name === 'commit' || this.name === 'rollback';
+    // COMMIT and ROLLBACK end the transaction even when they fail; an error of any other statement only aborts it.
+    if (endsTransaction) this.world.lockWaits.addResumed((await session.rollback()).resumed);
+    const result = this.handleAnswer(await session.raise(code));
+    if (endsTransaction) this.connection.inTransaction = false;
+    if (closesSession(code)) {
+      this.connection.lose(this.leavesTransactionOpen());
+      await this.connection.close();
+    }
+    return result;
+  }
+
+  async loseConnection(noticed: Arrival | undefined): Promise<void> {
+    this.connection.lose(this.leavesTransactionOpen());
+    if (noticed)
+      this.world.inFlight.add(this.connection.owner, noticed, this.world.now(), () => this.connection.close());
+    else await this.connection.close();
+  }
+
+  setInFlight(isInFlight: boolean): Promise<void> {
+    return this.connection.setInFlight(isInFlight);
+  }
+
+  /** The error for a request to a session that has ended. It takes precedence over an injected error. */
+  #failIfEnded(): ServerResult | null {
+    const { connection } = this;
+    if (connection.killed) {
+      connection.lose(this.leavesTransactionOpen());
+      return failureResult(connection.killed);
+    }
+    // The server may have noticed a lost connection and closed the session before this request arrived.
+    if (!connection.sessionEnded) return null;
+    return failureResult({ code: '08003', constraint: null, position: null, message: 'the session has ended' });
+  }
+
+  /** Whether the client considers itself in a transaction if the connection ends with this request. */
+  leavesTransactionOpen(): boolean {
+    if (this.name === 'begin') return true;
+    return this.name !== 'commit' && this.name !== 'rollback' && this.connection.clientInTransaction;
+  }
+
+  /** Updates the connection and records committed rows. Called again when a blocked statement finishes. */
+  handleAnswer(executed: SessionResult | ResumedStatement): ServerResult {
+    const { answer, changes, transaction } = executed;
+    this.connection.inTransaction = transaction !== 'none';
+    // A blocked statement has written nothing yet.
+    if (answer.kind !== 'blocked') this.connection.statementEnded(this.world.now());
+    if ('resumed' in executed) this.world.lockWaits.addResumed(executed.resumed);
+    if (changes.length > 0) {
+      const { name: database } = this.connection.database;
+      const committed = this.world.replication.addCommit(database);
+      this.world.recorder.emit({ kind: 'rows-committed', database, changes, ...committed });
+    }
+    if (answer.kind === 'error') return failureResult(this.#withSourcePosition(answer.failure));
+    if (answer.kind === 'blocked') {
+      const whenReleased = (handler: ReleaseHandler) => this.connection.block(this, handler);
+      const by = this.world.driverSessions.tracedNames(answer.by);
+      return { failure: null, summary: null, blocked: { by, whenReleased } };
+    }
+    const { result } = answer;
+    return {
+      failure: null,
+      summary: { kind: 'sql', tag: result.tag, columns: result.columns, rows: result.rows },
+      inTransaction: transaction !== 'none',
+      reply: result,
+    };
+  }
+
+  #withSourcePosition(failure: Failure): Failure {
+    const { source, statement } = this.request;
+    if (source === null || failure.position === null) return failure;
+    return { ...failure, position: sourcePosition(source, statement, failure.position) };
+  }
+}
+
+/** Maps an error position in the SQL sent (with `$1`) to the scenario's text (with `${...}`). */
+function sourcePosition(source: string, sent: string, position: number): number {
+  let [inSource, inSent] = [0, 0];
+  const end = textOffset(sent, position);
+  while (inSent < end) {
+    const parameter = /^\$\d+/.exec(sent.slice(inSent))?.[0];
+    const expression = /^\$\{[^}\n]*\}/.exec(source.slice(inSource))?.[0];
+    inSent += parameter !== undefined && expression !== undefined ? parameter.length : 1;
+    inSource += parameter !== undefined && expression !== undefined ? expression.length : 1;
+  }
+  return [...source.slice(0, inSource)].length + 1;
+}

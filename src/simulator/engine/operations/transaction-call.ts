@@ -1,0 +1,61 @@
+import { present } from '../../../common/base/assert.js';
+import type { TransactionOperation } from '../../../common/model/names.js';
+import type { TransactionCall as Call, TransactionRequest } from '../../../servers/kafka/producer/transactions.js';
+import type { OperationResult } from '../../trace/event.js';
+import type { ProducerSession } from '../clients/producer-session.js';
+import { kafkaClient } from './client-library.js';
+import { injectedFailure, KafkaCall, preparing } from './kafka-call.js';
+import { type ClientLibrary, type ServerResult, successResult } from './server-call.js';
+
+/** A call of a transactional producer that waits for a coordinator. */
+export class TransactionCall extends KafkaCall {
+  readonly name: TransactionOperation;
+  #request: TransactionRequest | null = null;
+  override readonly client: ClientLibrary = {
+    ...preparing(() => {
+      this.#request = this.producer.client.transactions.prepare(this.call);
+    }),
+    sendsNothing: () => this.#prepared().isLocal,
+    noReply: () => {
+      this.#prepared().timeOut();
+      return kafkaClient.noReply();
+    },
+  };
+
+  constructor(
+    readonly producer: ProducerSession,
+    readonly call: Call,
+  ) {
+    super(producer.world);
+    this.name = call.name;
+  }
+
+  get producerState() {
+    return this.producer.transactionState;
+  }
+
+  execute(): ServerResult {
+    this.#prepared().send(this.world.now());
+    return successResult(this.#summary());
+  }
+
+  /** A retriable error stands for all retries within `max.block.ms`, although the clock does not advance. */
+  async refuse(code: string): Promise<ServerResult> {
+    return injectedFailure(code, this.#prepared().refuse(code));
+  }
+
+  #summary(): OperationResult {
+    const { call } = this;
+    if (call.name !== 'send-offsets')
+      return {
+        kind: 'transaction',
+        transactionalId: present(this.producer.client.transactions.id, 'transactional.id'),
+      };
+    const offsets = call.offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset }));
+    return { kind: 'offsets', group: call.group.groupId, offsets };
+  }
+
+  #prepared(): TransactionRequest {
+    return present(this.#request, 'transaction request');
+  }
+}

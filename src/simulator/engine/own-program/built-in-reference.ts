@@ -1,0 +1,224 @@
+// Finds out what the built-in variant does with the records of a run, by playing them in a fresh world without faults.
+
+import { present } from '../../../common/base/assert.js';
+import { isApplied } from '../../../common/model/names.js';
+import { recordName } from '../../../common/model/record.js';
+import {
+  contentOf,
+  type Handling,
+  judgeAgainst,
+  matchesBuiltIn,
+  type Reference,
+  type ReferenceRow,
+} from '../../invariants/matches-built-in.js';
+import type { NamedVerdict } from '../../invariants/registry.js';
+import { programOf } from '../../programs/registry.js';
+import type { ProcessSpec } from '../../scenario/setup.js';
+import type { TraceEvent } from '../../trace/event.js';
+import { fetchedRecords } from '../../trace/fetched-records.js';
+import { eventsOf } from '../../trace/steps.js';
+import type { RecordAppended } from '../../trace/store-event.js';
+import { topicsOf } from '../../trace/world-event.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { FaultPlan } from '../operations/fault-plan.js';
+import { Recorder } from '../recorder.js';
+import { World, type WorldOptions } from '../world/world.js';
+
+/** Records that the program never got still show whether the built-in variant can run. */
+const undeliveredRecords = 10;
+const cachedReferences = 100;
+
+/** `check` and `explore` play the same records many times. */
+const cache = new WeakMap<object, Map<string, ReadonlyMap<string, Handling>>>();
+
+/**
+ * The verdict of `matches-built-in` on a finished run; empty without own programs. Close the world first, because this
+ * may reset its server.
+ */
+export async function judgeOwnPrograms({ options }: World): Promise<NamedVerdict[]> {
+  const { scenario, branch, recorder } = options;
+  const teams = new Map<string, ProcessSpec[]>();
+  for (const spec of scenario.processes.filter(({ ownProgram }) => ownProgram)) {
+    const key = JSON.stringify([spec.program, spec.database, topicsOf(groupOf(spec, branch))]);
+    teams.set(key, [...(teams.get(key) ?? []), spec]);
+  }
+  const references: Reference[] = [];
+  for (const specs of teams.values()) {
+    const spec = present(specs[0], 'process');
+    const processes = specs.map(({ name }) => name);
+    const handlings = await handlingsOf(
+      spec,
+      recordsFor(processes, topicsOf(groupOf(spec, branch)), recorder.events),
+      options,
+    );
+    references.push({ processes, database: present(spec.database, 'database'), handlings });
+  }
+  const verdict = judgeAgainst(references, recorder.events, recorder.monitor.world);
+  return verdict ? [{ name: matchesBuiltIn, applies: true, ...verdict }] : [];
+}
+
+/** If not, what the built-in variant violates says nothing about what a correct program can keep. */
+export function canBuiltInRun(verdicts: readonly { readonly reason?: NamedVerdict['reason'] }[]): boolean {
+  return !verdicts.some(({ reason }) => reason?.code === 'built-in-cannot-run');
+}
+
+function groupOf({ consumer }: ProcessSpec, { groups }: WorldOptions['branch']) {
+  return present(
+    groups.find(({ name }) => name === consumer?.group),
+    'group',
+  );
+}
+
+/** One record for each distinct content, if the processes got any. */
+function recordsFor(
+  processes: readonly string[],
+  topics: readonly string[],
+  trace: readonly TraceEvent[],
+): RecordAppended[] {
+  const fetches = eventsOf(trace, 'operation').filter(({ actor }) => processes.includes(actor));
+  const delivered = new Set(fetches.flatMap(fetchedRecords).map(recordName));
+  const all = eventsOf(trace, 'record-appended').filter(
+    ({ record }) => topics.includes(record.topic) && delivered.size > 0,
+  );
+  const wanted = all.filter(({ record }, index) => index < undeliveredRecords || delivered.has(recordName(record)));
+  return [...new Map(wanted.map((each) => [contentOf(each.record), each])).values()];
+}
+
+async function handlingsOf(
+  spec: ProcessSpec,
+  records: readonly RecordAppended[],
+  options: WorldOptions,
+): Promise<ReadonlyMap<string, Handling>> {
+  const database = present(
+    options.scenario.databases.find(({ name }) => name === spec.database),
+    'database',
+  );
+  const { schema, bindings, rows } = database;
+  const contents = records.map(({ record, event }) => [contentOf(record), event]);
+  const key = JSON.stringify([spec.program, schema, bindings, rows, contents]);
+  const known = cache.get(options.server) ?? new Map<string, ReadonlyMap<string, Handling>>();
+  cache.set(options.server, known);
+  const handlings = known.get(key) ?? classify(await playAll(spec, records, options), schema.kind === 'built-in');
+  if (known.size < cachedReferences) known.set(key, handlings);
+  return handlings;
+}
+
+interface Played {
+  readonly appended: RecordAppended;
+  readonly outcome: 'applied' | 'already-applied' | 'failed';
+  readonly rows: readonly ReferenceRow[];
+  /** `isData`: the handler could not decode the record, or PostgreSQL could not read one of its values. */
+  readonly error: { readonly text: string; readonly isData: boolean } | null;
+}
+
+/** A record with the id of another one needs a fresh database to show its own row. */
+async function playAll(
+  spec: ProcessSpec,
+  records: readonly RecordAppended[],
+  options: WorldOptions,
+): Promise<Played[]> {
+  if (records.length === 0) return [];
+  const played = await playOnce(spec, records, options);
+  const isDuplicate = ({ outcome }: Played) => outcome === 'already-applied';
+  if (!played.some(({ outcome }) => outcome === 'applied')) return played;
+  const again = played.filter(isDuplicate).map(({ appended }) => appended);
+  return [...played.filter((each) => !isDuplicate(each)), ...(await playAll(spec, again, options))];
+}
+
+async function playOnce(
+  own: ProcessSpec,
+  records: readonly RecordAppended[],
+  { scenario, branch, server, recorder: original }: WorldOptions,
+): Promise<Played[]> {
+  const { ownProgram: _, ...spec } = own;
+  // All records go into one partition, which keeps their order.
+  const { topics: _topics, ...single } = groupOf(own, branch);
+  const group = { ...single, reset: 'earliest', committed: [] } as const;
+  const eventId = original.eventIdPlacesOf(groupOf(own, branch));
+  const initial = records.map(({ record: { key, value, headers } }) => {
+    return { topic: group.topic, partition: 0, key, value, headers, event: null, count: 1, timestamp: null };
+  });
+  const consumer = { group: group.name, partitions: [0], config: {} };
+  const invariants = { invariants: [], dataInvariants: [], customInvariants: [] };
+  const recorder = new Recorder(invariants);
+  const world = await World.create({
+    scenario: {
+      ...scenario,
+      databases: scenario.databases.filter(({ name }) => name === spec.database),
+      topics: scenario.topics.map((topic) =>
+        topic.name === group.topic
+          ? { name: topic.name, partitions: 1, config: {}, ...(eventId && { eventId }), records: initial }
+          : { ...topic, records: [] },
+      ),
+      processes: [{ ...spec, variant: programOf(spec).defaultVariant, knobs: {}, consumer }],
+      actors: [],
+    },
+    branch: { ...branch, ...invariants, groups: [group] },
+    variant: undefined,
+    server,
+    recorder,
+  });
+  const played: Played[] = [];
+  for (const appended of records) {
+    const from = recorder.events.length;
+    await present(world.processes.get(spec.name), 'process').runUnit(new FaultPlan([]), null);
+    played.push({ appended, ...resultOf(recorder.events.slice(from), recorder) });
+  }
+  return played;
+}
+
+function resultOf(events: readonly TraceEvent[], { monitor, serverMessages }: Recorder): Omit<Played, 'appended'> {
+  const { outcome = 'unknown', reason } = eventsOf(events, 'concluded')[0] ?? {};
+  if (isApplied(outcome)) return { outcome, rows: rowsOf(events, monitor.world), error: null };
+  const failed = eventsOf(events, 'operation').find(({ error }) => error);
+  const hasSql = eventsOf(events, 'operation').some(({ sql }) => sql);
+  const text = (failed && serverMessages.get(failed.id)) ?? reason ?? '';
+  const isData = failed ? failed.error?.code.startsWith('22') === true : !hasSql;
+  return { outcome: 'failed', rows: [], error: { text, isData } };
+}
+
+/** Leaves out the columns that get a default or the time, which need not be equal. */
+function rowsOf(events: readonly TraceEvent[], world: WorldState): ReferenceRow[] {
+  return eventsOf(events, 'operation').flatMap(({ sql }) => {
+    const [, table = '', names = '', values = ''] = builtInInsert.exec(sql?.text ?? '') ?? [];
+    const columns = names.split(', ').filter((_, index) => values.split(', ')[index]?.startsWith('$'));
+    return eventsOf(events, 'rows-committed').flatMap(({ database, changes }) => {
+      const { after } = changes.findLast((change) => change.table === table) ?? {};
+      const info = after && world.table(database, table).info;
+      if (info?.binding?.role !== 'effect') return [];
+      const cell = (column: string) => after?.[info.columns.indexOf(column)] ?? null;
+      return { table, event: cell(info.binding.eventColumn), columns, values: columns.map(cell) };
+    });
+  });
+}
+
+const builtInInsert = /^INSERT INTO (\w+) ?\((.*?)\)\s+VALUES \((.*)\)/;
+
+/**
+ * The built-in variant defines what a valid event is only for its own schema and format. On another schema it can tell no
+ * more than that a text is no JSON object.
+ */
+function classify(played: readonly Played[], isBuiltInSchema: boolean): Map<string, Handling> {
+  const storesSome = played.some(({ error }) => !error);
+  const hasItsFormat = ({ appended: { record, event } }: Played) => {
+    const object = objectIn(record.value);
+    return object ? 'event_id' in object : event === null;
+  };
+  const knowsFormat = isBuiltInSchema && (storesSome || played.every(hasItsFormat));
+  return new Map(
+    played.map(({ appended: { record }, rows, error }): [string, Handling] => {
+      if (!error) return [contentOf(record), { kind: 'valid', rows }];
+      const isInvalid = knowsFormat ? error.isData : storesSome && record.value !== null && !objectIn(record.value);
+      return [contentOf(record), isInvalid ? { kind: 'invalid' } : { kind: 'fails', error: error.text }];
+    }),
+  );
+}
+
+function objectIn(value: string | null): object | null {
+  try {
+    const parsed: unknown = JSON.parse(value ?? '');
+    return typeof parsed === 'object' && !Array.isArray(parsed) ? parsed : null;
+  } catch {
+    return null;
+  }
+}

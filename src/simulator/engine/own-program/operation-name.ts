@@ -1,0 +1,68 @@
+// Names the operations of an own program from its SQL alone.
+
+import type { SqlOperation } from '../../../common/model/names.js';
+import type { TableInfo } from '../../../common/model/sql.js';
+import { blockTokens } from '../../../servers/postgres/sql/code.js';
+import type { Token } from '../../../servers/postgres/sql/lexer.js';
+import { isOperator, isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
+import { describeStatement, isQuery } from '../../../servers/postgres/sql/statement.js';
+import type { Program } from '../../programs/program.js';
+
+const housekeepingCommands = ['set', 'reset', 'show', 'discard', 'deallocate', 'unlisten', 'close'];
+
+/** Words that precede a parenthesis in a driver's ping or in its questions about the server. */
+const housekeepingCalls = /^(?:select|values|cast|varchar|version|now|set_config|current_\w+|to_reg\w+)$/;
+
+/**
+ * Returns null for a driver's housekeeping, whose timing depends on its pool. A statement that writes both a marker and
+ * an effect is `tryInbox`. `statements` are those of the replaced program: the scenario's faults use their names.
+ */
+export function operationNameOf(
+  text: string,
+  tables: readonly TableInfo[],
+  statements: Program['statements'],
+): SqlOperation | null {
+  const [statement] = splitStatements(text);
+  if (!statement) return null;
+  const { kind } = describeStatement(text);
+  if (kind === 'begin' || kind === 'commit' || kind === 'rollback') return kind;
+  const tokens = [...statement.tokens, ...blockTokens(statement)];
+  if (isWord(tokens[0], ...housekeepingCommands) && !isWord(tokens[1], 'constraints')) return null;
+  if (isQuery(text)) return asksAboutServer(tokens, tables) ? null : 'sql';
+  if (isWord(tokens[0], 'prepare', 'explain', 'delete')) return 'sql';
+  const written = writtenTables(tokens);
+  const roles = tables.filter(({ name }) => written.includes(name)).map(({ binding }) => binding?.role);
+  if (roles.includes('marker')) return 'tryInbox';
+  if (roles.includes('effect') && Object.hasOwn(statements, 'saveHistory')) return 'saveHistory';
+  return roles.length > 0 && Object.hasOwn(statements, 'reserve') ? 'reserve' : 'sql';
+}
+
+function isName(token: Token): boolean {
+  return token.kind === 'word' || token.kind === 'identifier';
+}
+
+/** Whether a query is a ping or reads only the catalog. */
+function asksAboutServer(tokens: readonly Token[], tables: readonly TableInfo[]): boolean {
+  const names = tokens.filter(isName).map(({ value }) => value);
+  if (tables.some(({ name }) => names.includes(name))) return false;
+  if (names.some((name) => name.includes('_advisory_') && name !== 'pg_advisory_unlock_all')) return false;
+  if (names.includes('pg_xact_status')) return false;
+  if (names.some((name) => name.startsWith('pg_') || name === 'information_schema')) return true;
+  const calls = tokens.filter((token, index) => isName(token) && isOperator(tokens[index + 1], '('));
+  return !names.includes('from') && calls.every(({ value }) => housekeepingCalls.test(value));
+}
+
+/** The targets of INSERT, UPDATE, DELETE and MERGE, without their schemas. */
+function writtenTables(tokens: readonly Token[]): string[] {
+  return tokens.flatMap((token, index) => {
+    const before = tokens[index - 1];
+    const precedesTarget =
+      (isWord(token, 'into') && isWord(before, 'insert', 'merge')) ||
+      (isWord(token, 'from') && isWord(before, 'delete')) ||
+      (isWord(token, 'update') && !isWord(before, 'for', 'key', 'do'));
+    if (!precedesTarget) return [];
+    let at = isWord(tokens[index + 1], 'only') ? index + 2 : index + 1;
+    while (isOperator(tokens[at + 1], '.')) at += 2;
+    return tokens[at]?.value ?? [];
+  });
+}

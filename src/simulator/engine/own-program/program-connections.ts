@@ -1,0 +1,83 @@
+import { sessionName } from '../../../common/model/session-name.js';
+import type { Connection } from '../clients/connection.js';
+import type { DriverConnection } from './driver-sessions.js';
+import type { QueuedSession } from './host-session.js';
+
+/** The connections of one start of an own program. */
+export class ProgramConnections {
+  /** The connection of the latest operation. */
+  latest: Connection | null = null;
+  /** Whether a connection has closed since the program last opened one. */
+  #hasLost = false;
+  #sessions: QueuedSession[] = [];
+
+  constructor(readonly process: string) {}
+
+  add(session: QueuedSession): void {
+    this.#forgetLost();
+    this.#hasLost = false;
+    this.#sessions.push(session);
+  }
+
+  /** Whether the program has lost its last connection and has not opened another. */
+  get isCutOff(): boolean {
+    this.#forgetLost();
+    return this.#hasLost && this.#sessions.length === 0;
+  }
+
+  get drivers(): DriverConnection[] {
+    return this.#sessions.flatMap(({ driver }) => (driver && !driver.connection.lost ? driver : []));
+  }
+
+  /** The connections that have a transaction of the handler open, or that wait for a lock. */
+  get busy(): Connection[] {
+    return this.drivers.map(({ connection }) => connection).filter((each) => each.inTransaction || each.blocked);
+  }
+
+  /** The open transactions that are not the handler's and that may end in a moment. */
+  otherTransactions(except?: DriverConnection): DriverConnection[] {
+    return this.drivers.filter((driver) => {
+      const { transaction, current, connection } = driver;
+      const isOpen = transaction !== 'none' && !connection.blocked;
+      return driver !== except && isOpen && !current.isHandlers && !current.staysOpen;
+    });
+  }
+
+  /** A session whose statement waits for a lock. */
+  get blocked(): QueuedSession | undefined {
+    return this.#sessions.find(({ driver, pending }) => pending && driver?.connection.blocked);
+  }
+
+  /** A session has the name of its process, or `process.2` and so on while other connections are in use. */
+  nameSession(connection: Connection): void {
+    if (connection.inTransaction) return;
+    const taken = this.busy.map(({ name }) => name);
+    connection.name = this.process;
+    for (let number = 2; taken.includes(connection.name); number++) {
+      connection.name = sessionName(this.process, String(number));
+    }
+  }
+
+  async disconnectAll(): Promise<void> {
+    const open = this.drivers.map(({ connection }) => connection);
+    // Close the waiting sessions first: the end of the others would let their statements run.
+    for (const connection of [...open.filter(({ blocked }) => blocked), ...open]) await connection.disconnect();
+  }
+
+  /** Ends the sessions in use, or else the one used last. The number of idle ones depends on the pool. */
+  async killSessions(): Promise<void> {
+    const busy = this.busy.sort((one, other) => Number(other.blocked) - Number(one.blocked));
+    const idle = this.latest ? [this.latest] : [];
+    for (const connection of busy.length > 0 ? busy : idle) if (!connection.sessionEnded) await connection.kill();
+  }
+
+  async interruptWaits(): Promise<void> {
+    for (const session of this.#sessions) await session.interruptWait();
+  }
+
+  #forgetLost(): void {
+    const live = this.#sessions.filter(({ driver }) => !driver?.connection.lost);
+    this.#hasLost ||= live.length < this.#sessions.length;
+    this.#sessions = live;
+  }
+}

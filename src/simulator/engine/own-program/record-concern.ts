@@ -1,0 +1,55 @@
+// Recognises the statements with which an own program handles a record.
+
+import type { SqlOperation } from '../../../common/model/names.js';
+import type { DeliveredRecord } from '../../../common/model/own-program.js';
+import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import { isWord } from '../../../servers/postgres/sql/split.js';
+import { isQuery } from '../../../servers/postgres/sql/statement.js';
+import type { DriverRequest } from './driver-call.js';
+
+/** A handler takes a lock on the event's hash, or asks whether its failed COMMIT went through. */
+const handlerFunctions = ['pg_advisory_xact_lock', 'pg_xact_status', 'txid_status'];
+
+export interface RecordValues {
+  /** The event id, the topic and the key. */
+  readonly names: ReadonlySet<string>;
+  /** These, the value, and every text in it. */
+  readonly all: ReadonlySet<string>;
+}
+
+export function recordValues({ topic, key, value }: DeliveredRecord, event: string | null): RecordValues {
+  const names = new Set([event, topic, key].flatMap((name) => name || []));
+  const all = new Set([...names, value ?? '']);
+  try {
+    JSON.parse(value ?? '', (_, each: unknown) => {
+      if (typeof each === 'string') all.add(each);
+      return each;
+    });
+  } catch {
+    // The whole value is already in the set.
+  }
+  all.delete('');
+  return { names: event === null ? all : names, all };
+}
+
+/** Whether a statement inserts a marker or an effect, waits for an explicit lock, or has one of the record's values. */
+export function concernsRecord(
+  operation: SqlOperation,
+  { statement, parameters, isBetweenRecords }: DriverRequest,
+  { names, all }: RecordValues,
+): boolean {
+  const tokens = tokensOf(statement).filter(({ kind }) => kind !== 'comment');
+  // A job in the background may delete old markers or mark rows as published, but it inserts none.
+  if (operation !== 'sql' && tokens.some((token) => isWord(token, 'insert'))) return true;
+  if (isBetweenRecords) return false;
+  if (isWord(tokens[0], 'lock') || tokens.some((token) => isWord(token, ...handlerFunctions))) return true;
+  const constants = tokens.flatMap(({ kind, value }) => (kind === 'string' || kind === 'dollar-string' ? value : []));
+  // A query for a metric may have a common value, such as a status.
+  const values = isQuery(statement) ? names : all;
+  return [...parameters, ...constants].some((text) => text !== null && hasValue(text, values));
+}
+
+/** A value may be part of an array, of JSON or of a composed key such as `history:event-1`. */
+function hasValue(text: string, values: ReadonlySet<string>): boolean {
+  return values.has(text) || text.split(/[\s"'{}[\](),:/|]+/).some((part) => values.has(part));
+}

@@ -1,0 +1,132 @@
+import { limits } from '../../../common/base/limits.js';
+import type { ProgramAnswer } from '../../../common/model/own-program.js';
+import type { SqlResult } from '../../../common/model/sql.js';
+import { EngineRefusal } from '../../../servers/postgres/database.js';
+import type { ProgramProblem } from '../../trace/program-event.js';
+import type { ServerCall } from '../operations/server-call.js';
+import { DriverCall, type DriverRequest, type Triaged } from './driver-call.js';
+import type { DriverConnection, ProgramCall } from './driver-sessions.js';
+import type { QueuedSession, SessionHost } from './host-session.js';
+import type { ProgramConnections } from './program-connections.js';
+import type { TaskQueue } from './task-queue.js';
+import type { Triage } from './triage.js';
+
+/** The current unit of work. */
+export interface Turn {
+  send(call: ServerCall): Promise<unknown>;
+  readonly handlers: { statements: number; errors: number };
+  readonly hidden: { statements: number; errors: number };
+  /** Time spent in limited waits since the last operation. A pool's pings do not reset it. */
+  waitedMilliseconds: number;
+  answer: ProgramAnswer | null;
+}
+
+export interface StatementHost extends SessionHost {
+  readonly turn: Turn;
+  readonly tasks: TaskQueue;
+  readonly triage: Triage;
+  readonly connections: ProgramConnections;
+  fail(problem: ProgramProblem): never;
+}
+
+const { ownProgram: bounds } = limits;
+const undefinedTable = '42P01';
+
+/** Runs the statements of an own program: the handler's as operations, and the others beside the trace. */
+export class StatementRunner {
+  /** PostgreSQL's latest message about a table that a statement beside the handler has missed. */
+  missingTable: string | undefined;
+
+  constructor(readonly host: StatementHost) {}
+
+  async serve(session: QueuedSession, request: DriverRequest): Promise<void> {
+    const driver = session.open();
+    const triaged: Triaged = driver.connection.lost
+      ? { operation: null, role: 'hidden' }
+      : await this.host.triage.of(request, driver);
+    this.#count(triaged, request);
+    if (triaged.role === 'hidden') return this.#runHidden(session, request, triaged, true);
+    // A short transaction in the background goes first, so that its timing does not change the run.
+    const isAlone = () => this.host.connections.otherTransactions(driver).length === 0;
+    const run = () => this.#runOperation(driver, request, triaged);
+    if (isAlone()) return run();
+    this.host.tasks.postpone(run, isAlone, bounds.otherTransactionMilliseconds);
+  }
+
+  #count({ role }: Triaged, { statement }: DriverRequest): void {
+    const turn = this.host.turn;
+    const [counts, factor] = role === 'hidden' ? [turn.hidden, bounds.hiddenFactor] : [turn.handlers, 1];
+    const { statements, errors } = counts;
+    if (statements >= factor * bounds.statements || errors >= factor * bounds.errors)
+      this.host.fail({ kind: 'endless', statements, statement });
+    counts.statements++;
+  }
+
+  async #runHidden(session: QueuedSession, request: DriverRequest, triaged: Triaged, mayWait: boolean): Promise<void> {
+    const { connection } = session.open();
+    if (connection.lost) return request.reply({ kind: 'lost' });
+    this.host.connections.nameSession(connection);
+    await session.withLiveSession(async (driver) => {
+      const call = new DriverCall(this.host, driver, request, triaged);
+      try {
+        call.executed = await (mayWait ? call.applyOrThrow() : call.apply());
+      } catch (error) {
+        if (!(error instanceof EngineRefusal)) throw error;
+        if (this.host.postponeRefused(error, () => this.#runHidden(session, request, triaged, false))) return;
+        call.executed = await call.refused(error);
+      }
+      const { blocked, failure, reply } = call.executed;
+      if (triaged.operation && driver.usedBy === null) driver.usedBy = 'other';
+      if (blocked) return void (await this.#send(call));
+      if (triaged.operation) driver.current.held.push(call);
+      if (!failure) return request.reply({ kind: 'done', value: reply as SqlResult });
+      this.host.turn.hidden.errors++;
+      if (failure.code === undefinedTable) this.missingTable = failure.message;
+      call.client.errorFor(failure);
+      request.reply(call.errorReply);
+    });
+  }
+
+  async #runOperation(driver: DriverConnection, request: DriverRequest, triaged: Triaged): Promise<void> {
+    if (driver.connection.lost) return request.reply({ kind: 'lost' });
+    this.host.turn.waitedMilliseconds = 0;
+    for (const other of this.host.connections.otherTransactions(driver)) {
+      // After a BEGIN on one connection, the handler has gone on with another.
+      if (other.current.isEmpty) await this.#adopt(other);
+      else other.current.staysOpen = true;
+    }
+    const failed = await this.#adopt(driver);
+    if (failed) return request.reply(failed.errorReply);
+    await this.#send(new DriverCall(this.host, driver, request, triaged));
+  }
+
+  /** Makes the transaction the handler's, and traces what it has already run. Returns its BEGIN if a fault hits that. */
+  async #adopt(driver: DriverConnection): Promise<ProgramCall | null> {
+    const { current, connection } = driver;
+    this.host.connections.nameSession(connection);
+    this.host.connections.latest = connection;
+    Object.assign(driver, { hasOperations: true, usedBy: 'handler' });
+    if (current.isHandlers) return null;
+    current.isHandlers = true;
+    connection.inTransaction = driver.transaction !== 'none';
+    for (const call of current.held.splice(0)) {
+      call.isPassive = call.name !== 'begin';
+      if (!(await this.#send(call)) && !call.isPassive) return call;
+    }
+    return null;
+  }
+
+  /** Returns false if the statement has failed. */
+  async #send(call: ProgramCall): Promise<boolean> {
+    const turn = this.host.turn;
+    try {
+      const value = (await turn.send(call)) as SqlResult;
+      if (!call.waitsForSender) call.sent.reply({ kind: 'done', value });
+      return true;
+    } catch {
+      turn.handlers.errors++;
+      call.sent.reply(call.errorReply);
+      return false;
+    }
+  }
+}

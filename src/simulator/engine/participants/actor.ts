@@ -1,0 +1,264 @@
+import { yieldIfDue } from '../../../common/base/event-loop.js';
+import { type ActorStep, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
+import { sessionName } from '../../../common/model/session-name.js';
+import type { SqlResult } from '../../../common/model/sql.js';
+import { parseTemplate, referencesOf, referenceText } from '../../../common/yaml/template.js';
+import type { Database } from '../../../servers/postgres/database.js';
+import type { Step } from '../../scenario/scenario.js';
+import type { ActorSpec, GroupSpec } from '../../scenario/setup.js';
+import type { ActorAction } from '../../scenario/steps/registry.js';
+import type { ConsumerSession } from '../clients/consumer-session.js';
+import { ProducerSession } from '../clients/producer-session.js';
+import { expectsErrors } from '../expectations/step-expectations.js';
+import type { FaultPlan } from '../operations/fault-plan.js';
+import { evaluateItemAccess, type ItemAccess, missingColumn } from '../operations/item-access.js';
+import { type ClientResult, sendWithFault } from '../operations/send-with-fault.js';
+import { type ActorRequest, runActorStep } from '../steps/actor-steps.js';
+import { originOf, type StepOrigin, skipStep } from '../steps/skip-step.js';
+import type { ActorLife } from './actor-life.js';
+import {
+  ActorMemory,
+  evaluate,
+  evaluateQueued,
+  evaluateRecords,
+  type MemoryValue,
+  NoValue,
+  type Scope,
+} from './memory.js';
+import { type Life, type LifeState, Participant, type ParticipantWorld } from './participant.js';
+
+interface StepInProgress {
+  readonly step: Step & ActorAction;
+  readonly origin: StepOrigin;
+  readonly plan: FaultPlan;
+  readonly life: ActorLife;
+  readonly onFaultError: (() => void) | undefined;
+  /** The step's `writes` and `reads`, evaluated for the current iteration of `each`. */
+  items: ItemAccess | undefined;
+  /** Whether a request of the current iteration has failed without a fault, at once or after a lock wait. */
+  failed: boolean;
+  /** Whether the step has already stored a value under its `as` name. */
+  hasStored: boolean;
+}
+
+type Requests = Iterator<ActorRequest | null, void>;
+
+/**
+ * A participant without a program: the steps script each of its operations. steps/actor-steps.ts turns a step word into
+ * requests. This class sends them and handles the modifiers `each`, `as`, `concludes`, `writes` and `reads`.
+ */
+export class Actor extends Participant<ActorLife> {
+  constructor(
+    world: ParticipantWorld,
+    readonly spec: ActorSpec,
+    databases: ReadonlyMap<string, Database>,
+    group: GroupSpec | null,
+  ) {
+    super(world, spec, databases, group);
+  }
+
+  protected createLife({ consumer, connections, gate }: Life): ActorLife {
+    const memory = new ActorMemory(this.spec.memory);
+    const producer = new ProducerSession(this.world, this.name, this.spec.producer);
+    return { consumer, connections, gate, memory, producer, lastFetched: null, waitingSessions: new Set() };
+  }
+
+  /** A group member waits for its `join` step. With fixed partitions, the first `fetch` is the first poll. */
+  protected startConsumer(consumer: ConsumerSession): void {
+    if (consumer.spec.partitions) consumer.subscribe();
+  }
+
+  get waiting(): boolean {
+    return (this.life?.waitingSessions.size ?? 0) > 0;
+  }
+
+  get producer(): ProducerSession | null {
+    return this.life?.producer ?? null;
+  }
+
+  get openSessions(): string[] {
+    return [...this.databases.keys()].filter((name) => this.life?.connections.latest(name)?.sessionEnded === false);
+  }
+
+  waitsIn(session: string): boolean {
+    return this.life?.waitingSessions.has(session) ?? false;
+  }
+
+  /** Whether the step's own request is one that blocks, and its session or producer still waits for a reply. */
+  awaitsReplyTo(action: ActorAction): boolean {
+    const blocked = blockedBy(action);
+    return blocked !== null && this.waitsIn(blocked);
+  }
+
+  /** Like `state`, except that a pending reply holds up only SQL in the same session, or the steps of the producer. */
+  stateFor(action: ActorAction): LifeState {
+    const { state } = this;
+    if (state !== 'waiting') return state;
+    const isHeld =
+      this.awaitsReplyTo(action) || (producerSteps.includes(action.action) && this.waitsIn(producerSession));
+    return isHeld ? 'waiting' : 'ready';
+  }
+
+  /** How many requests the step would send now. It counts as one if a value is missing. */
+  countRequests(step: Step & ActorAction): number {
+    if (!this.life) return 1;
+    const { life } = this;
+    try {
+      const items = step.each === null ? [null] : life.memory.itemsOf(step.each);
+      if (step.action === 'ack')
+        return items.flatMap((item) => evaluateQueued(step.name, step.each, scopeOf(this.world, life, item))).length;
+      if (step.action === 'commit-offset') return items.length * step.offsets.length;
+      return items.length * (step.action === 'produce' ? step.count : 1);
+    } catch (error) {
+      if (error instanceof NoValue) return 1;
+      throw error;
+    }
+  }
+
+  /** The value of each reference in `text` that has one. With `each`, the values for the first and the last item. */
+  valuesIn(text: string, each: string | null): Record<string, string> {
+    const { life } = this;
+    const parsed = parseTemplate(text);
+    const values: Record<string, string> = {};
+    if (!life || parsed.kind === 'wrong') return values;
+    for (const reference of referencesOf(parsed.template)) {
+      try {
+        const items = each === null ? [null] : life.memory.itemsOf(each);
+        const [first, last] = [items[0], items.at(-1)].map(
+          (item) => evaluate([reference], scopeOf(this.world, life, item ?? null)) ?? 'null',
+        );
+        values[referenceText(reference)] =
+          first === last ? `${first}` : [first, last].join(items.length > 2 ? ' … ' : ', ');
+      } catch (error) {
+        if (!(error instanceof NoValue)) throw error;
+      }
+    }
+    return values;
+  }
+
+  /**
+   * Returns early if the actor dies or a statement has to wait. A waiting step continues when the reply arrives.
+   * `onFaultError` is called when a fault makes a request return an error.
+   * @throws NoValue if an expression has no value.
+   */
+  async runStep(step: Step & ActorAction, plan: FaultPlan, onFaultError?: () => void): Promise<void> {
+    const life = this.requireLife();
+    const origin = originOf(this.world.recorder, step);
+    const progress: StepInProgress = {
+      step,
+      origin,
+      plan,
+      life,
+      onFaultError,
+      items: undefined,
+      failed: false,
+      hasStored: false,
+    };
+    await this.#sendAll(progress, this.#requestsOf(progress));
+  }
+
+  /** Lazy, because an iteration of `each` may depend on the replies to earlier ones. */
+  *#requestsOf(progress: StepInProgress): Requests {
+    const { step, life } = progress;
+    const remember = (value: MemoryValue) => storeResult(progress, value);
+    for (const item of step.each === null ? [null] : life.memory.itemsOf(step.each)) {
+      const scope = scopeOf(this.world, life, item);
+      progress.failed = false;
+      progress.items = step.writes || step.reads ? evaluateItemAccess(step, scope) : undefined;
+      yield* runActorStep(step.action, step, { world: this.world, life, scope, remember });
+      // `concludes` does not apply to a failed iteration, unless the step expects errors.
+      if (!progress.failed || expectsErrors(step)) conclude(progress, scope);
+    }
+  }
+
+  async #sendAll(progress: StepInProgress, requests: Requests): Promise<void> {
+    const { step, plan, life } = progress;
+    const blocked = blockedBy(step);
+    for (let next = requests.next(); !next.done; next = requests.next()) {
+      await yieldIfDue();
+      const request = next.value;
+      if (!request) continue;
+      const unfiredBefore = plan.unfired().length;
+      const receive = (result: ClientResult) => {
+        // An error is expected if a fault hit the request.
+        if (result.kind === 'error' && plan.unfired().length === unfiredBefore) progress.failed = true;
+        else if (result.kind === 'error') progress.onFaultError?.();
+        this.#handleResult(progress, request, result);
+      };
+      const sender = this.createSender(life, { unit: 0, items: progress.items });
+      const result = await sendWithFault(this.world, sender, request.call, plan, async (late) => {
+        if (blocked !== null) life.waitingSessions.delete(blocked);
+        if (this.life !== life) return;
+        receive(late);
+        if (blocked !== null) await this.#resume(progress, requests);
+      });
+      if (result.kind === 'dead') return;
+      if (result.kind === 'waiting' && blocked !== null) return void life.waitingSessions.add(blocked);
+      receive(result);
+    }
+  }
+
+  /** Continues during a later step. A missing value is reported for the original step. */
+  async #resume(progress: StepInProgress, requests: Requests): Promise<void> {
+    try {
+      await this.#sendAll(progress, requests);
+    } catch (error) {
+      if (!(error instanceof NoValue)) throw error;
+      this.world.recorder.emit({ ...error.skipped, of: progress.origin });
+    }
+  }
+
+  #handleResult(progress: StepInProgress, request: ActorRequest, result: ClientResult): void {
+    if (result.kind !== 'value') return;
+    request.onReply?.(result.value);
+    this.#validateItemAccess(progress, result.value);
+  }
+
+  /** Records a skip if the invariants cannot use the step's `writes` or `reads`. */
+  #validateItemAccess({ step, life, items, origin }: StepInProgress, reply: unknown): void {
+    if (!items || step.action !== 'sql') return;
+    const { recorder } = this.world;
+    if (life.connections.latest(step.session)?.inTransaction) {
+      skipStep(recorder, { why: 'item-in-transaction', subject: sessionName(this.name, step.session) }, origin);
+    } else if (items.reads) {
+      const { columns, rows } = reply as SqlResult;
+      const column = missingColumn(items.reads, columns);
+      const holds = { what: 'rows', count: rows.length, columns } as const;
+      if (column !== null) skipStep(recorder, { why: 'no-column', subject: column, holds }, origin);
+    }
+  }
+}
+
+/** Stands for the producer among the waiting sessions. No database session can have this name. */
+const producerSession = ':producer';
+const producerSteps: readonly ActorStep[] = ['produce', 'enqueue', 'ack', 'nack', 'begin-transaction'];
+
+/** SQL blocks its session, and a transactional call its producer. After any other request a step goes on without the reply. */
+function blockedBy(action: ActorAction): string | null {
+  if (action.action === 'sql') return action.session;
+  return TRANSACTION_OPERATIONS.some((name) => name === action.action) ? producerSession : null;
+}
+
+function scopeOf({ recorder }: ParticipantWorld, { memory, lastFetched }: ActorLife, item: MemoryValue | null): Scope {
+  return { memory, item, lastFetched, eventIdOf: (record) => recorder.eventIdOf(record) };
+}
+
+/** The first result of a step replaces the value under its `as` name. Later results are appended. */
+function storeResult(progress: StepInProgress, value: MemoryValue): void {
+  const { step, life } = progress;
+  if (step.as === null) return;
+  if (progress.hasStored) life.memory.add(step.as, value);
+  else life.memory.set(step.as, value);
+  progress.hasStored = true;
+}
+
+function conclude({ step, life }: StepInProgress, scope: Scope): void {
+  const { concludes } = step;
+  if (!concludes) return;
+  const [item] = scope.item?.kind === 'records' ? scope.item.records : [];
+  const records = concludes.record ? evaluateRecords(concludes.record, scope) : [item ?? life.lastFetched];
+  for (const record of records) {
+    if (!record || !life.consumer) throw new NoValue('concludes');
+    life.consumer.conclude(record, concludes.outcome);
+  }
+}

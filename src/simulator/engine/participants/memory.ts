@@ -1,0 +1,276 @@
+import { present } from '../../../common/base/assert.js';
+import { memberOf, parseExactly } from '../../../common/model/json.js';
+import type { LogRecord, NewRecord } from '../../../common/model/record.js';
+import type { Row } from '../../../common/model/sql.js';
+import {
+  eachName,
+  type Reference,
+  referenceText,
+  type Template,
+  type ValueTemplate,
+} from '../../../common/yaml/template.js';
+import { lastHeader } from '../../../servers/kafka/headers.js';
+import type { EnqueuedRecord } from '../../../servers/kafka/producer/producer.js';
+import { isJson, type Payload } from '../../scenario/grammar/values.js';
+import type { StepSkipped, ValueShape } from '../../trace/skip-event.js';
+
+/** Something that an actor remembers under a name. */
+export type MemoryValue =
+  | { readonly kind: 'value'; readonly value: string | null }
+  | {
+      readonly kind: 'rows';
+      readonly columns: readonly string[];
+      readonly rows: readonly Row[];
+      /** `rows` with PostgreSQL's real transaction ids and OIDs, before they were renumbered for display. */
+      readonly rawRows: readonly Row[];
+    }
+  | { readonly kind: 'records'; readonly records: readonly LogRecord[] }
+  | { readonly kind: 'queued'; readonly enqueued: readonly EnqueuedRecord[] };
+
+/** An expression refers to something missing, such as a row of an empty result or an unknown column. */
+export class NoValue extends Error {
+  override readonly name = 'NoValue';
+
+  /** `expression` is the scenario's text. `holds` describes the value stored under its name. */
+  constructor(
+    readonly expression: string,
+    readonly holds: ValueShape | null = null,
+  ) {
+    super(`${expression} has no value`);
+  }
+
+  /** The trace event for this error. */
+  get skipped(): StepSkipped {
+    const holds = this.holds ? { holds: this.holds } : {};
+    return { kind: 'step-skipped', why: 'no-value', subject: this.expression, ...holds };
+  }
+}
+
+/** An actor's variables, set by `memory` and `as` and read by `${...}` expressions. A crash wipes them. */
+export class ActorMemory {
+  readonly #values = new Map<string, MemoryValue>();
+  /** Appended parts, concatenated on the next read: a step may add 100,000 records one by one. */
+  readonly #added = new Map<string, MemoryValue[]>();
+
+  constructor(initial: Readonly<Record<string, string | null>>) {
+    for (const [name, value] of Object.entries(initial)) this.#values.set(name, { kind: 'value', value });
+  }
+
+  set(name: string, value: MemoryValue): void {
+    this.#values.set(name, value);
+    this.#added.delete(name);
+  }
+
+  /** Appends rows or records. Replaces a value of another kind. */
+  add(name: string, value: MemoryValue): void {
+    if (this.#values.get(name)?.kind !== value.kind) this.set(name, value);
+    else if (this.#added.has(name)) this.#added.get(name)?.push(value);
+    else this.#added.set(name, [value]);
+  }
+
+  get(name: string): MemoryValue | undefined {
+    const [first, added] = [this.#values.get(name), this.#added.get(name)];
+    if (first && added) this.set(name, concatenate([first, ...added]));
+    return this.#values.get(name);
+  }
+
+  /** The rows or records that `each` iterates over. */
+  itemsOf(name: string): MemoryValue[] {
+    const items = splitItems(this.get(name));
+    if (items) return items;
+    throw new NoValue(referenceText({ name, path: [] }));
+  }
+}
+
+/** All parts must be of the same kind. */
+function concatenate(parts: readonly MemoryValue[]): MemoryValue {
+  const last = present(parts.at(-1), 'last part');
+  if (last.kind === 'records')
+    return { ...last, records: parts.flatMap((part) => ('records' in part ? part.records : [])) };
+  if (last.kind === 'queued')
+    return { ...last, enqueued: parts.flatMap((part) => ('enqueued' in part ? part.enqueued : [])) };
+  if (last.kind === 'value') return last;
+  const results = parts.filter((part) => part.kind === 'rows');
+  return { ...last, rows: results.flatMap(({ rows }) => rows), rawRows: results.flatMap(({ rawRows }) => rawRows) };
+}
+
+/** Splits a list into lists of one item; null if the value is not a list. */
+function splitItems(value: MemoryValue | undefined): MemoryValue[] | null {
+  switch (value?.kind) {
+    case 'rows':
+      return value.rows.map((_, index) => rowOf(value, index));
+    case 'records':
+      return value.records.map((record) => ({ ...value, records: [record] }));
+    case 'queued':
+      return value.enqueued.map((enqueued) => ({ ...value, enqueued: [enqueued] }));
+    default:
+      return null;
+  }
+}
+
+/** The values that expressions can refer to. `item` is the current row or record of `each`. */
+export interface Scope {
+  readonly memory: ActorMemory;
+  readonly item: MemoryValue | null;
+  /** A reference without a name means the event of the current `each` record, or else of this record. */
+  readonly lastFetched: LogRecord | null;
+  eventIdOf(record: NewRecord): string | null;
+}
+
+/** PostgreSQL needs its real transaction ids and OIDs back. Everything else gets the renumbered ones. */
+type Recipient = 'other' | 'postgres';
+
+/** @throws NoValue */
+export function evaluate(template: ValueTemplate, scope: Scope, recipient: Recipient = 'other'): string | null {
+  if (template === null) return null;
+  const lookUp = (reference: Reference) => referencedValue(reference, scope, recipient);
+  const [only] = template;
+  if (template.length === 1 && only !== undefined && typeof only !== 'string') return lookUp(only);
+  return template.map((part) => (typeof part === 'string' ? part : (lookUp(part) ?? ''))).join('');
+}
+
+/** @throws NoValue if the value is missing or not an integer. */
+export function evaluateNumber(template: Template, scope: Scope): number {
+  const value = evaluate(template, scope);
+  if (value !== null && /^-?\d{1,15}$/.test(value)) return Number(value);
+  throw new NoValue(template.map((part) => (typeof part === 'string' ? part : referenceText(part))).join(''));
+}
+
+/** @throws NoValue */
+export function evaluatePayload(payload: Payload, scope: Scope): string | null {
+  if (payload === null || !isJson(payload)) return evaluate(payload, scope);
+  return payload.json
+    .map((part) => (typeof part === 'string' ? part : JSON.stringify(evaluate(part.template, scope))))
+    .join('');
+}
+
+/**
+ * The records that a template refers to: a whole variable or one of its items.
+ * @throws NoValue
+ */
+export function evaluateRecords(template: Template, scope: Scope): readonly LogRecord[] {
+  const [only] = template;
+  if (template.length === 1 && only !== undefined && typeof only !== 'string') {
+    const found = resolve(only, scope);
+    const records = found.value?.kind === 'records' ? found.value.records : [];
+    if (records.length > 0 && found.rest.length === 0) return records;
+    throw new NoValue(referenceText(only));
+  }
+  throw new NoValue(String(only));
+}
+
+/**
+ * The queued records that `sent`, `sent.0` or `sent.last` refers to. Within `each`, the name means the current item.
+ * @throws NoValue if they are missing, for example after a crash.
+ */
+export function evaluateQueued(name: string, each: string | null, scope: Scope): readonly EnqueuedRecord[] {
+  const [first = '', ...path] = (name === each ? eachName : name).split('.');
+  const { value, rest } = resolve({ name: first, path }, scope);
+  if (value?.kind === 'queued' && rest.length === 0) return value.enqueued;
+  throw new NoValue(name);
+}
+
+function referencedValue(reference: Reference, scope: Scope, recipient: Recipient): string | null {
+  if (reference.name === '') {
+    const [record = scope.lastFetched] = scope.item?.kind === 'records' ? scope.item.records : [];
+    return record && scope.eventIdOf(record);
+  }
+  const { value, rest } = resolve(reference, scope);
+  const found = value && scalarOf(value, rest, scope, recipient);
+  if (found === undefined) throw new NoValue(referenceText(reference), describeContents(reference, scope));
+  return found;
+}
+
+function describeContents({ name }: Reference, { memory, item }: Scope): ValueShape | null {
+  const value = name === eachName ? item : memory.get(name);
+  if (value?.kind === 'rows') return { what: 'rows', count: value.rows.length, columns: value.columns };
+  return value?.kind === 'records' ? { what: 'records', count: value.records.length, columns: recordParts } : null;
+}
+
+/** Resolves the name and an optional index. `rest` is the remaining path, which selects a column or field. */
+function resolve(
+  { name, path }: Reference,
+  { memory, item }: Scope,
+): { value: MemoryValue | undefined; rest: readonly string[] } {
+  const value = name === eachName ? (item ?? undefined) : memory.get(name);
+  const [first = '', ...rest] = path;
+  const items = splitItems(value);
+  const index = first === 'first' ? 0 : first === 'last' ? -1 : /^\d{1,6}$/.test(first) ? Number(first) : null;
+  return items && index !== null ? { value: items.at(index), rest } : { value, rest: path };
+}
+
+function rowOf(value: Extract<MemoryValue, { kind: 'rows' }>, index: number): MemoryValue {
+  return { ...value, rows: value.rows.slice(index, index + 1), rawRows: value.rawRows.slice(index, index + 1) };
+}
+
+function scalarOf(
+  value: MemoryValue,
+  path: readonly string[],
+  scope: Scope,
+  recipient: Recipient,
+): string | null | undefined {
+  switch (value.kind) {
+    case 'value':
+      return path.length === 0 ? value.value : undefined;
+    case 'rows': {
+      const [row, ...others] = recipient === 'postgres' ? value.rawRows : value.rows;
+      if (!row || others.length > 0 || path.length > 1) return undefined;
+      const [column] = path;
+      // A single column does not have to be named.
+      if (column === undefined) return row.length === 1 ? row[0] : undefined;
+      const index = value.columns.indexOf(column);
+      return index < 0 ? undefined : row[index];
+    }
+    case 'records': {
+      const [record, ...others] = value.records;
+      return record && others.length === 0 ? partOf(record, path, scope) : undefined;
+    }
+    case 'queued':
+      return undefined;
+  }
+}
+
+const recordParts = ['topic', 'partition', 'offset', 'next', 'key', 'event', 'value', 'headers'] as const;
+
+/** Reads one of `recordParts`, `value.<member>` or `headers.<name>`. */
+function partOf(record: LogRecord, [part = '', ...rest]: readonly string[], scope: Scope): string | null | undefined {
+  if (part === 'value' && rest.length > 0) return memberText(record.value, rest);
+  if (part === 'headers') return lastHeader(record.headers, rest.join('.'));
+  if (rest.length > 0) return undefined;
+  switch (part) {
+    case 'topic':
+      return record.topic;
+    case 'partition':
+    case 'offset':
+      return String(record[part]);
+    case 'next':
+      // The offset to commit after handling the record.
+      return String(record.offset + 1);
+    case 'key':
+    case 'value':
+      return record[part];
+    case 'event':
+      return scope.eventIdOf(record);
+    default:
+      return undefined;
+  }
+}
+
+function memberText(value: string | null, path: readonly string[]): string | null | undefined {
+  let found: unknown;
+  try {
+    found = value === null ? undefined : JSON.parse(value);
+  } catch {
+    return undefined;
+  }
+  for (const name of path) {
+    if (typeof found !== 'object' || found === null || !Object.hasOwn(found, name)) return undefined;
+    found = (found as Readonly<Record<string, unknown>>)[name];
+  }
+  if (found === undefined) return undefined;
+  if (found === null) return null;
+  // JavaScript rounds a 64-bit id.
+  if (Number.isInteger(found) && !Number.isSafeInteger(found))
+    return String(path.reduce(memberOf, parseExactly(value ?? '')));
+  return typeof found === 'string' ? found : JSON.stringify(found);
+}

@@ -1,0 +1,127 @@
+import { present } from '../../../common/base/assert.js';
+import type { Database } from '../../../servers/postgres/database.js';
+import type { ActorSpec, ConsumerSpec, GroupSpec, ProcessSpec } from '../../scenario/setup.js';
+import { Connections } from '../clients/connections.js';
+import { ConsumerSession } from '../clients/consumer-session.js';
+import type { ProducerSession } from '../clients/producer-session.js';
+import type { Sender } from '../operations/sender.js';
+import type { SqlWorld } from '../operations/sql-call.js';
+import type { KafkaWorld } from '../world/kafka-world.js';
+import { FreezeGate } from './freeze-gate.js';
+
+export type ParticipantWorld = KafkaWorld & SqlWorld;
+
+/** Only a `ready` participant can act. The others need a restart, a reply or a thaw. */
+export type LifeState = 'dead' | 'waiting' | 'frozen' | 'ready';
+
+/** A participant's state from a start to the next crash or stop. Nothing in it survives a restart. */
+export interface Life {
+  readonly consumer: ConsumerSession | null;
+  readonly producer?: ProducerSession | null;
+  readonly connections: Connections;
+  readonly gate: FreezeGate;
+}
+
+/** The life cycle of actors and processes: start, crash or stop, freeze and thaw. `Connections` reconnects. */
+export abstract class Participant<L extends Life> {
+  readonly name: string;
+  readonly #consumerSpec: ConsumerSpec | null;
+  #life: L | null = null;
+
+  constructor(
+    readonly world: ParticipantWorld,
+    spec: ActorSpec | ProcessSpec,
+    /** The database of each session. */
+    readonly databases: ReadonlyMap<string, Database>,
+    readonly group: GroupSpec | null,
+  ) {
+    this.name = spec.name;
+    this.#consumerSpec = spec.consumer;
+  }
+
+  /** Whether the participant waits for a reply, frozen or not. */
+  abstract get waiting(): boolean;
+
+  protected abstract createLife(common: Life): L;
+
+  protected abstract startConsumer(consumer: ConsumerSession): void;
+
+  get state(): LifeState {
+    if (!this.#life) return 'dead';
+    if (this.#life.gate.frozen) return 'frozen';
+    return this.waiting ? 'waiting' : 'ready';
+  }
+
+  get consumer(): ConsumerSession | null {
+    return this.#life?.consumer ?? null;
+  }
+
+  /** Starts with the initial memory and new clients, including a new producer session (rule P7). */
+  start(): void {
+    const { world, name, group, databases } = this;
+    const consumer = this.#consumerSpec && group && new ConsumerSession(world, name, this.#consumerSpec, group);
+    const connections = new Connections(world, name, databases);
+    this.#life = this.createLife({ consumer, connections, gate: new FreezeGate() });
+    world.recorder.emit({ kind: 'process', name, state: 'started' });
+    if (consumer) this.startConsumer(consumer);
+  }
+
+  /** Drops the memory and disconnects, which rolls back open transactions. Does nothing if already dead. */
+  async end(state: 'crashed' | 'stopped'): Promise<void> {
+    const life = this.#life;
+    if (!life) return;
+    this.#life = null;
+    this.world.recorder.emit({ kind: 'process', name: this.name, state });
+    if (state === 'stopped' && !life.gate.frozen) life.producer?.close();
+    life.consumer?.end(state);
+    await life.connections.disconnectAll();
+    await life.gate.release();
+  }
+
+  async restart(): Promise<void> {
+    await this.end('stopped');
+    this.start();
+  }
+
+  /** Like a long GC pause: heartbeats stop and replies stay unread, but the connections stay open. */
+  freeze(): void {
+    const { gate, consumer } = this.requireLife();
+    gate.freeze();
+    consumer?.freeze();
+  }
+
+  async thaw(): Promise<void> {
+    const { gate, consumer } = this.requireLife();
+    consumer?.thaw();
+    await gate.release();
+  }
+
+  /** Makes the server end a session. Returns false if the session is not open. */
+  async killSession(session: string): Promise<boolean> {
+    const connection = this.#life?.connections.latest(session);
+    if (!connection || connection.sessionEnded) return false;
+    await connection.kill();
+    return true;
+  }
+
+  protected get life(): L | null {
+    return this.#life;
+  }
+
+  protected requireLife(): L {
+    return present(this.#life, `life of ${this.name}`);
+  }
+
+  /** The sender is tied to `life`, so that a late reply never reaches a restarted participant. */
+  protected createSender(life: L, { unit, items, onError }: Pick<Sender, 'unit' | 'items' | 'onError'>): Sender {
+    return {
+      name: this.name,
+      unit,
+      items,
+      onError,
+      gate: life.gate,
+      isAlive: () => this.#life === life,
+      crash: () => this.end('crashed'),
+    };
+  }
+}

@@ -1,0 +1,158 @@
+import { present } from '../../../common/base/assert.js';
+import type { NewRecord } from '../../../common/model/record.js';
+import type { SqlResult } from '../../../common/model/sql.js';
+import { KafkaRefusal } from '../../../servers/kafka/errors.js';
+import type { EnqueuedRecord } from '../../../servers/kafka/producer/producer.js';
+import {
+  type ChangeStream,
+  type Clock,
+  type CommittedTransaction,
+  type ConsumedRecord,
+  type ConsumerClient,
+  KafkaError,
+  type Ports,
+  type ProducerClient,
+  type Request,
+  type SqlClient,
+} from '../../programs/ports.js';
+import type { ProducerSession } from '../clients/producer-session.js';
+import { commitOne, fetchOne } from '../operations/consumer-calls.js';
+import { EffectCall } from '../operations/effect-call.js';
+import { ProduceCall } from '../operations/produce-call.js';
+import type { ServerCall } from '../operations/server-call.js';
+import { ConfirmCall, ReadChangesCall } from '../operations/slot-calls.js';
+import { SqlCall, type SqlRequest, transactionRequest } from '../operations/sql-call.js';
+import type { Slots, Stream } from '../world/slots.js';
+import type { Life, ParticipantWorld } from './participant.js';
+
+export interface ProcessWorld extends ParticipantWorld {
+  advance(milliseconds: number): Promise<void>;
+  newId(): string;
+  readonly slots: Slots;
+}
+
+/** The state behind a program's ports. A Kafka client that the program does not need is null. */
+export interface Clients extends Life {
+  readonly producer: ProducerSession | null;
+  /** An incoming request that the program has not taken yet. */
+  request: Request | null;
+  readonly stream: Stream;
+  /** The ids generated in the current unit of work. */
+  ids: readonly string[];
+}
+
+/** The process that owns the ports. */
+export interface Owner {
+  readonly name: string;
+  readonly world: ProcessWorld;
+  readonly topic: string | null;
+}
+
+type Send = (call: ServerCall) => Promise<unknown>;
+
+/** Builds a program's ports. Every request goes through `send`, so the engine decides when it runs. */
+export function portsOf(owner: Owner, clients: Clients, send: Send): Omit<Ports, 'conclude'> {
+  const { name, world } = owner;
+  const deadLetter = clients.consumer?.group.deadLetter;
+  return {
+    sql: sqlClient(owner, clients, send),
+    consumer: consumerClient(owner, clients, send),
+    producer: producerClient(owner, clients, send),
+    deadLetters: deadLetter === undefined ? undefined : producerClient({ ...owner, topic: deadLetter }, clients, send),
+    changes: changeStream(owner, clients, send),
+    effects: { perform: async (effect, event) => void (await send(new EffectCall(world, name, effect, event))) },
+    requests: {
+      next: () => {
+        const { request } = clients;
+        clients.request = null;
+        return request;
+      },
+    },
+    clock: clockOf(world),
+    newId: () => {
+      const id = world.newId();
+      clients.ids = [...clients.ids, id];
+      return id;
+    },
+  };
+}
+
+function sqlClient({ world }: Owner, { connections }: Clients, send: Send): SqlClient {
+  const sql = async (request: SqlRequest): Promise<SqlResult> => {
+    // A program's COMMIT or ROLLBACK belongs to the connection of its BEGIN, so it never reconnects.
+    const connection = endsTransaction(request)
+      ? present(connections.latest(), 'connection')
+      : connections.acquire(request.name);
+    return (await send(new SqlCall(world, connection, request))) as SqlResult;
+  };
+  return {
+    begin: async () => void (await sql(transactionRequest('begin'))),
+    query: (statement, text, parameters) =>
+      sql({ name: statement, statement: text, parameters, tracedParameters: [], source: null }),
+    commit: async () => void (await sql(transactionRequest('commit'))),
+    rollback: async () => void (await sql(transactionRequest('rollback'))),
+  };
+}
+
+function endsTransaction({ name }: SqlRequest): boolean {
+  return name === 'commit' || name === 'rollback';
+}
+
+function consumerClient({ name, world }: Owner, clients: Clients, send: Send): ConsumerClient {
+  const consumer = () => present(clients.consumer, `consumer of ${name}`);
+  return {
+    eventId: clients.consumer ? world.recorder.eventIdPlacesOf(clients.consumer.group) : undefined,
+    fetch: async () => (await send(fetchOne(consumer()))) as ConsumedRecord | null,
+    commitOffset: async (topic, partition, offset) =>
+      void (await send(commitOne(consumer(), { topic, partition, offset }))),
+    seek: (topic, partition, offset) => withKafkaErrors(() => consumer().seek(partition, offset, topic)),
+  };
+}
+
+function producerClient({ name, world, topic }: Owner, clients: Clients, send: Send): ProducerClient {
+  const producer = () => present(clients.producer, `producer of ${name}`);
+  const deliver = async (event: string | null, getRecord: () => EnqueuedRecord) =>
+    void (await send(new ProduceCall(world, producer(), event, getRecord, false)));
+  const enqueue = (record: NewRecord) => producer().enqueue({ record, timestamp: null });
+  return {
+    get topic() {
+      return present(topic, `topic of ${name}`);
+    },
+    eventId: world.recorder.eventIdPlaces(topic),
+    send: (record) => deliver(world.recorder.eventIdOf(record), () => enqueue(record)),
+    enqueue: (record) => {
+      const enqueued = withKafkaErrors(() => enqueue(record));
+      producer().recordQueued(name, enqueued);
+      return { deliver: () => deliver(world.recorder.eventIdOf(record), () => enqueued) };
+    },
+  };
+}
+
+function changeStream({ name, world }: Owner, { stream }: Clients, send: Send): ChangeStream {
+  return {
+    read: async (rows) =>
+      (await send(new ReadChangesCall(world, name, stream, rows))) as readonly CommittedTransaction[],
+    confirm: async (position) => void (await send(new ConfirmCall(world, name, stream, position))),
+    reconnect: () => {
+      stream.slot = null;
+    },
+  };
+}
+
+function clockOf(world: ProcessWorld): Clock {
+  return {
+    now: () => world.now(),
+    sleepUntil: async (instant) => {
+      if (instant > world.now()) await world.advance(instant - world.now());
+    },
+  };
+}
+
+/** Converts the simulator's KafkaRefusal into the KafkaError that programs know. */
+function withKafkaErrors<T>(act: () => T): T {
+  try {
+    return act();
+  } catch (error) {
+    throw error instanceof KafkaRefusal ? new KafkaError(error.code, error.message) : error;
+  }
+}

@@ -1,0 +1,249 @@
+import { Bug, present } from '../../../common/base/assert.js';
+import { yieldIfDue } from '../../../common/base/event-loop.js';
+import { BUILT_IN_OPERATIONS, type Operation, type Outcome } from '../../../common/model/names.js';
+import type { Database } from '../../../servers/postgres/database.js';
+import type { ConsumedRecord, Ports, Request } from '../../programs/ports.js';
+import type { UnitEnd } from '../../programs/program.js';
+import { programOf } from '../../programs/registry.js';
+import type { ResolvedVariant } from '../../programs/resolve-variant.js';
+import type { GroupSpec, ProcessSpec } from '../../scenario/setup.js';
+import type { Until } from '../../scenario/steps/world/run.js';
+import type { Connection } from '../clients/connection.js';
+import type { ConsumerSession } from '../clients/consumer-session.js';
+import { ProducerSession } from '../clients/producer-session.js';
+import { FaultPlan } from '../operations/fault-plan.js';
+import { type ClientResult, sendWithFault } from '../operations/send-with-fault.js';
+import type { ServerCall } from '../operations/server-call.js';
+import { DriverCall } from '../own-program/driver-call.js';
+import { ProgramHost } from '../own-program/program-host.js';
+import { type Life, Participant } from './participant.js';
+import { type Clients, type ProcessWorld, portsOf } from './process-ports.js';
+import { type Signal, UnitOfWork } from './unit-of-work.js';
+
+interface ProcessLife extends Clients {
+  readonly memory: unknown;
+  readonly host: ProgramHost | null;
+  unit: UnitOfWork | null;
+  /** The request that the paused program sends next. */
+  pausedCall: (Signal & { readonly kind: 'call' }) | null;
+  /** Whether the program waits for the reply to a delayed or blocked request. */
+  waiting: boolean;
+  /** Where to pause, and how many operations of that name the program has reached so far. */
+  pause: { readonly until: Pause; seen: number } | null;
+  /** See `whenResumed`. */
+  onResumed: ((end: RunEnd) => Promise<void>) | null;
+}
+
+export interface VolatileState extends Pick<ProcessLife, 'memory' | 'stream' | 'request' | 'ids'> {
+  readonly connection: Connection | null;
+}
+
+/** Pause before a given operation, or before the next one of any kind. */
+export type Pause = Exclude<Until, 'idle'> | 'next';
+
+/** Why `runUnit` returned. */
+export type RunEnd = UnitEnd | 'dead' | 'waiting' | 'paused';
+
+/** A participant that runs a program, one unit of work at a time. */
+export class Process extends Participant<ProcessLife> {
+  #lastUnit = 0;
+  /** The id of the operation that caused each error, for errors that the program passes to `conclude`. */
+  readonly #errorSources = new WeakMap<object, number>();
+
+  constructor(
+    override readonly world: ProcessWorld,
+    readonly spec: ProcessSpec,
+    readonly program: ResolvedVariant,
+    group: GroupSpec | null,
+    database: Database | null,
+  ) {
+    super(world, spec, new Map(database ? [['', database]] : []), group);
+  }
+
+  protected createLife({ consumer, connections, gate }: Life): ProcessLife {
+    const { spec, world } = this;
+    const database = this.databases.get('');
+    return {
+      consumer,
+      connections,
+      gate,
+      memory: this.program.variant.newMemory(),
+      host:
+        spec.ownProgram && database
+          ? new ProgramHost(world, spec, spec.ownProgram, database, this.group?.deadLetter)
+          : null,
+      producer: (spec.topic ?? this.group?.deadLetter) ? new ProducerSession(world, spec.name, spec.producer) : null,
+      request: null,
+      stream: { slot: null, position: 0 },
+      ids: [],
+      unit: null,
+      pausedCall: null,
+      waiting: false,
+      pause: null,
+      onResumed: null,
+    };
+  }
+
+  protected startConsumer(consumer: ConsumerSession): void {
+    consumer.start();
+  }
+
+  /** Null unless the process is alive and has an own program. */
+  get host(): ProgramHost | null {
+    return this.life?.host ?? null;
+  }
+
+  override async end(state: 'crashed' | 'stopped'): Promise<void> {
+    const { host } = this;
+    await host?.kill();
+    await super.end(state);
+    await host?.connections.disconnectAll();
+  }
+
+  /** An own program need not keep a connection between records, so the step counts even without one. */
+  override async killSession(session: string): Promise<boolean> {
+    if (!this.host) return super.killSession(session);
+    await this.host.connections.killSessions();
+    return true;
+  }
+
+  get waiting(): boolean {
+    return this.life?.waiting ?? false;
+  }
+
+  seek(partition: number, offset: number, topic: string | null = null): void {
+    present(this.requireLife().consumer, `consumer of ${this.name}`).seek(partition, offset, topic);
+  }
+
+  /** The request that the process sends next; null unless it is paused. */
+  get nextCall(): ServerCall | null {
+    return this.life?.pausedCall?.call ?? null;
+  }
+
+  /** The number of its latest unit of work, from 1. */
+  get unit(): number {
+    return this.#lastUnit;
+  }
+
+  /** The program's memory and the state of its clients, for inspection; null if the process is dead. */
+  get volatileState(): VolatileState | null {
+    if (!this.life) return null;
+    const { memory, connections, stream, request, ids } = this.life;
+    return { memory, connection: connections.latest(), stream, request, ids };
+  }
+
+  /** Hands the process an incoming request. Null keeps the pending one. */
+  submitRequest(request: Request | null): void {
+    if (request) this.requireLife().request = request;
+  }
+
+  /** Runs the program until its unit of work ends, it dies, it has to wait, or it reaches the operation `until`. */
+  async runUnit(plan: FaultPlan, until: Pause | null): Promise<RunEnd> {
+    const life = this.requireLife();
+    const { variant, knobs } = this.program;
+    life.pause = until && { until, seen: 0 };
+    life.unit ??= new UnitOfWork(++this.#lastUnit, (send) => variant.unit(this.#ports(life, send), life.memory, knobs));
+    return this.#runProgram(plan, life, life.unit);
+  }
+
+  async #runProgram(plan: FaultPlan, life: ProcessLife, unit: UnitOfWork): Promise<RunEnd> {
+    const { pause } = life;
+    for (;;) {
+      const signal: Signal = life.pausedCall ?? (await unit.next());
+      if (signal.kind === 'failed') throw signal.error;
+      if (signal.kind === 'ended') {
+        this.world.driverSessions.throwRefusal();
+        life.unit = null;
+        life.ids = [];
+        life.consumer?.waitInPoll();
+        return signal.end;
+      }
+      const driverCall = signal.call instanceof DriverCall ? signal.call : null;
+      if (!driverCall) assertDeclared(this.spec, signal.call);
+      // Never pause twice before the same request.
+      const wasPaused = life.pausedCall !== null;
+      life.pausedCall = null;
+      if (!wasPaused && !driverCall?.isPassive && pause && reachesPause(pause, signal.call)) {
+        life.pausedCall = signal;
+        return 'paused';
+      }
+      await yieldIfDue();
+      const sender = this.createSender(life, {
+        unit: unit.number,
+        onError: (error, operation) => this.#errorSources.set(error, operation),
+      });
+      let keepsRunning = false;
+      const faults = driverCall?.isPassive ? new FaultPlan([]) : plan;
+      const result = await sendWithFault(this.world, sender, signal.call, faults, async (late) => {
+        if (!keepsRunning) await this.#resume(life, unit, signal, late, plan);
+      });
+      if (result.kind === 'dead') return 'dead';
+      // Only the program itself can release a lock that one of its connections holds.
+      keepsRunning = result.kind === 'waiting' && driverCall?.waitsForSender === true;
+      if (result.kind === 'waiting' && !keepsRunning) {
+        life.waiting = true;
+        return 'waiting';
+      }
+      signal.settle(keepsRunning ? { kind: 'value', value: null } : result);
+    }
+  }
+
+  /** Continues the program after a late reply. */
+  async #resume(
+    life: ProcessLife,
+    unit: UnitOfWork,
+    signal: Signal & { kind: 'call' },
+    result: ClientResult,
+    plan: FaultPlan,
+  ): Promise<void> {
+    // The drain can restart a process between the end of its lock wait and this call, which kills an own program.
+    if (life.host && this.life !== life) return;
+    const { onResumed } = life;
+    life.waiting = false;
+    life.onResumed = null;
+    signal.settle(result);
+    const end = await this.#runProgram(plan, life, unit);
+    if (this.life !== life || !onResumed) return;
+    if (life.waiting) life.onResumed = onResumed;
+    else await onResumed(end);
+  }
+
+  /** Calls `onResumed` once the waiting program has continued and its run has ended. A crash drops the callback. */
+  whenResumed(onResumed: (end: RunEnd) => Promise<void>): void {
+    this.requireLife().onResumed = onResumed;
+  }
+
+  #ports(life: ProcessLife, send: (call: ServerCall) => Promise<unknown>): Ports {
+    const { name, world, spec } = this;
+    return {
+      ...portsOf({ name, world, topic: spec.topic }, life, send),
+      ownHandler: life.host?.handler(send),
+      conclude: (record, outcome, error) => this.#conclude(record, outcome, error),
+    };
+  }
+
+  #conclude(record: ConsumedRecord, outcome: Outcome, error: unknown): void {
+    const source = typeof error === 'object' && error !== null ? this.#errorSources.get(error) : undefined;
+    present(this.requireLife().consumer, `consumer of ${this.name}`).conclude(record, outcome, this.#lastUnit, {
+      errorFrom: error === undefined ? null : (source ?? 'other'),
+      reason: source === undefined && error instanceof Error ? error.message : null,
+    });
+  }
+}
+
+const builtInNames: ReadonlySet<Operation> = new Set(BUILT_IN_OPERATIONS);
+
+/** The SQL port cannot check this: the program would catch the Bug like any other error. */
+function assertDeclared(spec: ProcessSpec, { name }: ServerCall): void {
+  if (builtInNames.has(name) || Object.hasOwn(programOf(spec).statements, name)) return;
+  throw new Bug(
+    `program ${spec.program} sent the undeclared statement "${name}"; ` +
+      'add it to `statements` and `sends` in its program.ts',
+  );
+}
+
+/** Counts a request and returns whether to pause before it. */
+function reachesPause(pause: NonNullable<ProcessLife['pause']>, { name }: ServerCall): boolean {
+  const { until } = pause;
+  return until === 'next' || (name === until.operation && ++pause.seen === until.occurrence);
+}

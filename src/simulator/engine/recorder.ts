@@ -1,0 +1,90 @@
+import { defaultEventIdPlace, type EventIdPlaces } from '../../common/model/event-id.js';
+import type { InvariantName } from '../../common/model/names.js';
+import type { NewRecord } from '../../common/model/record.js';
+import type { SqlValue } from '../../common/model/sql.js';
+import type { CustomInvariantInfo } from '../invariants/custom-invariant.js';
+import type { DataInvariantSpec } from '../invariants/data/spec.js';
+import { InvariantMonitor } from '../invariants/registry.js';
+import type { RecordConcluded, TraceEvent } from '../trace/event.js';
+import { type GroupInfo, topicsOf } from '../trace/world-event.js';
+import type { WorldState } from '../trace/world-state.js';
+import type { SessionLog } from './session-log.js';
+
+/**
+ * PostgreSQL's message for an unexpected error. Scenario authors need it, but it stays out of the trace because
+ * messages change between versions.
+ */
+export interface ErrorNote {
+  readonly step: number;
+  /** The line of the scenario. */
+  readonly line: number;
+  readonly message: string;
+  /** The statement as written in the scenario; null for a program's statement. */
+  readonly statement: string | null;
+  /** The position of the error in the statement, in characters from 1. */
+  readonly position: number | null;
+}
+
+/** A statement exactly as the database received it. */
+export interface Statement {
+  readonly session: string;
+  readonly text: string;
+  readonly parameters: readonly SqlValue[];
+}
+
+interface Checks {
+  readonly invariants?: readonly InvariantName[];
+  readonly dataInvariants?: readonly DataInvariantSpec[];
+  readonly customInvariants?: readonly CustomInvariantInfo[];
+}
+
+/** Writes the trace and passes each event to the invariants at once. */
+export class Recorder {
+  readonly events: TraceEvent[] = [];
+  readonly monitor: InvariantMonitor;
+  /** The latest outcome of each participant, by name. */
+  readonly lastConcluded = new Map<string, RecordConcluded>();
+  readonly notes: ErrorNote[] = [];
+  /** The server's error messages, by operation id. */
+  readonly serverMessages = new Map<number, string>();
+  #lastOperation = 0;
+
+  constructor(
+    { invariants = [], dataInvariants, customInvariants }: Checks = {},
+    /** Called after the invariants have seen the event. */
+    readonly onEvent: (event: TraceEvent, world: WorldState) => void = () => {},
+    /** Called when a statement reaches its database. */
+    readonly onStatement: (statement: Statement) => void = () => {},
+    readonly sessions: SessionLog | null = null,
+  ) {
+    this.monitor = new InvariantMonitor(invariants, customInvariants, dataInvariants);
+  }
+
+  emit(event: TraceEvent): void {
+    this.events.push(event);
+    this.sessions?.addEvent(event);
+    if (event.kind === 'concluded') this.lastConcluded.set(event.process, event);
+    this.monitor.observe(event);
+    this.onEvent(event, this.monitor.world);
+  }
+
+  /** The record's event id, from the place that its topic names. */
+  eventIdOf(record: Omit<NewRecord, 'partition'>): string | null {
+    return this.monitor.world.eventIdOf(record);
+  }
+
+  eventIdPlaces(topic: string | null | undefined): EventIdPlaces | undefined {
+    return this.monitor.world.eventIdPlaces.get(topic ?? '');
+  }
+
+  /** The places of all the group's topics, for a program that decodes every record alike. */
+  eventIdPlacesOf(group: Pick<GroupInfo, 'topic' | 'topics'>): EventIdPlaces | undefined {
+    const all = topicsOf(group).map((topic) => this.eventIdPlaces(topic));
+    if (all.every((places) => !places)) return undefined;
+    return [...new Set(all.flatMap((places) => places ?? defaultEventIdPlace))];
+  }
+
+  nextOperation(): number {
+    return ++this.#lastOperation;
+  }
+}

@@ -1,0 +1,211 @@
+import type { InvariantVerdict } from '../../common/model/names.js';
+import { type DatabaseServer, EngineBroken, LimitExceeded } from '../../servers/postgres/database.js';
+import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
+import type { StepAnswer } from '../invariants/breaches/judged-run.js';
+import { matchesBuiltIn } from '../invariants/matches-built-in.js';
+import { isViolationFinal, type NamedVerdict } from '../invariants/registry.js';
+import { expectedViolationsFor } from '../scenario/expectation.js';
+import type { BranchSpec, Scenario } from '../scenario/scenario.js';
+import { branchInVariant, writtenVariant } from '../scenario/variants.js';
+import type { TraceEvent } from '../trace/event.js';
+import type { SessionHistory } from '../trace/session-history.js';
+import type { WorldState } from '../trace/world-state.js';
+import { ExpectationChecker } from './expectations/expectation-checker.js';
+import { judgeOwnPrograms } from './own-program/built-in-reference.js';
+import { ProgramStopped } from './own-program/program-stopped.js';
+import { type ErrorNote, Recorder, type Statement } from './recorder.js';
+import { SessionLog } from './session-log.js';
+import { answersAfterSteps } from './step-answers.js';
+import { StepPlayer } from './step-player.js';
+import { schemaOf } from './world/databases.js';
+import { World } from './world/world.js';
+
+export interface CheckedInvariant {
+  readonly name: string;
+  readonly verdict: InvariantVerdict;
+  /** False if the invariant applies only to programs that claim it, and no program in this run does. */
+  readonly applies: boolean;
+  /**
+   * Whether the run is inconclusive unless this invariant is exercised. A deliberately wrong variant only has to
+   * exercise the invariants that it is expected to violate.
+   */
+  readonly needed: boolean;
+  /** Whether the scenario expects a violation. */
+  readonly announced: boolean;
+  readonly evidence: NamedVerdict['evidence'];
+  /** How many pieces of evidence were left out. */
+  readonly furtherEvidence: number;
+  readonly reason?: NamedVerdict['reason'];
+  readonly columns?: NamedVerdict['columns'];
+}
+
+export type RunVerdict = 'as-announced' | 'not-as-announced' | 'inconclusive';
+
+/** One branch of a scenario, played to its end. */
+export interface Run {
+  readonly branch: BranchSpec;
+  readonly variant: string | null;
+  readonly trace: readonly TraceEvent[];
+  /** The final state of the databases and Kafka. */
+  readonly world: WorldState;
+  readonly invariants: readonly CheckedInvariant[];
+  readonly verdict: RunVerdict;
+  readonly notes: readonly ErrorNote[];
+  /** Present only with `withPicture`. */
+  readonly sessions?: SessionHistory;
+  /** Present only with `withBreaches`, if a custom invariant is violated. */
+  readonly stepAnswers?: readonly StepAnswer[];
+}
+
+export interface RunOptions {
+  /** Overrides the variant of the scenario's processes. */
+  readonly variant?: string | undefined;
+  /** Called before the first step. */
+  readonly onStart?: (world: World) => void;
+  /** Called after the last step, before the messages still in flight are delivered. */
+  readonly visit?: ((world: World) => void) | undefined;
+  /** Also records what a picture needs, so that the run's JSON trace has one. */
+  readonly withPicture?: boolean;
+  /** Finds the exact step at which a custom invariant broke, by playing the branch again. Default: `withPicture`. */
+  readonly withBreaches?: boolean;
+  readonly onStatement?: (statement: Statement) => void;
+  /** Called for each event, with the state after it. */
+  readonly onEvent?: (event: TraceEvent, world: WorldState) => void;
+}
+
+/**
+ * Resets `server` and plays one branch of `scenario` on it.
+ * @throws StepRefused if the PostgreSQL engine does not support a step.
+ * @throws ScenarioFailed if PostgreSQL rejects a schema, a seed row or an invariant query.
+ * @throws SetupStopped if creating a database exceeds a limit or crashes PostgreSQL.
+ */
+export async function runBranch(
+  scenario: Scenario,
+  written: BranchSpec,
+  server: DatabaseServer,
+  { variant, onStart, visit, onEvent, onStatement, withPicture = false, withBreaches = withPicture }: RunOptions = {},
+): Promise<Run> {
+  const branch = branchInVariant(written, variant);
+  const sessions = withPicture
+    ? new SessionLog(scenario.databases.map((spec) => schemaOf(spec, scenario.processes, variant).sql))
+    : null;
+  const recorder = new Recorder(branch, onEvent, onStatement, sessions);
+  const world = await World.create({ scenario, branch, variant, server, recorder });
+  onStart?.(world);
+  const defaultVariant = writtenVariant(scenario, variant);
+  const player = new StepPlayer(
+    world,
+    new ExpectationChecker(recorder, variant, defaultVariant, branch.end.violates, branch !== written),
+  );
+  const end = await playToTheEnd(scenario, branch, world, player, visit).finally(() => world.close());
+  const complete = end !== 'stopped';
+  if (complete) {
+    recorder.emit({ kind: 'run-ended', unfinished: world.unfinishedParticipants(), blocked: world.blockedSessions() });
+    player.checker.checkState(end === 'complete' ? branch.end : { ...branch.end, violates: null });
+  }
+  const expected = expectedViolationsFor(branch.end.violates, variant);
+  const isNamed = variant !== undefined && Object.hasOwn(branch.end.violates?.byVariant ?? {}, variant);
+  const isWrongVariant = isNamed && variant !== defaultVariant && expected.length > 0;
+  const invariants = recorder.monitor
+    .verdicts()
+    .map((invariant) => (complete ? invariant : partialVerdict(invariant)))
+    .map((invariant): CheckedInvariant => {
+      const isExpected = expected.includes(invariant.name);
+      return { ...invariant, needed: invariant.applies && (isExpected || !isWrongVariant), announced: isExpected };
+    });
+  for (const verdict of complete ? await judgeOwnPrograms(world) : [])
+    invariants.push({ ...verdict, needed: false, announced: false });
+  const broken = branch.customInvariants.filter(({ name }) =>
+    invariants.some((each) => each.name === name && each.verdict === 'violated'),
+  );
+  const playsAgain = withBreaches && broken.length > 0 && !scenario.processes.some(({ ownProgram }) => ownProgram);
+  return {
+    branch,
+    variant: variant ?? defaultVariant ?? null,
+    trace: recorder.events,
+    world: recorder.monitor.world,
+    invariants,
+    verdict: runVerdict(recorder.events, invariants),
+    notes: recorder.notes,
+    ...(sessions && { sessions: sessions.history }),
+    ...(playsAgain && { stepAnswers: await answersAfterSteps({ scenario, branch, variant, server }, broken) }),
+  };
+}
+
+/**
+ * Returns `invariants-skipped` if an open transaction prevented the final invariant queries, and `stopped` if
+ * PostgreSQL or an own program became unusable.
+ */
+async function playToTheEnd(
+  { databases, processes }: Scenario,
+  { invariants, customInvariants, steps }: BranchSpec,
+  world: World,
+  player: StepPlayer,
+  visit: RunOptions['visit'],
+): Promise<'complete' | 'invariants-skipped' | 'stopped'> {
+  try {
+    for (const step of steps) await player.play(step);
+    visit?.(world);
+    await player.finish(invariants.includes('drained'));
+    await world.verifyTables();
+    return (await world.queryInvariants()) ? 'complete' : 'invariants-skipped';
+  } catch (error) {
+    // If built-in SQL alone crashes PostgreSQL, that is our bug: rethrow.
+    const hasUserSql =
+      customInvariants.length > 0 ||
+      processes.some(({ ownProgram }) => ownProgram) ||
+      databases.some(({ schema }) => schema.kind === 'custom') ||
+      steps.some(({ action }) => action === 'sql');
+    const stopsRun =
+      error instanceof ProgramStopped ||
+      error instanceof LimitExceeded ||
+      error instanceof ServerUnavailable ||
+      (error instanceof EngineBroken && hasUserSql);
+    if (!stopsRun) throw error;
+    player.stop(error);
+    return 'stopped';
+  }
+}
+
+/** In a run that stopped early, only a violation that later events cannot repair counts. */
+function partialVerdict<V extends NamedVerdict>(invariant: V): V {
+  if (invariant.verdict === 'violated' && isViolationFinal(invariant.name)) return invariant;
+  return { ...invariant, verdict: 'not-exercised', evidence: [], furtherEvidence: 0 };
+}
+
+/** Whether the run had any invariant or expectation to check. */
+export function hasChecks(trace: readonly TraceEvent[], invariants: readonly CheckedInvariant[]): boolean {
+  // Right rows alone say nothing about losses and duplicates.
+  return invariants.some(({ name }) => name !== matchesBuiltIn) || trace.some(({ kind }) => kind === 'expectation');
+}
+
+function leavesRunIncomplete(event: TraceEvent): boolean {
+  if (event.kind === 'fault-unfired' || event.kind === 'step-skipped') return !event.ofOwnProgram;
+  return event.kind === 'run-stopped';
+}
+
+/** An unexpected result takes precedence over an inconclusive one. */
+export function runVerdict(trace: readonly TraceEvent[], invariants: readonly CheckedInvariant[]): RunVerdict {
+  const unmet = trace.some((event) => event.kind === 'program-failed' || (event.kind === 'expectation' && !event.met));
+  if (
+    unmet ||
+    invariants.some(
+      ({ verdict, announced: expected }) => (verdict === 'violated') !== expected && verdict !== 'not-exercised',
+    )
+  ) {
+    return 'not-as-announced';
+  }
+  const incomplete =
+    !hasChecks(trace, invariants) ||
+    !trace.some(({ kind }) => kind === 'step-began') ||
+    trace.some(leavesRunIncomplete);
+  const unexercised = invariants.some(({ verdict, needed }) => verdict === 'not-exercised' && needed);
+  return incomplete || unexercised ? 'inconclusive' : 'as-announced';
+}
+
+/** The worst verdict of any branch. */
+export function overallVerdict(runs: readonly Run[]): RunVerdict {
+  const verdicts = runs.map(({ verdict }) => verdict);
+  if (verdicts.includes('not-as-announced')) return 'not-as-announced';
+  return verdicts.includes('inconclusive') ? 'inconclusive' : 'as-announced';
+}

@@ -1,0 +1,57 @@
+import type { EngineBroken, LimitExceeded } from '../../servers/postgres/database.js';
+
+/** src/output/report turns these into sentences. A `message` comes from PostgreSQL. */
+export type ScenarioProblem =
+  | { readonly kind: 'postgres'; readonly message: string }
+  /** The definition contains unsupported SQL, quoted in `words`. */
+  | { readonly kind: 'refused'; readonly words: string }
+  | { readonly kind: 'extension-in-use'; readonly extension: string; readonly schema: string }
+  | { readonly kind: 'transaction-left-open' }
+  /** An invariant's query tries to write. */
+  | { readonly kind: 'changes-something'; readonly message: string }
+  /** An invariant's statement has no result set. */
+  | { readonly kind: 'no-query' }
+  | { readonly kind: 'no-table'; readonly table: string; readonly known: readonly string[] }
+  | { readonly kind: 'no-column'; readonly table: string; readonly column: string; readonly known: readonly string[] };
+
+/** A statement and the position of its error, in characters from 1. */
+export interface FailedStatement {
+  /** Set for a statement of a schema file, which the scenario does not show. */
+  readonly isFromFile?: true;
+  readonly text: string;
+  readonly position: number | null;
+}
+
+/**
+ * An error in a scenario that only PostgreSQL can detect: in a schema, a seed row, an invariant query, or the name of a
+ * table or column.
+ */
+export class ScenarioFailed extends Error {
+  override readonly name = 'ScenarioFailed';
+
+  constructor(
+    /** The path in the scenario, such as `databases: shop`. */
+    readonly subject: string,
+    /** The line of the scenario. */
+    readonly line: number,
+    readonly problem: ScenarioProblem,
+    readonly statement: FailedStatement | null,
+  ) {
+    super(`${subject}: ${problem.kind === 'postgres' ? problem.message : problem.kind}`);
+  }
+}
+
+/** PostgreSQL exceeded a limit or crashed before the first step, so there is no run to report. */
+export class SetupStopped extends Error {
+  override readonly name = 'SetupStopped';
+
+  constructor(
+    /** The path in the scenario, such as `databases: shop`. */
+    readonly subject: string,
+    /** The line of the scenario. */
+    readonly line: number,
+    readonly reason: LimitExceeded | EngineBroken,
+  ) {
+    super(`${subject}: ${reason.message}`);
+  }
+}

@@ -1,0 +1,93 @@
+import { type RowChange, rowCountOf } from '../../common/model/sql.js';
+import type { SessionResult } from '../../servers/postgres/database.js';
+import { isString, someCode } from '../../servers/postgres/sql/code.js';
+import { describeStatement } from '../../servers/postgres/sql/statement.js';
+import { usesTransactionIds } from '../../servers/postgres/sql/transaction-ids.js';
+import type { TraceEvent } from '../trace/event.js';
+import { maxUncommittedRows, type SessionHistory, type TransactionChange } from '../trace/session-history.js';
+
+/** The part of a `Connection` that the log reads. */
+export interface LoggedConnection {
+  readonly name: string;
+  readonly owner: string;
+  readonly database: { readonly name: string };
+  readonly session: { uncommitted(): Promise<readonly RowChange[]> };
+  readonly inTransaction: boolean;
+  readonly sessionEnded: boolean;
+}
+
+/**
+ * With such SQL, an extra query could change the run: ids are numbered in the order in which they are read, and a
+ * SERIALIZABLE read takes predicate locks. Uncommitted rows are then known only at the end of each step.
+ */
+function isSensitive(sql: string): boolean {
+  if (usesTransactionIds(sql)) return true;
+  return someCode(sql, (tokens, index) => {
+    const value = tokens[index]?.value.toLowerCase();
+    if (!isString(tokens[index])) return value === 'oid' || value === 'oidvector' || value === 'serializable';
+    return value === 'serializable' && /transaction_isolation$/i.test(tokens[index - 2]?.value ?? '');
+  });
+}
+
+/** Follows the open transactions statement by statement. That costs queries, so only a run for a picture does it. */
+export class SessionLog {
+  readonly history = {
+    targets: new Map<number, { readonly database: string; readonly session: string }>(),
+    operationsByStep: [] as ReadonlySet<number>[],
+    transactions: new Map<TraceEvent, readonly TransactionChange[]>(),
+  } satisfies SessionHistory;
+  readonly #rows = new Map<LoggedConnection, readonly RowChange[]>();
+  readonly #reported = new Map<LoggedConnection, TransactionChange>();
+  #canQuery: boolean;
+
+  constructor(schemas: readonly string[]) {
+    this.#canQuery = !schemas.some(isSensitive);
+  }
+
+  addOperation(id: number, { database, name }: LoggedConnection): void {
+    this.history.targets.set(id, { database: database.name, session: name });
+  }
+
+  async addStatement(connection: LoggedConnection, statement: string, executed: SessionResult): Promise<void> {
+    const { answer, transaction, resumed, changes } = executed;
+    this.#canQuery &&= !isSensitive(statement);
+    const rows = (changes.length === 0 && this.#rows.get(connection)) || [];
+    this.setRows(connection, rows);
+    if (!this.#canQuery || transaction !== 'open' || answer.kind !== 'done' || resumed.length > 0) return;
+    // A query right after BEGIN or SET would take the transaction's snapshot too early.
+    const mayHaveWritten = rowCountOf(answer.result.tag) !== null && rows.length < maxUncommittedRows;
+    if (mayHaveWritten || (rows.length > 0 && describeStatement(statement).kind === 'rollback-to'))
+      this.setRows(connection, await connection.session.uncommitted());
+  }
+
+  setRows(connection: LoggedConnection, all: readonly RowChange[]): void {
+    const rows = all.slice(0, maxUncommittedRows);
+    if (JSON.stringify(rows) !== JSON.stringify(this.#rows.get(connection))) this.#rows.set(connection, rows);
+  }
+
+  /** Records what has changed since the previous event. */
+  addEvent(event: TraceEvent): void {
+    const changes: TransactionChange[] = [];
+    for (const [connection, written] of this.#rows) {
+      const { inTransaction, database, owner, sessionEnded } = connection;
+      const before = this.#reported.get(connection);
+      const rows = inTransaction ? written : null;
+      if (!rows) this.#rows.delete(connection);
+      if (rows === (before?.rows ?? null)) continue;
+      const session = before?.session ?? this.#freeName(connection.name);
+      const change = { database: database.name, owner, session, rows, sessionEnded };
+      changes.push(change);
+      if (rows) this.#reported.set(connection, change);
+      else this.#reported.delete(connection);
+    }
+    if (changes.length > 0) this.history.transactions.set(event, changes);
+  }
+
+  /** A lost session can stay open while its owner has reconnected under the same name. */
+  #freeName(name: string): string {
+    const taken = new Set([...this.#reported.values()].map(({ session }) => session));
+    let free = name;
+    for (let number = 2; taken.has(free); number++) free = `${name} (${number})`;
+    return free;
+  }
+}

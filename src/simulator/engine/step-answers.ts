@@ -1,0 +1,46 @@
+import { LimitExceeded } from '../../servers/postgres/database.js';
+import type { StepAnswer } from '../invariants/breaches/judged-run.js';
+import type { CustomInvariantSpec } from '../scenario/setup.js';
+import { queryInvariant } from './expectations/custom-invariants.js';
+import { ExpectationChecker } from './expectations/expectation-checker.js';
+import { Recorder } from './recorder.js';
+import { ScenarioFailed } from './scenario-failed.js';
+import { StepPlayer } from './step-player.js';
+import { World, type WorldOptions } from './world/world.js';
+
+/**
+ * Plays a branch again and runs the queries after each step that may change their results. A query can affect a run,
+ * for example through `random()` or a limit, so the run that counts has no such queries.
+ */
+export async function answersAfterSteps(
+  options: Omit<WorldOptions, 'recorder'>,
+  invariants: readonly CustomInvariantSpec[],
+): Promise<StepAnswer[]> {
+  const answers: StepAnswer[] = [];
+  let hasChanged = true;
+  const recorder = new Recorder({}, ({ kind }) => {
+    hasChanged ||= kind === 'rows-committed' || kind === 'clock-advanced';
+  });
+  const world = await World.create({ ...options, recorder });
+  const query = async (step: number) => {
+    if (!hasChanged || world.unfinishedParticipants().length > 0) return;
+    hasChanged = false;
+    for (const each of invariants)
+      answers.push({ ...(await queryInvariant(each, world.database(each.database))), step });
+  };
+  const player = new StepPlayer(world, new ExpectationChecker(recorder, undefined, undefined, null, false));
+  try {
+    await query(0);
+    for (const [index, step] of options.branch.steps.entries()) {
+      await player.play(step);
+      await query(index + 1);
+    }
+    return answers;
+  } catch (error) {
+    // A query that works at the end may fail earlier, for example by a division by zero.
+    if (error instanceof ScenarioFailed || error instanceof LimitExceeded) return [];
+    throw error;
+  } finally {
+    await world.close();
+  }
+}

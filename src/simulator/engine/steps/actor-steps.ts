@@ -1,0 +1,192 @@
+import { present } from '../../../common/base/assert.js';
+import type { ActorStep, TransactionOperation } from '../../../common/model/names.js';
+import type { LogRecord, PartitionOffset } from '../../../common/model/record.js';
+import type { SqlResult } from '../../../common/model/sql.js';
+import type { Step } from '../../scenario/scenario.js';
+import type { Offsets } from '../../scenario/steps/committing.js';
+import type { ActorAction } from '../../scenario/steps/registry.js';
+import type { ConsumerSession } from '../clients/consumer-session.js';
+import { CommitOffsetCall, FetchCall, JoinCall, LeaveCall } from '../operations/consumer-calls.js';
+import { EffectCall } from '../operations/effect-call.js';
+import { beginCall, refusedLocalCall } from '../operations/local-call.js';
+import { ProduceCall } from '../operations/produce-call.js';
+import type { ServerCall } from '../operations/server-call.js';
+import { SqlCall, type SqlRequest } from '../operations/sql-call.js';
+import { TransactionCall } from '../operations/transaction-call.js';
+import type { ActorLife } from '../participants/actor-life.js';
+import { evaluate, evaluateNumber, evaluateQueued, type MemoryValue, type Scope } from '../participants/memory.js';
+import type { ParticipantWorld } from '../participants/participant.js';
+
+export interface ActorRequest {
+  readonly call: ServerCall;
+  /** Called if the request succeeds, possibly during a later step. */
+  onReply?(reply: unknown): void;
+}
+
+interface Context {
+  readonly world: ParticipantWorld;
+  readonly life: ActorLife;
+  readonly scope: Scope;
+  /** Stores a result under the step's `as` name, if it has one. */
+  remember(value: MemoryValue): void;
+}
+
+/** The actor sends each request before it takes the next. Null sends nothing and lets the event loop run. */
+type Requests = Iterable<ActorRequest | null>;
+
+/** One function for each word of `ACTOR_STEPS`. With `each`, it runs once per row or record. */
+const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, context: Context) => Requests } = {
+  *sql({ statement, session, operation }, { world, life, scope, remember }) {
+    const request: SqlRequest = {
+      name: operation,
+      statement: statement.text,
+      parameters: statement.parameters.map((parameter) => evaluate(parameter, scope, 'postgres')),
+      tracedParameters: statement.parameters.map((parameter) => evaluate(parameter, scope)),
+      source: statement.source,
+    };
+    yield {
+      call: new SqlCall(world, life.connections.acquire(operation, session), request),
+      onReply: ({ columns, rows, rawRows = rows }: SqlResult) => remember({ kind: 'rows', columns, rows, rawRows }),
+    };
+  },
+
+  *produce({ record, count }, context) {
+    const { producer } = context.life;
+    for (let number = 1; number <= count; number++) {
+      const prepared = producer.prepare(record, number, count, context.scope);
+      const event = context.scope.eventIdOf(prepared.record);
+      const call = new ProduceCall(context.world, producer, event, () => producer.enqueue(prepared), false);
+      yield produceRequest(call, context);
+    }
+  },
+
+  *enqueue({ actor, record, count }, { life: { producer }, scope, remember }) {
+    for (let number = 1; number <= count; number++) {
+      const enqueued = producer.enqueue(producer.prepare(record, number, count, scope));
+      producer.recordQueued(actor, enqueued);
+      remember({ kind: 'queued', enqueued: [enqueued] });
+      yield null;
+    }
+  },
+
+  *ack({ name, each }, context) {
+    const { producer } = context.life;
+    for (const enqueued of evaluateQueued(name, each, context.scope)) {
+      producer.client.checkInFlight(enqueued);
+      const call = new ProduceCall(
+        context.world,
+        producer,
+        context.scope.eventIdOf(enqueued.record),
+        () => enqueued,
+        true,
+      );
+      yield produceRequest(call, context);
+    }
+  },
+
+  nack({ actor, name, each, error }, { life, scope }) {
+    for (const enqueued of evaluateQueued(name, each, scope)) life.producer.failQueued(actor, enqueued, error);
+    return [];
+  },
+
+  *fetch({ max, topic, partition }, { life, remember }) {
+    const consumer = consumerOf(life);
+    yield {
+      call: new FetchCall(consumer, max ?? consumer.client.config['max.poll.records'], { topic, partition }, 'many'),
+      onReply(records: LogRecord[]) {
+        life.lastFetched = records.at(-1) ?? life.lastFetched;
+        remember({ kind: 'records', records });
+      },
+    };
+  },
+
+  *'commit-offset'(step, { life, scope }) {
+    const consumer = consumerOf(life);
+    for (const offset of offsetsOf(step, consumer, scope))
+      yield { call: new CommitOffsetCall(consumer, offset, step.metadata, step.async) };
+  },
+
+  seek({ topic, partition, offset }, { life, scope }) {
+    consumerOf(life).seek(partition, evaluateNumber(offset, scope), topic);
+    return [];
+  },
+
+  *join(_step, { life }) {
+    yield { call: new JoinCall(consumerOf(life)) };
+  },
+
+  *leave(_step, { life }) {
+    yield { call: new LeaveCall(consumerOf(life)) };
+  },
+
+  'init-transactions': transactionRequest,
+
+  'begin-transaction': ({ action, faults }, { life: { producer } }) =>
+    faults.length > 0
+      ? [{ call: beginCall(producer) }]
+      : requestIfRefused(refusedLocalCall(action, () => producer.beginTransaction(), producer.transactionState)),
+
+  *'send-offsets'(step, { life, scope }) {
+    const consumer = consumerOf(life);
+    const offsets = [...offsetsOf(step, consumer, scope)].map((each) => ({ ...each, metadata: step.metadata }));
+    const group = consumer.client.groupMetadata();
+    yield { call: new TransactionCall(life.producer, { name: 'send-offsets', group, offsets }) };
+  },
+
+  'commit-transaction': transactionRequest,
+  'abort-transaction': transactionRequest,
+  pause: setPaused,
+  resume: setPaused,
+
+  *effect({ actor, effect, event }, { world, scope }) {
+    yield { call: new EffectCall(world, actor, effect, evaluate(event, scope)) };
+  },
+};
+
+export function isActorStep(step: Step): step is Step & ActorAction {
+  return Object.hasOwn(actorSteps, step.action);
+}
+
+/** `word` repeats `step.action` so that TypeScript can match the step to its function. */
+export function runActorStep<W extends ActorStep>(word: W, step: Step & { action: W }, context: Context): Requests {
+  return actorSteps[word](step, context);
+}
+
+function produceRequest(call: ProduceCall, { remember }: Context): ActorRequest {
+  return {
+    call,
+    onReply(record: LogRecord | null) {
+      if (record) remember({ kind: 'records', records: [record] });
+    },
+  };
+}
+
+function transactionRequest(
+  { action }: { readonly action: Exclude<TransactionOperation, 'send-offsets'> },
+  { life }: Context,
+): Requests {
+  return [{ call: new TransactionCall(life.producer, { name: action }) }];
+}
+
+function setPaused(step: Step & { action: 'pause' | 'resume' }, { life }: Context): Requests {
+  return requestIfRefused(refusedLocalCall(step.action, () => consumerOf(life).setPaused(step.action, step)));
+}
+
+function requestIfRefused(call: ServerCall | null): Requests {
+  return call ? [{ call }] : [];
+}
+
+/** Lazy, so that an offset without a value fails only after the earlier ones are sent. */
+function* offsetsOf({ topic, offsets }: Offsets, { group }: ConsumerSession, scope: Scope): Iterable<PartitionOffset> {
+  for (const { partition, offset } of offsets) {
+    yield {
+      topic: evaluate(topic, scope) ?? group.topic,
+      partition: evaluateNumber(partition, scope),
+      offset: evaluateNumber(offset, scope),
+    };
+  }
+}
+
+function consumerOf({ consumer }: ActorLife): ConsumerSession {
+  return present(consumer, 'consumer');
+}

@@ -1,0 +1,57 @@
+import { limits } from '../../../common/base/limits.js';
+import { isApplied } from '../../../common/model/names.js';
+import { recordName } from '../../../common/model/record.js';
+import type { Until } from '../../scenario/steps/world/run.js';
+import type { FaultPlan } from '../operations/fault-plan.js';
+import type { Process, RunEnd } from '../participants/process.js';
+import { type StepOrigin, skipStep } from './skip-step.js';
+
+/** Runs one unit of work, or pauses it before the operation `until`. */
+export async function runOneUnit(
+  process: Process,
+  plan: FaultPlan,
+  until: Exclude<Until, 'idle'> | null,
+  origin: StepOrigin,
+): Promise<void> {
+  const onEnd = (end: RunEnd) => {
+    if (end === 'waiting') process.whenResumed(async (later) => onEnd(later));
+    // Record a skip if the unit ended without reaching `until`. A crash does not count: the step's fault caused it.
+    else if (until && end !== 'paused' && end !== 'dead') {
+      const { operation: subject, occurrence } = until;
+      const own = process.spec.ownProgram && ({ ofOwnProgram: true } as const);
+      skipStep(process.world.recorder, { why: 'never-came', subject, occurrence, ...own }, origin);
+    }
+  };
+  onEnd(await process.runUnit(plan, until));
+}
+
+/** If the process has to wait for a reply, this returns, and the work continues when the reply arrives. */
+export async function runUntilIdle(process: Process, plan: FaultPlan, origin: StepOrigin): Promise<void> {
+  const end = await runUnits(process, plan);
+  if (process.state === 'waiting') process.whenResumed(() => runUntilIdle(process, plan, origin));
+  if (end === 'endless') skipStep(process.world.recorder, { why: 'endless', subject: process.name }, origin);
+}
+
+/**
+ * Runs units of work while the process is ready and finds work. Returns `busy` if it found any, and `endless` if it
+ * keeps failing on one record or reaches the limit of units.
+ */
+export async function runUnits(process: Process, plan: FaultPlan): Promise<'busy' | 'idle' | 'endless'> {
+  const recorder = process.world.recorder;
+  let attempts = 0;
+  let stuckAt = '';
+  for (let unit = 0; unit < limits.unitsPerStep; unit++) {
+    if (process.state !== 'ready') return unit > 0 ? 'busy' : 'idle';
+    const from = recorder.events.length;
+    const end = await process.runUnit(plan, null);
+    // A unit hit by a fault shows neither that the process is idle nor that it is stuck.
+    const hadFault = recorder.events.slice(from).some((event) => event.kind === 'operation' && event.fault !== null);
+    if (end !== 'handled' && !(end === 'idle' && hadFault)) return unit > 0 ? 'busy' : 'idle';
+    const concluded = end === 'handled' ? recorder.lastConcluded.get(process.name) : undefined;
+    const unresolved = concluded && !isApplied(concluded.outcome) && !hadFault ? recordName(concluded.record) : '';
+    attempts = unresolved !== '' && unresolved === stuckAt ? attempts + 1 : 1;
+    stuckAt = unresolved;
+    if (unresolved !== '' && attempts >= limits.attemptsPerRecord) return 'endless';
+  }
+  return 'endless';
+}

@@ -1,0 +1,62 @@
+import { Bug } from '../../../common/base/assert.js';
+import type { Step } from '../../scenario/scenario.js';
+import type { ActorAction } from '../../scenario/steps/registry.js';
+import type { ExpectationChecker } from '../expectations/expectation-checker.js';
+import { FaultPlan } from '../operations/fault-plan.js';
+import { Actor } from '../participants/actor.js';
+import { ActorMemory, evaluateNumber, type Scope } from '../participants/memory.js';
+import type { World } from '../world/world.js';
+import { isActorStep } from './actor-steps.js';
+import { runUnits } from './run-process.js';
+import { skipStep } from './skip-step.js';
+import { runWorldStep } from './world-steps.js';
+
+/** Expressions cannot read the memory of a program. */
+const emptyScope: Scope = { memory: new ActorMemory({}), item: null, lastFetched: null, eventIdOf: () => null };
+
+/** Dispatches a step to its function in world-steps.ts or actor-steps.ts. The player and the explorer both use it. */
+export class StepExecutor {
+  constructor(
+    readonly world: World,
+    readonly checker: ExpectationChecker,
+  ) {}
+
+  async execute(step: Step, plan: FaultPlan): Promise<void> {
+    const { world, checker } = this;
+    if (step.action === 'run' || step.action === 'fetch') this.setFirstPartition(step.actor, step.firstPartition);
+    if (isActorStep(step)) await this.#executeActorStep(step, plan);
+    else await runWorldStep(step.action, step, { world, checker, plan });
+  }
+
+  /** Applies the `first-partition` modifier: the participant's next fetches read this partition first. */
+  setFirstPartition(name: string, partition: number | null): void {
+    const { consumer } = this.world.participant(name);
+    if (consumer) consumer.firstPartition = partition;
+  }
+
+  /** Every process finishes its work, restarts once and runs until all are idle. */
+  async drain(): Promise<void> {
+    const processes = [...this.world.processes.values()];
+    this.world.recorder.emit({ kind: 'drain-began' });
+    for (const { name } of processes) this.setFirstPartition(name, null);
+    // A live consumer first continues from its position in memory, which the restart discards.
+    for (const process of processes) await runUnits(process, new FaultPlan([]));
+    for (const process of processes) await process.restart();
+    await this.world.settleGroups();
+    for (let busy = true; busy; ) {
+      busy = false;
+      for (const process of processes) busy = (await runUnits(process, new FaultPlan([]))) === 'busy' || busy;
+    }
+  }
+
+  async #executeActorStep(step: Step & ActorAction, plan: FaultPlan): Promise<void> {
+    const participant = this.world.participant(step.actor);
+    const state = participant instanceof Actor ? participant.stateFor(step) : participant.state;
+    if (state !== 'ready') skipStep(this.world.recorder, { why: state, subject: step.actor });
+    else if (participant instanceof Actor) await participant.runStep(step, plan);
+    else if (step.action === 'seek')
+      participant.seek(step.partition, evaluateNumber(step.offset, emptyScope), step.topic);
+    else if (step.action === 'pause' || step.action === 'resume') participant.consumer?.setPaused(step.action, step);
+    else throw new Bug(`process ${step.actor} cannot take the actor step ${step.action}`);
+  }
+}

@@ -1,0 +1,139 @@
+import { present } from '../../../common/base/assert.js';
+import type { WorldStep } from '../../../common/model/names.js';
+import { sessionName } from '../../../common/model/session-name.js';
+import { Admin } from '../../../servers/kafka/client/admin.js';
+import type { Step } from '../../scenario/scenario.js';
+import { type BrokerChange, brokerText } from '../../scenario/steps/world/broker.js';
+import type { BrokerChanged } from '../../trace/store-event.js';
+import type { ExpectationChecker } from '../expectations/expectation-checker.js';
+import type { FaultPlan } from '../operations/fault-plan.js';
+import type { World } from '../world/world.js';
+import { runOneUnit, runUntilIdle } from './run-process.js';
+import { originOf, skipStep } from './skip-step.js';
+
+interface Context {
+  readonly world: World;
+  readonly checker: ExpectationChecker;
+  readonly plan: FaultPlan;
+}
+
+type Done = void | Promise<void>;
+
+/** One function for each word of `WORLD_STEPS`. */
+const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, context: Context) => Done } = {
+  async run(step, { world, plan }) {
+    const process = present(world.processes.get(step.actor), `process ${step.actor}`);
+    if (process.state !== 'ready') return skipStep(world.recorder, { why: process.state, subject: step.actor });
+    const origin = originOf(world.recorder, step);
+    process.submitRequest(step.request);
+    if (step.until === 'idle') await runUntilIdle(process, plan, origin);
+    else await runOneUnit(process, plan, step.until, origin);
+  },
+
+  async crash({ actor }, { world }) {
+    const participant = world.participant(actor);
+    if (participant.state === 'dead') skipStep(world.recorder, { why: 'dead', subject: actor });
+    else await participant.end('crashed');
+  },
+
+  async restart({ actor }, { world }) {
+    await world.participant(actor).restart();
+  },
+
+  freeze({ actor }, { world }) {
+    const participant = world.participant(actor);
+    const { state } = participant;
+    if (state === 'dead' || state === 'frozen') skipStep(world.recorder, { why: state, subject: actor });
+    else participant.freeze();
+  },
+
+  async thaw({ actor }, { world }) {
+    const participant = world.participant(actor);
+    if (participant.state === 'frozen') await participant.thaw();
+    else skipStep(world.recorder, { why: 'not-frozen', subject: actor });
+  },
+
+  async 'kill-session'({ actor, session }, { world }) {
+    if (await world.participant(actor).killSession(session))
+      world.recorder.emit({ kind: 'session-ended', actor, session });
+    else skipStep(world.recorder, { why: 'no-session', subject: sessionName(actor, session) });
+  },
+
+  'recreate-slot'({ actor }, { world }) {
+    world.slots.recreate(actor);
+  },
+
+  async advance({ milliseconds }, { world }) {
+    await world.advance(milliseconds);
+  },
+
+  async replay({ replica, commits }, { world }) {
+    const replayed = await world.replication.replay(replica, commits);
+    if (!replayed) skipStep(world.recorder, { why: 'nothing-to-replay', subject: replica });
+  },
+
+  rebalance({ group, without }, { world }) {
+    world.rebalance(group, without);
+  },
+
+  'add-partitions'({ topic, partitions }, { world }) {
+    new Admin(world.network).createPartitions(topic, partitions, world.now());
+    world.recordKafkaEvents();
+  },
+
+  'delete-records'({ topic, partition, before }, { world }) {
+    new Admin(world.network).deleteRecords(topic, partition, before, world.now());
+    world.recordKafkaEvents();
+  },
+
+  broker({ change }, { world }) {
+    const replication = changeBroker(world, change);
+    world.recorder.emit({ kind: 'broker-changed', text: brokerText(change), ...(replication ? { replication } : {}) });
+    world.recordKafkaEvents();
+  },
+
+  async check({ state }, { world, checker }) {
+    const canCheckAll = !state.violates || (await world.queryInvariants());
+    checker.checkState(canCheckAll ? state : { ...state, violates: null });
+  },
+
+  say() {
+    // The text is already in the `step-began` event.
+  },
+};
+
+/** `word` repeats `step.action` so that TypeScript can match the step to its function. */
+export function runWorldStep<W extends WorldStep>(word: W, step: Step & { action: W }, context: Context): Done {
+  return worldSteps[word](step, context);
+}
+
+const nodeStates = { stall: 'stalled', 'catch-up': 'running', stop: 'stopped', start: 'running' } as const;
+
+/** Returns the topic's new replication state, or null if the change does not concern replication. */
+function changeBroker(world: World, change: BrokerChange): BrokerChanged['replication'] | null {
+  const { broker } = world;
+  switch (change.kind) {
+    case 'replication-paused':
+      broker.pauseReplication(change.topic);
+      return { topic: change.topic, isPaused: true };
+    case 'replication-resumed':
+      broker.resumeReplication(change.topic, world.now());
+      return { topic: change.topic, isPaused: false };
+    case 'fail-over':
+      broker.failOver(change.topic, world.now());
+      return { topic: change.topic, isPaused: false };
+    case 'down':
+    case 'up':
+      broker.outages.isDown = change.kind === 'down';
+      return null;
+    case 'refuse':
+      broker.outages.refuse(change, change.error);
+      return null;
+    case 'accept':
+      broker.outages.accept(change);
+      return null;
+    default:
+      broker.setNode(change.broker, nodeStates[change.kind], world.now());
+      return null;
+  }
+}

@@ -1,0 +1,143 @@
+import type { Broker } from '../../../servers/kafka/broker/broker.js';
+import type { BrokerEvent, GroupView } from '../../../servers/kafka/broker/broker-event.js';
+import { consumerProtocolType, decodeAssignment } from '../../../servers/kafka/protocol/consumer-protocol.js';
+import { lastOffsetOf } from '../../../servers/kafka/protocol/record-batch.js';
+import { logRecordOf } from '../../../servers/kafka/protocol/record-text.js';
+import type { TraceEvent } from '../../trace/event.js';
+import type { GroupMember } from '../../trace/group-event.js';
+import type { OffsetCommitted } from '../../trace/store-event.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { ReplicaEvents } from './replica-events.js';
+import { outcomeOf, transactionChangedEvent } from './transaction-events.js';
+
+/** Takes the broker's new facts and converts them to trace events. A client id is a participant's name. */
+export function takeBrokerEvents(broker: Broker, world: WorldState): TraceEvent[] {
+  const events = broker.takeEvents();
+  if (events.length === 0) return [];
+  // A join or leave during a rebalance does not change the group's state, so the broker emits no `group-changed`.
+  const outdated = new Set<string>();
+  for (const event of events) {
+    if (event.kind === 'member-joined' || event.kind === 'member-removed') outdated.add(event.group);
+    if (event.kind === 'group-changed') outdated.delete(event.group);
+  }
+  const views = outdated.size === 0 ? [] : broker.groups().filter(({ group }) => outdated.has(group));
+  const replicas = new ReplicaEvents(broker, world);
+  return [
+    ...events.flatMap((event) => [toTraceEvents(event, world), replicas.follow(event)].flat()),
+    ...replicas.rest(),
+    ...views.map((view) => groupChangedEvent(view, world)),
+  ];
+}
+
+export function offsetCommittedEvent(
+  { group, topic, partition, previous, offset, transactionalId }: Omit<OffsetCommitted, 'process'>,
+  process: string | null,
+): OffsetCommitted {
+  return {
+    kind: 'offset-committed',
+    group,
+    topic,
+    partition,
+    previous,
+    offset,
+    process,
+    ...(transactionalId !== undefined && { transactionalId }),
+  };
+}
+
+function toTraceEvents(event: BrokerEvent, world: WorldState): TraceEvent | TraceEvent[] {
+  switch (event.kind) {
+    case 'batch-appended': {
+      const { topic, partition, batch, transactionalId } = event;
+      const transaction = transactionalId !== undefined && { transactionalId };
+      return batch.records.map((stored) => {
+        const record = logRecordOf(topic, partition, batch, stored);
+        const endsWithGap = stored === batch.records.at(-1) && stored.offsetDelta < batch.lastOffsetDelta;
+        const logEnd = endsWithGap && { logEnd: lastOffsetOf(batch) + 1 };
+        return { kind: 'record-appended', record, event: world.eventIdOf(record), ...logEnd, ...transaction };
+      });
+    }
+    case 'log-start-moved': {
+      const { topic, partition, from, to, cause } = event;
+      return { kind: 'log-start-moved', topic, partition, from, offset: to, cause };
+    }
+    case 'log-truncated': {
+      const { topic, partition, from, to } = event;
+      return { kind: 'log-truncated', topic, partition, from, offset: to };
+    }
+    case 'partitions-added':
+      return { kind: 'partitions-added', topic: event.topic, partitions: event.to };
+    case 'group-changed':
+      return groupChangedEvent(event, world);
+    case 'producer-initialized':
+    case 'transaction-began':
+    case 'transaction-ended':
+      return transactionChangedEvent(event, processOf(event.clientId, world));
+    case 'marker-appended': {
+      const { topic, partition, offset, transactionalId, outcome } = event;
+      return { kind: 'marker-appended', topic, partition, offset, transactionalId, outcome: outcomeOf[outcome] };
+    }
+    case 'offset-sent': {
+      const { group, topic, partition, offset, transactionalId, clientId } = event;
+      return {
+        kind: 'offset-pending',
+        group,
+        topic,
+        partition,
+        offset,
+        transactionalId,
+        process: processOf(clientId, world),
+      };
+    }
+    case 'log-compacted': {
+      const { topic, partition, removed } = event;
+      const [offsets, causes] = [removed.map(({ offset }) => offset), removed.map(({ cause }) => cause)];
+      return removed.length === 0 ? [] : { kind: 'log-compacted', topic, partition, offsets, causes };
+    }
+    case 'transactional-id-expired':
+    case 'node-changed':
+    case 'replicas-changed':
+    case 'batch-repeated':
+    case 'member-joined':
+    case 'topic-created':
+    case 'topic-deleted':
+      return [];
+    case 'member-removed': {
+      const { group, memberId, clientId, cause } = event;
+      return { kind: 'member-removed', group, memberId, process: processOf(clientId, world), why: cause };
+    }
+    case 'offset-committed':
+      return offsetCommittedEvent(event, processOf(event.clientId, world));
+    case 'offset-expired': {
+      const { group, topic, partition, offset } = event;
+      return { kind: 'offset-expired', group, topic, partition, offset };
+    }
+  }
+}
+
+/** Reads the assignments as Kafka's tools do. Of a group that is not declared, the trace follows the first topic. */
+function groupChangedEvent(view: GroupView, world: WorldState): TraceEvent {
+  const { group, state, generation, protocolType, protocolName } = view;
+  const isConsumers = protocolType === consumerProtocolType;
+  const assignments = view.members.map(({ assignment }) => (isConsumers ? decodeAssignment(assignment) : undefined));
+  const info = world.groups.get(group);
+  const topic = info?.topic ?? assignments.flatMap((each) => [...(each?.keys() ?? [])])[0] ?? '';
+  const members = view.members.map(({ memberId, clientId, instanceId }, index): GroupMember => {
+    const partitionsOf = (name: string) => assignments[index]?.get(name) ?? [];
+    const partitions = partitionsOf(topic);
+    const byTopic = info?.topics && Object.fromEntries(info.topics.map((name) => [name, partitionsOf(name)]));
+    const member = { memberId, process: processOf(clientId, world), instanceId, partitions };
+    if (state === 'Stable') return { ...member, ...(byTopic && { byTopic }) };
+    const former = {
+      ...(partitions.length > 0 && { formerPartitions: partitions }),
+      ...(byTopic && { byTopic: {}, formerByTopic: byTopic }),
+    };
+    return { ...member, partitions: [], ...former };
+  });
+  const assignor = isConsumers && protocolName !== null && protocolName !== 'range' && { assignor: protocolName };
+  return { kind: 'group-changed', group, state, generation, ...assignor, members };
+}
+
+function processOf(clientId: string, { processes }: WorldState): string | null {
+  return processes.has(clientId) ? clientId : null;
+}

@@ -1,0 +1,77 @@
+import type { RecordsPerRow } from '../../../common/model/outbox-records.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import {
+  type ActorSpec,
+  type ConsumerSpec,
+  isCompacted,
+  type ProcessSpec,
+  type TopicSpec,
+} from '../../scenario/setup.js';
+import type { ParticipantInfo, TopicInfo } from '../../trace/event.js';
+import { variantOf } from '../participants/variant.js';
+
+/** The processes and actors of a scenario, as the trace lists them. */
+export function castOf(scenario: Scenario, variant: string | undefined): ParticipantInfo[] {
+  return [
+    ...scenario.processes.map((spec) => processInfo(spec, variant, scenario)),
+    ...scenario.actors.map((spec) => actorInfo(spec, scenario)),
+  ];
+}
+
+export function topicInfo(spec: TopicSpec): TopicInfo {
+  const { name, partitions, eventId, replicas, config } = spec;
+  return {
+    name,
+    partitions,
+    ...(eventId && { eventId }),
+    ...(isCompacted(spec) && { compacted: true }),
+    ...(replicas !== undefined && { replicas, minInSync: Number(config['min.insync.replicas'] ?? 1) }),
+  };
+}
+
+function consumerInfo(
+  consumer: ConsumerSpec | null,
+  { branches, topics }: Scenario,
+): Pick<ParticipantInfo, 'partitions' | 'byTopic' | 'readsCommitted'> {
+  if (!consumer) return { partitions: [] };
+  const { partitions, config } = consumer;
+  const isolation = config['isolation.level'] === 'read_committed' && ({ readsCommitted: true } as const);
+  const read = branches[0]?.groups.find(({ name }) => name === consumer.group)?.topics;
+  if (!partitions || !read) return { partitions, ...isolation };
+  const lists = read.map((topic) => {
+    const count = topics.find(({ name }) => name === topic)?.partitions ?? 0;
+    return [topic, partitions.filter((partition) => partition < count)] as const;
+  });
+  return { partitions: lists[0]?.[1] ?? [], byTopic: Object.fromEntries(lists), ...isolation };
+}
+
+function processInfo(spec: ProcessSpec, override: string | undefined, scenario: Scenario): ParticipantInfo {
+  const { variant, knobs } = variantOf(spec, override);
+  const topic = scenario.topics.find(({ name }) => name === spec.topic);
+  const records = (knobs.publishes ?? 'one-record') as RecordsPerRow;
+  return {
+    name: spec.name,
+    program: spec.program,
+    variant: variant.name,
+    group: spec.consumer?.group ?? null,
+    database: spec.database,
+    ...consumerInfo(spec.consumer, scenario),
+    claims: variant.claims,
+    ...(topic && records !== 'one-record' && { publishes: { topic: topic.name, eventId: topic.eventId, records } }),
+  };
+}
+
+function actorInfo({ name, consumer, sessions, producer }: ActorSpec, scenario: Scenario): ParticipantInfo {
+  const transactionalId = producer['transactional.id'];
+  const [database = null] = Object.values(sessions);
+  return {
+    name,
+    program: null,
+    variant: null,
+    group: consumer?.group ?? null,
+    database,
+    ...consumerInfo(consumer, scenario),
+    ...(transactionalId !== undefined && { transactionalId: String(transactionalId) }),
+    claims: [],
+  };
+}

@@ -1,0 +1,32 @@
+import { assert } from '../../../common/base/assert.js';
+import type { Row } from '../../../common/model/sql.js';
+import { type Database, EngineRefusal, type TableRows } from '../../../servers/postgres/database.js';
+import type { WorldState } from '../../trace/world-state.js';
+
+/** Asserts that the committed rows of `database` equal those derived from the trace. */
+export async function compareTables(database: Database, world: WorldState): Promise<void> {
+  for (const { table, rows } of await committedTables(database)) {
+    const traced = [...world.table(database.name, table).rows()].map(({ values }) => values);
+    assert(
+      toSortedText(traced) === toSortedText(rows),
+      `the trace and PostgreSQL differ about ${database.name}.${table}`,
+    );
+  }
+}
+
+/** Empty if an open transaction prevents reading them. */
+async function committedTables(database: Database): Promise<readonly TableRows[]> {
+  try {
+    return await database.tables();
+  } catch (error) {
+    if (error instanceof EngineRefusal) return [];
+    throw error;
+  }
+}
+
+function toSortedText(rows: readonly Row[]): string {
+  return rows
+    .map((row) => JSON.stringify(row))
+    .sort()
+    .join('\n');
+}

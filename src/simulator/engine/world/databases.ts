@@ -1,0 +1,210 @@
+import { present } from '../../../common/base/assert.js';
+import { type RoleBinding, textOffset } from '../../../common/model/sql.js';
+import {
+  type Database,
+  type DatabaseServer,
+  EngineBroken,
+  LimitExceeded,
+  type TableRows,
+} from '../../../servers/postgres/database.js';
+import { DefinitionFailed } from '../../../servers/postgres/definition-failed.js';
+import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.js';
+import { identifier, literal } from '../../../servers/postgres/sql/quote.js';
+import { programOf } from '../../programs/registry.js';
+import { builtInSchemas, type SchemaDefinition } from '../../programs/schemas.js';
+import { locateInFiles } from '../../scenario/link/schema-source.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import type { DatabaseSpec, ProcessSpec, ReplicaSpec, SeedRow } from '../../scenario/setup.js';
+import type { DatabaseInfo } from '../../trace/event.js';
+import type { RowsCommitted } from '../../trace/store-event.js';
+import { variantOf } from '../participants/variant.js';
+import { ScenarioFailed, SetupStopped } from '../scenario-failed.js';
+import { withTypedPendingValues } from './pending-values.js';
+import type { Replication } from './replication.js';
+
+export type Definition = Omit<SchemaDefinition, 'tables'>;
+
+export interface CreatedDatabase {
+  readonly database: Database;
+  readonly info: DatabaseInfo;
+  /** The initial rows. */
+  readonly rows: RowsCommitted;
+}
+
+/**
+ * Returns what gives the tables their roles. That sends queries, so call it only when all databases exist: the
+ * explorer's cache takes the state at the first query for the start.
+ * @throws ScenarioFailed if PostgreSQL rejects the definition, or a role names a missing table or column.
+ * @throws SetupStopped if the definition exceeds a limit or crashes PostgreSQL.
+ */
+export async function createDatabase(
+  spec: DatabaseSpec,
+  definition: Definition,
+  server: DatabaseServer,
+  replication: Replication,
+): Promise<() => Promise<CreatedDatabase>> {
+  const replica = spec.replica && (await createReplica(spec.name, spec.replica, server, replication));
+  if (replica) return async () => replica;
+  const database = await runDefinition(spec, definition.sql, server);
+  for (const binding of definition.bindings) checkBinding(spec, binding, database.initial);
+  return () => withRoles(spec, definition, database);
+}
+
+async function withRoles(spec: DatabaseSpec, definition: Definition, database: Database): Promise<CreatedDatabase> {
+  const tables = database.initial;
+  const bindings: RoleBinding[] = [];
+  for (const binding of definition.bindings) bindings.push(await withTypedPendingValues(binding, spec, database));
+  const info = tables.map(({ table, columns }) => ({
+    name: table,
+    columns,
+    binding: bindings.find((binding) => binding.table === table) ?? null,
+  }));
+  return { database, info: { name: spec.name, tables: info }, rows: initialRows(database) };
+}
+
+/** A replica's tables get no roles, so that invariants do not count the primary's rows twice. */
+async function createReplica(
+  name: string,
+  spec: ReplicaSpec,
+  server: DatabaseServer,
+  replication: Replication,
+): Promise<CreatedDatabase> {
+  const database = await server.createReplica(name, spec.of);
+  replication.add(database, spec);
+  const tables = database.initial.map(({ table, columns }) => ({ name: table, columns, binding: null }));
+  const replica = { of: spec.of, lag: spec.lagMilliseconds };
+  return { database, info: { name, replica, tables }, rows: initialRows(database) };
+}
+
+function initialRows({ name, initial }: Database): RowsCommitted {
+  const changes = initial.flatMap(({ table, rows }) =>
+    rows.map((after) => ({ table, kind: 'insert', before: null, after }) as const),
+  );
+  return { kind: 'rows-committed', database: name, changes };
+}
+
+/** The name and SQL of each database; null if the scenario has a replica. */
+export function definitionsOf(
+  { databases, processes }: Scenario,
+  variant: string | undefined,
+): readonly (readonly [name: string, sql: string])[] | null {
+  if (databases.some(({ replica }) => replica !== null)) return null;
+  return databases.map((spec) => [spec.name, withRows(spec, schemaOf(spec, processes, variant).sql)]);
+}
+
+/** The variants that use a database may replace its built-in schema, and may add tables to any schema. */
+export function schemaOf(
+  { name, schema, bindings }: DatabaseSpec,
+  processes: readonly ProcessSpec[],
+  variant: string | undefined,
+): Definition {
+  const variants = processes
+    .filter(({ database }) => database === name)
+    .map((spec) => variantOf(spec, variant).variant);
+  const additions = [...new Set(variants.flatMap(({ addition }) => addition ?? []))];
+  const startSql = processes
+    .filter(({ database }) => database === name)
+    .flatMap((spec) => Object.values(programOf(spec).startSql?.(variantOf(spec, variant).knobs) ?? {}));
+  const sql = (base: string) => [base, ...additions.map((addition) => addition.sql), ...startSql].join('\n');
+  if (schema.kind === 'custom') return { sql: sql(adaptDefinition(schema.sql)), bindings: bindings ?? [] };
+  // An own program is written for the correct schema, even if a wrong variant shares its database.
+  const hasOwnProgram = processes.some(({ database, ownProgram }) => database === name && ownProgram);
+  const variantSchema = hasOwnProgram ? undefined : variants.flatMap((each) => each.schema ?? [])[0];
+  const definition = variantSchema ?? present(builtInSchemas[schema.name], `schema ${schema.name}`);
+  const base = additions.reduce((all, addition) => addition.bindings?.(all) ?? all, definition.bindings);
+  return { sql: sql(definition.sql), bindings: bindings ?? base };
+}
+
+function insertStatement({ table, columns, row }: SeedRow): string {
+  const names = columns === null ? '' : ` (${columns.map(identifier).join(', ')})`;
+  const values = row.map((value) => (value === null ? 'NULL' : literal(value))).join(', ');
+  return `;INSERT INTO ${identifier(table)}${names} OVERRIDING SYSTEM VALUE VALUES (${values})`;
+}
+
+function withRows({ rows }: DatabaseSpec, schema: string): string {
+  return [schema, ...rows.map(insertStatement)].join('\n');
+}
+
+async function runDefinition(spec: DatabaseSpec, schema: string, server: DatabaseServer): Promise<Database> {
+  const definition = withRows(spec, schema);
+  try {
+    return await server.createDatabase(spec.name, definition);
+  } catch (error) {
+    // If built-in SQL alone crashes PostgreSQL, that is our bug and not an error in the scenario.
+    const hasUserSql = spec.schema.kind === 'custom' || spec.rows.length > 0;
+    if (error instanceof LimitExceeded || (error instanceof EngineBroken && hasUserSql)) {
+      throw new SetupStopped(`databases: ${spec.name}`, spec.line, error);
+    }
+    throw error instanceof DefinitionFailed ? toScenarioFailed(spec, schema, definition, error) : error;
+  }
+}
+
+/** Locates the rejected statement in the scenario. */
+function toScenarioFailed(
+  spec: DatabaseSpec,
+  schema: string,
+  definition: string,
+  { problem, statement }: DefinitionFailed,
+): ScenarioFailed {
+  const row = statement === null ? undefined : rowAt(spec.rows, schema, statement.start);
+  const place = row ? `: rows: ${row.table}` : fileLocation(spec, definition, problem, statement);
+  const subject = `databases: ${spec.name}${place}`;
+  const line = row?.line ?? spec.line;
+  if (problem.kind === 'refused') {
+    return new ScenarioFailed(subject, line, { kind: 'refused', words: problem.refusal.words }, null);
+  }
+  if (problem.kind !== 'error') return new ScenarioFailed(subject, line, problem, null);
+  const { message, position } = problem.failure;
+  // The INSERT for a seed row is generated, so showing it would not help the author.
+  if (statement === null || row) return new ScenarioFailed(subject, line, { kind: 'postgres', message }, null);
+  // Show a file's statement as it is written. Adapting it has moved no offset.
+  const file = spec.schema.kind === 'custom' && spec.schema.from !== null ? spec.schema.sql : '';
+  const isFromFile = statement.end <= file.length;
+  const text = (isFromFile ? file : definition).slice(statement.start, statement.end);
+  // PostgreSQL's position counts from the start of the whole definition.
+  const before = [...definition.slice(0, statement.start)].length;
+  const failedStatement = {
+    text,
+    position: position === null ? null : position - before,
+    ...(isFromFile ? { isFromFile } : {}),
+  };
+  return new ScenarioFailed(subject, line, { kind: 'postgres', message }, failedStatement);
+}
+
+/** The schema file and the line of the error; empty for inline SQL. */
+function fileLocation(
+  { schema }: DatabaseSpec,
+  definition: string,
+  problem: DefinitionFailed['problem'],
+  statement: DefinitionFailed['statement'],
+): string {
+  if (schema.kind !== 'custom' || schema.from === null) return '';
+  if (statement === null) return `: ${schema.from}`;
+  const position = problem.kind === 'error' ? problem.failure.position : null;
+  const offset = position === null ? statement.start : textOffset(definition, position);
+  return `: ${locateInFiles(schema, offset)}`;
+}
+
+/** The seed row whose INSERT starts at `offset` in the definition. */
+function rowAt(rows: readonly SeedRow[], schema: string, offset: number): SeedRow | undefined {
+  let end = schema.length;
+  if (offset <= end) return undefined;
+  return rows.find((row) => {
+    end += 1 + insertStatement(row).length;
+    return offset <= end;
+  });
+}
+
+function checkBinding(spec: DatabaseSpec, binding: RoleBinding, tables: readonly TableRows[]): void {
+  const subject = `databases: ${spec.name}: roles`;
+  const found = tables.find(({ table }) => table === binding.table);
+  if (!found) {
+    const known = tables.map(({ table }) => table);
+    throw new ScenarioFailed(subject, spec.line, { kind: 'no-table', table: binding.table, known }, null);
+  }
+  for (const column of [binding.eventColumn, ...(binding.pendingColumns ?? [])]) {
+    if (found.columns.includes(column)) continue;
+    const { table, columns: known } = found;
+    throw new ScenarioFailed(subject, spec.line, { kind: 'no-column', table, column, known }, null);
+  }
+}

@@ -1,0 +1,12 @@
+import { Admin } from '../../../servers/kafka/client/admin.js';
+import type { GroupSpec } from '../../scenario/setup.js';
+import type { KafkaWorld } from './kafka-world.js';
+
+export function commitInitialOffsets(world: KafkaWorld, groups: readonly GroupSpec[]): void {
+  const admin = new Admin(world.network);
+  for (const { name, topic: first, committed } of groups) {
+    for (const { topic = first, partition, offset } of committed)
+      admin.commitOffset(name, topic, partition, offset, world.now());
+  }
+  world.recordKafkaEvents();
+}

@@ -1,0 +1,24 @@
+import { numberedRecord } from '../../../common/model/numbered-record.js';
+import { Producer } from '../../../servers/kafka/producer/producer.js';
+import type { TopicSpec } from '../../scenario/setup.js';
+import { takeBrokerEvents } from './broker-events.js';
+import type { KafkaWorld } from './kafka-world.js';
+
+/**
+ * Appends the `records` of each topic, partitioned as by a default producer. Call it before the initial rows are
+ * recorded: `key-order` ranks events by their first appearance, and a published event is older than a pending row.
+ */
+export function appendInitialRecords({ broker, network, recorder }: KafkaWorld, topics: readonly TopicSpec[]): void {
+  for (const { records, eventId } of topics) {
+    if (!records) continue;
+    const producer = new Producer(network, { 'enable.idempotence': false });
+    for (const initial of records) {
+      for (let number = 1; number <= initial.count; number++) {
+        const enqueued = producer.enqueue(numberedRecord(initial, number, initial.count, eventId), initial.timestamp);
+        producer.ack(enqueued, network.now);
+        for (const event of takeBrokerEvents(broker, recorder.monitor.world))
+          recorder.emit(event.kind === 'record-appended' ? { ...event, initial: true } : event);
+      }
+    }
+  }
+}

@@ -1,0 +1,14 @@
+import type { Broker } from '../../../servers/kafka/broker/broker.js';
+import type { Network } from '../../../servers/kafka/network.js';
+import type { Recorder } from '../recorder.js';
+
+/** The part of the world that Kafka clients and requests use. */
+export interface KafkaWorld {
+  readonly broker: Broker;
+  /** The simulated clients' way to the broker. */
+  readonly network: Network;
+  readonly recorder: Recorder;
+  now(): number;
+  /** Moves the new events of the broker and of all consumers into the trace. */
+  recordKafkaEvents(): void;
+}

@@ -1,0 +1,56 @@
+import { present } from '../../../common/base/assert.js';
+import type { ResumedStatement, Session } from '../../../servers/postgres/database.js';
+
+/** A connection whose statement waits for a lock. */
+export interface Waiter {
+  readonly session: Session;
+  /** Records the statement's result and returns the continuation of its sender. */
+  release(resumed: ResumedStatement): () => Promise<void>;
+}
+
+/**
+ * Finishes statements that waited for a lock, in two phases. Their results enter the trace right after the operation
+ * that released the lock. Their senders continue later, once the current step has done its work.
+ */
+export class LockWaits {
+  readonly #waiters = new Map<Session, Waiter>();
+  #resumed: ResumedStatement[] = [];
+  #continuations: (() => Promise<void>)[] = [];
+
+  addWaiter(waiter: Waiter): void {
+    this.#waiters.set(waiter.session, waiter);
+  }
+
+  /** Queues the statements that an operation has unblocked, until that operation is in the trace. */
+  addResumed(resumed: readonly ResumedStatement[]): void {
+    this.#resumed.push(...resumed);
+  }
+
+  /** For a wait that ended because its session was killed. */
+  addContinuation(continuation: () => Promise<void>): void {
+    this.#continuations.push(continuation);
+  }
+
+  /** Whether the session's statement has finished, but its result is not yet in the trace. */
+  hasResult(session: Session): boolean {
+    return this.#resumed.some((resumed) => resumed.session === session);
+  }
+
+  /** Phase one: records the results of unblocked statements in order. */
+  recordResults(): void {
+    for (const resumed of this.#resumed.splice(0)) {
+      const waiter = present(this.#waiters.get(resumed.session), `waiting session ${resumed.session.name}`);
+      this.#waiters.delete(resumed.session);
+      this.#continuations.push(waiter.release(resumed));
+    }
+  }
+
+  /** Phase two: resumes their senders one by one, and then the senders that these unblock. */
+  async resumeSenders(): Promise<void> {
+    this.recordResults();
+    for (let next = this.#continuations.shift(); next; next = this.#continuations.shift()) {
+      await next();
+      this.recordResults();
+    }
+  }
+}

@@ -1,0 +1,37 @@
+import { assert } from '../../../common/base/assert.js';
+import type { RoleBinding, SqlValue } from '../../../common/model/sql.js';
+import type { Database } from '../../../servers/postgres/database.js';
+import { identifier, literal } from '../../../servers/postgres/sql/quote.js';
+import type { DatabaseSpec } from '../../scenario/setup.js';
+import { ScenarioFailed } from '../scenario-failed.js';
+
+/**
+ * Lets PostgreSQL read the binding's pending values in the types of their columns, so that `false` becomes `f`.
+ * @throws ScenarioFailed if a column cannot have such a value, as with a misspelt label of an enum.
+ */
+export async function withTypedPendingValues(
+  binding: RoleBinding,
+  { name, line }: DatabaseSpec,
+  database: Database,
+): Promise<RoleBinding> {
+  const { table, pendingColumns = [], pendingValues } = binding;
+  if (!pendingValues) return binding;
+  const session = database.session('pending values');
+  const typed: SqlValue[][] = [];
+  try {
+    for (const [at, column] of pendingColumns.entries()) {
+      const values = (pendingValues[at] ?? []).map((value) => (value === null ? 'NULL' : literal(value)));
+      const selects = [`SELECT ${identifier(column)} FROM ${identifier(table)} WHERE false`, ...values];
+      const { answer } = await session.execute(selects.join(' UNION ALL SELECT '));
+      if (answer.kind === 'error') {
+        const problem = { kind: 'postgres', message: answer.failure.message } as const;
+        throw new ScenarioFailed(`databases: ${name}: roles: pending: ${column}`, line, problem, null);
+      }
+      assert(answer.kind === 'done', 'a query is blocked before the first step');
+      typed.push(answer.result.rows.map(([value = null]) => value));
+    }
+  } finally {
+    await session.close();
+  }
+  return { ...binding, pendingValues: typed };
+}

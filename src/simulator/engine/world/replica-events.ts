@@ -1,0 +1,113 @@
+import type { Broker } from '../../../servers/kafka/broker/broker.js';
+import type { BrokerEvent, ReplicationView } from '../../../servers/kafka/broker/broker-event.js';
+import { lastOffsetOf } from '../../../servers/kafka/protocol/record-batch.js';
+import { inSyncBrokers, type ReplicasChanged } from '../../trace/log-event.js';
+import type { WorldState } from '../../trace/world-state.js';
+
+interface Touched {
+  readonly topic: string;
+  readonly partition: number;
+  /** The leader's log end after the events so far. */
+  end: number;
+  latest: ReplicasChanged | null;
+}
+
+/**
+ * Follows the replicas through one list of the broker's events. The broker does not report that a replica has copied a
+ * record, but the trace has every log end as a number.
+ */
+export class ReplicaEvents {
+  readonly #touched = new Map<string, Touched>();
+
+  constructor(
+    readonly broker: Broker,
+    readonly world: WorldState,
+  ) {}
+
+  /** Call it with every event, in order. */
+  follow(event: BrokerEvent): ReplicasChanged[] {
+    switch (event.kind) {
+      case 'replicas-changed': {
+        const touched = this.#touch(event.topic, event.partition);
+        return changeOf(touched, event, event.election);
+      }
+      case 'batch-appended':
+        this.#setEnd(event, lastOffsetOf(event.batch) + 1);
+        return [];
+      case 'marker-appended':
+        this.#setEnd(event, event.offset + 1);
+        return [];
+      case 'log-truncated':
+        this.#setEnd(event, event.to);
+        return [];
+      case 'partitions-added':
+        this.touchTopic(event.topic);
+        return [];
+      case 'node-changed':
+        for (const topic of this.world.partitions.keys()) this.touchTopic(topic);
+        return [];
+      default:
+        return [];
+    }
+  }
+
+  touchTopic(topic: string): void {
+    for (const { partition } of this.broker.partitions(topic)) this.#touch(topic, partition);
+  }
+
+  /** What has changed in the touched partitions since their latest events. */
+  rest(): ReplicasChanged[] {
+    return [...this.#touched.values()].flatMap((touched) => {
+      const { topic, partition } = touched;
+      const view = this.broker.replication(topic, partition);
+      return view ? changeOf({ ...touched, end: this.broker.partition(topic, partition).end }, view, null) : [];
+    });
+  }
+
+  #setEnd({ topic, partition }: Pick<Touched, 'topic' | 'partition'>, end: number): void {
+    if (this.broker.replication(topic, partition)) this.#touch(topic, partition).end = end;
+  }
+
+  #touch(topic: string, partition: number): Touched {
+    const key = `${partition} ${topic}`;
+    const log = this.world.partitions.get(topic)?.[partition];
+    const touched = this.#touched.get(key) ?? { topic, partition, end: log?.end ?? 0, latest: log?.replicas ?? null };
+    this.#touched.set(key, touched);
+    return touched;
+  }
+}
+
+/** Empty if the trace already has this state. */
+function changeOf(touched: Touched, view: ReplicationView, election: 'clean' | 'unclean' | null): ReplicasChanged[] {
+  const { topic, partition, end, latest } = touched;
+  const { leader, leaderEpoch, heldAt } = view;
+  const replicas = view.replicas.map(({ node, end: own, isInSync, state }) => ({
+    broker: node,
+    logEnd: own ?? end,
+    inSync: isInSync,
+    state,
+  }));
+  const state = {
+    kind: 'replicas-changed',
+    topic,
+    partition,
+    leader,
+    leaderEpoch,
+    highWatermark: heldAt ?? end,
+    replicas,
+  } as const;
+  if (latest && JSON.stringify({ ...state, change: latest.change }) === JSON.stringify(latest)) return [];
+  touched.latest = { ...state, change: mainChange(state, latest, election) };
+  return [touched.latest];
+}
+
+function mainChange(
+  now: Omit<ReplicasChanged, 'change'>,
+  before: ReplicasChanged | null,
+  election: 'clean' | 'unclean' | null,
+): ReplicasChanged['change'] {
+  if (election !== null) return election === 'clean' ? 'election' : 'unclean-election';
+  if (!before) return 'progress';
+  if (now.leader === null && before.leader !== null) return 'offline';
+  return inSyncBrokers(now).join() === inSyncBrokers(before).join() ? 'progress' : 'in-sync';
+}

@@ -1,0 +1,82 @@
+import { present } from '../../../common/base/assert.js';
+import type { Instant } from '../../../common/base/time.js';
+import type { Replica } from '../../../servers/postgres/database.js';
+import type { ReplicaSpec } from '../../scenario/setup.js';
+import type { RowsCommitted } from '../../trace/store-event.js';
+
+interface Standby {
+  readonly replica: Replica;
+  readonly spec: ReplicaSpec;
+  /** The number of commits replayed. The primary's definition counts as the first. */
+  position: number;
+}
+
+/** Decides when each PostgreSQL replica replays the commits of its primary. */
+export class Replication {
+  /** The commit times of each primary, starting with its definition. */
+  readonly #commits = new Map<string, Instant[]>();
+  readonly #standbys = new Map<string, Standby>();
+
+  constructor(
+    readonly now: () => Instant,
+    readonly onReplayed: (committed: RowsCommitted) => void,
+  ) {}
+
+  add(replica: Replica, spec: ReplicaSpec): void {
+    if (!this.#commits.has(spec.of)) this.#commits.set(spec.of, [this.now()]);
+    this.#standbys.set(replica.name, { replica, spec, position: 1 });
+  }
+
+  /** Returns the commit's position if the database has a replica. */
+  addCommit(database: string): Pick<RowsCommitted, 'position'> {
+    const commits = this.#commits.get(database);
+    return commits ? { position: commits.push(this.now()) } : {};
+  }
+
+  /** When a replica with a fixed lag next replays a commit; null if none does by `limit`. */
+  nextInstant(limit: Instant): Instant | null {
+    const due = [...this.#standbys.values()].flatMap((standby) => this.#nextReplayOf(standby) ?? []);
+    const next = Math.min(...due);
+    return due.length > 0 && next <= limit ? next : null;
+  }
+
+  /** Replays all commits whose lag has passed, in order of due time. */
+  async replayDue(): Promise<void> {
+    for (;;) {
+      const due = [...this.#standbys.values()].flatMap((standby) => {
+        const at = this.#nextReplayOf(standby);
+        return at !== null && at <= this.now() ? [{ standby, at }] : [];
+      });
+      const [first] = due.toSorted((one, other) => one.at - other.at);
+      if (!first) return;
+      await this.#replayCommits(first.standby, 1);
+    }
+  }
+
+  /** Replays `commits` commits, or all if null. Returns false and does nothing if none or too few are pending. */
+  async replay(name: string, commits: number | null): Promise<boolean> {
+    const standby = present(this.#standbys.get(name), `replica ${name}`);
+    const left = this.#commitsOf(standby).length - standby.position;
+    if (left === 0 || (commits ?? 0) > left) return false;
+    await this.#replayCommits(standby, commits ?? left);
+    return true;
+  }
+
+  async #replayCommits(standby: Standby, count: number): Promise<void> {
+    for (const changes of await standby.replica.replay(count)) {
+      const position = ++standby.position;
+      this.onReplayed({ kind: 'rows-committed', database: standby.replica.name, changes, position });
+    }
+  }
+
+  /** Null if the replica has caught up, or if only `replay` steps advance it. */
+  #nextReplayOf(standby: Standby): Instant | null {
+    const at = this.#commitsOf(standby)[standby.position];
+    const { lagMilliseconds } = standby.spec;
+    return at === undefined || lagMilliseconds === null ? null : at + lagMilliseconds;
+  }
+
+  #commitsOf({ spec }: Standby): readonly Instant[] {
+    return present(this.#commits.get(spec.of), `commits of ${spec.of}`);
+  }
+}

@@ -1,0 +1,208 @@
+import { present } from '../../../common/base/assert.js';
+import { type Instant, scenarioStart } from '../../../common/base/time.js';
+import { Broker } from '../../../servers/kafka/broker/broker.js';
+import { Network } from '../../../servers/kafka/network.js';
+import type { Database, DatabaseServer, Session } from '../../../servers/postgres/database.js';
+import type { ConfigValues, DatabaseSpec, GroupSpec, TopicSpec } from '../../scenario/setup.js';
+import type { Observation, ParticipantInfo, StepEnded, TraceEvent } from '../../trace/event.js';
+import { OBSERVATIONS } from '../../trace/world-event.js';
+import { Connection } from '../clients/connection.js';
+import { DriverSessions } from '../own-program/driver-sessions.js';
+import type { ProcessWorld } from '../participants/process-ports.js';
+import type { Recorder } from '../recorder.js';
+import { takeBrokerEvents } from './broker-events.js';
+import { topicInfo } from './cast.js';
+import { compareTables } from './compare-tables.js';
+import { type CreatedDatabase, createDatabase, type Definition, schemaOf } from './databases.js';
+import { InFlight } from './in-flight.js';
+import { commitInitialOffsets } from './initial-offsets.js';
+import { appendInitialRecords } from './initial-records.js';
+import { LockWaits } from './lock-waits.js';
+import { ReplicaEvents } from './replica-events.js';
+import { Replication } from './replication.js';
+import { Slots } from './slots.js';
+import { fireTimeouts, nextTimeout } from './timeouts.js';
+
+export interface ServerSetup {
+  readonly recorder: Recorder;
+  /** Kafka alone needs none. Starting the servers resets it. */
+  readonly postgres?: DatabaseServer;
+  readonly databases?: readonly DatabaseSpec[];
+  readonly broker?: ConfigValues;
+  readonly topics?: readonly TopicSpec[];
+  readonly groups?: readonly GroupSpec[];
+  /** The clients that the trace and the invariants know by name. A Kafka client's id is its name. */
+  readonly clients?: readonly ParticipantInfo[];
+  /** What the caller records about the clients. By default the trace has only the facts of the servers. */
+  readonly observed?: readonly Observation[];
+}
+
+/** PostgreSQL, Kafka, the virtual clock and the recorder. They know no scenario, and the caller brings the clients. */
+export class Servers implements ProcessWorld {
+  readonly recorder: Recorder;
+  readonly broker: Broker;
+  readonly network: Network;
+  readonly inFlight = new InFlight();
+  readonly lockWaits = new LockWaits();
+  readonly driverSessions: DriverSessions = new DriverSessions(this);
+  readonly replication: Replication;
+  readonly slots: Slots;
+  readonly #setup: ServerSetup;
+  readonly #databases = new Map<string, Database>();
+  readonly #connections = new Set<Connection>();
+  #clock: Instant = scenarioStart;
+  #idCount = 0;
+
+  protected constructor(setup: ServerSetup) {
+    this.#setup = setup;
+    this.recorder = setup.recorder;
+    this.broker = new Broker(setup.broker ?? {}, this.#clock, (record) => this.recorder.eventIdOf(record));
+    this.network = new Network(this.broker, this.#clock);
+    this.replication = new Replication(
+      () => this.#clock,
+      (committed) => this.recorder.emit(committed),
+    );
+    this.slots = new Slots(this.recorder);
+  }
+
+  /** @throws ScenarioFailed if PostgreSQL rejects a database definition. */
+  static async start(setup: ServerSetup): Promise<Servers> {
+    const servers = new Servers(setup);
+    servers.beginTrace(await servers.createStores((spec) => schemaOf(spec, [], undefined)));
+    return servers;
+  }
+
+  database(name: string): Database {
+    return present(this.#databases.get(name), `database ${name}`);
+  }
+
+  now(): Instant {
+    return this.#clock;
+  }
+
+  /**
+   * Advances the clock, stopping at each replica replay, delayed message, session timeout and Kafka timer. A sender that
+   * one of them unblocks continues at that time. The caller resumes those that are unblocked at the end.
+   */
+  async advance(milliseconds: number): Promise<void> {
+    const end = this.#clock + milliseconds;
+    for (;;) {
+      if (this.#clock < end) await this.lockWaits.resumeSenders();
+      // Find the earliest timer: each call looks only up to the earliest one found so far.
+      let due = this.replication.nextInstant(end);
+      due = this.inFlight.nextInstant(due ?? end) ?? due;
+      due = nextTimeout(this.#connections, due ?? end) ?? due;
+      due = this.network.nextInstant(due ?? end) ?? due;
+      if (due === null) break;
+      this.#setClock(Math.max(due, this.#clock));
+      this.network.tick(this.#clock);
+      this.recordKafkaEvents();
+      await this.replication.replayDue();
+      await this.inFlight.deliverDue(due);
+      await fireTimeouts(this, this.#connections);
+    }
+    // A program that has continued meanwhile may have slept past the end.
+    this.#setClock(Math.max(end, this.#clock));
+    // Send the heartbeats due by now, before a later step changes the replies that they would get.
+    this.network.tick(this.#clock);
+  }
+
+  get idCount(): number {
+    return this.#idCount;
+  }
+
+  /** A deterministic id in the format of a version 4 UUID. */
+  newId(): string {
+    const id = (++this.#idCount).toString(16).padStart(12, '0');
+    return `00000000-0000-4000-8000-${id}`;
+  }
+
+  connect(database: Database, owner: string, name = owner, session?: Session): Connection {
+    const connection = new Connection(database, owner, name, this.lockWaits, session);
+    this.#connections.add(connection);
+    return connection;
+  }
+
+  /** The uncommitted changes of every open transaction. */
+  async uncommitted(): Promise<StepEnded['uncommitted']> {
+    const open: StepEnded['uncommitted'][number][] = [];
+    for (const connection of this.connectionsInTransaction()) {
+      const { database, name } = connection;
+      const changes = await connection.uncommitted();
+      if (!connection.blocked) this.recorder.sessions?.setRows(connection, changes);
+      open.push({ database: database.name, session: name, changes });
+    }
+    return open;
+  }
+
+  /** Lets a participant continue if a message that has just arrived has ended its wait for a lock. */
+  async resumeIfUnblocked(name: string): Promise<void> {
+    const isUnblocked = ({ owner, session }: Connection) => owner === name && this.lockWaits.hasResult(session);
+    if ([...this.#connections].some(isUnblocked)) await this.lockWaits.resumeSenders();
+  }
+
+  /** The sessions that wait for a lock. */
+  blockedSessions(): string[] {
+    return [...this.#connections].filter(({ blocked }) => blocked).map(({ name }) => name);
+  }
+
+  /** Asserts that the trace and PostgreSQL agree on every table. */
+  async verifyTables(): Promise<void> {
+    for (const database of this.#databases.values()) {
+      await compareTables(database, this.recorder.monitor.world);
+    }
+  }
+
+  recordKafkaEvents(): void {
+    for (const event of this.takeBrokerEvents()) this.recorder.emit(event);
+  }
+
+  protected takeBrokerEvents(): TraceEvent[] {
+    return takeBrokerEvents(this.broker, this.recorder.monitor.world);
+  }
+
+  protected async createStores(definitionOf: (spec: DatabaseSpec) => Definition): Promise<CreatedDatabase[]> {
+    const { postgres, topics = [], databases = [] } = this.#setup;
+    await postgres?.reset();
+    for (const { name, partitions, config, replicas } of topics)
+      this.broker.createTopic(name, partitions, config, this.#clock, replicas);
+    const [defined, created] = [[], []] as [(() => Promise<CreatedDatabase>)[], CreatedDatabase[]];
+    for (const spec of databases)
+      defined.push(await createDatabase(spec, definitionOf(spec), present(postgres, 'PostgreSQL'), this.replication));
+    for (const withRoles of defined) created.push(await withRoles());
+    for (const { database } of created) this.#databases.set(database.name, database);
+    return created;
+  }
+
+  /** Records the initial state: what exists, then the records, rows and offsets in it. */
+  protected beginTrace(created: readonly CreatedDatabase[]): void {
+    const { topics = [], groups = [], clients = [], observed = [] } = this.#setup;
+    const unobserved = OBSERVATIONS.filter((each) => !observed.includes(each));
+    this.recorder.emit({
+      kind: 'world-began',
+      clock: this.#clock,
+      databases: created.map(({ info }) => info),
+      topics: topics.map(topicInfo),
+      groups: groups.map(({ committed, ...group }) => group),
+      processes: clients,
+      ...(unobserved.length > 0 && { unobserved }),
+    });
+    const replicas = new ReplicaEvents(this.broker, this.recorder.monitor.world);
+    for (const topic of topics) if (topic.replicas) replicas.touchTopic(topic.name);
+    for (const event of replicas.rest()) this.recorder.emit(event);
+    appendInitialRecords(this, topics);
+    for (const { rows } of created) if (rows.changes.length > 0) this.recorder.emit(rows);
+    commitInitialOffsets(this, groups);
+  }
+
+  protected connectionsInTransaction(): Connection[] {
+    for (const connection of this.#connections) if (connection.sessionEnded) this.#connections.delete(connection);
+    return [...this.#connections].filter(({ inTransaction }) => inTransaction);
+  }
+
+  #setClock(instant: Instant): void {
+    this.#clock = instant;
+    this.#setup.postgres?.setClock(instant);
+    this.recorder.emit({ kind: 'clock-advanced', clock: instant });
+  }
+}

@@ -1,0 +1,95 @@
+import { present } from '../../../common/base/assert.js';
+import type { Row } from '../../../common/model/sql.js';
+import type { CommittedTransaction, OutboxRow } from '../../programs/ports.js';
+import type { RowsCommitted } from '../../trace/store-event.js';
+import type { Recorder } from '../recorder.js';
+
+/** A logical replication slot. It retains the commits after the confirmed position. */
+export interface Slot {
+  readonly database: string;
+  confirmed: number;
+}
+
+/** A connection to a slot and how far it has read. A new connection starts after the confirmed position. */
+export interface Stream {
+  /** Null while disconnected. */
+  slot: Slot | null;
+  position: number;
+}
+
+/** Only inserts into this table are decoded. */
+const outbox = 'outbox';
+
+/**
+ * Simulates replication slots from the trace. Each `rows-committed` event is one transaction, and its number within its
+ * database is its position.
+ */
+export class Slots {
+  readonly #slots = new Map<string, Slot>();
+  readonly #commits = new Map<string, RowsCommitted[]>();
+  #scannedEvents = 0;
+
+  constructor(readonly recorder: Recorder) {}
+
+  /** The initial slot predates the seed rows, so it streams them too. */
+  create(owner: string, database: string): void {
+    this.#slots.set(owner, { database, confirmed: 0 });
+  }
+
+  /** Drops the slot and creates it again. The new slot starts at the next commit. */
+  recreate(owner: string): void {
+    const { database } = this.slotOf(owner);
+    this.#slots.set(owner, { database, confirmed: this.#commitsOf(database).length });
+  }
+
+  /** The confirmed position and the rows after it, for the explorer to compare; null if `owner` has no slot. */
+  backlogOf(owner: string): unknown {
+    const slot = this.#slots.get(owner);
+    if (!slot) return null;
+    const rows = this.commitsAfter(slot.database, slot.confirmed, Number.POSITIVE_INFINITY).map(
+      (commit) => commit.rows,
+    );
+    return [slot.confirmed, rows];
+  }
+
+  slotOf(owner: string): Slot {
+    return present(this.#slots.get(owner), `slot of ${owner}`);
+  }
+
+  /** Whole transactions after `position`, up to `maxRows` outbox rows. The first one may exceed that limit. */
+  commitsAfter(database: string, position: number, maxRows: number): CommittedTransaction[] {
+    const found: CommittedTransaction[] = [];
+    let room = maxRows;
+    for (const [index, commit] of this.#commitsOf(database).entries()) {
+      if (index < position) continue;
+      const inserted = this.#insertedBy(commit);
+      if (found.length > 0 && inserted.length > room) break;
+      room -= inserted.length;
+      found.push({ position: index + 1, rows: inserted });
+    }
+    return found;
+  }
+
+  #insertedBy({ database, changes }: RowsCommitted): OutboxRow[] {
+    return changes.flatMap(({ table, kind, after }): OutboxRow[] => {
+      if (table !== outbox || kind !== 'insert' || after === null) return [];
+      return [byColumn(this.recorder.monitor.world.table(database, table).info.columns, after)];
+    });
+  }
+
+  #commitsOf(database: string): readonly RowsCommitted[] {
+    const { events } = this.recorder;
+    for (; this.#scannedEvents < events.length; this.#scannedEvents++) {
+      const event = events[this.#scannedEvents];
+      if (event?.kind !== 'rows-committed') continue;
+      const commits = this.#commits.get(event.database);
+      if (commits) commits.push(event);
+      else this.#commits.set(event.database, [event]);
+    }
+    return this.#commits.get(database) ?? [];
+  }
+}
+
+function byColumn(columns: readonly string[], row: Row): OutboxRow {
+  return Object.fromEntries(columns.map((column, index) => [column, row[index] ?? null]));
+}

@@ -1,0 +1,28 @@
+import type { Instant } from '../../../common/base/time.js';
+import type { Connection } from '../clients/connection.js';
+import type { OperationWorld } from '../operations/send-with-fault.js';
+
+/** When the next session timeout expires; null if none does by `limit`. */
+export function nextTimeout(connections: Iterable<Connection>, limit: Instant): Instant | null {
+  const instants = [...connections].flatMap(({ timeout }) => timeout?.instant ?? []);
+  const next = Math.min(...instants);
+  return next <= limit ? next : null;
+}
+
+/** Cancels the statements and ends the sessions whose timeouts have expired. */
+export async function fireTimeouts(world: OperationWorld, connections: Iterable<Connection>): Promise<void> {
+  const { lockWaits, recorder } = world;
+  const expired = ({ timeout }: Connection) => (timeout && timeout.instant <= world.now() ? timeout : null);
+  for (const connection of [...connections]) {
+    // A statement that has got its lock at this very instant no longer waits.
+    if (expired(connection) && lockWaits.hasResult(connection.session)) lockWaits.recordResults();
+    const timeout = expired(connection);
+    if (!timeout) continue;
+    await connection.timeOut(timeout);
+    lockWaits.recordResults();
+    if (timeout.ends === 'statement') continue;
+    const { owner } = connection;
+    const name = connection.name.slice(owner.length + 1);
+    recorder.emit({ kind: 'session-ended', actor: owner, session: name, timeout: timeout.setting });
+  }
+}

@@ -1,0 +1,155 @@
+import { present } from '../../../common/base/assert.js';
+import { limits } from '../../../common/base/limits.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { programOf } from '../../programs/registry.js';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import type { GroupSpec } from '../../scenario/setup.js';
+import { OBSERVATIONS } from '../../trace/world-event.js';
+import type { ConsumerSession } from '../clients/consumer-session.js';
+import { queryInvariant } from '../expectations/custom-invariants.js';
+import { checkInvariantColumns } from '../expectations/data-invariants.js';
+import { Actor } from '../participants/actor.js';
+import { Process } from '../participants/process.js';
+import { variantOf } from '../participants/variant.js';
+import type { Recorder } from '../recorder.js';
+import { castOf } from './cast.js';
+import { schemaOf } from './databases.js';
+import { Servers } from './servers.js';
+
+export interface WorldOptions {
+  readonly scenario: Scenario;
+  readonly branch: BranchSpec;
+  /** Overrides the variant of the scenario's processes. */
+  readonly variant: string | undefined;
+  readonly server: DatabaseServer;
+  readonly recorder: Recorder;
+}
+
+/** Everything that steps act on: the servers, and the participants of a scenario. */
+export class World extends Servers {
+  readonly processes = new Map<string, Process>();
+  readonly #actors = new Map<string, Actor>();
+
+  private constructor(readonly options: WorldOptions) {
+    const { scenario, branch, variant, server, recorder } = options;
+    const { databases, broker, topics } = scenario;
+    const clients = castOf(scenario, variant);
+    super({
+      recorder,
+      postgres: server,
+      databases,
+      broker,
+      topics,
+      groups: branch.groups,
+      clients,
+      observed: OBSERVATIONS,
+    });
+  }
+
+  /** @throws ScenarioFailed if PostgreSQL rejects a database definition. */
+  static async create(options: WorldOptions): Promise<World> {
+    const world = new World(options);
+    await world.#build();
+    return world;
+  }
+
+  /** Kills the own programs. Call it however the run ends. */
+  async close(): Promise<void> {
+    const errors: unknown[] = [];
+    for (const process of this.processes.values()) await process.host?.kill().catch((error) => errors.push(error));
+    if (errors.length > 0) throw errors[0];
+  }
+
+  participant(name: string): Actor | Process {
+    return present(this.processes.get(name) ?? this.#actors.get(name), `process or actor ${name}`);
+  }
+
+  /** The participants that have an open transaction or wait for a reply. */
+  unfinishedParticipants(): string[] {
+    const waiting = [...this.processes.values(), ...this.#actors.values()].filter(({ waiting }) => waiting);
+    return [
+      ...new Set([...this.connectionsInTransaction().map(({ owner }) => owner), ...waiting.map(({ name }) => name)]),
+    ];
+  }
+
+  /** Runs the scenario's invariant queries. Records a skip and returns false if an open transaction prevents that. */
+  async queryInvariants(): Promise<boolean> {
+    const { customInvariants } = this.options.branch;
+    const [open] = this.connectionsInTransaction();
+    if (open && customInvariants.length > 0) {
+      this.recorder.emit({ kind: 'step-skipped', why: 'transaction-open', subject: open.name });
+      return false;
+    }
+    for (const invariant of customInvariants) {
+      this.recorder.emit(await queryInvariant(invariant, this.database(invariant.database)));
+    }
+    return true;
+  }
+
+  override recordKafkaEvents(): void {
+    const consumers = this.#consumers();
+    const events = this.takeBrokerEvents();
+    // Keep cause before consequence: a member leaves, the others revoke their partitions, a new generation starts.
+    for (const consumer of consumers) consumer.recordEventsUpTo('membership-lost');
+    while (events[0]?.kind === 'member-removed') this.recorder.emit(present(events.shift(), 'broker event'));
+    for (const consumer of consumers) consumer.recordEventsUpTo('partitions-revoked');
+    for (const each of events) this.recorder.emit(each);
+    for (const consumer of consumers) consumer.recordEvents();
+  }
+
+  /** Makes the active members of `group` rejoin, as after a subscription change. Those in `without` do not. */
+  rebalance(group: string, without: readonly string[]): void {
+    const members = this.#consumers().filter(
+      ({ group: { name }, owner, frozen, hasFailed }) =>
+        name === group && !without.includes(owner) && !frozen && !hasFailed,
+    );
+    for (const consumer of members) {
+      consumer.client.changeMetadata();
+      consumer.client.pollAndWait(this.now());
+    }
+    this.recordKafkaEvents();
+  }
+
+  /** Advances the clock until every process in a consumer group has its assignment, up to a limit. */
+  async settleGroups(): Promise<void> {
+    const limit = this.now() + limits.settlingMilliseconds;
+    const memberStates = () =>
+      [...this.processes.values()].flatMap(({ consumer }) => consumer?.client.membershipState ?? []);
+    const unsettled = () => memberStates().some((state) => state !== 'stable');
+    for (
+      let due = this.network.nextInstant(limit);
+      unsettled() && due !== null;
+      due = this.network.nextInstant(limit)
+    ) {
+      await this.advance(Math.max(0, due - this.now()));
+    }
+  }
+
+  #consumers(): ConsumerSession[] {
+    return [...this.processes.values(), ...this.#actors.values()].flatMap(({ consumer }) => consumer ?? []);
+  }
+
+  async #build(): Promise<void> {
+    const { scenario, branch, variant } = this.options;
+    const created = await this.createStores((spec) => schemaOf(spec, scenario.processes, variant));
+    const infos = created.map(({ info }) => info);
+    for (const invariant of branch.dataInvariants) checkInvariantColumns(invariant, infos);
+    this.beginTrace(created);
+    const groupOf = (name: string | undefined): GroupSpec | null =>
+      branch.groups.find((group) => group.name === name) ?? null;
+    for (const spec of scenario.processes) {
+      const database = spec.database === null ? null : this.database(spec.database);
+      const process = new Process(this, spec, variantOf(spec, variant), groupOf(spec.consumer?.group), database);
+      this.processes.set(spec.name, process);
+      if (database && programOf(spec).ports.includes('changes')) this.slots.create(spec.name, database.name);
+    }
+    for (const spec of scenario.actors) {
+      const databases = Object.entries(spec.sessions).map(
+        ([session, database]) => [session, this.database(database)] as const,
+      );
+      this.#actors.set(spec.name, new Actor(this, spec, new Map(databases), groupOf(spec.consumer?.group)));
+    }
+    for (const process of this.processes.values()) process.start();
+    for (const actor of this.#actors.values()) actor.start();
+  }
+}

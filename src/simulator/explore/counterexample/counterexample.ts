@@ -1,0 +1,258 @@
+import { assert } from '../../../common/base/assert.js';
+import type { Outcome } from '../../../common/model/names.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { operationsOf, unexpectedErrors } from '../../engine/expectations/step-expectations.js';
+import type { Run } from '../../engine/run.js';
+import { StepRefused } from '../../engine/step-player.js';
+import type { EvidenceCode } from '../../invariants/registry.js';
+import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate/scenario-yaml.js';
+import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.js';
+import { loadScenario } from '../../scenario/load.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { type RunSetup, runsWrongVariant } from '../free-run/setup.js';
+import type { TimeUse } from '../free-run/time-use.js';
+import { CachingServerPool } from '../reply-cache/caching-server-pool.js';
+import { type Description, describeRun } from './description.js';
+import { finalStateOf } from './final-state.js';
+import { isAdvance, lacksTime, type Played, playGenerated } from './played.js';
+
+/** A schedule as an ordinary scenario, together with its run. */
+export interface Counterexample extends Played {
+  readonly schedule: Schedule;
+  readonly violated: readonly string[];
+  readonly faults: number;
+  readonly text: string;
+}
+
+/** The violation that shrinking must preserve. */
+export interface Violation {
+  readonly invariant: string;
+  readonly reason: EvidenceCode | undefined;
+}
+
+type ServerFor = (scenario: Scenario) => DatabaseServer;
+
+/**
+ * Whether the violation disappears when correct variants replace the wrong ones. Without this test, shrinking could
+ * cause the violation itself, by cutting a script short or removing every process.
+ */
+async function isCausedByVariant(
+  base: BaseScenario,
+  schedule: Schedule,
+  { invariant }: Violation,
+  serverFor: ServerFor,
+): Promise<boolean> {
+  const corrected = await play(scheduleToYaml({ ...base, useCorrectVariants: true }, schedule, {}), serverFor);
+  if (!corrected || corrected === 'refused') return false;
+  return !corrected.run.invariants.some(({ name, verdict }) => name === invariant && verdict === 'violated');
+}
+
+/** In the order that shrinking tries to remove them. */
+const removableDefinitions = ['processes', 'actors', 'events'] as const;
+
+/**
+ * Shrinks a schedule greedily until no further removal preserves `violation`. Candidates are played on cached replies,
+ * and the result is confirmed on `server`. Returns null if the engine refuses the schedule, or if a wrong variant runs
+ * but is not the cause.
+ */
+export async function shrink(
+  setup: RunSetup,
+  steps: readonly ScheduledStep[],
+  violation: Violation,
+  server: DatabaseServer,
+  signal?: AbortSignal,
+): Promise<Counterexample | null> {
+  const { base } = setup;
+  const hasWrongVariant = runsWrongVariant(setup);
+  const pool = new CachingServerPool(server);
+  const serverFor: ServerFor = (scenario) => pool.of(scenario);
+  let schedule: Schedule = { steps, without: {} };
+  const tried = new Set<string>();
+  const isCounterexample = async (smaller: Schedule) => {
+    const text = scheduleToYaml(base, smaller, {});
+    // Removing a name that the YAML does not define gives the same text again.
+    if (tried.has(text)) return false;
+    tried.add(text);
+    const played = await play(text, serverFor, setup.time);
+    if (!reproduces(violation, played)) return false;
+    if (hasWrongVariant) return isCausedByVariant(base, smaller, violation, serverFor);
+    return !lacksTime(setup, schedule.steps, smaller.steps, played.run);
+  };
+  const first = await play(scheduleToYaml(base, schedule, {}), serverFor, setup.time);
+  if (first === 'refused') return null;
+  assert(reproduces(violation, first), `PostgreSQL does not confirm that ${violation.invariant} is violated`);
+  if (!(await isCounterexample(schedule))) return null;
+  for (let next: Schedule | null = schedule; next; ) {
+    schedule = next;
+    next = null;
+    for (const smaller of shrinkCandidates(schedule, setup, hasWrongVariant)) {
+      if (signal?.aborted) break;
+      if (!(await isCounterexample(smaller))) continue;
+      next = smaller;
+      break;
+    }
+  }
+  const found = await toScenario(base, schedule, server);
+  assert(found, `a counterexample of ${base.scenario.id} is not reproducible`);
+  return found;
+}
+
+/**
+ * Yields the schedule with one thing removed: a range of steps, a partition choice, a fault, an `until` or a
+ * definition. The actors' steps and the definitions are removed only if `mayDropScript` is true.
+ */
+function* shrinkCandidates({ steps, without }: Schedule, setup: RunSetup, mayDropScript: boolean): Generator<Schedule> {
+  const { scenario } = setup;
+  const belongsToActor = (step: ScheduledStep) =>
+    ('step' in step && !isAdvance(setup, step)) ||
+    ('restart' in step && scenario.actors.some(({ name }) => name === step.restart));
+  for (let count = steps.length - 1; count > 0; count--) {
+    for (let from = 0; from + count <= steps.length; from++) {
+      const removed = steps.slice(from, from + count);
+      if (mayDropScript || !removed.some(belongsToActor)) yield { steps: steps.toSpliced(from, count), without };
+    }
+  }
+  for (const [index, step] of steps.entries()) {
+    const { firstPartition, ...withoutPartition } = step;
+    if (firstPartition !== undefined) yield { steps: steps.with(index, withoutPartition), without };
+    if (!('run' in step)) continue;
+    for (const fault of step.faults ?? []) {
+      const faults = step.faults?.filter((each) => each !== fault) ?? [];
+      yield { steps: steps.with(index, { ...step, faults }), without };
+    }
+    const { until, ...rest } = step;
+    if (until) yield { steps: steps.with(index, rest), without };
+  }
+  for (const kind of mayDropScript ? removableDefinitions : []) {
+    const removed = without[kind] ?? [];
+    for (const { name } of scenario[kind]) {
+      if (!removed.includes(name)) yield { steps, without: { ...without, [kind]: [...removed, name] } };
+    }
+  }
+}
+
+/** Returns null if the text does not load, as when it uses a removed definition, and `refused` for a refused step. */
+async function play(text: string, serverFor: ServerFor, time?: TimeUse): Promise<Played | 'refused' | null> {
+  const loaded = loadScenario(text);
+  if (loaded.kind !== 'scenario') return null;
+  const { scenario } = loaded;
+  try {
+    return await playGenerated(scenario, serverFor(scenario), time);
+  } catch (error) {
+    if (error instanceof StepRefused) return 'refused';
+    throw error;
+  }
+}
+
+/** Plays a scenario that is already known to load and run. */
+async function playAgain(text: string, server: DatabaseServer): Promise<Played> {
+  const played = await play(text, () => server);
+  assert(played !== null && played !== 'refused', 'a counterexample cannot be played again');
+  return played;
+}
+
+/** A run with a skipped step or an unfired fault does not count: it did not follow the schedule. */
+function reproduces({ invariant, reason }: Violation, played: Played | 'refused' | null): played is Played {
+  if (!played || played === 'refused' || played.unavoidable.includes(invariant)) return false;
+  const { run } = played;
+  if (run.trace.some(({ kind }) => kind === 'step-skipped' || kind === 'fault-unfired')) return false;
+  const found = run.invariants.find(({ name }) => name === invariant);
+  return found?.verdict === 'violated' && found.evidence[0]?.code === reason;
+}
+
+/**
+ * Turns a schedule into a scenario that expects the observed outcomes, errors and final state. Returns null if that
+ * scenario does not pass, because a step is skipped or a fault does not fire.
+ */
+export async function toScenario(
+  base: BaseScenario,
+  schedule: Schedule,
+  server: DatabaseServer,
+): Promise<Counterexample | null> {
+  const first = await playAgain(scheduleToYaml(base, schedule, {}), server);
+  // An invariant that the schedule does not exercise would make the scenario inconclusive.
+  const notExercised = first.run.invariants.filter(({ verdict, needed }) => verdict === 'not-exercised' && needed);
+  const without = { ...schedule.without, invariants: notExercised.map(({ name }) => name) };
+  const steps = schedule.steps.map((step, index) => {
+    const outcome = 'run' in step ? outcomeOf(first.run, index + 1) : null;
+    const errors = 'step' in step || 'yaml' in step ? errorsOf(first.run, index + 1) : null;
+    // A step that expects its error would apply `concludes`, which this run did not.
+    const interrupted = errors && !errors.includes('-') && first.run.branch.steps[index]?.concludes;
+    return {
+      ...step,
+      ...(outcome ? { outcome } : {}),
+      ...(errors ? { errors } : {}),
+      ...(interrupted ? { interrupted: true } : {}),
+    };
+  });
+  // If only some items of `each` fail, `concludes` stays and now applies to all of them.
+  const failsInPart = steps.some(({ errors }) => errors?.includes('-'));
+  const { run } = failsInPart ? await playAgain(scheduleToYaml(base, { steps, without }, {}), server) : first;
+  const violated = run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
+  const end = { ...finalStateOf(first.run.world), violates: violated };
+  const text = scheduleToYaml(base, { steps, without }, end, describeRun(base, first.scenario, run));
+  const second = await playAgain(text, server);
+  if (second.run.verdict !== 'as-announced') return null;
+  const faults = steps.reduce((sum, step) => sum + countFaults(step), 0);
+  return { schedule: { steps, without }, violated, faults, text, ...second };
+}
+
+/** The last outcome within a step; `step` counts from 1. */
+function outcomeOf({ trace }: Run, step: number): Outcome | null {
+  const from = trace.findIndex((event) => event.kind === 'step-began' && event.step === step);
+  const to = trace.findIndex((event) => event.kind === 'step-ended' && event.step === step);
+  const last = trace.slice(from, to).findLast(({ kind }) => kind === 'concluded');
+  return last?.kind === 'concluded' ? last.outcome : null;
+}
+
+/** The errors of a step, one per operation and `-` for none. Null if the step had no unexpected error. */
+function errorsOf({ trace, branch }: Run, number: number): readonly string[] | null {
+  const step = branch.steps[number - 1];
+  if (!step || !('actor' in step)) return null;
+  const events = trace.slice(trace.findIndex((event) => event.kind === 'step-began' && event.step === number));
+  // After a lock wait, `each` sends its statement during later steps.
+  const sentIds = new Set<number>();
+  for (const event of events.slice(1)) {
+    if (step.action !== 'sql') break;
+    const later = event.kind === 'step-began' ? branch.steps[event.step - 1] : undefined;
+    if (later?.action === 'sql' && later.actor === step.actor && later.statement.source === step.statement.source)
+      break;
+    if (event.kind === 'operation' && !event.arrived && event.subject === step.statement.source) sentIds.add(event.id);
+  }
+  const operations = operationsOf(step, events, sentIds);
+  return unexpectedErrors(step, operations).length === 0 ? null : operations.map(({ error }) => error?.code ?? '-');
+}
+
+/** An actor's step has one injected fault. A second one only stops the step; see `StepFault`. */
+export function countFaults(step: ScheduledStep): number {
+  const count = 'faults' in step ? (step.faults?.length ?? 0) : 0;
+  return step.interrupted ? Math.min(count, 1) : count;
+}
+
+/** Writes a schedule as a YAML scenario. `end` holds the final expectations. Pass `description` for a file to save. */
+export function scheduleToYaml(
+  base: BaseScenario,
+  { steps, without }: Schedule,
+  end: Readonly<Record<string, unknown>>,
+  description?: Description,
+): string {
+  const { scenario, variant } = base;
+  const subject = variant ?? scenario.id;
+  const violated = Array.isArray(end.violates) ? end.violates.join(', ') : '';
+  const violatedText = violated || '-';
+  const script = { steps, without, end, ...description, withoutComments: description !== undefined };
+  if (base.asWritten) {
+    return generateScenarioYaml(base, {
+      id: `${scenario.id.slice(0, 56)}-by-hand`,
+      title: { en: `${scenario.id}, played by hand`, ru: `${scenario.id}, сыграно вручную` },
+      teaches: { en: `Violated: ${violatedText}.`, ru: `Нарушено: ${violatedText}.` },
+      ...script,
+    });
+  }
+  return generateScenarioYaml(base, {
+    id: `${scenario.id}-${variant ?? 'broken'}`.slice(0, 64),
+    title: { en: `How ${subject} breaks`, ru: `Как ломается ${subject}` },
+    teaches: { en: `This schedule violates ${violatedText}.`, ru: `Это расписание нарушает ${violatedText}.` },
+    ...script,
+  });
+}

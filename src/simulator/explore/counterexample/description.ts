@@ -1,0 +1,75 @@
+import type { LocalText } from '../../../common/model/text.js';
+import type { Run } from '../../engine/run.js';
+import type { BaseScenario, ScenarioScript } from '../../scenario/generate/scenario-yaml.js';
+import type { Scenario, Step } from '../../scenario/scenario.js';
+
+export type Description = Pick<ScenarioScript, 'title' | 'teaches'>;
+
+const en = {
+  byHand: (id: string) => `${id}, played by hand`,
+  breaks: (name: string) => `How ${name} breaks`,
+  origin: (id: string, branch: string | null) => `Based on ${id}${branch === null ? '' : `, branch ${branch}`}.`,
+  variants: 'Variants',
+  faults: 'Faults',
+  violated: 'Violated',
+  fault: (kind: string, operation: string) => `${kind} at ${operation}`,
+  step: 'step',
+  holds: 'No invariant is violated.',
+  unchecked: 'These steps test no invariant.',
+};
+
+const ru: typeof en = {
+  byHand: (id) => `${id}, ручной прогон`,
+  breaks: (name) => `Как ломается ${name}`,
+  origin: (id, branch) => `На основе ${id}${branch === null ? '' : `, ветка ${branch}`}.`,
+  variants: 'Варианты',
+  faults: 'Сбои',
+  violated: 'Нарушено',
+  fault: (kind, operation) => `${kind} на ${operation}`,
+  step: 'шаг',
+  holds: 'Инварианты не нарушены.',
+  unchecked: 'Эти шаги не проверяют ни один инвариант.',
+};
+
+/** Builds the title and summary of a saved scenario from its run, because the author's texts describe other steps. */
+export function describeRun(base: BaseScenario, { processes }: Scenario, { branch, invariants }: Run): Description {
+  const { id } = base.scenario;
+  const violated = invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
+  const isChecked = invariants.some(({ verdict }) => verdict === 'holds');
+  return {
+    title: inBothLanguages((words) => {
+      const [only, ...others] = branch.steps.flatMap((step) => faultsOf(step, words));
+      const title = base.asWritten ? words.byHand(id) : words.breaks(base.variant ?? id);
+      return only && others.length === 0 ? `${title} (${only})` : title;
+    }),
+    teaches: inBothLanguages((words) => {
+      const variants = processes.map(({ name, variant }) => `${variant} (${name})`);
+      const faults = branch.steps.flatMap((step, index) =>
+        faultsOf(step, words).map((fault) => `${fault} (${words.step} ${index + 1})`),
+      );
+      return [
+        words.origin(id, base.branch),
+        ...formatList(words.variants, variants),
+        ...formatList(words.faults, faults),
+        ...(violated.length > 0 ? formatList(words.violated, violated) : [isChecked ? words.holds : words.unchecked]),
+      ].join(' ');
+    }),
+  };
+}
+
+const failureSteps: readonly Step['action'][] = ['crash', 'freeze', 'kill-session', 'recreate-slot'];
+
+function faultsOf(step: Step, words: typeof en): string[] {
+  if (failureSteps.includes(step.action) && 'actor' in step) return [`${step.action} ${step.actor}`];
+  return step.faults.map(({ fault, operation, occurrence }) =>
+    words.fault(fault.kind, occurrence === 1 ? operation : `${operation} ${occurrence}`),
+  );
+}
+
+function formatList(label: string, items: readonly string[]): string[] {
+  return items.length === 0 ? [] : [`${label}: ${items.join(', ')}.`];
+}
+
+function inBothLanguages(write: (words: typeof en) => string): LocalText {
+  return { en: write(en), ru: write(ru) };
+}

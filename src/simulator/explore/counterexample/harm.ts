@@ -1,0 +1,26 @@
+import type { InvariantName } from '../../../common/model/names.js';
+import { notGuaranteedBy, type RunSetup, runsWrongVariant } from '../free-run/setup.js';
+
+/** These report a mistake even before it loses or duplicates anything. */
+const earlyWarnings: readonly InvariantName[] = [
+  'marker-with-row',
+  'contiguous-checkpoint',
+  'honest-outcome',
+  'repository-contract',
+];
+
+/** How plainly a violation shows the harm, from 0: wrong data, work that is stuck, an early warning. */
+export function harmRankOf(invariant: string): number {
+  return earlyWarnings.some((name) => name === invariant) ? 2 : invariant === 'drained' ? 1 : 0;
+}
+
+/** Groups violated invariants in the order in which an example should show them. */
+export function groupByHarm(setup: RunSetup, violated: Iterable<string>): string[][] {
+  const exempt: readonly string[] = runsWrongVariant(setup) ? [] : notGuaranteedBy(setup);
+  const groups: string[][] = [];
+  for (const name of new Set(violated)) {
+    const rank = exempt.includes(name) ? 3 : harmRankOf(name);
+    groups[rank] = [...(groups[rank] ?? []), name];
+  }
+  return groups.filter(Boolean);
+}

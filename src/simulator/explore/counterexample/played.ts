@@ -1,0 +1,44 @@
+import { present } from '../../../common/base/assert.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { type Run, runBranch } from '../../engine/run.js';
+import type { ScheduledStep } from '../../scenario/generate/schedule.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { KafkaLosses } from '../free-run/kafka-losses.js';
+import type { RunSetup } from '../free-run/setup.js';
+import type { TimeUse } from '../free-run/time-use.js';
+
+/** A schedule that was played as an ordinary scenario. */
+export interface Played {
+  readonly scenario: Scenario;
+  readonly run: Run;
+  /** The violations that Kafka's retention or an expired offset has caused. */
+  readonly unavoidable: readonly string[];
+}
+
+/** Plays the only branch of a generated scenario. */
+export async function playGenerated(scenario: Scenario, server: DatabaseServer, time?: TimeUse): Promise<Played> {
+  const losses = new KafkaLosses(time?.offsetsExpire ?? false);
+  const run = await runBranch(scenario, present(scenario.branches[0], 'branch'), server, {
+    onEvent: (event, world) => losses.observe(event, world),
+  });
+  const explained = run.invariants.filter((each) => each.verdict === 'violated' && losses.explains(each, run.world));
+  return { scenario, run, unavoidable: explained.map(({ name }) => name) };
+}
+
+export function isAdvance({ script }: RunSetup, step: ScheduledStep): boolean {
+  return 'step' in step && script.advances.some(({ index }) => index === step.step);
+}
+
+/** Whether `shorter` lacks an `advance` of `steps` and leaves work undone, which may only be waiting for that time. */
+export function lacksTime(
+  setup: RunSetup,
+  steps: readonly ScheduledStep[],
+  shorter: readonly ScheduledStep[],
+  { invariants }: Run,
+): boolean {
+  const countIn = (all: readonly ScheduledStep[]) => all.filter((step) => isAdvance(setup, step)).length;
+  return (
+    countIn(shorter) < countIn(steps) &&
+    invariants.some((each) => each.name === 'drained' && each.verdict === 'violated')
+  );
+}

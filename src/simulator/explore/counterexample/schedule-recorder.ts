@@ -1,0 +1,157 @@
+import { present } from '../../../common/base/assert.js';
+import type { Operation } from '../../../common/model/names.js';
+import { allOperations } from '../../programs/operations.js';
+import type { Request } from '../../programs/ports.js';
+import type { ScheduledFault, ScheduledStep } from '../../scenario/generate/schedule.js';
+import type { FreeRun } from '../free-run/free-run.js';
+import { faultOf, isDelay, type Move } from '../free-run/move.js';
+
+/** Consecutive operations of one process within one unit of work. A turn becomes one `run` step. */
+interface Turn {
+  readonly process: string;
+  readonly unit: number;
+  /** Whether the turn resumes a unit of work that an earlier turn paused. */
+  readonly resumesUnit: boolean;
+  readonly request: Request | null;
+  readonly operations: Operation[];
+  readonly faults: ScheduledFault[];
+  /** The operation that the process is paused before. Null if its unit of work ended, undefined while it waits. */
+  next: Operation | null | undefined;
+  /** Whether the process had to wait for a reply. That ends the turn, because the process resumes by itself. */
+  waited: boolean;
+  readonly firstPartition?: number;
+  /** Set if a delayed operation arrives right before this turn. */
+  readonly label?: string;
+}
+
+interface DelayedOperation {
+  /** The faults of its step, and its place among them. */
+  readonly faults: ScheduledFault[];
+  readonly index: number;
+  readonly kind: 'delay' | 'late-reply';
+}
+
+/** Records the moves of a free run as equivalent scenario steps. */
+export class ScheduleRecorder {
+  readonly #steps: (ScheduledStep | Turn)[] = [];
+  /** Delayed operations, by sender. */
+  readonly #inFlight = new Map<string, DelayedOperation>();
+  /** Arrivals since the last step. Their delays will end at a label on the next step. */
+  #arrived: DelayedOperation[] = [];
+  readonly #startedUnits = new Set<string>();
+
+  constructor(readonly run: FreeRun) {}
+
+  /** Plays a move and records it. */
+  async take(move: Move): Promise<void> {
+    const { run } = this;
+    const { actor, action } = move;
+    const operation = allOperations.find((name) => name === action);
+    if (action === 'step' || action === 'advance') this.#add({ step: present(run.nextStep(actor), 'next step') });
+    else if (action === 'restart') this.#add({ restart: actor });
+    else if (action === 'redeliver') {
+      const { partition, offset } = present(run.statusOf(actor).failedRecord, 'failed record');
+      this.#add({ yaml: `${actor}: { seek: { partition: ${partition}, offset: ${offset} } }` });
+    } else if (action === 'arrival') {
+      const fault = this.#inFlight.get(actor);
+      this.#inFlight.delete(actor);
+      if (fault) this.#arrived.push(fault);
+    } else if (operation) this.#addOperation(actor, operation, move.fault);
+    const { firstPartition } = move;
+    if (firstPartition !== undefined) Object.assign(present(this.#steps.at(-1), 'step'), { firstPartition });
+    const { stepFaults: faults } = await run.take(move);
+    if (move.site) {
+      Object.assign(present(this.#steps.at(-1), 'step'), { faults }, isDelay(move.fault) ? {} : { interrupted: true });
+      if (isDelay(move.fault)) this.#inFlight.set(actor, { faults, index: 0, kind: move.fault });
+    }
+    for (const step of this.#steps) {
+      if (!('operations' in step) || step.next !== undefined) continue;
+      step.next = this.#nextOf(step);
+      step.waited ||= step.next === undefined;
+    }
+  }
+
+  steps(): ScheduledStep[] {
+    return [...this.#steps.map((step) => ('operations' in step ? toStep(step) : step)), ...this.#unstartedRequests()];
+  }
+
+  /** One step per request that a process has received but not started. Without it, a replay would lack the request. */
+  #unstartedRequests(): ScheduledStep[] {
+    return this.run.processes.flatMap((process) => {
+      const { unit, request, next } = this.run.statusOf(process);
+      if (!request || !next || this.#startedUnits.has(JSON.stringify([process, unit]))) return [];
+      return [{ run: process, until: { operation: next, occurrence: 1 }, request }];
+    });
+  }
+
+  #add(step: ScheduledStep | Turn): void {
+    if (this.#arrived.length > 0) {
+      const label = `arrives-${this.#steps.length + 1}`;
+      for (const { faults, index, kind } of this.#arrived) {
+        faults[index] = { ...present(faults[index], 'fault'), fault: { kind, until: { at: 'step', label } } };
+      }
+      this.#arrived = [];
+      Object.assign(step, { label });
+    }
+    this.#steps.push(step);
+  }
+
+  #addOperation(process: string, operation: Operation, kind: Move['fault']): void {
+    const { unit, request } = this.run.statusOf(process);
+    const last = this.#steps.at(-1);
+    const name = JSON.stringify([process, unit]);
+    const resumesUnit = this.#startedUnits.has(name);
+    this.#startedUnits.add(name);
+    const isSameUnit = last && 'operations' in last && last.process === process && last.unit === unit;
+    // An arrival needs a new step to carry its label, and a wait ends the turn.
+    const turn: Turn =
+      isSameUnit && this.#arrived.length === 0 && !last.waited
+        ? last
+        : {
+            process,
+            unit,
+            resumesUnit,
+            request: resumesUnit ? null : request,
+            operations: [],
+            faults: [],
+            next: null,
+            waited: false,
+          };
+    if (turn !== last) this.#add(turn);
+    turn.operations.push(operation);
+    turn.next = undefined;
+    if (kind === null) return;
+    const occurrence = turn.operations.filter((name) => name === operation).length;
+    const fault = { operation, occurrence, fault: faultOf(kind, operation) };
+    turn.faults.push(fault);
+    if (isDelay(kind)) this.#inFlight.set(process, { faults: turn.faults, index: turn.faults.length - 1, kind });
+  }
+
+  #nextOf({ process, unit }: Turn): Operation | null | undefined {
+    const status = this.run.statusOf(process);
+    if (status.waits) return undefined;
+    return status.unit === unit ? status.next : null;
+  }
+}
+
+function toStep({
+  process,
+  resumesUnit,
+  request,
+  operations,
+  faults,
+  next,
+  firstPartition,
+  label,
+}: Turn): ScheduledStep {
+  // When a step resumes a paused unit of work, `until` does not count the step's first operation.
+  const earlier = (resumesUnit ? operations.slice(1) : operations).filter((name) => name === next).length;
+  return {
+    run: process,
+    ...(next ? { until: { operation: next, occurrence: earlier + 1 } } : {}),
+    ...(request ? { request } : {}),
+    ...(faults.length > 0 ? { faults } : {}),
+    ...(firstPartition === undefined ? {} : { firstPartition }),
+    ...(label === undefined ? {} : { label }),
+  };
+}

@@ -1,0 +1,186 @@
+// The entry point of the model checker. `free-run` plays a scenario one move at a time, `search` builds the state graph
+// from those moves, `reply-cache` answers most queries without PostgreSQL, and `counterexample` turns a violating path
+// into a short scenario.
+
+import { limits } from '../../common/base/limits.js';
+import type { FaultKind } from '../../common/model/fault.js';
+import type { InvariantName } from '../../common/model/names.js';
+import type { DatabaseServer, EngineRefusal } from '../../servers/postgres/database.js';
+import type { NamedVerdict } from '../invariants/registry.js';
+import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
+import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
+import type { Counterexample } from './counterexample/counterexample.js';
+import { findCounterexample } from './counterexample/find-counterexample.js';
+import { actorCallSites, type ExploredActor, exploredActors } from './explored-actors.js';
+import { branchOf, notGuaranteedBy, prepareSetup, type RunSetup, runsWrongVariant } from './free-run/setup.js';
+import { CachingServer } from './reply-cache/caching-server.js';
+import type { Bound } from './search/bound.js';
+import type { Chooser } from './search/chooser.js';
+import { Explorer } from './search/explorer.js';
+import {
+  type CallSiteCell,
+  type Cell,
+  cellsOf,
+  type End,
+  endsOf,
+  postOrder,
+  type State,
+  type Unavoidable,
+  unavoidableOf,
+} from './search/state-graph.js';
+import type { Divergence } from './stateless/divergence.js';
+
+export interface Progress {
+  /** The number of schedules actually played. */
+  readonly played: number;
+  readonly states: number;
+  readonly foundViolation: boolean;
+  /** The schedules that a stateless search still plans to play; null if it samples. */
+  readonly queued?: number | null;
+}
+
+export interface ExploreOptions {
+  readonly bound: Bound;
+  /** Polled during the search. True ends the search with a partial result. */
+  readonly shouldStop: (progress: Progress) => boolean | Promise<boolean>;
+  /** If given, it picks every move, and replaces the systematic search. */
+  readonly chooser?: Chooser | undefined;
+  /** Aborting stops shrinking: the counterexample is reported as it is. */
+  readonly signal?: AbortSignal | undefined;
+  /** Called when the search has ended and a violating schedule is about to be shortened. */
+  readonly onShorten?: () => void;
+}
+
+/** The result of a complete or partial search. */
+export interface Exploration {
+  readonly base: BaseScenario;
+  readonly branch: BranchSpec;
+  /** The scenario that was played, with all its processes. */
+  readonly scenario: Scenario;
+  readonly bound: Bound;
+  /** Whether every schedule within the bound is covered. */
+  readonly complete: boolean;
+  /** Whether the search stopped at the limit on states. */
+  readonly hitStateLimit: boolean;
+  /** The number of schedules covered: all paths from the root to an end, played or not. */
+  readonly schedules: bigint;
+  readonly states: number;
+  /** The number of schedules actually played. */
+  readonly played: number;
+  /** The number of queries that missed the reply cache. */
+  readonly queries: number;
+  readonly ends: readonly End[];
+  /** The fault matrix. `cells` groups operations by name; `callSites` also by program and occurrence. */
+  readonly cells: readonly Cell[];
+  readonly callSites: readonly CallSiteCell[];
+  /** The kinds of fault that hit at least one operation. */
+  readonly fired: readonly FaultKind[];
+  /** The number of refusals by the embedded PostgreSQL, by reason. */
+  readonly refused: ReadonlyMap<EngineRefusal['reason'], number>;
+  /** The number of paths abandoned because they loop or exceed the limit on moves. */
+  readonly endless: number;
+  readonly actors: readonly ExploredActor[];
+  /** The scenario's steps that a free run cannot take. */
+  readonly omittedSteps: readonly Step[];
+  /** What became of the `advance` steps: they were moves, nothing reads the clock, or there are none. */
+  readonly time: 'explored' | 'unread' | null;
+  /** What Kafka's retention and expired offsets violate. No other result counts it. */
+  readonly unavoidable: Unavoidable;
+  /** The expected result: `breaks` if a variant is wrong on purpose. Null if there are no processes. */
+  readonly expected: 'breaks' | 'holds' | null;
+  /** Invariants that the running variants do not guarantee, even if they are correct. */
+  readonly notGuaranteed: readonly InvariantName[];
+  readonly counterexample: Counterexample | null;
+  /** Present if every schedule was played from the start, without the caches. */
+  readonly stateless?: StatelessFacts;
+}
+
+export interface StatelessFacts {
+  /** The schedules that were planned and not played. Each may lead to more. Null if the search made no plan. */
+  readonly queued: { readonly withoutFaults: number; readonly withFaults: number } | null;
+  /** Whether the correct built-in variants share each kind of violation under its shortest schedule. */
+  readonly builtInBreaksToo: boolean;
+  /** What own programs and the built-in variant both violate under one schedule. No other result counts it. */
+  readonly unavoidable: { readonly schedules: number; readonly violated: readonly string[] };
+  /** The number of schedules abandoned because a program did not repeat itself, and the first such case. */
+  readonly diverged: number;
+  readonly divergence: Divergence | null;
+  /** Statements whose values differ between runs of the same moves. */
+  readonly varyingStatements: readonly string[];
+  /** Whether no own program had two different records in one partition, which many mistakes need. */
+  readonly onlyOneEvent: boolean;
+  /** Why some rows of an own program were not compared with those of the built-in variant. */
+  readonly notCompared?: NamedVerdict['reason'];
+}
+
+/** Explores every schedule within the bound, until the caller or the limit on states stops the search. */
+export async function explore(
+  base: BaseScenario,
+  server: DatabaseServer,
+  { bound, shouldStop, chooser, signal, onShorten }: ExploreOptions,
+): Promise<Exploration> {
+  const setup = prepareSetup(base);
+  const cachingServer = new CachingServer(server);
+  const explorer = await Explorer.open(setup, cachingServer, bound);
+  const { root, space, played } = explorer;
+  for (let more = true; more && space.size < limits.explore.states; ) {
+    if (await shouldStop({ played: played.schedules, states: space.size, foundViolation: space.foundViolation })) break;
+    more = await (chooser ? explorer.playChosen(chooser) : explorer.explore());
+  }
+  const states = postOrder(root);
+  const ends = endsOf(root, states);
+  const foundViolation = ends.some(({ violated }) => violated.length > 0);
+  if (foundViolation) onShorten?.();
+  const counterexample = foundViolation
+    ? await findCounterexample(setup, root, states, cachingServer, server, signal)
+    : null;
+  return {
+    ...summarizeGraph(setup, bound, root, states, ends, counterexample),
+    complete: root.done && space.refused.size === 0 && space.endless === 0,
+    hitStateLimit: !root.done && space.size >= limits.explore.states,
+    states: space.size,
+    played: played.schedules,
+    queries: cachingServer.queries,
+    refused: space.refused,
+    endless: space.endless,
+  };
+}
+
+/** The part of the result that does not depend on how the graph was searched. */
+export function summarizeGraph(
+  setup: RunSetup,
+  bound: Bound,
+  root: State,
+  states: State[],
+  ends: readonly End[],
+  counterexample: Counterexample | null,
+): Omit<Exploration, 'complete' | 'hitStateLimit' | 'states' | 'played' | 'queries' | 'refused' | 'endless'> {
+  const { base } = setup;
+  const programs = new Map(setup.scenario.processes.map(({ name, program }) => [name, program]));
+  const faultFreeViolations = counterexample?.faults === 0 ? counterexample.violated : [];
+  const { byOperation: cells, byCallSite: callSites } = cellsOf(
+    root,
+    programs,
+    faultFreeViolations,
+    states,
+    actorCallSites(setup),
+  );
+  return {
+    base,
+    branch: branchOf(base),
+    scenario: setup.scenario,
+    bound,
+    ends,
+    cells,
+    callSites,
+    counterexample,
+    schedules: ends.reduce((sum, { count }) => sum + count, 0n),
+    fired: bound.faults.filter((kind) => cells.some(({ fault }) => fault === kind)),
+    actors: exploredActors(setup),
+    omittedSteps: setup.script.omitted,
+    time: setup.script.advances.length === 0 ? null : setup.time.matters ? 'explored' : 'unread',
+    unavoidable: unavoidableOf(root, states),
+    expected: setup.scenario.processes.length === 0 ? null : runsWrongVariant(setup) ? 'breaks' : 'holds',
+    notGuaranteed: notGuaranteedBy(setup),
+  };
+}

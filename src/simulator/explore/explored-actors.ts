@@ -1,0 +1,62 @@
+import { present } from '../../common/base/assert.js';
+import type { Step } from '../scenario/scenario.js';
+import { type ActorRole, commitsFixedOffset } from './free-run/actor-plan.js';
+import { branchOf, type RunSetup } from './free-run/setup.js';
+import { ignoresConflict, operationOf, tableOf, wordsOf } from './free-run/step-facts.js';
+import type { CallSite } from './search/state-graph.js';
+
+/** How the search treated an actor. */
+export interface ExploredActor {
+  readonly name: string;
+  /** Null if it got no faults. */
+  readonly role: ActorRole | null;
+  /** It got no faults, although it is a group member or the scenario gives it some. */
+  readonly missesFaults: boolean;
+  /** It joins a group by hand, so the records that it leaves unhandled do not count. */
+  readonly joins: boolean;
+  /** The first step of each kind that fits only the author's own schedule, and so may explain a violation. */
+  readonly hints: readonly { readonly kind: 'fixedOffset' | 'ignoredConflict'; readonly line: number }[];
+}
+
+/** Leaves out actors that only feed records in. */
+export function exploredActors({ base, script, plans }: RunSetup): ExploredActor[] {
+  const written = branchOf(base).steps;
+  return [...plans].flatMap(([name, { role, joins }]) => {
+    const steps = (script.steps.get(name) ?? []).map(({ index }) => present(written[index], 'step'));
+    const found = [
+      ['fixedOffset', steps.find(commitsFixedOffset)],
+      ['ignoredConflict', steps.find((step, at) => ignoresConflict(step, steps[at + 1]))],
+    ] as const;
+    const consumes = steps.some(({ action }) => action === 'fetch');
+    const hints = found.flatMap(([kind, step]) => (step && consumes ? { kind, line: step.line } : []));
+    const missesFaults = joins || (role === null && steps.some(({ faults }) => faults.length > 0));
+    return steps.every((step) => (operationOf(step) ?? 'produce') === 'produce')
+      ? []
+      : { name, role, missesFaults, joins, hints };
+  });
+}
+
+/** The row of the fault table for each step of an actor, by the step's index in the original branch. */
+export function actorCallSites({ base, script }: RunSetup): Map<number, CallSite> {
+  const written = branchOf(base).steps;
+  const sites = new Map<number, CallSite>();
+  for (const [program, steps] of script.steps) {
+    const counts = new Map<string, number>();
+    for (const { index, step } of steps) {
+      const operation = operationOf(step);
+      if (operation === null) continue;
+      const label = labelOf(step);
+      const occurrence = (counts.get(label) ?? 0) + 1;
+      counts.set(label, occurrence);
+      const { line } = present(written[index], 'step');
+      sites.set(index, { program, operation, occurrence, step: { number: index + 1, line, label } });
+    }
+  }
+  return sites;
+}
+
+/** `INSERT inbox`, `COMMIT` or `fetch`. */
+function labelOf(step: Step): string {
+  const [verb] = wordsOf(step);
+  return verb === undefined ? step.action : `${verb.toUpperCase()} ${tableOf(step) ?? ''}`.trim();
+}

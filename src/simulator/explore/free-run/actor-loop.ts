@@ -1,0 +1,278 @@
+import { present } from '../../../common/base/assert.js';
+import { FaultPlan } from '../../engine/operations/fault-plan.js';
+import type { Actor } from '../../engine/participants/actor.js';
+import { isActorStep } from '../../engine/steps/actor-steps.js';
+import type { StepExecutor } from '../../engine/steps/step-executor.js';
+import type { ScheduledFault } from '../../scenario/generate/schedule.js';
+import type { OperationDone, TraceEvent } from '../../trace/event.js';
+import { fetchedRecords } from '../../trace/fetched-records.js';
+import type { WorldState } from '../../trace/world-state.js';
+import type { ActorPlan, ActorUnit } from './actor-plan.js';
+import { hasSuccessor, isLostConflict, isOldEpoch, isTimeout } from './failures.js';
+import { faultOf, isDelay, type Move } from './move.js';
+import { hasPaused, type Position, positionsOf } from './positions.js';
+import type { RepliesSeen } from './replies-seen.js';
+import type { LocalState } from './run-state.js';
+import type { ScriptedStep } from './script.js';
+import { commitsOffset, namesReadBy, operationOf, verbOf } from './step-facts.js';
+import { StepFault } from './step-fault.js';
+
+/** The state of one pass through a unit of work. */
+interface Round {
+  /** The remaining steps. */
+  queue: readonly ScriptedStep[];
+  /** What the poll found; null until it returns. */
+  found: 'work' | 'nothing' | null;
+  /** Whether the unit's last offset commit reached the broker. */
+  isCommitted: boolean;
+  /** The `as` names of steps that failed or were skipped. The memory may still hold an earlier round's value. */
+  emptyNames: readonly string[];
+}
+
+interface SentStep {
+  readonly scripted: ScriptedStep;
+  readonly fault: StepFault | null;
+  /** The consumer's positions before the step, as JSON. */
+  readonly positions: string;
+  readonly operations: OperationDone[];
+}
+
+/** Takes an actor through its plan in a free run. Add any new field to `fingerprint`. */
+export class ActorLoop {
+  /** A relay found no rows, and does not poll again until another participant wakes it. */
+  isIdle = false;
+  #unitIndex = 0;
+  #round: Round;
+  #mustRestart = false;
+  /** The relay's last batch. A relay that gets the same rows again makes no progress, so it goes idle. */
+  #lastBatch = '';
+  /** The step that has not finished yet. */
+  #sent: SentStep | null = null;
+
+  constructor(
+    readonly actor: Actor,
+    readonly plan: ActorPlan,
+    readonly executor: StepExecutor,
+    readonly replies: RepliesSeen,
+  ) {
+    this.#round = newRound(this.#unit);
+  }
+
+  get nextStep(): ScriptedStep | undefined {
+    return this.#round.queue[0];
+  }
+
+  /** False for a relay without rows, so that idle relays do not wake each other forever. */
+  get mayHoldLocks(): boolean {
+    return this.#unit?.role !== 'relay' || this.#round.found === 'work';
+  }
+
+  get fingerprint(): unknown {
+    const { queue, ...round } = this.#round;
+    const sent = this.#sent && [this.#sent.scripted.index, this.#sent.fault?.unfired()];
+    const isOver = this.#mustRestart || (this.plan.role !== null && !this.#unit);
+    const replies = isOver ? null : this.replies.fingerprint(this.actor.name, 0);
+    const position = [this.#unitIndex, queue.length, queue[0]?.index];
+    const clients = [this.actor.openSessions, transactionsOf(this.actor)];
+    return [position, round, sent, replies, clients, this.#mustRestart, this.isIdle, this.#lastBatch];
+  }
+
+  get nextMove(): Pick<LocalState, 'next' | 'sends' | 'fetchPositions' | 'fetchesAnyPartition'> {
+    const scripted = this.nextStep;
+    if (this.#mustRestart || !scripted || !this.#canTake(scripted)) {
+      return { next: this.#mustRestart ? 'restart' : null, fetchPositions: null, fetchesAnyPartition: true };
+    }
+    const { step, index } = scripted;
+    const operation = this.plan.role && operationOf(step);
+    return {
+      next: 'step',
+      ...(operation && isActorStep(step)
+        ? { sends: { step: index, operation, count: this.actor.countRequests(step) } }
+        : {}),
+      fetchPositions: this.#awaitedPositions(scripted),
+      fetchesAnyPartition: step.action === 'fetch' && step.partition === null,
+    };
+  }
+
+  /** Takes the next step. Returns the faults that fire in it; see {@link StepFault.fired}. */
+  async step({ fault: kind, site, occurrence = 1, firstPartition }: Move): Promise<ScheduledFault[]> {
+    const { actor, executor } = this;
+    const scripted = present(this.nextStep, `step of ${actor.name}`);
+    const step = { ...scripted.step, firstPartition: firstPartition ?? null };
+    const fault =
+      kind && site
+        ? new StepFault({ operation: site.operation, occurrence, fault: faultOf(kind, site.operation) })
+        : null;
+    this.#round.queue = this.#round.queue.slice(1);
+    this.#round.emptyNames = this.#round.emptyNames.filter((name) => name !== step.as);
+    if (step.action === 'restart') this.#lastBatch = '';
+    if (this.plan.role) {
+      this.#sent = { scripted, fault, positions: JSON.stringify(this.#positions), operations: [] };
+    }
+    if (!fault || !isActorStep(step)) await executor.execute(step, new FaultPlan([]));
+    else if (isDelay(kind)) await executor.execute(step, fault);
+    else {
+      executor.setFirstPartition(actor.name, null);
+      await actor.runStep({ ...step, concludes: null }, fault, () => {
+        fault.isNoticed = true;
+      });
+    }
+    return fault?.fired ?? [];
+  }
+
+  async restart(): Promise<void> {
+    this.#mustRestart = false;
+    await this.actor.restart();
+  }
+
+  /** Chooses the next step once the current one has finished. Call after every move: any move can end a lock wait. */
+  advance(events: readonly TraceEvent[]): void {
+    const sent = this.#sent;
+    if (!sent) return;
+    const { scripted, fault } = sent;
+    const operation = operationOf(scripted.step);
+    for (const event of events) {
+      if (event.kind === 'operation' && event.actor === this.actor.name && event.name === operation)
+        sent.operations.push(event);
+    }
+    const hasFailed = fault && (fault.isNoticed || this.actor.state === 'dead' || operation === 'fetch');
+    if (!hasFailed && (this.actor.waiting || this.#hasRequestInFlight)) return;
+    this.#sent = null;
+    const commits = ({ step }: ScriptedStep) => commitsOffset(step, this.#unit?.steps ?? []);
+    if (commits(scripted) && !this.#round.queue.some(commits))
+      this.#round.isCommitted = sent.operations.at(-1)?.server === 'done';
+    const lostConflict = sent.operations.some(isLostConflict);
+    const isFenced = !scripted.expectsError && sent.operations.some(isOldEpoch);
+    const timedOut = !scripted.expectsError && sent.operations.some(isTimeout);
+    if (isFenced && hasSuccessor(this.actor.name, this.#state)) this.#stop();
+    else if (hasFailed || timedOut || isFenced || (lostConflict && this.plan.loops)) this.#recover();
+    else {
+      const { as } = scripted.step;
+      if (as !== null && operation && sent.operations.every(({ client }) => client !== 'ok')) {
+        this.#round.emptyNames = [...this.#round.emptyNames, as];
+      }
+      if (scripted === this.#unit?.poll) this.#afterPoll(sent);
+      this.#skipEmptySteps();
+      if (!this.nextStep) this.#finishRound();
+    }
+  }
+
+  get #unit(): ActorUnit | undefined {
+    return this.plan.units[this.#unitIndex];
+  }
+
+  get #isLastUnit(): boolean {
+    return this.#unitIndex === this.plan.units.length - 1;
+  }
+
+  get #state(): WorldState {
+    return this.executor.world.recorder.monitor.world;
+  }
+
+  get #positions(): readonly Position[] {
+    return positionsOf(this.#state, this.actor.name);
+  }
+
+  get #hasRequestInFlight(): boolean {
+    return this.executor.world.inFlight.senders.includes(this.actor.name);
+  }
+
+  /** A consumer starts a unit only when there is a record for it, so it does not wait inside a transaction. */
+  #awaitedPositions(scripted: ScriptedStep): readonly Position[] | null {
+    if (scripted.onlyPolls) return null;
+    const unit = this.#unit;
+    const poll = scripted === unit?.steps[0] || scripted === unit?.poll ? unit.poll?.step : null;
+    const fetch = poll?.action === 'fetch' ? poll : scripted.step;
+    if (fetch.action !== 'fetch') return null;
+    const selects = ({ topic, partition }: Position) =>
+      (fetch.topic ?? topic) === topic && (fetch.partition ?? partition) === partition;
+    const positions = fetch === poll ? this.#positions.filter(selects) : this.#positions;
+    // Only the actor's own next step can end a pause.
+    return positions.length === 0 && hasPaused(this.#state, this.actor.name) ? null : positions;
+  }
+
+  #canTake(scripted: ScriptedStep): boolean {
+    const { actor } = this;
+    const { step } = scripted;
+    if (this.#hasRequestInFlight || this.#sent?.fault) return false;
+    if (this.isIdle && scripted === this.#unit?.steps[0]) return false;
+    if (!this.plan.carriesState && this.#round.emptyNames.some((name) => namesReadBy(step).includes(name)))
+      return false;
+    if (step.action === 'restart' || step.action === 'crash') return true;
+    if (step.action === 'thaw') return actor.state === 'frozen';
+    if (step.action === 'freeze' || step.action === 'kill-session') return actor.state !== 'dead';
+    // A service waits for each reply. Only a script that plays several sessions against each other goes on.
+    const isSequential = this.plan.role !== null && (this.plan.role !== 'writer' || actor.databases.size === 1);
+    return (isActorStep(step) && !isSequential ? actor.stateFor(step) : actor.state) === 'ready';
+  }
+
+  #afterPoll({ scripted, operations, positions }: SentStep): void {
+    const lastOperation = operations.at(-1);
+    const round = this.#round;
+    if (scripted.step.action === 'fetch') {
+      if (lastOperation && fetchedRecords(lastOperation).length > 0) round.found = 'work';
+      // The fetch only looked up the position, so the consumer still waits for its record.
+      else if (positions !== JSON.stringify(this.#positions)) round.queue = [scripted, ...round.queue];
+    } else if (lastOperation?.result?.kind === 'sql') {
+      const { rows } = lastOperation.result;
+      const batch = JSON.stringify(rows);
+      round.found = rows.length === 0 || batch === this.#lastBatch ? 'nothing' : 'work';
+      this.#lastBatch = rows.length > 0 && this.#isLastUnit ? batch : '';
+      if (round.found === 'work') return;
+      // After a wait the result may be out of date.
+      this.isIdle = this.#isLastUnit && !lastOperation.arrived;
+      const boundary = round.queue.find(({ step }) => ['begin', 'commit', 'rollback'].includes(verbOf(step) ?? ''));
+      const inKafka = round.queue.find(({ step }) => step.action.endsWith('-transaction'));
+      round.queue = round.queue.filter(
+        (each) => [boundary, inKafka].includes(each) && !(verbOf(each.step) ?? each.step.action).startsWith('begin'),
+      );
+    }
+  }
+
+  #skipEmptySteps(): void {
+    const round = this.#round;
+    for (const { step } of round.queue) {
+      if (step.each === null || !isActorStep(step)) return;
+      if (!round.emptyNames.includes(step.each) && this.actor.countRequests(step) > 0) return;
+      if (step.as !== null) round.emptyNames = [...round.emptyNames, step.as];
+      round.queue = round.queue.slice(1);
+    }
+  }
+
+  #finishRound(): void {
+    const { found } = this.#round;
+    const repeats = this.#isLastUnit && (found === 'nothing' || (found === 'work' && this.plan.loops));
+    if (!repeats) this.#unitIndex++;
+    this.#round = newRound(this.#unit);
+    if (!this.plan.carriesState) this.replies.forget(this.actor.name);
+  }
+
+  #recover(): void {
+    const { plan } = this;
+    const isWorkGone = this.#unit?.role === 'writer' || this.#round.isCommitted;
+    if (isWorkGone && !(this.#isLastUnit && plan.loops)) this.#unitIndex++;
+    this.#round = newRound(this.#unit);
+    if (this.#unit?.poll) this.#round.queue = [...plan.startup, ...this.#round.queue];
+    else if (!this.#unit && plan.init) this.#round.queue = [plan.init];
+    this.#mustRestart = this.nextStep?.step.action !== 'restart';
+    this.isIdle = false;
+    this.#lastBatch = '';
+  }
+
+  /** The restart only closes the actor's connections. */
+  #stop(): void {
+    this.#unitIndex = this.plan.units.length;
+    this.#round = newRound(undefined);
+    this.#mustRestart = true;
+  }
+}
+
+/** Without the producer id, which the broker's fingerprint leaves out too. */
+function transactionsOf({ producer }: Actor): string | null {
+  if (!producer?.transactionState) return null;
+  return JSON.stringify(producer.client.transactions.fingerprint, (key, value) => (key === 'producerId' ? 0 : value));
+}
+
+function newRound(unit: ActorUnit | undefined): Round {
+  return { queue: unit?.steps ?? [], found: null, isCommitted: false, emptyNames: [] };
+}

@@ -1,0 +1,135 @@
+import { present } from '../../../common/base/assert.js';
+import type { Instant } from '../../../common/base/time.js';
+import { isSqlOperation } from '../../../common/model/names.js';
+import type { World } from '../../engine/world/world.js';
+import type { RunNote, TraceEvent } from '../../trace/event.js';
+import { fetchedRecords } from '../../trace/fetched-records.js';
+import type { LocalState } from './run-state.js';
+import type { Advance } from './script.js';
+import type { TimeUse } from './time-use.js';
+
+/**
+ * The clock as a participant of a free run: its moves are the scenario's `advance` steps. It also gives the parts of
+ * the state that only time brings out, such as the age of an offset.
+ */
+export class ClockLoop {
+  #taken = 0;
+  #hasEnded = false;
+  /** For each `advance` so far, the timed clients that were frozen. The trace does not show a freeze. */
+  readonly #frozen: (readonly string[])[] = [];
+
+  constructor(
+    readonly world: World,
+    readonly advances: readonly Advance[],
+    readonly time: TimeUse,
+  ) {}
+
+  get hasEnded(): boolean {
+    return this.#hasEnded;
+  }
+
+  get next(): Advance | undefined {
+    return this.#hasEnded ? undefined : this.advances[this.#taken];
+  }
+
+  get localState(): LocalState {
+    // Retention would delete the record on which a consumer is stuck, so the run is also judged before that.
+    const mayEnd = !this.#hasEnded && (!this.next || this.time.kafkaForgets);
+    return {
+      fingerprint: [this.#taken, this.#hasEnded],
+      next: this.next ? 'advance' : null,
+      ...(mayEnd && { atRest: 'end' }),
+      occurrence: 1,
+      fetchPositions: null,
+      fetchesAnyPartition: false,
+      changedBy: 'nothing',
+      hasTimer: false,
+    };
+  }
+
+  /** Takes the next `advance` step, or the given one again. */
+  async advance(again?: Advance): Promise<void> {
+    const { milliseconds } = again ?? present(this.advances[this.#taken++], 'advance step');
+    this.#frozen.push(this.time.timedClients.filter((name) => this.world.participant(name).state === 'frozen'));
+    await this.world.advance(milliseconds);
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+  }
+
+  /** The clients that were frozen while time passed, and the records that retention or compaction has removed from the logs. */
+  get sharedFingerprint(): unknown {
+    if (this.advances.length === 0) return null;
+    if (!this.time.kafkaForgets && !this.time.compacts) return this.#frozen;
+    const { events, monitor } = this.world.recorder;
+    const deleted = events.flatMap((event) => {
+      if (event.kind !== 'record-appended' || monitor.world.holds(event.record)) return [];
+      return JSON.stringify([event.record, monitor.world.stored(event.record)?.transaction?.state]);
+    });
+    return [this.#frozen, deleted.sort()];
+  }
+
+  /** What has set or fired the participant's timers since its start, and when. The clients keep the timers private. */
+  fingerprintOf(name: string): unknown {
+    if (this.advances.length === 0) return null;
+    const isTimed = this.time.timedClients.includes(name);
+    let history: string[] = [];
+    let now: Instant = 0;
+    for (const event of this.world.recorder.events) {
+      if (event.kind === 'clock-advanced' || event.kind === 'world-began') now = event.clock;
+      if (event.kind === 'process' && event.name === name) history = [];
+      if (event.kind === 'session-ended' && event.actor === name) history.push(`${event.session} ${event.timeout}`);
+      const entry = isTimed ? kafkaActivity(event, name) : null;
+      // A consumer that has left its group starts again with a new client.
+      if (entry?.startsWith('leave ok')) history = [];
+      else if (entry && history.at(-1) !== `${entry} ${now}`) history.push(`${entry} ${now}`);
+    }
+    return history;
+  }
+}
+
+/** Null unless the event concerns the Kafka clients of `name`. */
+function kafkaActivity(event: TraceEvent, name: string): string | null {
+  switch (event.kind) {
+    case 'operation':
+      if (event.actor !== name || isSqlOperation(event.name)) return null;
+      return `${event.name} ${event.client} ${event.server} ${fetchedRecords(event).length}`;
+    case 'process':
+      return event.name === name && event.state === 'started' ? event.state : null;
+    case 'record-queued':
+      return event.actor === name ? event.kind : null;
+    case 'concluded':
+    case 'assignment-changed':
+    case 'membership-lost':
+    case 'offset-committed':
+      return event.process === name ? event.kind : null;
+    case 'world-began':
+    case 'step-began':
+    case 'session-ended':
+    case 'clock-advanced':
+    case 'rows-committed':
+    case 'record-appended':
+    case 'log-start-moved':
+    case 'log-truncated':
+    case 'partitions-added':
+    case 'offset-expired':
+    case 'effect-done':
+    case 'broker-changed':
+    case 'position-moved':
+    case 'group-changed':
+    case 'member-removed':
+    case 'commit-refused':
+    case 'log-compacted':
+    case 'replicas-changed':
+    case 'transaction-began':
+    case 'transaction-changed':
+    case 'marker-appended':
+    case 'offset-pending':
+    case 'pause-changed':
+      return null;
+    default:
+      event satisfies RunNote;
+      return null;
+  }
+}

@@ -1,0 +1,285 @@
+import { present } from '../../../common/base/assert.js';
+import type { Operation } from '../../../common/model/names.js';
+import { sessionName } from '../../../common/model/session-name.js';
+import { rowCountOf } from '../../../common/model/sql.js';
+import type { FingerprintScope } from '../../../servers/kafka/broker/fingerprint.js';
+import { KafkaRefusal } from '../../../servers/kafka/errors.js';
+import type { ExpectationChecker } from '../../engine/expectations/expectation-checker.js';
+import { Actor } from '../../engine/participants/actor.js';
+import { NoValue } from '../../engine/participants/memory.js';
+import { StepExecutor } from '../../engine/steps/step-executor.js';
+import type { World } from '../../engine/world/world.js';
+import type { Request } from '../../programs/ports.js';
+import type { ScheduledFault } from '../../scenario/generate/schedule.js';
+import type { OperationDone, RecordRef, TraceEvent } from '../../trace/event.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { ActorLoop } from './actor-loop.js';
+import type { ActorPlan } from './actor-plan.js';
+import { ClockLoop } from './clock-loop.js';
+import type { KafkaLosses } from './kafka-losses.js';
+import { clockName, type Move } from './move.js';
+import { logEndsOf, mayStartAtOtherOffset, positionsOf } from './positions.js';
+import { ProcessLoop } from './process-loop.js';
+import { RepliesSeen } from './replies-seen.js';
+import {
+  brokerScopeOf,
+  type LocalState,
+  mayBringWork,
+  nextActionOf,
+  type ParticipantSessions,
+  readsChanges,
+  type SharedState,
+} from './run-state.js';
+import type { Advance, Script } from './script.js';
+import type { TimeUse } from './time-use.js';
+
+/** What the participants of a free run do. */
+export interface RunPlan {
+  readonly script: Script;
+  readonly plans: ReadonlyMap<string, ActorPlan>;
+  readonly time: TimeUse;
+  /** The processes that may get a failed record again without a restart. */
+  readonly redelivered: readonly string[];
+}
+
+/** The step refers to something that does not exist yet, such as a value that another actor's step provides. */
+export class StepNotReady extends Error {
+  override readonly name = 'StepNotReady';
+}
+
+export interface MoveResult {
+  readonly events: readonly TraceEvent[];
+  /** Whether idle processes should look for work again. */
+  readonly wakesIdle: boolean;
+  /** The faults that fired in an actor's step. The list may grow after a lock wait. */
+  readonly stepFaults: ScheduledFault[];
+}
+
+export interface ProcessStatus {
+  readonly unit: number;
+  readonly request: Request | null;
+  readonly next: Operation | null;
+  readonly waits: boolean;
+  /** The record that a redelivery would bring again. */
+  readonly failedRecord: RecordRef | undefined;
+}
+
+/**
+ * A run in which the caller, not the scenario, decides the order of moves. Processes pause before each operation and
+ * actors before each step. `localStateOf` gives a participant's next action, and `take` plays it.
+ */
+export class FreeRun {
+  readonly clock: ClockLoop;
+  /** Actors first, then processes, then the clock if it has moves. */
+  readonly participants: readonly ParticipantSessions[];
+  readonly #brokerScope: FingerprintScope;
+  readonly #executor: StepExecutor;
+  readonly #loops = new Map<string, ProcessLoop>();
+  readonly #actors = new Map<string, ActorLoop>();
+  readonly #replies = new RepliesSeen();
+  /** The last unit of work in which each participant read or wrote rows. */
+  readonly #lastUnitWithRows = new Map<string, number>();
+
+  constructor(
+    readonly world: World,
+    expectations: ExpectationChecker,
+    readonly losses: KafkaLosses,
+    { script, plans, time, redelivered }: RunPlan,
+  ) {
+    this.clock = new ClockLoop(world, time.matters ? script.advances : [], time);
+    this.#brokerScope = brokerScopeOf(script, time);
+    this.#executor = new StepExecutor(world, expectations);
+    for (const [name, plan] of plans) {
+      const actor = world.participant(name);
+      if (actor instanceof Actor) this.#actors.set(name, new ActorLoop(actor, plan, this.#executor, this.#replies));
+    }
+    for (const [name, process] of world.processes) {
+      const requests = script.requests.get(name) ?? [];
+      this.#loops.set(name, new ProcessLoop(process, requests, redelivered.includes(name), this.#replies));
+    }
+    const participants = [...this.#actors.keys(), ...this.#loops.keys()].map((name) => {
+      const participant = world.participant(name);
+      const sessions = participant instanceof Actor ? [...participant.databases.keys()] : [''];
+      return { name, sessions: sessions.map((session) => sessionName(name, session)) };
+    });
+    const hasClock = this.clock.advances.length + redelivered.length > 0;
+    this.participants = hasClock ? [...participants, { name: clockName, sessions: [] }] : participants;
+  }
+
+  /** Runs every process up to its first operation. */
+  async begin(): Promise<void> {
+    for (const loop of this.#loops.values()) await loop.runToNextOperation();
+  }
+
+  get shared(): SharedState {
+    const { recorder, inFlight, idCount, slots, processes } = this.world;
+    const { world } = recorder.monitor;
+    const changes = [...processes.values()].filter(readsChanges).map(({ name }) => slots.backlogOf(name));
+    return {
+      fingerprint: [
+        this.world.broker.fingerprint(this.#brokerScope),
+        world.fingerprint(),
+        idCount,
+        changes,
+        this.clock.sharedFingerprint,
+        this.losses.fingerprint,
+      ],
+      clock:
+        this.clock.time.inSql || this.clock.time.timedClients.some((name) => processes.has(name)) ? world.clock : null,
+      logEnds: logEndsOf(world),
+      senders: inFlight.senders,
+      dependsOnNames: inFlight.size > 0 || changes.some((unread) => unread !== null),
+    };
+  }
+
+  localStateOf(name: string): LocalState {
+    const { clock } = this;
+    if (name === clockName) return clock.localState;
+    const { world: state } = this.world.recorder.monitor;
+    const actor = this.#actors.get(name);
+    const isGroupMember = state.processes.get(name)?.partitions === null;
+    const { isIdle } = actor ?? this.#loopOf(name);
+    const { waiting, consumer } = this.world.participant(name);
+    const otherwise = endsWaitsOfMembers(state, name) ? 'anything' : 'nothing';
+    const changedBy = isGroupMember ? 'anything' : isIdle ? 'wake-up' : waiting ? 'unblocking' : otherwise;
+    const common = [state.fingerprintOf(name), clock.fingerprintOf(name), consumer?.client.fingerprint];
+    const hasTimer = clock.time.timedClients.includes(name);
+    if (actor) {
+      const mayStartElsewhere =
+        !this.#replies.hasPolled(name) && (clock.time.kafkaForgets || mayStartAtOtherOffset(state, name));
+      const fingerprint = [actor.fingerprint, common, mayStartElsewhere];
+      return { fingerprint, ...actor.nextMove, occurrence: 1, changedBy, hasTimer };
+    }
+    const loop = this.#loopOf(name);
+    const next = nextActionOf(loop.process);
+    return {
+      fingerprint: [loop.fingerprint, common],
+      next,
+      ...(loop.failedRecord && !clock.hasEnded && { atRest: 'redeliver' }),
+      occurrence: this.#replies.count(name, loop.process.unit, next) + 1,
+      fetchPositions: next === 'fetch' ? positionsOf(state, name) : null,
+      fetchesAnyPartition: true,
+      changedBy,
+      hasTimer,
+    };
+  }
+
+  /** @throws StepNotReady if the step cannot be taken yet. The caller must then discard this run. */
+  async take(move: Move): Promise<MoveResult> {
+    const { actor, action, fault, firstPartition } = move;
+    const from = this.world.recorder.events.length;
+    if (action === 'fetch') this.#executor.setFirstPartition(actor, firstPartition ?? null);
+    let stepFaults: ScheduledFault[] = [];
+    if (action === 'step') stepFaults = await this.#step(move);
+    else if (action === 'advance') await this.clock.advance();
+    else if (action === 'end') this.clock.end();
+    else if (action === 'arrival') await this.world.inFlight.deliverNextFrom(actor);
+    else if (action === 'restart') await (this.#actors.get(actor) ?? this.#loopOf(actor)).restart();
+    else if (action === 'redeliver') this.#loopOf(actor).redeliver();
+    else await this.#loopOf(actor).operate(fault);
+    return { ...(await this.#settle(actor, from)), stepFaults };
+  }
+
+  /** Lets the time of an `advance` step pass outside the schedule. */
+  async advanceAgain(advance: Advance): Promise<void> {
+    const from = this.world.recorder.events.length;
+    await this.clock.advance(advance);
+    await this.#settle(clockName, from);
+  }
+
+  /** Takes every participant to its next move. `from` is the first event of the move that `mover` has made. */
+  async #settle(mover: string, from: number): Promise<Omit<MoveResult, 'stepFaults'>> {
+    const { world } = this;
+    await world.lockWaits.resumeSenders();
+    for (const event of world.recorder.events.slice(from)) {
+      if (event.kind === 'operation' && touchedRows(event)) this.#lastUnitWithRows.set(event.actor, event.unit);
+    }
+    const wakesIdle = world.recorder.events.slice(from).some((event) => this.#wakesIdle(event));
+    for (const loop of this.#loops.values()) {
+      if (wakesIdle && loop.process.name !== mover) loop.isIdle = false;
+      await loop.runToNextOperation();
+    }
+    const events = world.recorder.events.slice(from);
+    for (const event of events) {
+      this.#replies.record(event);
+      for (const loop of this.#loops.values()) loop.observe(event);
+    }
+    for (const [name, loop] of this.#actors) {
+      if (wakesIdle && name !== mover) loop.isIdle = false;
+      loop.advance(events);
+    }
+    return { events, wakesIdle };
+  }
+
+  /** Delivers all requests in flight, restarts every process once and runs until all are idle. */
+  async drain(): Promise<void> {
+    const { world } = this;
+    await world.inFlight.deliverAll();
+    await world.lockWaits.resumeSenders();
+    await this.#executor.drain();
+    await world.lockWaits.resumeSenders();
+    world.recorder.emit({
+      kind: 'run-ended',
+      unfinished: world.unfinishedParticipants(),
+      blocked: world.blockedSessions(),
+    });
+  }
+
+  get processes(): readonly string[] {
+    return [...this.#loops.keys()];
+  }
+
+  /** The actors that join a group by hand. */
+  get scriptedMembers(): readonly string[] {
+    return [...this.#actors].flatMap(([name, { plan }]) => (plan.joins ? name : []));
+  }
+
+  statusOf(name: string): ProcessStatus {
+    const { process, currentRequest, failedRecord } = this.#loopOf(name);
+    return {
+      unit: process.unit,
+      request: currentRequest,
+      next: process.nextCall?.name ?? null,
+      waits: process.state === 'waiting',
+      failedRecord,
+    };
+  }
+
+  /** The index in the original branch of the next step of an actor or of the clock. */
+  nextStep(actor: string): number | null {
+    return (actor === clockName ? this.clock.next : this.#actors.get(actor)?.nextStep)?.index ?? null;
+  }
+
+  #loopOf(name: string): ProcessLoop {
+    return present(this.#loops.get(name), `process ${name}`);
+  }
+
+  async #step(move: Move): Promise<ScheduledFault[]> {
+    try {
+      return await present(this.#actors.get(move.actor), `actor ${move.actor}`).step(move);
+    } catch (error) {
+      if (error instanceof NoValue || error instanceof KafkaRefusal) throw new StepNotReady(error.message);
+      throw error;
+    }
+  }
+
+  /** Whether an idle process may find work after this event. */
+  #wakesIdle(event: TraceEvent): boolean {
+    if (event.kind !== 'operation') return mayBringWork(event);
+    if (event.name !== 'rollback' && event.name !== 'commit') return false;
+    const actor = this.#actors.get(event.actor);
+    if (actor?.plan.role) return actor.mayHoldLocks;
+    // The end of a transaction releases row locks only if it touched rows.
+    return this.#lastUnitWithRows.get(event.actor) === event.unit;
+  }
+}
+
+/** A member that waits in poll gets its position when the transaction with its group's offset ends. */
+function endsWaitsOfMembers({ processes }: WorldState, name: string): boolean {
+  if (processes.get(name)?.transactionalId === undefined) return false;
+  return [...processes.values()].some(({ partitions }) => partitions === null);
+}
+
+function touchedRows({ name, result }: OperationDone): boolean {
+  return name !== 'fetch' && result?.kind === 'sql' && (result.rows.length > 0 || (rowCountOf(result.tag) ?? 0) > 0);
+}

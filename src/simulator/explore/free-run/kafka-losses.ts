@@ -1,0 +1,157 @@
+import { INVARIANTS } from '../../../common/model/names.js';
+import { partitionKey } from '../../../common/model/record.js';
+import { matchesBuiltIn } from '../../invariants/matches-built-in.js';
+import { logsOf } from '../../invariants/read-offsets.js';
+import type { EvidenceCode, NamedVerdict } from '../../invariants/registry.js';
+import type { GroupInfo, RunNote, TraceEvent } from '../../trace/event.js';
+import { restartPosition } from '../../trace/restart-position.js';
+import type { WorldState } from '../../trace/world-state.js';
+
+/** Evidence that has nothing to do with the records that a group reads. */
+const outsideKafka: readonly EvidenceCode[] = [
+  'lost-before-publish',
+  'never-published',
+  'lost-tombstone',
+  'lost-part',
+  'lost-in-transaction',
+  'row-pending',
+  'unfinished',
+];
+/** A record that is never read cannot cause these. */
+const duplicates: readonly EvidenceCode[] = [
+  'rows-of-one-fact',
+  'calls-for-one-fact',
+  'records-of-one-fact',
+  'fact-of-aborted',
+  'copy-repeats-row',
+];
+
+export function concernsRecords({ evidence }: NamedVerdict): boolean {
+  return evidence.some(({ code }) => !outsideKafka.includes(code));
+}
+
+/**
+ * Follows what Kafka takes from a group as time passes: records that retention deletes, and offsets that expire. A
+ * consumer can be away for any time, so no program can prevent the loss or the lag that this causes. A program can
+ * prevent the duplicates.
+ */
+export class KafkaLosses {
+  /** How many times Kafka has deleted records or expired an offset. */
+  count = 0;
+  /** By group and partition: the offset that has expired, until the next commit. */
+  readonly #expired = new Map<string, number>();
+  /** The groups and partitions in which time may have moved the start of a consumer. */
+  readonly #affected = new Set<string>();
+  /** Whether a group has lost a record that it had not committed. */
+  #hasSkipped = false;
+
+  constructor(readonly offsetsExpire: boolean) {}
+
+  get fingerprint(): unknown {
+    return [Object.fromEntries(this.#expired), [...this.#affected].sort(), this.#hasSkipped];
+  }
+
+  observe(event: TraceEvent, world: WorldState): void {
+    switch (event.kind) {
+      case 'offset-committed':
+        this.#expired.delete(keyOf(event));
+        break;
+      case 'offset-expired':
+        this.count++;
+        this.#expired.set(keyOf(event), event.offset);
+        this.#affected.add(keyOf(event));
+        break;
+      case 'log-start-moved':
+        this.count++;
+        for (const place of placesOf(world)) {
+          if (place.topic !== event.topic || place.partition !== event.partition) continue;
+          this.#affected.add(keyOf(place));
+          this.#hasSkipped ||= this.#skipsTo(event.offset, place, world);
+        }
+        break;
+      case 'clock-advanced':
+        for (const place of placesOf(world)) if (place.info.reset.startsWith('by_')) this.#affected.add(keyOf(place));
+        break;
+      case 'position-moved':
+        if (event.cause === 'reset' && this.#isAffected(event))
+          this.#hasSkipped ||= this.#skipsTo(event.offset, event, world);
+        break;
+      case 'world-began':
+      case 'step-began':
+      case 'operation':
+      case 'process':
+      case 'concluded':
+      case 'session-ended':
+      case 'rows-committed':
+      case 'record-queued':
+      case 'record-appended':
+      case 'log-truncated':
+      case 'partitions-added':
+      case 'effect-done':
+      case 'broker-changed':
+      case 'assignment-changed':
+      case 'group-changed':
+      case 'member-removed':
+      case 'membership-lost':
+      case 'commit-refused':
+      case 'log-compacted':
+      case 'replicas-changed':
+      case 'transaction-began':
+      case 'transaction-changed':
+      case 'marker-appended':
+      case 'offset-pending':
+      case 'pause-changed':
+        break;
+      default:
+        event satisfies RunNote;
+    }
+  }
+
+  /** Whether Kafka has caused this violation at the end of a run. */
+  explains({ name, evidence }: Pick<NamedVerdict, 'name' | 'evidence'>, world: WorldState): boolean {
+    if (evidence.some(({ code }) => outsideKafka.includes(code) || duplicates.includes(code))) return false;
+    const hasLoss = this.#hasSkipped || placesOf(world).some((place) => this.#skipsAfterRestart(place, world));
+    if (name === 'drained') return hasLoss || this.#expired.size > 0;
+    // The scenario's own invariants may count on every record.
+    return hasLoss && (name === 'no-lost-event' || ![...INVARIANTS, matchesBuiltIn].some((each) => each === name));
+  }
+
+  /** Where offsets expire, a group that has none yet is no worse off than it can be later. */
+  #isAffected(place: Place): boolean {
+    return this.offsetsExpire || this.#affected.has(keyOf(place));
+  }
+
+  #skipsAfterRestart(place: Place & { readonly info: GroupInfo }, world: WorldState): boolean {
+    if (!this.#isAffected(place)) return false;
+    const { topic, partition, info } = place;
+    const start = restartPosition(world, info, partition, topic) ?? world.partition(topic, partition).end;
+    return this.#skipsTo(start, place, world);
+  }
+
+  /** Whether a record lies between `offset` and the offset that the group committed last, even if that has expired. */
+  #skipsTo(offset: number, place: Place, world: WorldState): boolean {
+    const progress = world.committed(place.group, place.topic, place.partition) ?? this.#expired.get(keyOf(place));
+    return world.partition(place.topic, place.partition).skipsRecord(progress ?? 0, offset);
+  }
+}
+
+interface Place {
+  readonly group: string;
+  readonly topic: string;
+  readonly partition: number;
+}
+
+function keyOf({ group, topic, partition }: Place): string {
+  return partitionKey(group, topic, partition);
+}
+
+function placesOf(world: WorldState): (Place & { readonly info: GroupInfo })[] {
+  return [...world.groups.values()].flatMap((info) =>
+    logsOf(world, info).map(({ topic, partition }) => ({
+      group: info.name,
+      topic,
+      partition,
+      info,
+    })),
+  );
+}

@@ -1,0 +1,79 @@
+import type { Fault, FaultKind } from '../../../common/model/fault.js';
+import type { Operation } from '../../../common/model/names.js';
+
+/**
+ * A process's next operation, an actor's next step, a restart after a crash, the arrival of a delayed message, the
+ * clock's next `advance` step, or an optional action.
+ */
+export type MoveAction = Operation | 'step' | 'restart' | 'arrival' | 'advance' | OptionalAction;
+
+/**
+ * Offered only at rest, when nothing but the clock can move. `redeliver` brings a process its failed record again, and
+ * `end` ends the schedule although moves remain.
+ */
+export type OptionalAction = 'redeliver' | 'end';
+
+/** The participant that takes `advance` and `end`. No scenario can use this name. */
+export const clockName = '(clock)';
+
+export function isOptional({ action }: Move): boolean {
+  return action === 'redeliver' || action === 'end';
+}
+
+/** An actor's step that faults can hit. */
+export interface StepSite {
+  /** The index of the step in the original branch. */
+  readonly step: number;
+  readonly operation: Operation;
+  /** How many times the step sends the operation. */
+  readonly count: number;
+}
+
+/** One action of one participant, as plain data. A schedule is a sequence of moves. */
+export interface Move {
+  readonly actor: string;
+  readonly action: MoveAction;
+  /** The fault injected into the operation, if any. */
+  readonly fault: FaultKind | null;
+  /** Present if the fault is in an actor's step. */
+  readonly site?: StepSite;
+  /** Counts operations of this name within the unit of work, or within an actor's step; absent for the first. */
+  readonly occurrence?: number;
+  /** The partition that a fetch reads first; absent unless several have a record. */
+  readonly firstPartition?: number;
+}
+
+/** One representative error per operation. Other codes would give the program no more information. */
+const errorCodes: Readonly<Partial<Record<Operation, string>>> = {
+  rollback: '57P01',
+  fetch: 'TOPIC_AUTHORIZATION_FAILED',
+  'commit-offset': 'COORDINATOR_NOT_AVAILABLE',
+  join: 'COORDINATOR_NOT_AVAILABLE',
+  leave: 'COORDINATOR_NOT_AVAILABLE',
+  produce: 'NOT_ENOUGH_REPLICAS',
+  'init-transactions': 'COORDINATOR_NOT_AVAILABLE',
+  'send-offsets': 'COORDINATOR_NOT_AVAILABLE',
+  'commit-transaction': 'COORDINATOR_NOT_AVAILABLE',
+  'abort-transaction': 'COORDINATOR_NOT_AVAILABLE',
+  effect: 'REFUSED',
+};
+
+/** Out of memory, which can hit any SQL statement. */
+const statementErrorCode = '53200';
+
+/** The concrete fault that a free run injects. A delay lasts until an `arrival` move or the end of the run. */
+export function faultOf(kind: FaultKind, operation: Operation): Fault {
+  if (kind === 'error') return { kind, code: errorCodes[operation] ?? statementErrorCode };
+  if (isDelay(kind)) return { kind, until: { at: 'end' } };
+  return { kind };
+}
+
+export function isDelay(kind: FaultKind | null): kind is 'delay' | 'late-reply' {
+  return kind === 'delay' || kind === 'late-reply';
+}
+
+export function moveText({ actor, action, fault, firstPartition, site, occurrence = 1 }: Move): string {
+  if (site) return `${actor} ${action} ${fault} at ${site.operation} ${occurrence}`;
+  if (firstPartition !== undefined) return `${actor} ${action} partition ${firstPartition}`;
+  return fault === null ? `${actor} ${action}` : `${actor} ${action} ${fault}`;
+}

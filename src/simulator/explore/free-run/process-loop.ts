@@ -1,0 +1,132 @@
+import { present } from '../../../common/base/assert.js';
+import { limits } from '../../../common/base/limits.js';
+import type { FaultKind } from '../../../common/model/fault.js';
+import { isApplied } from '../../../common/model/names.js';
+import { recordName } from '../../../common/model/record.js';
+import { FaultPlan } from '../../engine/operations/fault-plan.js';
+import type { Process, RunEnd } from '../../engine/participants/process.js';
+import type { Request } from '../../programs/ports.js';
+import type { RecordRef, TraceEvent } from '../../trace/event.js';
+import { faultOf } from './move.js';
+import type { RepliesSeen } from './replies-seen.js';
+import { readsChanges } from './run-state.js';
+
+const noAttempts = { record: '', times: 0 };
+
+/** Runs a process's units of work in a free run. Add any new field to `fingerprint`. */
+export class ProcessLoop {
+  /** The process found no work and sleeps until another participant wakes it. */
+  isIdle = false;
+  currentRequest: Request | null = null;
+  /** Client requests not yet handed to the process. */
+  #requests: readonly Request[];
+  /** The process takes no more work until it restarts. */
+  #isStopped = false;
+  /** Whether a fault has hit the current unit of work. */
+  #hadFault = false;
+  /** The program's memory at the start of the current unit of work, as JSON. */
+  #memory = '';
+  /** How many times in a row the same record had the outcome `unknown` without a fault. */
+  #failedAttempts = noAttempts;
+  /** The records whose last outcome since the start is `unknown`. Null if the process gets no redelivery any more. */
+  #failed: readonly RecordRef[] | null;
+
+  constructor(
+    readonly process: Process,
+    requests: readonly Request[],
+    getsRedelivery: boolean,
+    readonly replies: RepliesSeen,
+  ) {
+    this.#requests = requests;
+    this.#failed = getsRedelivery ? [] : null;
+  }
+
+  /** Everything in a process that can affect its later moves. The search ignores any other difference. */
+  get fingerprint(): unknown {
+    const { process } = this;
+    const { connection, stream, request, ids, memory } = process.volatileState ?? {};
+    const client = connection && [connection.lostInTransaction, connection.killed, connection.clientInTransaction];
+    const status = [process.state, this.isIdle, this.#isStopped, this.#hadFault, this.#failedAttempts, this.#failed];
+    return [
+      status,
+      [this.#requests, this.currentRequest, request, ids],
+      // The current memory may hold a time, which no reply shows.
+      [this.#memory, JSON.stringify(memory)],
+      this.replies.fingerprint(process.name, process.unit),
+      client,
+      readsChanges(process) && stream?.slot && stream.position,
+    ];
+  }
+
+  /** The record that a redelivery would bring again. */
+  get failedRecord(): RecordRef | undefined {
+    return this.process.state === 'ready' && !this.#isStopped ? this.#failed?.[0] : undefined;
+  }
+
+  /** Moves the consumer back to its failed record. The program keeps its memory, as after a rebalance. */
+  redeliver(): void {
+    const { partition, offset } = present(this.failedRecord, 'failed record');
+    this.#failed = null;
+    this.isIdle = false;
+    this.process.seek(partition, offset);
+  }
+
+  restart(): void {
+    this.process.start();
+    this.isIdle = false;
+    this.#isStopped = false;
+    this.#hadFault = false;
+    this.#memory = '';
+    this.#failedAttempts = noAttempts;
+    this.#failed &&= [];
+  }
+
+  /** Sends the next operation, with the fault if one is given. */
+  async operate(kind: FaultKind | null): Promise<void> {
+    const { process } = this;
+    const { name } = present(process.nextCall, `operation of ${process.name}`);
+    const faults = kind === null ? [] : [{ line: 0, operation: name, fault: faultOf(kind, name), occurrence: 1 }];
+    const from = process.world.recorder.events.length;
+    this.#hadFault ||= kind !== null;
+    this.#afterRun(await process.runUnit(new FaultPlan(faults), 'next'));
+    // An empty fetch that only reset the position still waits for its record.
+    if (process.world.recorder.events.slice(from).some(({ kind }) => kind === 'position-moved')) this.isIdle = false;
+  }
+
+  async runToNextOperation(): Promise<void> {
+    const { process } = this;
+    while (process.state === 'ready' && !process.nextCall && !this.isIdle && !this.#isStopped) {
+      const [request = null, ...requests] = this.#requests;
+      process.submitRequest(request);
+      this.currentRequest = request;
+      this.#requests = requests;
+      this.#memory = JSON.stringify(process.volatileState?.memory);
+      this.#afterRun(await process.runUnit(new FaultPlan([]), 'next'));
+    }
+  }
+
+  observe(event: TraceEvent): void {
+    if (!this.#failed || event.kind !== 'concluded' || event.process !== this.process.name) return;
+    const others = this.#failed.filter((record) => recordName(record) !== recordName(event.record));
+    this.#failed = event.outcome === 'unknown' ? [...others, event.record] : others;
+  }
+
+  #afterRun(end: RunEnd): void {
+    if (end === 'waiting') this.process.whenResumed(async (later) => this.#afterRun(later));
+    if (end === 'paused' || end === 'waiting') return;
+    const hadFault = this.#hadFault;
+    const attempts = this.#failedAttempts;
+    this.#hadFault = false;
+    this.isIdle = end === 'idle' && !hadFault;
+    const record = end === 'handled' && !hadFault ? this.#unknownRecord : '';
+    const times = record === '' ? 0 : record === attempts.record ? attempts.times + 1 : 1;
+    this.#failedAttempts = { record, times };
+    this.#isStopped = end === 'stopped' || times >= limits.explore.failedAttempts;
+  }
+
+  /** The name of the last concluded record if it was not applied, otherwise an empty string. */
+  get #unknownRecord(): string {
+    const last = this.process.world.recorder.lastConcluded.get(this.process.name);
+    return last && !isApplied(last.outcome) ? recordName(last.record) : '';
+  }
+}

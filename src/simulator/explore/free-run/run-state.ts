@@ -1,0 +1,125 @@
+import type { Instant } from '../../../common/base/time.js';
+import { isSqlOperation } from '../../../common/model/names.js';
+import type { FingerprintScope } from '../../../servers/kafka/broker/fingerprint.js';
+import type { Process } from '../../engine/participants/process.js';
+import type { OperationDone, RunNote, TraceEvent } from '../../trace/event.js';
+import type { MoveAction, OptionalAction, StepSite } from './move.js';
+import type { LogEnds, Position } from './positions.js';
+import type { Script } from './script.js';
+import type { TimeUse } from './time-use.js';
+
+/** The state outside PostgreSQL that all participants share, such as Kafka's logs and committed offsets. */
+export interface SharedState {
+  /** Plain data, used only to tell states apart. */
+  readonly fingerprint: unknown;
+  /** Null if a move that involves only PostgreSQL has the same result at any time. */
+  readonly clock: Instant | null;
+  readonly logEnds: LogEnds;
+  /** The senders of requests in flight, in sending order. */
+  readonly senders: readonly string[];
+  /** True if participants are not interchangeable, because one owns a request in flight or a replication slot. */
+  readonly dependsOnNames: boolean;
+}
+
+export interface ParticipantSessions {
+  readonly name: string;
+  /** Plain session names, not the keys that `sessionKey` builds. */
+  readonly sessions: readonly string[];
+}
+
+/** The state of one participant. */
+export interface LocalState {
+  /** Plain data, used only to tell states apart. */
+  readonly fingerprint: unknown;
+  /** Null if the participant cannot move. */
+  readonly next: MoveAction | null;
+  /** A further move for when nothing but the clock can move. */
+  readonly atRest?: OptionalAction;
+  /** Present if `next` is a step that faults can hit. */
+  readonly sends?: StepSite;
+  /** Which call of `next` this is in the unit of work, from 1. It adds no states: `fingerprint` implies it. */
+  readonly occurrence: number;
+  /** Null unless the next action is a fetch. The fetch is enabled once a position is not at the end of its log. */
+  readonly fetchPositions: readonly Position[] | null;
+  /** If true, the search tries each partition with unread records as the first one. */
+  readonly fetchesAnyPartition: boolean;
+  /**
+   * How other participants' moves can change this state: by unblocking a waiting participant, by waking an idle one, or
+   * in any way if its consumer group assigns its partitions and another member or a transactional producer moves.
+   */
+  readonly changedBy: 'nothing' | 'unblocking' | 'wake-up' | 'anything';
+  /** Whether the clock can change this state in any way, as a timeout does. */
+  readonly hasTimer: boolean;
+}
+
+/** The parts of the broker's state that can affect this run. */
+export function brokerScopeOf({ steps }: Script, time: TimeUse): FingerprintScope {
+  // Only `ack` sends a record that the producer has numbered earlier. Any other send is the next in sequence.
+  const retrying = [...steps].filter(([, own]) => own.some(({ step }) => step.action === 'ack'));
+  return {
+    timestamps: time.inRecords,
+    timers: time.matters,
+    commitTimes: time.kafkaForgets && time.offsetsExpire,
+    retryingProducers: retrying.map(([actor]) => actor),
+  };
+}
+
+/** Null if the process is waiting, frozen or idle. */
+export function nextActionOf({ state, nextCall }: Process): MoveAction | null {
+  if (state === 'dead') return 'restart';
+  return state === 'ready' ? (nextCall?.name ?? null) : null;
+}
+
+/** Whether the process's program may read from a replication slot. */
+export function readsChanges({ program }: Process): boolean {
+  return program.variant.sends?.['read-changes'] !== 0;
+}
+
+/** Whether the events are limited to database sessions, crashes and outcomes, which do not read the shared state. */
+export function isDatabaseOnly(events: readonly TraceEvent[]): boolean {
+  return events.every((event) => {
+    if (event.kind === 'operation') return isSqlOperation(event.name);
+    if (event.kind === 'process') return event.state === 'crashed';
+    return event.kind === 'rows-committed' || event.kind === 'session-ended' || event.kind === 'concluded';
+  });
+}
+
+/** Whether an idle participant may find work after the event. A consumer waits at its fetch, and is not idle. */
+export function mayBringWork(event: Exclude<TraceEvent, OperationDone>): boolean {
+  switch (event.kind) {
+    case 'rows-committed':
+    case 'process':
+    case 'session-ended':
+    case 'clock-advanced':
+      return true;
+    case 'world-began':
+    case 'step-began':
+    case 'concluded':
+    case 'record-queued':
+    case 'record-appended':
+    case 'log-start-moved':
+    case 'log-truncated':
+    case 'partitions-added':
+    case 'offset-committed':
+    case 'offset-expired':
+    case 'effect-done':
+    case 'broker-changed':
+    case 'position-moved':
+    case 'assignment-changed':
+    case 'group-changed':
+    case 'member-removed':
+    case 'membership-lost':
+    case 'commit-refused':
+    case 'log-compacted':
+    case 'replicas-changed':
+    case 'transaction-began':
+    case 'transaction-changed':
+    case 'marker-appended':
+    case 'offset-pending':
+    case 'pause-changed':
+      return false;
+    default:
+      event satisfies RunNote;
+      return false;
+  }
+}

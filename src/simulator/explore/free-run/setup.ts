@@ -1,0 +1,90 @@
+import { assert, present } from '../../../common/base/assert.js';
+import type { InvariantName } from '../../../common/model/names.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { ExpectationChecker } from '../../engine/expectations/expectation-checker.js';
+import { variantOf } from '../../engine/participants/variant.js';
+import { Recorder } from '../../engine/recorder.js';
+import { World } from '../../engine/world/world.js';
+import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate/scenario-yaml.js';
+import { loadScenario } from '../../scenario/load.js';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import { branchInVariant } from '../../scenario/variants.js';
+import { plansOf } from './actor-plan.js';
+import { FreeRun, type RunPlan } from './free-run.js';
+import { KafkaLosses } from './kafka-losses.js';
+import { scriptOf } from './script.js';
+import { timeUseOf } from './time-use.js';
+
+/** Everything needed to start a free run, any number of times. */
+export interface RunSetup extends RunPlan {
+  readonly base: BaseScenario;
+  /** Generated from `base` by {@link prepareSetup}; `branch` is its only branch. */
+  readonly scenario: Scenario;
+  readonly branch: BranchSpec;
+}
+
+/** The selected branch of the original scenario. */
+export function branchOf({ scenario, branch, variant }: BaseScenario): BranchSpec {
+  const written = present(
+    scenario.branches.find(({ name }) => name === branch),
+    `branch ${branch}`,
+  );
+  return branchInVariant(written, variant);
+}
+
+/** Whether some process runs a variant that is wrong on purpose. */
+export function runsWrongVariant({ scenario }: RunSetup): boolean {
+  return scenario.processes.some((spec) => !variantOf(spec, undefined).variant.correct);
+}
+
+/** Invariants that the running variants cannot keep under every fault, even if they are correct. */
+export function notGuaranteedBy({ scenario }: RunSetup): readonly InvariantName[] {
+  return [...new Set(scenario.processes.flatMap((spec) => variantOf(spec, undefined).variant.exemptFrom ?? []))];
+}
+
+/** Reduces the branch to actors' steps and clients' requests, and loads the result as an ordinary scenario. */
+export function prepareSetup(base: BaseScenario): RunSetup {
+  const original = scriptOf(base.scenario, branchOf(base));
+  const scripted = [...original.steps.values()].flat().toSorted((one, other) => one.index - other.index);
+  const requestSteps = [...original.requests].flatMap(([run, requests]) =>
+    requests.map((request) => ({ run, request })),
+  );
+  const steps = [...scripted.map(({ index }) => ({ step: index })), ...requestSteps];
+  const { id } = base.scenario;
+  const title = { en: id, ru: id };
+  const text = generateScenarioYaml(base, {
+    id,
+    title,
+    teaches: null,
+    steps,
+    without: {},
+    end: {},
+    withoutComments: true,
+  });
+  const loaded = loadScenario(text);
+  assert(loaded.kind === 'scenario', `the scenario generated for a free run of ${id} is invalid`);
+  const { scenario } = loaded;
+  const branch = present(scenario.branches[0], 'branch');
+  const reloaded = scriptOf(scenario, branch);
+  // Schedules refer to steps by their index in the original branch.
+  const reindexed = new Map(
+    [...reloaded.steps].map(([actor, all]) => [
+      actor,
+      all.map(({ index, step }) => ({ ...present(scripted[index], 'step'), step })),
+    ]),
+  );
+  const script = { ...original, requests: reloaded.requests, steps: reindexed };
+  const time = timeUseOf(scenario, branch, script.advances, text);
+  return { base, scenario, branch, script, plans: plansOf(scenario, branch, script), time, redelivered: [] };
+}
+
+/** Starts a free run, with every participant paused before its first move. */
+export async function startRun(setup: RunSetup, server: DatabaseServer): Promise<FreeRun> {
+  const { scenario, branch } = setup;
+  const losses = new KafkaLosses(setup.time.offsetsExpire);
+  const recorder = new Recorder(branch, (event, world) => losses.observe(event, world));
+  const world = await World.create({ scenario, branch, variant: undefined, server, recorder });
+  const run = new FreeRun(world, new ExpectationChecker(recorder, undefined, undefined, null), losses, setup);
+  await run.begin();
+  return run;
+}

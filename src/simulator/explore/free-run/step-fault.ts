@@ -1,0 +1,27 @@
+import type { Fault } from '../../../common/model/fault.js';
+import type { Operation } from '../../../common/model/names.js';
+import { FaultPlan } from '../../engine/operations/fault-plan.js';
+import type { ScheduledFault } from '../../scenario/generate/schedule.js';
+
+/**
+ * One fault in an actor's step. In a scenario, `each` goes on after a failed operation, which a service would not do.
+ * So the actor crashes before the next operation: a saved scenario can say the same.
+ */
+export class StepFault extends FaultPlan {
+  /** The faults that reproduce the step. The list may grow after a lock wait. */
+  readonly fired: ScheduledFault[] = [];
+  /** Whether the actor got an error from the fault. With `acks=0`, for example, it does not. */
+  isNoticed = false;
+  #sent = 0;
+
+  constructor(planned: ScheduledFault) {
+    super([{ line: 0, ...planned }]);
+  }
+
+  override take(operation: Operation): Fault | null {
+    const occurrence = ++this.#sent;
+    const fault: Fault | null = this.isNoticed ? { kind: 'crash-before' } : super.take(operation);
+    if (fault) this.fired.push({ operation, occurrence, fault });
+    return fault;
+  }
+}

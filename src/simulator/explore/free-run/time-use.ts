@@ -1,0 +1,78 @@
+// What the time of a scenario can change. In doubt the answer is yes, which only makes the search longer.
+
+import { brokerSettings, topicSettings } from '../../../servers/kafka/config/broker-config.js';
+import { configure } from '../../../servers/kafka/config/settings.js';
+import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
+import type { ActorSpec, ProcessSpec } from '../../scenario/setup.js';
+import type { Advance } from './script.js';
+
+export interface TimeUse {
+  /** False if nothing reads the clock, so that every place of an `advance` gives the same result. */
+  readonly matters: boolean;
+  /** Whether SQL or a program may read the clock. */
+  readonly inSql: boolean;
+  /** Whether the timestamp of a record may have an effect. */
+  readonly inRecords: boolean;
+  /** Whether the time is enough to expire an offset. */
+  readonly offsetsExpire: boolean;
+  /** Whether it may be enough for that, to delete a record or to move a reset. */
+  readonly kafkaForgets: boolean;
+  /** Whether compaction may remove a record. The author chose that, so its losses count. */
+  readonly compacts: boolean;
+  /** The participants whose Kafka clients act on timers. */
+  readonly timedClients: readonly string[];
+}
+
+/** The ways to read the clock in SQL or in an expression. Built-in consumers write it to `processed_at`. */
+const readsClock =
+  /\b(?:now|today|tomorrow|yesterday|age|timeofday|timestamp|extension|processed_at)\b|current_(?:time|date)|localtime|_timestamp|uuid_?(?:v|gen)|timeout|sleep/i;
+
+/** `text` is the scenario's YAML with its schemas inline. */
+export function timeUseOf(
+  scenario: Scenario,
+  { groups }: BranchSpec,
+  advances: readonly Advance[],
+  text: string,
+): TimeUse {
+  const passes = advances.length > 0;
+  const total = advances.reduce((sum, { milliseconds }) => sum + milliseconds, 0);
+  const resetByTime = groups.filter(({ reset }) => reset.startsWith('by_duration')).map(({ name }) => name);
+  const hasTimers = ({ consumer, producer }: ActorSpec | ProcessSpec) =>
+    producer['partitioner.class'] === 'crc32' ||
+    (consumer !== null &&
+      (!consumer.partitions || consumer.config['enable.auto.commit'] === true || resetByTime.includes(consumer.group)));
+  const timedClients = passes
+    ? [...scenario.actors, ...scenario.processes].filter(hasTimers).map(({ name }) => name)
+    : [];
+  // A relay and a service compare and store times of their own.
+  const inSql = readsClock.test(text) || scenario.processes.some(({ consumer }) => !consumer);
+  const offsetsExpire = total >= configure(brokerSettings, scenario.broker)['offsets.retention.minutes'] * 60_000;
+  // A record with its own timestamp may be old from the start.
+  const recordsAge =
+    resetByTime.length > 0 || total >= shortestRetention(scenario) || /\btimestamp["']?\s*:/.test(text);
+  const kafkaForgets = passes && (offsetsExpire || recordsAge);
+  const compacts =
+    passes && scenario.topics.some(({ config }) => configure(topicSettings, config)['cleanup.policy'] !== 'delete');
+  const hasTransactions = [...scenario.actors, ...scenario.processes].some(
+    ({ producer }) => producer['transactional.id'],
+  );
+  const matters = passes && (inSql || kafkaForgets || compacts || hasTransactions || timedClients.length > 0);
+  return {
+    matters,
+    inSql,
+    inRecords: recordsAge || /\btimestamp\b/.test(text),
+    offsetsExpire,
+    kafkaForgets,
+    compacts,
+    timedClients,
+  };
+}
+
+/** In milliseconds. Retention by size can strike at any check. */
+function shortestRetention({ topics }: Scenario): number {
+  const limits = topics.flatMap(({ config }) => {
+    const { 'retention.ms': milliseconds, 'retention.bytes': bytes } = configure(topicSettings, config);
+    return bytes >= 0 ? 0 : milliseconds < 0 ? [] : milliseconds;
+  });
+  return Math.min(...limits);
+}

@@ -1,0 +1,76 @@
+import { platform } from '#platform';
+import { limits } from '../../common/base/limits.js';
+import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
+import type { Schedule } from '../scenario/generate/schedule.js';
+import type { Scenario } from '../scenario/scenario.js';
+import { type Counterexample, scheduleToYaml } from './counterexample/counterexample.js';
+
+/** Increment this when the meaning of a token changes. */
+const version = '1';
+const hashChars = 12;
+
+interface TokenPayload extends Schedule, Pick<BaseScenario, 'branch' | 'variant' | 'processes' | 'asWritten'> {
+  readonly violates: readonly string[];
+  /** The schedule was found with an own program. A token never holds its command. */
+  readonly needsProgram?: true;
+}
+
+/** Encodes a schedule for `run --replay`. The token includes the scenario's hash and works only with that text. */
+export function encodeReplayToken(
+  { scenario, branch, variant, processes, asWritten }: BaseScenario,
+  { schedule, violated }: Pick<Counterexample, 'schedule' | 'violated'>,
+  needsProgram = false,
+): string {
+  const payload: TokenPayload = {
+    ...schedule,
+    branch,
+    variant,
+    processes,
+    ...(needsProgram ? { violates: [], needsProgram } : { violates: violated }),
+    ...(asWritten && { asWritten }),
+  };
+  const packed = platform.deflate(JSON.stringify(payload));
+  return [version, scenario.hash.slice(0, hashChars), packed].join('.');
+}
+
+/** The token is malformed, has another format version, or was made for another scenario text or an own program. */
+export type TokenProblem = 'no-token' | 'other-version' | 'other-scenario' | 'needs-program';
+
+/** Rewrites the scenario's source so that its steps play the token's schedule. */
+export function applyReplayToken(
+  source: string,
+  scenario: Scenario,
+  token: string,
+  hasProgram = false,
+): { readonly text: string } | { readonly problem: TokenProblem } {
+  const [tokenVersion, hash, packed] = token.split('.');
+  if (!tokenVersion || !hash || !packed) return { problem: 'no-token' };
+  if (tokenVersion !== version) return { problem: 'other-version' };
+  if (hash !== scenario.hash.slice(0, hashChars)) return { problem: 'other-scenario' };
+  const payload = unpack(packed);
+  if (!payload || !scenario.branches.some(({ name }) => name === payload.branch)) return { problem: 'no-token' };
+  if (payload.needsProgram && !hasProgram) return { problem: 'needs-program' };
+  const { branch, variant, processes, violates, steps, without } = payload;
+  try {
+    const base = { source, scenario, branch, variant, processes, asWritten: payload.asWritten === true };
+    // A token of `check` changes one step of a lesson, which keeps its title.
+    const { title, teaches } = scenario;
+    return {
+      text: scheduleToYaml(base, { steps, without }, { violates }, base.asWritten ? { title, teaches } : undefined),
+    };
+  } catch {
+    return { problem: 'no-token' };
+  }
+}
+
+function unpack(packed: string): TokenPayload | null {
+  try {
+    const text = platform.inflate(packed, limits.scenarioBytes);
+    const payload: unknown = JSON.parse(text);
+    return typeof payload === 'object' && payload !== null && 'steps' in payload && 'without' in payload
+      ? (payload as TokenPayload)
+      : null;
+  } catch {
+    return null;
+  }
+}

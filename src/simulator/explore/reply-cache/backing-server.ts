@@ -1,0 +1,224 @@
+import { present } from '../../../common/base/assert.js';
+import type { RowChange } from '../../../common/model/sql.js';
+import type {
+  Database,
+  DatabaseServer,
+  ResumedStatement,
+  SavedState,
+  Session,
+  SessionResult,
+  TableRows,
+} from '../../../servers/postgres/database.js';
+import { type Route, routeBetween } from './route.js';
+import { emptyReply, mayHoldNothing, type Query, type Reply, type ServerState } from './server-state.js';
+import { databaseOfKey, nameOfKey } from './session-key.js';
+
+interface DefinedDatabase {
+  readonly name: string;
+  readonly definition: string;
+  database: Database;
+}
+
+export interface QueryResult {
+  readonly reply: Reply;
+  /** The transaction had no locks or writes and was rolled back. The session's next statement begins it again. */
+  readonly holdsNothing: boolean;
+  /** The session's uncommitted changes. Left empty if they follow from the statement and its reply. */
+  readonly uncommitted: readonly RowChange[];
+}
+
+/** A write that copies rows, so that the written values depend on when it ran. */
+const copiesRows = /\b(?:insert|update|merge)\b[\s\S]*\bselect\b/i;
+
+/** A function can write or lock without the calling statement showing it. */
+const definesCode = /\bcreate\s+(?:or\s+replace\s+)?(?:function|procedure)\b/i;
+
+/** Generated UUIDs and transaction ids come from counters in the server. */
+const usesCounter = /uuid|xid|snapshot/i;
+
+/** These calls have no answer of their own; they only end waits. */
+function isInterruption({ kind }: Query): boolean {
+  return kind === 'close' || kind === 'cancel';
+}
+
+/**
+ * The real server behind the cache. It can return to any earlier state by restoring a baseline and replaying the
+ * queries since. Cache hits do not reach it, so it lags behind the run and catches up on the next miss.
+ */
+export class BackingServer {
+  readonly #defined: DefinedDatabase[] = [];
+  readonly #sessions = new Map<string, Session>();
+  /** Whether rows may contain values from counters: sequences, generated UUIDs, transaction ids. */
+  hasCounters = false;
+  /** If true, the databases must be recreated before the next query. */
+  #isReleased = false;
+  #current: ServerState | null = null;
+  /** The cache hits to replay in order to catch up with the run; null if the run did not start from `#current`. */
+  #skipped: Query[] | null = null;
+
+  constructor(readonly server: DatabaseServer) {}
+
+  get databases(): readonly { readonly name: string; readonly initial: readonly TableRows[] }[] {
+    return this.#defined.map(({ database }) => database);
+  }
+
+  async define(name: string, definition: string): Promise<Database> {
+    if (this.#defined.length === 0) await this.server.reset();
+    const database = await this.server.createDatabase(name, definition);
+    this.#defined.push({ name, definition, database });
+    return database;
+  }
+
+  /** The database at `index`, if its name and definition match. */
+  findDatabase(index: number, name: string, definition: string): Database | null {
+    const found = this.#defined[index];
+    return found?.name === name && found.definition === definition ? found.database : null;
+  }
+
+  /** Hands the server over to other code, which may drop its databases and sessions. */
+  release(): void {
+    this.#isReleased = true;
+    this.#sessions.clear();
+    this.forgetState();
+  }
+
+  async #recreateDatabases(): Promise<void> {
+    await this.server.reset();
+    for (const each of this.#defined) each.database = await this.server.createDatabase(each.name, each.definition);
+    this.#isReleased = false;
+  }
+
+  /** Saves a baseline. No transaction may be open. */
+  async save(): Promise<SavedState> {
+    const saved = await this.server.save();
+    // One sequence always exists: the one that generates UUIDs.
+    this.hasCounters ||=
+      saved.sequences.length > 1 || this.#defined.some(({ definition }) => usesCounter.test(definition));
+    return saved;
+  }
+
+  /** Records that the server is now in `state`. */
+  markAt(state: ServerState): void {
+    this.#current = state;
+    this.#skipped = [];
+  }
+
+  /** Records that the run continues from `state`. */
+  startFrom(state: ServerState | null): void {
+    this.#skipped = state !== null && state === this.#current ? [] : null;
+  }
+
+  /** Records a cache hit: `query` took the run to `state` without reaching the server. */
+  skip(query: Query, state: ServerState): void {
+    if (state === this.#current) this.#skipped = [];
+    else this.#skipped?.push(query);
+  }
+
+  /** Forces a restore before the next query. */
+  forgetState(): void {
+    this.#current = null;
+    this.#skipped = null;
+  }
+
+  /** Puts the server into `state` by the shortest route. */
+  async moveTo(state: ServerState): Promise<void> {
+    if (this.#isReleased) await this.#recreateDatabases();
+    const { saved, since } = state.baseline;
+    const route = this.#routeTo(state);
+    // The replies are already known, so send all queries without waiting for each.
+    const inFlight: Promise<unknown>[] = [];
+    if (!route) inFlight.push(this.server.restore(saved));
+    for (const key of route ? route.sessionsToClose : [...this.#sessions.keys()]) {
+      inFlight.push(present(this.#sessions.get(key), `session ${key}`).close());
+      this.#sessions.delete(key);
+    }
+    for (const query of route ? route.queries : since) {
+      inFlight.push(...(isInterruption(query) ? [this.#interrupt(query)] : this.#execute(query)));
+    }
+    await Promise.all(inFlight);
+    this.markAt(state);
+  }
+
+  /** The shortest route from the current state; null if there is none or restoring the baseline is cheaper. */
+  #routeTo(state: ServerState): Route | null {
+    const routes: Route[] = [];
+    if (this.#skipped) routes.push({ sessionsToClose: [], queries: this.#skipped });
+    // A rollback does not reset counters.
+    const between = this.#current && !this.hasCounters ? routeBetween(this.#current, state) : null;
+    if (between) routes.push(between);
+    const lengthOf = ({ sessionsToClose, queries }: Route) => sessionsToClose.length + queries.length;
+    const [shortest] = routes.toSorted((one, other) => lengthOf(one) - lengthOf(other));
+    return shortest && lengthOf(shortest) <= state.baseline.since.length + 2 ? shortest : null;
+  }
+
+  async run(query: Query): Promise<QueryResult> {
+    if (isInterruption(query)) {
+      return {
+        reply: { ...emptyReply(''), resumed: this.#withSessionKeys(await this.#interrupt(query)) },
+        uncommitted: [],
+        holdsNothing: false,
+      };
+    }
+    const executed = present((await Promise.all(this.#execute(query))).at(-1), 'reply');
+    const session = this.#sessionOf(query);
+    const isOpen = executed.transaction === 'open' && executed.answer.kind !== 'blocked';
+    const uncommitted = isOpen && (this.hasCounters || copiesRows.test(query.text)) ? await session.uncommitted() : [];
+    const reply = { ...executed, resumed: this.#withSessionKeys(executed.resumed) };
+    const holdsNothing =
+      query.beginAt !== null && mayHoldNothing(query, reply, this.hasCounters) && (await this.#holdsNothing(session));
+    if (holdsNothing) await session.execute('ROLLBACK');
+    return { reply, uncommitted, holdsNothing };
+  }
+
+  /** Sends the deferred BEGIN, if any, and then the statement. Returns the replies in that order. */
+  #execute(query: Query): Promise<SessionResult>[] {
+    const { kind, text, parameters, beginAt, clock } = query;
+    const session = this.#sessionOf(query);
+    const replies: Promise<SessionResult>[] = [];
+    if (beginAt !== null) {
+      this.server.setClock(beginAt);
+      replies.push(session.execute('BEGIN'));
+    }
+    this.server.setClock(clock);
+    replies.push(kind === 'raise' ? session.raise(text) : session.execute(text, parameters));
+    return replies;
+  }
+
+  #interrupt(query: Query): Promise<readonly ResumedStatement[]> {
+    const session = this.#sessionOf(query);
+    this.server.setClock(query.clock);
+    if (query.kind === 'cancel') return session.cancel(query.text, query.parameters[0] ?? '');
+    this.#sessions.delete(query.session);
+    return session.close();
+  }
+
+  #sessionOf({ session: key, database }: Query): Session {
+    const session = this.#sessions.get(key) ?? this.database(database).session(nameOfKey(key));
+    this.#sessions.set(key, session);
+    return session;
+  }
+
+  /** PostgreSQL gives a transaction an id with the first row that it writes or locks. */
+  async #holdsNothing(session: Session): Promise<boolean> {
+    if (this.#defined.some(({ definition }) => definesCode.test(definition))) return false;
+    const { answer } = await session.execute('SELECT pg_catalog.pg_current_xact_id_if_assigned() IS NULL');
+    return answer.kind === 'done' && answer.result.rows[0]?.[0] === 't';
+  }
+
+  async uncommitted(key: string): Promise<readonly RowChange[]> {
+    return present(this.#sessions.get(key), `session ${key}`).uncommitted();
+  }
+
+  database(name: string): Database {
+    const found = this.#defined.find((each) => each.name === name);
+    return present(found, `database ${name}`).database;
+  }
+
+  #withSessionKeys(resumed: readonly ResumedStatement[]): Reply['resumed'] {
+    const keys = new Map([...this.#sessions].map(([key, session]) => [session, key]));
+    return resumed.map(({ session, ...rest }) => {
+      const key = present(keys.get(session), `session ${session.name}`);
+      return { ...rest, session: key, database: databaseOfKey(key) };
+    });
+  }
+}

@@ -1,0 +1,27 @@
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { definitionsOf } from '../../engine/world/databases.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { CachingServer } from './caching-server.js';
+
+/**
+ * Keeps one caching server per set of database definitions, all over the same PostgreSQL. Similar scenarios, such as
+ * the candidates for a counterexample, then share their cached replies.
+ */
+export class CachingServerPool {
+  readonly #byDefinitions = new Map<string, CachingServer>();
+  #active: CachingServer | null = null;
+
+  constructor(readonly server: DatabaseServer) {}
+
+  /** The server to play `scenario` on. It is valid until the next call. */
+  of(scenario: Scenario, variant?: string): DatabaseServer {
+    const definitions = definitionsOf(scenario, variant);
+    const key = JSON.stringify(definitions);
+    // A replica cannot be restored, so a scenario with one runs uncached.
+    const found = definitions && (this.#byDefinitions.get(key) ?? new CachingServer(this.server));
+    if (found) this.#byDefinitions.set(key, found);
+    if (found !== this.#active) this.#active?.release();
+    this.#active = found;
+    return found ?? this.server;
+  }
+}

@@ -1,0 +1,277 @@
+import { assert, Bug, present } from '../../../common/base/assert.js';
+import { type Instant, scenarioStart } from '../../../common/base/time.js';
+import type { RowChange } from '../../../common/model/sql.js';
+import {
+  type Answer,
+  type Database,
+  type DatabaseServer,
+  EngineRefusal,
+  type Replica,
+  type ResumedStatement,
+  type SavedState,
+  type SessionResult,
+  type TableRows,
+} from '../../../servers/postgres/database.js';
+import { concurrencyRefusalOf } from '../../../servers/postgres/sessions/refused-statements.js';
+import { BackingServer } from './backing-server.js';
+import { CachingSession, type SessionHost } from './caching-session.js';
+import { initialStateId, ReplyCache } from './reply-cache.js';
+import {
+  emptyReply,
+  initialRowsOf,
+  type PendingQuery,
+  type Query,
+  type ServerState,
+  type StateTracker,
+} from './server-state.js';
+import { sessionKey } from './session-key.js';
+
+interface CachedResult extends SessionResult {
+  readonly resumed: readonly (ResumedStatement & { readonly session: CachingSession })[];
+}
+
+const beginPattern = /^\s*begin\s*;?\s*$/i;
+const endPattern = /^\s*(commit|rollback)\s*;?\s*$/i;
+
+/**
+ * A database server that replies from a {@link ReplyCache} and queries PostgreSQL only on a miss. It serves one fixed
+ * set of databases; `reset` returns to their initial state and keeps the cache.
+ */
+export class CachingServer implements DatabaseServer, StateTracker, SessionHost {
+  readonly #backing: BackingServer;
+  readonly #cache: ReplyCache;
+  readonly #sessions = new Map<string, CachingSession>();
+  /** The number of databases created since the last reset. */
+  #databaseCount = 0;
+  #initial: ServerState | null = null;
+  #current: ServerState | null = null;
+  #clock: Instant = scenarioStart;
+  #isClockStopped = false;
+  /** The queries not yet taken by the search; null once a reply depended on other sessions' deferred BEGINs. */
+  #recentQueries: Query[] | null = [];
+
+  constructor(server: DatabaseServer) {
+    this.#backing = new BackingServer(server);
+    this.#cache = new ReplyCache(this.#backing);
+  }
+
+  /** The number of cache misses. */
+  get queries(): number {
+    return this.#cache.misses;
+  }
+
+  get state(): number {
+    return this.#current?.id ?? initialStateId;
+  }
+
+  get openSessions(): StateTracker['openSessions'] {
+    const { open = [] } = this.#current ?? {};
+    return [...this.#sessions].map(([key, { times }]) => ({
+      key,
+      times,
+      inTransaction: open.some(({ session }) => session === key),
+    }));
+  }
+
+  takeQueries(): readonly Query[] | null {
+    const queries = this.#recentQueries;
+    this.#recentQueries = [];
+    return queries;
+  }
+
+  cachedReply(state: number, query: Query): ReturnType<StateTracker['cachedReply']> {
+    return this.#cache.cachedReply(state, query);
+  }
+
+  async loadReplies(pending: readonly PendingQuery[]): Promise<void> {
+    await this.#cache.loadReplies(pending);
+    this.#backing.startFrom(this.#current);
+  }
+
+  rowsIdOf(state: number): number {
+    return this.#cache.rowsIdOf(state);
+  }
+
+  async createDatabase(name: string, definition: string): Promise<Database> {
+    const cached = this.#backing.findDatabase(this.#databaseCount, name, definition);
+    assert(
+      cached || this.#databaseCount === this.#backing.databases.length,
+      `database ${name} differs from the cached one`,
+    );
+    assert(cached || !this.#initial, `database ${name} is created after the first query`);
+    const { initial } = cached ?? (await this.#backing.define(name, definition));
+    this.#databaseCount++;
+    return {
+      name,
+      initial,
+      session: (session) => new CachingSession(session, name, this),
+      driverSession: () => {
+        throw new Bug('the reply cache cannot serve an own program');
+      },
+      tables: () => this.#readTables(name),
+    };
+  }
+
+  async #readTables(database: string): Promise<readonly TableRows[]> {
+    const current = await this.#currentState();
+    const cached = current.tables.get(database);
+    if (cached) return cached;
+    await this.#backing.moveTo(current);
+    // Reading tables parks the open transactions (see src/servers/postgres/sessions/README.md), which may alter them.
+    this.#backing.forgetState();
+    const tables = await this.#backing.database(database).tables();
+    current.tables.set(database, tables);
+    return tables;
+  }
+
+  async createReplica(name: string): Promise<Replica> {
+    throw new EngineRefusal('saved-state', [name]);
+  }
+
+  setClock(now: Instant): void {
+    if (!this.#isClockStopped) this.#clock = now;
+  }
+
+  stopClock(): void {
+    this.#isClockStopped = true;
+  }
+
+  save(): Promise<SavedState> {
+    throw new EngineRefusal('saved-state', []);
+  }
+
+  restore(): Promise<void> {
+    throw new EngineRefusal('saved-state', []);
+  }
+
+  async reset(): Promise<void> {
+    this.#databaseCount = 0;
+    this.#clock = scenarioStart;
+    this.#sessions.clear();
+    this.#current = this.#initial;
+    this.#backing.startFrom(this.#initial);
+  }
+
+  /** Call this before other code uses the underlying server. The cache stays valid. */
+  release(): void {
+    this.#backing.release();
+  }
+
+  /** Leaves the underlying server open: its owner closes it. */
+  async close(): Promise<void> {}
+
+  open(session: CachingSession): string {
+    for (let number = 0; ; number++) {
+      const key = sessionKey(session.database, session.name, number);
+      if (this.#sessions.has(key)) continue;
+      this.#sessions.set(key, session);
+      return key;
+    }
+  }
+
+  async send(session: CachingSession, request: Pick<Query, 'kind' | 'text' | 'parameters'>): Promise<SessionResult> {
+    const result = await this.#reply(session, request);
+    if (request.kind !== 'cancel') session.noteActivity(request.text, result, this.#clock);
+    for (const each of result.resumed) each.session.noteActivity('', each, this.#clock);
+    return result;
+  }
+
+  async #reply(session: CachingSession, request: Pick<Query, 'kind' | 'text' | 'parameters'>): Promise<CachedResult> {
+    this.#refuseIfConcurrent(session, request);
+    const current = await this.#currentState();
+    const handled = this.#handleEmptyTransaction(session, request, current);
+    if (handled) return handled;
+    const { key, database, deferredBegin } = session;
+    const query = { ...request, session: key, database, beginAt: deferredBegin, clock: this.#clock };
+    this.#recentQueries?.push(query);
+    const cached = this.#cache.find(current, query);
+    const found = cached ?? (await this.#cache.load(current, query));
+    if ('refusal' in found) throw found.refusal;
+    this.#current = found.to;
+    if (cached && !found.holdsNothing) this.#backing.skip(query, found.to);
+    if (!found.holdsNothing) session.deferredBegin = null;
+    const resumed = found.reply.resumed.map(({ session: other, database: _, ...rest }) => ({
+      ...(rest as Omit<ResumedStatement, 'session'>),
+      session: present(this.#sessions.get(other), `session ${other}`),
+    }));
+    return { ...found.reply, answer: this.#sortBlockers(found.reply.answer), resumed };
+  }
+
+  /**
+   * Some statements are refused while another transaction is open. PostgreSQL cannot see a transaction whose BEGIN is
+   * deferred, so the refusal has to come from here.
+   */
+  #refuseIfConcurrent(session: CachingSession, { kind, text }: Pick<Query, 'kind' | 'text'>): void {
+    const reason = kind === 'execute' ? concurrencyRefusalOf(text) : null;
+    if (!reason) return;
+    this.#recentQueries = null;
+    const other = [...this.#sessions.values()].find((each) => each !== session && each.deferredBegin !== null);
+    if (other) throw new EngineRefusal(reason, [session.name, other.name]);
+  }
+
+  /** Lists blocking sessions in the order this run opened them. The backing server may have used another order. */
+  #sortBlockers(answer: Answer): Answer {
+    if (answer.kind !== 'blocked' || answer.by.length < 2) return answer;
+    const opened = [...this.#sessions.values()].map(({ name }) => name);
+    return { ...answer, by: answer.by.toSorted((one, other) => opened.indexOf(one) - opened.indexOf(other)) };
+  }
+
+  /** Closes a session. This takes a query only if the server has a transaction or session state for it. */
+  async end(session: CachingSession): Promise<readonly ResumedStatement[]> {
+    const { key } = session;
+    const { open = [], sessionStatements } = this.#current ?? {};
+    const hasServerState = open.some((each) => each.session === key) || sessionStatements?.has(key) === true;
+    const { resumed } = hasServerState
+      ? await this.send(session, { kind: 'close', text: '', parameters: [] })
+      : emptyReply('');
+    this.#sessions.delete(key);
+    return resumed;
+  }
+
+  /** Never cached. */
+  async uncommitted({ key }: CachingSession): Promise<readonly RowChange[]> {
+    const current = await this.#currentState();
+    if (!current.open.some(({ session }) => session === key)) return [];
+    await this.#backing.moveTo(current);
+    return this.#backing.uncommitted(key);
+  }
+
+  /**
+   * Defers a BEGIN, and replies locally to the COMMIT or ROLLBACK of a transaction that holds nothing. Neither affects
+   * other sessions. Returns null for any other statement.
+   */
+  #handleEmptyTransaction(
+    session: CachingSession,
+    { kind, text }: Pick<Query, 'kind' | 'text'>,
+    { open }: ServerState,
+  ): CachedResult | null {
+    if (kind !== 'execute' || open.some((each) => each.session === session.key)) return null;
+    if (session.deferredBegin === null) {
+      if (!beginPattern.test(text)) return null;
+      session.deferredBegin = this.#clock;
+      return { ...emptyReply('BEGIN'), transaction: 'open' };
+    }
+    const [, end] = endPattern.exec(text) ?? [];
+    if (end === undefined) return null;
+    session.deferredBegin = null;
+    return emptyReply(end.toUpperCase());
+  }
+
+  async #currentState(): Promise<ServerState> {
+    if (this.#current) return this.#current;
+    const saved = await this.#backing.save();
+    const rows = initialRowsOf(this.#backing.databases);
+    const start = this.#cache.intern({
+      baseline: { saved, since: [] },
+      rows,
+      open: [],
+      waiting: [],
+      sessionStatements: new Map(),
+      counterUses: [],
+    });
+    this.#backing.markAt(start);
+    this.#initial = start;
+    this.#current = start;
+    return start;
+  }
+}

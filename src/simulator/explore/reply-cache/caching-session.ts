@@ -1,0 +1,68 @@
+import type { Instant } from '../../../common/base/time.js';
+import type { RowChange, SqlValue } from '../../../common/model/sql.js';
+import type { ResumedStatement, Session, SessionResult } from '../../../servers/postgres/database.js';
+import type { Query, SessionTimes } from './server-state.js';
+
+/** The part of the caching server that its sessions call. */
+export interface SessionHost {
+  /** Registers a session and returns a key that is unique among the open sessions. */
+  open(session: CachingSession): string;
+  send(session: CachingSession, request: Pick<Query, 'kind' | 'text' | 'parameters'>): Promise<SessionResult>;
+  end(session: CachingSession): Promise<readonly ResumedStatement[]>;
+  uncommitted(session: CachingSession): Promise<readonly RowChange[]>;
+}
+
+export class CachingSession implements Session {
+  readonly key: string;
+  /** The time of a BEGIN that is held back while the transaction holds no locks or writes; otherwise null. */
+  deferredBegin: Instant | null = null;
+  times: SessionTimes = { beganAt: null, activeAt: null, usesTimeouts: false };
+
+  constructor(
+    readonly name: string,
+    readonly database: string,
+    readonly server: SessionHost,
+  ) {
+    this.key = server.open(this);
+  }
+
+  /** Call when a statement of this session has ended or blocked. `text` is empty if it has waited. */
+  noteActivity(text: string, { answer, transaction }: Omit<SessionResult, 'resumed'>, now: Instant): void {
+    const usesTimeouts = this.times.usesTimeouts || /_timeout/i.test(text);
+    const isOpen = transaction !== 'none' || answer.kind === 'blocked';
+    const beganAt = /\band\s+chain\b/i.test(text) ? now : (this.times.beganAt ?? now);
+    this.times = { beganAt: isOpen ? beganAt : null, activeAt: isOpen && usesTimeouts ? now : null, usesTimeouts };
+  }
+
+  begin(): Promise<SessionResult> {
+    return this.execute('BEGIN');
+  }
+
+  execute(text: string, parameters: readonly SqlValue[] = []): Promise<SessionResult> {
+    return this.server.send(this, { kind: 'execute', text, parameters });
+  }
+
+  commit(): Promise<SessionResult> {
+    return this.execute('COMMIT');
+  }
+
+  rollback(): Promise<SessionResult> {
+    return this.execute('ROLLBACK');
+  }
+
+  raise(code: string): Promise<SessionResult> {
+    return this.server.send(this, { kind: 'raise', text: code, parameters: [] });
+  }
+
+  async cancel(code: string, message: string): Promise<readonly ResumedStatement[]> {
+    return (await this.server.send(this, { kind: 'cancel', text: code, parameters: [message] })).resumed;
+  }
+
+  uncommitted(): Promise<readonly RowChange[]> {
+    return this.server.uncommitted(this);
+  }
+
+  close(): Promise<readonly ResumedStatement[]> {
+    return this.server.end(this);
+  }
+}

@@ -1,0 +1,64 @@
+import { compareStrings } from '../../../common/base/compare.js';
+import type { SavedState } from '../../../servers/postgres/database.js';
+import type { Query, ServerState } from './server-state.js';
+
+/** Takes the server from one state to another without a restore: close some sessions, then run some queries. */
+export interface Route {
+  /** Session keys, in closing order. */
+  readonly sessionsToClose: readonly string[];
+  readonly queries: readonly Query[];
+}
+
+/**
+ * Finds a route between two states with the same baseline: roll back to their last common query, then run the target's
+ * remaining queries. Returns null if closing sessions cannot undo the difference, because a transaction has already
+ * ended or began before that common point.
+ */
+export function routeBetween(from: ServerState, to: ServerState): Route | null {
+  if (from.baseline.saved !== to.baseline.saved) return null;
+  const [current, target] = [from.baseline.since, to.baseline.since];
+  let common = 0;
+  while (common < current.length && current[common] === target[common]) common++;
+  const toUndo = current.slice(common);
+  const sessions = [...new Set(toUndo.map(({ session }) => session))];
+  const earlierSessions = new Set(current.slice(0, common).map(({ session }) => session));
+  const canUndo = sessions.every((session) => {
+    const sent = toUndo.filter((query) => query.session === session);
+    const isOneTransaction =
+      sent[0]?.beginAt != null && sent.every(({ beginAt }, index) => index === 0 || beginAt === null);
+    return isOneTransaction && !earlierSessions.has(session) && isOpen(from, session);
+  });
+  // Close the newest session first, because closing an older one could unblock a newer one.
+  return canUndo ? { sessionsToClose: sessions.reverse(), queries: target.slice(common) } : null;
+}
+
+/** Whether the session's transaction is open and has not released its locks by aborting. */
+function isOpen({ open }: ServerState, session: string): boolean {
+  const statements = open.find((each) => each.session === session)?.statements;
+  return statements !== undefined && statements[0]?.text !== 'aborted';
+}
+
+interface QueryInState {
+  readonly state: ServerState;
+  readonly query: Query;
+}
+
+/**
+ * Orders queries so that the routes between them are short: by baseline, then lexicographically by `baseline.since`.
+ * Within one state, queries that begin a transaction come first, because a rollback undoes them.
+ */
+export function compareByRoute(one: QueryInState, other: QueryInState): number {
+  const [left, right] = [one.state.baseline, other.state.baseline];
+  if (left.saved !== right.saved) return compareStrings(baselineKey(left.saved), baselineKey(right.saved));
+  for (let index = 0; ; index++) {
+    const [leftQuery, rightQuery] = [left.since[index], right.since[index]];
+    if (!leftQuery && !rightQuery) return Number(one.query.beginAt === null) - Number(other.query.beginAt === null);
+    if (!leftQuery || !rightQuery) return leftQuery ? 1 : -1;
+    const order = leftQuery === rightQuery ? 0 : compareStrings(JSON.stringify(leftQuery), JSON.stringify(rightQuery));
+    if (order !== 0) return order;
+  }
+}
+
+function baselineKey({ versions }: SavedState): string {
+  return JSON.stringify(versions);
+}

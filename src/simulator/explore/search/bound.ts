@@ -1,0 +1,51 @@
+import type { FaultKind } from '../../../common/model/fault.js';
+import { isSqlOperation } from '../../../common/model/names.js';
+import { allOperations } from '../../programs/operations.js';
+import { whyImpossible } from '../../scenario/grammar/fault.js';
+import { faultOf, isDelay, type Move, type StepSite } from '../free-run/move.js';
+
+/** Limits the faults in a schedule. An exploration is exhaustive only within its bound. */
+export interface Bound {
+  readonly faults: readonly FaultKind[];
+  /** Per schedule, crashes included. */
+  readonly maxFaults: number;
+  readonly crashes: number;
+}
+
+export interface FaultsUsed {
+  readonly faults: number;
+  readonly crashes: number;
+}
+
+export const noFaultsUsed: FaultsUsed = { faults: 0, crashes: 0 };
+
+function isCrash(kind: FaultKind | null): boolean {
+  return kind === 'crash-before' || kind === 'crash-after';
+}
+
+export function countFault({ faults, crashes }: FaultsUsed, { fault }: Move): FaultsUsed {
+  return fault === null ? { faults, crashes } : { faults: faults + 1, crashes: crashes + (isCrash(fault) ? 1 : 0) };
+}
+
+/** Returns the move itself, plus a copy for each fault that can hit it and that the bound still allows. */
+export function withFaults(
+  move: Move,
+  used: FaultsUsed,
+  { faults, maxFaults, crashes }: Bound,
+  site?: StepSite,
+): Move[] {
+  const operation = site?.operation ?? allOperations.find((name) => name === move.action);
+  if (!operation || used.faults >= maxFaults) return [move];
+  const possible = faults.filter((kind) => {
+    return !(isCrash(kind) && used.crashes >= crashes) && whyImpossible(operation, faultOf(kind, operation)) === null;
+  });
+  if (!site) return [move, ...possible.map((fault) => ({ ...move, fault }))];
+  const faulty = Array.from({ length: site.count }, (_, index) => index + 1).flatMap((occurrence) => {
+    // Within a step, an actor waits only for SQL. Its next request would overtake any other delayed one.
+    const canWait = occurrence === site.count || isSqlOperation(operation);
+    return possible
+      .filter((fault) => canWait || !isDelay(fault))
+      .map((fault) => ({ ...move, fault, site, occurrence }));
+  });
+  return [move, ...faulty];
+}

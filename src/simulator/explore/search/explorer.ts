@@ -1,0 +1,153 @@
+import { assert } from '../../../common/base/assert.js';
+import { limits } from '../../../common/base/limits.js';
+import { type DatabaseServer, EngineRefusal } from '../../../servers/postgres/database.js';
+import { type FreeRun, type MoveResult, StepNotReady } from '../free-run/free-run.js';
+import { type Move, moveText } from '../free-run/move.js';
+import { isDatabaseOnly } from '../free-run/run-state.js';
+import { type RunSetup, startRun } from '../free-run/setup.js';
+import type { StateTracker } from '../reply-cache/server-state.js';
+import { type Bound, noFaultsUsed } from './bound.js';
+import type { Chooser } from './chooser.js';
+import { equalsIgnoringServer, StateInterner } from './global-state.js';
+import { finishAndJudge } from './judge.js';
+import { type SearchEdge, type SearchState, StateSpace } from './state-space.js';
+import { type MoveFailure, TransitionCache } from './transition-cache.js';
+
+/**
+ * Drives the search: plays the moves and runs the queries that {@link StateSpace} cannot resolve from the caches. A
+ * running program cannot be copied, so every schedule is played from the start.
+ */
+export class Explorer {
+  /** Counts only schedules and moves that were actually played. */
+  readonly played = { schedules: 0, moves: 0 };
+  readonly space: StateSpace;
+  readonly root: SearchState;
+  readonly interner: StateInterner;
+  /** The run that supplied the root state. The first schedule reuses it. */
+  #unusedRun: FreeRun | null;
+
+  private constructor(
+    readonly setup: RunSetup,
+    readonly server: DatabaseServer & StateTracker,
+    bound: Bound,
+    run: FreeRun,
+  ) {
+    this.interner = new StateInterner(server);
+    this.space = new StateSpace(new TransitionCache(run.participants, server), bound);
+    this.root = this.space.stateOf(this.interner.capture(run), noFaultsUsed);
+    this.#unusedRun = run;
+  }
+
+  static async open(setup: RunSetup, server: DatabaseServer & StateTracker, bound: Bound): Promise<Explorer> {
+    if (!setup.time.inSql) server.stopClock();
+    return new Explorer(setup, server, bound, await startRun(setup, server));
+  }
+
+  /** Advances the search by one schedule or one batch of queries. Returns false once the search is complete. */
+  async explore(): Promise<boolean> {
+    const { space, root } = this;
+    let path = space.findPathToUnexplored(root, 0);
+    if (!path || space.pendingQueries.size >= limits.explore.queriesPerBatch) {
+      await this.#runPendingQueries();
+      return !root.done;
+    }
+    const run = await this.#startRun();
+    let state = root;
+    for (let depth = 0; path; ) {
+      for (const edge of path) {
+        const to = await this.#take(run, state, edge);
+        if (!to) return true;
+        state = to;
+        depth++;
+      }
+      if (state.edges?.length === 0 && !state.done) {
+        await this.#judge(run, state);
+        break;
+      }
+      path = space.findPathToUnexplored(state, depth);
+      if (path || state.done) continue;
+      await this.#runPendingQueries();
+      path = space.findPathToUnexplored(state, depth);
+    }
+    return true;
+  }
+
+  async #runPendingQueries(): Promise<void> {
+    const pending = [...this.space.pendingQueries.values()];
+    this.space.pendingQueries.clear();
+    await this.server.loadReplies(pending);
+  }
+
+  /** Plays one schedule in which `chooser` picks every move. Returns false once the search is complete. */
+  async playChosen(chooser: Chooser): Promise<boolean> {
+    const run = await this.#startRun();
+    const path = [this.root];
+    for (let state: SearchState | null = this.root; state; ) {
+      const edges: SearchEdge[] = this.space.edgesOf(state).filter(({ pruned }) => !pruned);
+      const names = edges.map(({ move }) => moveText(move));
+      const edge = names.length === 0 ? undefined : edges[await chooser.choose('move', names)];
+      if (edge && path.length > limits.explore.moves) this.space.markEndless(edge);
+      else if (edge) {
+        state = await this.#take(run, state, edge);
+        if (state) path.push(state);
+        continue;
+      } else if (edges.length === 0 && !state.done) await this.#judge(run, state);
+      break;
+    }
+    this.space.markDone(path);
+    return !this.root.done;
+  }
+
+  async #startRun(): Promise<FreeRun> {
+    const run = this.#unusedRun ?? (await startRun(this.setup, this.server));
+    this.#unusedRun = null;
+    this.played.schedules++;
+    return run;
+  }
+
+  /** Plays the edge's move and returns the next state, or null if the move is impossible or PostgreSQL refuses it. */
+  async #take(run: FreeRun, state: SearchState, edge: SearchEdge): Promise<SearchState | null> {
+    const { move, to } = edge;
+    this.played.moves++;
+    if (to) {
+      await run.take(move);
+      return to;
+    }
+    const actual = this.interner.capture(run);
+    assert(equalsIgnoringServer(actual, state.globalState), `${moveText(move)} starts in an unexpected state`);
+    this.server.takeQueries();
+    const result = await tryMove(run, move);
+    const queries = this.server.takeQueries();
+    const { events, wakesIdle } = typeof result === 'string' ? emptyResult : result;
+    this.space.recordMove(state, edge, {
+      to: typeof result === 'string' ? result : this.interner.capture(run),
+      isDatabaseOnly: isDatabaseOnly(events),
+      wakesIdle,
+      interests: run.world.recorder.monitor.interests(events),
+      queries,
+    });
+    return edge.to;
+  }
+
+  async #judge(run: FreeRun, state: SearchState): Promise<void> {
+    try {
+      const { violated, unavoidable } = await finishAndJudge(run);
+      this.space.recordVerdict(state, { violated, unavoidable });
+    } catch (error) {
+      if (!(error instanceof EngineRefusal)) throw error;
+      this.space.recordVerdict(state, error.reason);
+    }
+  }
+}
+
+const emptyResult: MoveResult = { events: [], wakesIdle: false, stepFaults: [] };
+
+async function tryMove(run: FreeRun, move: Move): Promise<MoveResult | MoveFailure> {
+  try {
+    return await run.take(move);
+  } catch (error) {
+    if (error instanceof StepNotReady) return 'impossible';
+    if (error instanceof EngineRefusal) return error.reason;
+    throw error;
+  }
+}

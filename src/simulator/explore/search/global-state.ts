@@ -1,0 +1,91 @@
+import { canonicalJson } from '../../../common/base/canonical.js';
+import { scenarioStart } from '../../../common/base/time.js';
+import type { FreeRun } from '../free-run/free-run.js';
+import type { LocalState, SharedState } from '../free-run/run-state.js';
+import type { StateTracker } from '../reply-cache/server-state.js';
+import { databaseOfKey, nameOfKey, numberOfKey } from '../reply-cache/session-key.js';
+
+/** An interned part of a global state: equal parts are the same object. */
+export interface StatePart<State = unknown> {
+  readonly id: number;
+  readonly state: State;
+}
+
+/**
+ * Everything that determines the future of a run. It is split into parts so that a transition can be cached by only the
+ * parts it depends on. If something is missing here, the search merges different states and misses schedules.
+ */
+export interface GlobalState {
+  /** The id of PostgreSQL's state in the reply cache. */
+  readonly serverStateId: number;
+  readonly shared: StatePart<SharedState>;
+  /** One per participant, in the order of {@link FreeRun.participants}. */
+  readonly locals: readonly StatePart<LocalState>[];
+  /** One per invariant, identified by its fingerprint. */
+  readonly invariants: readonly StatePart[];
+}
+
+export function equalsIgnoringServer(one: GlobalState, other: GlobalState): boolean {
+  const parts = ({ shared, locals, invariants }: GlobalState) => [shared, ...locals, ...invariants];
+  const others = parts(other);
+  return parts(one).every((part, index) => part === others[index]);
+}
+
+/** Captures the global state of a run and interns its parts. */
+export class StateInterner {
+  readonly #shared = new PartInterner<SharedState>();
+  readonly #locals = new PartInterner<LocalState>();
+  readonly #invariants = new PartInterner<null>();
+  readonly #kinds = new Map<string, unknown>();
+
+  constructor(readonly server: StateTracker) {}
+
+  capture(run: FreeRun): GlobalState {
+    const { participants, shared } = run;
+    const { openSessions } = this.server;
+    return {
+      serverStateId: this.server.state,
+      shared: this.#shared.intern(canonicalJson(shared), shared),
+      locals: participants.map(({ name, sessions }) => {
+        const own = openSessions.filter(({ key }) => sessions.includes(nameOfKey(key)));
+        const state = run.localStateOf(name);
+        const local = { ...state, hasTimer: state.hasTimer || own.some(({ times }) => times.activeAt !== null) };
+        // Session number 0 outside a transaction behaves like a session not yet opened, so leave it out.
+        const open = own.flatMap(({ key, inTransaction, times }) => {
+          const isTimed = times.usesTimeouts || (times.beganAt ?? scenarioStart) !== scenarioStart;
+          const place = [databaseOfKey(key), sessions.indexOf(nameOfKey(key)), numberOfKey(key)];
+          return inTransaction || isTimed || numberOfKey(key) > 0 ? [[place, inTransaction, times]] : [];
+        });
+        return this.#locals.intern(canonicalJson([this.#kindOf(run, name), local, open]), local);
+      }),
+      invariants: run.world.recorder.monitor
+        .fingerprints()
+        .map((fingerprint) => this.#invariants.intern(canonicalJson(fingerprint, withoutDetails), null)),
+    };
+  }
+
+  /** Processes whose specs differ only in name are of one kind and share local states. Each actor is its own kind. */
+  #kindOf({ world }: FreeRun, actor: string): unknown {
+    const { name, ...kind } = world.processes.get(actor)?.spec ?? { name: null, actor };
+    const known = this.#kinds.get(actor) ?? kind;
+    this.#kinds.set(actor, known);
+    return known;
+  }
+}
+
+class PartInterner<State> {
+  readonly #parts = new Map<string, StatePart<State>>();
+
+  intern(text: string, state: State): StatePart<State> {
+    const known = this.#parts.get(text) ?? { id: this.#parts.size, state };
+    this.#parts.set(text, known);
+    return known;
+  }
+}
+
+/** Keeps only the codes of evidence, so that states that differ in the details of a violation are merged. */
+function withoutDetails(key: string, value: unknown): unknown {
+  if (key === 'furtherEvidence') return undefined;
+  if (key !== 'evidence' || !Array.isArray(value)) return value;
+  return [...new Set(value.map(({ code }: { code: string }) => code))].sort();
+}

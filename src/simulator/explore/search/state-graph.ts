@@ -1,0 +1,195 @@
+// The state graph, and the results computed from it: schedule counts and the fault matrix.
+
+import { present } from '../../../common/base/assert.js';
+import type { FaultKind } from '../../../common/model/fault.js';
+import type { Operation } from '../../../common/model/names.js';
+import type { Move } from '../free-run/move.js';
+
+export interface Edge {
+  readonly move: Move;
+  /** Null until the edge is resolved. Stays null if the embedded PostgreSQL refuses the move. */
+  to: State | null;
+  /** The search does not follow this edge: its move is refused or impossible, or its path loops or is too long. */
+  pruned: boolean;
+}
+
+/** A node of the graph. Schedules that reach equal states share one node. A state without edges is an end state. */
+export interface State {
+  /** In a fixed order; null until the state is expanded. */
+  edges: Edge[] | null;
+  /** The invariants violated after the drain. Null unless this is a judged end state. */
+  violated: readonly string[] | null;
+  /** The violations at an end state that no program can prevent. They are not in `violated`. */
+  unavoidable?: readonly string[];
+  /** Whether everything reachable from this state is explored. */
+  done: boolean;
+}
+
+/** The number of schedules that violate exactly these invariants. */
+export interface End {
+  readonly violated: readonly string[];
+  readonly count: bigint;
+}
+
+/** All states reachable from `root`, each after its successors. */
+export function postOrder(root: State): State[] {
+  const ordered: State[] = [];
+  const seen = new Set([root]);
+  const stack: { readonly state: State; next: number }[] = [{ state: root, next: 0 }];
+  for (let top = stack.at(-1); top; top = stack.at(-1)) {
+    const edge = top.state.edges?.[top.next++];
+    if (!edge) {
+      ordered.push(top.state);
+      stack.pop();
+    } else if (edge.to && !seen.has(edge.to)) {
+      seen.add(edge.to);
+      stack.push({ state: edge.to, next: 0 });
+    }
+  }
+  return ordered;
+}
+
+/**
+ * Counts the schedules (paths to an end state) by the invariants they violate. Pass `states` if you have them:
+ * {@link postOrder} is the slowest part on 250,000 states, and an interrupted exploration must report quickly.
+ */
+export function endsOf(root: State, states = postOrder(root)): End[] {
+  const ends = new Map<State, ReadonlyMap<string, End>>();
+  for (const state of states) {
+    const counts = new Map<string, { readonly violated: readonly string[]; count: bigint }>();
+    if (state.violated) counts.set(state.violated.join(' '), { violated: state.violated, count: 1n });
+    for (const { to } of state.edges ?? []) {
+      for (const [name, { violated, count }] of (to && ends.get(to)) ?? []) {
+        const known = counts.get(name);
+        if (known) known.count += count;
+        else counts.set(name, { violated, count });
+      }
+    }
+    ends.set(state, counts);
+  }
+  return [...present(ends.get(root), 'ends').values()].toSorted(
+    (one, other) => one.violated.length - other.violated.length,
+  );
+}
+
+/** Violations that the results do not count, and the number of schedules that have any. */
+export interface Unavoidable {
+  readonly schedules: bigint;
+  readonly violated: readonly string[];
+}
+
+/** `states` must be in post-order. */
+export function unavoidableOf(root: State, states: readonly State[]): Unavoidable {
+  const violated = [...new Set(states.flatMap(({ unavoidable }) => unavoidable ?? []))].sort();
+  const counts = new Map<State | null, bigint>();
+  for (const state of violated.length > 0 ? states : []) {
+    const own = state.unavoidable?.length ? 1n : 0n;
+    counts.set(
+      state,
+      (state.edges ?? []).reduce((sum, { to }) => sum + (counts.get(to) ?? 0n), own),
+    );
+  }
+  return { schedules: counts.get(root) ?? 0n, violated };
+}
+
+/** A cell of the fault matrix: the verdict over all schedules in which this is the only fault. */
+export interface Cell {
+  readonly operation: Operation;
+  readonly fault: FaultKind;
+  /** `masked`: the same invariants are also violated without a fault. `unknown`: not fully explored. */
+  readonly verdict: 'held' | 'violated' | 'masked' | 'unknown';
+  /** For `unknown` in a stateless search: some schedules with this fault were played, and they held. */
+  readonly heldSoFar?: true;
+  readonly violated: readonly string[];
+}
+
+/** For each state, the invariants that can be violated without a further fault. `states` must be in post-order. */
+export function violatedWithoutFaults(states: readonly State[]): Map<State, ReadonlySet<string>> {
+  const found = new Map<State, ReadonlySet<string>>();
+  const empty: ReadonlySet<string> = new Set();
+  for (const state of states) {
+    let reachable = state.violated && state.violated.length > 0 ? new Set(state.violated) : null;
+    for (const { move, to } of state.edges ?? []) {
+      if (!to || move.fault !== null) continue;
+      for (const invariant of found.get(to) ?? empty) {
+        reachable ??= new Set();
+        reachable.add(invariant);
+      }
+    }
+    found.set(state, reachable ?? empty);
+  }
+  return found;
+}
+
+/** One place in a program: its `occurrence`-th operation of that name in a unit of work, from 1. */
+export interface CallSite {
+  readonly program: string;
+  readonly operation: Operation;
+  readonly occurrence: number;
+  /** Present for an actor. `program` is then its name, and `occurrence` counts its steps with this label. */
+  readonly step?: { readonly number: number; readonly line: number; readonly label: string };
+}
+
+export type CallSiteCell = Cell & CallSite;
+
+/**
+ * Builds the fault matrix, in order of first appearance. `programs` maps each process to its program. `known` lists
+ * invariants that are violated without a fault, even if the graph does not show it yet.
+ */
+export function cellsOf(
+  root: State,
+  programs: ReadonlyMap<string, string>,
+  known: readonly string[] = [],
+  states = postOrder(root),
+  actorSites: ReadonlyMap<number, CallSite> = new Map(),
+): { readonly byOperation: Cell[]; readonly byCallSite: CallSiteCell[] } {
+  const violated = violatedWithoutFaults(states);
+  const faultFreeViolations = new Set([...present(violated.get(root), 'root'), ...known]);
+  const [byOperation, byCallSite] = [new Map<string, FaultResults>(), new Map<string, FaultResults>()];
+  const add = (all: Map<string, FaultResults>, key: string, move: Move, to: State) => {
+    const results = all.get(key) ?? { move, violated: new Set(), isIncomplete: false };
+    for (const invariant of violated.get(to) ?? []) results.violated.add(invariant);
+    results.isIncomplete ||= !to.done;
+    all.set(key, results);
+  };
+  const reached = new Set([root]);
+  for (const state of states.toReversed()) {
+    if (!reached.has(state)) continue;
+    for (const { move, to } of state.edges ?? []) {
+      if (!to) continue;
+      if (move.fault === null) reached.add(to);
+      else {
+        const key = `${move.site?.operation ?? move.action} ${move.fault}`;
+        add(byOperation, key, move, to);
+        const place = move.site?.step ?? `${programs.get(move.actor)} ${move.occurrence}`;
+        add(byCallSite, `${key} ${place}`, move, to);
+      }
+    }
+  }
+  return {
+    byOperation: [...byOperation.values()].map((results) => cellOf(results, faultFreeViolations)),
+    byCallSite: [...byCallSite.values()].map((results) => {
+      const { actor, site, occurrence = 1 } = results.move;
+      const { operation, ...cell } = cellOf(results, faultFreeViolations);
+      if (site) return { ...present(actorSites.get(site.step), 'call site'), ...cell };
+      return { program: present(programs.get(actor), 'program'), operation, occurrence, ...cell };
+    }),
+  };
+}
+
+/** Accumulates the results of one cell's moves; `move` is the first of them. */
+interface FaultResults {
+  readonly move: Move;
+  readonly violated: Set<string>;
+  isIncomplete: boolean;
+}
+
+function cellOf({ move, violated, isIncomplete }: FaultResults, faultFreeViolations: ReadonlySet<string>): Cell {
+  const causedByFault = [...violated].filter((invariant) => !faultFreeViolations.has(invariant));
+  return {
+    operation: move.site?.operation ?? (move.action as Operation),
+    fault: present(move.fault, 'fault'),
+    verdict: causedByFault.length > 0 ? 'violated' : violated.size > 0 ? 'masked' : isIncomplete ? 'unknown' : 'held',
+    violated: causedByFault.length > 0 ? causedByFault : [...violated],
+  };
+}

@@ -1,0 +1,180 @@
+import { limits } from '../../../common/base/limits.js';
+import type { EngineRefusal } from '../../../servers/postgres/database.js';
+import type { PendingQuery } from '../reply-cache/server-state.js';
+import { type Bound, countFault, type FaultsUsed } from './bound.js';
+import { EnabledMoves } from './enabled-moves.js';
+import type { GlobalState } from './global-state.js';
+import type { Judgement } from './judge.js';
+import type { Edge, State } from './state-graph.js';
+import type { MoveFailure, PlayedMove, TransitionCache } from './transition-cache.js';
+
+/** A node of the graph, identified by its global state and the faults used to reach it. */
+export interface SearchState extends State {
+  edges: SearchEdge[] | null;
+  readonly globalState: GlobalState;
+  readonly faultsUsed: FaultsUsed;
+  /** The number of the last search pass that visited this state. */
+  lastSearch: number;
+}
+
+export interface SearchEdge extends Edge {
+  to: SearchState | null;
+}
+
+/** The invariants violated at an end state after the drain, or the reason why PostgreSQL refused to finish the run. */
+export type EndVerdict = Omit<Judgement, 'verdicts'> | EngineRefusal['reason'];
+
+/** The state graph found so far. It plays nothing itself: it grows from cached transitions and reported moves. */
+export class StateSpace {
+  readonly #states = new Map<string, SearchState>();
+  readonly #endVerdicts = new Map<string, EndVerdict>();
+  readonly #enabled: EnabledMoves;
+  #searches = 0;
+  /** Queries whose replies are needed to resolve edges, keyed by their JSON. */
+  readonly pendingQueries = new Map<string, PendingQuery>();
+  foundViolation = false;
+  /** The number of paths abandoned because they loop or exceed the limit on moves. */
+  endless = 0;
+  /** The number of refusals by PostgreSQL, by reason. Everything after a refusal stays unexplored. */
+  readonly refused = new Map<EngineRefusal['reason'], number>();
+
+  constructor(
+    readonly transitions: TransitionCache,
+    bound: Bound,
+  ) {
+    this.#enabled = new EnabledMoves(bound);
+  }
+
+  get size(): number {
+    return this.#states.size;
+  }
+
+  stateOf(globalState: GlobalState, faultsUsed: FaultsUsed): SearchState {
+    const key = `${keyOf(globalState)} ${faultsUsed.faults} ${faultsUsed.crashes}`;
+    const known = this.#states.get(key) ?? {
+      edges: null,
+      violated: null,
+      done: false,
+      globalState,
+      faultsUsed,
+      lastSearch: 0,
+    };
+    this.#states.set(key, known);
+    return known;
+  }
+
+  /**
+   * Searches depth-first for a path from `start` to an uncached move or an unjudged end state. `depth` is the distance
+   * of `start` from the root. Returns null if there is no such path or this pass reaches its limit.
+   * On the way it collects pending queries and marks fully explored states as done.
+   */
+  findPathToUnexplored(start: SearchState, depth: number): SearchEdge[] | null {
+    const search = ++this.#searches;
+    const states = [start];
+    const path: SearchEdge[] = [];
+    for (let visits = 0; visits < limits.explore.statesPerSearch; visits++) {
+      const state = states.at(-1);
+      if (!state) return null;
+      if (state.lastSearch !== search) {
+        state.lastSearch = search;
+        const uncached = this.#resolveEdges(state);
+        if (uncached) return [...path, uncached];
+        // An edge back into the current path is a cycle.
+        for (const edge of this.edgesOf(state)) if (edge.to && states.includes(edge.to)) this.markEndless(edge);
+      }
+      // A state also becomes an end if all its moves turn out to be impossible.
+      if (state.edges?.length === 0 && !state.done && !this.#reuseVerdict(state)) return path;
+      const next = state.edges?.find(({ to, pruned }) => to && !pruned && !to.done && to.lastSearch !== search);
+      if (!next?.to) {
+        state.done ||= state.edges?.every(({ to, pruned }) => pruned || to?.done) ?? false;
+        states.pop();
+        path.pop();
+      } else if (depth + states.length > limits.explore.moves) this.markEndless(next);
+      else {
+        path.push(next);
+        states.push(next.to);
+      }
+    }
+    return null;
+  }
+
+  edgesOf(state: SearchState): SearchEdge[] {
+    const { locals, shared } = state.globalState;
+    state.edges ??= this.#enabled
+      .of(this.transitions.participants, locals, shared.state, state.faultsUsed)
+      .map((move) => ({
+        move,
+        to: null,
+        pruned: false,
+      }));
+    return state.edges;
+  }
+
+  markEndless(edge: SearchEdge): void {
+    edge.pruned = true;
+    this.endless++;
+  }
+
+  /** Walks back along a path and marks each state as done if all its successors are. */
+  markDone(path: readonly SearchState[]): void {
+    for (const state of path.toReversed()) {
+      state.done ||=
+        this.edgesOf(state).length > 0 && this.edgesOf(state).every(({ to, pruned }) => pruned || to?.done);
+      if (!state.done) return;
+    }
+  }
+
+  recordMove(state: SearchState, edge: SearchEdge, played: PlayedMove): void {
+    this.transitions.record(state.globalState, edge.move, played);
+    this.#connect(state, edge, played.to);
+  }
+
+  recordVerdict(state: SearchState, found: EndVerdict): void {
+    this.#endVerdicts.set(keyOf(state.globalState), found);
+    state.done = true;
+    if (typeof found === 'string') this.#countRefusal(found);
+    else {
+      Object.assign(state, found);
+      this.foundViolation ||= found.violated.length > 0;
+    }
+  }
+
+  /** Applies a cached verdict, if there is one. A verdict does not depend on the number of faults used. */
+  #reuseVerdict(state: SearchState): boolean {
+    const found = this.#endVerdicts.get(keyOf(state.globalState));
+    if (found !== undefined) this.recordVerdict(state, found);
+    return found !== undefined;
+  }
+
+  /**
+   * Resolves the state's edges from the transition cache. Stops at the first edge that must be played and returns it.
+   */
+  #resolveEdges(state: SearchState): SearchEdge | undefined {
+    for (const edge of [...this.edgesOf(state)]) {
+      if (edge.to || edge.pruned) continue;
+      const found = this.transitions.lookUp(state.globalState, edge.move);
+      if (found === null) return edge;
+      if (typeof found === 'object' && 'query' in found) this.pendingQueries.set(JSON.stringify(found), found);
+      else this.#connect(state, edge, found);
+    }
+    return undefined;
+  }
+
+  #connect(state: SearchState, edge: SearchEdge, found: GlobalState | MoveFailure): void {
+    if (found === 'impossible') {
+      edge.pruned = true;
+      state.edges = this.edgesOf(state).filter((each) => each !== edge);
+    } else if (typeof found === 'string') {
+      edge.pruned = true;
+      this.#countRefusal(found);
+    } else edge.to = this.stateOf(found, countFault(state.faultsUsed, edge.move));
+  }
+
+  #countRefusal(reason: EngineRefusal['reason']): void {
+    this.refused.set(reason, (this.refused.get(reason) ?? 0) + 1);
+  }
+}
+
+function keyOf({ serverStateId, shared, locals, invariants }: GlobalState): string {
+  return [serverStateId, shared.id, ...locals.map(({ id }) => id), ...invariants.map(({ id }) => id)].join(' ');
+}

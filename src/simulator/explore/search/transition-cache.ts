@@ -1,0 +1,220 @@
+import { assert, present } from '../../../common/base/assert.js';
+import type { EngineRefusal } from '../../../servers/postgres/database.js';
+import type { Interest } from '../../invariants/invariant.js';
+import { type Move, moveText } from '../free-run/move.js';
+import type { ParticipantSessions } from '../free-run/run-state.js';
+import type { PendingQuery, Query, StateTracker } from '../reply-cache/server-state.js';
+import type { GlobalState, StatePart } from './global-state.js';
+import { type LocalTransition, LocalTransitionCache } from './local-transition-cache.js';
+
+/** Why a move has no next state: PostgreSQL refused it, or its step cannot be taken yet. */
+export type MoveFailure = EngineRefusal['reason'] | 'impossible';
+
+/** The observed result of playing a move. */
+export interface PlayedMove {
+  readonly to: GlobalState | MoveFailure;
+  /** Whether the move involved only the mover and its database sessions. */
+  readonly isDatabaseOnly: boolean;
+  /** Whether idle processes should look for work again. */
+  readonly wakesIdle: boolean;
+  /** For each invariant, which inputs it reads to process this move. */
+  readonly interests: readonly Interest[];
+  /** The queries sent; null if a reply depended on more than the server's state id. */
+  readonly queries: readonly Query[] | null;
+}
+
+type LocalPart = GlobalState['locals'][number];
+
+/** The cached result of a move that involves several participants. `locals` holds only the changed parts. */
+interface JointTransition extends Pick<GlobalState, 'serverStateId' | 'shared'> {
+  readonly id: number;
+  readonly locals: ReadonlyMap<number, LocalPart>;
+}
+
+/**
+ * Predicts the state after a move from moves played in other states, so that most moves are never played.
+ * The mover is the participant that makes the move. A local transition involves only the mover and is reused widely;
+ * see {@link LocalTransitionCache}. A joint transition involves other participants too, and is reused only if every
+ * part of the state that it may depend on is equal.
+ */
+export class TransitionCache {
+  readonly #local: LocalTransitionCache;
+  readonly #joint = new Map<string, JointTransition | MoveFailure>();
+  /** Maps the state of an idle process to its state after waking up. */
+  readonly #woken = new Map<LocalPart, LocalPart>();
+  /** An invariant's next state, keyed by the transition, the invariant's index and its previous state. */
+  readonly #invariantStates = new Map<string, StatePart>();
+
+  constructor(
+    /** In the order of {@link GlobalState.locals}. */
+    readonly participants: readonly ParticipantSessions[],
+    readonly server: StateTracker,
+  ) {
+    this.#local = new LocalTransitionCache(server);
+  }
+
+  /** Returns the next state, a cached failure, a query that must run first, or null if the move must be played. */
+  lookUp(from: GlobalState, move: Move): GlobalState | MoveFailure | PendingQuery | null {
+    const mover = this.#moverIndex(move);
+    let pending: PendingQuery | null = null;
+    for (const key of mayBeLocal(from, mover) ? localKeys(from, mover, move) : []) {
+      const found = this.#local.lookUp(key, this.#sessionsOf(mover), from.serverStateId);
+      if (found.kind === 'refused') return found.reason;
+      if (found.kind === 'pending') pending ??= found;
+      if (found.kind === 'hit') return this.#applyLocal(found.transition, found.serverStateId, from, move);
+    }
+    const joint = this.#joint.get(this.#jointKey(from, mover, move));
+    if (typeof joint === 'string') return joint;
+    if (!joint) return pending;
+    const invariants = this.#invariantsAfter(from, () => `joint ${joint.id}`);
+    const locals = from.locals.map((part, index) => joint.locals.get(index) ?? part);
+    return invariants && { serverStateId: joint.serverStateId, shared: joint.shared, locals, invariants };
+  }
+
+  record(from: GlobalState, move: Move, played: PlayedMove): void {
+    // Not cacheable: the result depends on more than the global state.
+    if (played.queries === null) return;
+    const mover = this.#moverIndex(move);
+    const transition = this.#recordLocal(from, mover, move, played, played.queries);
+    const { to } = played;
+    if (typeof to === 'string') {
+      if (this.lookUp(from, move) !== to) this.#joint.set(this.#jointKey(from, mover, move), to);
+      return;
+    }
+    const joint = transition ? null : this.#recordJoint(from, mover, move, to);
+    for (const [index, invariant] of from.invariants.entries()) {
+      const key = transition ? this.#invariantKey(transition, index, from, move) : `joint ${joint?.id}`;
+      if (key !== null)
+        this.#invariantStates.set(`${key} ${index} ${invariant.id}`, present(to.invariants[index], 'invariant'));
+    }
+  }
+
+  #applyLocal(transition: LocalTransition, serverStateId: number, from: GlobalState, move: Move): GlobalState | null {
+    const mover = this.#moverIndex(move);
+    const locals: LocalPart[] = [];
+    for (const [index, part] of from.locals.entries()) {
+      const next =
+        index === mover ? transition.local : transition.wakesIdle && isIdle(part) ? this.#woken.get(part) : part;
+      if (!next) return null;
+      locals.push(next);
+    }
+    const invariants = this.#invariantsAfter(from, (index) => this.#invariantKey(transition, index, from, move));
+    return invariants && { serverStateId, shared: transition.shared ?? from.shared, locals, invariants };
+  }
+
+  #recordLocal(
+    from: GlobalState,
+    mover: number,
+    move: Move,
+    played: PlayedMove,
+    queries: readonly Query[],
+  ): LocalTransition | null {
+    const { to, isDatabaseOnly, wakesIdle, interests } = played;
+    if (!mayBeLocal(from, mover)) return null;
+    const succeeded = typeof to === 'object';
+    const others = succeeded ? [...from.locals.entries()].filter(([index]) => index !== mover) : [];
+    if (others.some(([index, part]) => succeeded && part !== to.locals[index] && !(wakesIdle && isIdle(part))))
+      return null;
+    const local = succeeded ? present(to.locals[mover], move.actor) : null;
+    const usesShared = !isDatabaseOnly || (succeeded && to.shared !== from.shared);
+    const [databaseKey, sharedKey] = localKeys(from, mover, move);
+    const result = local && succeeded ? { local, shared: usesShared ? to.shared : null, wakesIdle, interests } : null;
+    const sessions = this.#sessionsOf(mover);
+    const transition = this.#local.record(
+      usesShared ? sharedKey : databaseKey,
+      sessions,
+      from.serverStateId,
+      queries,
+      result,
+    );
+    if (!transition || !succeeded) return null;
+    for (const [index, part] of others) {
+      if (wakesIdle && isIdle(part)) this.#woken.set(part, present(to.locals[index], 'participant'));
+    }
+    return transition;
+  }
+
+  #recordJoint(from: GlobalState, mover: number, move: Move, to: GlobalState): JointTransition {
+    const key = this.#jointKey(from, mover, move);
+    const known = this.#joint.get(key);
+    if (typeof known === 'object') return known;
+    const locals = new Map([...to.locals.entries()].filter(([index, part]) => part !== from.locals[index]));
+    for (const index of locals.keys())
+      assert(mayAffect(from, mover, index), `${moveText(move)} has changed an unrelated participant`);
+    const joint = { serverStateId: to.serverStateId, shared: to.shared, locals, id: this.#joint.size };
+    this.#joint.set(key, joint);
+    return joint;
+  }
+
+  /** The invariants' next states, or null on a miss. `keyOf` returns null if an invariant ignores the move. */
+  #invariantsAfter(from: GlobalState, keyOf: (index: number) => string | null): StatePart[] | null {
+    const invariants: StatePart[] = [];
+    for (const [index, invariant] of from.invariants.entries()) {
+      const key = keyOf(index);
+      const next = key === null ? invariant : this.#invariantStates.get(`${key} ${index} ${invariant.id}`);
+      if (!next) return null;
+      invariants.push(next);
+    }
+    return invariants;
+  }
+
+  /** A cache key: the transition plus the rows or logs that invariant `index` reads. Null if it reads nothing. */
+  #invariantKey(
+    { id, interests }: LocalTransition,
+    index: number,
+    from: GlobalState,
+    { actor: name }: Move,
+  ): string | null {
+    const interest = interests[index] ?? 'everything';
+    if (interest === 'nothing') return null;
+    const rows = interest === 'rows' || interest === 'everything' ? this.server.rowsIdOf(from.serverStateId) : '';
+    const logs = interest === 'logs' || interest === 'everything' ? from.shared.id : '';
+    return `${id} ${name} ${rows} ${logs}`;
+  }
+
+  #jointKey(from: GlobalState, mover: number, move: Move): string {
+    const locals = from.locals.map(({ id }, index) => (mayAffect(from, mover, index) ? id : ''));
+    return `${from.serverStateId} ${from.shared.id} ${locals.join()} ${moveText(move)}`;
+  }
+
+  #moverIndex({ actor: mover }: Move): number {
+    return this.participants.findIndex(({ name }) => name === mover);
+  }
+
+  #sessionsOf(mover: number): readonly string[] {
+    return present(this.participants[mover], 'participant').sessions;
+  }
+}
+
+function isIdle({ state }: LocalPart): boolean {
+  return state.changedBy === 'wake-up';
+}
+
+/** Whether a move by participant `mover` can change participant `index`. */
+function mayAffect({ locals }: GlobalState, mover: number, index: number): boolean {
+  return index === mover || locals[index]?.state.changedBy !== 'nothing' || mayChangeFreely(locals, mover, index);
+}
+
+/** Whether the move can change participant `index` in any way, by firing its timer or by rebalancing its group. */
+function mayChangeFreely(locals: GlobalState['locals'], mover: number, index: number): boolean {
+  const [moving, other] = [locals[mover]?.state, locals[index]?.state];
+  if (moving?.next === 'advance') return other?.hasTimer === true;
+  return moving?.changedBy === 'anything' && other?.changedBy === 'anything';
+}
+
+/** Whether the move can affect other participants only by waking or unblocking them. */
+function mayBeLocal({ locals }: GlobalState, mover: number): boolean {
+  return locals.every((_, index) => index === mover || !mayChangeFreely(locals, mover, index));
+}
+
+/** Two cache keys: one for a move that depends only on PostgreSQL and the clock, one that also uses the shared state. */
+function localKeys(
+  { locals, shared }: GlobalState,
+  mover: number,
+  { actor: name, action, fault, firstPartition, occurrence }: Move,
+): [string, string] {
+  const move = `${locals[mover]?.id} ${action} ${fault ?? firstPartition} ${occurrence} ${shared.state.clock}`;
+  // A request in flight belongs to its sender, so other participants cannot reuse the entry.
+  const needsName = shared.state.dependsOnNames || fault === 'delay' || fault === 'late-reply';
+  return [move, `${move} ${shared.id} ${needsName ? name : ''}`];
+}

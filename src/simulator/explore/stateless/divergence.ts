@@ -1,0 +1,70 @@
+import type { SqlValue } from '../../../common/model/sql.js';
+import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import type { FreeRun } from '../free-run/free-run.js';
+import type { Move } from '../free-run/move.js';
+
+/** What a process has answered last and sends next. Equal moves must lead to equal observations. */
+export interface Observation {
+  readonly process: string;
+  readonly outcome: string;
+  /** The operation, or the statement without its constants. */
+  readonly next: string;
+  readonly values: readonly SqlValue[];
+}
+
+/** The point at which two runs of the same moves parted. */
+export interface Divergence {
+  readonly process: string;
+  /** The earlier moves of that process. */
+  readonly after: readonly string[];
+  readonly first: string;
+  readonly second: string;
+}
+
+export function observe({ world }: FreeRun): Observation[] {
+  return [...world.processes.values()].map(({ name, nextCall, state }) => ({
+    process: name,
+    outcome: world.recorder.lastConcluded.get(name)?.outcome ?? '',
+    next: nextCall?.sql ? withoutConstants(nextCall.sql.text) : (nextCall?.name ?? state),
+    values: nextCall?.sql ? [nextCall.sql.text, ...nextCall.sql.values] : [],
+  }));
+}
+
+/** Some drivers write values into the statement, add comments with trace ids, or invent names for savepoints. */
+function withoutConstants(statement: string): string {
+  let text = '';
+  let end = 0;
+  let isSavepointName = false;
+  for (const token of tokensOf(statement).filter(({ kind }) => kind !== 'comment')) {
+    const varies = isSavepointName || ['string', 'dollar-string', 'number'].includes(token.kind);
+    text += (token.start > end ? ' ' : '') + (varies ? '?' : token.text);
+    end = token.end;
+    isSavepointName = token.value === 'savepoint';
+  }
+  return text.trim();
+}
+
+export function findDivergence(
+  first: readonly Observation[],
+  second: readonly Observation[],
+  moves: readonly Move[],
+): Divergence | null {
+  for (const [index, one] of first.entries()) {
+    const other = second[index] ?? one;
+    if (one.outcome === other.outcome && one.next === other.next) continue;
+    const text = ({ outcome, next }: Observation) =>
+      one.outcome === other.outcome || outcome === '' ? next : `${outcome}, ${next}`;
+    const after = moves
+      .filter(({ actor }) => actor === one.process)
+      .map(({ action, fault }) => (fault ? `${action} (${fault})` : action));
+    return { process: one.process, after, first: text(one), second: text(other) };
+  }
+  return null;
+}
+
+/** The statements that two runs sent with different values, such as timestamps. */
+export function statementsWithOtherValues(first: readonly Observation[], second: readonly Observation[]): string[] {
+  return first.flatMap(({ next, values }, index) =>
+    values.some((value, place) => value !== second[index]?.values[place]) ? next : [],
+  );
+}

@@ -1,0 +1,130 @@
+// The search for own programs and for a real server. Their state can be neither read nor restored, so no cache applies.
+
+import { present } from '../../../common/base/assert.js';
+import { limits } from '../../../common/base/limits.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
+import type { Counterexample } from '../counterexample/counterexample.js';
+import { groupByHarm } from '../counterexample/harm.js';
+import { type Exploration, type ExploreOptions, summarizeGraph } from '../explore.js';
+import type { Move } from '../free-run/move.js';
+import { type CallSiteCell, endsOf, postOrder } from '../search/state-graph.js';
+import { type OwnPrograms, setupWithPrograms } from './program-setup.js';
+import { shorten, violatedByCorrectVariants } from './shorten.js';
+import { programFailed, type SearchOptions, StatelessSearch, type ViolatingSchedule } from './stateless-search.js';
+
+export interface StatelessOptions extends ExploreOptions, Pick<SearchOptions, 'onEnd'> {
+  /** By the name of a process in `base`. */
+  readonly programs: OwnPrograms;
+}
+
+export async function exploreStateless(
+  base: BaseScenario,
+  server: DatabaseServer,
+  options: StatelessOptions,
+): Promise<Exploration> {
+  const { bound, shouldStop, chooser, programs } = options;
+  const setup = setupWithPrograms(base, programs);
+  const search = new StatelessSearch(setup, server, options);
+  const { tree, violations, divergences, refused, unavoidable } = search;
+  // A program that cannot handle a record even without faults would fail in the same way in every schedule.
+  const cannotRun = () =>
+    search.played === 1 && [...violations.values()].some((each) => !each.faults && each.violated[0] === programFailed);
+  for (let more = true; more && tree.size < limits.explore.states && !cannotRun(); ) {
+    const progress = { played: search.played, states: tree.size, foundViolation: violations.size > 0 };
+    if (await shouldStop({ ...progress, queued: chooser ? null : tree.queued })) break;
+    more = await search.playNext();
+  }
+  const complete = tree.queued + refused.size + search.endless + divergences.length === 0 && !cannotRun();
+  const states = postOrder(tree.root);
+  for (const state of states) state.done = complete;
+  const candidates = await rankViolations(search, programs);
+  const counterexample = await findCounterexample(search, candidates, options);
+  const summary = summarizeGraph(setup, bound, tree.root, states, endsOf(tree.root, states), counterexample);
+  // Without the branches that reach no end, the tree gives the cells for which some schedule was played.
+  for (const state of states) state.edges = state.edges?.filter(({ to }) => to?.violated || to?.edges?.length) ?? null;
+  const played = summarizeGraph(setup, bound, tree.root, states, summary.ends, counterexample).callSites;
+  const playedCells = new Set(played.map((cell) => JSON.stringify(cell)));
+  return {
+    ...summary,
+    ...(programs.size > 0 && { expected: 'holds' }),
+    callSites: (cannotRun() ? [] : inProgramOrder(summary.callSites, search)).map((cell) =>
+      cell.verdict === 'unknown' && playedCells.has(JSON.stringify(cell)) ? { ...cell, heldSoFar: true } : cell,
+    ),
+    complete,
+    hitStateLimit: tree.queued > 0 && tree.size >= limits.explore.states,
+    states: tree.size,
+    played: search.played,
+    queries: 0,
+    refused,
+    endless: search.endless,
+    stateless: {
+      queued: chooser || cannotRun() ? null : tree.queuedByKind(),
+      builtInBreaksToo: candidates[0] ? !candidates[0].avoidable : unavoidable.schedules > 0,
+      unavoidable: { schedules: unavoidable.schedules, violated: [...unavoidable.violated] },
+      diverged: divergences.length,
+      divergence: divergences[0] ?? null,
+      varyingStatements: [...search.varyingStatements].sort(),
+      notCompared: search.notCompared,
+      onlyOneEvent: programs.size > 0 && !search.sawDifferentRecords,
+    },
+  };
+}
+
+/** The first schedule interleaves the processes, but the table lists the operations as one process sends them. */
+function inProgramOrder(cells: readonly CallSiteCell[], { tree, setup }: StatelessSearch): CallSiteCell[] {
+  const moves: Move[] = [];
+  for (let [edge] = tree.root.edges; edge; [edge] = edge.to.edges) moves.push(edge.move);
+  const rows = setup.scenario.processes.flatMap(({ name, program }) =>
+    moves.flatMap(({ actor, action, occurrence = 1 }) => (actor === name ? `${program} ${action} ${occurrence}` : [])),
+  );
+  const placeOf = ({ program, operation, occurrence }: CallSiteCell) =>
+    rows.indexOf(`${program} ${operation} ${occurrence}`) + 1 || rows.length + 1;
+  return cells.toSorted((one, other) => placeOf(one) - placeOf(other));
+}
+
+interface Candidate extends ViolatingSchedule {
+  /** A violated invariant that the correct built-in variants keep under this schedule. */
+  readonly avoidable: string | undefined;
+}
+
+/** Avoidable violations go first, then those that show the harm, then those with fewer faults and fewer steps. */
+async function rankViolations(
+  { setup, server, violations }: StatelessSearch,
+  programs: OwnPrograms,
+): Promise<Candidate[]> {
+  const candidates: Candidate[] = [];
+  for (const each of violations.values()) {
+    // With own programs, the search has already dropped what is not avoidable.
+    const shared =
+      programs.size > 0 ? [] : await violatedByCorrectVariants(setup, { steps: each.steps, without: {} }, server);
+    const violated = groupByHarm(setup, each.violated).flat();
+    candidates.push({ ...each, violated, avoidable: violated.find((name) => !shared?.includes(name)) });
+  }
+  const groups = groupByHarm(
+    setup,
+    candidates.flatMap(({ violated }) => violated),
+  );
+  const rankOf = ({ avoidable, violated }: Candidate) =>
+    groups.findIndex((group) => group.includes(avoidable ?? violated[0] ?? ''));
+  return candidates.sort(
+    (one, other) =>
+      Number(!one.avoidable) - Number(!other.avoidable) ||
+      rankOf(one) - rankOf(other) ||
+      one.faults - other.faults ||
+      one.steps.length - other.steps.length,
+  );
+}
+
+async function findCounterexample(
+  { setup, server }: StatelessSearch,
+  candidates: readonly Candidate[],
+  { signal, onShorten }: StatelessOptions,
+): Promise<Counterexample | null> {
+  for (const { steps, avoidable, violated } of candidates) {
+    onShorten?.();
+    const found = await shorten(setup, steps, avoidable ?? present(violated[0], 'invariant'), server, signal);
+    if (found || signal?.aborted) return found;
+  }
+  return null;
+}

@@ -1,0 +1,163 @@
+// What a move reads and writes. Two moves are independent if neither writes what the other uses: both orders then give
+// the same state and the same verdicts. A move that this file does not understand depends on every other move.
+
+import { isSqlOperation } from '../../../common/model/names.js';
+import type { RunNote, TraceEvent } from '../../trace/event.js';
+import type { FreeRun } from '../free-run/free-run.js';
+import { clockName, isOptional, type Move } from '../free-run/move.js';
+import { hasNothingToFetch, type Position } from '../free-run/positions.js';
+import type { LocalState } from '../free-run/run-state.js';
+
+interface Resources {
+  readonly reads: readonly string[];
+  readonly writes: readonly string[];
+  /** If another participant writes one of these, that write is what makes the move possible. */
+  readonly needs?: readonly string[];
+}
+
+export type Footprint = Resources | 'everything';
+
+export function areDependent(one: Footprint, other: Footprint): boolean {
+  if (one === 'everything' || other === 'everything') return true;
+  return overwrites(one, other) || overwrites(other, one);
+}
+
+/** Whether `later` cannot go first, because `earlier` ends its lock wait or appends the only record that it can fetch. */
+export function enables(earlier: Footprint, later: Footprint): boolean {
+  if (earlier === 'everything' || later === 'everything') return false;
+  return earlier.writes.some((name) => later.needs?.includes(name));
+}
+
+function overwrites({ writes }: Resources, other: Resources): boolean {
+  return writes.some((name) => other.writes.includes(name) || other.reads.includes(name));
+}
+
+const reading = (...reads: string[]): Resources => ({ reads, writes: [] });
+const writing = (...writes: string[]): Resources => ({ reads: [], writes });
+
+/** Calls `take`, which must play `move`, and returns the move's footprint. */
+export async function measureFootprint(run: FreeRun, move: Move, take: () => Promise<void>): Promise<Footprint> {
+  const { world } = run;
+  const { idCount, recorder } = world;
+  const from = recorder.events.length;
+  const before = run.participants.map(({ name }) => [name, run.localStateOf(name)] as const);
+  const planned = footprintBefore(run, move);
+  const needs = needsOf(run, move);
+  await take();
+  const footprint = union([planned, ...recorder.events.slice(from).map((event) => footprintOf(event, run))]);
+  if (footprint === 'everything' || world.idCount !== idCount || world.inFlight.size > 0) return 'everything';
+  const isUnexplained = ([name, old]: readonly [string, LocalState]) => {
+    const { next, changedBy } = run.localStateOf(name);
+    // Almost any move wakes an idle participant, so the moment at which it becomes idle matters.
+    if (footprint.writes.includes(`participant ${name}`)) return changedBy === 'wake-up';
+    return changedBy === 'anything' || next !== old.next;
+  };
+  return before.some(isUnexplained) ? 'everything' : { ...footprint, needs };
+}
+
+function needsOf(run: FreeRun, { actor }: Move): string[] {
+  const { fetchPositions } = run.localStateOf(actor);
+  const [only, other] = fetchPositions?.filter((position) => !hasNothingToFetch(position, run.shared.logEnds)) ?? [];
+  return [`participant ${actor}`, ...(only && !other ? [recordAt(only, run)] : [])];
+}
+
+/** The record that a fetch gets or waits for. Its offset is not known before the append, but its place in line is. */
+function recordAt({ log, offset }: Pick<Position, 'log' | 'offset'>, { world }: FreeRun): string {
+  const logs = [...world.recorder.monitor.world.partitions.values()].flat();
+  const found = logs.find(({ topic, partition }) => `${topic}-${partition}` === log);
+  return `record ${log} ${offset === null ? null : found?.between(0, offset).length}`;
+}
+
+function union(parts: readonly Footprint[]): Footprint {
+  if (!parts.every((part) => part !== 'everything')) return 'everything';
+  return { reads: parts.flatMap(({ reads }) => reads), writes: parts.flatMap(({ writes }) => writes) };
+}
+
+/** The part of a footprint that the trace does not show. */
+function footprintBefore(run: FreeRun, move: Move): Footprint {
+  const { world } = run;
+  const { actor, action } = move;
+  // Any operation may read the clock.
+  if (world.inFlight.size > 0 || actor === clockName || isOptional(move)) return 'everything';
+  const { databases, group, consumer } = world.participant(actor);
+  const itself = writing(`participant ${actor}`);
+  if (!world.processes.has(actor)) return group || databases.size > 0 ? 'everything' : union([itself, writing('log')]);
+  const positions = run.localStateOf(actor).fetchPositions ?? [];
+  if (positions.some(({ offset }) => offset === null)) return 'everything';
+  const starts =
+    action === 'restart' ||
+    positions.some(({ topic, partition }) => consumer?.client.position(partition, topic) === null);
+  const start = group?.reset === 'earliest' ? reading('offsets') : reading('offsets', 'log');
+  // With several topics, the place of a record also depends on the turns of the topics.
+  if (group?.topics) return 'everything';
+  // A fetch looks only at the next record of each partition.
+  const records = positions.map((position) => reading(recordAt(position, run)));
+  return union([itself, ...records, ...(starts ? [start] : [])]);
+}
+
+function footprintOf(event: TraceEvent, run: FreeRun): Footprint {
+  const { world } = run;
+  // A database is one resource: triggers, foreign keys and functions hide which rows and locks a statement uses.
+  const databasesOf = (name: string) =>
+    [...world.participant(name).databases.values()].map((database) => `database ${database.name}`);
+  const { invariants, dataInvariants } = world.options.branch;
+  // These invariants compare the order of commits and outcomes with the order of records.
+  const ordered = invariants.includes('key-order') || dataInvariants.length > 0 ? ['log'] : [];
+  switch (event.kind) {
+    case 'operation': {
+      const { name, actor, client } = event;
+      const sender = `participant ${actor}`;
+      // BEGIN takes neither a snapshot nor a lock.
+      if (name === 'fetch' || name === 'commit-offset' || (name === 'begin' && client === 'ok')) return writing(sender);
+      if (name === 'produce') return writing(sender, 'log');
+      return isSqlOperation(name) ? writing(sender, ...databasesOf(actor)) : 'everything';
+    }
+    case 'rows-committed':
+      return writing(`database ${event.database}`, ...ordered);
+    case 'concluded':
+      return { reads: databasesOf(event.process), writes: ['outcomes', ...ordered] };
+    case 'offset-committed': {
+      // A wrong variant may commit past a record that only another process has resolved.
+      const isCorrect = world.processes.get(event.process ?? '')?.program.variant.correct;
+      return { reads: isCorrect ? [] : ['outcomes'], writes: ['offsets'] };
+    }
+    case 'record-appended': {
+      const { topic, partition, offset } = event.record;
+      return writing('log', recordAt({ log: `${topic}-${partition}`, offset }, run));
+    }
+    case 'record-queued':
+      return writing('log');
+    case 'process':
+      return writing(`participant ${event.name}`, ...(event.state === 'started' ? [] : databasesOf(event.name)));
+    case 'position-moved':
+      return writing(`participant ${event.process}`);
+    case 'program-log':
+      return reading();
+    case 'world-began':
+    case 'step-began':
+    case 'session-ended':
+    case 'clock-advanced':
+    case 'log-start-moved':
+    case 'log-truncated':
+    case 'partitions-added':
+    case 'offset-expired':
+    case 'effect-done':
+    case 'broker-changed':
+    case 'assignment-changed':
+    case 'group-changed':
+    case 'member-removed':
+    case 'membership-lost':
+    case 'commit-refused':
+    case 'log-compacted':
+    case 'replicas-changed':
+    case 'transaction-began':
+    case 'transaction-changed':
+    case 'marker-appended':
+    case 'offset-pending':
+    case 'pause-changed':
+      return 'everything';
+    default:
+      event satisfies RunNote;
+      return 'everything';
+  }
+}

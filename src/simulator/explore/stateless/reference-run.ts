@@ -1,0 +1,124 @@
+// An own program passes a schedule if it violates nothing that the correct built-in variant keeps under that schedule.
+// The two send different statements, so the built-in handler follows the stages of the program's transaction.
+
+import { limits } from '../../../common/base/limits.js';
+import type { FaultKind } from '../../../common/model/fault.js';
+import { isSqlOperation } from '../../../common/model/names.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import { ownProgramsOf, withBuiltInHandlers } from '../../scenario/own-programs.js';
+import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
+import { clockName, isOptional, type Move, type MoveAction, moveText } from '../free-run/move.js';
+import { type RunSetup, startRun } from '../free-run/setup.js';
+import { noFaultsUsed } from '../search/bound.js';
+import type { EnabledMoves } from '../search/enabled-moves.js';
+import { finishAndJudge } from '../search/judge.js';
+
+/**
+ * What `moves` violate if correct built-in variants replace the own programs. Other processes keep their variants.
+ * @throws EngineRefusal
+ */
+export async function violatedByReference(
+  setup: RunSetup,
+  moves: readonly Move[],
+  enabled: EnabledMoves,
+  server: DatabaseServer,
+): Promise<readonly string[]> {
+  const programs = ownProgramsOf(setup.scenario);
+  const run = await startRun({ ...setup, scenario: withBuiltInHandlers(setup.scenario) }, server);
+  const reference = new ReferenceRun(run, enabled);
+  try {
+    for (const [index, move] of moves.entries()) {
+      const next = moves.slice(index + 1).find(({ actor }) => actor === move.actor);
+      if (isOptional(move)) await reference.takeAtRest(move);
+      else await (programs.has(move.actor) ? reference.follow(move, next) : reference.takeIfEnabled(move));
+    }
+    await reference.takeWhile((move) => !isOptional(move));
+    const { violated, unavoidable } = await finishAndJudge(run);
+    return [...violated, ...unavoidable];
+  } catch (error) {
+    if (error instanceof StepNotReady) return [];
+    throw error;
+  } finally {
+    await run.world.close();
+  }
+}
+
+/** A fault in a statement that only the own program sends hits the next operation, which must not be executed. */
+const beforeExecution: Readonly<Partial<Record<FaultKind, FaultKind>>> = {
+  'crash-after': 'crash-before',
+  'lost-reply': 'lost-request',
+  'late-reply': 'delay',
+};
+
+class ReferenceRun {
+  /** The processes whose own program has an open transaction. */
+  readonly #inTransaction = new Set<string>();
+
+  constructor(
+    readonly run: FreeRun,
+    readonly enabled: EnabledMoves,
+  ) {}
+
+  /** Matches a move of an own program. `next` is the following move of the same process. */
+  async follow(move: Move, next: Move | undefined): Promise<void> {
+    const { actor, action } = move;
+    if (action === 'fetch') await this.#advance(actor, (each) => each !== 'fetch');
+    await (isInHandler(action) ? this.#followStatement(move) : this.takeIfEnabled(move));
+    if (next && (isInHandler(next.action) || next.action === 'arrival')) return;
+    this.#inTransaction.delete(actor);
+    await this.#advance(actor, isInHandler);
+  }
+
+  async #followStatement({ actor, action, fault }: Move): Promise<void> {
+    const isAutocommit = stageOf(action) === stages.write && !this.#inTransaction.has(actor);
+    const stage = action === 'sql' ? null : isAutocommit ? stages.end : stageOf(action);
+    if (stage === stages.begin) this.#inTransaction.add(actor);
+    if (stage === stages.end) this.#inTransaction.delete(actor);
+    if (stage !== null) await this.#advance(actor, (each) => isInHandler(each) && stageOf(each) < stage);
+    const { next } = this.run.statusOf(actor);
+    if (next === null) return;
+    if (isInHandler(next) && stageOf(next) === stage) await this.takeIfEnabled({ actor, action: next, fault });
+    else if (fault) await this.takeIfEnabled({ actor, action: next, fault: beforeExecution[fault] ?? fault });
+  }
+
+  async takeIfEnabled(wanted: Move): Promise<void> {
+    const move = this.#moves().find((each) => moveText(each) === moveText(wanted));
+    if (move) await this.run.take(move);
+  }
+
+  async takeAtRest(wanted: Move): Promise<void> {
+    await this.takeWhile((move) => move.actor !== clockName && !isOptional(move));
+    await this.takeIfEnabled(wanted);
+  }
+
+  /** Takes moves without faults while one is accepted. */
+  async takeWhile(accepts: (move: Move) => boolean): Promise<void> {
+    for (let count = 0; count < limits.explore.moves; count++) {
+      const move = this.#moves().find((each) => each.fault === null && accepts(each));
+      if (!move) return;
+      await this.run.take(move);
+    }
+  }
+
+  #advance(process: string, accepts: (action: MoveAction) => boolean): Promise<void> {
+    return this.takeWhile(
+      (move) => move.actor === process && move.action !== 'arrival' && !isOptional(move) && accepts(move.action),
+    );
+  }
+
+  #moves(): Move[] {
+    return this.enabled.inRun(this.run, noFaultsUsed);
+  }
+}
+
+const stages = { begin: 0, write: 1, end: 2 } as const;
+
+function stageOf(action: MoveAction): number {
+  return action === 'begin' ? stages.begin : action === 'commit' || action === 'rollback' ? stages.end : stages.write;
+}
+
+/** False for the moves of the consumer around the handler. */
+function isInHandler(action: MoveAction): boolean {
+  if (action === 'restart' || action === 'arrival' || action === 'redeliver') return false;
+  return action === 'effect' || isSqlOperation(action);
+}

@@ -1,0 +1,174 @@
+// Every candidate here starts processes and resets a database. So this makes a few linear passes over a schedule,
+// whereas `shrink` tries every range of steps.
+
+import { present } from '../../../common/base/assert.js';
+import { limits } from '../../../common/base/limits.js';
+import type { DatabaseServer } from '../../../servers/postgres/database.js';
+import type { Run } from '../../engine/run.js';
+import { StepRefused } from '../../engine/step-player.js';
+import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.js';
+import { loadScenario } from '../../scenario/load.js';
+import { ownProgramsOf, withBuiltInHandlers } from '../../scenario/own-programs.js';
+import type { Scenario } from '../../scenario/scenario.js';
+import { type Counterexample, countFaults, scheduleToYaml, toScenario } from '../counterexample/counterexample.js';
+import { describeRun } from '../counterexample/description.js';
+import { isAdvance, lacksTime, playGenerated } from '../counterexample/played.js';
+import { type RunSetup, runsWrongVariant } from '../free-run/setup.js';
+import { attachPrograms, type OwnPrograms } from './program-setup.js';
+import { programFailed } from './stateless-search.js';
+
+/** Shortens `steps` while they violate `invariant`. Returns null if they do not violate it when played again. */
+export async function shorten(
+  setup: RunSetup,
+  steps: readonly ScheduledStep[],
+  invariant: string,
+  server: DatabaseServer,
+  signal?: AbortSignal,
+): Promise<Counterexample | null> {
+  const { base, scenario } = setup;
+  const programs = ownProgramsOf(scenario);
+  const first = await play(setup, { steps, without: {} }, programs, server);
+  if (!first?.violated.includes(invariant)) return null;
+  const shortener = new Shortener(setup, first, invariant, server, signal);
+  // Each run of a program that hangs takes a whole timeout.
+  const hangs = first.run.trace.some((event) => event.kind === 'program-failed' && event.problem.kind !== 'exited');
+  if (!hangs) await shortener.run();
+  const { best } = shortener;
+  if (programs.size === 0) return toScenario(base, best.schedule, server);
+  // The saved scenario expects no violation: it is a test that passes once the program is fixed.
+  return { ...best, text: scheduleToYaml(base, best.schedule, {}, describeRun(base, best.scenario, best.run)) };
+}
+
+class Shortener {
+  readonly #tried = new Set<string>();
+  readonly #programs: OwnPrograms;
+
+  constructor(
+    readonly setup: RunSetup,
+    public best: Counterexample,
+    readonly invariant: string,
+    readonly server: DatabaseServer,
+    readonly signal: AbortSignal | undefined,
+  ) {
+    this.#programs = ownProgramsOf(setup.scenario);
+  }
+
+  get #steps(): readonly ScheduledStep[] {
+    return this.best.schedule.steps;
+  }
+
+  async run(): Promise<void> {
+    for (const { name } of this.setup.scenario.processes.toReversed()) {
+      const { without } = this.best.schedule;
+      const steps = this.#steps.filter((step) => participantOf(step) !== name);
+      await this.#try(steps, { ...without, processes: [...(without.processes ?? []), name] });
+    }
+    for (let count = this.#steps.length >> 1; count > 1; count >>= 1) await this.#try(this.#steps.slice(0, -count));
+    for (let before: Counterexample | null = null; before !== this.best; ) {
+      before = this.best;
+      for (let index = this.#steps.length - 1; index >= 0; index--) {
+        if (await this.#try(withoutStep(this.#steps, index))) continue;
+        const step = present(this.#steps[index], 'step');
+        if (!('run' in step)) continue;
+        const { until, ...unpaused } = step;
+        if (until) await this.#try(this.#steps.with(index, unpaused));
+      }
+    }
+  }
+
+  /** Keeps the candidate if it shows the same violation. */
+  async #try(steps: readonly ScheduledStep[], without = this.best.schedule.without): Promise<boolean> {
+    const schedule = { steps, without };
+    const key = JSON.stringify(schedule);
+    if (this.signal?.aborted || this.#tried.has(key) || this.#tried.size >= limits.explore.shorteningRuns) return false;
+    // The final drain would handle a redelivered record too, but the example would then seem to need its restart.
+    if (steps.findLastIndex((step) => 'yaml' in step) > steps.findLastIndex((step) => 'run' in step)) return false;
+    this.#tried.add(key);
+    if (!(await this.#isFair(schedule))) return false;
+    const played = await play(this.setup, schedule, this.#programs, this.server);
+    if (!played?.violated.includes(this.invariant) || !followsSchedule(played.run)) return false;
+    if (played.unavoidable.includes(this.invariant)) return false;
+    const hasControl = this.#programs.size > 0 || runsWrongVariant(this.setup);
+    if (!hasControl && lacksTime(this.setup, this.#steps, steps, played.run)) return false;
+    if (this.#reasonOf(played) !== this.#reasonOf(this.best)) return false;
+    this.best = played;
+    return true;
+  }
+
+  #reasonOf({ run }: Counterexample): string | undefined {
+    return run.invariants.find(({ name }) => name === this.invariant)?.evidence[0]?.code;
+  }
+
+  /** Removing an actor's step or a process must not itself cause the violation, so correct programs must survive it. */
+  async #isFair({ steps, without }: Schedule): Promise<boolean> {
+    const { setup } = this;
+    const isScripted = (step: ScheduledStep) =>
+      !isAdvance(setup, step) && !setup.scenario.processes.some(({ name }) => name === participantOf(step));
+    const script = steps.filter(isScripted);
+    if (this.#programs.size === 0) {
+      if (without === this.best.schedule.without && script.length === this.#steps.filter(isScripted).length)
+        return true;
+      if (!runsWrongVariant(setup)) return false;
+    } else if ([...this.#programs.keys()].every((name) => without.processes?.includes(name))) return false;
+    const control = await violatedByCorrectVariants(setup, { steps, without }, this.server);
+    return control !== null && !control.includes(this.invariant);
+  }
+}
+
+/**
+ * What the schedule violates if correct built-in variants replace the own programs or, without any, the wrong variants.
+ * Null if they cannot play it.
+ */
+export async function violatedByCorrectVariants(
+  setup: RunSetup,
+  schedule: Schedule,
+  server: DatabaseServer,
+): Promise<readonly string[] | null> {
+  const programs = ownProgramsOf(setup.scenario);
+  const base = { ...setup.base, useCorrectVariants: programs.size === 0 };
+  return (await play({ ...setup, base }, schedule, programs, server, withBuiltInHandlers))?.violated ?? null;
+}
+
+/** The next step of the same process takes over the removed step's operations. */
+function withoutStep(steps: readonly ScheduledStep[], index: number): ScheduledStep[] {
+  const [step, next] = steps.slice(index);
+  if (!step || !next || !('run' in step && 'run' in next) || step.run !== next.run) return steps.toSpliced(index, 1);
+  const [first, second] = [step.until, next.until];
+  if (typeof first !== 'object' || typeof second !== 'object' || first.operation !== second.operation)
+    return steps.toSpliced(index, 1);
+  return steps.toSpliced(index, 2, { ...next, until: { ...second, occurrence: first.occurrence + second.occurrence } });
+}
+
+function participantOf(step: ScheduledStep): string | null {
+  return 'run' in step ? step.run : 'restart' in step ? step.restart : null;
+}
+
+function followsSchedule({ trace }: Run): boolean {
+  return !trace.some(({ kind }) => kind === 'step-skipped' || kind === 'fault-unfired');
+}
+
+/** Returns null if the schedule is not a valid scenario, or if PostgreSQL refuses a step. */
+async function play(
+  { base, time }: RunSetup,
+  schedule: Schedule,
+  programs: OwnPrograms,
+  server: DatabaseServer,
+  adapt = (scenario: Scenario) => scenario,
+): Promise<Counterexample | null> {
+  const text = scheduleToYaml(base, schedule, {});
+  const loaded = loadScenario(text);
+  if (loaded.kind !== 'scenario') return null;
+  const scenario = adapt(attachPrograms(loaded.scenario, (name) => programs.get(name)));
+  try {
+    const played = await playGenerated(scenario, server, time);
+    const { run } = played;
+    const violated = run.trace.some(({ kind }) => kind === 'program-failed')
+      ? [programFailed]
+      : run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
+    const faults = schedule.steps.reduce((sum, step) => sum + countFaults(step), 0);
+    return { schedule, violated, faults, text, ...played };
+  } catch (error) {
+    if (error instanceof StepRefused) return null;
+    throw error;
+  }
+}

@@ -1,0 +1,205 @@
+import { limits } from '../../../common/base/limits.js';
+import { type DatabaseServer, EngineRefusal } from '../../../servers/postgres/database.js';
+import { canBuiltInRun, judgeOwnPrograms } from '../../engine/own-program/built-in-reference.js';
+import { ProgramStopped } from '../../engine/own-program/program-stopped.js';
+import type { NamedVerdict } from '../../invariants/registry.js';
+import type { ScheduledStep } from '../../scenario/generate/schedule.js';
+import { topicsOf } from '../../trace/world-event.js';
+import { ScheduleRecorder } from '../counterexample/schedule-recorder.js';
+import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
+import { type Move, moveText } from '../free-run/move.js';
+import { type RunSetup, startRun } from '../free-run/setup.js';
+import { type Bound, countFault, noFaultsUsed } from '../search/bound.js';
+import type { Chooser } from '../search/chooser.js';
+import { EnabledMoves } from '../search/enabled-moves.js';
+import { finishAndJudge } from '../search/judge.js';
+import { type Divergence, findDivergence, observe, statementsWithOtherValues } from './divergence.js';
+import { measureFootprint } from './footprint.js';
+import { violatedByReference } from './reference-run.js';
+import { type Plan, pathTo, ScheduleTree, type TreeEdge, type TreeNode } from './schedule-tree.js';
+import { turnsOf } from './turns.js';
+
+/** Stands among the violated invariants if an own program exits, hangs or does not answer. */
+export const programFailed = 'program-failed';
+
+export interface ViolatingSchedule {
+  readonly steps: readonly ScheduledStep[];
+  readonly faults: number;
+  readonly violated: readonly string[];
+}
+
+export interface SearchOptions {
+  readonly bound: Bound;
+  /** If given, it picks every move, and replaces the systematic search. */
+  readonly chooser?: Chooser | undefined;
+  /** Called with each run that reaches its end, before the drain. */
+  readonly onEnd?: (run: FreeRun) => void;
+}
+
+/** A schedule that is being played. */
+interface Attempt {
+  readonly plan: Plan;
+  readonly recorder: ScheduleRecorder;
+  readonly moves: Move[];
+  /** The node after the last move, even if that move has failed. */
+  node: TreeNode;
+}
+
+/** Plays each schedule from the start, with a fresh database and fresh processes. It never compares or restores states. */
+export class StatelessSearch {
+  readonly tree: ScheduleTree;
+  played = 0;
+  endless = 0;
+  /** Whether some partition of an own program has held two different records. */
+  sawDifferentRecords = false;
+  /** Why some rows of an own program were not compared with those of the built-in variant. */
+  notCompared: NamedVerdict['reason'];
+  readonly refused = new Map<EngineRefusal['reason'], number>();
+  readonly divergences: Divergence[] = [];
+  readonly varyingStatements = new Set<string>();
+  /** The shortest schedule for each set of violated invariants and number of faults. */
+  readonly violations = new Map<string, ViolatingSchedule>();
+  /** What own programs and the built-in variant both violate under one schedule. The tree leaves it out. */
+  readonly unavoidable = { schedules: 0, violated: new Set<string>() };
+  readonly #enabled: EnabledMoves;
+
+  constructor(
+    readonly setup: RunSetup,
+    readonly server: DatabaseServer,
+    readonly options: SearchOptions,
+  ) {
+    const programs = new Map(setup.scenario.processes.map(({ name, program }) => [name, program]));
+    this.tree = new ScheduleTree(({ actor, action, fault, site, occurrence }) =>
+      [programs.get(actor), action, fault, site?.step, occurrence].join(),
+    );
+    this.#enabled = new EnabledMoves(options.bound);
+  }
+
+  /** Plays one schedule. Returns false if no other remains. */
+  async playNext(): Promise<boolean> {
+    const { tree, options } = this;
+    const plan = options.chooser ? { node: tree.root, guide: [], distance: 0 } : tree.takePlan();
+    if (!plan) return false;
+    const run = await startRun(this.setup, this.server);
+    const attempt: Attempt = { plan, recorder: new ScheduleRecorder(run), moves: [], node: tree.root };
+    this.played++;
+    try {
+      await this.#play(attempt);
+    } catch (error) {
+      this.#handleFailedMove(attempt, error);
+    } finally {
+      await run.world.close();
+    }
+    if (!options.chooser) tree.reverseRaces(attempt.node, plan);
+    return tree.queued > 0;
+  }
+
+  async #play(attempt: Attempt): Promise<void> {
+    const { plan, moves } = attempt;
+    const path = pathTo(plan.node);
+    this.#arrive(attempt);
+    while (attempt.node.moves.length > 0) {
+      if (moves.length >= limits.explore.moves) return void this.endless++;
+      const edge = path[moves.length] ?? (await this.#choose(attempt, plan.guide[moves.length - path.length]));
+      if (!edge || !(await this.#take(attempt, edge))) return;
+    }
+    const { run } = attempt.recorder;
+    const steps = attempt.recorder.steps();
+    this.options.onEnd?.(run);
+    this.sawDifferentRecords ||= hasDifferentRecords(run);
+    try {
+      this.#recordEnd(attempt, steps, await this.#judge(attempt));
+    } catch (error) {
+      if (!(error instanceof ProgramStopped)) throw error;
+      this.#recordEnd(attempt, steps, [programFailed]);
+    }
+  }
+
+  async #judge({ recorder: { run }, moves, node }: Attempt): Promise<readonly string[]> {
+    const { setup, unavoidable } = this;
+    const judgement = await finishAndJudge(run);
+    node.unavoidable = judgement.unavoidable;
+    if (!setup.scenario.processes.some(({ ownProgram }) => ownProgram)) return judgement.violated;
+    await run.world.close();
+    const compared = await judgeOwnPrograms(run.world);
+    this.notCompared ??= compared[0]?.reason;
+    const violated = [
+      ...judgement.violated,
+      ...compared.flatMap(({ name, verdict }) => (verdict === 'violated' ? name : [])),
+    ];
+    if (judgement.violated.length === 0 || !canBuiltInRun(compared)) return violated;
+    const reference = await violatedByReference(setup, moves, this.#enabled, this.server);
+    const shared = violated.filter((name) => reference.includes(name));
+    // Sampling can reach the same end twice.
+    if (shared.length > 0 && !node.violated) unavoidable.schedules++;
+    for (const name of shared) unavoidable.violated.add(name);
+    return violated.filter((name) => !shared.includes(name));
+  }
+
+  async #choose({ node, moves, plan, recorder }: Attempt, guided: Move | undefined): Promise<TreeEdge | null> {
+    const { chooser } = this.options;
+    if (chooser) {
+      const move = node.moves[await chooser.choose('move', node.moves.map(moveText))];
+      return move ? this.tree.edgeOf(node, move) : null;
+    }
+    return this.tree.extend(node, turnsOf(recorder.run, moves), guided, plan.distance);
+  }
+
+  /** Returns false if the run has parted from an earlier run of the same moves. */
+  async #take(attempt: Attempt, edge: TreeEdge): Promise<boolean> {
+    const { recorder, moves, plan } = attempt;
+    const { move } = edge;
+    attempt.node = edge.to;
+    moves.push(move);
+    if (edge.footprint || this.options.chooser) {
+      await recorder.take(move);
+      return this.#arrive(attempt);
+    }
+    const footprint = await measureFootprint(recorder.run, move, () => recorder.take(move));
+    this.#arrive(attempt);
+    this.tree.recordMove(edge, footprint, plan.distance);
+    return true;
+  }
+
+  /** Describes a new node, or returns whether the run fits the description. */
+  #arrive({ node, moves, recorder: { run } }: Attempt): boolean {
+    const observed = observe(run);
+    if (!node.observed) {
+      node.moves = this.#enabled.inRun(run, moves.reduce(countFault, noFaultsUsed));
+      node.observed = observed;
+      return true;
+    }
+    const divergence = findDivergence(node.observed, observed, moves);
+    if (divergence) this.divergences.push(divergence);
+    else for (const each of statementsWithOtherValues(node.observed, observed)) this.varyingStatements.add(each);
+    return divergence === null;
+  }
+
+  #handleFailedMove(attempt: Attempt, error: unknown): void {
+    const { node, plan, recorder } = attempt;
+    if (error instanceof ProgramStopped) this.#recordEnd(attempt, recorder.steps(), [programFailed]);
+    else if (error instanceof EngineRefusal) this.refused.set(error.reason, (this.refused.get(error.reason) ?? 0) + 1);
+    else if (!(error instanceof StepNotReady)) throw error;
+    if (node.parent && !node.observed) this.tree.abandon(node.parent, error instanceof StepNotReady, plan.distance);
+  }
+
+  #recordEnd({ node, moves }: Attempt, steps: readonly ScheduledStep[], violated: readonly string[]): void {
+    node.violated = violated;
+    if (violated.length === 0) return;
+    const { faults } = moves.reduce(countFault, noFaultsUsed);
+    const key = `${faults} ${violated}`;
+    const known = this.violations.get(key);
+    if (!known || steps.length < known.steps.length) this.violations.set(key, { steps, faults, violated });
+  }
+}
+
+function hasDifferentRecords({ world }: FreeRun): boolean {
+  const topics = [...world.processes.values()].flatMap(({ spec, group }) =>
+    spec.ownProgram && group ? topicsOf(group) : [],
+  );
+  const records = world.recorder.events.flatMap((event) =>
+    event.kind === 'record-appended' && topics.includes(event.record.topic) ? event.record : [],
+  );
+  const distinct = new Set(records.map(({ topic, partition, value }) => JSON.stringify([topic, partition, value])));
+  return distinct.size > new Set(records.map(({ topic, partition }) => `${topic} ${partition}`)).size;
+}

@@ -1,0 +1,172 @@
+import { isSqlOperation, type Outcome } from '../../common/model/names.js';
+import { type LogRecord, recordName } from '../../common/model/record.js';
+import type { TableRole } from '../../common/model/sql.js';
+import { decodeHistoryEvent } from '../programs/history/repository.js';
+import type { DatabaseInfo, OperationDone, RecordRef, RunNote, TraceEvent } from '../trace/event.js';
+import { fetchedRecords } from '../trace/fetched-records.js';
+import type { RowsCommitted } from '../trace/store-event.js';
+
+/** What a history consumer did with one record. */
+export interface Delivery {
+  readonly process: string;
+  readonly record: RecordRef;
+  readonly key: string | null;
+  /** Whether the record is no ticket event, in a topic of ticket events. */
+  readonly isInvalid: boolean;
+  /** The step of its last statement or of its outcome. */
+  step: number;
+  /** The last trace event of each SQL statement, in the order of sending. */
+  readonly statements: OperationDone[];
+  /** The statements of an own program between its answer and its next record. */
+  readonly afterAnswer: OperationDone[];
+  readonly commits: (readonly StoredRow[])[];
+  /** Whether it has committed other values for an existing `effect` row. */
+  changesRow: boolean;
+  /** Whether it has deleted an `effect` row without replacing it. */
+  deletesRow: boolean;
+  /** Null if the process never answered. */
+  outcome: Outcome | null;
+  /** Set if an own program exited instead of answering. */
+  hasExited?: true;
+  /** Whether the event had an `effect` row at the time of the fetch. */
+  readonly wasStored: boolean;
+  /** How many `effect` rows had been inserted for the event at the time of the outcome. */
+  storedRows: number;
+}
+
+interface StoredRow {
+  readonly database: string;
+  readonly role: TableRole;
+  readonly event: string | null;
+  readonly change: 'insert' | 'update' | 'delete';
+}
+
+type IgnoredKind =
+  | RunNote['kind']
+  | 'world-began'
+  | 'process'
+  | 'session-ended'
+  | 'clock-advanced'
+  | 'record-queued'
+  | 'log-start-moved'
+  | 'log-truncated'
+  | 'partitions-added'
+  | 'offset-committed'
+  | 'offset-expired'
+  | 'effect-done'
+  | 'broker-changed'
+  | 'position-moved'
+  | 'assignment-changed'
+  | 'group-changed'
+  | 'member-removed'
+  | 'membership-lost'
+  | 'log-compacted'
+  | 'replicas-changed'
+  | 'transaction-began'
+  | 'transaction-changed'
+  | 'marker-appended'
+  | 'offset-pending'
+  | 'pause-changed'
+  | 'commit-refused';
+
+/** The deliveries to the processes of the program `history`, in the order of their fetches. */
+export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
+  const world = trace.find((event) => event.kind === 'world-began');
+  const consumers = new Map(
+    world?.processes.filter((each) => each.program === 'history').map((each) => [each.name, each]),
+  );
+  const deliveries: Delivery[] = [];
+  const current = new Map<string, Delivery>();
+  const records = new Map<string, LogRecord>();
+  const hasTickets = trace.some(
+    (event) => event.kind === 'record-appended' && isTicketEvent(event.record.value, event.event),
+  );
+  const rowCounts = new Map<string, number>();
+  const rowCount = (process: string, { event }: RecordRef) =>
+    rowCounts.get(`${consumers.get(process)?.database} ${event}`) ?? 0;
+  let step = 0;
+  // Committed rows precede the event of the statement that committed them.
+  let committed: readonly StoredRow[] = [];
+  for (const event of trace) {
+    if (event.kind === 'step-began') {
+      step = event.step;
+      committed = [];
+    } else if (event.kind === 'record-appended') {
+      records.set(recordName(event.record), event.record);
+    } else if (event.kind === 'rows-committed') {
+      committed = rowsOf(event, world?.databases ?? []);
+      for (const row of committed.filter(({ role, change }) => role === 'effect' && change === 'insert')) {
+        const key = `${row.database} ${row.event}`;
+        rowCounts.set(key, (rowCounts.get(key) ?? 0) + 1);
+      }
+    } else if (event.kind === 'operation') {
+      const process = event.actor;
+      const [record] = event.name === 'fetch' && consumers.has(process) ? fetchedRecords(event) : [];
+      if (record) {
+        const { key = null, value = null } = records.get(recordName(record)) ?? {};
+        const isInvalid = hasTickets && !isTicketEvent(value, record.event);
+        const wasStored = rowCount(process, record) > 0;
+        const delivery = { process, record, key, isInvalid, wasStored, step, ...nothingYet() };
+        deliveries.push(delivery);
+        current.set(process, delivery);
+      }
+      const delivery = current.get(process);
+      if (delivery && isSqlOperation(event.name)) addStatement(delivery, event, committed, step);
+      committed = [];
+    } else if (event.kind === 'program-failed' && event.problem.kind === 'exited') {
+      Object.assign(current.get(event.process) ?? {}, { hasExited: true });
+    } else if (event.kind === 'concluded') {
+      const storedRows = rowCount(event.process, event.record);
+      Object.assign(current.get(event.process) ?? {}, { step, outcome: event.outcome, storedRows });
+    } else event.kind satisfies IgnoredKind;
+  }
+  return deliveries;
+}
+
+function nothingYet() {
+  return {
+    statements: [],
+    afterAnswer: [],
+    commits: [],
+    changesRow: false,
+    deletesRow: false,
+    outcome: null,
+    storedRows: 0,
+  };
+}
+
+function isTicketEvent(value: string | null, event: string | null): boolean {
+  try {
+    return /\d/.test(decodeHistoryEvent(value, event ?? undefined).changedAt);
+  } catch {
+    return false;
+  }
+}
+
+function addStatement(delivery: Delivery, event: OperationDone, committed: readonly StoredRow[], step: number): void {
+  if (delivery.outcome !== null) return void delivery.afterAnswer.push(event);
+  const index = delivery.statements.findIndex(({ id }) => id === event.id);
+  // A request from before a crash can arrive during the next delivery.
+  if (index < 0 && event.arrived) return;
+  delivery.statements[index < 0 ? delivery.statements.length : index] = event;
+  delivery.step = step;
+  const effects = (wanted: StoredRow['change']) =>
+    committed.filter((row) => row.role === 'effect' && row.change === wanted);
+  delivery.changesRow ||= effects('update').length > 0;
+  delivery.deletesRow ||= effects('delete').some(({ event }) => !effects('insert').some((row) => row.event === event));
+  const inserted = committed.filter(({ change }) => change === 'insert');
+  if (inserted.length > 0) delivery.commits.push(inserted);
+}
+
+/** Leaves out updates that change no value. */
+function rowsOf({ database, changes }: RowsCommitted, databases: readonly DatabaseInfo[]): StoredRow[] {
+  const tables = databases.find(({ name }) => name === database)?.tables;
+  return changes.flatMap(({ table, before, after }) => {
+    const info = tables?.find(({ name }) => name === table);
+    if (!info?.binding || JSON.stringify(before) === JSON.stringify(after)) return [];
+    const { role, eventColumn } = info.binding;
+    const eventOf = (row: typeof before) => row?.[info.columns.indexOf(eventColumn)] ?? null;
+    const change = !after ? 'delete' : before && eventOf(before) === eventOf(after) ? 'update' : 'insert';
+    return [{ database, role, event: eventOf(after ?? before), change }];
+  });
+}

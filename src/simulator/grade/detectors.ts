@@ -1,0 +1,189 @@
+// Recognises the common mistakes of a history consumer in one delivery.
+
+import { isApplied } from '../../common/model/names.js';
+import { closesSession, rowCountOf } from '../../common/model/sql.js';
+import type { OperationDone } from '../trace/event.js';
+import type { Delivery } from './deliveries.js';
+
+export type DeliveryMistake =
+  | 'offset-as-key'
+  | 'ticket-as-key'
+  | 'other-key'
+  | 'other-connection'
+  | 'no-inbox'
+  | 'two-transactions'
+  | 'row-before-marker'
+  | 'commit-after-error'
+  | 'deletes-row'
+  | 'select-then-insert'
+  | 'no-rows-is-error'
+  | 'duplicate-is-error'
+  | 'saves-duplicate'
+  | 'overwrites-duplicate'
+  | 'applied-for-duplicate'
+  | 'any-constraint'
+  | 'swallowed-error'
+  | 'applied-after-failed-commit'
+  | 'answer-before-commit'
+  | 'transaction-left-open'
+  | 'exits-on-error'
+  | 'exits-on-invalid'
+  | 'accepts-invalid'
+  | 'no-reconnect'
+  | 'memory-decides'
+  | 'other-duplicate-test'
+  | 'nothing-stored';
+
+type Found = DeliveryMistake | null;
+
+const uniqueViolation = '23505';
+const foreignKeyViolation = '23503';
+
+/** Causes come before their consequences, because only the first match names a delivery's mistake. */
+const detectors = [
+  wrongKey,
+  otherConnection,
+  wrongTransactions,
+  mishandledDuplicate,
+  ignoredFailure,
+  repeatedWork,
+  openTransaction,
+  noRecovery,
+  nothingStored,
+];
+
+/** `previous` is the delivery before it to the same process. */
+export function mistakeIn(delivery: Delivery, previous: Delivery | undefined): Found {
+  if (delivery.isInvalid) return mishandledInvalid(delivery) ?? openTransaction(delivery);
+  if (delivery.record.event === null) return null;
+  return detectors.map((detect) => detect(delivery, previous)).find((each) => each !== null) ?? null;
+}
+
+function mishandledInvalid({ statements, commits, outcome, hasExited }: Delivery): Found {
+  if (hasExited) return 'exits-on-invalid';
+  if (outcome === null || !isApplied(outcome)) {
+    return commits.some((rows) => rows.every(({ role }) => role === 'marker')) ? 'two-transactions' : null;
+  }
+  return outcome === 'already-applied' && statements.some(breaksOtherConstraint) ? 'any-constraint' : 'accepts-invalid';
+}
+
+function breaksOtherConstraint({ error }: OperationDone): boolean {
+  return error?.code.startsWith('23') === true && error.code !== uniqueViolation;
+}
+
+function wrongKey({ record, key, statements, commits }: Delivery): Found {
+  const stored = commits.flat().flatMap(({ role, event }) => (role === 'marker' ? [event ?? ''] : []));
+  const sent = statements.flatMap((each) => (each.name === 'tryInbox' ? valuesOf(each) : []));
+  const event = record.event ?? '';
+  // A statement may extract the id from a longer value, such as the whole JSON.
+  const isRight = stored.length > 0 ? stored.includes(event) : sent.some((value) => value.includes(event));
+  const used = stored.length > 0 ? stored : sent;
+  if (isRight || used.length === 0) return null;
+  if (key && used.includes(key)) return 'ticket-as-key';
+  const endsWithOffset = new RegExp(`(^|[^a-z0-9])${record.offset}$`, 'i');
+  return used.some((value) => endsWithOffset.test(value)) ? 'offset-as-key' : 'other-key';
+}
+
+/** Some drivers put the parameters into the text. */
+function valuesOf({ sql }: OperationDone): string[] {
+  const literals = [...(sql?.text ?? '').matchAll(/'([^']*)'/g)].map(([, value]) => value);
+  return [...(sql?.values ?? []), ...literals].filter((value) => value != null);
+}
+
+/** A session has a name of its own only while another connection of its program is in a transaction. */
+function otherConnection({ statements }: Delivery): Found {
+  const sessionsOf = (...names: string[]) =>
+    new Set(statements.flatMap(({ name, ofProgram }) => (ofProgram && names.includes(name) ? ofProgram.session : [])));
+  const [writers, begun] = [sessionsOf('tryInbox', 'saveHistory'), sessionsOf('begin')];
+  // A single statement needs no transaction.
+  const needsBoth = sessionsOf('saveHistory').size > 0 && begun.size > 0;
+  return writers.size > 1 || (needsBoth && [...writers].some((each) => !begun.has(each))) ? 'other-connection' : null;
+}
+
+function wrongTransactions({ statements, commits, outcome, wasStored }: Delivery): Found {
+  const [first = []] = commits.filter((rows) => rows.length > 0);
+  const commitsOnly = (role: string) => first.length > 0 && first.every((row) => row.role === role);
+  const save = statements.find(({ name }) => name === 'saveHistory');
+  const marker = statements.find(({ name }) => name === 'tryInbox');
+  const commit = statements.find(({ name, ofProgram }) => name === 'commit' && !ofProgram?.isPassive);
+  if (commitsOnly('marker') && save && hasFailed(save) && commit && commit.id > save.id) return 'commit-after-error';
+  const isCutShort = outcome === null || outcome === 'unknown';
+  if (commitsOnly('marker') && (save ? commits.length > 1 || hasFailed(save) || isCutShort : isCutShort))
+    return 'two-transactions';
+  if (marker) return commitsOnly('effect') && !wasStored && save && save.id < marker.id ? 'row-before-marker' : null;
+  return commitsOnly('effect') || save?.error?.code === foreignKeyViolation ? 'no-inbox' : null;
+}
+
+function mishandledDuplicate({ statements, commits, outcome, storedRows }: Delivery): Found {
+  const marker = statements.findLast(({ name }) => name === 'tryInbox');
+  if (!marker) return null;
+  const failure = statements.findLast((each) => hasFailed(each) && each.name !== 'rollback');
+  const hitsKey = outcome === 'unknown' && failure?.error?.code === uniqueViolation && failure.fault === null;
+  const addsSecondRow = storedRows > 1 && commits.length > 0;
+  const text = marker.sql?.text ?? '';
+  const looksFirst =
+    /\bnot\s+exists\b/i.test(text) ||
+    statements.some(({ id, name, sql }) => id < marker.id && name === 'sql' && /\bfrom\b/i.test(sql?.text ?? ''));
+  if (looksFirst && (hitsKey || addsSecondRow)) return 'select-then-insert';
+  if (hitsKey) return failure === marker ? 'duplicate-is-error' : 'saves-duplicate';
+  const isEmpty = marker.result?.kind === 'sql' && rowCountOf(marker.result.tag) === 0;
+  return isEmpty && outcome === 'unknown' && !statements.some(hasFailed) ? 'no-rows-is-error' : null;
+}
+
+function ignoredFailure({ statements, outcome, storedRows }: Delivery): Found {
+  if (outcome === null || !isApplied(outcome)) return null;
+  const failures = statements.filter((each) => hasFailed(each) && each.name !== 'rollback');
+  const last = statements.findLast(({ name }) => name !== 'rollback');
+  if (outcome === 'applied' && failures.length > 0 && failures.every(({ name }) => name === 'commit')) {
+    if (storedRows === 0 || last === failures.at(-1)) return 'applied-after-failed-commit';
+  }
+  if (storedRows > 0 || failures.length === 0) return null;
+  return outcome === 'already-applied' && failures.some(breaksOtherConstraint) ? 'any-constraint' : 'swallowed-error';
+}
+
+function repeatedWork({
+  wasStored,
+  changesRow,
+  deletesRow,
+  outcome,
+  commits,
+  storedRows,
+  statements,
+}: Delivery): Found {
+  if (deletesRow) return 'deletes-row';
+  if (wasStored && changesRow) return 'overwrites-duplicate';
+  // The other consumer of a race may have stored the event during this delivery.
+  const isDuplicate = wasStored || (storedRows > 0 && commits.length === 0);
+  if (!isDuplicate || outcome !== 'applied') return null;
+  const hasAsked = statements.findLast(({ name }) => name === 'tryInbox')?.client !== 'error';
+  const ignoresFault = statements.some(({ fault }) => fault !== null) && (wasStored || !hasAsked);
+  return ignoresFault ? 'swallowed-error' : 'applied-for-duplicate';
+}
+
+function openTransaction({ statements, afterAnswer, outcome }: Delivery): Found {
+  const begin = statements.findLastIndex((each) => each.name === 'begin' && !hasFailed(each));
+  const ends = ({ name, client, error }: OperationDone) =>
+    name === 'commit' || name === 'rollback' || client === 'no-reply' || closesSession(error?.code ?? '');
+  const commitsLater = afterAnswer.some(({ name, ofProgram }) => name === 'commit' && !ofProgram?.isPassive);
+  if (outcome === 'applied' && commitsLater) return 'answer-before-commit';
+  const staysOpen = begin >= 0 && ![...statements.slice(begin), ...afterAnswer].some(ends);
+  return outcome !== null && staysOpen ? 'transaction-left-open' : null;
+}
+
+function noRecovery({ statements, outcome, hasExited }: Delivery, previous?: Delivery): Found {
+  if (hasExited && statements.some(hasFailed)) return 'exits-on-error';
+  const followsLoss = previous?.statements.some(
+    ({ client, error }) => client === 'no-reply' || closesSession(error?.code ?? ''),
+  );
+  return followsLoss && outcome === 'unknown' && statements.length === 0 ? 'no-reconnect' : null;
+}
+
+function nothingStored({ outcome, storedRows, statements }: Delivery): Found {
+  if (storedRows > 0 || outcome === null || !isApplied(outcome)) return null;
+  if (outcome === 'applied') return 'nothing-stored';
+  return statements.length === 0 ? 'memory-decides' : 'other-duplicate-test';
+}
+
+function hasFailed({ client }: OperationDone): boolean {
+  return client !== 'ok';
+}

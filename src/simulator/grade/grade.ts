@@ -1,0 +1,190 @@
+import { present } from '../../common/base/assert.js';
+import type { Fault } from '../../common/model/fault.js';
+import type { Operation } from '../../common/model/names.js';
+import { type OwnProgram, ownVariantName } from '../../common/model/own-program.js';
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import { canBuiltInRun } from '../engine/own-program/built-in-reference.js';
+import { type CheckedInvariant, type Run, runBranch } from '../engine/run.js';
+import { StepRefused } from '../engine/step-player.js';
+import { matchesBuiltIn } from '../invariants/matches-built-in.js';
+import { replacedProgram, withBuiltInHandlers, withOwnPrograms } from '../scenario/own-programs.js';
+import type { Scenario } from '../scenario/scenario.js';
+import { eventsOf } from '../trace/steps.js';
+import { type MistakeKind, mistakesOf } from './mistakes.js';
+import { type Parting, partingOf } from './parting.js';
+import {
+  applyVariation,
+  extraVariations,
+  isAsWritten,
+  lastStepVariations,
+  retryVariations,
+  runsProcess,
+  singleFaultVariations,
+  type Variation,
+} from './variations.js';
+
+export interface LessonGrade {
+  /** The first schedule that the program did not pass; null if it passed the lesson. */
+  readonly failure: Failure | null;
+  /** The mistakes in the failure, or else in any schedule. */
+  readonly mistakes: readonly MistakeKind[];
+  /** In a passed lesson, where each of `mistakes` shows first. */
+  readonly seenIn?: readonly Variation[];
+  readonly schedules: number;
+  /** Why some rows were not compared with those of the built-in variant. */
+  readonly notCompared?: CheckedInvariant;
+}
+
+export interface Failure {
+  /**
+   * - `violation`: the program violated an invariant that the built-in consumer keeps;
+   * - `program`: it exited, stayed silent or could not continue;
+   * - `no-start`: the same, before any fault and before its first answer;
+   * - `stopped`: PostgreSQL became unusable, so there is no verdict;
+   * - `not-judged`: no invariant has judged an answer of the program.
+   */
+  readonly kind: 'violation' | 'program' | 'no-start' | 'stopped' | 'not-judged';
+  readonly variation: Variation;
+  readonly run: Run;
+  readonly violated: readonly CheckedInvariant[];
+  /** Set if a second run did not fail in the same way. */
+  readonly parting?: Parting | null;
+}
+
+export interface GradeOptions {
+  /** The default is `lesson`. A `file` is the user's own scenario. */
+  readonly kind?: 'lesson' | 'trial' | 'file';
+  /** Plays each branch again with each fault at each operation. */
+  readonly everyFault?: boolean | undefined;
+  /** The faults that can hit an operation, for `everyFault` and for the trial `each-fault`. */
+  readonly faultsOf?: (operation: Operation) => readonly Fault[];
+  /** Whether the program has already answered in another lesson. */
+  readonly hasStarted?: boolean;
+  /** Called before each schedule. `planned` grows as the runs show what the program sends. */
+  readonly onSchedule?: (played: number, planned: number) => void;
+}
+
+/** Plays a lesson with `program` as its consumers, up to the first failure. Errors of `runBranch` propagate. */
+export async function gradeLesson(
+  lesson: Scenario,
+  program: OwnProgram,
+  server: DatabaseServer,
+  options: GradeOptions = {},
+): Promise<LessonGrade> {
+  const { kind = 'lesson', hasStarted, onSchedule } = options;
+  const replaced = lesson.processes.filter((each) => each.program === replacedProgram(lesson.processes));
+  const own = withOwnPrograms(lesson, new Map(replaced.map(({ name }) => [name, program])));
+  const written = lesson.branches.map((_, branch): Variation => ({ branch }));
+  const keyless = written.filter(({ branch }) => kind === 'lesson' && usesKeylessTables(lesson, branch));
+  const queue = written.filter((each) => !keyless.includes(each));
+  const seen = new Map<MistakeKind, Variation>();
+  const played: Pick<Failure, 'variation' | 'run'>[] = [];
+  const summary = () => ({ schedules, ...notComparedIn(played) });
+  let schedules = 0;
+  for (let variation = queue.shift(); variation; variation = queue.shift()) {
+    onSchedule?.(schedules, schedules + queue.length + 1);
+    schedules++;
+    const run = await play(own, variation, server);
+    const failure = await judge(own, variation, run, server);
+    const mistakes = mistakesOf({ trace: run.trace, invariants: failure?.violated ?? [] }).map((each) => each.kind);
+    if (isAsWritten(variation)) played.push({ variation, run });
+    if (failure?.kind === 'stopped') return { failure, mistakes, ...summary() };
+    if (failure?.kind === 'program' && !hasStarted && schedules === 1 && failsAtOnce(run))
+      return { failure: { ...failure, kind: 'no-start' }, mistakes: [], schedules };
+    if (failure) {
+      const again = await play(own, variation, server);
+      const parting = endOf(again) === endOf(run) ? null : partingOf(run, again);
+      return { failure: { ...failure, parting }, mistakes, ...summary() };
+    }
+    for (const each of mistakes) if (!seen.has(each)) seen.set(each, variation);
+    if (kind === 'trial') queue.push(...retryVariations(variation, run));
+    if (!isAsWritten(variation)) continue;
+    // A correct program relies on the unique key. Only one that relies on its SELECT has to do without the key.
+    if (seen.has('select-then-insert')) queue.unshift(...keyless.splice(0));
+    queue.push(...variationsOf(lesson, variation.branch, run, options));
+  }
+  const notJudged = kind === 'file' && !played.some(({ run }) => isJudged(run)) ? played[0] : undefined;
+  const failure = notJudged ? ({ kind: 'not-judged', ...notJudged, violated: [] } as const) : null;
+  // A pool may hand out a broken connection once. Only a program that never recovers has a mistake, and it fails a trial.
+  seen.delete('no-reconnect');
+  return { failure, mistakes: [...seen.keys()], ...(seen.size > 0 && { seenIn: [...seen.values()] }), ...summary() };
+}
+
+function variationsOf({ id }: Scenario, branch: number, run: Run, options: GradeOptions): Variation[] {
+  const { kind, everyFault, faultsOf = () => [] } = options;
+  if (kind === 'trial') return id === 'each-fault' ? lastStepVariations(branch, run, faultsOf) : [];
+  return [...extraVariations(branch, run), ...(everyFault ? singleFaultVariations(branch, run, faultsOf) : [])];
+}
+
+function play(scenario: Scenario, variation: Variation, server: DatabaseServer): Promise<Run> {
+  const processes = scenario.processes.filter(({ name }) => !variation.withDrain?.without.includes(name));
+  const branch = applyVariation(present(scenario.branches[variation.branch], 'branch'), variation);
+  return runBranch({ ...scenario, processes }, branch, server);
+}
+
+async function judge(own: Scenario, variation: Variation, run: Run, server: DatabaseServer): Promise<Failure | null> {
+  const [stop] = eventsOf(run.trace, 'run-stopped');
+  if (stop) return { kind: stop.why === 'program' ? 'program' : 'stopped', variation, run, violated: [] };
+  if (violationsOf(run).length === 0) return null;
+  const reference = canBuiltInRun(run.invariants) ? await playReference(own, variation, server) : null;
+  if (reference?.trace.some(({ kind }) => kind === 'run-stopped'))
+    return { kind: 'stopped', variation, run: reference, violated: [] };
+  const unavoidable = reference ? violationsOf(reference).map(({ name }) => name) : [];
+  const violated = violationsOf(run).filter(({ name }) => !unavoidable.includes(name));
+  return violated.length > 0 ? { kind: 'violation', variation, run, violated } : null;
+}
+
+/**
+ * If the built-in consumer never sends the statement with the added fault, its BEGIN takes the fault. Null if the
+ * embedded PostgreSQL cannot play the steps with that consumer.
+ */
+async function playReference(own: Scenario, variation: Variation, server: DatabaseServer): Promise<Run | null> {
+  const { added } = variation;
+  const scenario = withBuiltInHandlers(own);
+  try {
+    const run = await play(scenario, variation, server);
+    const isUnfired = eventsOf(run.trace, 'fault-unfired').some(
+      ({ step, operation }) => step === added?.step && operation === added.operation,
+    );
+    if (!added || !isUnfired) return run;
+    return await play(scenario, { ...variation, added: { ...added, operation: 'begin', occurrence: 1 } }, server);
+  } catch (error) {
+    if (error instanceof StepRefused) return null;
+    throw error;
+  }
+}
+
+function violationsOf({ invariants }: Run): CheckedInvariant[] {
+  return invariants.filter(({ verdict }) => verdict === 'violated');
+}
+
+function notComparedIn(played: readonly Pick<Failure, 'run'>[]): Pick<LessonGrade, 'notCompared'> {
+  const notCompared = played.flatMap(({ run }) => run.invariants).find((it) => it.name === matchesBuiltIn && it.reason);
+  return notCompared ? { notCompared } : {};
+}
+
+/** Whether the program has resolved a record, and an invariant of the scenario had something to judge. */
+function isJudged({ trace, invariants, world }: Run): boolean {
+  const hasResolved = eventsOf(trace, 'concluded').some(
+    ({ process, outcome }) => outcome !== 'unknown' && world.processes.get(process)?.variant === ownVariantName,
+  );
+  return hasResolved && invariants.some(({ name, verdict }) => name !== matchesBuiltIn && verdict !== 'not-exercised');
+}
+
+function endOf(run: Run): string {
+  const problems = eventsOf(run.trace, 'program-failed').map(({ problem }) => problem.kind);
+  return [...problems, ...violationsOf(run).map(({ name }) => name)].join();
+}
+
+function failsAtOnce({ trace }: Run): boolean {
+  return !trace.some((event) => event.kind === 'concluded' || (event.kind === 'operation' && event.fault !== null));
+}
+
+/** The only custom schema in the graded lessons is the one without keys. */
+function usesKeylessTables({ processes, databases, branches }: Scenario, branch: number): boolean {
+  return processes.some(
+    (process) =>
+      databases.some(({ name, schema }) => name === process.database && schema.kind === 'custom') &&
+      runsProcess(present(branches[branch], 'branch'), process.name),
+  );
+}

@@ -1,0 +1,183 @@
+// The schedules that `check` plays besides the branches of a lesson.
+
+import type { Fault } from '../../common/model/fault.js';
+import { isSqlOperation, type Operation } from '../../common/model/names.js';
+import { ownVariantName } from '../../common/model/own-program.js';
+import { recordName } from '../../common/model/record.js';
+import { canBuiltInRun } from '../engine/own-program/built-in-reference.js';
+import type { Run } from '../engine/run.js';
+import type { OperationOccurrence, Schedule, ScheduledFault } from '../scenario/generate/schedule.js';
+import type { BranchSpec, Step } from '../scenario/scenario.js';
+import { eventsOf, stepsOf } from '../trace/steps.js';
+import { deliveriesOf } from './deliveries.js';
+
+/** A branch of a lesson, as written or with one change. Steps count from 1. */
+export interface Variation {
+  /** An index into the lesson's branches. */
+  readonly branch: number;
+  /** Replaces the lesson's fault of the same operation, if there is one. */
+  readonly added?: ScheduledFault & { readonly step: number };
+  /** A fault in the same step that `added` follows. */
+  readonly earlier?: ScheduledFault;
+  /** Adds the invariant `drained`, and leaves out the processes that only other branches run. */
+  readonly withDrain?: { readonly without: readonly string[] };
+}
+
+export function isAsWritten({ added, withDrain }: Variation): boolean {
+  return !added && !withDrain;
+}
+
+/** An operation of the consumer that a fault of `step` can hit. */
+interface Site extends OperationOccurrence {
+  readonly step: number;
+  readonly fault: Fault | null;
+}
+
+/** Out of memory, which can hit any statement. */
+const serverError: Fault = { kind: 'error', code: '53200' };
+
+/** Errors that a program may mistake for a duplicate or retry wrongly: a serialization failure and a lock timeout. */
+const specialErrors: Readonly<Partial<Record<Operation, readonly string[]>>> = {
+  tryInbox: ['40001', '55P03'],
+  saveHistory: ['40001'],
+  commit: ['40001'],
+};
+
+export function runsProcess({ steps }: BranchSpec, name: string): boolean {
+  return steps.some((step) => step.action === 'run' && step.actor === name);
+}
+
+export function applyVariation(branch: BranchSpec, { added, earlier, withDrain }: Variation): BranchSpec {
+  const steps = branch.steps.map((step, index): Step => {
+    if (added?.step !== index + 1) return step;
+    const { operation, occurrence, fault } = added;
+    const others = step.faults.filter((each) => each.operation !== operation || each.occurrence !== occurrence);
+    const faults = [...(earlier ? [earlier] : []), { operation, occurrence, fault }];
+    return { ...step, faults: [...others, ...faults.map((each) => ({ line: step.line, ...each }))] };
+  });
+  return { ...branch, steps, invariants: withDrain ? [...branch.invariants, 'drained'] : branch.invariants };
+}
+
+/** The variation as a schedule over the steps as written, for a replay token. */
+export function scheduleOf(branch: BranchSpec, variation: Variation): Schedule {
+  const steps = applyVariation(branch, variation).steps.map(({ faults }, step) =>
+    variation.added?.step === step + 1 ? { step, faults: faults.map(({ line: _, ...fault }) => fault) } : { step },
+  );
+  return { steps, without: variation.withDrain ? { processes: variation.withDrain.without } : {} };
+}
+
+/** The variations that find what the branch as written cannot. `run` is the program's run of that branch. */
+export function extraVariations(branch: number, run: Run): Variation[] {
+  const sites = sitesOf(run).filter(({ operation }) => isSqlOperation(operation));
+  // Without COMMIT, the statement that writes is the one that commits.
+  const moved = run.branch.steps.flatMap(({ faults }, index) => {
+    const sent = sites.filter(({ step }) => step === index + 1);
+    const planned = faults.find(({ operation }) => operation === 'commit')?.fault;
+    const last = sent.findLast(({ operation }) => operation !== 'sql') ?? sent.at(-1);
+    if (!planned || !last || sent.some(({ fault }) => fault !== null)) return [];
+    return 'connection' in planned ? [] : [{ ...last, fault: planned }];
+  });
+  // The lesson about a failing database gives no error to COMMIT or to a query. Its branch with a timeout sends both.
+  const timeoutStep = run.branch.steps.findIndex(({ faults }) => faults.some(({ fault }) => 'connection' in fault)) + 1;
+  const refused = sites
+    .filter(({ step, operation }) => step === timeoutStep && (operation === 'commit' || operation === 'sql'))
+    .map((site) => ({ ...site, fault: serverError }));
+  // Only `drained` objects to a program that keeps answering unknown.
+  const without = [...run.world.processes.keys()].filter((name) => !runsProcess(run.branch, name));
+  const outcomes = new Map(eventsOf(run.trace, 'concluded').map((each) => [recordName(each.record), each.outcome]));
+  // Without the built-in variant, a record that stays unknown may be one that no program can handle.
+  const needsDrain =
+    !run.branch.invariants.includes('drained') &&
+    [...outcomes.values()].includes('unknown') &&
+    canBuiltInRun(run.invariants);
+  return [
+    ...(needsDrain ? [{ branch, withDrain: { without } }] : []),
+    ...[...moved, ...refused, ...lostBeforeDuplicate(run, sites)].map((added) => ({ branch, added })),
+  ];
+}
+
+/**
+ * The lessons restart a consumer before it sees a failed event again, which hides what it keeps in memory. So if a branch
+ * only delivers one event twice, the first delivery loses its last statement.
+ */
+function lostBeforeDuplicate({ trace, branch }: Run, sites: readonly Site[]): NonNullable<Variation['added']>[] {
+  const [first, second, third] = deliveriesOf(trace);
+  if (!first || third || first.process !== second?.process || first.record.event !== second.record.event) return [];
+  if (branch.steps.some((step) => step.action === 'restart' && step.actor === first.process)) return [];
+  const last = sites.findLast(({ step, operation }) => step === first.step && operation !== 'rollback');
+  return last ? [{ ...last, fault: { kind: 'lost-request' } }] : [];
+}
+
+/** One variation for each fault at each operation of `run`: the program's statements and its consumer's requests. */
+export function singleFaultVariations(
+  branch: number,
+  run: Run,
+  faultsOf: (operation: Operation) => readonly Fault[],
+): Variation[] {
+  return sitesOf(run).flatMap((site) =>
+    faultsOf(site.operation)
+      .filter((fault) => JSON.stringify(fault) !== JSON.stringify(site.fault))
+      .map((fault) => ({ branch, added: { ...site, fault } })),
+  );
+}
+
+/**
+ * One variation for each fault at each statement of the last step, and for each special error. A delay is left out: it
+ * passes in virtual time, so a lone consumer cannot notice it. A duplicate commits nothing, so it needs no crash.
+ */
+export function lastStepVariations(
+  branch: number,
+  run: Run,
+  faultsOf: (operation: Operation) => readonly Fault[],
+): Variation[] {
+  const last = run.branch.steps.length;
+  const isDuplicate = deliveriesOf(run.trace).some(({ step, wasStored }) => step === last && wasStored);
+  const faultsAt = (operation: Operation): readonly Fault[] => {
+    if (!isSqlOperation(operation) || (isDuplicate && operation === 'begin')) return [];
+    const faults = faultsOf(operation).filter((fault) => !('until' in fault));
+    if (isDuplicate) return faults.filter(({ kind }) => kind === 'lost-request' || kind === 'error');
+    return [...faults, ...(specialErrors[operation] ?? []).map((code): Fault => ({ kind: 'error', code }))];
+  };
+  return singleFaultVariations(branch, run, faultsAt).filter(({ added }) => added?.step === last);
+}
+
+/**
+ * A program that retries sends other statements than it does without a fault. They get a second fault, but only after the
+ * two faults that are retried most.
+ */
+export function retryVariations({ branch, added, earlier }: Variation, run: Run): Variation[] {
+  const isRetried =
+    added?.fault.kind === 'lost-reply' || (added?.fault.kind === 'error' && added.fault.code === '40001');
+  if (!added || earlier || !isRetried || added.operation !== 'commit') return [];
+  const { step, ...first } = added;
+  const sites = sitesOf(run).filter((site) => site.step === step && isSqlOperation(site.operation));
+  const retried = sites.slice(sites.findIndex(({ fault }) => fault !== null) + 1);
+  return retried
+    .filter(({ operation }) => operation !== 'rollback' && operation !== 'begin')
+    .flatMap((site) =>
+      [serverError, { kind: 'crash-before' } as const].map((fault) => ({
+        branch,
+        earlier: first,
+        added: { ...site, fault },
+      })),
+    );
+}
+
+/** A statement that follows a wait belongs to the step that ran its process, not to the step that ended the wait. */
+function sitesOf({ trace, world }: Run): Site[] {
+  const sites: Site[] = [];
+  const runSteps = new Map<string | null, number>();
+  for (const { began, events } of stepsOf(trace)) {
+    if (began.line === null) break;
+    const isSkipped = eventsOf(events, 'step-skipped').some(({ why }) => why === 'waiting');
+    const isOwn = world.processes.get(began.actor ?? '')?.variant === ownVariantName;
+    if (began.action === 'run' && isOwn && !isSkipped) runSteps.set(began.actor, began.step);
+    for (const { actor, name: operation, arrived, client, fault, ofProgram } of eventsOf(events, 'operation')) {
+      const step = runSteps.get(actor);
+      if (step === undefined || arrived || client === 'not-sent' || ofProgram?.isPassive) continue;
+      const earlier = sites.filter((site) => site.step === step && site.operation === operation);
+      sites.push({ step, operation, occurrence: earlier.length + 1, fault });
+    }
+  }
+  return sites;
+}

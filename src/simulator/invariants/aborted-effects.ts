@@ -1,0 +1,67 @@
+// The part of no-phantom-event about consumers that read records before their transactions commit.
+
+import { type PartitionOffset, recordName } from '../../common/model/record.js';
+import { fetchedRecords } from '../trace/fetched-records.js';
+import { topicsOf } from '../trace/world-event.js';
+import type { WorldState } from '../trace/world-state.js';
+import { type Evidence, newDictionary } from './invariant.js';
+import type { JudgedEvent } from './judged-event.js';
+import { isSettled, isVoid } from './transactions.js';
+
+interface DirtyRead {
+  readonly group: string;
+  readonly event: string;
+  readonly record: PartitionOffset;
+  /** The other topics to which the group has sent the event since. */
+  readonly sentTo: string[];
+}
+
+export interface DirtyReads {
+  hasTransactions: boolean;
+  /** By group and event: the first record that the group got from a transaction that had not committed. */
+  readonly reads: Record<string, DirtyRead>;
+}
+
+export type AbortedEffect = Evidence<'row-of-aborted' | 'call-of-aborted' | 'record-of-aborted'>;
+
+export function newDirtyReads(): DirtyReads {
+  return { hasTransactions: false, reads: newDictionary() };
+}
+
+export function mayReadDirty({ hasTransactions }: DirtyReads, event: JudgedEvent): boolean {
+  return hasTransactions && event.kind === 'operation' && (event.name === 'fetch' || event.name === 'produce');
+}
+
+export function trackDirtyReads(state: DirtyReads, event: JudgedEvent, world: WorldState): void {
+  if (event.kind === 'world-began') state.hasTransactions = event.processes.some((each) => each.transactionalId);
+  if (event.kind !== 'operation' || !mayReadDirty(state, event)) return;
+  const group = world.groupOf(event.actor);
+  if (!group) return;
+  for (const { event: id, ...record } of fetchedRecords(event)) {
+    if (id === null || isSettled(world, record)) continue;
+    state.reads[`${group.name} ${id}`] ??= { group: group.name, event: id, record, sentTo: [] };
+  }
+  const sent = event.name === 'produce' && event.result?.kind === 'record' ? event.result.record : null;
+  const sentTo = state.reads[`${group.name} ${sent?.event}`]?.sentTo;
+  if (sent && sent.topic !== group.deadLetter && sentTo && !sentTo.includes(sent.topic)) sentTo.push(sent.topic);
+}
+
+/** If a later transaction commits the same event, the early effect was only early. */
+export function* findAbortedEffects({ reads }: DirtyReads, world: WorldState): Generator<AbortedEffect> {
+  for (const { group, event, record: read, sentTo } of Object.values(reads)) {
+    const records = world.recordsOf(event);
+    const topics = topicsOf(world.groups.get(group) ?? read).filter((topic) => !sentTo.includes(topic));
+    if (!isVoid(world, read) || records.some((each) => topics.includes(each.topic) && !isVoid(world, each))) continue;
+    const args = { event, record: recordName(read), group };
+    for (const { database, table } of world.effectTablesOf(group)) {
+      const [row] = table.ofEvent(event);
+      if (row)
+        yield { code: 'row-of-aborted', step: row.step, args: { ...args, table: `${database}.${table.info.name}` } };
+    }
+    const call = world.ledger.find((each) => each.event === event && world.groupOf(each.actor)?.name === group);
+    if (call) yield { code: 'call-of-aborted', step: call.step, args: { ...args, effect: call.effect } };
+    const copy = records.find((each) => sentTo.includes(each.topic) && isSettled(world, each));
+    if (copy)
+      yield { code: 'record-of-aborted', step: world.stored(copy)?.step ?? 0, args: { ...args, topic: copy.topic } };
+  }
+}

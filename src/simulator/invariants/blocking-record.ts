@@ -1,0 +1,56 @@
+import { isSqlOperation } from '../../common/model/names.js';
+import { recordName } from '../../common/model/record.js';
+import type { RecordRef } from '../trace/event.js';
+import { fetchedRecords } from '../trace/fetched-records.js';
+import type { StoredRecord } from '../trace/partition-state.js';
+import type { WorldState } from '../trace/world-state.js';
+import { type EvidenceArgs, newDictionary } from './invariant.js';
+import type { JudgedEvent } from './judged-event.js';
+import { recordKey } from './record-key.js';
+
+// The record at the committed offset is not always the one that blocks a group: a later record can fail the whole
+// batch. Actors need not conclude anything, so their errors and rows must show which record it is.
+
+export interface RecordErrors {
+  /** By actor: the records of its latest fetch, until an operation fails. Later errors only follow from the first. */
+  readonly fetched: Record<string, readonly RecordRef[]>;
+  /** The error of the latest delivery, by group and record. */
+  readonly codes: Record<string, string>;
+}
+
+export function newRecordErrors(): RecordErrors {
+  return { fetched: newDictionary(), codes: newDictionary() };
+}
+
+export function trackRecordErrors({ fetched, codes }: RecordErrors, event: JudgedEvent, world: WorldState): void {
+  if (event.kind !== 'operation') return;
+  const actor = world.processes.get(event.actor);
+  if (actor?.group == null || actor.program !== null) return;
+  if (event.name === 'fetch') {
+    fetched[actor.name] = fetchedRecords(event);
+    for (const record of fetchedRecords(event)) delete codes[recordKey(actor.group, record)];
+  } else if (event.error && (isSqlOperation(event.name) || event.name === 'effect')) {
+    const batch = fetched[actor.name] ?? [];
+    const values = event.sql?.values ?? [];
+    const [record, other] = batch.filter(({ event: id }) => batch.length === 1 || (id !== null && values.includes(id)));
+    if (record && !other) codes[recordKey(actor.group, record)] = event.error.code;
+    delete fetched[actor.name];
+  }
+}
+
+/** Among the records without an `effect` row, describes the first that failed, or else the first. */
+export function findBlockingRecord(
+  records: readonly StoredRecord[],
+  group: string,
+  errorOf: (key: string) => string | undefined,
+  world: WorldState,
+): EvidenceArgs | undefined {
+  const effects = world.effectTablesOf(group);
+  const open = records.filter(
+    ({ event }) => event === null || effects.every(({ table }) => table.ofEvent(event).length === 0),
+  );
+  const blocking = open.find(({ record }) => errorOf(recordKey(group, record)) !== undefined) ?? open[0];
+  if (!blocking) return undefined;
+  const { record, event } = blocking;
+  return { group, record: recordName(record), event: event ?? '-', error: errorOf(recordKey(group, record)) ?? '-' };
+}

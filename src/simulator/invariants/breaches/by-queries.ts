@@ -1,0 +1,50 @@
+import type { Row } from '../../../common/model/sql.js';
+import type { TraceEvent } from '../../trace/event.js';
+import type { QueryAnswered } from '../../trace/store-event.js';
+import type { InvariantQuery, JudgedRun } from './judged-run.js';
+
+export function lastAnswerOf(name: string, trace: readonly TraceEvent[]): QueryAnswered | undefined {
+  return trace.findLast((event): event is QueryAnswered => event.kind === 'query-answered' && event.invariant === name);
+}
+
+export function namesTable({ sql }: InvariantQuery, table: string): boolean {
+  return sql
+    .toLowerCase()
+    .split(/[^\p{L}\p{N}_$]+/u)
+    .includes(table.toLowerCase());
+}
+
+/**
+ * For the first `count` rows of a custom invariant's result, the index of the event that brought each. Where the query
+ * could not run after every step, this is the last change that can have done so.
+ */
+export function dateByQueries({ trace, stepAnswers = [] }: JudgedRun, query: InvariantQuery, count: number): number[] {
+  const rows = lastAnswerOf(query.name, trace)?.rows ?? [];
+  const answers = stepAnswers.filter(({ invariant }) => invariant === query.name);
+  const firstValues = rows.map(([first]) => first);
+  return rows.slice(0, count).map((row) => {
+    // A count or a sum in the row may change while the violation lasts. The first column usually says whose it is.
+    const isKey = firstValues.indexOf(row[0]) === firstValues.lastIndexOf(row[0]);
+    const isSame = (other: Row) => (isKey ? other[0] === row[0] : other.every((value, index) => value === row[index]));
+    const isTotal = rows.length === 1 && row.length === 1 && /^-?[\d.]+$/.test(row[0] ?? '');
+    const clean = answers.findLastIndex(({ rows: then }) => (isTotal ? then.length === 0 : !then.some(isSame)));
+    // A query that finds rows from the start describes the end, such as the final stock.
+    if (clean < 0 && answers.length > 0) return trace.length - 1;
+    return lastChange(query, trace, answers[clean]?.step ?? -1, answers[clean + 1]?.step ?? Number.POSITIVE_INFINITY);
+  });
+}
+
+/** Among the steps above `after` and up to `upTo`. A query may also read a table through a view, or the clock. */
+function lastChange(query: InvariantQuery, trace: readonly TraceEvent[], after: number, upTo: number): number {
+  const last: { named?: number; other?: number; began?: number } = {};
+  let step = 0;
+  for (const [index, event] of trace.entries()) {
+    if (event.kind === 'step-began') step = event.step;
+    if (step <= after || step > upTo) continue;
+    if (event.kind === 'step-began') last.began = index;
+    if (event.kind === 'clock-advanced') last.other = index;
+    if (event.kind === 'rows-committed' && event.database === query.database)
+      last[event.changes.some(({ table }) => namesTable(query, table)) ? 'named' : 'other'] = index;
+  }
+  return last.named ?? last.other ?? last.began ?? 0;
+}

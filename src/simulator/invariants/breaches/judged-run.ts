@@ -1,0 +1,28 @@
+import type { InvariantName } from '../../../common/model/names.js';
+import type { TraceEvent } from '../../trace/event.js';
+import type { QueryAnswered } from '../../trace/store-event.js';
+import type { DataInvariantSpec } from '../data/spec.js';
+import type { NamedVerdict } from '../registry.js';
+
+export interface InvariantQuery {
+  readonly name: string;
+  readonly database: string;
+  readonly sql: string;
+}
+
+/** The result of a custom invariant's query after a step; step 0 is the initial state. */
+export interface StepAnswer extends QueryAnswered {
+  readonly step: number;
+}
+
+/** The part of the engine's `Run` that dates its violations. */
+export interface JudgedRun {
+  readonly branch: {
+    readonly invariants: readonly InvariantName[];
+    readonly dataInvariants: readonly DataInvariantSpec[];
+    readonly customInvariants: readonly InvariantQuery[];
+  };
+  readonly trace: readonly TraceEvent[];
+  readonly invariants: readonly Pick<NamedVerdict, 'name' | 'verdict' | 'evidence'>[];
+  readonly stepAnswers?: readonly StepAnswer[];
+}

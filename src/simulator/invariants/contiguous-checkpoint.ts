@@ -1,0 +1,175 @@
+import { isApplied } from '../../common/model/names.js';
+import { partitionKey, recordName } from '../../common/model/record.js';
+import { isAborted, type PartitionState } from '../trace/partition-state.js';
+import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
+import { type Copies, changesCopies, isSentToRetry, trackCopies } from './passed-on.js';
+
+const texts = {
+  explanation: {
+    en: 'A consumer commits an offset only if all earlier records are processed (applied, already-applied, or parked in the dead-letter topic of its group). One record with an unknown outcome blocks the offset of its partition, even if later records are done. inbox-sim checks this at every offset commit.',
+    ru: 'Консьюмер коммитит offset, только если все записи до него обработаны (applied, already-applied или отложены в DLQ группы). Запись с неизвестным результатом не даёт сдвинуть offset партиции, даже если следующие уже обработаны. Проверяется при каждом коммите offset.',
+  },
+  lesson: 'highest-offset-wins',
+  notExercised: { en: 'No consumer committed an offset.', ru: 'Ни один консьюмер не коммитил offset.' },
+  evidence: {
+    'offset-over-unresolved': ({ process, group, offset, record }) => ({
+      en: `${process} committed offset ${offset} for group ${group} while ${record} was not handled.`,
+      ru: `${process} закоммитил offset ${offset} группы ${group}, хотя ещё не обработал ${record}.`,
+    }),
+  },
+} satisfies InvariantTexts;
+
+type Code = keyof typeof texts.evidence;
+
+/** One consumer's progress in one partition. */
+interface Prefix {
+  /** All records from the consumer's starting offset to below `next` are resolved. */
+  next: number;
+  /** Offsets with an `unknown` or `rejected` outcome since the consumer started. A seek past them does not resolve them. */
+  readonly unknown: Record<number, true>;
+}
+
+export interface State {
+  readonly findings: Findings<Code>;
+  /** By process and partition. */
+  readonly prefixes: Record<string, Prefix>;
+  /** By group and partition. A record that one consumer resolves stays resolved for the whole group. */
+  readonly resolved: Record<string, Record<number, true>>;
+  readonly copied: Copies;
+}
+
+/**
+ * Tracks the resolved records (applied or already-applied) of each group. At each offset commit, looks for a
+ * record between the consumer's starting offset and the committed offset that is neither resolved nor parked.
+ */
+export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
+  name: 'contiguous-checkpoint',
+  texts,
+  needs: ['positions', 'outcomes'],
+  isViolationFinal: true,
+  initial: () => ({
+    findings: newFindings(),
+    prefixes: newDictionary(),
+    resolved: newDictionary(),
+    copied: { hasCopiers: false, ranges: newDictionary() },
+  }),
+  step: (state, event, world) => {
+    trackCopies(state.copied, event, world);
+    switch (event.kind) {
+      case 'position-moved': {
+        if (event.cause === 'skipped' || event.cause === 'truncated') break;
+        // A start, an offset reset or a seek begins a new prefix.
+        const key = partitionKey(event.process, event.topic, event.partition);
+        const unknown = event.cause === 'seek' ? (state.prefixes[key]?.unknown ?? {}) : {};
+        state.prefixes[key] = { next: event.offset, unknown };
+        const copied = state.copied.ranges[key];
+        if (copied) state.copied.ranges[key] = { ...copied, from: 0, abortedAt: null };
+        break;
+      }
+      case 'concluded': {
+        const group = world.processes.get(event.process)?.group;
+        if (group == null) return;
+        const { topic, partition, offset } = event.record;
+        const resolved = resolvedOf(state, group, topic, partition);
+        const { unknown } = prefixOf(state, event.process, topic, partition);
+        if (isApplied(event.outcome)) {
+          resolved[offset] = true;
+          delete unknown[offset];
+        } else if (!resolved[offset]) unknown[offset] = true;
+        break;
+      }
+      case 'log-truncated':
+        // New records will reuse these offsets, so forget their outcomes.
+        for (const { name, group } of world.processes.values()) {
+          if (group == null) continue;
+          const prefix = prefixOf(state, name, event.topic, event.partition);
+          prefix.next = Math.min(prefix.next, event.offset);
+          for (const outcomes of [prefix.unknown, resolvedOf(state, group, event.topic, event.partition)]) {
+            for (const offset of Object.keys(outcomes).map(Number)) if (offset >= event.offset) delete outcomes[offset];
+          }
+        }
+        break;
+      case 'offset-committed': {
+        const { topic, partition } = event;
+        if (event.process === null) return resolveInitial(state, event, world.partition(topic, partition));
+        state.findings.exercised = true;
+        const prefix = prefixOf(state, event.process, topic, partition);
+        const resolved = resolvedOf(state, event.group, topic, partition);
+        const [group, log] = [world.groups.get(event.group), world.partition(topic, partition)];
+        // The results of a copier commit with its offset, so it cannot conclude anything earlier.
+        const copied = event.transactionalId
+          ? state.copied.ranges[partitionKey(event.process, topic, partition)]
+          : undefined;
+        const { from = 0, to = 0 } = copied ?? {};
+        const isResolved = (offset: number) => {
+          const stored = log.at(offset);
+          if (!stored || resolved[offset] || isAborted(stored)) return true;
+          if (from <= offset && offset < to && !prefix.unknown[offset]) return true;
+          if (!group) return false;
+          return world.deadLetters.copyOf(group, stored) !== undefined || isSentToRetry(world, group, stored);
+        };
+        const unresolved = findFirstUnresolved(prefix, isResolved, log, event.offset);
+        if (unresolved === null) return;
+        addEvidence(state.findings, {
+          code: 'offset-over-unresolved',
+          step: world.step,
+          args: {
+            group: event.group,
+            offset: String(event.offset),
+            record: recordName({ topic, partition, offset: unresolved }),
+            process: event.process,
+          },
+        });
+        break;
+      }
+    }
+  },
+  verdict: ({ findings }) => verdictOf(findings),
+  interest: (event, { copied }) => {
+    const { kind } = event;
+    if (kind === 'offset-committed' || changesCopies(copied, event)) return 'logs';
+    return kind === 'position-moved' || kind === 'concluded' || kind === 'log-truncated' ? 'event' : 'nothing';
+  },
+};
+
+/** The initial records below a group's initial offset were handled before the run. */
+function resolveInitial(state: State, committed: { group: string; offset: number }, log: PartitionState): void {
+  for (const { record } of log.between(0, committed.offset)) {
+    resolvedOf(state, committed.group, log.topic, log.partition)[record.offset] = true;
+  }
+}
+
+function prefixOf(state: State, process: string, topic: string, partition: number): Prefix {
+  const key = partitionKey(process, topic, partition);
+  const prefix = state.prefixes[key] ?? { next: 0, unknown: {} };
+  state.prefixes[key] = prefix;
+  return prefix;
+}
+
+function resolvedOf(state: State, group: string, topic: string, partition: number): Record<number, true> {
+  const key = partitionKey(group, topic, partition);
+  const resolved = state.resolved[key] ?? {};
+  state.resolved[key] = resolved;
+  return resolved;
+}
+
+/** Returns the offset of the first unresolved record below `limit`, or null. Also advances `prefix.next`. */
+function findFirstUnresolved(
+  prefix: Prefix,
+  isResolved: (offset: number) => boolean,
+  log: PartitionState,
+  limit: number,
+): number | null {
+  const unknown = Object.keys(prefix.unknown)
+    .map(Number)
+    .find((offset) => offset >= log.start && offset < limit && !isResolved(offset));
+  if (unknown !== undefined) return unknown;
+  prefix.next = Math.max(prefix.next, log.start);
+  for (let stored = log.firstFrom(prefix.next); stored; stored = log.firstFrom(prefix.next)) {
+    const { offset } = stored.record;
+    if (!isResolved(offset)) return offset < limit ? offset : null;
+    prefix.next = offset + 1;
+  }
+  return null;
+}

@@ -1,0 +1,49 @@
+import { type LocalText, toOneLine } from '../../common/model/text.js';
+import type { QueryAnswered } from '../trace/store-event.js';
+import { addEvidence, newFindings, verdictOf } from './findings.js';
+import type { EvidenceTexts, Invariant } from './invariant.js';
+
+export const customEvidence = {
+  'query-found-rows': ({ en = '', ru = '', row }) => ({
+    en: `${toOneLine(en)} (${row})`,
+    ru: `${toOneLine(ru)} (${row})`,
+  }),
+} satisfies EvidenceTexts;
+
+type Code = keyof typeof customEvidence;
+
+/** An invariant that a scenario defines as a query. The engine runs the query, and each returned row is a violation. */
+export interface CustomInvariantInfo {
+  readonly name: string;
+  readonly message: LocalText;
+}
+
+interface State {
+  /** The query's latest result. */
+  last: QueryAnswered | null;
+}
+
+export function createCustomInvariant({ name, message }: CustomInvariantInfo): Invariant<State, Code> {
+  return {
+    name,
+    initial: () => ({ last: null }),
+    step: (state, event) => {
+      if (event.kind === 'query-answered' && event.invariant === name) state.last = event;
+      // The query could not run, so its previous result is out of date.
+      if (event.kind === 'step-skipped' && event.why === 'transaction-open') state.last = null;
+    },
+    interest: ({ kind }) => (kind === 'query-answered' || kind === 'step-skipped' ? 'event' : 'nothing'),
+    verdict: ({ last }) => {
+      const findings = newFindings<Code>();
+      if (!last) return verdictOf(findings);
+      findings.exercised = true;
+      const { columns, rows } = last;
+      for (const row of rows) {
+        const rowText = columns.map((column, index) => `${column}=${row[index] ?? 'NULL'}`).join(', ');
+        // A query result does not show which step caused the violation.
+        addEvidence(findings, { code: 'query-found-rows', step: 0, args: { ...message, row: rowText } });
+      }
+      return verdictOf(findings);
+    },
+  };
+}

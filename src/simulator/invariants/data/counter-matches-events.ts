@@ -1,0 +1,178 @@
+import type { Row } from '../../../common/model/sql.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { addEvidence, newFindings, notJudged, verdictOf } from '../findings.js';
+import type { DataInvariantTexts, Invariant, Verdict } from '../invariant.js';
+import type { JudgedEvent } from '../judged-event.js';
+import { formatDecimal, parseDecimal } from './decimal.js';
+import { type Fields, fieldsOf, keyOf, rowsOf, valuesText } from './fields.js';
+import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
+import { type CounterSpec, tableName } from './spec.js';
+import { changesTopic, distinctEvents, parkedEvents, type TopicHistory, trackTopic } from './topic-events.js';
+
+export const counterTexts = {
+  explanation: {
+    en: 'A counter equals its initial value plus the amounts of the events in a topic, each event id counted once. A redelivery that is applied again violates this, and so does a lost update. An event whose offset is not committed may or may not be counted yet, and so may a parked one.',
+    ru: 'Счётчик равен начальному значению плюс сумма по событиям топика, причём каждый event_id учтён один раз. Нарушается, когда дубль обработан повторно или обновление потеряно. Пока offset события не закоммичен, оно может быть как учтено, так и нет. То же с событием, отложенным в DLQ.',
+  },
+  example:
+    'invariants:\n  - counter-matches-events:\n      { counter: shop.stock.reserved, topic: orders, add: amount, key: sku }',
+  evidence: {
+    'counter-differs': ({ counter, key, found, expected, start, count, topic }) => ({
+      en: `${counter} is ${found}${key ? ` for ${key}` : ''}, but should be ${expected} (initial value: ${start}, distinct events in ${topic}: ${count}).`,
+      ru: `Счётчик ${counter}${key ? ` для ${key}` : ''} равен ${found}, а должно быть ${expected} (начальное значение: ${start}, разных событий в ${topic}: ${count}).`,
+    }),
+    'no-event-to-count': ({ topic, names }) => ({
+      en: `There is no event to count in ${topic}${names ? ` with ${names}` : ''}.`,
+      ru: `В ${topic} нет событий${names ? ` с ${names}` : ''}, которые можно посчитать.`,
+    }),
+    'counter-not-a-number': ({ counter, found }) => ({
+      en: `${counter} has the value ${found}, which is not a number.`,
+      ru: `В ${counter} лежит не число: ${found}.`,
+    }),
+  },
+} satisfies DataInvariantTexts;
+
+type Code = keyof typeof counterTexts.evidence | InTransit['code'];
+
+interface State extends TopicHistory {
+  /** The table when the first participant starts, which is before any step or move; null until then. */
+  initialRows: readonly Row[] | null;
+  /** By partition: the offset at which the counter's group starts. Earlier events are part of the initial value. */
+  readonly initialOffsets: Record<number, number>;
+  isDrained: boolean;
+  unfinished: readonly string[];
+}
+
+/** Bounds the search for the parked events that a counter includes. */
+const maxSums = 65_536;
+
+/** The sums for one key of the counter. */
+class Tally {
+  start = 0n;
+  found = 0n;
+  step = 0;
+  readonly events: { readonly amount: bigint; readonly inTransit: InTransit | undefined }[] = [];
+  /** The amounts of the events in a dead-letter topic, which are not in `events`. */
+  readonly parked: bigint[] = [];
+
+  constructor(readonly key: string) {}
+
+  get expected(): bigint {
+    return this.events.reduce((sum, { amount }) => sum + amount, this.start);
+  }
+
+  /** A parked event may have been applied before it was parked, or after it was sent back. */
+  get matches(): boolean {
+    const sums = new Set([this.expected]);
+    for (const amount of this.parked) {
+      if (sums.size < maxSums) for (const sum of [...sums]) sums.add(sum + amount);
+    }
+    return sums.has(this.found) || this.found === this.parked.reduce((sum, amount) => sum + amount, this.expected);
+  }
+
+  /** An event on its way, if such events can account for the difference. */
+  get inTransit(): InTransit | undefined {
+    const missing = this.expected - this.found;
+    const sign = missing < 0n ? -1n : 1n;
+    const helping = this.events.filter(({ amount, inTransit }) => inTransit && amount * sign > 0n);
+    const available = helping.reduce((sum, { amount }) => sum + amount, 0n);
+    return available * sign >= missing * sign ? helping[0]?.inTransit : undefined;
+  }
+}
+
+export function counterMatchesEvents(spec: CounterSpec): Invariant<State, Code> {
+  const kinds = ['offset-committed', 'drain-began', 'run-ended'];
+  return {
+    name: spec.name,
+    initial: () => ({ appended: [], initialRows: null, initialOffsets: {}, isDrained: false, unfinished: [] }),
+    step: (state, event, world) => track(spec, state, event, world),
+    interest: (event) => (changesTopic(event) || kinds.includes(event.kind) ? 'event' : 'nothing'),
+    verdict: (state, world) => judge(spec, state, world),
+  };
+}
+
+function track({ topic, counter }: CounterSpec, state: State, event: JudgedEvent, world: WorldState): void {
+  trackTopic(state, topic, event);
+  if (event.kind === 'drain-began') state.isDrained = true;
+  if (event.kind === 'run-ended') state.unfinished = event.unfinished;
+  if (event.kind === 'process')
+    state.initialRows ??= [...world.table(counter.database, counter.table).rows()].map(({ values }) => values);
+  if (event.kind === 'offset-committed' && event.process === null && event.topic === topic) {
+    if (world.consumersOf(event.group).some(({ database }) => database === counter.database))
+      state.initialOffsets[event.partition] = event.offset;
+  }
+}
+
+function judge(spec: CounterSpec, state: State, world: WorldState): Verdict<Code> {
+  const {
+    topic,
+    counter: { database, column },
+  } = spec;
+  const counter = `${tableName(spec.counter)}.${column}`;
+  const values = rowsOf(world, spec.counter).flatMap(({ fields }) => fields(column) ?? []);
+  const text = values.find((value) => parseDecimal(value) === null);
+  if (text !== undefined) return notJudged({ code: 'counter-not-a-number', args: { counter, found: text } });
+  const tallies = addUp(spec, state, world);
+  if (tallies.every(({ events, parked }) => events.length + parked.length === 0)) {
+    const names = [...spec.key.map(({ from }) => from), spec.add ?? [], spec.subtract ?? []].flat().join(', ');
+    return notJudged({ code: 'no-event-to-count', args: { topic, names } });
+  }
+  // A service that keeps the counter and publishes the events is ahead of the topic until its outbox is empty.
+  const isConsumer = [...world.processes.values()].some((each) => each.database === database && each.group !== null);
+  const delay =
+    unfinishedClient(state.unfinished, world) ??
+    replicaLag(world, database) ??
+    (isConsumer ? undefined : unpublishedEvent(world, database, state.isDrained));
+  const findings = newFindings<Code>();
+  let waiting: InTransit | undefined;
+  for (const { key, start, found, expected, events, step, matches, inTransit = delay } of tallies) {
+    if (matches) continue;
+    waiting ??= inTransit;
+    if (inTransit) continue;
+    const numbers = { start: formatDecimal(start), found: formatDecimal(found), expected: formatDecimal(expected) };
+    const args = { counter, topic, key, ...numbers, count: String(events.length) };
+    addEvidence(findings, { code: 'counter-differs', step, args });
+  }
+  return waiting && !findings.exercised ? notJudged(waiting) : verdictOf({ ...findings, exercised: true });
+}
+
+/** Rows with the same key are summed, so a sharded counter or a ledger works too. A missing row counts as 0. */
+function addUp(spec: CounterSpec, state: State, world: WorldState): Tally[] {
+  const { database, table, column } = spec.counter;
+  const tallies = new Map<string | null, Tally>();
+  const tallyOf = (fields: Fields, side: 'column' | 'from') => {
+    const names = spec.key.map((pair) => pair[side]);
+    const key = keyOf(fields, names);
+    const tally = tallies.get(key) ?? new Tally(valuesText(fields, names));
+    if (key !== null) tallies.set(key, tally);
+    return tally;
+  };
+  const { columns } = world.table(database, table).info;
+  for (const row of state.initialRows ?? []) {
+    const fields: Fields = (name) => row[columns.indexOf(name)];
+    tallyOf(fields, 'column').start += parseDecimal(fields(column)) ?? 0n;
+  }
+  for (const { fields, step } of rowsOf(world, spec.counter)) {
+    const tally = tallyOf(fields, 'column');
+    tally.found += parseDecimal(fields(column)) ?? 0n;
+    tally.step = Math.max(tally.step, step);
+  }
+  const unread = unreadEvents(world);
+  const parked = parkedEvents(world, database);
+  for (const { id, record } of distinctEvents(state, world)) {
+    if (record.value === null || record.offset < (state.initialOffsets[record.partition] ?? 0)) continue;
+    const fields = fieldsOf(record.value);
+    const amount = amountOf(spec, fields);
+    if (amount === null) continue;
+    if (parked.has(id)) tallyOf(fields, 'from').parked.push(amount);
+    else tallyOf(fields, 'from').events.push({ amount, inTransit: unread.get(id) });
+  }
+  return [...tallies.values()];
+}
+
+/** Null for an event that has no amount, such as one of another type. */
+function amountOf({ add, subtract }: CounterSpec, fields: Fields): bigint | null {
+  if (add === null && subtract === null) return parseDecimal('1');
+  const [plus, minus] = [add, subtract].map((name) => (name === null ? null : parseDecimal(fields(name))));
+  return plus === null && minus === null ? null : (plus ?? 0n) - (minus ?? 0n);
+}

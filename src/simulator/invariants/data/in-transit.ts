@@ -1,0 +1,71 @@
+import { recordName } from '../../../common/model/record.js';
+import type { WorldState } from '../../trace/world-state.js';
+import type { Evidence, EvidenceTexts } from '../invariant.js';
+import { logsOf, nextReadOffsetOf } from '../read-offsets.js';
+import { isVoid, openTransactions } from '../transactions.js';
+
+/** Why a difference is not a violation yet. */
+export const inTransitTexts = {
+  'waits-for-offset': ({ group, record }) => ({
+    en: `The data may still catch up: group ${group} has yet to process ${record} and commit its offset.`,
+    ru: `Данные ещё могут сойтись: группе ${group} осталось обработать ${record} и закоммитить offset.`,
+  }),
+  'waits-for-relay': ({ event, table }) => ({
+    en: `The data may still catch up: ${event} waits in ${table} to be published.`,
+    ru: `Данные ещё могут сойтись: ${event} ждёт отправки в ${table}.`,
+  }),
+  'waits-for-replica': ({ database }) => ({
+    en: `The data may still catch up: replica ${database} is behind its primary.`,
+    ru: `Данные ещё могут сойтись: реплика ${database} отстаёт.`,
+  }),
+  'waits-for-client': ({ actor }) => ({
+    en: `The data may still catch up: ${actor} has a transaction open or waits for a reply.`,
+    ru: `Данные ещё могут сойтись: у ${actor} открыта транзакция, или он ждёт ответа.`,
+  }),
+} satisfies EvidenceTexts;
+
+export type InTransit = Evidence<keyof typeof inTransitTexts>;
+
+/** The events that a group would still read, by id. Every group counts, because it may pass an event on. */
+export function unreadEvents(world: WorldState): Map<string, InTransit> {
+  const unread = new Map<string, InTransit>();
+  for (const group of world.groups.values()) {
+    if (world.consumersOf(group.name).length === 0) continue;
+    for (const log of logsOf(world, group)) {
+      const next = nextReadOffsetOf(world, group, log);
+      for (const { record, event, step } of log.records) {
+        if (record.offset < next || isVoid(world, record)) continue;
+        const args = { group: group.name, record: recordName(record) };
+        unread.set(event ?? args.record, { code: 'waits-for-offset', step, args });
+      }
+    }
+  }
+  return unread;
+}
+
+/** The first event in the database's outbox that a relay may still publish. */
+export function unpublishedEvent(world: WorldState, database: string, isDrained: boolean): InTransit | undefined {
+  // A cursor or CDC relay marks no rows, so only the drain shows that it has skipped one.
+  const mayRelay =
+    !isDrained && [...world.processes.values()].some((each) => each.program === 'relay' && each.database === database);
+  for (const { table } of world.tablesOf('source', database)) {
+    for (const event of table.events()) {
+      const waits = table.info.binding?.pendingColumns
+        ? table.ofEvent(event).some((row) => table.isPending(row))
+        : mayRelay && world.recordsOf(event).length === 0;
+      if (waits) return { code: 'waits-for-relay', step: 0, args: { event, table: `${database}.${table.info.name}` } };
+    }
+  }
+  return undefined;
+}
+
+export function replicaLag({ replicas, commitCounts }: WorldState, database: string): InTransit | undefined {
+  const replica = replicas.get(database);
+  if (!replica || commitCounts.get(database) === commitCounts.get(replica.of)) return undefined;
+  return { code: 'waits-for-replica', step: 0, args: { database } };
+}
+
+export function unfinishedClient(unfinished: readonly string[], world: WorldState): InTransit | undefined {
+  const actor = unfinished[0] ?? openTransactions(world).find(({ isAbandoned }) => !isAbandoned)?.actor;
+  return actor === undefined ? undefined : { code: 'waits-for-client', step: 0, args: { actor } };
+}

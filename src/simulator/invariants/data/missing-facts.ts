@@ -1,0 +1,100 @@
+import { recordName } from '../../../common/model/record.js';
+import type { WorldState } from '../../trace/world-state.js';
+import type { JudgedEvent } from '../judged-event.js';
+import { isVoid } from '../transactions.js';
+import { fieldsOf, keyOf, valuesText } from './fields.js';
+import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
+import type { FactSource, FactSpec } from './spec.js';
+import { changesTopic, committedEvents, type TopicEvent, type TopicHistory, trackTopic } from './topic-events.js';
+
+export interface FactHistory extends TopicHistory {
+  /** By partition: the offset at which the group starts. Earlier facts were handled before the run. */
+  readonly initialOffsets: Record<number, number>;
+  /** The topic that must have one record for each fact, if that is the target. */
+  readonly output: TopicHistory;
+  isDrained: boolean;
+  /** Null until the run ends. */
+  unfinished: readonly string[] | null;
+}
+
+/** A fact with the events that report it. */
+export interface TopicFact {
+  readonly key: string;
+  readonly text: string;
+  readonly events: TopicEvent[];
+}
+
+export function changesFacts(event: JudgedEvent): boolean {
+  return changesTopic(event) || ['offset-committed', 'drain-began', 'run-ended'].includes(event.kind);
+}
+
+export function trackFacts(
+  { source, target }: FactSpec,
+  state: FactHistory,
+  event: JudgedEvent,
+  world: WorldState,
+): void {
+  if ('output' in target) trackTopic(state.output, target.output, event);
+  if (!source) return;
+  trackTopic(state, source.topic, event);
+  if (event.kind === 'drain-began') state.isDrained = true;
+  if (event.kind === 'run-ended') state.unfinished = event.unfinished;
+  if (event.kind === 'offset-committed' && event.process === null && event.topic === source.topic) {
+    if (world.consumersOf(event.group).some(({ database }) => !('table' in target) || database === target.database))
+      state.initialOffsets[event.partition] = Math.max(event.offset, state.initialOffsets[event.partition] ?? 0);
+  }
+}
+
+/** The facts that this run has to handle. */
+export function factsOf({ fields: names }: FactSource, state: FactHistory, world: WorldState): TopicFact[] {
+  const { initialOffsets } = state;
+  const facts = new Map<string, TopicFact>();
+  for (const event of committedEvents(state, world)) {
+    const fields = fieldsOf(event.record.value);
+    const key = keyOf(fields, names);
+    if (key === null) continue;
+    const fact = facts.get(key) ?? { key, text: valuesText(fields, names), events: [] };
+    fact.events.push(event);
+    facts.set(key, fact);
+  }
+  const isNew = ({ record }: TopicEvent) => record.offset >= (initialOffsets[record.partition] ?? 0);
+  return [...facts.values()].filter(({ events }) => events.every(isNew));
+}
+
+/** The keys of the facts that the topic has only in aborted transactions. */
+export function abortedFacts({ fields }: FactSource, { appended }: FactHistory, world: WorldState): Set<string | null> {
+  const keysOf = (isAborted: boolean) =>
+    appended.flatMap(({ record }) =>
+      isVoid(world, record) === isAborted ? [keyOf(fieldsOf(record.value), fields)] : [],
+    );
+  const aborted = new Set(keysOf(true));
+  if (aborted.size > 0) for (const key of keysOf(false)) aborted.delete(key);
+  return aborted;
+}
+
+/** Whether a call may have been for this fact. `called` holds the event ids of calls, and null for a call without one. */
+export function mayBeCalled({ events }: TopicFact, called: ReadonlySet<string | null>): boolean {
+  return events.some(({ id, record }) => called.has(id) || (called.has(null) && id === recordName(record)));
+}
+
+/** Returns a lookup for the unfinished work that may still handle a fact. */
+export function createDelayLookup(
+  { target, source }: FactSpec,
+  state: FactHistory,
+  world: WorldState,
+): (fact: TopicFact) => InTransit | undefined {
+  // A consumer may pass the fact on through its own outbox, under a new event id.
+  const inOutboxes = [...world.processes.values()].flatMap(({ group, database }) =>
+    group && database ? (unpublishedEvent(world, database, state.isDrained) ?? []) : [],
+  );
+  const delay =
+    unfinishedClient(state.unfinished ?? [], world) ??
+    ('table' in target ? replicaLag(world, target.database) : undefined) ??
+    inOutboxes[0];
+  const unread = unreadEvents(world);
+  const byFact = new Map<string | null, InTransit>();
+  for (const [id, reason] of unread) {
+    for (const { value } of world.recordsOf(id)) byFact.set(keyOf(fieldsOf(value), source?.fields ?? []), reason);
+  }
+  return ({ key, events }) => events.map(({ id }) => unread.get(id)).find(Boolean) ?? byFact.get(key) ?? delay;
+}

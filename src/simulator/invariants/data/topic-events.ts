@@ -1,0 +1,51 @@
+import { type LogRecord, recordName } from '../../../common/model/record.js';
+import { parkedRecords } from '../../trace/parked-records.js';
+import type { WorldState } from '../../trace/world-state.js';
+import type { JudgedEvent } from '../judged-event.js';
+import { isSettled } from '../transactions.js';
+
+export interface TopicEvent {
+  /** The event id. A record without one is an event of its own, named after the record. */
+  readonly id: string;
+  readonly record: LogRecord;
+}
+
+export interface TopicHistory {
+  /** In append order, including the records that retention has deleted since. */
+  appended: TopicEvent[];
+}
+
+export function trackTopic(history: TopicHistory, topic: string, event: JudgedEvent): void {
+  if (event.kind === 'record-appended' && event.record.topic === topic) {
+    history.appended.push({ id: event.event ?? recordName(event.record), record: event.record });
+  } else if (event.kind === 'log-truncated' && event.topic === topic) {
+    history.appended = history.appended.filter(
+      ({ record }) => record.partition !== event.partition || record.offset < event.offset,
+    );
+  }
+}
+
+export function changesTopic({ kind }: JudgedEvent): boolean {
+  return kind === 'record-appended' || kind === 'log-truncated';
+}
+
+/** Leaves out the records of open and aborted transactions. */
+export function committedEvents({ appended }: TopicHistory, world: WorldState): TopicEvent[] {
+  return appended.filter(({ record }) => isSettled(world, record));
+}
+
+/** Each committed event with its first record. */
+export function distinctEvents(history: TopicHistory, world: WorldState): TopicEvent[] {
+  const first = new Map<string, TopicEvent>();
+  for (const event of committedEvents(history, world)) if (!first.has(event.id)) first.set(event.id, event);
+  return [...first.values()];
+}
+
+/** The ids of the events that the groups which write to `database`, or all groups, have parked. */
+export function parkedEvents(world: WorldState, database?: string): Set<string> {
+  const counts = (group: string) =>
+    database === undefined || world.consumersOf(group).some((consumer) => consumer.database === database);
+  return new Set(
+    parkedRecords(world).flatMap(({ group, event, record }) => (counts(group) ? (event ?? recordName(record)) : [])),
+  );
+}

@@ -1,0 +1,211 @@
+import { isApplied } from '../../common/model/names.js';
+import { recordName } from '../../common/model/record.js';
+import type { GroupInfo } from '../trace/event.js';
+import { isAborted, type PartitionState } from '../trace/partition-state.js';
+import { restartPosition } from '../trace/restart-position.js';
+import type { WorldState } from '../trace/world-state.js';
+import { findBlockingRecord, newRecordErrors, type RecordErrors, trackRecordErrors } from './blocking-record.js';
+import { addEvidence, newFindings, verdictOf } from './findings.js';
+import { type BuiltInInvariant, type Evidence, type InvariantTexts, newDictionary } from './invariant.js';
+import type { JudgedEvent } from './judged-event.js';
+import { logsOf } from './read-offsets.js';
+import { forgetTruncated, recordKey } from './record-key.js';
+import { openTransactions } from './transactions.js';
+
+const texts = {
+  explanation: {
+    en: 'After the faults stop and every process restarts once, no work remains. Every reachable record is processed or parked, no "source" row waits to be published, and only transaction markers and aborted records may lie beyond a committed offset. No client is waiting or has an open transaction.',
+    ru: 'Когда сбои закончились и каждый процесс один раз перезапустился, работы не остаётся. Все доступные записи обработаны или отложены в DLQ, строки в таблицах "source" не ждут отправки, а за закоммиченным offset остались разве что маркеры транзакций и отменённые записи. Зависших запросов и открытых транзакций нет.',
+  },
+  lesson: 'history-first-refused',
+  notExercised: {
+    en: 'There is no record in the log, and no row in a table with the role source.',
+    ru: 'В логе нет записей, а в таблицах с ролью source нет строк.',
+  },
+  evidence: {
+    'record-unresolved': ({ record, event, group, error }) => ({
+      en: `group ${group} cannot get past ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? 'it stays unhandled' : `each delivery fails (${error})`}.`,
+      ru: `Группа ${group} застряла на ${record} ${event === '-' ? '' : `(${event})`}: ${error === '-' ? 'запись остаётся необработанной' : `каждая доставка кончается ошибкой ${error}`}.`,
+    }),
+    'no-position': ({ group, partition }) => ({
+      en: `group ${group} has no offset in ${partition} to continue from, and auto.offset.reset=none picks no offset.`,
+      ru: `У группы ${group} нет в ${partition} offset, с которого можно читать дальше, а auto.offset.reset=none не выбирает offset сам.`,
+    }),
+    'offset-behind': ({ group, partition, position, end }) => ({
+      en: `every record of ${partition} is handled, yet group ${group} stays at ${position} of ${end}.`,
+      ru: `Все записи ${partition} обработаны, но группа ${group} стоит на ${position} из ${end}.`,
+    }),
+    'row-pending': ({ event, table }) => ({
+      en: `${event} still waits in ${table}.`,
+      ru: `${event} всё ещё ждёт в ${table}.`,
+    }),
+    unfinished: ({ actor }) => ({
+      en: `${actor} still has a transaction open or waits for a reply.`,
+      ru: `У ${actor} открыта транзакция, или он ждёт ответа.`,
+    }),
+  },
+} satisfies InvariantTexts;
+
+type Code = keyof typeof texts.evidence;
+
+interface FailedAttempt {
+  readonly step: number;
+  /** The error code, or the message if there is no code. */
+  readonly code: string;
+}
+
+export interface State {
+  /** True once the drain has begun, even if work remains. */
+  drained: boolean;
+  /** Records that a group has resolved, by group and record. */
+  readonly resolved: Record<string, true>;
+  /** The latest attempt with an `unknown` or `rejected` outcome, by group and record. */
+  readonly unknown: Record<string, FailedAttempt>;
+  /** The error codes that each process has received since its last outcome, by operation id. */
+  readonly errors: Record<string, Record<number, string>>;
+  /** By process: the key in `unknown` of the record that it has rejected last and has to park. */
+  readonly rejected: Record<string, string>;
+  readonly recordErrors: RecordErrors;
+  unfinished: readonly string[];
+}
+
+/**
+ * Judged on the world after the drain, the final phase in which every process restarts once and runs without faults.
+ * The evidence lists unfinished participants, pending source rows and the first blocker of each lagging partition.
+ */
+export const drained: BuiltInInvariant<State, Code> = {
+  name: 'drained',
+  texts,
+  // Outcomes only sharpen the evidence.
+  needs: [],
+  initial: () => ({
+    drained: false,
+    resolved: newDictionary(),
+    unknown: newDictionary(),
+    errors: newDictionary(),
+    rejected: newDictionary(),
+    recordErrors: newRecordErrors(),
+    unfinished: [],
+  }),
+  step: (state, event, world) => {
+    trackRecordErrors(state.recordErrors, event, world);
+    switch (event.kind) {
+      case 'drain-began':
+        state.drained = true;
+        break;
+      case 'operation':
+        if (event.error) trackError(state, event, event.error.code);
+        break;
+      case 'log-truncated':
+        for (const each of [state.resolved, state.unknown, state.recordErrors.codes]) forgetTruncated(each, event);
+        break;
+      case 'concluded':
+        trackOutcome(state, event, world);
+        break;
+      case 'run-ended':
+        state.unfinished = event.unfinished;
+        break;
+    }
+  },
+  verdict: (state, world) => {
+    const findings = newFindings<Code>();
+    if (!state.drained) return verdictOf(findings);
+    for (const evidence of findRemainingWork(state, world)) addEvidence(findings, evidence);
+    findings.exercised ||=
+      [...world.partitions.values()].flat().some(({ records }) => records.length > 0) ||
+      world.tablesOf('source').some(({ table }) => table.size > 0);
+    return verdictOf(findings);
+  },
+  // The rest of the state affects only the evidence, not the verdict.
+  fingerprint: ({ drained: isDrained, unfinished }) => [isDrained, unfinished],
+  interest: ({ kind }) => (kind === 'drain-began' || kind === 'run-ended' ? 'event' : 'nothing'),
+};
+
+function trackError(state: State, { actor, id, name }: JudgedEvent & { kind: 'operation' }, code: string): void {
+  state.errors[actor] = { ...state.errors[actor], [id]: code };
+  // A rejected record blocks its group because of the failed send, not because of its content.
+  const key = name === 'produce' ? state.rejected[actor] : undefined;
+  const attempt = key === undefined ? undefined : state.unknown[key];
+  if (key !== undefined && attempt) state.unknown[key] = { ...attempt, code };
+}
+
+function trackOutcome(state: State, event: JudgedEvent & { kind: 'concluded' }, world: WorldState): void {
+  const group = world.processes.get(event.process)?.group;
+  if (group == null) return;
+  const key = recordKey(group, event.record);
+  const errors = state.errors[event.process] ?? {};
+  delete state.errors[event.process];
+  if (event.outcome === 'rejected') state.rejected[event.process] = key;
+  else delete state.rejected[event.process];
+  if (!isApplied(event.outcome)) {
+    const code = typeof event.errorFrom === 'number' ? errors[event.errorFrom] : undefined;
+    state.unknown[key] = { step: world.step, code: code ?? event.reason ?? '-' };
+    return;
+  }
+  state.resolved[key] = true;
+  delete state.unknown[key];
+}
+
+function* findRemainingWork(state: State, world: WorldState): Generator<Evidence<Code>> {
+  const unfinished = new Set([...state.unfinished, ...openTransactions(world).map(({ actor }) => actor)]);
+  for (const actor of unfinished) yield { code: 'unfinished', step: world.step, args: { actor } };
+  for (const { database, table } of world.tablesOf('source')) {
+    for (const row of table.rows()) {
+      if (!table.isPending(row)) continue;
+      const event = row.values[table.info.columns.indexOf(table.info.binding?.eventColumn ?? '')] ?? '';
+      yield { code: 'row-pending', step: row.step, args: { event, table: `${database}.${table.info.name}` } };
+    }
+  }
+  for (const group of world.groups.values()) {
+    if (world.consumersOf(group.name).length === 0) continue;
+    for (const log of logsOf(world, group)) {
+      if (log.records.length === 0) continue;
+      const position = restartPosition(world, group, log.partition, log.topic);
+      if (position === null) {
+        yield {
+          code: 'no-position',
+          step: world.step,
+          args: { group: group.name, partition: `${log.topic}-${log.partition}` },
+        };
+        continue;
+      }
+      // Gaps, transaction markers and aborted records may lie between the last event and the end of the log.
+      if (position <= log.highWatermark && log.between(position, log.highWatermark).every(isAborted)) continue;
+      yield explainLag(state, world, group, log, position);
+    }
+  }
+}
+
+function explainLag(
+  state: State,
+  world: WorldState,
+  info: GroupInfo,
+  log: PartitionState,
+  position: number,
+): Evidence<Code> {
+  const { name: group } = info;
+  const { topic, partition } = log;
+  const unresolved = log
+    .between(position, log.highWatermark)
+    .filter((stored) => !isAborted(stored))
+    .filter((stored) => !state.resolved[recordKey(group, stored.record)] && !world.deadLetters.copyOf(info, stored));
+  const [first] = unresolved;
+  if (first) {
+    const last = state.unknown[recordKey(group, first.record)];
+    const evidence: Evidence<Code> = {
+      code: 'record-unresolved',
+      step: last?.step ?? world.step,
+      args: { group, record: recordName(first.record), event: first.event ?? '-', error: last?.code ?? '-' },
+    };
+    if (last) return evidence;
+    const errorOf = (key: string) => state.recordErrors.codes[key] ?? state.unknown[key]?.code;
+    const shownArgs = findBlockingRecord(unresolved, group, errorOf, world);
+    const saysMore = shownArgs && (shownArgs.record !== evidence.args.record || shownArgs.error !== '-');
+    return saysMore ? { ...evidence, shownArgs } : evidence;
+  }
+  return {
+    code: 'offset-behind',
+    step: world.step,
+    args: { group, partition: `${topic}-${partition}`, position: String(position), end: String(log.highWatermark) },
+  };
+}

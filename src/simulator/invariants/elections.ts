@@ -1,0 +1,105 @@
+// The part of no-lost-event about topics that declare their replicas. A new leader may lack any record, but only an
+// acknowledged one is a loss: otherwise its producer knows that it has to send it again.
+
+import { type PartitionOffset, recordName } from '../../common/model/record.js';
+import type { OperationDone, RecordRef } from '../trace/event.js';
+import type { RecordAppended } from '../trace/store-event.js';
+import { topicsOf } from '../trace/world-event.js';
+import type { WorldState } from '../trace/world-state.js';
+import { addEvidence, type Findings } from './findings.js';
+import { newDictionary } from './invariant.js';
+import type { JudgedEvent } from './judged-event.js';
+import { isVoid } from './transactions.js';
+
+interface Sent extends PartitionOffset {
+  readonly event: string;
+}
+
+export interface Elections {
+  readonly topics: string[];
+  /** The latest acknowledged record, by topic and event. */
+  readonly acknowledged: Record<string, Sent>;
+  /** By producer: the records of its open transaction. The commit is their acknowledgement. */
+  readonly inTransaction: Record<string, Sent[]>;
+  /** By topic and event: the step at which a new leader lacked its record. */
+  readonly lostAt: Record<string, number>;
+}
+
+export function newElections(): Elections {
+  return { topics: [], acknowledged: newDictionary(), inTransaction: newDictionary(), lostAt: newDictionary() };
+}
+
+export function mayAcknowledge({ topics }: Elections, event: JudgedEvent): boolean {
+  if (topics.length === 0) return false;
+  if (event.kind === 'transaction-began') return true;
+  if (event.kind === 'record-appended') return event.transactionalId !== undefined;
+  return event.kind === 'operation' && (event.name === 'produce' || event.name === 'commit-transaction');
+}
+
+export function trackElections(state: Elections, event: JudgedEvent, world: WorldState): void {
+  if (event.kind === 'world-began')
+    state.topics.push(...event.topics.flatMap((each) => (each.replicas ? each.name : [])));
+  if (state.topics.length === 0) return;
+  if (event.kind === 'record-appended' && event.initial) acknowledge(state, [{ ...event.record, event: event.event }]);
+  if (event.kind === 'record-appended') trackRecord(state, event, world);
+  if (event.kind === 'transaction-began') state.inTransaction[event.actor] = [];
+  if (event.kind === 'operation' && event.client === 'ok') trackReply(state, event, world);
+  if (event.kind !== 'log-truncated') return;
+  for (const [key, { topic, partition, offset }] of Object.entries(state.acknowledged)) {
+    if (topic === event.topic && partition === event.partition && offset >= event.offset)
+      state.lostAt[key] ??= world.step;
+  }
+}
+
+/** Replies cannot tell what a transaction has: a commit sends queued records itself, and a reply may come after an abort. */
+function trackRecord(state: Elections, { record, event, transactionalId }: RecordAppended, world: WorldState): void {
+  const transaction = transactionalId === undefined ? undefined : world.transactions.get(transactionalId);
+  if (event === null || transaction?.state !== 'open') return;
+  const { topic, partition, offset } = record;
+  state.inTransaction[transaction.process ?? '']?.push({ topic, partition, offset, event });
+}
+
+function trackReply(state: Elections, { actor, name, subject, result }: OperationDone, world: WorldState): void {
+  const open = state.inTransaction[actor];
+  if (name === 'commit-transaction') acknowledge(state, open?.splice(0) ?? []);
+  if (name !== 'produce' || subject === null || open) return;
+  // With acks=0 the reply has no offset.
+  const record = (result?.kind === 'record' && result.record) || world.recordsOf(subject).at(-1);
+  if (record) acknowledge(state, [{ ...record, event: subject }]);
+}
+
+function acknowledge({ topics, acknowledged, lostAt }: Elections, records: readonly RecordRef[]): void {
+  for (const { topic, partition, offset, event } of records) {
+    if (event === null || !topics.includes(topic)) continue;
+    acknowledged[keyOf(topic, event)] = { topic, partition, offset, event };
+    delete lostAt[keyOf(topic, event)];
+  }
+}
+
+export function isAcknowledged({ acknowledged }: Elections, topic: string, event: string): boolean {
+  return acknowledged[keyOf(topic, event)] !== undefined;
+}
+
+/** An event that the log has lost is no loss if a relay will send it again, or if every reader has stored it. */
+export function judgeElections<Code extends string>(
+  findings: Findings<Code | 'lost-in-election'>,
+  { acknowledged, lostAt }: Elections,
+  world: WorldState,
+  pending: ReadonlySet<string>,
+): void {
+  for (const [key, sent] of Object.entries(acknowledged)) {
+    const { topic, event } = sent;
+    findings.exercised = true;
+    if (pending.has(event) || world.recordsOf(event).some((each) => each.topic === topic && !isVoid(world, each)))
+      continue;
+    const readers = [...world.groups.values()].filter((group) => topicsOf(group).includes(topic));
+    const tables = readers.map(({ name }) => world.effectTablesOf(name)).filter(({ length }) => length > 0);
+    if (tables.length > 0 && tables.every((own) => own.some(({ table }) => table.ofEvent(event).length > 0))) continue;
+    const args = { event, record: recordName(sent) };
+    addEvidence(findings, { code: 'lost-in-election', step: lostAt[key] ?? world.step, args });
+  }
+}
+
+function keyOf(topic: string, event: string): string {
+  return `${topic} ${event}`;
+}

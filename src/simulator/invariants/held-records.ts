@@ -1,0 +1,28 @@
+import { partitionKey } from '../../common/model/record.js';
+import type { RecordAppended } from '../trace/store-event.js';
+import type { JudgedEvent } from './judged-event.js';
+
+/** By partition: its records from the first one of an open transaction on. An ended transaction has left no id. */
+export type HeldRecords = Record<string, { readonly appended: RecordAppended; readonly open: string | undefined }[]>;
+
+/** Returns the records that the event makes visible to a `read_committed` consumer, in the order of the log. */
+export function releaseRecords(held: HeldRecords, event: JudgedEvent): RecordAppended[] {
+  if (event.kind !== 'record-appended' && event.kind !== 'marker-appended' && event.kind !== 'log-truncated') return [];
+  const { topic, partition } = event.kind === 'record-appended' ? event.record : event;
+  const key = partitionKey('', topic, partition);
+  let queue = held[key] ?? [];
+  if (event.kind === 'record-appended') queue.push({ appended: event, open: event.transactionalId });
+  else if (event.kind === 'log-truncated')
+    queue = queue.filter(({ appended }) => appended.record.offset < event.offset);
+  else {
+    queue = queue.flatMap((each) => {
+      if (each.open !== event.transactionalId) return each;
+      return event.outcome === 'committed' ? { ...each, open: undefined } : [];
+    });
+  }
+  const firstOpen = queue.findIndex(({ open }) => open !== undefined);
+  const released = queue.splice(0, firstOpen < 0 ? queue.length : firstOpen);
+  if (queue.length > 0) held[key] = queue;
+  else delete held[key];
+  return released.map(({ appended }) => appended);
+}

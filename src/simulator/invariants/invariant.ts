@@ -1,0 +1,98 @@
+import type { InvariantVerdict } from '../../common/model/names.js';
+import type { LocalText } from '../../common/model/text.js';
+import type { Observation } from '../trace/event.js';
+import type { WorldState } from '../trace/world-state.js';
+import type { JudgedEvent } from './judged-event.js';
+
+export type EvidenceArgs = Readonly<Record<string, string>>;
+
+/** One instance of a violation. `code` selects the sentence in the report, and `args` fill it in. */
+export interface Evidence<Code extends string = string> {
+  readonly code: Code;
+  /** The step that caused it, from 1; 0 for the initial state or if the step is unknown. */
+  readonly step: number;
+  readonly args: EvidenceArgs;
+  /** More precise arguments for reports to people. Stored output keeps `args`. */
+  readonly shownArgs?: EvidenceArgs;
+}
+
+export interface Verdict<Code extends string = string> {
+  readonly verdict: InvariantVerdict;
+  /** At most `limits.evidencePieces` entries. */
+  readonly evidence: readonly Evidence<Code>[];
+  /** The number of entries omitted from `evidence`. */
+  readonly furtherEvidence: number;
+  /** Why a data invariant is not exercised. */
+  readonly reason?: Omit<Evidence<Code>, 'step'>;
+  /** The columns of a copy that holds, if the scenario does not list them. */
+  readonly columns?: { readonly compared: readonly string[]; readonly skipped: readonly string[] };
+}
+
+/**
+ * The inputs that an invariant reads to update its fingerprint for an event:
+ * - `nothing`: the event cannot change the fingerprint.
+ * - `event`: only the event.
+ * - `rows`, `logs`: the event plus the current table rows, or plus the current Kafka logs.
+ * - `everything`: all of these.
+ */
+export type Interest = 'nothing' | 'event' | 'rows' | 'logs' | 'everything';
+
+/**
+ * An invariant is a fold over the trace, with plain data as its state. `step` is called after the event is applied to
+ * `world`. `verdict` judges the trace so far and may be called at any time.
+ */
+export interface Invariant<State, Code extends string> {
+  /** A built-in name, or the name of a scenario's custom invariant. */
+  readonly name: string;
+  /** What the trace must show about the clients. If it cannot, the invariant is not exercised. Default: nothing. */
+  readonly needs?: readonly Observation[];
+  /** The invariant applies only to program variants that list it in `claims`. */
+  readonly requiresClaim?: true;
+  /** No later event can undo a violation, so a run that stops early still reports it. */
+  readonly isViolationFinal?: true;
+  initial(): State;
+  step(state: State, event: JudgedEvent, world: WorldState): void;
+  verdict(state: State, world: WorldState): Verdict<Code>;
+  /**
+   * The part of the state that can still affect the verdict (default: all of it). `explore` uses it to recognise equal
+   * states. It may omit data that follows from `world` or from the replies that a process has received in its current
+   * unit of work, because `explore` compares those too.
+   */
+  fingerprint?(state: State): unknown;
+  /**
+   * Lets `explore` skip the invariant for events that cannot change its fingerprint. It may read only the parts of
+   * `state` that the first event has set. Default: `everything`.
+   */
+  interest?(event: JudgedEvent, state: State): Interest;
+}
+
+export interface BuiltInInvariant<State, Code extends string> extends Invariant<State, Code> {
+  readonly needs: readonly Observation[];
+  readonly texts: InvariantTexts<Code>;
+}
+
+/** The texts of reports and `explain`. */
+export interface InvariantTexts<Code extends string = string> {
+  /** For `inbox-sim explain`. */
+  readonly explanation: LocalText;
+  /** The id of a lesson that expects this invariant to be violated, in at least one variant. */
+  readonly lesson: string;
+  /** Why a run gave the invariant nothing to judge. */
+  readonly notExercised: LocalText;
+  readonly evidence: EvidenceTexts<Code>;
+}
+
+export interface DataInvariantTexts extends Pick<InvariantTexts, 'explanation'> {
+  /** A declaration in YAML, for `inbox-sim explain`. */
+  readonly example: string;
+  /** Also has a sentence for each {@link Verdict.reason}. */
+  readonly evidence: EvidenceTexts;
+}
+
+/** A sentence for each way to violate an invariant. The codes appear in JSON traces and must be unique. */
+export type EvidenceTexts<Code extends string = string> = Readonly<Record<Code, (args: EvidenceArgs) => LocalText>>;
+
+/** Has no prototype, because the keys come from the scenario and may be `constructor` or `__proto__`. */
+export function newDictionary<T>(): Record<string, T> {
+  return Object.create(null);
+}

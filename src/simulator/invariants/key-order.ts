@@ -1,0 +1,140 @@
+import { sourceEventOf } from '../../common/model/sql.js';
+import type { WorldState } from '../trace/world-state.js';
+import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import { type HeldRecords, releaseRecords } from './held-records.js';
+import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
+import type { JudgedEvent } from './judged-event.js';
+import { newRetryOrder, type RetryOrder, trackRetryOrder } from './retry-order.js';
+
+const texts = {
+  explanation: {
+    en: 'Events with the same key reach Kafka in the order they were created, and each group processes them in that order. Only the first arrival of an event counts, because a redelivery is always late. An event keeps its place in the order when it goes through a retry or dead-letter topic.',
+    ru: 'События с одним ключом попадают в Kafka в порядке создания, и каждая группа обрабатывает их в том же порядке. Учитывается только первая доставка: повторы всегда приходят позже. Порядок проверяется и для событий, которые вернулись через retry-топик или DLQ.',
+  },
+  lesson: 'two-relays-skip-locked',
+  notExercised: {
+    en: 'No two events of one key came to the same place.',
+    ru: 'В одно и то же место не пришло двух событий с одним ключом.',
+  },
+  evidence: {
+    'later-before-earlier': ({ event, later, key, where }) => ({
+      en: `${event} comes after ${later} in ${where}, although it happened first; both have the key ${key}.`,
+      ru: `${event} приходит в ${where} после ${later}, хотя возникло раньше; у обоих ключ ${key}.`,
+    }),
+    'overtaken-in-retry': ({ event, later, key, via }) => ({
+      en: `${event} went through ${via} and was applied after ${later}, although it happened first; both have the key ${key}.`,
+      ru: `${event} прошло через ${via} и обработано после ${later}, хотя возникло раньше; у обоих ключ ${key}.`,
+    }),
+  },
+} satisfies InvariantTexts;
+
+type Code = keyof typeof texts.evidence;
+
+export interface State {
+  findings: Findings<Code>;
+  /** Each event's rank in creation order. An event is created by its source row or by the first attempt to send it. */
+  readonly ranks: Record<string, number>;
+  /** The highest-ranked event that has arrived, by destination (the log or a group), topic and key. */
+  readonly last: Record<string, { readonly event: string; readonly rank: number }>;
+  readonly seen: Record<string, true>;
+  lastRank: number;
+  readonly held: HeldRecords;
+  readonly retries: RetryOrder;
+}
+
+/** Ranks events by creation. The ranks of each key must ascend in the log and in each group's `applied` outcomes. */
+export const keyOrder: BuiltInInvariant<State, Code> = {
+  name: 'key-order',
+  texts,
+  needs: ['outcomes'],
+  initial: () => ({
+    findings: newFindings(),
+    ranks: newDictionary(),
+    last: newDictionary(),
+    seen: newDictionary(),
+    lastRank: 0,
+    held: newDictionary(),
+    retries: newRetryOrder(),
+  }),
+  step: (state, event, world) => {
+    switch (event.kind) {
+      case 'rows-committed':
+        for (const { table, after } of event.changes) {
+          const id = sourceEventOf(world.table(event.database, table).info, after);
+          if (id !== null) assignRank(state, id);
+        }
+        break;
+      case 'record-queued':
+        if (event.event !== null) assignRank(state, event.event);
+        break;
+      case 'operation':
+        // Even a lost request shows that its event exists by now.
+        if (event.name === 'produce' && event.subject !== null) assignRank(state, event.subject);
+        break;
+      case 'concluded':
+        if (event.outcome === 'applied') judgeApplied(state, world, event);
+        break;
+    }
+    for (const { record, event: id, initial } of releaseRecords(state.held, event)) {
+      if (id !== null && record.key !== null) judgeArrival(state, world, id, record.topic, record.key, null);
+      // The initial records define the order, so they cannot violate it.
+      if (initial) state.findings = newFindings();
+    }
+    trackRetryOrder(state.retries, state.ranks, event, world);
+  },
+  // Both checks can find the same swap, so the evidence comes from one of them.
+  verdict: ({ findings, retries }) =>
+    verdictOf<Code>(findings.evidence.length === 0 && retries.findings.exercised ? retries.findings : findings),
+  interest: (event) => {
+    if (event.kind === 'concluded') return 'logs';
+    if (event.kind === 'operation') return event.name === 'produce' ? 'event' : 'nothing';
+    return [
+      'rows-committed',
+      'record-queued',
+      'record-appended',
+      'marker-appended',
+      'log-truncated',
+      'effect-done',
+    ].includes(event.kind)
+      ? 'event'
+      : 'nothing';
+  },
+};
+
+function assignRank(state: State, event: string): number {
+  const rank = state.ranks[event] ?? ++state.lastRank;
+  state.ranks[event] = rank;
+  return rank;
+}
+
+function judgeApplied(state: State, world: WorldState, { process, record }: JudgedEvent & { kind: 'concluded' }): void {
+  const group = world.processes.get(process)?.group;
+  const log = world.partitions.get(record.topic)?.[record.partition];
+  const key = log?.everAt(record.offset)?.record.key;
+  if (group == null || key == null || record.event === null) return;
+  judgeArrival(state, world, record.event, record.topic, key, group);
+}
+
+/** Only the first arrival of an event counts, because a redelivery is always late. `group` is null for the log. */
+function judgeArrival(
+  state: State,
+  world: WorldState,
+  event: string,
+  topic: string,
+  key: string,
+  group: string | null,
+): void {
+  const streamKey = JSON.stringify([group, topic, key]);
+  const arrivalKey = JSON.stringify([streamKey, event]);
+  if (state.seen[arrivalKey]) return;
+  state.seen[arrivalKey] = true;
+  const rank = assignRank(state, event);
+  const last = state.last[streamKey];
+  if (last) state.findings.exercised = true;
+  if (!last || last.rank < rank) {
+    state.last[streamKey] = { event, rank };
+    return;
+  }
+  const args = { event, later: last.event, key, where: group ?? topic };
+  addEvidence(state.findings, { code: 'later-before-earlier', step: world.step, args });
+}

@@ -1,0 +1,221 @@
+// Holds an own program against what the built-in variant does with the same records when nothing fails. Scenarios do not
+// list this invariant: every run with an own program has it.
+
+import { isApplied } from '../../common/model/names.js';
+import { type LogRecord, recordName } from '../../common/model/record.js';
+import type { Row, RowChange, SqlValue } from '../../common/model/sql.js';
+import type { Language, LocalText } from '../../common/model/text.js';
+import type { RecordConcluded, TraceEvent } from '../trace/event.js';
+import { fetchedRecords } from '../trace/fetched-records.js';
+import type { WorldState } from '../trace/world-state.js';
+import { addEvidence, type Findings, newFindings, notJudged, verdictOf } from './findings.js';
+import type { EvidenceArgs, EvidenceTexts, Verdict } from './invariant.js';
+
+export const matchesBuiltIn = 'matches-built-in';
+
+export const matchExplanation: LocalText = {
+  en: 'With --program and in check, each row must equal the row that the built-in variant stores for its event without faults, in every column that this variant fills from the event. An invalid record must leave no row and must not be reported as stored, and a valid one must not be rejected. Scenarios do not list this invariant.',
+  ru: 'С --program и в check каждая строка должна совпадать с той, которую встроенный вариант пишет для этого события без сбоев, во всех колонках, взятых из события. Невалидная запись не должна оставлять строк и считаться сохранённой, а валидную нельзя отклонять. В сценарии этот инвариант не указывают.',
+};
+
+/** Only runs with an own program have these, and no snapshot stores such a run. */
+export const matchEvidence = {
+  'row-differs': ({ event, table, found, expected, columns }) => ({
+    en: `${event} is stored in ${table} as ${found}, but the built-in variant stores ${expected}. They differ in ${columns}.`,
+    ru: `${event} записано в ${table} как ${found}, а встроенный вариант пишет ${expected}. Отличия: ${columns}.`,
+  }),
+  'row-without-event': ({ table, found }) => ({
+    en: `${table} has the row ${found}, which the built-in variant stores for none of the records.`,
+    ru: `В ${table} есть строка ${found}, которую встроенный вариант не пишет ни для одной записи.`,
+  }),
+  'invalid-accepted': ({ process, outcome, record, value }) => ({
+    en: `${process} answered ${outcome} for ${record}, which is not a valid event: ${value}`,
+    ru: `${process} ответил ${outcome} на ${record}, хотя это не валидное событие: ${value}`,
+  }),
+  'valid-rejected': ({ process, record, reason }) => ({
+    en: `${process} answered "rejected: ${reason}" for ${record}, which is a valid event.`,
+    ru: `${process} ответил "rejected: ${reason}" на ${record}, хотя это валидное событие.`,
+  }),
+  'built-in-cannot-run': ({ error }) => ({
+    en: `The built-in variant cannot run here (${error}), so the rows were not compared with it and the invariants judge alone.`,
+    ru: `Встроенный вариант здесь не работает (${error}), поэтому строки с ним не сравнивались: вердикт выносят только инварианты.`,
+  }),
+  'built-in-fails-record': ({ record, error }) => ({
+    en: `The built-in variant cannot store ${record} (${error}), so only the invariants judge that record.`,
+    ru: `Встроенный вариант не может сохранить ${record} (${error}), поэтому эту запись проверяют только инварианты.`,
+  }),
+} satisfies EvidenceTexts;
+
+export type MatchEvidenceCode = keyof typeof matchEvidence;
+
+export function matchSentences(language: Language): Record<MatchEvidenceCode, (args: EvidenceArgs) => string> {
+  const entries = Object.entries(matchEvidence);
+  return Object.fromEntries(
+    entries.map(([code, text]) => [code, (args: EvidenceArgs) => text(args)[language]]),
+  ) as never;
+}
+
+export interface ReferenceRow {
+  readonly table: string;
+  readonly event: SqlValue;
+  /** The columns that the built-in variant fills from the record, and their values. */
+  readonly columns: readonly string[];
+  readonly values: Row;
+}
+
+/** What the built-in variant does with one record. */
+export type Handling =
+  | { readonly kind: 'valid'; readonly rows: readonly ReferenceRow[] }
+  | { readonly kind: 'invalid' }
+  /** The record may be fine for a program that was written for this schema. */
+  | { readonly kind: 'fails'; readonly error: string };
+
+/** For processes that share a program, a database and a topic. */
+export interface Reference {
+  readonly processes: readonly string[];
+  readonly database: string;
+  /** By {@link contentOf}. */
+  readonly handlings: ReadonlyMap<string, Handling>;
+}
+
+export function contentOf({ key, value, headers }: Pick<LogRecord, 'key' | 'value' | 'headers'>): string {
+  return JSON.stringify([key, value, headers]);
+}
+
+/** Null if there is nothing to compare and nothing to say. */
+export function judgeAgainst(
+  references: readonly Reference[],
+  trace: readonly TraceEvent[],
+  world: WorldState,
+): Verdict<MatchEvidenceCode> | null {
+  const findings = newFindings<MatchEvidenceCode>();
+  let reason: Verdict<MatchEvidenceCode>['reason'];
+  for (const reference of references) {
+    const all = [...reference.handlings.values()];
+    const [first] = all;
+    if (first?.kind === 'fails' && all.every(({ kind }) => kind === 'fails')) {
+      reason = { code: 'built-in-cannot-run', args: { error: first.error } };
+      continue;
+    }
+    const comparison = new Comparison(reference, world, findings);
+    for (const event of trace) comparison.observe(event);
+    comparison.judgeRows();
+    reason ??= comparison.skipped;
+  }
+  if (!findings.exercised) return reason ? notJudged(reason) : null;
+  return { ...verdictOf(findings), ...(reason && { reason }) };
+}
+
+class Comparison {
+  skipped: Verdict<MatchEvidenceCode>['reason'];
+  readonly #records = new Map<string, LogRecord>();
+  readonly #handling = new Map<string, Handling | undefined>();
+  /** By table and event. The record that first stores an event decides, because a duplicate must change nothing. */
+  readonly #expected = new Map<string, ReferenceRow>();
+  readonly #delivered = new Map<string, ReferenceRow>();
+  /** The rows that the program has written, by table and values. */
+  readonly #written = new Set<string>();
+  #committed: readonly RowChange[] = [];
+  #step = 0;
+
+  constructor(
+    readonly reference: Reference,
+    readonly world: WorldState,
+    readonly findings: Findings<MatchEvidenceCode>,
+  ) {}
+
+  observe(event: TraceEvent): void {
+    const { processes, database } = this.reference;
+    if (event.kind === 'step-began') [this.#step, this.#committed] = [event.step, []];
+    else if (event.kind === 'record-appended') this.#records.set(recordName(event.record), event.record);
+    else if (event.kind === 'rows-committed' && event.database === database) this.#committed = event.changes;
+    else if (event.kind === 'concluded' && processes.includes(event.process)) this.#judgeOutcome(event);
+    else if (event.kind === 'operation') {
+      if (processes.includes(event.actor)) {
+        for (const record of fetchedRecords(event)) this.#deliver(event.actor, recordName(record));
+        // Committed rows precede the event of the statement that committed them.
+        this.#noteWrites(event.actor);
+      }
+      this.#committed = [];
+    }
+  }
+
+  #deliver(process: string, name: string): void {
+    const record = this.#records.get(name);
+    const handling = record && this.reference.handlings.get(contentOf(record));
+    this.#handling.set(process, handling);
+    if (handling?.kind === 'fails')
+      this.skipped ??= { code: 'built-in-fails-record', args: { record: name, error: handling.error } };
+    for (const row of handling?.kind === 'valid' ? handling.rows : []) this.#delivered.set(keyOf(row), row);
+  }
+
+  #noteWrites(process: string): void {
+    const handling = this.#handling.get(process);
+    for (const { table, after } of this.#committed) {
+      this.#written.add(JSON.stringify([table, after]));
+      for (const row of handling?.kind === 'valid' ? handling.rows : [])
+        if (row.table === table && !this.#expected.has(keyOf(row))) this.#expected.set(keyOf(row), row);
+    }
+  }
+
+  #judgeOutcome({ process, outcome, reason, record: place }: RecordConcluded): void {
+    const { kind } = this.#handling.get(process) ?? {};
+    const [record, step] = [recordName(place), this.#step];
+    this.findings.exercised ||= kind === 'invalid';
+    if (kind === 'valid' && outcome === 'rejected')
+      addEvidence(this.findings, { code: 'valid-rejected', step, args: { process, record, reason: reason ?? '' } });
+    if (kind !== 'invalid' || !isApplied(outcome)) return;
+    const value = this.#records.get(record)?.value ?? 'null';
+    addEvidence(this.findings, { code: 'invalid-accepted', step, args: { process, outcome, record, value } });
+  }
+
+  judgeRows(): void {
+    const { handlings, database } = this.reference;
+    const rows = [...handlings.values()].flatMap((each) => (each.kind === 'valid' ? each.rows : []));
+    for (const name of new Set(rows.map(({ table }) => table))) {
+      const table = this.world.table(database, name);
+      const { columns, binding } = table.info;
+      for (const { values, step } of table.rows()) {
+        if (!this.#written.has(JSON.stringify([name, values]))) continue;
+        const cell = (column: string) => values[columns.indexOf(column)] ?? null;
+        const key = keyOf({ table: name, event: cell(binding?.eventColumn ?? '') });
+        const expected = this.#expected.get(key) ?? this.#delivered.get(key);
+        const args = { table: `${database}.${name}`, found: rowText(values) };
+        if (expected) this.#compare(expected, expected.columns.map(cell), step, args.table);
+        else if (!this.skipped) addEvidence(this.findings, { code: 'row-without-event', step, args });
+      }
+    }
+  }
+
+  #compare({ event, columns, values }: ReferenceRow, found: Row, step: number, table: string): void {
+    this.findings.exercised = true;
+    const differing = columns.filter((_, index) => found[index] !== values[index]).join(', ');
+    if (differing === '') return;
+    const args = { event: event ?? '', table, found: rowText(found), expected: rowText(values), columns: differing };
+    const cells = JSON.stringify(columns.map((column, index) => [column, values[index], found[index]]));
+    addEvidence(this.findings, { code: 'row-differs', step, args, shownArgs: { ...args, cells } });
+  }
+}
+
+function keyOf({ table, event }: Pick<ReferenceRow, 'table' | 'event'>): string {
+  return JSON.stringify([table, event]);
+}
+
+/** Quotes a value, so that a stray space shows. */
+function valueText(value: SqlValue): string {
+  return value === null ? 'NULL' : JSON.stringify(value);
+}
+
+export function rowText(row: Row): string {
+  return `(${row.map(valueText).join(', ')})`;
+}
+
+/** The two rows of `row-differs` as a diff, one column below the other. */
+export function rowDifference({ cells = '[]' }: EvidenceArgs): string[] {
+  const all = JSON.parse(cells) as [column: string, expected: SqlValue, found: SqlValue][];
+  const width = Math.max(...all.map(([column]) => column.length));
+  return all.flatMap(([column, expected, found]) => {
+    const line = (sign: string, value: SqlValue) => `${sign} ${column.padEnd(width)}  ${valueText(value)}`;
+    return expected === found ? line(' ', expected) : [line('-', expected), line('+', found)];
+  });
+}

@@ -1,0 +1,61 @@
+// Finds topics whose records lack the event ids that the invariants need: in the text of a scenario, and after a run.
+
+import { defaultEventIdPlace, type EventIdPlaces, guessEventIdPlace } from '../../common/model/event-id.js';
+import type { InvariantName } from '../../common/model/names.js';
+import type { NewRecord } from '../../common/model/record.js';
+import type { GroupInfo } from '../trace/event.js';
+import { topicsOf } from '../trace/world-event.js';
+import type { DataInvariantSpec } from './data/spec.js';
+
+/** The invariants that tell records apart by their event ids. */
+const needIds: readonly InvariantName[] = [
+  'no-lost-event',
+  'no-phantom-event',
+  'effect-once',
+  'key-order',
+  'honest-outcome',
+];
+
+export interface TopicContents {
+  readonly name: string;
+  readonly eventId: EventIdPlaces | undefined;
+  /** Whether some record has an id, or may have one. */
+  readonly hasIds: boolean;
+  readonly records: readonly Pick<NewRecord, 'key' | 'value' | 'headers'>[];
+}
+
+export interface MissingIds {
+  readonly topic: string;
+  /** Where the id was looked for. */
+  readonly place: string;
+  /** The first invariant that needs it. */
+  readonly invariant: string;
+  /** Where the records seem to have it; null if nothing looks like an id. */
+  readonly guess: string | null;
+}
+
+interface Setup {
+  readonly groups: readonly GroupInfo[];
+  readonly invariants: readonly InvariantName[];
+  readonly dataInvariants: readonly DataInvariantSpec[];
+}
+
+export function findMissingIds(
+  topics: readonly TopicContents[],
+  { groups, invariants, dataInvariants }: Setup,
+): MissingIds[] {
+  const hasAnyIds = topics.some(({ hasIds }) => hasIds);
+  return topics.flatMap(({ name, eventId, hasIds, records }) => {
+    const counter = dataInvariants.find((spec) => spec.kind === 'counter-matches-events' && spec.topic === name);
+    const invariant = invariants.find((each) => needIds.includes(each)) ?? counter?.name;
+    const sample = records.find(({ value }) => value !== null);
+    if (hasIds || invariant === undefined || !sample) return [];
+    // A dead-letter topic and the topic of its group may hold only unreadable records. Other topics may be side channels.
+    if (groups.some(({ deadLetter }) => deadLetter === name)) return [];
+    const guess = guessEventIdPlace(sample);
+    const readers = groups.filter((group) => topicsOf(group).includes(name));
+    const matters = readers.length > 0 ? readers.some(({ deadLetter }) => deadLetter === undefined) : !hasAnyIds;
+    if (!matters && guess === null && !eventId) return [];
+    return { topic: name, place: eventId?.[0] ?? defaultEventIdPlace, invariant, guess };
+  });
+}

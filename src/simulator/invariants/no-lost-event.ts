@@ -1,0 +1,230 @@
+import { type PartitionOffset, partitionKey, recordName } from '../../common/model/record.js';
+import type { GroupInfo } from '../trace/event.js';
+import { restartPosition } from '../trace/restart-position.js';
+import { topicsOf } from '../trace/world-event.js';
+import type { WorldState } from '../trace/world-state.js';
+import {
+  type Elections,
+  isAcknowledged,
+  judgeElections,
+  mayAcknowledge,
+  newElections,
+  trackElections,
+} from './elections.js';
+import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import { type BuiltInInvariant, type Evidence, newDictionary } from './invariant.js';
+import { texts } from './no-lost-event-texts.js';
+import {
+  concludesWithoutId,
+  findParked,
+  type OutcomesWithoutId,
+  trackOutcomeWithoutId,
+  unreadableRecords,
+} from './parking.js';
+import {
+  compactionStep,
+  deletionStep,
+  isReachable,
+  newReadOffsets,
+  passingStep,
+  type ReadOffsets,
+  trackReadOffsets,
+  wasReadBeforeRun,
+} from './read-offsets.js';
+import { judgeRowRecords, newRowRecords, type RowRecords, trackRowRecords } from './row-records.js';
+import { type SourceRows, trackSourceRows } from './source-rows.js';
+import { isSettled, isVoid } from './transactions.js';
+
+type Code = keyof typeof texts.evidence;
+
+export interface State {
+  readonly readOffsets: ReadOffsets;
+  /** The latest record of each event, even if the log no longer has it. */
+  readonly lastRecords: Record<string, PartitionOffset>;
+  /** By event: the step at which a leader change truncated its latest record. */
+  readonly truncatedAt: Record<string, number>;
+  readonly elections: Elections;
+  readonly sourceRows: SourceRows;
+  readonly rowRecords: RowRecords;
+  readonly outcomesWithoutId: OutcomesWithoutId;
+}
+
+/**
+ * Judges each event in two stages. An event from a `source` table must be pending or have reached Kafka. An event that
+ * reached Kafka must, for each group, have an `effect` row, be pending or parked, or have a record that the group would still
+ * read. An aborted record counts as never sent.
+ */
+export const noLostEvent: BuiltInInvariant<State, Code> = {
+  name: 'no-lost-event',
+  texts,
+  needs: [],
+  initial: () => ({
+    readOffsets: newReadOffsets(),
+    lastRecords: newDictionary(),
+    truncatedAt: newDictionary(),
+    elections: newElections(),
+    sourceRows: newDictionary(),
+    rowRecords: newRowRecords(),
+    outcomesWithoutId: newDictionary(),
+  }),
+  step: (state, event, world) => {
+    trackRowRecords(state.rowRecords, event, world);
+    trackOutcomeWithoutId(state.outcomesWithoutId, event, world);
+    trackReadOffsets(state.readOffsets, event, world);
+    trackElections(state.elections, event, world);
+    if (event.kind === 'rows-committed') trackSourceRows(state.sourceRows, event, world);
+    if (event.kind === 'record-appended' && event.event !== null) {
+      const { topic, partition, offset } = event.record;
+      state.lastRecords[event.event] = { topic, partition, offset };
+    }
+    if (event.kind !== 'log-truncated') return;
+    for (const [id, { topic, partition, offset }] of Object.entries(state.lastRecords)) {
+      if (topic === event.topic && partition === event.partition && offset >= event.offset)
+        state.truncatedAt[id] = world.step;
+    }
+  },
+  verdict: (state, world) => {
+    const findings = newFindings<Code>();
+    const pending = judgeSources(findings, state, world);
+    for (const group of world.groups.values()) judgeGroup(findings, state, world, group, pending);
+    judgeElections(findings, state.elections, world, pending);
+    return verdictOf(findings);
+  },
+  // The rest of the state is constant or affects only the evidence.
+  fingerprint: ({ sourceRows, rowRecords, lastRecords, outcomesWithoutId, elections }) => ({
+    sourceRows,
+    rowRecords,
+    lastRecords,
+    outcomesWithoutId,
+    ...(elections.topics.length > 0 && { acknowledged: [elections.acknowledged, elections.inTransaction] }),
+  }),
+  interest: (event, { elections }) => {
+    if (mayAcknowledge(elections, event)) return 'logs';
+    return ['rows-committed', 'record-appended', 'log-truncated'].includes(event.kind) || concludesWithoutId(event)
+      ? 'event'
+      : 'nothing';
+  },
+};
+
+/** Reports source events that are missing from Kafka. Returns the events that a relay will still publish. */
+function judgeSources(findings: Findings<Code>, state: State, world: WorldState): Set<string> {
+  const pending = new Set<string>();
+  for (const { table } of world.tablesOf('source')) {
+    for (const event of table.events()) {
+      if (table.ofEvent(event).some((row) => table.isPending(row))) pending.add(event);
+    }
+  }
+  const missingParts = judgeRowRecords(state.rowRecords, world);
+  for (const [event, { table, step, canCountAsPublished }] of Object.entries(state.sourceRows)) {
+    findings.exercised = true;
+    if (pending.has(event)) continue;
+    const part = missingParts.get(event);
+    if (part) {
+      const args = { event, table, key: part.key ?? 'NULL', number: String(part.number), count: String(part.count) };
+      addEvidence(findings, { code: part.value === null ? 'lost-tombstone' : 'lost-part', step, args });
+    }
+    const records = world.recordsOf(event);
+    if (part !== undefined || records.some((each) => !isVoid(world, each))) continue;
+    const aborted = records.at(-1);
+    if (aborted) {
+      addEvidence(findings, { code: 'lost-in-transaction', step, args: { event, table, record: recordName(aborted) } });
+      continue;
+    }
+    if (isJudgedInTopic(state, world, event)) continue;
+    addEvidence(findings, {
+      code: canCountAsPublished ? 'lost-before-publish' : 'never-published',
+      step,
+      args: { event, table },
+    });
+  }
+  // The records of a fan-out may have ids of their own.
+  const parts = [...pending].flatMap((event) => state.rowRecords.versions[event]?.flat() ?? []);
+  return new Set([...pending, ...parts.flatMap(({ id }) => id ?? [])]);
+}
+
+/** Whether the event reached a topic in which its loss is reported, even if the log has lost the record since. */
+function isJudgedInTopic({ lastRecords, elections }: State, world: WorldState, event: string): boolean {
+  const topic = lastRecords[event]?.topic ?? '';
+  if (elections.topics.includes(topic)) return isAcknowledged(elections, topic, event);
+  return [...world.groups.values()].some(
+    (group) => topicsOf(group).includes(topic) && world.effectTablesOf(group.name).length > 0,
+  );
+}
+
+function judgeGroup(
+  findings: Findings<Code>,
+  state: State,
+  world: WorldState,
+  group: GroupInfo,
+  pending: Set<string>,
+): void {
+  const effects = world.effectTablesOf(group.name);
+  if (effects.length === 0) return;
+  const topics = topicsOf(group);
+  const wasRead = (record: PartitionOffset) => wasReadBeforeRun(state.readOffsets, group, record);
+  for (const event of world.eventsInLog()) {
+    const allRecords = world.recordsOf(event);
+    const records = allRecords.filter((each) => topics.includes(each.topic) && !isVoid(world, each));
+    const record =
+      allRecords.length > 0 ? records.findLast((each) => isSettled(world, each)) : state.lastRecords[event];
+    if (!record || !topics.includes(record.topic)) continue;
+    if (allRecords.length === 0 && state.elections.topics.includes(record.topic)) continue;
+    findings.exercised = true;
+    if (effects.some(({ table }) => table.ofEvent(event).length > 0) || pending.has(event)) continue;
+    if (records.some((each) => isReachable(world, group, each))) continue;
+    if ([...records, record].some(wasRead)) continue;
+    const parked = findParked(world, group, event, records);
+    if (!parked?.isSafe) addEvidence(findings, explainLoss(state, world, group, event, record, parked?.copy));
+  }
+  for (const { record } of unreadableRecords(state.outcomesWithoutId, world, group)) {
+    if (!isSettled(world, record)) continue;
+    findings.exercised = true;
+    if (isReachable(world, group, record) || wasRead(record)) continue;
+    const parked = findParked(world, group, null, [record]);
+    if (!parked?.isSafe) addEvidence(findings, explainLoss(state, world, group, null, record, parked?.copy));
+  }
+}
+
+function explainLoss(
+  state: State,
+  world: WorldState,
+  group: GroupInfo,
+  event: string | null,
+  record: PartitionOffset,
+  deletedCopy: PartitionOffset | undefined,
+): Evidence<Code> {
+  const { topic, partition } = record;
+  const { readOffsets } = state;
+  const committed = world.committed(group.name, topic, partition);
+  // The event was lost when the group last moved past the record or when the record was removed, whichever came first.
+  const passedAt = passingStep(readOffsets, group, record);
+  const isTruncated = event !== null && world.recordsOf(event).length === 0;
+  const removedAt = isTruncated ? state.truncatedAt[event] : deletionStep(readOffsets, record);
+  const args = {
+    event: event ?? '-',
+    record: recordName(record),
+    group: group.name,
+    committed: committed === null ? '-' : String(committed),
+    reset: group.reset,
+  };
+  if (deletedCopy) {
+    const step = deletionStep(readOffsets, deletedCopy) ?? world.step;
+    return { code: 'lost-after-parking', step, args: { ...args, topic: deletedCopy.topic } };
+  }
+  if (event === null) {
+    const step = Math.min(passedAt ?? world.step, removedAt ?? world.step);
+    return { code: 'lost-unparked', step, args: { ...args, topic: group.deadLetter ?? '' } };
+  }
+  if (removedAt !== undefined && removedAt <= (passedAt ?? removedAt)) {
+    const isCompacted = !isTruncated && compactionStep(readOffsets, record) !== undefined;
+    return { code: isCompacted ? 'lost-by-compaction' : 'lost-with-record', step: removedAt, args };
+  }
+  const position = restartPosition(world, group, partition, topic);
+  return {
+    code:
+      position === null ? 'lost-without-position' : position === committed ? 'lost-behind-offset' : 'lost-behind-reset',
+    // If the consumer never restarted, the group never moved past the record: use the step at which it stopped.
+    step: passedAt ?? readOffsets.consumerStoppedAt[partitionKey(group.name, topic, partition)] ?? world.step,
+    args,
+  };
+}

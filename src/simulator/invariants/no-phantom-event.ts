@@ -1,0 +1,99 @@
+import { recordName } from '../../common/model/record.js';
+import { sourceEventOf } from '../../common/model/sql.js';
+import {
+  type DirtyReads,
+  findAbortedEffects,
+  mayReadDirty,
+  newDirtyReads,
+  trackDirtyReads,
+} from './aborted-effects.js';
+import { addEvidence, newFindings, verdictOf } from './findings.js';
+import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
+import { partsOfRows } from './row-records.js';
+import { isSettled } from './transactions.js';
+
+const texts = {
+  explanation: {
+    en: 'Every event in Kafka has a committed row in a "source" table. A service violates this when it publishes before the commit and the transaction then rolls back. An aborted Kafka record is no event, so the row, call or record that a read_uncommitted consumer makes of it violates this too.',
+    ru: 'Для каждого события в Kafka есть закоммиченная строка в таблице с ролью "source". Нарушается, когда сервис публикует событие до commit, а транзакция откатывается. Запись отменённой транзакции Kafka — не событие, поэтому строка, вызов или запись, которые сделал из неё консьюмер с read_uncommitted, тоже нарушение.',
+  },
+  lesson: 'dual-write-four-outcomes',
+  notExercised: {
+    en: 'There is no table with the role source, or no record in the log that carries an event.',
+    ru: 'Нет таблицы с ролью source, или в логе нет записи с событием.',
+  },
+  evidence: {
+    'event-without-fact': ({ event, record, table }) => ({
+      en: `${record} carries ${event}, but ${table} never had a committed row for it.`,
+      ru: `В Kafka лежит событие ${event} (${record}), а закоммиченной строки для него в ${table} никогда не было.`,
+    }),
+    'row-of-aborted': ({ event, table, record }) => ({
+      en: `${event} has a row in ${table}, but the transaction of ${record} did not commit.`,
+      ru: `У ${event} есть строка в ${table}, хотя транзакция Kafka с его записью (${record}) не закоммичена.`,
+    }),
+    'call-of-aborted': ({ event, effect, record }) => ({
+      en: `the effect ${effect} happened for ${event}, but the transaction of ${record} did not commit.`,
+      ru: `Вызов ${effect} для ${event} выполнен, хотя транзакция Kafka с его записью (${record}) не закоммичена.`,
+    }),
+    'record-of-aborted': ({ event, topic, record }) => ({
+      en: `${event} was passed on to ${topic}, but the transaction of ${record} did not commit.`,
+      ru: `${event} отправлено дальше в ${topic}, хотя транзакция Kafka с его записью (${record}) не закоммичена.`,
+    }),
+  },
+} satisfies InvariantTexts;
+
+type Code = keyof typeof texts.evidence;
+
+export interface State {
+  /** Every event that has ever had a committed row in a `source` table. */
+  readonly sourceEvents: Record<string, true>;
+  /** The events that are in Kafka before the first step. Their rows may be long deleted, so they are not judged. */
+  readonly initialEvents: Record<string, true>;
+  readonly dirtyReads: DirtyReads;
+}
+
+/** Compares the log with the source rows only at the verdict, so a row may be committed after its record is sent. */
+export const noPhantomEvent: BuiltInInvariant<State, Code> = {
+  name: 'no-phantom-event',
+  texts,
+  needs: [],
+  initial: () => ({ sourceEvents: newDictionary(), initialEvents: newDictionary(), dirtyReads: newDirtyReads() }),
+  step: (state, event, world) => {
+    trackDirtyReads(state.dirtyReads, event, world);
+    if (event.kind === 'record-appended' && event.initial && event.event !== null)
+      state.initialEvents[event.event] = true;
+    if (event.kind !== 'rows-committed') return;
+    for (const { table, after } of event.changes) {
+      const id = sourceEventOf(world.table(event.database, table).info, after);
+      if (id !== null) state.sourceEvents[id] = true;
+    }
+    // The records of a fan-out may have ids of their own.
+    for (const [, parts] of partsOfRows(event, world)) {
+      for (const { id } of parts) if (id !== null) state.sourceEvents[id] = true;
+    }
+  },
+  interest: (event, { dirtyReads }) => {
+    if (mayReadDirty(dirtyReads, event)) return 'logs';
+    return event.kind === 'rows-committed' || (event.kind === 'record-appended' && event.initial) ? 'event' : 'nothing';
+  },
+  verdict: ({ sourceEvents, initialEvents, dirtyReads }, world) => {
+    const findings = newFindings<Code>();
+    for (const evidence of findAbortedEffects(dirtyReads, world)) addEvidence(findings, evidence);
+    const sources = world.tablesOf('source');
+    const tables = sources.map(({ database, table }) => `${database}.${table.info.name}`).join(', ');
+    for (const partitions of world.partitions.values()) {
+      for (const stored of partitions.flatMap(({ records }) => records)) {
+        const { record, event, step, transaction } = stored;
+        if (event === null || initialEvents[event]) continue;
+        findings.exercised ||= sources.length > 0 || transaction !== undefined;
+        if (sources.length === 0 || sourceEvents[event] || !isSettled(world, record)) continue;
+        addEvidence(findings, {
+          code: 'event-without-fact',
+          step,
+          args: { event, record: recordName(record), table: tables },
+        });
+      }
+    }
+    return verdictOf(findings);
+  },
+};

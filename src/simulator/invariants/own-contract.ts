@@ -1,0 +1,81 @@
+// The part of the repository contract that holds for any driver: the outcome matches what the delivery has committed and
+// what the database has replied. An own program is free in the order of its calls, in retries, and in what else it reads.
+
+import type { Outcome } from '../../common/model/names.js';
+import type { TableRole } from '../../common/model/sql.js';
+import type { OperationDone } from '../trace/event.js';
+import type { RowsCommitted } from '../trace/store-event.js';
+import type { WorldState } from '../trace/world-state.js';
+
+/** The events that have gained a row in one commit, by the role of the table. */
+export type Gains = Partial<Record<TableRole, string[]>>;
+
+/** What one unit of work of an own program has done so far. */
+export interface OwnProgress {
+  /** `isKnown`: the program got the reply, or has asked the database since. */
+  readonly commits: { readonly operation: number; readonly gains: Gains; isKnown: boolean; isConfirmed: boolean }[];
+  /** `checked`: a later statement may have found out whether the COMMIT went through. */
+  failedCommit: 'unchecked' | 'checked' | null;
+  hasErrors: boolean;
+  foundMarker: boolean;
+}
+
+export function newOwnProgress(): OwnProgress {
+  return { commits: [], failedCommit: null, hasErrors: false, foundMarker: false };
+}
+
+/** An update, or a deletion with a new insert, gains nothing. */
+export function gainsOf({ database, changes }: RowsCommitted, world: WorldState): Gains {
+  const gains: Gains = {};
+  for (const [name, { info }] of world.databases.get(database) ?? []) {
+    if (!info.binding) continue;
+    const column = info.columns.indexOf(info.binding.eventColumn);
+    const counts = new Map<string, number>();
+    const add = (event: string | null | undefined, change: number) =>
+      event != null && counts.set(event, (counts.get(event) ?? 0) + change);
+    for (const { before, after } of changes.filter(({ table }) => table === name)) {
+      add(before?.[column], -1);
+      add(after?.[column], 1);
+    }
+    const gained = [...counts].flatMap(([event, count]) => (count > 0 ? event : []));
+    gains[info.binding.role] = [...(gains[info.binding.role] ?? []), ...gained];
+  }
+  return gains;
+}
+
+/** `gains` is null unless the statement has committed rows. */
+export function trackStatement(progress: OwnProgress, event: OperationDone, gains: Gains | null): void {
+  const { id, name, client, result } = event;
+  if (gains) progress.commits.push({ operation: id, gains, isKnown: false, isConfirmed: false });
+  if (client === 'waiting') return;
+  const tag = client === 'ok' && result?.kind === 'sql' ? result.tag : null;
+  const asks = tag !== null && !['begin', 'commit', 'rollback'].includes(name);
+  for (const commit of progress.commits) {
+    commit.isConfirmed ||= commit.operation === id && tag !== null;
+    commit.isKnown ||= commit.isConfirmed || asks;
+  }
+  if (asks && progress.failedCommit) progress.failedCommit = 'checked';
+  if (name === 'commit' && tag !== 'COMMIT' && !event.ofProgram?.isPassive) progress.failedCommit = 'unchecked';
+  progress.hasErrors ||= tag === null || (name === 'commit' && tag !== 'COMMIT');
+  progress.foundMarker ||= name === 'tryInbox' && tag === 'INSERT 0 0';
+}
+
+/** `roles` are those of the tables in the program's database. `event` is null for a record without an id. */
+export function allowsOutcome(
+  { commits, failedCommit, hasErrors, foundMarker }: OwnProgress,
+  outcome: Outcome,
+  event: string | null,
+  roles: readonly TableRole[],
+): boolean {
+  const has = (gains: Gains, role: TableRole) => event !== null && gains[role]?.includes(event) === true;
+  const mainRole = roles.includes('effect') ? 'effect' : 'marker';
+  const isStored = commits.some(({ gains, isConfirmed }) => isConfirmed && has(gains, mainRole));
+  if (outcome === 'already-applied') return !isStored;
+  if (outcome !== 'applied') return hasErrors || !(isStored || (foundMarker && outcome === 'unknown'));
+  if (isStored || failedCommit) return isStored || failedCommit === 'checked';
+  if (event === null || !roles.includes(mainRole)) return true;
+  // Without an effect table, any write may be the event's effect.
+  return commits.some(
+    ({ gains, isKnown }) => isKnown && (mainRole === 'marker' || has(gains, 'effect') || has(gains, 'marker')),
+  );
+}

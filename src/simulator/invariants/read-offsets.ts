@@ -1,0 +1,142 @@
+// The part of no-lost-event that follows which records each group can still read.
+
+import { type PartitionOffset, partitionKey } from '../../common/model/record.js';
+import type { GroupInfo } from '../trace/event.js';
+import { fetchedRecords } from '../trace/fetched-records.js';
+import { restartPosition } from '../trace/restart-position.js';
+import { topicsOf } from '../trace/world-event.js';
+import type { WorldState } from '../trace/world-state.js';
+import { newDictionary } from './invariant.js';
+import type { JudgedEvent } from './judged-event.js';
+import { recordKey } from './record-key.js';
+
+type Place = Omit<PartitionOffset, 'offset'>;
+
+/** How an offset changed during the run. Each entry has its value at the end of a step. */
+type OffsetHistory = { readonly step: number; readonly offset: number }[];
+
+/** Apart from `initial`, this serves only to name the step and the cause of a loss. */
+export interface ReadOffsets {
+  /** The first offset that the group would still read, by group and partition. */
+  readonly next: Record<string, OffsetHistory>;
+  /** The committed offsets that the scenario starts with. Records below them count as handled before the run. */
+  readonly initial: Record<string, number>;
+  /** The log start offset of each partition, from the first deletion on. */
+  readonly logStarts: Record<string, OffsetHistory>;
+  /** By record: the step at which compaction removed it. */
+  readonly compactedAt: Record<string, number>;
+  /** By group and partition: the latest step at which a consumer crashed or stopped, and so lost its position. */
+  readonly consumerStoppedAt: Record<string, number>;
+}
+
+export function newReadOffsets(): ReadOffsets {
+  return {
+    next: newDictionary(),
+    initial: newDictionary(),
+    logStarts: newDictionary(),
+    compactedAt: newDictionary(),
+    consumerStoppedAt: newDictionary(),
+  };
+}
+
+export function trackReadOffsets(state: ReadOffsets, event: JudgedEvent, world: WorldState): void {
+  if (event.kind === 'offset-committed' && event.process === null)
+    state.initial[partitionKey(event.group, event.topic, event.partition)] = event.offset;
+  switch (event.kind) {
+    case 'offset-committed':
+    case 'offset-expired':
+    case 'position-moved':
+      trackGroup(state, world, world.groups.get(event.group), event);
+      break;
+    case 'log-start-moved':
+      appendOffset(state.logStarts, partitionKey('', event.topic, event.partition), world.step, event.offset);
+      trackAllGroups(state, world, event);
+      break;
+    case 'log-compacted':
+      for (const offset of event.offsets) state.compactedAt[recordKey('', { ...event, offset })] = world.step;
+      break;
+    case 'log-truncated':
+    case 'marker-appended':
+      trackAllGroups(state, world, event);
+      break;
+    case 'record-appended':
+      trackAllGroups(state, world, event.record);
+      break;
+    case 'clock-advanced':
+      for (const group of world.groups.values()) {
+        if (!group.reset.startsWith('by_duration')) continue;
+        for (const log of logsOf(world, group)) trackGroup(state, world, group, log);
+      }
+      break;
+    case 'operation':
+      for (const record of fetchedRecords(event)) trackGroup(state, world, world.groupOf(event.actor), record);
+      break;
+    case 'process': {
+      const group = world.groupOf(event.name);
+      if (event.state === 'started' || !group) break;
+      for (const { topic, partition } of logsOf(world, group)) {
+        if (world.everHadPosition(event.name, topic, partition))
+          state.consumerStoppedAt[partitionKey(group.name, topic, partition)] = world.step;
+      }
+      break;
+    }
+  }
+}
+
+/** The partitions of all topics that the group reads. */
+export function logsOf(world: WorldState, group: GroupInfo) {
+  return topicsOf(group).flatMap((topic) => world.partitions.get(topic) ?? []);
+}
+
+/**
+ * The first offset of a partition that a group would still read. If no offset is committed, the positions of its
+ * running consumers count too, although a restart would lose them.
+ */
+export function nextReadOffsetOf(world: WorldState, group: GroupInfo, { topic, partition }: Place): number {
+  const afterRestart = restartPosition(world, group, partition, topic) ?? Number.POSITIVE_INFINITY;
+  if (world.committed(group.name, topic, partition) !== null) return afterRestart;
+  const live = world.consumersOf(group.name).flatMap(({ name }) => world.position(name, topic, partition) ?? []);
+  return Math.min(afterRestart, ...live);
+}
+
+export function isReachable(world: WorldState, group: GroupInfo, record: PartitionOffset): boolean {
+  return world.holds(record) && record.offset >= nextReadOffsetOf(world, group, record);
+}
+
+export function wasReadBeforeRun({ initial }: ReadOffsets, { name }: GroupInfo, record: PartitionOffset): boolean {
+  return record.offset < (initial[partitionKey(name, record.topic, record.partition)] ?? 0);
+}
+
+/** The step at which the group last moved past the record, if it has. */
+export function passingStep({ next }: ReadOffsets, { name }: GroupInfo, record: PartitionOffset): number | undefined {
+  const history = next[partitionKey(name, record.topic, record.partition)] ?? [];
+  return history[history.findLastIndex(({ offset }) => offset <= record.offset) + 1]?.step;
+}
+
+export function compactionStep({ compactedAt }: ReadOffsets, record: PartitionOffset): number | undefined {
+  return compactedAt[recordKey('', record)];
+}
+
+/** The step at which compaction or retention removed the record. */
+export function deletionStep(state: ReadOffsets, record: PartitionOffset): number | undefined {
+  const starts = state.logStarts[partitionKey('', record.topic, record.partition)];
+  return compactionStep(state, record) ?? starts?.find(({ offset }) => offset > record.offset)?.step;
+}
+
+function trackGroup(state: ReadOffsets, world: WorldState, group: GroupInfo | undefined, place: Place): void {
+  if (!group || !topicsOf(group).includes(place.topic)) return;
+  const key = partitionKey(group.name, place.topic, place.partition);
+  appendOffset(state.next, key, world.step, nextReadOffsetOf(world, group, place));
+}
+
+/** A change to a partition can move the read offset of every group on its topic. */
+function trackAllGroups(state: ReadOffsets, world: WorldState, place: Place): void {
+  for (const group of world.groups.values()) trackGroup(state, world, group, place);
+}
+
+function appendOffset(histories: Record<string, OffsetHistory>, key: string, step: number, offset: number): void {
+  const history = histories[key] ?? [];
+  histories[key] = history;
+  if (history.at(-1)?.step === step) history.pop();
+  history.push({ step, offset });
+}

@@ -1,0 +1,15 @@
+import { type LogRecord, recordName } from '../../common/model/record.js';
+import type { LogTruncated } from '../trace/store-event.js';
+
+/** A dictionary key for what a group has done with a record. */
+export function recordKey(group: string, record: Pick<LogRecord, 'topic' | 'partition' | 'offset'>): string {
+  return `${group} ${recordName(record)}`;
+}
+
+/** Deletes the entries of the lost records, because new records will reuse their offsets. */
+export function forgetTruncated(byRecordKey: Record<string, unknown>, truncated: LogTruncated): void {
+  for (const key of Object.keys(byRecordKey)) {
+    const offset = Number(key.slice(key.lastIndexOf('@') + 1));
+    if (offset >= truncated.offset && key.endsWith(recordKey('', { ...truncated, offset }))) delete byRecordKey[key];
+  }
+}

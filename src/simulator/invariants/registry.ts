@@ -1,0 +1,148 @@
+import { INVARIANTS, type InvariantName } from '../../common/model/names.js';
+import type { Language } from '../../common/model/text.js';
+import type { Observation, TraceEvent } from '../trace/event.js';
+import { WorldState } from '../trace/world-state.js';
+import { contiguousCheckpoint } from './contiguous-checkpoint.js';
+import { type CustomInvariantInfo, createCustomInvariant, customEvidence } from './custom-invariant.js';
+import { createDataInvariant, type DataEvidenceCode, dataEvidence } from './data/registry.js';
+import type { DataInvariantSpec } from './data/spec.js';
+import { drained } from './drained.js';
+import { effectOnce } from './effect-once.js';
+import { newFindings, verdictOf } from './findings.js';
+import { honestOutcome } from './honest-outcome.js';
+import type { EvidenceArgs, EvidenceTexts, Interest, Invariant, InvariantTexts, Verdict } from './invariant.js';
+import { isJudged } from './judged-event.js';
+import { keyOrder } from './key-order.js';
+import { markerWithRow } from './marker-with-row.js';
+import { type MatchEvidenceCode, matchEvidence } from './matches-built-in.js';
+import { monotonicReads } from './monotonic-reads.js';
+import { noLostEvent } from './no-lost-event.js';
+import { noPhantomEvent } from './no-phantom-event.js';
+import { oneRowPerEvent } from './one-row-per-event.js';
+import { readYourWrites } from './read-your-writes.js';
+import { repositoryContract } from './repository-contract.js';
+
+/** Every invariant, in the order in which reports list them. */
+const builtIn = {
+  'one-row-per-event': oneRowPerEvent,
+  'marker-with-row': markerWithRow,
+  'no-lost-event': noLostEvent,
+  'no-phantom-event': noPhantomEvent,
+  'effect-once': effectOnce,
+  'key-order': keyOrder,
+  'read-your-writes': readYourWrites,
+  'monotonic-reads': monotonicReads,
+  'contiguous-checkpoint': contiguousCheckpoint,
+  'honest-outcome': honestOutcome,
+  'repository-contract': repositoryContract,
+  drained,
+} satisfies Record<InvariantName, unknown>;
+
+export type EvidenceCode =
+  | { [Name in InvariantName]: keyof (typeof builtIn)[Name]['texts']['evidence'] }[InvariantName]
+  | DataEvidenceCode
+  | MatchEvidenceCode
+  | keyof typeof customEvidence;
+
+export type EvidenceSentences = Readonly<
+  Record<EvidenceCode, (args: EvidenceArgs, shownArgs?: EvidenceArgs) => string>
+>;
+
+export function invariantTexts(name: InvariantName): InvariantTexts {
+  return builtIn[name].texts;
+}
+
+export function evidenceSentences(language: Language): EvidenceSentences {
+  const tables: EvidenceTexts[] = [
+    ...INVARIANTS.map((name) => invariantTexts(name).evidence),
+    dataEvidence,
+    matchEvidence,
+    customEvidence,
+  ];
+  const sentences = tables.flatMap((table) => Object.entries(table));
+  return Object.fromEntries(
+    sentences.map(([code, sentence]) => [
+      code,
+      (args: EvidenceArgs, shownArgs = args) => sentence(shownArgs)[language],
+    ]),
+  ) as EvidenceSentences;
+}
+
+export function notExercisedSentences(language: Language): Readonly<Record<InvariantName, string>> {
+  const sentences = INVARIANTS.map((name) => [name, invariantTexts(name).notExercised[language]]);
+  return Object.fromEntries(sentences);
+}
+
+export function isViolationFinal(name: string): boolean {
+  return Object.values(builtIn).some((invariant) => invariant.name === name && invariant.isViolationFinal);
+}
+
+export interface NamedVerdict extends Verdict<EvidenceCode> {
+  readonly name: string;
+  /** False if the invariant requires a claim and no process in the scenario claims it. */
+  readonly applies: boolean;
+  /** What the invariant needs and the trace cannot show. Absent if nothing is missing. */
+  readonly unobserved?: readonly Observation[];
+}
+
+/** Feeds trace events to the invariants and collects their verdicts. It never affects the run. */
+export class InvariantMonitor {
+  readonly world = new WorldState();
+  readonly #folds: readonly { readonly invariant: Invariant<unknown, EvidenceCode>; readonly state: unknown }[];
+  #unobserved: readonly Observation[] = [];
+
+  constructor(
+    invariants: readonly InvariantName[],
+    custom: readonly CustomInvariantInfo[] = [],
+    data: readonly DataInvariantSpec[] = [],
+  ) {
+    // The casts are safe: each state is passed only to the invariant that created it.
+    const listed = Object.entries(builtIn).flatMap(([name, invariant]) =>
+      (invariants as readonly string[]).includes(name) ? [invariant as Invariant<unknown, EvidenceCode>] : [],
+    );
+    const all = [
+      ...listed,
+      ...data.map(createDataInvariant),
+      ...custom.map((invariant) => createCustomInvariant(invariant) as Invariant<unknown, EvidenceCode>),
+    ];
+    this.#folds = all.map((invariant) => ({ invariant, state: invariant.initial() }));
+  }
+
+  observe(event: TraceEvent): void {
+    if (event.kind === 'world-began') this.#unobserved = event.unobserved ?? [];
+    this.world.apply(event);
+    if (!isJudged(event)) return;
+    for (const { invariant, state } of this.#folds) invariant.step(state, event, this.world);
+  }
+
+  /** Each invariant's {@link Invariant.fingerprint}, in registry order. */
+  fingerprints(): unknown[] {
+    return this.#folds.map(({ invariant, state }) => (invariant.fingerprint ? invariant.fingerprint(state) : state));
+  }
+
+  /** Each invariant's combined {@link Interest} in the events, in registry order. */
+  interests(events: readonly TraceEvent[]): Interest[] {
+    const judged = events.filter(isJudged);
+    return this.#folds.map(({ invariant, state }) => {
+      const all = new Set(judged.map((event) => invariant.interest?.(event, state) ?? 'everything'));
+      if (all.has('everything') || (all.has('rows') && all.has('logs'))) return 'everything';
+      return (['rows', 'logs', 'event'] as const).find((interest) => all.has(interest)) ?? 'nothing';
+    });
+  }
+
+  /** The verdicts on the trace so far, in registry order. */
+  verdicts(): readonly NamedVerdict[] {
+    const claims: readonly string[] = [...this.world.processes.values()].flatMap((process) => process.claims);
+    return this.#folds.map(({ invariant, state }) => {
+      const { name, requiresClaim, needs = [] } = invariant;
+      const unobserved = needs.filter((need) => this.#unobserved.includes(need));
+      return {
+        name,
+        applies: !requiresClaim || claims.includes(name),
+        ...(unobserved.length > 0
+          ? { ...verdictOf(newFindings<EvidenceCode>()), unobserved }
+          : invariant.verdict(state, this.world)),
+      };
+    });
+  }
+}

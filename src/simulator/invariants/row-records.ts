@@ -1,0 +1,144 @@
+// Follows the outbox rows of which a relay makes several records, or records with other ids: a fan-out, or a record
+// and its tombstone.
+
+import { eventIdOf } from '../../common/model/event-id.js';
+import { type OutboxRow, type Publishing, toRecords } from '../../common/model/outbox-records.js';
+import type { NewRecord } from '../../common/model/record.js';
+import { sourceEventOf } from '../../common/model/sql.js';
+import type { RowsCommitted } from '../trace/store-event.js';
+import type { WorldState } from '../trace/world-state.js';
+import { type TopicHistory, trackTopic } from './data/topic-events.js';
+import { newDictionary } from './invariant.js';
+import type { JudgedEvent } from './judged-event.js';
+import { isVoid } from './transactions.js';
+
+/** A record that a row owes Kafka. */
+export interface Part {
+  readonly topic: string;
+  readonly key: string | null;
+  readonly value: string | null;
+  readonly id: string | null;
+}
+
+export interface RowRecords {
+  /** By the row's event: the parts of each version of the row, because a relay may have read any of them. */
+  readonly versions: Record<string, Part[][]>;
+  /** By the topic of such a relay. */
+  readonly logs: Record<string, TopicHistory>;
+}
+
+/** The first missing record of a row, counted from 1. */
+export interface MissingPart extends Part {
+  readonly number: number;
+  readonly count: number;
+}
+
+export function newRowRecords(): RowRecords {
+  return { versions: newDictionary(), logs: newDictionary() };
+}
+
+export function trackRowRecords({ versions, logs }: RowRecords, event: JudgedEvent, world: WorldState): void {
+  if (event.kind === 'world-began') {
+    for (const { publishes } of event.processes) if (publishes) logs[publishes.topic] = { appended: [] };
+  }
+  for (const [topic, history] of Object.entries(logs)) trackTopic(history, topic, event);
+  if (event.kind !== 'rows-committed') return;
+  for (const [id, parts] of partsOfRows(event, world)) {
+    const known = versions[id] ?? [];
+    if (known.every((each) => JSON.stringify(each) !== JSON.stringify(parts))) versions[id] = [...known, parts];
+  }
+}
+
+/** The event and the parts of each outbox row that the commit writes, unless the row is one record with its own id. */
+export function* partsOfRows({ database, changes }: RowsCommitted, world: WorldState): Generator<[string, Part[]]> {
+  for (const { publishes, database: read } of world.processes.values()) {
+    if (!publishes || read !== database) continue;
+    for (const { table, kind, after } of changes) {
+      if (table !== 'outbox' || !after) continue;
+      const rows = world.table(database, table);
+      const event = sourceEventOf(rows.info, after);
+      // No relay reads a row again once it is marked.
+      const isMarked = kind === 'update' && rows.info.binding?.pendingColumns && !rows.isPending({ values: after });
+      const parts = partsOf(
+        Object.fromEntries(rows.info.columns.map((name, at) => [name, after[at] ?? null])),
+        publishes,
+      );
+      if (event !== null && parts && !isMarked && (parts.length !== 1 || parts[0]?.id !== event)) yield [event, parts];
+    }
+  }
+}
+
+/** Null if the payload is not JSON, so that the relay can send nothing. */
+function partsOf(row: OutboxRow, publishing: Publishing): Part[] | null {
+  const toPart = (record: NewRecord) => {
+    const { topic, key, value } = record;
+    return { topic, key, value, id: eventIdOf(record, publishing.eventId) };
+  };
+  try {
+    return toRecords(row, publishing).map(toPart);
+  } catch (error) {
+    if (error instanceof SyntaxError) return null;
+    throw error;
+  }
+}
+
+/**
+ * By the row's event: its first missing record, or null if Kafka has got them all. Omits a row of which Kafka has got
+ * nothing, because it may have been sent in another form.
+ */
+export function judgeRowRecords({ versions, logs }: RowRecords, world: WorldState): Map<string, MissingPart | null> {
+  const positions = positionsByContent(logs, world);
+  const positionsOf = (part: Part) => positions.get(contentKey(part)) ?? [];
+  const firstPosition = (all: readonly Part[][]) =>
+    Math.min(...all.map(([first]) => (first && positionsOf(first)[0]) ?? Infinity));
+  const rows = Object.entries(versions).map(([event, all]) => ({ event, all, position: firstPosition(all) }));
+  const results = new Map<string, MissingPart | null>();
+  // Tombstones of one key look alike, so each serves one row. The latest row chooses first.
+  for (const { event, all } of rows.sort(
+    (one, other) => Number(one.position < other.position) - Number(one.position > other.position),
+  )) {
+    const begun = all.filter(
+      (parts) => parts.length === 0 || parts.some((part) => part.value !== null && positionsOf(part).length > 0),
+    );
+    let missing: MissingPart | null | undefined;
+    for (const parts of begun) if (missing !== null) missing = findMissing(parts, positionsOf);
+    if (missing !== undefined) results.set(event, missing);
+  }
+  return results;
+}
+
+/** Removes the tombstone that it finds from `positionsOf`. */
+function findMissing(parts: readonly Part[], positionsOf: (part: Part) => number[]): MissingPart | null {
+  const used = new Map<string, number>();
+  let previous = -1;
+  for (const [index, part] of parts.entries()) {
+    const positions = positionsOf(part);
+    const at = part.value === null ? positions.findIndex((each) => each > previous) : (used.get(contentKey(part)) ?? 0);
+    const position = positions[at];
+    if (position === undefined) return { ...part, number: index + 1, count: parts.length };
+    if (part.value === null) positions.splice(at, 1);
+    else used.set(contentKey(part), at + 1);
+    previous = position;
+  }
+  return null;
+}
+
+/** Where in its topic's history each content occurs, in ascending order. */
+function positionsByContent(logs: RowRecords['logs'], world: WorldState): Map<string, number[]> {
+  const positions = new Map<string, number[]>();
+  for (const { appended } of Object.values(logs)) {
+    for (const [position, { id, record }] of appended.entries()) {
+      if (isVoid(world, record)) continue;
+      const key = contentKey({ ...record, id });
+      const same = positions.get(key);
+      if (same) same.push(position);
+      else positions.set(key, [position]);
+    }
+  }
+  return positions;
+}
+
+/** The id matters if it is in a header. A tombstone that was sent by hand has none. */
+function contentKey({ topic, key, value, id }: Part): string {
+  return JSON.stringify([topic, key, value, value === null ? null : id]);
+}

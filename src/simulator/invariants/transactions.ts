@@ -1,0 +1,27 @@
+// What Kafka's transactions mean for the invariants.
+
+import type { PartitionOffset } from '../../common/model/record.js';
+import type { WorldState } from '../trace/world-state.js';
+
+/** Whether the record's transaction is aborted, or can only be aborted because its producer has crashed. */
+export function isVoid(world: WorldState, record: PartitionOffset): boolean {
+  const stored = world.stored(record);
+  if (!stored?.transaction) return false;
+  const outcome = world.coordinator.outcomeOf(stored);
+  return outcome === 'aborted' || (outcome === 'open' && world.coordinator.isAbandoned(stored.transaction.id));
+}
+
+/** Whether the record is outside a transaction, or in one that has committed. */
+export function isSettled(world: WorldState, record: PartitionOffset): boolean {
+  const stored = world.stored(record);
+  return stored === undefined || world.coordinator.outcomeOf(stored) === 'committed';
+}
+
+/** The participants that have a transaction open at the coordinator. */
+export function openTransactions(world: WorldState): { readonly actor: string; readonly isAbandoned: boolean }[] {
+  return [...world.transactions.values()].flatMap(({ transactionalId, process, state }) =>
+    state === 'open'
+      ? { actor: process ?? transactionalId, isAbandoned: world.coordinator.isAbandoned(transactionalId) }
+      : [],
+  );
+}

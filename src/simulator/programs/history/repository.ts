@@ -1,0 +1,64 @@
+import { isJsonObject, parseOrNull } from '../../../common/model/json.js';
+import { isWellFormedText } from '../../../common/model/record.js';
+import type { SqlClient } from '../ports.js';
+
+/** A change of a ticket's status. */
+export interface HistoryEvent {
+  readonly eventId: string;
+  readonly ticketId: string;
+  readonly fromStatus: string;
+  readonly toStatus: string;
+  /** ISO 8601. */
+  readonly changedAt: string;
+}
+
+/** Each method rejects on failure. The handler decides what the failure means for the outcome. */
+export interface HistoryRepository {
+  begin(): Promise<void>;
+  /** Inserts the event's marker in the open transaction. Returns false if the marker already exists. */
+  tryInbox(eventId: string): Promise<boolean>;
+  saveHistory(event: HistoryEvent): Promise<void>;
+  commit(): Promise<void>;
+  rollback(): Promise<void>;
+}
+
+const tryInboxStatement = `INSERT INTO inbox(event_id)
+VALUES ($1)
+ON CONFLICT (event_id) DO NOTHING
+RETURNING event_id`;
+
+const saveHistoryStatement = `INSERT INTO history_events(event_id, ticket_id, from_status, to_status, changed_at)
+VALUES ($1, $2, $3, $4, $5)`;
+
+export function sqlHistoryRepository(sql: SqlClient): HistoryRepository {
+  return {
+    begin: () => sql.begin(),
+    tryInbox: async (eventId) => (await sql.query('tryInbox', tryInboxStatement, [eventId])).rows.length === 1,
+    saveHistory: async ({ eventId, ticketId, fromStatus, toStatus, changedAt }) => {
+      await sql.query('saveHistory', saveHistoryStatement, [eventId, ticketId, fromStatus, toStatus, changedAt]);
+    },
+    commit: () => sql.commit(),
+    rollback: () => sql.rollback(),
+  };
+}
+
+/**
+ * Parses a record's JSON value. `eventId` is for a topic that has the id elsewhere than in `event_id`.
+ * @throws Error if it is not a valid event.
+ */
+export function decodeHistoryEvent(value: string | null, eventId?: string): HistoryEvent {
+  const payload = parseOrNull(value);
+  if (!isJsonObject(payload)) throw new Error('the value is not a JSON object');
+  const field = (name: string): string => {
+    const found = payload[name];
+    if (typeof found !== 'string' || !isWellFormedText(found)) throw new Error(`the value has no text "${name}"`);
+    return found;
+  };
+  return {
+    eventId: eventId ?? field('event_id'),
+    ticketId: field('ticket_id'),
+    fromStatus: field('from_status'),
+    toStatus: field('to_status'),
+    changedAt: field('changed_at'),
+  };
+}

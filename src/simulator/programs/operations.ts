@@ -1,0 +1,44 @@
+import { present } from '../../common/base/assert.js';
+import { BUILT_IN_OPERATIONS, type Operation } from '../../common/model/names.js';
+import {
+  builtInOperations,
+  type OperationDescription,
+  type StatementKind,
+  statementKinds,
+} from '../../common/model/operations.js';
+import type { Program } from './program.js';
+import { programs } from './registry.js';
+
+const statements = new Map(programs.flatMap((program) => Object.entries(program.statements)));
+
+const descriptions = new Map<Operation, OperationDescription>([
+  ...Object.entries(builtInOperations),
+  ...[...statements].map(([name, { kind, ...rest }]) => [name, { ...statementKinds[kind], ...rest }] as const),
+]);
+
+/** Inserts the statement `names` into the list of built-in operations, between `begin` and `commit`. */
+function withStatements(names: readonly Operation[]): Operation[] {
+  return BUILT_IN_OPERATIONS.flatMap((operation) => (operation === 'begin' ? [operation, ...names] : [operation]));
+}
+
+/** Every operation that a scenario can name. */
+export const allOperations: readonly Operation[] = withStatements([...statements.keys()]).filter(
+  (name) => name !== 'pause' && name !== 'resume',
+);
+
+/** The operations that some variant of the program sends. A consumer also joins its group. */
+export function operationsOf(program: Program): readonly Operation[] {
+  const counts = [program.sends, ...program.variants.map((variant) => variant.sends ?? {})];
+  return withStatements(Object.keys(program.statements)).filter((operation) =>
+    operation === 'join' ? program.ports.includes('consumer') : counts.some((sends) => Object.hasOwn(sends, operation)),
+  );
+}
+
+export function describeOperation(operation: Operation): OperationDescription {
+  return present(descriptions.get(operation), `operation ${operation}`);
+}
+
+/** Undefined for a built-in operation. */
+export function statementKindOf(operation: Operation): StatementKind | undefined {
+  return statements.get(operation)?.kind;
+}

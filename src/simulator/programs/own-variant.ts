@@ -1,0 +1,31 @@
+import { present } from '../../common/base/assert.js';
+import { isApplied } from '../../common/model/names.js';
+import { ownVariantName } from '../../common/model/own-program.js';
+import {
+  type ConsumerMemory,
+  consume,
+  newConsumerMemory,
+  type OffsetDesign,
+  type OnUnknown,
+} from './history/consumer.js';
+import { asVariant } from './program.js';
+
+const offsetDesign: OffsetDesign = { commitOffset: 'after', checkpoint: 'contiguous', unknownResolves: false };
+
+/** The correct consumer loop around the handler of an own program. */
+export const ownVariant = asVariant<ConsumerMemory>({
+  name: ownVariantName,
+  correct: true,
+  summary: { en: 'passes each record to your program', ru: 'передаёт каждую запись вашей программе' },
+  claims: ['repository-contract'],
+  newMemory: newConsumerMemory,
+  async unit(ports, memory, knobs) {
+    const handler = present(ports.ownHandler, 'handler of the own program');
+    const end = await consume(ports, memory, offsetDesign, knobs['on-unknown'] as OnUnknown, async (record) => {
+      const { outcome, reason } = await handler.handle(record, ports.consumer.eventId);
+      return isApplied(outcome) ? { outcome } : { outcome, error: new Error(reason ?? '') };
+    });
+    if (end === 'handled') await handler.cleanUp();
+    return end;
+  },
+});

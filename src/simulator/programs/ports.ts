@@ -1,0 +1,170 @@
+// The interfaces through which programs reach the outside world. The engine implements them and injects the faults.
+
+import type { Instant } from '../../common/base/time.js';
+import type { EventIdPlaces } from '../../common/model/event-id.js';
+import type { Outcome, StatementName } from '../../common/model/names.js';
+import type { OutboxRow } from '../../common/model/outbox-records.js';
+import type { ProgramAnswer } from '../../common/model/own-program.js';
+import type { Headers, NewRecord } from '../../common/model/record.js';
+import type { SqlResult, SqlValue } from '../../common/model/sql.js';
+
+export type { OutboxRow };
+
+/** A PostgreSQL driver error. `code` is the server's SQLSTATE, or one of class 08 if the connection is lost. */
+export class SqlError extends Error {
+  override readonly name = 'SqlError';
+
+  constructor(
+    readonly code: string,
+    readonly constraint: string | null,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
+/** A Kafka client error. `code` is Kafka's name for it. */
+export class KafkaError extends Error {
+  override readonly name = 'KafkaError';
+
+  constructor(
+    readonly code: string,
+    message: string,
+    /** The exception class of the Java client; null if that client throws none. */
+    readonly exception?: string | null,
+  ) {
+    super(message);
+  }
+}
+
+/** An outside system returned an error, whose code the scenario chooses, or did not reply. */
+export class EffectError extends Error {
+  override readonly name = 'EffectError';
+
+  constructor(
+    readonly code: string,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
+/** A process's connection to its database. Every method rejects with {@link SqlError}. */
+export interface SqlClient {
+  /** Connects if necessary, then opens a transaction. */
+  begin(): Promise<void>;
+  /** `name` is one of `Program.statements`, or `sql`. */
+  query(name: StatementName, statement: string, parameters: readonly SqlValue[]): Promise<SqlResult>;
+  /** Succeeds only on the command tag COMMIT. An aborted transaction gets the tag ROLLBACK and rejects with 40000. */
+  commit(): Promise<void>;
+  rollback(): Promise<void>;
+}
+
+export interface ConsumedRecord {
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly key: string | null;
+  readonly value: string | null;
+  readonly headers: Headers;
+  /** The first offset that the partition still holds. Every fetch reply includes it. */
+  readonly logStart: number;
+  /** The position before the fetch. The log has no record to read from there up to this one. */
+  readonly gapStart?: number | undefined;
+}
+
+/** A process's Kafka consumer. Requests to the broker reject with {@link KafkaError}. */
+export interface ConsumerClient {
+  /** Where the topic has the event id, if it says so. */
+  readonly eventId?: EventIdPlaces | undefined;
+  /** Returns the next record of any assigned partition, or null if there is none. */
+  fetch(): Promise<ConsumedRecord | null>;
+  /** Commits `offset`, the next one to read, and waits for the broker's reply. */
+  commitOffset(topic: string, partition: number, offset: number): Promise<void>;
+  /** Makes the next fetch start at `offset`. @throws KafkaError if the partition is not assigned to this consumer. */
+  seek(topic: string, partition: number, offset: number): void;
+}
+
+/** A record in the producer's buffer, not sent yet. */
+export interface QueuedRecord {
+  /** Sends the record and waits for the broker's ack. Rejects with {@link KafkaError}. */
+  deliver(): Promise<void>;
+}
+
+/** A process's Kafka producer. */
+export interface ProducerClient {
+  /** The topic that the process writes to. */
+  readonly topic: string;
+  /** Where that topic wants the event id, if it says so. */
+  readonly eventId?: EventIdPlaces | undefined;
+  /** Sends a record and waits for the broker's ack. Rejects with {@link KafkaError}. */
+  send(record: NewRecord): Promise<void>;
+  /** Buffers a record and returns at once. The broker may never receive it. @throws KafkaError */
+  enqueue(record: NewRecord): QueuedRecord;
+}
+
+/** A committed transaction, as logical decoding delivers it. */
+export interface CommittedTransaction {
+  /** Its position in commit order. Confirming it also confirms all earlier transactions. */
+  readonly position: number;
+  /** The rows that it inserted into the outbox, in insertion order. */
+  readonly rows: readonly OutboxRow[];
+}
+
+/**
+ * A replication slot and the connection that streams from it. The server stores the confirmed position, and a new
+ * connection receives all later transactions again. Methods reject with {@link SqlError}.
+ */
+export interface ChangeStream {
+  /** Returns whole transactions in commit order, up to `maxRows` rows in total. The first one may exceed the limit. */
+  read(maxRows: number): Promise<readonly CommittedTransaction[]>;
+  confirm(position: number): Promise<void>;
+  /** Drops the connection. The next read starts after the confirmed position. */
+  reconnect(): void;
+}
+
+/** Calls an outside system, such as a payment provider. Rejects with {@link EffectError}. */
+export interface EffectClient {
+  perform(effect: string, event: string): Promise<void>;
+}
+
+/** The fields of a client's request to a service. */
+export type Request = Readonly<Record<string, string>>;
+
+export interface RequestQueue {
+  /** Takes the next request, or returns null if there is none. */
+  next(): Request | null;
+}
+
+export interface Clock {
+  now(): Instant;
+  /** Returns at once if the instant has passed. */
+  sleepUntil(instant: Instant): Promise<void>;
+}
+
+/** The handler of an own program, which reaches the database through its own driver. */
+export interface OwnHandler {
+  handle(record: ConsumedRecord, eventId: EventIdPlaces | undefined): Promise<ProgramAnswer>;
+  /** Gives the program a moment to end a transaction that was still open when it answered. */
+  cleanUp(): Promise<void>;
+}
+
+/** The dependencies of a unit of work. A program declares the ones that it needs in `Program.ports`. */
+export interface Ports {
+  readonly sql: SqlClient;
+  readonly consumer: ConsumerClient;
+  readonly producer: ProducerClient;
+  /** The producer for the dead-letter topic of the consumer's group, if the group has one. */
+  readonly deadLetters?: ProducerClient | undefined;
+  readonly effects: EffectClient;
+  readonly changes: ChangeStream;
+  readonly requests: RequestQueue;
+  readonly clock: Clock;
+  readonly ownHandler?: OwnHandler | undefined;
+  /** Generates a UUID. */
+  newId(): string;
+  /** Reports the outcome of handling a record. */
+  conclude(record: ConsumedRecord, outcome: Outcome, error?: unknown): void;
+}
+
+export type ConsumerPorts = Pick<Ports, 'sql' | 'consumer' | 'deadLetters' | 'conclude'>;

@@ -1,0 +1,82 @@
+import type { InvariantName, Operation, StatementName } from '../../common/model/names.js';
+import type { OperationDescription, StatementKind } from '../../common/model/operations.js';
+import type { LocalText } from '../../common/model/text.js';
+import type { Knob, KnobValues } from './knob.js';
+import type { Ports } from './ports.js';
+import type { SchemaAddition, SchemaDefinition } from './schemas.js';
+
+/**
+ * The ports that a program can declare. Three of them add YAML keys to its processes: `database` adds `database`,
+ * `consumer` adds `group` and the consumer settings, and `producer` adds `topic` and the producer settings.
+ */
+export type PortName = 'database' | 'consumer' | 'producer' | 'requests' | 'changes' | 'effects';
+
+/** How a unit of work ended: it handled something, it found no work, or the program has stopped taking work. */
+export type UnitEnd = 'handled' | 'idle' | 'stopped';
+
+/** The maximum count of each operation in one unit of work. Null means unlimited; a missing key means never. */
+export type Sends = Partial<Record<Operation, number | null>>;
+
+/** Programs that use the same statement name must declare it identically. */
+export interface NamedStatement extends Pick<OperationDescription, 'isFollowUp'> {
+  readonly kind: StatementKind;
+}
+
+/** How a variant changes the database schema of its process. */
+export interface VariantSchema {
+  /** Replaces the schema that the scenario names. */
+  readonly schema?: SchemaDefinition;
+  /** Adds tables to the schema or changes its roles. */
+  readonly addition?: SchemaAddition;
+}
+
+/**
+ * One implementation of a program. A process calls `unit` once for each unit of work. `Memory` is the state between
+ * units: plain data that the engine stores and a crash erases. `run --step` prints it, keys included.
+ */
+export interface ProgramVariant<Memory = unknown> extends VariantSchema {
+  readonly name: string;
+  readonly correct: boolean;
+  readonly summary: LocalText;
+  /** The opt-in invariants that this variant promises to keep, such as `repository-contract`. */
+  readonly claims: readonly InvariantName[];
+  /** Invariants that even a correct variant cannot guarantee, such as `effect-once` for billing. */
+  readonly exemptFrom?: readonly InvariantName[];
+  /** The knob values that select this variant. Absent for the default and for variants that differ in code. */
+  readonly knobs?: KnobValues;
+  /** Overrides entries of `Program.sends`. */
+  readonly sends?: Sends;
+  newMemory(): Memory;
+  unit(ports: Ports, memory: Memory, knobs: KnobValues): Promise<UnitEnd>;
+}
+
+/** Two knobs with incompatible values. */
+export interface KnobConflict {
+  /** The knob that the user should change. It conflicts with `other`. */
+  readonly knob: string;
+  readonly other: string;
+  readonly why: LocalText;
+}
+
+export interface Program {
+  readonly name: string;
+  readonly summary: LocalText;
+  readonly ports: readonly PortName[];
+  readonly knobs: readonly Knob[];
+  /** The program's named statements. Faults, `until` and reports use these names. */
+  readonly statements: Readonly<Record<StatementName, NamedStatement>>;
+  readonly sends: Sends;
+  /** The fields of a client request. Empty if any will do, and absent if the program takes no requests. */
+  readonly request?: readonly string[];
+  readonly defaultVariant: string;
+  readonly variants: readonly ProgramVariant[];
+  /** Returns null if the values are compatible. `given` names the knobs that the scenario sets explicitly. */
+  conflict?(knobs: KnobValues, given: readonly string[]): KnobConflict | null;
+  /** SQL that stores start values in the database of the process, by the knob that sets each. Runs after the schema. */
+  startSql?(knobs: KnobValues): Readonly<Record<string, string>>;
+}
+
+/** Erases the memory type. This is safe because the engine passes a memory only to the variant that created it. */
+export function asVariant<Memory>(variant: ProgramVariant<Memory>): ProgramVariant {
+  return variant as ProgramVariant;
+}

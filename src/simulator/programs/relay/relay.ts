@@ -1,0 +1,164 @@
+import type { Instant } from '../../../common/base/time.js';
+import { type RecordsPerRow, toRecords } from '../../../common/model/outbox-records.js';
+import type { CommittedTransaction, OutboxRow, Ports, QueuedRecord } from '../ports.js';
+import type { UnitEnd } from '../program.js';
+import { type GapMemory, rowsBeforeGap } from './gaps.js';
+import { type EventIdSource, rowsOf } from './outbox.js';
+import type { PollingStrategy } from './strategies.js';
+
+/** When the relay marks a row as published. Only `after-ack` is safe. */
+export type MarkTiming = 'after-ack' | 'before-send' | 'on-enqueue';
+
+/** With `after-ack`: the record whose ack marks a row that has several. Only `last-record` is safe. */
+export type MarkAfter = 'last-record' | 'first-record';
+
+export interface RelayDesign {
+  /** Null if the relay streams from a replication slot instead. */
+  readonly polling: PollingStrategy | null;
+  /** The maximum number of rows per poll, or per read from the slot. */
+  readonly batch: number;
+  /** The pause between polls, in milliseconds. */
+  readonly interval: number;
+  readonly mark: MarkTiming;
+  readonly markAfter: MarkAfter;
+  readonly eventId: EventIdSource;
+  readonly records: RecordsPerRow;
+}
+
+export interface RelayMemory extends GapMemory {
+  /** The earliest time of the next poll. */
+  nextPoll: Instant;
+}
+
+export type RelayPorts = Pick<Ports, 'sql' | 'producer' | 'changes' | 'clock' | 'newId'>;
+
+export function newRelayMemory(): RelayMemory {
+  return { nextPoll: 0 };
+}
+
+/** One unit of work: publishes one batch in order. After a failure, the next unit retries the unmarked rows. */
+export async function relayOnce(ports: RelayPorts, memory: RelayMemory, design: RelayDesign): Promise<UnitEnd> {
+  if (!design.polling) return streamChanges(ports, design);
+  await ports.clock.sleepUntil(memory.nextPoll);
+  const end = await poll(ports, memory, design, design.polling);
+  memory.nextPoll = ports.clock.now() + design.interval;
+  return end;
+}
+
+async function poll(
+  ports: RelayPorts,
+  memory: RelayMemory,
+  design: RelayDesign,
+  polling: PollingStrategy,
+): Promise<UnitEnd> {
+  const { sql, clock } = ports;
+  const { gapTimeout } = polling;
+  const queued: QueuedRecord[] = [];
+  let published = 0;
+  let waitsForGap = false;
+  try {
+    if (polling.locksRows) await sql.begin();
+    const found = rowsOf(await sql.query('poll', polling.poll, [String(design.batch)]));
+    const rows = gapTimeout === undefined ? found : rowsBeforeGap(found, memory, clock.now(), gapTimeout);
+    waitsForGap = rows.length === 0 && found.length > 0;
+    const mark = async (row: OutboxRow) => void (await sql.query('mark', polling.mark, polling.markParameters(row)));
+    for (const row of rows) {
+      if (!(await publishRow(ports, design, row, mark, queued))) break;
+      published++;
+    }
+    if (polling.locksRows) await (published > 0 ? sql.commit() : ignoreFailure(() => sql.rollback()));
+  } catch {
+    // A later poll finds the unmarked rows again. Release the row locks, in case the session is still alive.
+    if (polling.locksRows) await ignoreFailure(() => sql.rollback());
+  }
+  for (const record of queued) await ignoreFailure(() => record.deliver());
+  // A relay that waits for a gap is not idle: it will send the rows behind the gap without any further change.
+  return published > 0 || waitsForGap ? 'handled' : 'idle';
+}
+
+/**
+ * Sends and marks one row, in the order that the design specifies. Returns false if the send failed and the row is
+ * unmarked. The caller must then stop, so that later rows do not overtake it.
+ */
+async function publishRow(
+  ports: RelayPorts,
+  { mark: markTiming, markAfter, eventId, records: perRow }: RelayDesign,
+  row: OutboxRow,
+  mark: (row: OutboxRow) => Promise<void>,
+  queued: QueuedRecord[],
+): Promise<boolean> {
+  const { producer } = ports;
+  const publishing = { topic: producer.topic, eventId: producer.eventId, records: perRow };
+  const records = toRecords(row, publishing, eventId === 'publish' ? ports.newId : undefined);
+  switch (markTiming) {
+    case 'after-ack':
+    case 'before-send': {
+      const acksNeeded = markTiming === 'before-send' ? 0 : markAfter === 'first-record' ? 1 : records.length;
+      for (const record of records.slice(0, acksNeeded)) {
+        if (!(await succeeds(() => producer.send(record)))) return false;
+      }
+      await mark(row);
+      for (const record of records.slice(acksNeeded)) await ignoreFailure(() => producer.send(record));
+      return true;
+    }
+    case 'on-enqueue':
+      // `enqueue` only buffers the record. If the delivery fails later, the row is already marked.
+      for (const record of records) queued.push(producer.enqueue(record));
+      await mark(row);
+      return true;
+  }
+}
+
+/** Publishes the next transactions from the replication slot and confirms each as a whole. */
+async function streamChanges(ports: RelayPorts, design: RelayDesign): Promise<UnitEnd> {
+  const { changes } = ports;
+  const queued: QueuedRecord[] = [];
+  let published = 0;
+  try {
+    for (const transaction of await changes.read(design.batch)) {
+      if (!(await publishTransaction(ports, design, transaction, queued))) {
+        changes.reconnect();
+        break;
+      }
+      published++;
+    }
+  } catch {
+    changes.reconnect();
+  }
+  for (const record of queued) await ignoreFailure(() => record.deliver());
+  return published > 0 ? 'handled' : 'idle';
+}
+
+/** Like `publishRow`, but confirms the position instead of marking rows. Returns false if it stays unconfirmed. */
+async function publishTransaction(
+  ports: RelayPorts,
+  design: RelayDesign,
+  { position, rows }: CommittedTransaction,
+  queued: QueuedRecord[],
+): Promise<boolean> {
+  const confirm = () => ports.changes.confirm(position);
+  const confirmsFirst = design.mark === 'before-send' || rows.length === 0;
+  if (confirmsFirst) await confirm();
+  for (const [index, row] of rows.entries()) {
+    // The position covers the whole transaction, so it stands in for the mark of the last row only.
+    const confirms = !confirmsFirst && index === rows.length - 1;
+    const isPublished = confirms
+      ? await publishRow(ports, design, row, confirm, queued)
+      : await publishRow(ports, { ...design, markAfter: 'last-record' }, row, async () => {}, queued);
+    if (!isPublished) return false;
+  }
+  return true;
+}
+
+async function succeeds(action: () => Promise<void>): Promise<boolean> {
+  try {
+    await action();
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+async function ignoreFailure(action: () => Promise<void>): Promise<void> {
+  await succeeds(action);
+}

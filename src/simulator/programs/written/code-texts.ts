@@ -1,0 +1,34 @@
+import type { LocalText } from '../../../common/model/text.js';
+
+const forms: Readonly<Record<string, string>> = {
+  if: '"if row", "if no row"',
+  for: '"for each row"',
+  on: '"on duplicate", "on bad data", "on any error"',
+  commit: '"COMMIT", "commit offset"',
+};
+
+/** Why some code cannot run. */
+export const codeTexts = {
+  noEnd: (words: string) => ({ en: `"${words}" needs a line "end"`, ru: `для «${words}» нужна строка «end»` }),
+  strayEnd: { en: 'this "end" closes no "if" and no "for"', ru: 'этот «end» не закрывает ни «if», ни «for»' },
+  strayElse: { en: 'this "else" belongs to no "if"', ru: 'этот «else» не относится ни к одному «if»' },
+  noBegin: (verb: string) => ({ en: `${verb} needs a BEGIN above it`, ru: `перед ${verb} нужен BEGIN` }),
+  noOffset: {
+    en: 'this program reads no records, so it has no offset to commit',
+    ru: 'эта программа не читает записи, поэтому коммитить offset ей незачем',
+  },
+  noSend: {
+    en: 'this program only reads from Kafka, and cannot send',
+    ru: 'эта программа только читает из Kafka и не умеет отправлять',
+  },
+  wrongForm: (word: string) => ({
+    en: `write only this on the line: ${forms[word] ?? `"${word}"`}`,
+    ru: `в строке должно быть только одно из этого: ${forms[word] ?? `"${word}"`}`,
+  }),
+  unclosed: { en: 'a quote or a comment is not closed', ru: 'не закрыта кавычка или комментарий' },
+  refused: (words: string) => ({ en: `the simulator does not run ${words}`, ru: `симулятор не выполняет ${words}` }),
+  tooLong: (most: number) => ({
+    en: `the code may have at most ${most} lines`,
+    ru: `в коде может быть не больше ${most} строк`,
+  }),
+} satisfies Record<string, LocalText | ((arg: never) => LocalText)>;

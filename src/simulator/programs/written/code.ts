@@ -1,0 +1,131 @@
+// The few lines that a scenario or a student gives to a program. docs/reference/challenges.md describes them.
+
+import type { LocalText } from '../../../common/model/text.js';
+import type { Token } from '../../../servers/postgres/sql/lexer.js';
+import { describeStatement } from '../../../servers/postgres/sql/statement.js';
+import { codeTexts } from './code-texts.js';
+import { type Line, linesOf } from './lines.js';
+
+/** What starts the code: a record, a request, or nothing but time. */
+export type CodeRole = 'handler' | 'endpoint' | 'poller';
+
+export type Instruction = { readonly line: number } & (
+  | { readonly kind: 'sql'; readonly text: string; readonly tokens: readonly Token[] }
+  | { readonly kind: 'begin'; readonly modes: string | null }
+  | { readonly kind: 'commit' | 'rollback' | 'commit-offset' | 'send' }
+  | { readonly kind: 'if'; readonly withRow: Instruction[]; readonly without: Instruction[] }
+  | { readonly kind: 'each'; readonly body: Instruction[] }
+);
+
+export type ErrorKind = 'duplicate' | 'bad data' | 'any error';
+
+export interface Code {
+  readonly main: readonly Instruction[];
+  /** The first that fits an error takes it. */
+  readonly catches: readonly { readonly error: ErrorKind; readonly body: readonly Instruction[] }[];
+}
+
+/** `line` is from 1. */
+export class CodeProblem extends Error {
+  constructor(
+    readonly line: number,
+    readonly why: LocalText,
+  ) {
+    super(why.en);
+  }
+}
+
+const mostLines = 60;
+
+interface OpenBlock {
+  readonly line: Line;
+  readonly outer: Instruction[];
+  /** Where `else` leads; null in a loop and after it. */
+  other: Instruction[] | null;
+}
+
+/** @throws CodeProblem */
+export function parseCode(text: string, role: CodeRole): Code {
+  const lines = linesOf(text);
+  const [main, catches] = [[] as Instruction[], [] as Code['catches'][number][]];
+  const open: OpenBlock[] = [];
+  let [body, hasBegun] = [main, false];
+  const requireEnd = () => {
+    const [first] = open;
+    if (first) throw new CodeProblem(first.line.number, codeTexts.noEnd(first.line.words));
+  };
+  for (const [count, line] of lines.entries()) {
+    const { number, words } = line;
+    const problem = (why: LocalText) => new CodeProblem(number, why);
+    if (count >= mostLines) throw problem(codeTexts.tooLong(mostLines));
+    const error = /^on (duplicate|bad data|any error)$/.exec(words)?.[1] as ErrorKind | undefined;
+    const block = open.at(-1);
+    if (error) {
+      requireEnd();
+      body = [];
+      catches.push({ error, body });
+    } else if (/^(?:if (?:no )?rows?|for each row)$/.test(words)) {
+      const [inner, other] = [[] as Instruction[], [] as Instruction[]];
+      const [withRow, without] = words.includes('no') ? [other, inner] : [inner, other];
+      const isLoop = words.startsWith('for');
+      body.push(isLoop ? { line: number, kind: 'each', body: inner } : { line: number, kind: 'if', withRow, without });
+      open.push({ line, outer: body, other: isLoop ? null : other });
+      body = inner;
+    } else if (words === 'else') {
+      if (!block?.other) throw problem(codeTexts.strayElse);
+      [body, block.other] = [block.other, null];
+    } else if (/^end(?: if| for)?$/.test(words)) {
+      // An `on` section needs no end, but may have one.
+      if (!block && catches.length === 0) throw problem(codeTexts.strayEnd);
+      body = open.pop()?.outer ?? body;
+    } else {
+      const instruction = instructionOf(line, role);
+      hasBegun ||= instruction.kind === 'begin';
+      if (!hasBegun && (instruction.kind === 'commit' || instruction.kind === 'rollback'))
+        throw problem(codeTexts.noBegin(instruction.kind.toUpperCase()));
+      body.push(instruction);
+    }
+  }
+  requireEnd();
+  return { main, catches };
+}
+
+function instructionOf({ number: line, words, text, tokens }: Line, role: CodeRole): Instruction {
+  const problem = (why: LocalText) => new CodeProblem(line, why);
+  if (/^commit (?:- )?offset$/.test(words)) {
+    if (role !== 'handler') throw problem(codeTexts.noOffset);
+    return { line, kind: 'commit-offset' };
+  }
+  if (words === 'send') {
+    if (role === 'handler') throw problem(codeTexts.noSend);
+    return { line, kind: 'send' };
+  }
+  const word = /^(?:if|for|on|send|else|end)\b|^commit (?!work$|transaction$|and |prepared)/.exec(words)?.[0].trim();
+  if (word !== undefined) throw problem(codeTexts.wrongForm(word));
+  if (tokens.some(({ closed }) => !closed)) throw problem(codeTexts.unclosed);
+  const { kind, chain, refusal } = describeStatement(text);
+  if (refusal || chain) throw problem(codeTexts.refused(text.slice(refusal?.start ?? 0, refusal?.end)));
+  if (kind === 'commit' || kind === 'rollback') return { line, kind };
+  if (kind !== 'begin') return { line, kind: 'sql', text, tokens };
+  return { line, kind, modes: text.replace(/^\w+(?:\s+(?:work|transaction))?\s*/i, '') || null };
+}
+
+/** Also those inside blocks. */
+export function statementsOf({ main, catches }: Code): (Instruction & { readonly kind: 'sql' })[] {
+  const flat = (some: readonly Instruction[]): Instruction[] =>
+    some.flatMap((each) =>
+      each.kind === 'if' ? flat([...each.withRow, ...each.without]) : each.kind === 'each' ? flat(each.body) : each,
+    );
+  return flat([...main, ...catches.flatMap(({ body }) => body)]).filter((each) => each.kind === 'sql');
+}
+
+/** Whether some way through the code, without an error, ends inside a transaction. */
+export function leavesTransactionOpen({ main, catches }: Code): boolean {
+  const after = (some: readonly Instruction[], wasOpen: boolean): boolean =>
+    some.reduce((isOpen, each) => {
+      if (each.kind === 'if') return after(each.withRow, isOpen) || after(each.without, isOpen);
+      if (each.kind === 'each') return isOpen || after(each.body, isOpen);
+      return each.kind === 'begin' || (isOpen && each.kind !== 'commit' && each.kind !== 'rollback');
+    }, wasOpen);
+  return [main, ...catches.map(({ body }) => body)].some((body) => after(body, false));
+}

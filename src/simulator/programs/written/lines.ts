@@ -1,0 +1,67 @@
+// Cuts code into instructions. One ends with a semicolon, or where the next line begins another.
+
+import { type Token, tokensOf } from '../../../servers/postgres/sql/lexer.js';
+
+export interface Line {
+  /** Where it begins, from 1. */
+  readonly number: number;
+  readonly text: string;
+  /** Of `text`, without comments. */
+  readonly tokens: readonly Token[];
+  /** In lower case, with single spaces, and without a colon or `then` at its end. */
+  readonly words: string;
+}
+
+const ownWords = ['if', 'else', 'end', 'for', 'on', 'send', 'commit', 'begin', 'rollback'];
+const queries = ['select', 'insert', 'update', 'delete', 'merge'];
+const otherVerbs = ['with', 'lock', 'savepoint', 'release', 'start', 'call', 'create', 'alter', 'drop', 'truncate'];
+
+export function linesOf(text: string): Line[] {
+  const all = tokensOf(text).filter(({ kind }) => kind !== 'comment');
+  const groups: Token[][] = [];
+  let current: Token[] = [];
+  for (const [at, token] of all.entries()) {
+    const last = current.at(-1);
+    const beginsLine = last !== undefined && text.slice(last.end, token.start).includes('\n');
+    if (token.text === ';' || (beginsLine && beginsAnother(current, token, all[at + 1]))) {
+      groups.push(current);
+      current = [];
+    }
+    if (token.text !== ';') current.push(token);
+  }
+  return [...groups, current].flatMap((group) => {
+    const [first, last] = [group[0], group.at(-1)];
+    if (!first || !last) return [];
+    const own = text.slice(first.start, last.end);
+    const words = group.map(({ value }) => value).join(' ');
+    return {
+      number: text.slice(0, first.start).split('\n').length,
+      text: own,
+      tokens: tokensOf(own).filter(({ kind }) => kind !== 'comment'),
+      words: words.replace(/ (?::|then)$/, ''),
+    };
+  });
+}
+
+/** `token` is the first of its line. */
+function beginsAnother(before: readonly Token[], token: Token, next: Token | undefined): boolean {
+  let [depth, cases] = [0, 0];
+  const outside: string[] = [];
+  for (const { kind, value } of before) {
+    if (kind === 'operator') depth += Number(value === '(') - Number(value === ')');
+    if (kind === 'word') cases += Number(value === 'case') - Number(value === 'end');
+    if (kind === 'word' && depth === 0) outside.push(value);
+  }
+  const [verb = '', word] = [outside[0], token.kind === 'word' ? token.value : ''];
+  if (![...queries, ...otherVerbs].includes(verb)) return true;
+  // A forgotten bracket must not swallow the COMMIT, or the message would point at a right line.
+  if (depth > 0) return ['commit', 'begin', 'send'].includes(word);
+  if (word === 'on') return ['duplicate', 'bad', 'any', 'error'].includes(next?.value ?? '');
+  if (word === 'for') return next?.value === 'each';
+  if (word === 'else' || word === 'end') return cases <= 0;
+  if (!queries.includes(word)) return [...ownWords, ...otherVerbs].includes(word);
+  if (!['with', 'create', ...queries].includes(verb)) return true;
+  const main = outside.findLast((each) => queries.includes(each) || each === 'values');
+  if (['do', 'then', 'for', 'union', 'all', 'except', 'intersect'].includes(before.at(-1)?.value ?? '')) return false;
+  return main !== undefined && !(main === 'insert' && word === 'select');
+}

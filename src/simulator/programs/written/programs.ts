@@ -1,0 +1,124 @@
+// Programs whose work is written in the scenario. They react to replies like the other programs.
+
+import { present } from '../../../common/base/assert.js';
+import type { LocalText } from '../../../common/model/text.js';
+import type { ConsumedRecord, Ports } from '../ports.js';
+import { asVariant, type Program, type UnitEnd } from '../program.js';
+import { type Code, type CodeRole, parseCode } from './code.js';
+import { type Fields, Pass } from './pass.js';
+
+interface Memory {
+  /** What a poller has done in its last pass, and how many passes in a row have had work. */
+  lastWork: string;
+  busyPasses: number;
+}
+
+/** A poller that never runs out of work would never let a run end, so it stops. One that repeats itself does so at once. */
+const mostBusyPasses = 20;
+
+/** After an error the same record comes again. A failed offset commit is not repeated, because the next one covers it. */
+async function handleRecord(ports: Ports, code: Code): Promise<UnitEnd> {
+  const { consumer } = ports;
+  const record = await consumer.fetch().catch(() => null);
+  if (!record) return 'idle';
+  const { topic, partition, offset } = record;
+  let hasConcluded = false;
+  const commitOffset = async (isLast: boolean) => {
+    hasConcluded = isLast;
+    if (isLast) ports.conclude(record, 'applied');
+    await consumer.commitOffset(topic, partition, offset + 1).catch(() => {});
+  };
+  const error = await new Pass(ports, fieldsOf(record), commitOffset).run(code);
+  if (!hasConcluded) ports.conclude(record, error ? 'unknown' : 'applied', error ?? undefined);
+  try {
+    if (error) consumer.seek(topic, partition, offset);
+  } catch {
+    // The partition has a new owner, which goes on from the committed offset.
+  }
+  return 'handled';
+}
+
+function fieldsOf({ value, key, partition, offset }: ConsumedRecord): Fields {
+  let members: [string, unknown][] = [];
+  try {
+    members = Object.entries(Object(JSON.parse(value ?? '')));
+  } catch {
+    // Then it has only its text.
+  }
+  const textOf = (each: unknown) => (each === null || typeof each === 'string' ? each : JSON.stringify(each));
+  const own = Object.fromEntries(members.map(([name, each]) => [name.toLowerCase(), textOf(each)]));
+  return { value, key, partition: String(partition), offset: String(offset), ...own };
+}
+
+/** After an error the client gets an error, and does not try again. */
+async function handleRequest(ports: Ports, code: Code): Promise<UnitEnd> {
+  const request = ports.requests.next();
+  if (request) await new Pass(ports, request).run(code);
+  return request ? 'handled' : 'idle';
+}
+
+async function poll(ports: Ports, code: Code, memory: Memory): Promise<UnitEnd> {
+  if (memory.busyPasses > mostBusyPasses) return 'stopped';
+  const pass = new Pass(ports, {});
+  const error = await pass.run(code);
+  const work = pass.work.length === 0 || error ? '' : JSON.stringify(pass.work);
+  const passes = work === memory.lastWork ? mostBusyPasses : memory.busyPasses;
+  [memory.lastWork, memory.busyPasses] = [work, work === '' ? 0 : passes + 1];
+  return work === '' ? 'idle' : 'handled';
+}
+
+/** The explorer runs the same code thousands of times. */
+const parsed = new Map<string, Code>();
+
+function codeOf(text: string, role: CodeRole): Code {
+  if (parsed.size > 100) parsed.clear();
+  if (!parsed.has(text)) parsed.set(text, parseCode(text, role));
+  return present(parsed.get(text), 'code');
+}
+
+const codeKnob: Program['knobs'][number] = {
+  name: 'code',
+  summary: { en: 'the lines that the program runs', ru: 'строки, которые выполняет программа' },
+  initial: null,
+  range: { kind: 'code' },
+};
+
+function written(
+  role: CodeRole,
+  summary: LocalText,
+  own: Pick<Program, 'ports' | 'sends' | 'request'>,
+  unit: (ports: Ports, code: Code, memory: Memory) => Promise<UnitEnd>,
+): Program {
+  const variant = asVariant<Memory>({
+    ...{ name: `own-${role}`, correct: true, claims: [] },
+    summary: { en: `the ${role} does what its code says`, ru: `${role} делает то, что написано в его коде` },
+    newMemory: () => ({ lastWork: '', busyPasses: 0 }),
+    unit: (ports, memory, { code = '' }) => unit(ports, codeOf(code, role), memory),
+  });
+  return {
+    ...{ name: role, summary, ...own, statements: {}, defaultVariant: variant.name, variants: [variant] },
+    knobs: [codeKnob],
+    sends: { begin: null, sql: null, commit: null, rollback: null, ...own.sends },
+  };
+}
+
+export const writtenPrograms: readonly Program[] = [
+  written(
+    'handler',
+    { en: 'runs its code for each record', ru: 'выполняет свой код для каждой записи' },
+    { ports: ['database', 'consumer'], sends: { fetch: 1, 'commit-offset': null } },
+    handleRecord,
+  ),
+  written(
+    'endpoint',
+    { en: 'runs its code for each request', ru: 'выполняет свой код для каждого запроса' },
+    { ports: ['database', 'producer', 'requests'], sends: { produce: null }, request: [] },
+    handleRequest,
+  ),
+  written(
+    'poller',
+    { en: 'runs its code again and again', ru: 'выполняет свой код снова и снова' },
+    { ports: ['database', 'producer'], sends: { produce: null } },
+    poll,
+  ),
+];

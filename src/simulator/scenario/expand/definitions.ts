@@ -1,0 +1,107 @@
+import { type Node, visit } from 'yaml';
+import { limits } from '../../../common/base/limits.js';
+import type { Span } from '../../../common/model/diagnostic.js';
+import type { Entry } from '../../../common/yaml/collections.js';
+import { normalizeSource } from '../../../common/yaml/normalize-source.js';
+import { type IncludedFile, pairsOf, type Reader, valueNode } from '../../../common/yaml/reader.js';
+import type { Read, Rule } from '../../../common/yaml/rules.js';
+import { parseYaml } from '../../../common/yaml/syntax.js';
+import { definitionFields } from '../grammar/definitions.js';
+import { includedFile } from '../grammar/included-file.js';
+import type { ReadFile } from '../link/databases.js';
+import { childOf, textOf } from './nodes.js';
+import { mergeSetup, type SharedSetup } from './shared-setup.js';
+
+export interface Definitions {
+  readonly define: readonly Entry<Node[]>[];
+  readonly variants: readonly Entry<Entry<Node[]>[]>[];
+  readonly sharedSetup: SharedSetup | undefined;
+}
+
+type ReadIncluded = Read<typeof includedFile> & { readonly root: Node };
+
+/** Collects the definitions, variants and setup of a scenario and of the files that it includes. */
+export function readDefinitions(root: Node, reader: Reader, readFile: ReadFile): Definitions {
+  const own = <T>(key: string, { rule }: { readonly rule: Rule<T[]> }): T[] => {
+    const node = childOf(root, key);
+    return (node && rule.read(node, reader)) ?? [];
+  };
+  const included: ReadIncluded[] = [];
+  for (const name of own('include', definitionFields.include)) {
+    if (reader.files.some((file) => file.name.value === name.value)) continue;
+    const found = readFile(name.value);
+    if (!('text' in found)) {
+      const problem = 'problem' in found ? found.problem : 'unreadable';
+      reader.report('schema-file', name.span, {
+        file: name.value,
+        problem: problem === 'not-available' ? 'include-not-available' : problem,
+      });
+    }
+    const text = 'text' in found ? normalizeSource(found.text) : '';
+    if (reader.text.length + text.length > limits.scenarioBytes) {
+      reader.wrongValue(name.span, 'smaller-expansion');
+      break;
+    }
+    // A missing file is listed too, so that `--watch` notices when it appears.
+    const read = readIncluded(reader.append(name, text), reader);
+    if (read) included.push(read);
+    if (reader.errorCount > 0) break;
+  }
+  const define = included.flatMap((file) => file.define ?? []);
+  const variants = included.flatMap((file) => file.variants ?? []);
+  const roots = included.map((file) => file.root);
+  return {
+    define: merge('definition', define, own('define', definitionFields.define), reader),
+    variants: merge('variant', variants, own('variants', definitionFields.variants), reader),
+    sharedSetup: roots.length > 0 ? mergeSetup(root, roots, reader) : undefined,
+  };
+}
+
+function readIncluded({ text, offset }: IncludedFile, reader: Reader): ReadIncluded | undefined {
+  const { document, diagnostics, lost } = parseYaml(text);
+  for (const { code, span, args } of [...diagnostics, ...lost]) reader.report(code, shift(span, offset), args);
+  if (!document?.contents) return undefined;
+  visit(document, {
+    Node: (_, node) => {
+      if (node.range) node.range = [node.range[0] + offset, node.range[1] + offset, node.range[2] + offset];
+    },
+  });
+  const read = includedFile.read(document.contents, reader);
+  return read && { ...read, root: document.contents };
+}
+
+/** The scenario may replace an included entry. Two included files must not have the same name. */
+function merge<T>(what: 'definition' | 'variant', included: Entry<T>[], own: Entry<T>[], reader: Reader): Entry<T>[] {
+  const byName = new Map<string, Entry<T>>();
+  for (const entry of included) {
+    const { value: name, span } = entry.name;
+    if (byName.has(name)) reader.report('duplicate-name', span, { what, name });
+    byName.set(name, entry);
+  }
+  for (const entry of own) byName.set(entry.name.value, entry);
+  return [...byName.values()];
+}
+
+function shift({ start, end }: Span, offset: number): Span {
+  return { start: start + offset, end: end + offset };
+}
+
+/** Tells by the top-level keys what a YAML file is meant to be, even if it has errors. `definitions` is a file to include. */
+export function kindOfFile(source: string): 'scenario' | 'definitions' | 'service' | 'course' | 'unknown' {
+  const text = normalizeSource(source);
+  // Saves parsing each scenario twice.
+  if (/^id:/m.test(text) && !/^["']?(?:input|chapters?|lessons)["']? *:/m.test(text)) return 'scenario';
+  const root = parseYaml(text).document?.contents;
+  const pairs = root ? pairsOf(root) : [];
+  const keys = root ? pairs.map(({ key }) => textOf(key)) : (text.match(/^[a-z-]+(?=:)/gm) ?? []);
+  const has = (...names: string[]) => names.some((name) => keys.some((key) => key === name));
+  if (has('steps', 'branches')) return 'scenario';
+  if (has('chapters', 'chapter', 'lessons')) return 'course';
+  if (has('id')) return has('input') ? 'unknown' : 'scenario';
+  const processes = pairs.filter(({ key }) => textOf(key) === 'processes').flatMap((pair) => pairsOf(valueNode(pair)));
+  const startsProgram = processes.some((pair) => pairsOf(valueNode(pair)).some(({ key }) => textOf(key) === 'run'));
+  if (startsProgram || has('input')) return 'service';
+  const isIncluded =
+    pairs.length > 0 && keys.every((key) => key === 'include' || Object.hasOwn(includedFile.fields, key));
+  return isIncluded ? 'definitions' : 'unknown';
+}

@@ -1,0 +1,157 @@
+import { isSeq, type Node, Pair } from 'yaml';
+import { nearest } from '../../../common/yaml/nearest.js';
+import {
+  type Located,
+  type NodePair,
+  pairsOf,
+  type Reader,
+  spanOf,
+  truncateNames,
+  valueNode,
+} from '../../../common/yaml/reader.js';
+import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import { longForm } from '../grammar/fault.js';
+import { childOf, newList, newMap, newScalar, textOf, withPair } from './nodes.js';
+
+/** One step of an expanded definition. */
+export interface ExpandedStep {
+  /** Null marks the place of an empty definition, so that `from` and `until` still find it. */
+  node: Node | null;
+  /** The `crash` step that runs in place of a removed step with a crash fault. */
+  crash?: Node;
+  readonly actor: string;
+  /** Empty unless the step is SQL. */
+  readonly sql: string;
+  /** The names for `fault`: the operation, and each definition that consists of this step alone. */
+  readonly names: string[];
+  /** The definitions that start here. */
+  readonly starts: string[];
+}
+
+interface UseContext {
+  /** Names the definition in messages. */
+  readonly of: string;
+  /** Whether a variant repeats a use that is valid in the scenario as written. A missing step is then no mistake. */
+  readonly isRepeated: boolean;
+}
+
+/** Puts the modifiers of a use on the steps of its definition. */
+export function applyModifiers(
+  all: ExpandedStep[],
+  modifiers: readonly NodePair[],
+  use: UseContext,
+  reader: Reader,
+): void {
+  const fault = modifiers.find(({ key }) => textOf(key) === 'fault');
+  const isSingle = all.filter(({ node }) => node).length <= 1;
+  // Faults come first, because a crash changes which step is the last.
+  if (fault) applyFaults(all, fault, use, reader);
+  const steps = all.filter(({ node }) => node);
+  for (const pair of modifiers.filter((each) => each !== fault)) {
+    const modifier = textOf(pair.key);
+    if (modifier === 'params') applyParams(steps, pair, use, reader);
+    else if (isSingle || modifier === 'label' || modifier === 'ask') setModifier(steps[0], pair);
+    else if (modifier === 'each' || modifier === 'first-partition') {
+      reader.report('modifier-not-here', spanOf(pair.key), { modifier, action: `do: ${use.of}` });
+    } else setModifier(steps.at(-1), pair);
+  }
+}
+
+function setModifier(step: ExpandedStep | undefined, pair: NodePair): void {
+  if (step?.node) step.node = withPair(step.node, pair);
+}
+
+/** PostgreSQL rejects surplus values, so each statement gets them only up to its highest parameter. */
+function applyParams(
+  steps: readonly ExpandedStep[],
+  pair: NodePair,
+  { of, isRepeated }: UseContext,
+  reader: Reader,
+): undefined {
+  const values = valueNode(pair);
+  if (!isSeq(values)) return reader.wrongType(values, 'list');
+  let isUsed = false;
+  for (const step of steps) {
+    if (!step.node || (steps.length > 1 && childOf(step.node, 'params'))) continue;
+    const count = tokensOf(step.sql)
+      .filter(({ kind }) => kind === 'parameter')
+      .reduce((most, { start, end }) => Math.max(most, Number(step.sql.slice(start + 1, end))), 0);
+    if (count === 0) continue;
+    setModifier(step, new Pair(pair.key, newList(values.items.slice(0, count) as Node[], values)));
+    isUsed = true;
+  }
+  if (isUsed || isRepeated) return undefined;
+  return reader.report('modifier-not-here', spanOf(pair.key), { modifier: 'params', action: `do: ${of}` });
+}
+
+function applyFaults(all: readonly ExpandedStep[], pair: NodePair, use: UseContext, reader: Reader): undefined {
+  const steps = all.filter(({ node }) => node);
+  const known = all.flatMap(({ names }) => names);
+  const faults = pairsOf(valueNode(pair));
+  const firstKey = textOf(faults[0]?.key);
+  if (faults.length === 0 || (Object.hasOwn(longForm.fields, firstKey) && !known.includes(firstKey))) {
+    if (steps.length > 1) return reader.wrongValue(spanOf(valueNode(pair)), 'faults-by-operation');
+    const step = steps[0] ?? all[0];
+    if (step && (step.node || use.isRepeated)) setFault(step, pair);
+    else reader.report('modifier-not-here', spanOf(pair.key), { modifier: 'fault', action: `do: ${use.of}` });
+    return undefined;
+  }
+  const hit = new Set<ExpandedStep>();
+  for (const each of faults) {
+    const [name, fault] = [{ value: textOf(each.key), span: spanOf(each.key) }, valueNode(each)];
+    const step = (use.isRepeated ? [...steps, ...all] : steps).find(({ names }) => names.includes(name.value));
+    // A name that now stands for several steps is ambiguous rather than removed.
+    if (!step && use.isRepeated && !all.some(({ starts }) => starts.includes(name.value))) continue;
+    if (!step)
+      return reportUnknownStep(
+        name,
+        steps.flatMap(({ names }) => names),
+        use.of,
+        reader,
+      );
+    if (hit.has(step)) return reader.wrongValue(name.span, { is: 'one-for-occurrence', occurrence: 1 });
+    hit.add(step);
+    // A list of faults has no short form, so it needs the name of the operation.
+    const value = isSeq(fault) ? newMap([new Pair(newScalar(step.names[0] ?? '', each.key), fault)], fault) : fault;
+    setFault(step, new Pair(pair.key, value));
+  }
+  dropStepsAfterCrash(all, hit);
+  return undefined;
+}
+
+/** A removed step sends no request that could fail, but its actor can still crash at that place. */
+function setFault(step: ExpandedStep, pair: NodePair): void {
+  if (step.node) setModifier(step, pair);
+  else if (step.actor !== '' && isCrash(valueNode(pair))) {
+    step.crash = newMap([new Pair(newScalar('crash', pair.key), newScalar(step.actor, pair.key))], pair.key);
+  }
+}
+
+function isCrash(fault: Node): boolean {
+  return textOf(childOf(fault, 'kind') ?? fault).startsWith('crash-');
+}
+
+/** A crashed actor does not finish the definition. A step with a fault stays, to be reported as never fired. */
+function dropStepsAfterCrash(steps: readonly ExpandedStep[], hit: ReadonlySet<ExpandedStep>): void {
+  const crashed = new Set<string>();
+  for (const step of steps) {
+    if (step.crash && hit.has(step)) crashed.add(step.actor);
+    if (!step.node) continue;
+    crashed.delete(textOf(childOf(step.node, 'restart')));
+    const fault = childOf(step.node, 'fault');
+    if (fault && hit.has(step)) {
+      if (isCrash(fault)) crashed.add(step.actor);
+    } else if (crashed.has(step.actor)) step.node = null;
+  }
+}
+
+export function reportUnknownStep(name: Located<string>, names: string[], of: string, reader: Reader): undefined {
+  const known = [...new Set(names)];
+  return reader.report('unknown-name', name.span, {
+    what: 'step',
+    name: name.value,
+    of,
+    nearest: reader.isAtLimit('unknown-name') ? [] : nearest(name.value, known),
+    known: truncateNames(known),
+  });
+}

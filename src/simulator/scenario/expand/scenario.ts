@@ -1,0 +1,78 @@
+import { isSeq, type Node } from 'yaml';
+import { limits } from '../../../common/base/limits.js';
+import type { Entry } from '../../../common/yaml/collections.js';
+import { type Located, pairsOf, type Reader, valueNode } from '../../../common/yaml/reader.js';
+import { type ReadScenario, scenario as scenarioRule } from '../grammar/scenario.js';
+import { defaultVariantName } from '../variants.js';
+import type { Definitions } from './definitions.js';
+import { childOf, mapValues, newMap, textOf } from './nodes.js';
+import { ExpansionBudget, findActorUse, StepExpander } from './steps.js';
+
+export interface ReadVariant {
+  readonly name: Located<string>;
+  /** The names of the definitions that it replaces. */
+  readonly replaces: readonly string[];
+  readonly read: ReadScenario;
+}
+
+export interface ExpandedScenario {
+  readonly read: ReadScenario;
+  readonly variants: readonly ReadVariant[];
+  readonly hasDefinitions: boolean;
+}
+
+/**
+ * Reads the scenario and each of its variants with plain steps in place of every `do`. Returns undefined if that
+ * fails, because linking with steps missing would only add follow-up errors.
+ */
+export function readExpanded(
+  root: Node,
+  { define, variants }: Definitions,
+  reader: Reader,
+): ExpandedScenario | undefined {
+  if (reader.errorCount > 0) return undefined;
+  const hasDefinitions = define.length + variants.length > 0 || hasActorUse(root);
+  const budget = new ExpansionBudget(reader);
+  const defaultUses = new Set<Node>();
+  const declared = ['processes', 'actors'].flatMap((key) => pairsOf(childOf(root, key) ?? newMap([], root)));
+  const participants = new Set(declared.map(({ key }) => textOf(key)));
+  const readWith = (replacements: readonly Entry<Node[]>[], variant: string | null) => {
+    const definitions = new Map([...define, ...replacements].map(({ name, value }) => [name.value, value]));
+    const expander = new StepExpander(definitions, variant, defaultUses, participants, budget, reader);
+    const errorsBefore = reader.errorCount;
+    const expanded = hasDefinitions ? expandAll(root, expander) : root;
+    const isComplete = reader.errorCount === errorsBefore;
+    const read = scenarioRule.read(expanded, reader);
+    return isComplete ? read : undefined;
+  };
+  const read = readWith([], null);
+  if (!read) return undefined;
+  const known = new Set(define.map(({ name }) => name.value));
+  const readVariants: ReadVariant[] = [];
+  for (const { name, value } of variants) {
+    if (name.value === defaultVariantName) return reader.report('reserved-name', name.span, { name: name.value });
+    if (readVariants.length === limits.variants) return reader.wrongValue(name.span, 'fewer-variants');
+    if (value.length === 0) return reader.wrongValue(name.span, 'some-replacement');
+    const unknown = value.find((entry) => !known.has(entry.name.value));
+    if (unknown) return reader.unknownName('definition', unknown.name, [...known]);
+    const variant = budget.spend(root, root) && readWith(value, name.value);
+    if (!variant) return undefined;
+    readVariants.push({ name, replaces: value.map((entry) => entry.name.value), read: variant });
+  }
+  return { read, variants: readVariants, hasDefinitions };
+}
+
+function expandAll(root: Node, expander: StepExpander): Node {
+  const expandSteps = (node: Node) =>
+    mapValues(node, (value, key) => (key === 'steps' ? expander.expand(value) : value));
+  return mapValues(expandSteps(root), (value, key) => (key === 'branches' ? mapValues(value, expandSteps) : value));
+}
+
+/** Ignores a plain `do: ...`, which in a scenario without definitions is a step of an actor named `do`. */
+function hasActorUse(root: Node): boolean {
+  const branches = childOf(root, 'branches');
+  return [root, ...(branches ? pairsOf(branches).map(valueNode) : [])].some((node) => {
+    const steps = childOf(node, 'steps');
+    return isSeq(steps) && (steps.items as Node[]).some(findActorUse);
+  });
+}

@@ -1,0 +1,212 @@
+import { isMap, isScalar, isSeq, type Node, Pair } from 'yaml';
+import { limits } from '../../../common/base/limits.js';
+import {
+  ACTOR_STEPS,
+  LOCAL_CALLS,
+  RESERVED_WORDS,
+  STEP_MODIFIERS,
+  TRANSACTION_OPERATIONS,
+} from '../../../common/model/names.js';
+import { parseSessionName } from '../../../common/model/session-name.js';
+import {
+  isRestOfText,
+  type Located,
+  type NodePair,
+  pairsOf,
+  type Reader,
+  spanOf,
+  valueNode,
+} from '../../../common/yaml/reader.js';
+import type { Read } from '../../../common/yaml/rules.js';
+import { bareWords, oneWordStatements } from '../grammar/step.js';
+import { use as useRule } from '../grammar/use.js';
+import { summarizeSql } from '../sql-summary.js';
+import { applyModifiers, type ExpandedStep, reportUnknownStep } from './modifiers.js';
+import { childOf, newList, newMap, newScalar, textOf } from './nodes.js';
+
+/** Counts the text that expansion adds, because a few nested definitions can stand for billions of steps. */
+export class ExpansionBudget {
+  #characters: number = limits.scenarioBytes;
+
+  constructor(readonly reader: Reader) {}
+
+  get isSpent(): boolean {
+    return this.#characters < 0;
+  }
+
+  /** Returns false if the copies of `node` exceed the limit, and reports that once, at `cause`. */
+  spend(node: Node, cause: Node, copies = 1): boolean {
+    if (this.isSpent) return false;
+    const { start, end } = spanOf(node);
+    this.#characters -= copies * Math.max(end - start, limits.scenarioBytes / limits.steps);
+    if (this.isSpent) this.reader.wrongValue(spanOf(cause), 'smaller-expansion');
+    return !this.isSpent;
+  }
+}
+
+const unreservedWords: readonly string[] = [...TRANSACTION_OPERATIONS, ...LOCAL_CALLS];
+
+interface Scope {
+  /** The scenario's step that is being expanded. */
+  readonly origin: Node;
+  /** The key that names the actor of steps without one. */
+  readonly actor: Node | null;
+  /** The definitions that are being expanded, outermost first. */
+  readonly path: readonly string[];
+}
+
+/** Replaces each `do` with the plain steps of its definition. */
+export class StepExpander {
+  constructor(
+    readonly definitions: ReadonlyMap<string, readonly Node[]>,
+    /** Null for the scenario as written. */
+    readonly variant: string | null,
+    /** The uses in the scenario as written. Its expander fills the set, and those of the variants read it. */
+    readonly defaultUses: Set<Node>,
+    /** The names of the declared processes and actors. */
+    readonly participants: ReadonlySet<string>,
+    readonly budget: ExpansionBudget,
+    readonly reader: Reader,
+  ) {}
+
+  /** Each new step has the source position of the use that it came from. */
+  expand(list: Node): Node {
+    if (!isSeq(list)) return list;
+    const steps = (list.items as Node[]).flatMap((origin) => {
+      const expanded = this.#expandUse(origin, { origin, actor: null, path: [] });
+      return (
+        expanded?.flatMap(({ node, crash }) => node ?? crash ?? []).map((node) => newMap(pairsOf(node), origin)) ?? [
+          origin,
+        ]
+      );
+    });
+    return newList(steps, list);
+  }
+
+  /** Null if the step is not a use. */
+  #expandUse(step: Node, scope: Scope): ExpandedStep[] | null {
+    const { reader } = this;
+    const pairs = pairsOf(step);
+    const byActor = findActorUse(step);
+    if (!byActor && !isScalar(childOf(step, 'do'))) return null;
+    const own = byActor ? [byActor] : pairs.filter(({ key }) => Object.hasOwn(useRule.fields, textOf(key)));
+    const modifiers = pairs.filter((pair) => !own.includes(pair));
+    const errorsBefore = reader.errorCount;
+    for (const pair of modifiers.filter((each) => !hasKeyIn(STEP_MODIFIERS, each))) {
+      const key = { value: textOf(pair.key), span: spanOf(pair.key) };
+      if (Object.hasOwn(useRule.fields, key.value)) reader.wrongValue(key.span, 'range-beside-do');
+      else reader.unknownKey(key, STEP_MODIFIERS);
+    }
+    const use = useRule.read(byActor ? valueNode(byActor) : newMap(own, step), reader);
+    if (!use) return [];
+    const all = this.#expandDefinition(use.do, { ...scope, actor: byActor?.key ?? scope.actor });
+    if (!all || reader.errorCount > errorsBefore || this.budget.isSpent) return [];
+    const of = this.variant === null ? use.do.value : `${use.do.value} (--variant ${this.variant})`;
+    const steps = selectRange(all, use, of, reader);
+    const params = childOf(step, 'params');
+    if (!steps || (params && !this.budget.spend(params, scope.origin, steps.length))) return [];
+    steps[0]?.starts.push(use.do.value);
+    const [only, second] = steps.filter(({ node }) => node);
+    if (!second) (only ?? steps[0])?.names.push(use.do.value);
+    if (this.variant === null) this.defaultUses.add(step);
+    applyModifiers(steps, modifiers, { of, isRepeated: this.variant !== null && this.defaultUses.has(step) }, reader);
+    return steps;
+  }
+
+  #expandDefinition(name: Located<string>, outer: Scope): ExpandedStep[] | undefined {
+    const { reader, definitions } = this;
+    if (reader.isAtLimit('unknown-name')) return undefined;
+    const items = definitions.get(name.value);
+    if (!items) return reader.unknownName('definition', name, [...definitions.keys()]);
+    const scope = { ...outer, path: [...outer.path, name.value] };
+    if (outer.path.includes(name.value)) return reader.wrongValue(name.span, 'no-cycle', scope.path.join(' → '));
+    if (scope.path.length > limits.scenarioDepthLevels) {
+      return reader.report('too-deep', name.span, { limit: limits.scenarioDepthLevels });
+    }
+    if (items.length === 0) {
+      const actor = scope.actor ? parseSessionName(textOf(scope.actor)).actor : '';
+      return [{ node: null, actor, sql: '', names: [], starts: [] }];
+    }
+    const parts: ExpandedStep[][] = [];
+    for (const item of items) {
+      if (!this.budget.spend(item, scope.origin)) return undefined;
+      // A bare name is a use, except that a definition may wrap the operation of its name: `fetch: [fetch, ...]`.
+      const isName = definitions.has(textOf(item)) && !(isOperation(textOf(item)) && scope.path.includes(textOf(item)));
+      const step = isName ? newMap([new Pair(newScalar('do', item), item)], item) : item;
+      parts.push(this.#expandUse(step, scope) ?? this.#plainStep(step, scope));
+    }
+    return parts.flat();
+  }
+
+  /** The words for transactions and pauses are not reserved, and a participant of such a name keeps its steps. */
+  #namesParticipant({ key }: NodePair): boolean {
+    return unreservedWords.includes(textOf(key)) && this.participants.has(textOf(key));
+  }
+
+  /** Adds the actor to a step that has none. */
+  #plainStep(item: Node, { actor, origin }: Scope): ExpandedStep[] {
+    const pairs = pairsOf(item);
+    const cut = pairs.find((pair) => isRestOfText(pair, item));
+    if (cut) return this.reader.report('unquoted-text', spanOf(cut.key), { rest: textOf(cut.key) }) ?? [];
+    const action = pairs.find((pair) => hasKeyIn(ACTOR_STEPS, pair) && !this.#namesParticipant(pair));
+    if (isMap(item) && !action) return [describeStep(item)];
+    if (!actor) return this.reader.wrongValue(spanOf(origin), 'actor-before-do') ?? [];
+    const value = !action ? item : textOf(action.key) === 'sql' ? valueNode(action) : newMap([action], item);
+    const word = textOf(value);
+    // A single word is more likely a misspelt name than SQL.
+    if (!action && /^[\p{L}\p{N}._-]+$/u.test(word) && !isOperation(word)) {
+      const known = [...this.definitions.keys(), ...bareWords];
+      return this.reader.unknownName('definition', { value: word, span: spanOf(value) }, known) ?? [];
+    }
+    // Only SQL runs in a named session.
+    const key = sqlOf(value) === '' ? parseSessionName(textOf(actor)).actor : textOf(actor);
+    const modifiers = pairs.filter((pair) => pair !== action);
+    return [describeStep(newMap([new Pair(newScalar(key, actor), value), ...modifiers], item))];
+  }
+}
+
+/** The pair `C1: {do: ...}` of a step. */
+export function findActorUse(step: Node): NodePair | undefined {
+  return pairsOf(step).find(
+    (pair) => !hasKeyIn(RESERVED_WORDS, pair) && pair.value !== null && childOf(pair.value, 'do'),
+  );
+}
+
+function hasKeyIn(words: readonly string[], { key }: NodePair): boolean {
+  return words.includes(textOf(key));
+}
+
+/** Whether the word alone is an operation or an SQL statement. */
+function isOperation(word: string): boolean {
+  return ACTOR_STEPS.some((each) => each === word) || oneWordStatements.some((each) => each === word.toUpperCase());
+}
+
+function sqlOf(value: Node): string {
+  return bareWords.some((word) => word === textOf(value)) ? '' : textOf(value);
+}
+
+function describeStep(node: Node): ExpandedStep {
+  const action = pairsOf(node).find((pair) => !hasKeyIn(RESERVED_WORDS, pair));
+  if (!action) return { node, actor: '', sql: '', names: [], starts: [] };
+  const value = valueNode(action);
+  const sql = sqlOf(value);
+  const { verb } = summarizeSql(sql);
+  const sqlOperation = ['begin', 'commit', 'rollback'].includes(verb) ? verb : 'sql';
+  const operation = sql === '' ? textOf(pairsOf(value)[0]?.key ?? value) : sqlOperation;
+  return { node, actor: parseSessionName(textOf(action.key)).actor, sql, names: [operation], starts: [] };
+}
+
+/** The steps from `from` up to, but not including, `until`. */
+function selectRange(all: ExpandedStep[], { from, until }: Read<typeof useRule>, of: string, reader: Reader) {
+  const namesOf = ({ names, starts }: ExpandedStep) => [...names, ...starts];
+  const find = (name: Located<string>, steps: readonly ExpandedStep[]) => {
+    const index = steps.findIndex((step) => namesOf(step).includes(name.value));
+    return index >= 0 ? index : reportUnknownStep(name, steps.flatMap(namesOf), of, reader);
+  };
+  const start = from ? find(from, all) : 0;
+  if (start === undefined) return undefined;
+  const rest = all.slice(start);
+  const end = until ? find(until, rest) : rest.length;
+  if (until && end === 0) return reader.wrongValue(until.span, 'later-step', until.value);
+  return end === undefined ? undefined : rest.slice(0, end);
+}

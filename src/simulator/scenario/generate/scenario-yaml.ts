@@ -1,0 +1,235 @@
+import { Document, isMap, isScalar, isSeq, type Node, type Pair, Scalar, visit, YAMLMap, YAMLSeq } from 'yaml';
+import { present } from '../../../common/base/assert.js';
+import type { LocalText } from '../../../common/model/text.js';
+import { normalizeSource } from '../../../common/yaml/normalize-source.js';
+import { parseYaml } from '../../../common/yaml/syntax.js';
+import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import { programOf } from '../../programs/registry.js';
+import { keptKnobs, resolveVariant, switchVariant } from '../../programs/resolve-variant.js';
+import { invariantNameOf } from '../expand/shared-setup.js';
+import type { Scenario } from '../scenario.js';
+import type { ProcessSpec, SchemaFile } from '../setup.js';
+import { expandedSteps } from './expanded-steps.js';
+import type { Schedule } from './schedule.js';
+import { mapOf, stepNode } from './step-node.js';
+
+/** A scenario's setup, with the changes to make before it is explored or played interactively. */
+export interface BaseScenario {
+  /** The YAML that `scenario` was loaded from. */
+  readonly source: string;
+  readonly scenario: Scenario;
+  /** Null in a scenario without branches. */
+  readonly branch: string | null;
+  /** Applies to each process whose program has this variant. Null changes nothing. */
+  readonly variant: string | null;
+  /** Replaces each incorrect variant with its program's default. */
+  readonly useCorrectVariants?: boolean;
+  /**
+   * Keeps group subscriptions, intervals, and the faults and texts of steps. If false, they are removed, so that
+   * participants can act in any order while no time passes.
+   */
+  readonly asWritten?: boolean;
+  /** The database of the actor `guest`, if it has one. */
+  readonly guest?: string | undefined;
+  /** The group in which `guest` fetches and commits offsets. */
+  readonly guestGroup?: string | undefined;
+  /** The minimum number of processes that read the same topic or outbox. Copies make up the difference. */
+  readonly processes: number;
+}
+
+/** The parts of a generated scenario that do not come from the setup. */
+export interface ScenarioScript extends Schedule {
+  readonly id: string;
+  readonly title: LocalText;
+  readonly teaches: LocalText | null;
+  /** Drops the author's comments, which may describe other steps, branches or variants. */
+  readonly withoutComments?: boolean;
+  /** The expected final state, in the shape of the YAML key `end`. */
+  readonly end: Readonly<Record<string, unknown>>;
+}
+
+/** The actor that runs the user's own SQL and Kafka operations in interactive play. */
+export const guestName = 'guest';
+
+const noComments = { comment: null, commentBefore: null };
+
+const setupKeys = ['databases', 'topics', 'broker', 'events', 'groups', 'processes', 'actors', 'invariants'] as const;
+
+/**
+ * Generates the YAML of a scenario from an existing setup and new steps. Edits the author's YAML nodes instead of
+ * serializing the `Scenario`, so that the setup keeps its style and comments.
+ */
+export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript): string {
+  const { contents } = present(parseYaml(normalizeSource(base.source)).document, 'document');
+  const root = mapOf(base.scenario.sharedSetup?.root.clone() ?? contents);
+  const branch = mapOf(mapOf(root.get('branches')).get(base.branch ?? ''));
+  const document = new Document<Node>({});
+  const result = new YAMLMap();
+  const put = (key: string, value: unknown) => result.set(document.createNode(key), value);
+  put('id', script.id);
+  put('title', document.createNode(script.title));
+  if (script.teaches) put('teaches', document.createNode(script.teaches));
+  if (base.guest !== undefined || base.guestGroup !== undefined) {
+    const actors = mapOf(root.get('actors'));
+    actors.set(guestName, document.createNode({ database: base.guest, group: base.guestGroup }));
+    root.set('actors', actors);
+  }
+  const expectsDrain = [script.end.violates].flat().includes('drained');
+  for (const key of setupKeys) {
+    const node =
+      key === 'invariants'
+        ? mergeInvariants(root, branch, script.without[key] ?? [], document, base.asWritten && !expectsDrain)
+        : root.get(key, true);
+    if (isMap(node)) for (const name of script.without[key] ?? []) node.delete(name);
+    if (key === 'databases') inlineFiles(mapOf(node), base.scenario);
+    if (key === 'groups') overrideGroups(mapOf(node), mapOf(branch.get('groups')));
+    if (key === 'processes') setProcesses(mapOf(node), base, script.without.processes ?? [], document);
+    if (isSeq(node) || (isMap(node) && node.items.length > 0)) put(key, node);
+  }
+  const originalSteps = expandedSteps(base.scenario, base.branch, base.variant) ?? [
+    ...itemsOf(root.get('steps')),
+    ...itemsOf(branch.get('steps')),
+  ];
+  const steps = new YAMLSeq();
+  steps.items = script.steps.map((step) => stepNode(step, originalSteps, document, base.asWritten));
+  put('steps', steps);
+  const end = document.createNode({}) as YAMLMap;
+  for (const [key, value] of Object.entries(script.end)) end.set(key, endNode(value, document));
+  put('end', end);
+  document.contents = result;
+  // All keys were parsed as strings. Convert numeric keys back, or they would be quoted.
+  visit(document, {
+    Pair: (_, { key }) => {
+      if (isScalar(key) && /^\d+$/.test(String(key.value))) key.value = Number(key.value);
+    },
+  });
+  if (script.withoutComments) visit(document, { Node: (_, node) => void Object.assign(node, noComments) });
+  return document.toString({ lineWidth: 0, flowCollectionPadding: true });
+}
+
+function itemsOf(node: unknown): readonly Node[] {
+  return isSeq(node) ? (node.items as Node[]) : [];
+}
+
+/**
+ * Merges the invariants of the scenario and the branch. Unless `asWritten`, adds `drained`, which makes every process
+ * restart at the end and run until idle.
+ */
+function mergeInvariants(
+  root: YAMLMap,
+  branch: YAMLMap,
+  without: readonly string[],
+  document: Document<Node>,
+  asWritten = false,
+): YAMLSeq {
+  const invariants = new YAMLSeq();
+  const listed = [...itemsOf(root.get('invariants')), ...itemsOf(branch.get('invariants'))];
+  const all =
+    asWritten || listed.some((item) => invariantNameOf(item) === 'drained')
+      ? listed
+      : [...listed, document.createNode('drained')];
+  invariants.items = all.filter((item) => !without.includes(invariantNameOf(item)));
+  return invariants;
+}
+
+/** Inlines schema files, because the generated scenario may be saved in another folder. */
+function inlineFiles(databases: YAMLMap, { databases: specs }: Scenario): void {
+  for (const { name, schema } of specs) {
+    if (schema.kind !== 'custom' || schema.from === null) continue;
+    const sql = new Scalar(readableSql(schema.sql, schema.files));
+    sql.type = 'BLOCK_LITERAL';
+    const database = mapOf(databases.get(name));
+    database.set('schema', sql);
+    // YAML has no block text inside braces.
+    database.flow = false;
+    databases.flow = false;
+  }
+}
+
+/** Puts each migration under its file name. The commits stay, because a migration may use an earlier enum value. */
+function readableSql(sql: string, files: readonly SchemaFile[]): string {
+  if (files[0]?.end === sql.length) return sql;
+  const migrations = files.map(({ name, start, end }) => {
+    const text = sql.slice(start, end);
+    const last = tokensOf(text).findLast(({ kind }) => kind !== 'comment');
+    const closed = !last || last.text === ';' ? text : `${text.slice(0, last.end)};${text.slice(last.end)}`;
+    return `-- ${name.replace(/\s/g, ' ')}\n${closed}\nCOMMIT;\n`;
+  });
+  return migrations.join('\n');
+}
+
+function overrideGroups(groups: YAMLMap, changes: YAMLMap): void {
+  for (const change of changes.items as Pair<Node, Node>[]) {
+    for (const part of mapOf(change.value).items) mapOf(groups.get(change.key)).set(part.key, part.value);
+  }
+}
+
+function setProcesses(
+  processes: YAMLMap,
+  { scenario, variant, useCorrectVariants = false, asWritten = false, processes: count }: BaseScenario,
+  without: readonly string[],
+  document: Document<Node>,
+): void {
+  for (const spec of scenario.processes) {
+    const node = processes.get(spec.name);
+    if (!isMap(node)) continue;
+    const program = programOf(spec);
+    const current =
+      (variant !== null && switchVariant(program, variant, spec.knobs)) ||
+      resolveVariant(program, spec.variant, spec.knobs);
+    const wanted = useCorrectVariants && !current.variant.correct ? program.defaultVariant : variant;
+    writeVariant(node, spec, wanted, document);
+    if (!asWritten) removeWaits(node, spec, wanted);
+  }
+  const items = processes.items as Pair<Node, Node>[];
+  processes.items = items.flatMap((pair) => {
+    const spec = scenario.processes.find(({ name }) => isScalar(pair.key) && pair.key.value === name);
+    const copies = spec ? nameCopies(spec, scenario.processes, count).filter((name) => !without.includes(name)) : [];
+    return [pair, ...copies.map((name) => document.createPair(name, (pair.value as Node).clone()))];
+  }) as typeof processes.items;
+}
+
+/** Names the copies needed for `count` processes to share the work of `spec`. Only the first such process is copied. */
+function nameCopies(spec: ProcessSpec, all: readonly ProcessSpec[], count: number): string[] {
+  const workKeyOf = ({ program, database, consumer, topic }: ProcessSpec) =>
+    [program, database, consumer?.group, topic].join('\0');
+  const peers = all.filter((each) => workKeyOf(each) === workKeyOf(spec));
+  // A service handles only the requests addressed to it, so a copy would stay idle.
+  if (peers[0] !== spec || programOf(spec).request) return [];
+  const names: string[] = [];
+  for (let number = 2; peers.length + names.length < count; number++) {
+    const name = `${spec.name}-${number}`;
+    if (all.every((each) => each.name !== name)) names.push(name);
+  }
+  return names;
+}
+
+function writeVariant(node: YAMLMap, spec: ProcessSpec, variant: string | null, document: Document<Node>): void {
+  const program = programOf(spec);
+  const other = variant === null ? null : switchVariant(program, variant, spec.knobs);
+  if (!other) return;
+  const kept = keptKnobs(program, other.variant.name, spec.knobs);
+  for (const knob of Object.keys(spec.knobs)) if (!(knob in kept)) node.delete(knob);
+  node.set('variant', document.createNode(other.variant.name));
+}
+
+/** Lets a process work while no time passes: it assigns its partitions instead of subscribing, and never sleeps. */
+function removeWaits(node: YAMLMap, spec: ProcessSpec, variant: string | null): void {
+  const program = programOf(spec);
+  node.delete('subscribe');
+  const other = variant === null ? null : switchVariant(program, variant, spec.knobs);
+  const { knobs } = other ?? resolveVariant(program, spec.variant, spec.knobs);
+  for (const { name, range } of program.knobs) {
+    if (range.kind === 'duration' && name in knobs && !program.conflict?.(knobs, [name]))
+      node.set(name, new Scalar('0ms'));
+  }
+}
+
+/** Puts each table or group on one line. */
+function endNode(value: unknown, document: Document<Node>): Node {
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    return document.createNode(value, { flow: true });
+  const node = document.createNode({}) as YAMLMap;
+  for (const [key, each] of Object.entries(value)) node.set(key, document.createNode(each, { flow: true }));
+  return node;
+}

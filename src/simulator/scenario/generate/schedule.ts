@@ -1,0 +1,45 @@
+import type { Fault } from '../../../common/model/fault.js';
+import type { Operation, Outcome } from '../../../common/model/names.js';
+import type { Request } from '../../programs/ports.js';
+
+/** The nth time that a step sends `operation`, counting from 1. */
+export interface OperationOccurrence {
+  readonly operation: Operation;
+  readonly occurrence: number;
+}
+
+export interface ScheduledFault extends OperationOccurrence {
+  readonly fault: Fault;
+}
+
+/** One step of a generated scenario. */
+export type ScheduledStep = {
+  readonly label?: string;
+  readonly firstPartition?: number;
+  /** Drops the author's `say` and `ask`, which may no longer be true. */
+  readonly silent?: boolean;
+  /** Drops the author's `concludes`, because a fault keeps the step from finishing. */
+  readonly interrupted?: boolean;
+} & (
+  | {
+      readonly run: string;
+      /** Pauses before this operation, or runs until idle. If absent, runs to the end of the unit of work. */
+      readonly until?: OperationOccurrence | 'idle';
+      readonly request?: Request;
+      readonly faults?: readonly ScheduledFault[];
+      /** The last outcome that the process is expected to reach in this step. */
+      readonly outcome?: Outcome;
+    }
+  | { readonly restart: string }
+  | { readonly crash: string }
+  /** Any step as YAML. `faults` replace those in its text. */
+  | { readonly yaml: string; readonly errors?: readonly string[]; readonly faults?: readonly ScheduledFault[] }
+  /** A step of the original branch, by index, and its expected errors. `faults` replace the author's. */
+  | { readonly step: number; readonly errors?: readonly string[]; readonly faults?: readonly ScheduledFault[] }
+);
+
+/** Steps in order. `without` lists the definitions that they do not need, by top-level key, such as `processes`. */
+export interface Schedule {
+  readonly steps: readonly ScheduledStep[];
+  readonly without: Readonly<Record<string, readonly string[]>>;
+}

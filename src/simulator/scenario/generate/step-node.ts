@@ -1,0 +1,101 @@
+import { type Document, isMap, type Node, YAMLMap } from 'yaml';
+import { present } from '../../../common/base/assert.js';
+import type { Arrival } from '../../../common/model/fault.js';
+import { parseYaml } from '../../../common/yaml/syntax.js';
+import type { OperationOccurrence, ScheduledFault, ScheduledStep } from './schedule.js';
+
+/** The modifiers that hold only if the steps run in the author's order. */
+const orderDependentKeys = ['expect', 'fault', 'first-partition', 'say', 'ask', 'label'];
+/** The modifiers that may no longer hold after an earlier step changes. */
+const stateDependentKeys = ['expect'];
+
+/** Writes a scheduled step as YAML. For `asWritten`, see `BaseScenario`. */
+export function stepNode(
+  step: ScheduledStep,
+  originalSteps: readonly Node[],
+  document: Document<Node>,
+  asWritten = false,
+): Node {
+  const label = step.label === undefined ? {} : { label: step.label };
+  if ('step' in step) {
+    const node = mapOf(originalSteps[step.step]?.clone());
+    for (const key of asWritten ? stateDependentKeys : orderDependentKeys) node.delete(key);
+    if (step.interrupted) node.delete('concludes');
+    if (step.silent) for (const key of ['say', 'ask']) node.delete(key);
+    if (step.firstPartition !== undefined) node.set('first-partition', step.firstPartition);
+    if (step.faults) setFaults(node, step.faults, document);
+    if (step.errors) node.set('expect', errorNode(step.errors, document));
+    if (step.label !== undefined) node.set('label', document.createNode(step.label));
+    return node;
+  }
+  if ('restart' in step) return document.createNode({ restart: step.restart, ...label });
+  if ('yaml' in step) {
+    const node = present(parseYaml(step.yaml).document?.contents, 'step') as Node;
+    if (step.faults && isMap(node)) setFaults(node, step.faults, document);
+    if (step.errors && isMap(node)) node.set('expect', errorNode(step.errors, document));
+    return node;
+  }
+  if ('crash' in step) return document.createNode({ crash: step.crash, ...label });
+  const { run, until, request, faults = [], outcome } = step;
+  const longForm = { process: run, ...(until ? { until: untilForm(until) } : {}), ...(request ? { request } : {}) };
+  const node = document.createNode({}) as YAMLMap;
+  node.set('run', document.createNode(until || request ? longForm : run, { flow: true }));
+  if (step.firstPartition !== undefined) node.set('first-partition', step.firstPartition);
+  setFaults(node, faults, document);
+  if (outcome) node.set('expect', document.createNode({ outcome }, { flow: true }));
+  if (step.label !== undefined) node.set('label', document.createNode(step.label));
+  return node;
+}
+
+function setFaults(node: YAMLMap, faults: readonly ScheduledFault[], document: Document<Node>): void {
+  if (faults.length === 0) node.delete('fault');
+  else node.set('fault', document.createNode(faultsNode(faults), { flow: true }));
+}
+
+/** The `expect` of a failing step: one error per operation, `-` for none. */
+function errorNode(errors: readonly string[], document: Document<Node>): Node {
+  const [only] = errors;
+  return document.createNode({ error: errors.length === 1 ? only : errors }, { flow: true });
+}
+
+function untilForm(until: OperationOccurrence | 'idle'): unknown {
+  if (until === 'idle') return until;
+  const { operation, occurrence } = until;
+  return occurrence === 1 ? operation : { operation, occurrence };
+}
+
+/** Groups the faults by operation and writes each in its shortest form. */
+function faultsNode(faults: readonly ScheduledFault[]): object {
+  const operations = [...new Set(faults.map(({ operation }) => operation))];
+  return Object.fromEntries(
+    operations.map((operation) => {
+      const forms = faults.filter((fault) => fault.operation === operation).map(faultForm);
+      const [only] = forms;
+      return [
+        operation,
+        forms.length === 1 ? only : forms.map((form) => (typeof form === 'string' ? { kind: form } : form)),
+      ];
+    }),
+  );
+}
+
+function faultForm({ fault, occurrence }: ScheduledFault): string | object {
+  const occurrenceField = occurrence === 1 ? {} : { occurrence };
+  if (fault.kind === 'error') return { error: fault.code, ...occurrenceField };
+  if (fault.kind === 'delay' || fault.kind === 'late-reply')
+    return { [fault.kind]: arrivalText(fault.until), ...occurrenceField };
+  if ('connection' in fault) return { ...fault, ...occurrenceField };
+  if ('noticed' in fault && fault.noticed)
+    return { kind: fault.kind, noticed: arrivalText(fault.noticed), ...occurrenceField };
+  return occurrence === 1 ? fault.kind : { kind: fault.kind, ...occurrenceField };
+}
+
+function arrivalText(arrival: Arrival): string {
+  if (arrival.at === 'step') return arrival.label;
+  return arrival.at === 'end' ? 'later' : `${arrival.milliseconds}ms`;
+}
+
+/** The node if it is a mapping; otherwise a new empty one. */
+export function mapOf(node: unknown): YAMLMap {
+  return isMap(node) ? node : new YAMLMap();
+}

@@ -1,0 +1,50 @@
+import { limits } from '../../../common/base/limits.js';
+import type { Quiz } from '../../../common/model/text.js';
+import {
+  list,
+  localText,
+  located,
+  mapping,
+  type ReadText,
+  required,
+  toLocalText,
+} from '../../../common/yaml/collections.js';
+import { pairsOf } from '../../../common/yaml/reader.js';
+import { described, integer, type Rule } from '../../../common/yaml/rules.js';
+
+export interface ReadAsk {
+  readonly question: ReadText;
+  readonly quiz: Quiz | null;
+  /** All its texts, for warnings about translations. */
+  readonly texts: readonly ReadText[];
+}
+
+const fields = {
+  question: required(localText),
+  answers: required(described('The choices that --predict offers.', located(list(localText)))),
+  right: required(described('The number of the right answer, counting from 1.', integer(1, limits.answers))),
+  because: required(described('Why that answer is right.', localText)),
+};
+const withAnswers = mapping(fields);
+
+/** A question for the user: plain text, or multiple choice. */
+export const ask: Rule<ReadAsk> = {
+  expects: localText.expects,
+  schema: { oneOf: [localText.schema, withAnswers.schema] },
+  read: (node, reader) => {
+    if (!pairsOf(node).some(({ key }) => Object.hasOwn(fields, String(key)))) {
+      const question = localText.read(node, reader);
+      return question && { question, quiz: null, texts: [question] };
+    }
+    const read = withAnswers.read(node, reader);
+    if (!read || reader.hasReportedIn(read.answers.span)) return undefined;
+    const { question, answers, right, because } = read;
+    const count = answers.value.length;
+    if (count < 2 || count > limits.answers)
+      return reader.wrongValue(answers.span, { is: 'answers', most: limits.answers }, String(count));
+    if (right.value > count)
+      return reader.wrongValue(right.span, { is: 'whole', least: 1, most: count }, String(right.value));
+    const quiz = { answers: answers.value.map(toLocalText), right: right.value, because: toLocalText(because) };
+    return { question, quiz, texts: [question, ...answers.value, because] };
+  },
+};

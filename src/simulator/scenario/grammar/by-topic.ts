@@ -1,0 +1,25 @@
+import { isMap, isScalar, type Node } from 'yaml';
+import type { Span } from '../../../common/model/diagnostic.js';
+import { type Entry, entries } from '../../../common/yaml/collections.js';
+import { pairsOf, spanOf, valueNode } from '../../../common/yaml/reader.js';
+import type { Rule } from '../../../common/yaml/rules.js';
+import { topicName } from './names.js';
+
+/** A value for a group's only topic, or one for each topic. */
+export type ByTopic<T> = { readonly plain: T; readonly span: Span } | { readonly byTopic: readonly Entry<T>[] };
+
+/** `rule` reads a list, or a mapping to scalars. */
+export function byTopic<T>(rule: Rule<T>): Rule<ByTopic<T>> {
+  const named = entries(topicName, rule);
+  const namesTopics = (node: Node) =>
+    rule.schema.type === 'array' ? isMap(node) : pairsOf(node).some((pair) => !isScalar(valueNode(pair)));
+  return {
+    expects: rule.expects,
+    schema: { anyOf: [rule.schema, named.schema] },
+    read: (node, reader) => {
+      if (namesTopics(node)) return { byTopic: named.read(node, reader) ?? [] };
+      const plain = rule.read(node, reader);
+      return plain === undefined ? undefined : { plain, span: spanOf(node) };
+    },
+  };
+}

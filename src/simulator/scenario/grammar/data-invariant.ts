@@ -1,0 +1,95 @@
+import { isMap, isScalar } from 'yaml';
+import { entries, mapping, oneOrMore, optional, required } from '../../../common/yaml/collections.js';
+import { pairsOf, sourceOf, spanOf } from '../../../common/yaml/reader.js';
+import { described, matching, type Read, type Rule, text } from '../../../common/yaml/rules.js';
+import { type ColumnPair, DATA_INVARIANTS } from '../../invariants/data/spec.js';
+import { topicName } from './names.js';
+
+export const invariantName = matching(/^[a-z][a-z0-9-]{0,63}$/, 'invariant-name');
+
+const name = optional(
+  described('The name in reports and in "violates". Needed to use the invariant twice.', invariantName),
+);
+const table = matching(/^[^.]+\.[^.]+$/, 'database-table');
+const sameNames = oneOrMore(text);
+const otherNames = entries(text, text);
+
+const columnPairs: Rule<ColumnPair[]> = {
+  expects: { is: 'either', of: [sameNames.expects, otherNames.expects] },
+  schema: { oneOf: [sameNames.schema, otherNames.schema] },
+  read: (node, reader) =>
+    isMap(node)
+      ? otherNames.read(node, reader)?.map(({ name, value }) => ({ column: name.value, from: value.value }))
+      : sameNames.read(node, reader)?.map(({ value }) => ({ column: value, from: value })),
+};
+
+const copy = mapping({
+  copy: required(described('The table that holds the copy, as database.table.', table)),
+  source: optional(described('The table that is copied, as database.table.', table)),
+  topic: optional(described('Instead of "source": the topic whose events carry the state.', topicName)),
+  key: required(described('The columns that identify a row. A mapping gives their names in the source.', columnPairs)),
+  columns: optional(
+    described('The columns to compare, written like "key". By default, all that both sides have.', columnPairs),
+  ),
+  version: optional(described("The source's column or field whose highest value marks the newest state.", text)),
+  name,
+});
+
+const fact = mapping({
+  table: optional(described('The table that may have one row for each fact, as database.table.', table)),
+  effect: optional(described('Instead of "table": the outside call that may happen once for each fact.', text)),
+  output: optional(
+    described('Instead of "table": the topic that may have one committed record for each fact.', topicName),
+  ),
+  fact: required(
+    described(
+      "The table's columns, or the event's fields, that identify a fact. A mapping pairs columns with fields.",
+      columnPairs,
+    ),
+  ),
+  topic: optional(
+    described('Demands exactly once: each fact in this topic must have its row, call or record in the end.', topicName),
+  ),
+  name,
+});
+
+const counter = mapping({
+  counter: required(
+    described('The counter, as database.table.column.', matching(/^[^.]+\.[^.]+\.[^.]+$/, 'database-table-column')),
+  ),
+  topic: required(described('The topic whose events are counted.', topicName)),
+  add: optional(described('The field that an event adds. Without "add" and "subtract", each event adds 1.', text)),
+  subtract: optional(described('The field that an event subtracts.', text)),
+  key: optional(
+    described('The columns that identify a counter. A mapping gives their names in the event.', columnPairs),
+  ),
+  name,
+});
+
+const dataInvariant = mapping({
+  'copy-matches-source': optional(described('A copy ends at the newest state of its source.', copy)),
+  'once-per-fact': optional(
+    described('A fact has at most one row, outside call or record, whatever its event ids.', fact),
+  ),
+  'counter-matches-events': optional(described('A counter equals what the events of a topic add up to.', counter)),
+});
+
+export type ReadDataInvariant = Read<typeof dataInvariant>;
+
+/** Adds the data invariants to `other`, the rule for the remaining items of `invariants`. */
+export function orDataInvariant<T>(other: Rule<T>): Rule<T | ReadDataInvariant> {
+  return {
+    expects: other.expects,
+    schema: { oneOf: [other.schema, { ...dataInvariant.schema, minProperties: 1, maxProperties: 1 }] },
+    read: (node, reader) => {
+      const isBare = DATA_INVARIANTS.some((kind) => isScalar(node) && sourceOf(node) === kind);
+      if (isBare) return reader.wrongValue(spanOf(node), 'invariant-settings');
+      const pairs = pairsOf(node);
+      const keys = pairs.map(({ key }) => (isScalar(key) ? sourceOf(key) : ''));
+      const isMisspelt = pairs.length === 1 && isMap(pairs[0]?.value) && keys[0] !== 'message';
+      const kinds = DATA_INVARIANTS.filter((kind) => keys.includes(kind));
+      if (kinds.length > 1) return reader.wrongValue(spanOf(node), 'one-invariant-per-item');
+      return isMisspelt || kinds.length > 0 ? dataInvariant.read(node, reader) : other.read(node, reader);
+    },
+  };
+}

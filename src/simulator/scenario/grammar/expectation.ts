@@ -1,0 +1,190 @@
+import { isScalar, isSeq } from 'yaml';
+import { limits } from '../../../common/base/limits.js';
+import type { Span } from '../../../common/model/diagnostic.js';
+import { OUTCOMES } from '../../../common/model/names.js';
+import {
+  entries,
+  list,
+  listOr,
+  located,
+  mapping,
+  oneOrMore,
+  optional,
+  scalarOr,
+} from '../../../common/yaml/collections.js';
+import { spanOf } from '../../../common/yaml/reader.js';
+import {
+  described,
+  integer,
+  matching,
+  oneOf,
+  type Read,
+  type Rule,
+  sqlValue,
+  text,
+} from '../../../common/yaml/rules.js';
+import { byTopic } from './by-topic.js';
+import { brokerId, databaseName, name, numberOrNone, offset, partition, partitionKey, topicName } from './names.js';
+
+const seedValue: Rule<{ readonly sql: string | null; readonly span: Span }> = {
+  ...sqlValue,
+  read: (node, reader) => {
+    const read = sqlValue.read(node, reader);
+    return read && { ...read, span: spanOf(node) };
+  },
+};
+
+/** A seed row: a list of values, or a mapping from columns to values. */
+export const row = listOr(list(seedValue), entries(text, seedValue));
+
+/** An expected column value, which must be written as PostgreSQL prints it. */
+const printedValue: typeof sqlValue = {
+  ...sqlValue,
+  read: (node, reader) => {
+    const read = sqlValue.read(node, reader);
+    const right = read?.sql != null && isScalar(node) && node.type === 'PLAIN' ? postgresSpellingOf(read.sql) : null;
+    if (read?.sql != null && right !== null)
+      reader.report('postgres-spelling', spanOf(node), { found: read.sql, right });
+    return read;
+  },
+};
+
+/** PostgreSQL's spelling of a YAML boolean or timestamp; null for any other value. */
+function postgresSpellingOf(value: string): string | null {
+  if (/^true$/i.test(value)) return 't';
+  if (/^false$/i.test(value)) return 'f';
+  const [, day, time] = /^(\d{4}-\d\d-\d\d)T(\d\d:\d\d:\d\d(?:\.\d{1,6})?)Z$/.exec(value) ?? [];
+  return day === undefined || time === undefined ? null : `"${day} ${time.replace(/\.0+$/, '')}+00"`;
+}
+
+const expectedRow = listOr(list(printedValue), entries(text, printedValue));
+
+/** An expected record: its event id, or some of its fields. */
+export const record = scalarOr(
+  sqlValue,
+  mapping({
+    event: optional(sqlValue),
+    topic: optional(text),
+    partition: optional(text),
+    offset: optional(text),
+    key: optional(sqlValue),
+    value: optional(sqlValue),
+    timestamp: optional(text),
+    marker: optional(
+      described(
+        'A transaction marker in place of a record: commit or abort.',
+        oneOf('knob-value', ['commit', 'abort']),
+      ),
+    ),
+    transaction: optional(
+      described(
+        "The state of the record's Kafka transaction: open, committed, aborted, or none.",
+        oneOf('knob-value', ['open', 'committed', 'aborted', 'none']),
+      ),
+    ),
+  }),
+);
+
+/** `group: {topic: {partition: number}}`. An error at any level shows the whole form, as a level may be missing. */
+const numbersByPartition = entries(
+  name,
+  entries(topicName, entries(partitionKey, numberOrNone, 'numbers-of-partitions'), 'numbers-of-partitions'),
+  'numbers-of-partitions',
+);
+
+const offsetsByPartition = entries(
+  topicName,
+  entries(partitionKey, offset, 'offsets-of-partitions'),
+  'offsets-of-partitions',
+);
+
+const partitions = byTopic(list(partition));
+
+const replicas = mapping({
+  leader: optional(
+    described(
+      'The broker that leads the partition, or "-" if it is offline.',
+      matching(/^([1-9]\d?|-)$/, 'broker-or-none'),
+    ),
+  ),
+  'in-sync': optional(described('All brokers in the in-sync set, in any order.', list(brokerId))),
+  'log-end': optional(
+    described(
+      'The log end offset of some brokers: {1: 3, 2: 0}.',
+      entries(matching(/^[1-9]\d?$/, brokerId.expects), offset),
+    ),
+  ),
+});
+
+const violated = list(text);
+const violatedByVariant = entries(name, violated);
+
+/** A list of invariants, or one list per variant. */
+export const violates: Rule<{
+  readonly span: Span;
+  readonly forAllVariants: Read<typeof violated> | undefined;
+  readonly byVariant: Read<typeof violatedByVariant>;
+}> = {
+  expects: 'violates',
+  schema: { oneOf: [violated.schema, violatedByVariant.schema] },
+  read: (node, reader) => {
+    const span = spanOf(node);
+    if (isSeq(node)) {
+      const forAllVariants = violated.read(node, reader);
+      return forAllVariants && { span, forAllVariants, byVariant: [] };
+    }
+    const byVariant = violatedByVariant.read(node, reader);
+    return byVariant && { span, forAllVariants: undefined, byVariant };
+  },
+};
+
+const stateFields = {
+  tables: optional(entries(matching(/^[^.]+\.[^.]+$/, 'database-table'), list(expectedRow))),
+  offsets: optional(numbersByPartition),
+  lag: optional(numbersByPartition),
+  log: optional(
+    entries(topicName, entries(partitionKey, list(record), 'records-of-partitions'), 'records-of-partitions'),
+  ),
+  assignment: optional(entries(name, entries(name, partitions, 'partitions-of-members'), 'partitions-of-members')),
+  paused: optional(described('All partitions that a consumer has paused: {C1: [0]}.', entries(name, partitions))),
+  transactions: optional(
+    described(
+      "The coordinator's state of each transactional.id: none, ready, open, committed or aborted.",
+      entries(text, oneOf('knob-value', ['none', 'ready', 'open', 'committed', 'aborted'])),
+    ),
+  ),
+  'last-stable-offset': optional(
+    described('The offset below which read_committed consumers can read: {orders: {0: 2}}.', offsetsByPartition),
+  ),
+  'high-watermark': optional(
+    described('The offset below which all in-sync replicas have the records: {orders: {0: 2}}.', offsetsByPartition),
+  ),
+  replicas: optional(
+    described(
+      'The replicas of a partition: {orders: {0: {leader: 1, in-sync: [1, 2]}}}.',
+      entries(topicName, entries(partitionKey, replicas)),
+    ),
+  ),
+  lsn: optional(entries(databaseName, matching(/^[0-9A-F]{1,8}\/[0-9A-F]{1,8}$/, 'lsn'))),
+  ledger: optional(located(list(list(sqlValue)))),
+  violates: optional(violates),
+};
+
+/** The value of `check` and `end`. */
+export const stateExpectation = mapping(stateFields);
+
+/** The value of `expect`. */
+export const stepExpectation = mapping({
+  outcome: optional(oneOf('outcome', OUTCOMES)),
+  rows: optional(located(list(expectedRow))),
+  count: optional(integer(0, limits.engine.rowsPerAnswer)),
+  tag: optional(text),
+  error: optional(located(oneOrMore(text))),
+  constraint: optional(text),
+  blocked: optional(located(oneOrMore(text))),
+  resumed: optional(located(listOr(list(text), entries(name, integer(0, limits.engine.rowsPerAnswer))))),
+  records: optional(located(list(record))),
+  client: optional(oneOf('client-view', ['ok', 'error', 'no-reply', 'crashed', 'not-sent', 'waiting'])),
+  server: optional(oneOf('server-view', ['done', 'nothing', 'refused', 'pending', 'blocked'])),
+  ...stateFields,
+});

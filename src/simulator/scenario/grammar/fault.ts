@@ -1,0 +1,253 @@
+import { isMap, isScalar, isSeq, type Node } from 'yaml';
+import { limits } from '../../../common/base/limits.js';
+import { parseDuration } from '../../../common/base/time.js';
+import type { ImpossibleFault, Span } from '../../../common/model/diagnostic.js';
+import { type Arrival, FAULT_KINDS, type Fault, type FaultKind } from '../../../common/model/fault.js';
+import { isKafkaOperation, type Operation, SLOT_OPERATIONS } from '../../../common/model/names.js';
+import { closesSession } from '../../../common/model/sql.js';
+import { mapping, optional } from '../../../common/yaml/collections.js';
+import { nearest } from '../../../common/yaml/nearest.js';
+import {
+  type Located,
+  type NodePair,
+  pairsOf,
+  type Reader,
+  sourceOf,
+  spanOf,
+  valueNode,
+} from '../../../common/yaml/reader.js';
+import { integer, type JsonSchema, oneOf, type Read, type Rule, text } from '../../../common/yaml/rules.js';
+import { injectableErrors } from '../../../servers/kafka/errors.js';
+import { allOperations } from '../../programs/operations.js';
+import type { PlannedFault } from '../scenario.js';
+
+/** These kinds are keys of the long form, such as `{delay: 5s}`. Every other kind is a plain word. */
+const takesValue = (kind: FaultKind) => kind === 'error' || kind === 'delay' || kind === 'late-reply';
+const plainKinds = FAULT_KINDS.filter((kind) => !takesValue(kind));
+
+const isFaultKind = (word: string) => FAULT_KINDS.some((kind) => kind === word);
+
+/** A fault without a value. An unknown word gets the list of all faults, including those that take a value. */
+const plainKind: Rule<Located<(typeof plainKinds)[number]>> = {
+  ...oneOf('fault', plainKinds),
+  read: (node, reader) => {
+    const kind = oneOf('fault', FAULT_KINDS).read(node, reader);
+    if (!kind) return undefined;
+    const { value, span } = kind;
+    return takesValue(value) ? reader.wrongValue(span, { is: 'with-detail', kind: value }, value) : { value, span };
+  },
+};
+
+/** For example `{error: 53300, occurrence: 2}`, `{kind: lost-reply, noticed: later}` or `{delay: 5s}`. */
+export const longForm = mapping({
+  kind: optional(plainKind),
+  error: optional(text),
+  delay: optional(text),
+  'late-reply': optional(text),
+  noticed: optional(text),
+  connection: optional({ ...text, schema: { enum: ['kept'] } }),
+  occurrence: optional(integer(1, limits.faultOccurrence)),
+});
+
+const oneFault: JsonSchema = { oneOf: [{ enum: plainKinds }, longForm.schema] };
+/** One fault, or a list of faults for different occurrences of the operation. */
+export const operationFaultsSchema: JsonSchema = {
+  oneOf: [...(oneFault.oneOf as JsonSchema[]), { type: 'array', items: longForm.schema }],
+};
+
+/** The JSON Schema of the input of {@link readFaults}. */
+export const faultSchema: JsonSchema = {
+  oneOf: [
+    { enum: plainKinds },
+    longForm.schema,
+    {
+      type: 'object',
+      properties: Object.fromEntries(allOperations.map((operation) => [operation, operationFaultsSchema])),
+      minProperties: 1,
+      additionalProperties: false,
+    },
+  ],
+};
+
+/** The facts about a step that are needed to read its faults. */
+export interface FaultContext {
+  readonly operations: readonly Operation[];
+  /** The target of a fault that names no operation; null unless the step has exactly one. */
+  readonly defaultOperation: Operation | null;
+  isLaterLabel(name: string): boolean;
+  /** A few labels of later steps, for error messages. */
+  laterLabels(): readonly string[];
+}
+
+/**
+ * Reads `fault: {operation: fault}`. The fault is a word, a mapping, or a list of mappings for several occurrences. A
+ * step with a single operation may omit its name: `fault: lost-reply`.
+ */
+export function readFaults(node: Node, context: FaultContext, reader: Reader): PlannedFault[] {
+  const [first] = pairsOf(node);
+  const omitsOperation =
+    isScalar(node) || (isScalar(first?.key) && Object.hasOwn(longForm.fields, String(first.key.value)));
+  if (omitsOperation && context.defaultOperation !== null) {
+    const fault = readFault(node, context.defaultOperation, context, reader);
+    return fault ? [fault] : [];
+  }
+  if (reportUnknownFault(node, reader)) return [];
+  if (!isMap(node)) {
+    reader.wrongType(node, 'faults-by-operation');
+    return [];
+  }
+  if (!first) reader.wrongValue(spanOf(node), 'faults-by-operation');
+  return pairsOf(node).flatMap((pair) => {
+    const name = text.read(pair.key, reader);
+    if (!name) return [];
+    const operation = context.operations.find((candidate) => candidate === name.value);
+    if (operation) return readOccurrences(valueNode(pair), operation, context, reader);
+    reader.report('fault-not-in-step', name.span, { operation: name.value, known: context.operations });
+    return [];
+  });
+}
+
+function reportUnknownFault(node: Node, reader: Reader): boolean {
+  const name = faultNames(node).find((each) => wordOf(each) !== '' && !isFaultKind(wordOf(each)));
+  if (name) reader.unknownName('fault', { value: wordOf(name), span: spanOf(name) }, FAULT_KINDS);
+  return name !== undefined;
+}
+
+/** Finds `timeout` in `timeout`, `[timeout]`, `{kind: timeout}` and `{timeout: 5s}`. */
+function faultNames(node: Node): Node[] {
+  if (isScalar(node)) return node.value === null || allOperations.includes(wordOf(node)) ? [] : [node];
+  if (isSeq(node)) return (node.items as Node[]).flatMap(faultNames);
+  const pairs = pairsOf(node);
+  const kind = pairs.find(({ key }) => wordOf(key) === 'kind');
+  if (kind) return [valueNode(kind)];
+  const others = pairs.filter(({ key }) => nearest(wordOf(key), optionKeys).length === 0);
+  return others.every(isUnknownFaultKey) ? others.map(({ key }) => key) : [];
+}
+
+const optionKeys = Object.keys(longForm.fields).filter((key) => !isFaultKind(key));
+
+/** A key in front of a fault is meant as an operation, even if it is misspelt. */
+function isUnknownFaultKey(pair: NodePair): boolean {
+  const [key, value] = [wordOf(pair.key), valueNode(pair)];
+  return (
+    !isFaultKind(key) &&
+    !allOperations.includes(key) &&
+    isScalar(value) &&
+    nearest(wordOf(value), FAULT_KINDS).length === 0
+  );
+}
+
+function wordOf(node: Node): string {
+  return isScalar(node) ? sourceOf(node) : '';
+}
+
+function readOccurrences(value: Node, operation: Operation, context: FaultContext, reader: Reader): PlannedFault[] {
+  const nodes = isSeq(value) ? (value.items as Node[]) : [value];
+  const before = reader.diagnostics.length;
+  const faults = nodes.flatMap((each) => readFault(each, operation, context, reader) ?? []);
+  const seen = new Set<number>();
+  for (const { occurrence } of faults) {
+    if (seen.has(occurrence)) {
+      reader.wrongValue(spanOf(value), { is: 'one-for-occurrence', occurrence });
+    }
+    seen.add(occurrence);
+  }
+  if (faults.length === 0 && reader.diagnostics.length === before) {
+    reader.wrongValue(spanOf(value), 'faults-by-operation');
+  }
+  return faults;
+}
+
+function readFault(node: Node, operation: Operation, context: FaultContext, reader: Reader): PlannedFault | undefined {
+  const line = reader.lineAt(spanOf(node).start);
+  if (isScalar(node)) {
+    const kind = plainKind.read(node, reader);
+    if (!kind) return undefined;
+    return checkPossible({ line, operation, fault: { kind: kind.value }, occurrence: 1 }, kind.span, reader);
+  }
+  if (reportUnknownFault(node, reader)) return undefined;
+  const form = longForm.read(node, reader);
+  // An invalid `kind` has been reported, and is not also missing.
+  if (!form || (Object.hasOwn(form, 'kind') && !form.kind)) return undefined;
+  const { connection } = form;
+  if (
+    connection &&
+    (connection.value !== 'kept' || operation !== 'commit' || form.kind?.value !== 'lost-reply' || form.noticed)
+  ) {
+    return reader.wrongValue(connection.span, 'connection-kept');
+  }
+  const fault = readLongForm(form, context, reader);
+  return fault && checkPossible({ line, operation, fault, occurrence: form.occurrence?.value ?? 1 }, form.span, reader);
+}
+
+type LongForm = Read<typeof longForm>;
+
+function readLongForm(form: LongForm, context: FaultContext, reader: Reader): Fault | undefined {
+  const given = [form.kind, form.error, form.delay, form['late-reply']].filter((part) => part !== undefined);
+  if (given.length !== 1) {
+    return reader.wrongValue(form.span, 'one-kind-of-fault');
+  }
+  const noticed = form.noticed && readArrival(form.noticed, context, reader);
+  if (form.noticed && !noticed) return undefined;
+  if (form.noticed && form.kind?.value !== 'lost-request' && form.kind?.value !== 'lost-reply') {
+    return reader.wrongValue(form.noticed.span, 'noticed-beside-lost');
+  }
+  if (form.error) return { kind: 'error', code: form.error.value };
+  const late = form.delay ?? form['late-reply'];
+  if (late) {
+    const until = readArrival(late, context, reader);
+    return until && { kind: form.delay ? 'delay' : 'late-reply', until };
+  }
+  const kind = form.kind?.value ?? 'crash-before';
+  if (kind !== 'lost-request' && kind !== 'lost-reply') return { kind };
+  if (form.connection) return { kind, connection: 'kept' };
+  return noticed ? { kind, noticed } : { kind };
+}
+
+/** Reads `later` (after the last step), a duration, or the label of a later step. */
+function readArrival(name: Located<string>, context: FaultContext, reader: Reader): Arrival | undefined {
+  if (name.value === 'later') return { at: 'end' };
+  const milliseconds = parseDuration(name.value);
+  if (milliseconds !== null) return { at: 'after', milliseconds };
+  if (context.isLaterLabel(name.value)) return { at: 'step', label: name.value };
+  return reader.wrongValue(name.span, { is: 'arrival', labels: context.laterLabels() }, name.value);
+}
+
+/** Reports a fault that cannot hit its operation. */
+function checkPossible(planned: PlannedFault, span: Span, reader: Reader): PlannedFault | undefined {
+  const reason = whyImpossible(planned.operation, planned.fault);
+  if (reason === null) return planned;
+  return reader.report('impossible-fault', span, {
+    operation: planned.operation,
+    fault: planned.fault.kind,
+    ...reason,
+  });
+}
+
+/** Null if the fault can hit the operation. */
+export function whyImpossible(operation: Operation, fault: Fault): { why: ImpossibleFault; detail: string } | null {
+  const kafka = isKafkaOperation(operation);
+  if (operation === 'begin-transaction')
+    return fault.kind === 'crash-before' || fault.kind === 'crash-after' ? null : { why: 'no-request', detail: '' };
+  if (operation === 'effect') {
+    if ('noticed' in fault && fault.noticed) return { why: 'noticed', detail: '' };
+    return fault.kind === 'error' && !/^[A-Za-z0-9_]{1,60}$/.test(fault.code)
+      ? { why: 'effect-error', detail: fault.code }
+      : null;
+  }
+  if (fault.kind === 'error') {
+    if (kafka) {
+      const known: readonly string[] =
+        (injectableErrors as Partial<Record<Operation, readonly string[]>>)[operation] ?? [];
+      return known.includes(fault.code) ? null : { why: 'broker-error', detail: known.join(', ') };
+    }
+    if (!/^[0-9A-Z]{5}$/.test(fault.code) || /^0[012]/.test(fault.code)) return { why: 'sqlstate', detail: fault.code };
+    if (operation === 'rollback' && !closesSession(fault.code)) return { why: 'rollback-error', detail: fault.code };
+  }
+  const late = fault.kind === 'delay' || fault.kind === 'late-reply';
+  if (late && operation === 'fetch') return { why: 'fetch-delay', detail: '' };
+  if (late && (operation === 'join' || operation === 'leave')) return { why: 'member-delay', detail: '' };
+  const slot = (SLOT_OPERATIONS as readonly string[]).includes(operation);
+  if ('noticed' in fault && fault.noticed && (kafka || slot)) return { why: 'noticed', detail: '' };
+  return null;
+}

@@ -1,0 +1,51 @@
+import { RESET_POLICIES } from '../../../common/model/names.js';
+import { entries, list, located, mapping, optional } from '../../../common/yaml/collections.js';
+import type { Located } from '../../../common/yaml/reader.js';
+import { described, matching, type Read, type Rule } from '../../../common/yaml/rules.js';
+import { byTopic } from './by-topic.js';
+import { offset, partitionKey, topicName } from './names.js';
+
+const reset = matching(new RegExp(`^(${RESET_POLICIES.join('|')}|by_duration:P[0-9DTHMS.]+)$`), 'reset-policy');
+
+/** The keys of a group that a branch can override. */
+export const groupStart = {
+  reset: optional(described('Where the group starts if it has no valid offset (auto.offset.reset).', reset)),
+  committed: optional(byTopic(entries(partitionKey, offset))),
+};
+
+const written = mapping({
+  topic: optional(topicName),
+  topics: optional(
+    described(
+      'Several topics, in place of "topic". Every consumer of the group reads them all.',
+      located(list(topicName)),
+    ),
+  ),
+  ...groupStart,
+  'dead-letter': optional(
+    described(
+      'The topic in which the group parks the records that it cannot process. A record that the broker has stored there is not lost.',
+      topicName,
+    ),
+  ),
+});
+
+type ReadGroup = Omit<Read<typeof written>, 'topic' | 'topics'> & { readonly topics: readonly Located<string>[] };
+
+/** Reads `topic` as a list of one topic. */
+export const group: Rule<ReadGroup> = {
+  expects: written.expects,
+  schema: { ...written.schema, oneOf: [{ required: ['topic'] }, { required: ['topics'] }] },
+  read: (node, reader) => {
+    const errors = reader.errorCount;
+    const read = written.read(node, reader);
+    if (!read) return undefined;
+    const { topic, topics, span } = read;
+    if (topic && topics) return reader.wrongValue(topics.span, 'topic-or-topics');
+    const all = topic ? [topic] : (topics?.value ?? []);
+    if (all.length > 0) return { ...read, topics: all };
+    if (reader.errorCount > errors) return undefined;
+    if (topics) return reader.wrongValue(topics.span, 'some-topic');
+    return reader.report('missing-key', { start: span.start, end: span.start + 1 }, { keys: ['topic'] });
+  },
+};

@@ -1,0 +1,16 @@
+import { mapping } from '../../../common/yaml/collections.js';
+import { scenario } from './scenario.js';
+
+const { databases, topics, events, groups, processes, actors, invariants, define, variants } = scenario.fields;
+
+export const includedFile = mapping({
+  databases,
+  topics,
+  events,
+  groups,
+  processes,
+  actors,
+  invariants,
+  define,
+  variants,
+});

@@ -1,0 +1,122 @@
+import { isMap, isScalar, type Node } from 'yaml';
+import type { Span } from '../../../common/model/diagnostic.js';
+import { type Entry, type Field, list, mapping, optional, required } from '../../../common/yaml/collections.js';
+import { type Located, pairsOf, sourceOf } from '../../../common/yaml/reader.js';
+import {
+  described,
+  duration,
+  instant,
+  integer,
+  oneOf,
+  type Read,
+  type Rule,
+  text,
+  trueOrFalse,
+} from '../../../common/yaml/rules.js';
+import type { Knob } from '../../programs/knob.js';
+import type { PortName, Program } from '../../programs/program.js';
+import { programs } from '../../programs/registry.js';
+import { config } from './config.js';
+import { databaseName, name, partition, topicName } from './names.js';
+
+/** The keys that make a process or an actor a Kafka consumer. */
+export const consumerFields = {
+  group: optional(name),
+  partitions: optional(list(partition)),
+  subscribe: optional(trueOrFalse),
+  'discover-partitions': optional(
+    described(
+      'Makes a consumer without "subscribe" read added partitions too, within metadata.max.age.ms or at a restart.',
+      trueOrFalse,
+    ),
+  ),
+  consumer: optional(config),
+};
+
+/** The keys that each port of a program adds to its process. */
+const fieldsByPort: Readonly<Record<PortName, Readonly<Record<string, Field<unknown, boolean>>>>> = {
+  database: { database: required(databaseName) },
+  consumer: { ...consumerFields, group: required(name) },
+  producer: { topic: required(topicName), producer: optional(config) },
+  requests: {},
+  changes: {},
+  effects: {},
+};
+
+/** A process as written. Its program decides which keys are allowed. */
+export interface ReadProcess {
+  readonly program: Located<string>;
+  readonly variant?: Located<string> | undefined;
+  readonly database?: Located<string> | undefined;
+  readonly group?: Located<string> | undefined;
+  readonly partitions?: readonly Located<number>[] | undefined;
+  readonly subscribe?: Located<boolean> | undefined;
+  readonly 'discover-partitions'?: Located<boolean> | undefined;
+  readonly consumer?: Read<typeof config> | undefined;
+  readonly topic?: Located<string> | undefined;
+  readonly producer?: Read<typeof config> | undefined;
+  readonly knobs: readonly Entry<Located<string>>[];
+  readonly span: Span;
+}
+
+/** Reads a knob's value as the string that the program gets. Durations become milliseconds. */
+function knobRule({ range, summary }: Knob): Rule<Located<string>> {
+  const rule: Rule<Located<string> | Located<number>> =
+    range.kind === 'words'
+      ? oneOf('knob-value', Object.keys(range.words))
+      : range.kind === 'whole'
+        ? integer(range.least, range.most)
+        : { duration, instant, code: text }[range.kind];
+  return {
+    ...described(`${summary.en[0]?.toUpperCase()}${summary.en.slice(1)}.`, rule),
+    read: (node, reader) => {
+      const read = rule.read(node, reader);
+      return read && { value: String(read.value), span: read.span };
+    },
+  };
+}
+
+function fieldsOf(candidates: readonly Program[]) {
+  const ports = candidates.flatMap((program) => program.ports.map((port) => fieldsByPort[port]));
+  const knobs = candidates.flatMap((program) =>
+    program.knobs.map((knob) => [knob.name, optional(knobRule(knob))] as const),
+  );
+  return {
+    program: required(name),
+    variant: optional(name),
+    ...Object.assign({}, ...ports),
+    ...Object.fromEntries(knobs),
+  } as Readonly<Record<string, Field<unknown, boolean>>>;
+}
+
+export const ruleByProgram = new Map(programs.map((program) => [program.name, mapping(fieldsOf([program]))]));
+
+/** Allows the keys of all programs and requires only `program`. Editors get this schema. */
+const anyProgramRule = mapping({
+  ...Object.fromEntries(Object.entries(fieldsOf(programs)).map(([key, { rule }]) => [key, optional(rule)])),
+  program: required(name),
+} as Readonly<Record<string, Field<unknown, boolean>>>);
+
+const knobNames = new Set(programs.flatMap(({ knobs }) => knobs.map((knob) => knob.name)));
+
+/** Reads a process with the keys of its program, or of all programs if the program is unknown. */
+export const process: Rule<ReadProcess> = {
+  expects: anyProgramRule.expects,
+  schema: anyProgramRule.schema,
+  read: (node, reader) => {
+    const rule = ruleByProgram.get(programName(node)) ?? anyProgramRule;
+    const read = rule.read(node, reader) as (Record<string, unknown> & { readonly span: Span }) | undefined;
+    if (!read) return undefined;
+    const knobs = pairsOf(node).flatMap(({ key }): Entry<Located<string>>[] => {
+      const knob = isScalar(key) ? sourceOf(key) : '';
+      const value = knobNames.has(knob) ? (read[knob] as Located<string> | undefined) : undefined;
+      return value ? [{ name: { value: knob, span: value.span }, value }] : [];
+    });
+    return { ...read, knobs } as unknown as ReadProcess;
+  },
+};
+
+function programName(node: Node): string {
+  const pair = isMap(node) ? pairsOf(node).find(({ key }) => isScalar(key) && sourceOf(key) === 'program') : undefined;
+  return isScalar(pair?.value) ? sourceOf(pair.value) : '';
+}

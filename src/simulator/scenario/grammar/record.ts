@@ -1,0 +1,25 @@
+import { limits } from '../../../common/base/limits.js';
+import { entries, list, mapping, optional, shorthand } from '../../../common/yaml/collections.js';
+import { described, instant, integer, text } from '../../../common/yaml/rules.js';
+import { payload, value } from './values.js';
+
+/** The fields of a record, in a step or in an event. */
+export const recordFields = {
+  topic: optional(text),
+  partition: optional(value),
+  key: optional(value),
+  headers: optional(list(entries(text, value))),
+  value: optional(payload),
+  timestamp: optional(instant),
+};
+
+const eventFields = { event: optional(text), count: optional(integer(1, limits.eventsPerProduce)) };
+
+export const sentRecord = shorthand('event', mapping({ ...eventFields, ...recordFields }));
+
+const { topic: _, ...fieldsWithoutTopic } = recordFields;
+
+export const initialRecords = described(
+  'The records that the topic holds before the first step, oldest first: event names, or records as in "produce".',
+  list(shorthand('event', mapping({ ...eventFields, ...fieldsWithoutTopic }))),
+);

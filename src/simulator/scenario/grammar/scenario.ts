@@ -1,0 +1,179 @@
+import { isMap } from 'yaml';
+import { limits } from '../../../common/base/limits.js';
+import { parseDuration } from '../../../common/base/time.js';
+import { eventIdPlacePattern } from '../../../common/model/event-id.js';
+import { INVARIANTS } from '../../../common/model/names.js';
+import { TABLE_ROLES } from '../../../common/model/sql.js';
+import {
+  entries,
+  list,
+  localText,
+  mapping,
+  noName,
+  oneOrMore,
+  optional,
+  required,
+  scalarOr,
+  shorthand,
+} from '../../../common/yaml/collections.js';
+import { type Located, spanOf } from '../../../common/yaml/reader.js';
+import {
+  described,
+  duration,
+  integer,
+  matching,
+  type Read,
+  type Rule,
+  sqlValue,
+  text,
+} from '../../../common/yaml/rules.js';
+import { challenge } from './challenge.js';
+import { config } from './config.js';
+import { invariantName, orDataInvariant } from './data-invariant.js';
+import { definitionFields } from './definitions.js';
+import { row, stateExpectation } from './expectation.js';
+import { group, groupStart } from './group.js';
+import { actorName, brokerId, databaseName, name, rememberedName, topicName } from './names.js';
+import { consumerFields, process } from './process.js';
+import { initialRecords, recordFields } from './record.js';
+import { schemaSource } from './schema-source.js';
+import { steps } from './step.js';
+
+// The grammar checks only the shape of a scenario. `src/simulator/scenario/link` resolves the names afterwards.
+
+const eventIdPlace = described(
+  'Where a record has its event id: value.eventId, value.meta.id, header.ce_id or key. The default is value.event_id.',
+  matching(eventIdPlacePattern, 'event-id-place'),
+);
+
+const pendingColumns = oneOrMore(text);
+const pendingValues = entries(text, oneOrMore(sqlValue));
+
+/** The values that each column has while a row waits. A column without values is NULL then. */
+const pending: typeof pendingValues = {
+  expects: 'pending',
+  schema: { oneOf: [pendingColumns.schema, { ...pendingValues.schema, minProperties: 1 }] },
+  read: (node, reader) => {
+    if (!isMap(node)) return pendingColumns.read(node, reader)?.map((name) => ({ name, value: [{ sql: null }] }));
+    const errors = reader.errorCount;
+    const read = pendingValues.read(node, reader) ?? [];
+    const isEmpty = read.length === 0 || read.some(({ value }) => value.length === 0);
+    return isEmpty && reader.errorCount === errors ? reader.wrongValue(spanOf(node), 'pending') : read;
+  },
+};
+
+/** Binds a table to a role. */
+export const binding = shorthand(
+  'table',
+  mapping({ table: required(text), event: optional(text), pending: optional(pending), group: optional(text) }),
+);
+
+const [marker, effect, source] = TABLE_ROLES;
+
+/** A replica's lag: a duration, or `manual` if only `replay` steps advance it. */
+const lag: Rule<Located<number | 'manual'>> = {
+  expects: { is: 'either', of: [duration.expects, { is: 'words', words: ['manual'] }] },
+  schema: { oneOf: [duration.schema, { const: 'manual' }] },
+  read: (node, reader) => {
+    const read = text.read(node, reader);
+    if (!read) return undefined;
+    if (read.value === 'manual') return { value: 'manual', span: read.span };
+    const milliseconds = parseDuration(read.value);
+    return milliseconds === null
+      ? reader.wrongValue(read.span, lag.expects, read.value)
+      : { value: milliseconds, span: read.span };
+  },
+};
+
+const database = mapping({
+  schema: optional(
+    described(
+      'A built-in schema, SQL, or paths from the scenario: ./dump.sql, a folder of migrations, or a list of these.',
+      schemaSource,
+    ),
+  ),
+  'replica-of': optional(
+    described('Makes this database a read-only replica (hot standby) of the named database.', databaseName),
+  ),
+  lag: optional(
+    described(
+      'The delay before the replica replays a commit (recovery_min_apply_delay). "manual" waits for a "replay" step.',
+      lag,
+    ),
+  ),
+  roles: optional(
+    mapping({
+      [marker]: optional(oneOrMore(binding)),
+      [effect]: optional(oneOrMore(binding)),
+      [source]: optional(oneOrMore(binding)),
+    }),
+  ),
+  rows: optional(entries(text, list(row))),
+});
+
+const actor = mapping({
+  database: optional(databaseName),
+  sessions: optional(entries(rememberedName, databaseName)),
+  ...consumerFields,
+  producer: optional(config),
+  memory: optional(entries(rememberedName, sqlValue)),
+});
+
+const customInvariant = mapping({
+  name: required(invariantName),
+  sql: required(text),
+  database: optional(databaseName),
+  message: required(localText),
+});
+
+const invariants = list(orDataInvariant(scalarOr({ ...text, schema: { enum: INVARIANTS } }, customInvariant)));
+
+export const branch = mapping({
+  title: optional(localText),
+  groups: optional(entries(name, mapping(groupStart))),
+  invariants: optional(described('Invariants of this branch, in addition to those of the scenario.', invariants)),
+  steps: optional(steps),
+  end: optional(stateExpectation),
+});
+
+export const scenario = mapping({
+  id: required(matching(/^[a-z0-9][a-z0-9-]{0,63}$/, 'scenario-id'), noName),
+  title: optional(localText),
+  teaches: optional(localText),
+  challenge: optional(
+    described('Makes the scenario a goal to win: the student breaks it, or mends its code.', challenge),
+  ),
+  databases: optional(entries(databaseName, database)),
+  topics: optional(
+    entries(
+      topicName,
+      mapping({
+        partitions: required(integer(1, limits.partitions)),
+        replicas: optional(
+          described(
+            'How many brokers, numbered from 1, hold each partition. Turns on the in-sync set and elections for this topic.',
+            brokerId,
+          ),
+        ),
+        'event-id': optional(eventIdPlace),
+        config: optional(config),
+        records: optional(initialRecords),
+      }),
+    ),
+  ),
+  broker: optional(config),
+  events: optional(
+    entries(name, mapping({ ...recordFields, topic: required(topicName), value: required(recordFields.value.rule) })),
+  ),
+  groups: optional(entries(name, group)),
+  processes: optional(entries(actorName, process)),
+  actors: optional(entries(actorName, actor)),
+  invariants: optional(invariants),
+  ...definitionFields,
+  steps: optional(steps),
+  branches: optional(entries(name, branch)),
+  end: optional(stateExpectation),
+});
+
+export type ReadScenario = Read<typeof scenario>;
+export type ReadBranch = Read<typeof branch>;

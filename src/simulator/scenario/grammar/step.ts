@@ -1,0 +1,182 @@
+import { isMap, isScalar, type Node } from 'yaml';
+import type { Span } from '../../../common/model/diagnostic.js';
+import { ACTOR_STEPS, type ActorStep, OUTCOMES, WORLD_STEPS, type WorldStep } from '../../../common/model/names.js';
+import { list, localText, mapping, optional, required, shorthand } from '../../../common/yaml/collections.js';
+import {
+  isRestOfText,
+  type Located,
+  type NodePair,
+  pairsOf,
+  type Reader,
+  sourceOf,
+  spanOf,
+  valueNode,
+} from '../../../common/yaml/reader.js';
+import { described, type JsonSchema, oneOf, type Read, type Rule, text } from '../../../common/yaml/rules.js';
+import { actorWord, stepWord, worldWord } from '../steps/registry.js';
+import { ask } from './ask.js';
+import { stepExpectation } from './expectation.js';
+import { faultSchema } from './fault.js';
+import { readsItem, writesItem } from './item.js';
+import { partition, rememberedName } from './names.js';
+import { use } from './use.js';
+import { template, value } from './values.js';
+
+/** Keeps the YAML node. The linker reads it with `readFaults` once it knows the step's operations. */
+const rawFault: Rule<Node> = { expects: 'fault', schema: faultSchema, read: (node) => node };
+
+const modifierRules = {
+  as: described('The name under which the actor remembers the rows or records of this step.', rememberedName),
+  params: described('The values of $1, $2, ...', list(value)),
+  each: described('Runs the operation once for each row or record remembered under this name.', rememberedName),
+  fault: described('Injects a fault into an operation of this step.', rawFault),
+  'first-partition': described('The partition that this step fetches from first, if it has a record.', partition),
+  expect: described('The expected result of this step, and the expected state after it.', stepExpectation),
+  concludes: described(
+    'The outcome that the actor declares for the last fetched record, or for those in "record".',
+    shorthand('outcome', mapping({ outcome: required(oneOf('outcome', OUTCOMES)), record: optional(template) })),
+  ),
+  writes: writesItem,
+  reads: readsItem,
+  label: described('Names this step, so that an earlier fault can last until it begins.', text),
+  ask: described('A question shown before this step: plain text, or multiple choice.', ask),
+  say: described('A remark to print in the report.', localText),
+};
+
+type Modifiers = {
+  readonly [M in keyof typeof modifierRules]?: {
+    readonly key: Located<string>;
+    readonly read: Read<(typeof modifierRules)[M]>;
+  };
+};
+
+/** The action of a step before linking. `written` is the value that the word's grammar returned. */
+export type ReadAction = (
+  | { readonly kind: 'world'; readonly word: WorldStep; readonly written: unknown }
+  | { readonly kind: 'actor'; readonly word: ActorStep; readonly written: unknown }
+  /** Either the key or the operation is wrong. Only the linker knows the participants, so it decides which. */
+  | { readonly kind: 'unknown'; readonly value: Node; readonly operation: Located<string> | undefined }
+) & { readonly key: Located<string>; readonly span: Span };
+
+export interface ReadStep {
+  readonly node: Node;
+  readonly span: Span;
+  /** Undefined if the action is missing, invalid or not the only one. */
+  readonly action: ReadAction | undefined;
+  /** All keys that are not modifiers. The linker reports an error if there are several. */
+  readonly actions: readonly Located<string>[];
+  readonly modifiers: Modifiers;
+}
+
+/** The words that can follow an actor's name. SQL is written as plain text instead. */
+export const operationWords = ACTOR_STEPS.filter((word) => word !== 'sql');
+
+/** Operations that may be written as a bare word: `C1: fetch`. None of these words alone is SQL. */
+export const bareWords = ACTOR_STEPS.filter((word) => actorWord(word).canStandAlone);
+
+/** SQL statements of a single word. */
+export const oneWordStatements = [
+  'BEGIN',
+  'COMMIT',
+  'END',
+  'ROLLBACK',
+  'ABORT',
+  'ANALYZE',
+  'CHECKPOINT',
+  'VACUUM',
+] as const;
+
+/** For editors: SQL or a bare operation. Any other single word suggests a misspelt key, as in `rum: history`. */
+const sqlSchema: JsonSchema = {
+  type: 'string',
+  description: `One SQL statement, or ${bareWords.join(', ')}. If you meant neither, check the spelling of the key.`,
+  if: { pattern: `[\\s;(/*'"]|^(${oneWordStatements.join('|').toLowerCase()})$` },
+  else: { enum: [...bareWords, ...oneWordStatements] },
+};
+
+export const step: Rule<ReadStep> = {
+  expects: 'step',
+  schema: stepSchema(),
+  read: (node, reader) => {
+    if (!isMap(node)) return reader.wrongType(node, step.expects);
+    const modifiers: Record<string, unknown> = {};
+    const actions: { key: Located<string>; pair: NodePair }[] = [];
+    for (const pair of pairsOf(node)) {
+      const key = text.read(pair.key, reader);
+      if (!key) continue;
+      if (isRestOfText(pair, node)) {
+        reader.report('unquoted-text', key.span, { rest: key.value });
+        continue;
+      }
+      if (Object.hasOwn(modifierRules, key.value)) {
+        const rule: Rule<unknown> = modifierRules[key.value as keyof typeof modifierRules];
+        const read = rule.read(valueNode(pair), reader);
+        if (read !== undefined) modifiers[key.value] = { key, read };
+      } else actions.push({ key, pair });
+    }
+    const [first] = actions;
+    return {
+      node,
+      span: spanOf(node),
+      action: first && actions.length === 1 ? readAction(first.key, valueNode(first.pair), reader) : undefined,
+      actions: actions.map(({ key }) => key),
+      modifiers: modifiers as Modifiers,
+    };
+  },
+};
+
+function readAction(key: Located<string>, node: Node, reader: Reader): ReadAction | undefined {
+  const span = spanOf(node);
+  const word = WORLD_STEPS.find((candidate) => candidate === key.value);
+  if (word !== undefined) {
+    const written = worldWord(word).grammar.read(node, reader);
+    return written === undefined ? undefined : { kind: 'world', word, key, written, span };
+  }
+  const readActorWord = (word: ActorStep, value: Node): ReadAction | undefined => {
+    const written = actorWord(word).grammar.read(value, reader);
+    return written === undefined ? undefined : { kind: 'actor', word, key, written, span };
+  };
+  if (isScalar(node) && node.value !== null) {
+    const source = sourceOf(node).trim();
+    const bare = bareWords.find((candidate) => candidate === source);
+    return bare ? { kind: 'actor', word: bare, key, written: null, span } : readActorWord('sql', node);
+  }
+  const [pair, ...others] = pairsOf(node);
+  const operation = pair && text.read(pair.key, reader);
+  const named = operationWords.find((candidate) => candidate === operation?.value);
+  if (!pair || others.length > 0 || named === undefined) return { kind: 'unknown', value: node, operation, key, span };
+  return readActorWord(named, valueNode(pair));
+}
+
+/** For editors: the step words and modifiers. Any other key is taken as the name of an actor. */
+function stepSchema(): JsonSchema {
+  const schemas = (words: readonly (WorldStep | ActorStep)[]) =>
+    Object.fromEntries(words.map((word) => [word, stepWord(word).grammar.schema]));
+  const modifiers = Object.fromEntries(Object.entries(modifierRules).map(([name, { schema }]) => [name, schema]));
+  // These keys are not reserved, so an actor with an operation may have such a name too.
+  const useKeys = Object.entries(use.fields).map(([key, { rule }]) => [
+    key,
+    { description: rule.schema.description, anyOf: [text.schema, { type: 'object' }] },
+  ]);
+  return {
+    type: 'object',
+    properties: { ...schemas(WORLD_STEPS), ...modifiers, ...Object.fromEntries(useKeys) },
+    additionalProperties: {
+      description: 'An actor with one SQL statement, or with one operation.',
+      oneOf: [
+        sqlSchema,
+        use.schema,
+        {
+          type: 'object',
+          properties: schemas(operationWords),
+          minProperties: 1,
+          maxProperties: 1,
+          additionalProperties: false,
+        },
+      ],
+    },
+    minProperties: 1,
+  };
+}
+
+export const steps = list(step);

@@ -1,0 +1,103 @@
+import { RESERVED_WORDS } from '../../../common/model/names.js';
+import type { Located } from '../../../common/yaml/reader.js';
+import { eachName } from '../../../common/yaml/template.js';
+import { topicsOf } from '../../trace/world-event.js';
+import type { ReadProcess } from '../grammar/process.js';
+import type { ReadScenario } from '../grammar/scenario.js';
+import type { ActorSpec, ConfigValues, ConsumerSpec } from '../setup.js';
+import { allowsSessionTimeout, linkConfig } from './config.js';
+import type { SymbolTable } from './symbol-table.js';
+
+type ReadActor = NonNullable<ReadScenario['actors']>[number];
+
+export function linkActors(read: ReadScenario, symbols: SymbolTable): ActorSpec[] {
+  symbols.checkNameClashes(
+    'process-or-actor',
+    read.actors ?? [],
+    symbols.processes.map(({ name }) => name),
+  );
+  return (read.actors ?? []).flatMap((entry) => linkActor(entry, symbols) ?? []);
+}
+
+function linkActor({ name, value }: ReadActor, symbols: SymbolTable): ActorSpec | undefined {
+  const { reader } = symbols;
+  checkReserved(name, symbols);
+  const sessions: [string, string][] = value.database ? [['', value.database.value]] : [];
+  if (value.database) symbols.database(value.database);
+  for (const session of value.sessions ?? []) {
+    symbols.database(session.value);
+    sessions.push([session.name.value, session.value.value]);
+  }
+  const consumerSpec = value.group ? linkConsumer({ ...value, group: value.group }, symbols) : null;
+  if (consumerSpec === undefined) return reader.markBroken(name.value);
+  if (!value.group && (value.subscribe || value['discover-partitions'] || value.partitions || value.consumer)) {
+    const stray =
+      value.subscribe ?? value['discover-partitions'] ?? value.partitions?.[0] ?? value.consumer?.[0]?.name ?? name;
+    reader.report('missing-key', stray.span, { keys: ['group'] });
+  }
+  for (const entry of value.memory ?? []) {
+    if (entry.name.value === eachName) reader.report('reserved-name', entry.name.span, { name: eachName });
+  }
+  return {
+    name: name.value,
+    sessions: Object.fromEntries(sessions),
+    consumer: consumerSpec,
+    producer: linkConfig('producer', value.producer, reader),
+    memory: Object.fromEntries((value.memory ?? []).map((entry) => [entry.name.value, entry.value.sql])),
+  };
+}
+
+type ReadConsumer = Pick<ReadProcess, 'partitions' | 'subscribe' | 'discover-partitions' | 'consumer'> & {
+  readonly group: Located<string>;
+};
+
+/** Without `partitions` or `subscribe`, the consumer assigns itself all partitions of the topic. */
+export function linkConsumer(
+  { group: name, partitions, subscribe, 'discover-partitions': discovers, consumer }: ReadConsumer,
+  symbols: SymbolTable,
+): ConsumerSpec | undefined {
+  const { reader } = symbols;
+  const group = symbols.group(name);
+  if (!group) return undefined;
+  const largest = symbols.largestOf(topicsOf(group));
+  const seen = new Set<number>();
+  for (const partition of partitions ?? []) {
+    symbols.checkPartition(partition, largest);
+    if (seen.has(partition.value)) {
+      reader.report('duplicate-name', partition.span, { what: 'partition', name: String(partition.value) });
+    }
+    seen.add(partition.value);
+  }
+  const isSubscriber = subscribe?.value === true;
+  if (isSubscriber && partitions) {
+    reader.wrongValue(partitions[0]?.span ?? subscribe.span, 'partitions-without-subscribe');
+  }
+  if (discovers?.value && (isSubscriber || partitions)) reader.wrongValue(discovers.span, 'discovery-alone');
+  const all = Array.from({ length: symbols.partitionCount(largest) }, (_, index) => index);
+  return {
+    group: group.name,
+    partitions: isSubscriber ? null : (partitions?.map((partition) => partition.value) ?? all),
+    ...(discovers?.value ? { discoversPartitions: true } : {}),
+    config: isSubscriber ? linkSubscriberConfig(name, consumer, symbols) : linkConfig('consumer', consumer, reader),
+  };
+}
+
+/** Also reports a session timeout that the broker would reject. */
+function linkSubscriberConfig(
+  group: Located<string>,
+  given: ReadConsumer['consumer'],
+  symbols: SymbolTable,
+): ConfigValues {
+  const config = linkConfig('consumer', given, symbols.reader);
+  if (!allowsSessionTimeout(config, symbols.broker)) {
+    const at = given?.find(({ name }) => name.value === 'session.timeout.ms')?.name ?? group;
+    symbols.reader.report('conflicting-settings', at.span, { conflict: 'session-timeout' });
+  }
+  return config;
+}
+
+export function checkReserved(name: Located<string>, { reader }: SymbolTable): void {
+  if ((RESERVED_WORDS as readonly string[]).includes(name.value)) {
+    reader.report('reserved-name', name.span, { name: name.value });
+  }
+}

@@ -1,0 +1,105 @@
+import type { Span } from '../../../common/model/diagnostic.js';
+import type { FaultKind } from '../../../common/model/fault.js';
+import type { LocalText } from '../../../common/model/text.js';
+import { toLocalText } from '../../../common/yaml/collections.js';
+import type { Located, Reader } from '../../../common/yaml/reader.js';
+import { CodeProblem, type CodeRole, parseCode } from '../../programs/written/code.js';
+import type { Challenge, Move, Part } from '../challenge.js';
+import type { ReadChallenge } from '../grammar/challenge.js';
+import type { Scenario } from '../scenario.js';
+
+const allFaults: readonly FaultKind[] = ['crash-before', 'crash-after', 'lost-request', 'lost-reply', 'error'];
+/** `test` tries every shorter list. */
+const mostMoves = 3;
+
+const why = {
+  needsMoves: {
+    en: `a challenge with "break" needs 1 to ${mostMoves} "moves" in its solution, and no "schema" or "code"`,
+    ru: `в решении задачи с "break" нужно от 1 до ${mostMoves} ходов ("moves") и не должно быть "schema" и "code"`,
+  },
+  needsCode: {
+    en: 'a challenge without "break" needs "schema" or "code" in its solution, and no "moves"',
+    ru: 'в решении задачи без "break" нужны "schema" или "code" и не должно быть "moves"',
+  },
+  noActors: {
+    en: 'an actor would go on after an error; in a challenge it may only produce, so use a process with "code"',
+    ru: 'актор после ошибки пошёл бы дальше; в задаче он может только отправлять записи, поэтому возьмите процесс с "code"',
+  },
+  noProcess: (step: number) => ({ en: `step ${step} runs no process`, ru: `шаг ${step} не запускает процесс` }),
+  noPart: (name: string, known: string) => ({
+    en: `"${name}" has no text in this scenario that a student could change; these have: ${known || '-'}`,
+    ru: `у «${name}» в этом сценарии нет текста, который мог бы менять студент; он есть у: ${known || '-'}`,
+  }),
+} satisfies Record<string, LocalText | ((...args: never[]) => LocalText)>;
+
+export function checkCode({ value, span }: Located<string>, program: string, reader: Reader): void {
+  try {
+    parseCode(value, program as CodeRole);
+  } catch (error) {
+    if (!(error instanceof CodeProblem)) throw error;
+    reader.report('wrong-code', span, { line: error.line, why: error.why });
+  }
+}
+
+export function linkChallenge(read: ReadChallenge, scenario: Scenario, reader: Reader): Challenge {
+  const { solution } = read;
+  const wrong = (span: Span, text: LocalText) => reader.report('wrong-challenge', span, { why: text });
+  const heading = (span: Span): Span => ({ start: span.start, end: span.start + 1 });
+  const common = {
+    goal: toLocalText(read.goal),
+    hints: (read.hints ?? []).map(toLocalText),
+    faults: read.faults?.map(({ value }) => value) ?? allFaults,
+    parts: partsOf(read, scenario, reader),
+  };
+  const steps = scenario.branches.flatMap((branch) => branch.steps);
+  const isActor = (name: string) => scenario.actors.some((actor) => actor.name === name);
+  if (steps.some((step) => 'actor' in step && isActor(step.actor) && step.action !== 'produce'))
+    wrong(heading(read.span), why.noActors);
+  const [written, hasTexts] = [solution.moves?.value ?? [], Boolean(solution.schema?.length || solution.code?.length)];
+  if (!read.break) {
+    if (!hasTexts || solution.moves) wrong(heading(solution.span), why.needsCode);
+    return { ...common, kind: 'mend', maxFaults: read['max-faults']?.value ?? 1, copies: read.copies?.value ?? 1 };
+  }
+  if (hasTexts || written.length === 0 || written.length > mostMoves) wrong(heading(solution.span), why.needsMoves);
+  const [first] = scenario.branches;
+  const names = [
+    ...(first?.invariants ?? []),
+    ...[...(first?.dataInvariants ?? []), ...(first?.customInvariants ?? [])].map(({ name }) => name),
+  ];
+  if (!names.includes(read.break.value)) reader.unknownName('invariant', read.break, names);
+  const moves = written.flatMap(({ step, operation, occurrence, fault }): Move[] => {
+    const at = first?.steps[step.value - 1];
+    if (at?.action !== 'run') return wrong(step.span, why.noProcess(step.value)) ?? [];
+    const place = { step: step.value, actor: at.actor, operation: operation.value, occurrence: occurrence?.value ?? 1 };
+    return [{ ...place, fault: fault.value }];
+  });
+  return { ...common, kind: 'break', invariant: read.break.value, solution: moves };
+}
+
+/** Each database comes before the first process that uses it. */
+function partsOf({ solution }: ReadChallenge, { databases, processes }: Scenario, reader: Reader): Part[] {
+  const starts = {
+    schema: new Map(databases.flatMap(({ name, schema }) => (schema.kind === 'custom' ? [[name, schema.sql]] : []))),
+    code: new Map(processes.flatMap(({ name, knobs }) => (knobs.code === undefined ? [] : [[name, knobs.code]]))),
+  };
+  for (const kind of ['schema', 'code'] as const)
+    for (const { name, value } of solution[kind] ?? []) {
+      const program = processes.find((each) => each.name === name.value)?.program;
+      if (!starts[kind].has(name.value))
+        reader.report('wrong-challenge', name.span, {
+          why: why.noPart(name.value, [...starts[kind].keys()].join(', ')),
+        });
+      else if (kind === 'code' && value && program) checkCode(value, program, reader);
+    }
+  const partOf = (kind: Part['kind'], of: string | null): Part[] => {
+    const start = starts[kind].get(of ?? '')?.trim();
+    const entry = solution[kind]?.find(({ name }) => name.value === of);
+    if (of === null || start === undefined) return [];
+    return [{ id: `${kind}:${of}`, kind, of, start, solution: entry ? (entry.value?.value.trim() ?? start) : null }];
+  };
+  const parts = [
+    ...processes.flatMap(({ name, database }) => [...partOf('schema', database), ...partOf('code', name)]),
+    ...databases.flatMap(({ name }) => partOf('schema', name)),
+  ];
+  return parts.filter(({ id }, at) => parts.findIndex((each) => each.id === id) === at);
+}

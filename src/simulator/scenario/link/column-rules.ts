@@ -1,0 +1,89 @@
+import { isName, skipModifiers } from '../../../servers/postgres/sql/defined-tables.js';
+import type { Token } from '../../../servers/postgres/sql/lexer.js';
+import { isOperator, isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
+
+export interface ColumnRules {
+  isNotNull: boolean;
+  /** The SQL of its default; null if that is NULL. */
+  initial: string | null;
+}
+
+const constraintWords = ['not', 'null', 'check', 'unique', 'primary', 'references', 'constraint', 'collate'];
+
+/** Follows CREATE TABLE and ALTER TABLE through a definition. Omits the columns that their text does not show. */
+export function columnRulesOf(definition: string, table: string): Map<string, ColumnRules> {
+  const columns = new Map<string, ColumnRules>();
+  for (const statement of splitStatements(definition)) {
+    const tokens = statement.tokens.filter((token) => !isOperator(token, ';'));
+    const keyword = tokens.slice(0, 3).findIndex((token) => isWord(token, 'table'));
+    let at = skipModifiers(tokens, keyword + 1);
+    while (isOperator(tokens[at + 1], '.')) at += 2;
+    if (keyword < 0 || tokens[at]?.value !== table) continue;
+    const rest = tokens.slice(at + 1);
+    if (isWord(tokens[0], 'alter')) {
+      for (const action of splitAtCommas(rest)) alter(columns, action);
+    } else if (isWord(tokens[0], 'drop')) columns.clear();
+    else if (isWord(tokens[0], 'create')) for (const part of splitColumnList(rest)) define(columns, part);
+  }
+  return columns;
+}
+
+function define(columns: Map<string, ColumnRules>, [name, ...rest]: readonly Token[]): void {
+  if (!isName(name) || isWord(name, ...constraintWords)) return;
+  // `NOT NULL` inside CHECK (...) is not about the column alone.
+  const words = outsideParentheses(rest);
+  const follows = (first: string, second: string) =>
+    words.some((token, at) => isWord(token, first) && isWord(words[at + 1], second));
+  const at = words.findIndex((token) => isWord(token, 'default'));
+  columns.set(name.value, {
+    isNotNull: follows('not', 'null') || follows('primary', 'key'),
+    initial: at < 0 ? null : defaultOf(words.slice(at + 1)),
+  });
+}
+
+function alter(columns: Map<string, ColumnRules>, action: readonly Token[]): void {
+  const [verb] = action;
+  const tokens = action.slice(skipModifiers(action, isWord(action[1], 'column') ? 2 : 1));
+  if (isWord(verb, 'add')) define(columns, tokens);
+  const [name, change, subject] = tokens;
+  const rules = columns.get(name?.value ?? '');
+  if (!name || !rules) return;
+  if (isWord(verb, 'drop', 'rename')) columns.delete(name.value);
+  if (isWord(verb, 'rename') && subject) columns.set(subject.value, rules);
+  if (!isWord(verb, 'alter')) return;
+  const isSet = isWord(change, 'set');
+  if (isWord(subject, 'not')) rules.isNotNull = isSet;
+  if (isWord(subject, 'default')) rules.initial = isSet ? defaultOf(tokens.slice(3)) : null;
+}
+
+function defaultOf(tokens: readonly Token[]): string | null {
+  const end = tokens.findIndex((token) => isWord(token, ...constraintWords));
+  const expression = end < 0 ? tokens : tokens.slice(0, end);
+  return expression.map(({ text }) => text).join('') || null;
+}
+
+/** Splits the contents of the first parentheses at top-level commas. */
+export function splitColumnList(tokens: readonly Token[]): Token[][] {
+  return splitAtCommas(tokens.slice(tokens.findIndex((token) => isOperator(token, '(')) + 1));
+}
+
+/** Stops at a parenthesis that closes what began before the tokens. */
+function splitAtCommas(tokens: readonly Token[]): Token[][] {
+  const parts: Token[][] = [[]];
+  let depth = 0;
+  for (const token of tokens) {
+    depth += Number(isOperator(token, '(')) - Number(isOperator(token, ')'));
+    if (depth < 0) break;
+    if (depth === 0 && isOperator(token, ',')) parts.push([]);
+    else parts.at(-1)?.push(token);
+  }
+  return parts;
+}
+
+function outsideParentheses(tokens: readonly Token[]): Token[] {
+  let depth = 0;
+  return tokens.filter((token) => {
+    depth += Number(isOperator(token, '(')) - Number(isOperator(token, ')'));
+    return depth === 0;
+  });
+}

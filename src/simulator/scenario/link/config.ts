@@ -1,0 +1,125 @@
+import { parseDuration } from '../../../common/base/time.js';
+import type { SettingConflict } from '../../../common/model/kafka-setting.js';
+import type { Entry } from '../../../common/yaml/collections.js';
+import type { Located, Reader } from '../../../common/yaml/reader.js';
+import { brokerSettings, topicSettings } from '../../../servers/kafka/config/broker-config.js';
+import {
+  consumerSettings,
+  findConsumerConflict,
+  findIdempotenceConflict,
+  producerSettings,
+} from '../../../servers/kafka/config/client-config.js';
+import {
+  configure,
+  type Setting,
+  type SettingProblem,
+  type Settings,
+  validateSetting,
+} from '../../../servers/kafka/config/settings.js';
+import type { ConfigValues } from '../setup.js';
+
+const settingsByOwner = {
+  topic: topicSettings,
+  broker: brokerSettings,
+  consumer: consumerSettings,
+  producer: producerSettings,
+} as const satisfies Record<string, Settings>;
+
+export type ConfigOwner = keyof typeof settingsByOwner;
+
+/** Parses and validates Kafka settings. A duration may have a unit, as in `10s`; a bare number is in Kafka's unit. */
+export function linkConfig(
+  owner: ConfigOwner,
+  given: readonly Entry<Located<string>>[] | undefined,
+  reader: Reader,
+): ConfigValues {
+  const settings: Settings = settingsByOwner[owner];
+  const values: Record<string, string | number | boolean> = {};
+  for (const { name, value } of given ?? []) {
+    const setting = Object.hasOwn(settings.known, name.value) ? settings.known[name.value] : undefined;
+    const read = setting ? parseSetting(name.value, setting, value.value) : value.value;
+    const problem = widened(validateSetting(settings, name.value, read), name.value);
+    if (!problem) values[name.value] = read;
+    else if (problem.kind === 'unknown-name') reader.unknownName('setting', name, Object.keys(settings.known));
+    else if (problem.kind === 'not-simulated') {
+      const { reason } = problem;
+      const refused = setting ? value : name;
+      reader.report('not-simulated', refused.span, {
+        setting: name.value,
+        value: setting ? value.value : null,
+        reason,
+      });
+    } else reportInvalidValue(value, problem.expected, reader);
+  }
+  const [first] = given ?? [];
+  if (first && Object.keys(values).length === given?.length) {
+    const conflict = findConflict(owner, values);
+    if (conflict) reader.report('conflicting-settings', first.name.span, { conflict });
+  }
+  return values;
+}
+
+/** Kafka has many settings for share groups and for KIP-848. They are known by their prefixes. */
+function widened(problem: SettingProblem | null, setting: string): SettingProblem | null {
+  if (problem?.kind !== 'unknown-name') return problem;
+  if (/^(?:group\.)?share\./.test(setting)) return { kind: 'not-simulated', setting, reason: 'share-groups' };
+  return setting.startsWith('group.consumer.')
+    ? { kind: 'not-simulated', setting, reason: 'classic-protocol' }
+    : problem;
+}
+
+function reportInvalidValue({ value, span }: Located<string>, setting: Setting, reader: Reader): void {
+  switch (setting.type) {
+    case 'bool':
+      reader.wrongValue(span, 'boolean', value);
+      break;
+    case 'enum':
+      reader.wrongValue(span, { is: 'words', words: setting.values }, value);
+      break;
+    case 'text':
+      reader.wrongValue(span, 'text', value);
+      break;
+    case 'ratio':
+      reader.wrongValue(span, 'ratio', value);
+      break;
+    case 'int':
+    case 'duration-ms': {
+      const is = setting.type === 'int' ? 'whole' : 'whole-or-duration';
+      reader.wrongValue(span, { is, least: setting.min, most: setting.max }, value);
+    }
+  }
+}
+
+/** Finds contradictory settings. If idempotence is on only by default, the producer handles conflicts at run time. */
+function findConflict(owner: ConfigOwner, values: ConfigValues): SettingConflict | null {
+  if (owner === 'consumer') return findConsumerConflict(configure(consumerSettings, values));
+  const needsIdempotence = values['enable.idempotence'] === true || 'transactional.id' in values;
+  return owner === 'producer' && needsIdempotence ? findIdempotenceConflict(values) : null;
+}
+
+/** Whether the consumer's session timeout is within the broker's bounds. Missing settings have Kafka's defaults. */
+export function allowsSessionTimeout(consumer: ConfigValues, broker: ConfigValues): boolean {
+  const timeout = configure(consumerSettings, consumer)['session.timeout.ms'];
+  const bounds = configure(brokerSettings, broker);
+  return timeout >= bounds['group.min.session.timeout.ms'] && timeout <= bounds['group.max.session.timeout.ms'];
+}
+
+/** Converts text to the setting's type. Invalid text is returned unchanged, and fails validation later. */
+function parseSetting(name: string, setting: Setting, text: string): string | number | boolean {
+  switch (setting.type) {
+    case 'bool':
+      return text === 'true' ? true : text === 'false' ? false : text;
+    case 'ratio':
+      return /^\d(?:\.\d{1,15})?$/.test(text) ? Number(text) : text;
+    case 'int':
+    case 'duration-ms': {
+      if (/^-?\d{1,15}$/.test(text)) return Number(text);
+      const milliseconds = parseDuration(text);
+      if (milliseconds === null) return text;
+      if (name.endsWith('.minutes')) return milliseconds / 60_000;
+      return setting.type === 'duration-ms' ? milliseconds : text;
+    }
+    default:
+      return text;
+  }
+}

@@ -1,0 +1,95 @@
+import type { Span } from '../../../common/model/diagnostic.js';
+import { INVARIANTS } from '../../../common/model/names.js';
+import type { Located } from '../../../common/yaml/reader.js';
+import type { DataInvariantKind, DataInvariantSpec, TableRef } from '../../invariants/data/spec.js';
+import type { ReadDataInvariant } from '../grammar/data-invariant.js';
+import type { SymbolTable } from './symbol-table.js';
+
+type Declared<Kind extends DataInvariantKind> = NonNullable<ReadDataInvariant[Kind]>;
+
+/** Resolves tables and topics. The engine checks the columns, because only PostgreSQL knows them all. */
+export function linkDataInvariant(
+  read: ReadDataInvariant,
+  takenNames: readonly string[],
+  symbols: SymbolTable,
+): DataInvariantSpec | undefined {
+  const { 'copy-matches-source': copy, 'once-per-fact': fact, 'counter-matches-events': counter } = read;
+  const spec = copy
+    ? linkCopy(copy, symbols)
+    : fact
+      ? linkFact(fact, symbols)
+      : counter && linkCounter(counter, symbols);
+  if (!spec) return undefined;
+  const { name, kind } = spec;
+  const { span } = read[kind]?.name ?? read;
+  if (INVARIANTS.some((builtIn) => builtIn === name)) return symbols.reader.report('reserved-name', span, { name });
+  return takenNames.includes(name) ? symbols.reader.wrongValue(span, 'name-of-second-invariant') : spec;
+}
+
+function linkCopy(read: Declared<'copy-matches-source'>, symbols: SymbolTable): DataInvariantSpec | undefined {
+  const { source, topic, key, span } = read;
+  if (source && topic) return symbols.reader.wrongValue(topic.span, 'source-or-topic');
+  if (topic) symbols.topic(topic);
+  const from = source ? linkTable(source, symbols) : topic && { topic: topic.value };
+  if (!from) return reportMissing(span, ['source', 'topic'], symbols);
+  if (key.length === 0) return reportMissing(span, ['key'], symbols);
+  return {
+    ...declaration('copy-matches-source', read, symbols),
+    copy: linkTable(read.copy, symbols),
+    source: from,
+    key,
+    columns: read.columns ?? null,
+    version: read.version?.value ?? null,
+  };
+}
+
+function linkFact(read: Declared<'once-per-fact'>, symbols: SymbolTable): DataInvariantSpec | undefined {
+  const { table, effect, output, fact, topic, span } = read;
+  const [, second] = [table, effect, output].filter((each) => each !== undefined);
+  if (second) return symbols.reader.wrongValue(second.span, 'table-or-effect');
+  if (output) symbols.topic(output);
+  const target = table
+    ? linkTable(table, symbols)
+    : effect
+      ? { effect: effect.value }
+      : output && { output: output.value };
+  if (!target) return reportMissing(span, ['table', 'effect', 'output'], symbols);
+  if (fact.length === 0) return reportMissing(span, ['fact'], symbols);
+  if (topic) symbols.topic(topic);
+  const fields = fact.map(({ from }) => from);
+  return {
+    ...declaration('once-per-fact', read, symbols),
+    target,
+    fact: effect ? fields : fact.map(({ column }) => column),
+    source: topic ? { topic: topic.value, fields } : null,
+  };
+}
+
+function linkCounter(read: Declared<'counter-matches-events'>, symbols: SymbolTable): DataInvariantSpec {
+  const { value, span } = read.counter;
+  const dot = value.lastIndexOf('.');
+  symbols.topic(read.topic);
+  return {
+    ...declaration('counter-matches-events', read, symbols),
+    counter: { ...linkTable({ value: value.slice(0, dot), span }, symbols), column: value.slice(dot + 1) },
+    topic: read.topic.value,
+    key: read.key ?? [],
+    add: read.add?.value ?? null,
+    subtract: read.subtract?.value ?? null,
+  };
+}
+
+function declaration<Kind extends DataInvariantKind>(kind: Kind, read: Declared<Kind>, { reader }: SymbolTable) {
+  return { kind, name: read.name?.value ?? kind, line: reader.lineOf(read) };
+}
+
+function linkTable(name: Located<string>, symbols: SymbolTable): TableRef {
+  const [database = '', table = ''] = name.value.split('.');
+  symbols.checkTable(name, database, table);
+  return { database, table };
+}
+
+/** Reports nothing if the key is only misspelt or has an invalid value. */
+function reportMissing(span: Span, keys: readonly string[], { reader }: SymbolTable): undefined {
+  return reader.hasReportedIn(span) ? undefined : reader.report('missing-key', span, { keys });
+}

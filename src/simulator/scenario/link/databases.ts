@@ -1,0 +1,183 @@
+import { limits } from '../../../common/base/limits.js';
+import { type RoleBinding, type SqlValue, TABLE_ROLES } from '../../../common/model/sql.js';
+import type { Entry } from '../../../common/yaml/collections.js';
+import type { ReadFile } from '../../../common/yaml/read-file.js';
+import type { Reader } from '../../../common/yaml/reader.js';
+import { adaptDefinition, unqualifierFor, withoutPsqlCommands } from '../../../servers/postgres/sql/adapted-sql.js';
+import { MergedSchemas } from '../../../servers/postgres/sql/merged-schemas.js';
+import { splitStatements } from '../../../servers/postgres/sql/split.js';
+import { builtInSchemas } from '../../programs/schemas.js';
+import type { ReadScenario } from '../grammar/scenario.js';
+import type { DatabaseSpec, SchemaSource } from '../setup.js';
+import { linkRows } from './rows.js';
+import { linkSchema, locateInFiles, type WrittenSchema } from './schema-source.js';
+import { linkSchemaTables } from './statement.js';
+import type { DatabaseSymbol, SymbolTable } from './symbol-table.js';
+
+export type { ReadFile };
+
+type ReadDatabase = NonNullable<ReadScenario['databases']>[number];
+
+const reservedDatabases = ['public', 'postgres', 'information_schema', 'inbox_sim'];
+
+/** Returns the databases and the contents of their schema files. Also sets `symbols.databases`. */
+export function linkDatabases(
+  read: ReadScenario,
+  symbols: SymbolTable,
+  readFile: ReadFile,
+): { readonly databases: readonly DatabaseSpec[]; readonly files: readonly string[] } {
+  const { reader } = symbols;
+  const firstOverLimit = read.databases?.[limits.databases];
+  if (firstOverLimit) reader.wrongValue(firstOverLimit.name.span, { is: 'at-most-databases', count: limits.databases });
+  const files: string[] = [];
+  const entries = read.databases ?? [];
+  const primaries = entries
+    .filter(({ value }) => !value['replica-of'])
+    .map((entry) => linkPrimary(entry, read, files, readFile, reader));
+  const replicas = entries.flatMap((entry) => linkReplica(entry, entries, primaries, reader) ?? []);
+  for (const { name } of entries) {
+    if (reservedDatabases.includes(name.value) || name.value.startsWith('pg_')) {
+      reader.report('reserved-name', name.span, { name: name.value });
+    }
+  }
+  // Primaries must be created before their replicas.
+  const all = [...primaries, ...replicas];
+  symbols.databases = all.map(({ spec, tables }): DatabaseSymbol => {
+    const { name, replica } = spec;
+    const hasReplica = replicas.some((each) => each.spec.replica?.of === name);
+    return {
+      name,
+      tables,
+      isReplica: replica !== null,
+      hasWalPosition: replica !== null || hasReplica,
+      unqualify: unqualifierFor(spec.schema.kind === 'custom' ? spec.schema.sql : ''),
+    };
+  });
+  return { databases: all.map(({ spec }) => spec), files };
+}
+
+interface LinkedDatabase {
+  readonly spec: DatabaseSpec;
+  readonly tables: readonly string[] | null;
+}
+
+/** If the schema comes from a file, appends its contents to `files`. */
+function linkPrimary(
+  { name, value }: ReadDatabase,
+  read: ReadScenario,
+  files: string[],
+  readFile: ReadFile,
+  reader: Reader,
+): LinkedDatabase {
+  if (value.lag) reader.wrongValue(value.lag.span, 'lag-of-replica');
+  // A misspelt key has already been reported.
+  if (!value.schema && !reader.isBroken(name.value)) {
+    reader.report('missing-key', name.span, { keys: ['schema', 'replica-of'] });
+  }
+  const schema = value.schema && linkSchema(value.schema, readFile, reader);
+  if (schema?.kind === 'custom' && schema.from !== null) files.push(schema.sql);
+  const tables = value.schema ? linkTables(schema, value.schema, reader) : null;
+  return {
+    tables,
+    spec: {
+      name: name.value,
+      line: reader.lineOf(name),
+      schema: schema ?? { kind: 'custom', sql: '', from: null, files: [] },
+      replica: null,
+      bindings: value.roles ? linkRoles(value.roles, tables, read, reader) : null,
+      rows: linkRows(value.rows ?? [], tables, schema?.kind === 'custom' ? adaptDefinition(schema.sql) : null, reader),
+    },
+  };
+}
+
+/** Undefined if the entry is not a replica, or if its primary is invalid. */
+function linkReplica(
+  { name, value }: ReadDatabase,
+  entries: readonly ReadDatabase[],
+  primaries: readonly LinkedDatabase[],
+  reader: Reader,
+): LinkedDatabase | undefined {
+  const { 'replica-of': of, lag, schema, roles, rows } = value;
+  if (!of) return undefined;
+  const stray = schema?.span ?? roles?.span ?? rows?.[0]?.name.span;
+  if (stray) reader.wrongValue(stray, 'only-lag-beside-replica');
+  if (!lag && !reader.isBroken(name.value)) reader.report('missing-key', of.span, { keys: ['lag'] });
+  if (lag?.value === 0) reader.wrongValue(lag.span, 'some-lag');
+  if (of.value === name.value) return reader.wrongValue(of.span, 'other-primary', of.value);
+  const primary = primaries.find(({ spec }) => spec.name === of.value);
+  if (!primary) {
+    if (entries.some((entry) => entry.name.value === of.value))
+      return reader.wrongValue(of.span, 'no-cascade', of.value);
+    return reader.unknownName(
+      'database',
+      of,
+      primaries.map(({ spec }) => spec.name),
+    );
+  }
+  const lagMilliseconds = lag && lag.value !== 'manual' ? lag.value : null;
+  return {
+    tables: primary.tables,
+    spec: {
+      ...primary.spec,
+      name: name.value,
+      line: reader.lineOf(name),
+      bindings: [],
+      rows: [],
+      replica: { of: of.value, lagMilliseconds },
+    },
+  };
+}
+
+/** Null if the schema is invalid, or if only running it would reveal its tables. */
+function linkTables(schema: SchemaSource | undefined, at: WrittenSchema, reader: Reader): readonly string[] | null {
+  if (!schema) return null;
+  if (schema.kind === 'built-in') return builtInSchemas[schema.name]?.tables ?? [];
+  const locate = (offset: number) => locateInFiles(schema, offset);
+  const { clash } = new MergedSchemas(splitStatements(withoutPsqlCommands(schema.sql)));
+  if (clash) {
+    const file = locate(clash.start);
+    const words = `CREATE SCHEMA (${clash.first}, ${clash.second})`;
+    reader.report('refused-statement', at.span, {
+      why: 'schema',
+      words,
+      place: 'definition',
+      ...(file ? { file } : {}),
+    });
+    return null;
+  }
+  return linkSchemaTables({ value: adaptDefinition(schema.sql), span: at.span }, locate, reader);
+}
+
+function linkRoles(
+  roles: NonNullable<ReadDatabase['value']['roles']>,
+  tables: readonly string[] | null,
+  read: ReadScenario,
+  reader: Reader,
+): RoleBinding[] {
+  const groups = (read.groups ?? []).map(({ name }) => name.value);
+  return TABLE_ROLES.flatMap((role) =>
+    (roles[role] ?? []).map((binding): RoleBinding => {
+      const { table, event, pending, group } = binding;
+      if (tables && !tables.includes(table.value)) reader.unknownName('table', table, tables);
+      if (group && !groups.includes(group.value)) reader.unknownName('group', group, groups);
+      if (group && role === 'source') reader.wrongValue(group.span, 'group-not-in-source');
+      const [stray] = role === 'source' ? [] : (pending ?? []);
+      if (stray) reader.wrongValue(stray.name.span, 'pending-in-source');
+      return {
+        table: table.value,
+        role,
+        eventColumn: event?.value ?? 'event_id',
+        ...(pending ? linkPending(pending) : {}),
+        ...(group ? { group: group.value } : {}),
+      };
+    }),
+  );
+}
+
+function linkPending(
+  pending: readonly Entry<readonly { readonly sql: SqlValue }[]>[],
+): Pick<RoleBinding, 'pendingColumns' | 'pendingValues'> {
+  const pendingColumns = pending.map(({ name }) => name.value);
+  const pendingValues = pending.map(({ value }) => value.map(({ sql }) => sql));
+  return pendingValues.flat().every((value) => value === null) ? { pendingColumns } : { pendingColumns, pendingValues };
+}

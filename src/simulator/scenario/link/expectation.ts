@@ -1,0 +1,185 @@
+import type { Located, Reader } from '../../../common/yaml/reader.js';
+import type { Read } from '../../../common/yaml/rules.js';
+import type {
+  ExpectedPartitionValue,
+  ExpectedRecord,
+  ExpectedRow,
+  ExpectedValue,
+  ExpectedViolations,
+  StateExpectation,
+  StepExpectation,
+} from '../expectation.js';
+import type { stateExpectation, stepExpectation } from '../grammar/expectation.js';
+import { RESULT_KEYS, type ResultKey } from '../steps/word.js';
+import { linkKafkaState, linkPartitions } from './kafka-expectation.js';
+import type { SymbolTable } from './symbol-table.js';
+
+type ReadState = Read<typeof stateExpectation>;
+export type ReadStepExpectation = Read<typeof stepExpectation>;
+type ReadRow = NonNullable<ReadStepExpectation['rows']>['value'][number];
+type ReadRecord = NonNullable<ReadStepExpectation['records']>['value'][number];
+type ReadPartitionValues = NonNullable<ReadState['offsets']>;
+
+export function linkState(read: Omit<ReadState, 'span'>, symbols: SymbolTable): StateExpectation {
+  const { reader } = symbols;
+  return {
+    tables: (read.tables ?? []).map(({ name, value }) => {
+      const [database = '', table = ''] = name.value.split('.');
+      symbols.checkTable(name, database, table);
+      return { line: reader.lineOf(name), database, table, rows: value.map(rowOf) };
+    }),
+    offsets: linkPartitionValues(read.offsets ?? [], symbols),
+    lag: linkPartitionValues(read.lag ?? [], symbols),
+    log: (read.log ?? []).flatMap(({ name: topic, value }) => {
+      if (!symbols.topic(topic)) return [];
+      return value.map(({ name, value: records }) => {
+        symbols.checkPartitionName(name, topic.value);
+        return {
+          line: reader.lineOf(name),
+          topic: topic.value,
+          partition: Number(name.value),
+          records: records.map((record) => recordOf(record)),
+        };
+      });
+    }),
+    assignment: (read.assignment ?? []).flatMap(({ name, value }) => {
+      if (!symbols.group(name)) return [];
+      const members = value.map((member) => {
+        if (!symbols.isParticipant(member.name.value))
+          reader.unknownName('process-or-actor', member.name, symbols.participantNames());
+        return [member.name.value, linkPartitions(member.value, name.value, symbols)] as const;
+      });
+      return [{ line: reader.lineOf(name), group: name.value, members: Object.fromEntries(members) }];
+    }),
+    ...linkKafkaState(read, symbols),
+    lsn: (read.lsn ?? []).map(({ name, value }) => {
+      const database = symbols.database(name);
+      if (database && !database.hasWalPosition) reader.wrongValue(name.span, 'lsn-of-replica', name.value);
+      return { line: reader.lineOf(name), database: name.value, lsn: value.value };
+    }),
+    ledger: toExpected(read.ledger, reader, (effects) =>
+      effects.map(([effect, event]) => ({ effect: effect?.sql ?? '', event: event?.sql ?? null })),
+    ),
+    violates: read.violates ? linkViolations(read.violates, symbols) : null,
+  };
+}
+
+export function linkStepExpectation(read: ReadStepExpectation, symbols: SymbolTable): StepExpectation {
+  const { reader } = symbols;
+  for (const by of read.blocked?.value ?? [])
+    if (by.value !== anySession && by.value !== 'false') checkSession(by, symbols);
+  for (const each of read.resumed?.value ?? []) checkSession('name' in each ? each.name : each, symbols);
+  return {
+    outcome: toExpected(read.outcome, reader, identity<string>),
+    rows: toExpected(read.rows, reader, (rows) => rows.map(rowOf)),
+    count: toExpected(read.count, reader, identity),
+    tag: toExpected(read.tag, reader, identity),
+    error: toExpected(read.error, reader, (codes) => codes.map(({ value }) => value)),
+    constraint: toExpected(read.constraint, reader, identity),
+    blocked: toExpected(read.blocked, reader, (by) =>
+      by.map(({ value }) => value).filter((name) => name !== anySession),
+    ),
+    resumed: toExpected(read.resumed, reader, (sessions) =>
+      sessions.map((each) =>
+        'name' in each ? { session: each.name.value, rows: each.value.value } : { session: each.value, rows: null },
+      ),
+    ),
+    records: toExpected(read.records, reader, (records) => records.map((record) => recordOf(record))),
+    client: toExpected(read.client, reader, identity<string>),
+    server: toExpected(read.server, reader, identity<string>),
+    state: linkState(read, symbols),
+  };
+}
+
+/** Reports keys of `expect` that the step's word, `action`, can never satisfy. */
+export function checkResultKeys(
+  expect: ReadStepExpectation,
+  allowed: readonly ResultKey[],
+  action: string,
+  reader: Reader,
+): void {
+  for (const key of RESULT_KEYS) {
+    const given = expect[key];
+    if (given && !allowed.includes(key)) reader.report('expectation-not-here', given.span, { key, action });
+  }
+}
+
+/** `blocked: true` accepts any blocking session. `blocked: false` expects no blocking. */
+const anySession = 'true';
+
+function checkSession(name: Located<string>, symbols: SymbolTable): void {
+  if (!symbols.isSession(name.value)) symbols.reader.unknownName('session', name, symbols.sessionNames());
+}
+
+function identity<T>(value: T): T {
+  return value;
+}
+
+function toExpected<T, V>(
+  located: Located<T> | undefined,
+  reader: Reader,
+  convert: (value: T) => V,
+): ExpectedValue<V> | null {
+  return located ? { line: reader.lineOf(located), value: convert(located.value) } : null;
+}
+
+function rowOf(row: ReadRow): ExpectedRow {
+  // An empty mapping and an empty list both become an empty row.
+  const named = row.flatMap((cell) => ('name' in cell ? [[cell.name.value, cell.value.sql] as const] : []));
+  return named.length > 0 ? Object.fromEntries(named) : row.flatMap((cell) => ('sql' in cell ? [cell.sql] : []));
+}
+
+function recordOf(record: ReadRecord): ExpectedRecord {
+  if ('sql' in record) return { event: record.sql };
+  const { event, topic, partition, offset, key, value, timestamp, marker, transaction } = record;
+  return {
+    ...(event ? { event: event.sql } : {}),
+    ...(topic ? { topic: topic.value } : {}),
+    ...(partition ? { partition: partition.value } : {}),
+    ...(offset ? { offset: offset.value } : {}),
+    ...(key ? { key: key.sql } : {}),
+    ...(value ? { value: value.sql } : {}),
+    ...(timestamp ? { timestamp: timestamp.value } : {}),
+    ...(marker ? { marker: marker.value } : {}),
+    ...(transaction ? { transaction: transaction.value } : {}),
+  };
+}
+
+function linkPartitionValues(groups: ReadPartitionValues, symbols: SymbolTable): ExpectedPartitionValue[] {
+  return groups.flatMap(({ name: group, value: topics }) => {
+    symbols.group(group);
+    return topics.flatMap(({ name: topic, value: partitions }) => {
+      if (!symbols.topic(topic)) return [];
+      return partitions.map(({ name, value }) => {
+        symbols.checkPartitionName(name, topic.value);
+        return {
+          line: symbols.reader.lineOf(name),
+          group: group.value,
+          topic: topic.value,
+          partition: Number(name.value),
+          value: value.value === '-' ? null : Number(value.value),
+        };
+      });
+    });
+  });
+}
+
+/** Accepts only invariants that the scenario lists: others are never evaluated, so they cannot be violated. */
+function linkViolations(read: NonNullable<ReadState['violates']>, symbols: SymbolTable): ExpectedViolations {
+  const linkNames = (names: readonly Located<string>[]) => names.flatMap((name) => symbols.invariant(name) ?? []);
+  const byVariant = new Map<string, readonly string[]>();
+  for (const { name, value } of read.byVariant) {
+    symbols.checkVariant(name);
+    byVariant.set(name.value, linkNames(value));
+  }
+  const scenarioVariant = [symbols.ownVariants[0], symbols.processes[0]?.variant].find(
+    (name) => name !== undefined && byVariant.has(name),
+  );
+  return {
+    line: symbols.reader.lineAt(read.span.start),
+    byDefault: read.forAllVariants
+      ? linkNames(read.forAllVariants)
+      : ((scenarioVariant === undefined ? undefined : byVariant.get(scenarioVariant)) ?? []),
+    byVariant: Object.fromEntries(byVariant),
+  };
+}

@@ -1,0 +1,75 @@
+import type { ResetPolicy } from '../../../common/model/names.js';
+import type { Located } from '../../../common/yaml/reader.js';
+import { topicsOf } from '../../trace/world-event.js';
+import type { ReadBranch, ReadScenario } from '../grammar/scenario.js';
+import type { GroupSpec } from '../setup.js';
+import { splitByTopic } from './by-topic.js';
+import { findByName, type SymbolTable } from './symbol-table.js';
+
+type ReadGroup = NonNullable<ReadScenario['groups']>[number]['value'];
+
+export function linkGroups(read: ReadScenario, symbols: SymbolTable): GroupSpec[] {
+  return (read.groups ?? []).flatMap(({ name, value }) => {
+    const { reset, committed, 'dead-letter': deadLetter } = value;
+    const topics = linkTopicsOf(value, symbols);
+    const [topic] = topics;
+    if (topic === undefined) return symbols.reader.markBroken(name.value) ?? [];
+    if (deadLetter && topics.includes(deadLetter.value))
+      symbols.reader.wrongValue(deadLetter.span, 'other-topic', deadLetter.value);
+    else if (deadLetter) symbols.topic(deadLetter);
+    return {
+      name: name.value,
+      topic,
+      ...(topics.length > 1 && { topics }),
+      reset: (reset?.value as ResetPolicy | undefined) ?? 'latest',
+      ...(deadLetter && { deadLetter: deadLetter.value }),
+      committed: committed ? linkCommitted(committed, topics, symbols) : [],
+    };
+  });
+}
+
+/** Empty after reporting an error. */
+function linkTopicsOf({ topics }: ReadGroup, symbols: SymbolTable): string[] {
+  const seen = new Set<string>();
+  const valid = topics.filter((topic) => {
+    if (seen.has(topic.value))
+      return symbols.reader.report('duplicate-name', topic.span, { what: 'topic', name: topic.value });
+    seen.add(topic.value);
+    return symbols.topic(topic);
+  });
+  return valid.length === topics.length ? [...seen] : [];
+}
+
+/** The scenario's groups with a branch's overrides applied. */
+export function overrideGroups(changes: NonNullable<ReadBranch['groups']>, symbols: SymbolTable): GroupSpec[] {
+  for (const { name } of changes) symbols.group(name);
+  return symbols.groups.map((group) => {
+    const change = changes.find(({ name }) => name.value === group.name)?.value;
+    if (!change) return group;
+    return {
+      ...group,
+      reset: (change.reset?.value as ResetPolicy | undefined) ?? group.reset,
+      committed: change.committed ? linkCommitted(change.committed, topicsOf(group), symbols) : group.committed,
+    };
+  });
+}
+
+function linkCommitted(
+  committed: NonNullable<ReadGroup['committed']>,
+  topics: readonly string[],
+  symbols: SymbolTable,
+): GroupSpec['committed'] {
+  return splitByTopic(committed, topics, symbols, '{0: 1}').flatMap(({ topic, value: offsets }) =>
+    offsets.map(({ name, value }) => {
+      symbols.checkPartitionName(name, topic);
+      return { ...(topics.length > 1 && { topic }), partition: Number(name.value), offset: value.value };
+    }),
+  );
+}
+
+/** Reports `word`, which parks records, unless the consumer's group has a dead-letter topic. */
+export function requireDeadLetter(word: Located<string>, actor: string, group: string, symbols: SymbolTable): void {
+  const spec = findByName(symbols.groups, group);
+  if (!spec || spec.deadLetter !== undefined || symbols.reader.isBroken(group)) return;
+  symbols.reader.report('actor-lacks', word.span, { actor, lack: 'dead-letter', action: word.value });
+}

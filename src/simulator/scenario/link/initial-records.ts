@@ -1,0 +1,87 @@
+import { limits } from '../../../common/base/limits.js';
+import { scenarioStart } from '../../../common/base/time.js';
+import type { Span } from '../../../common/model/diagnostic.js';
+import { numberedRecord } from '../../../common/model/numbered-record.js';
+import type { Read } from '../../../common/yaml/rules.js';
+import { referencesOf, type ValueTemplate } from '../../../common/yaml/template.js';
+import { PartitionLog } from '../../../servers/kafka/broker/partition-log.js';
+import { topicSettings } from '../../../servers/kafka/config/broker-config.js';
+import { configure } from '../../../servers/kafka/config/settings.js';
+import { KafkaRefusal } from '../../../servers/kafka/errors.js';
+import { batchOf } from '../../../servers/kafka/protocol/record-text.js';
+import type { initialRecords } from '../grammar/record.js';
+import type { ReadScenario } from '../grammar/scenario.js';
+import { constantPayload, type Payload } from '../grammar/values.js';
+import { type InitialRecord, isCompacted, type TopicSpec } from '../setup.js';
+import { linkRecord } from './record.js';
+import type { SymbolTable } from './symbol-table.js';
+
+type ReadRecord = Read<typeof initialRecords>[number];
+
+/** The topics with their `records`. Link the events first. */
+export function withInitialRecords(read: ReadScenario, symbols: SymbolTable): TopicSpec[] {
+  const recordsByTopic = new Map(read.topics?.map(({ name, value }) => [name.value, value.records]));
+  checkTotal(
+    [...recordsByTopic.values()].flatMap((records) => records ?? []),
+    symbols,
+  );
+  return symbols.topics.map((topic) => {
+    const records = recordsByTopic
+      .get(topic.name)
+      ?.flatMap((written) => linkInitialRecord(written, topic, symbols) ?? []);
+    return records ? { ...topic, records } : topic;
+  });
+}
+
+function checkTotal(records: readonly ReadRecord[], { reader }: SymbolTable): void {
+  let total = 0;
+  for (const { count, span } of records) {
+    total += count?.value ?? 1;
+    if (total > limits.initialRecords)
+      return void reader.wrongValue(span, { is: 'at-most-records', count: limits.initialRecords });
+  }
+}
+
+function linkInitialRecord(written: ReadRecord, topic: TopicSpec, symbols: SymbolTable): InitialRecord | undefined {
+  const { reader } = symbols;
+  const { span } = written;
+  const checkReferences = (template: ValueTemplate, at: Span) => {
+    if (referencesOf(template).length > 0) reader.report('wrong-expression', at, { found: '${...}', why: 'records' });
+  };
+  const linked = linkRecord(
+    { ...written, topic: { value: topic.name, span } },
+    { symbols, reader, span, checkReferences },
+  );
+  if (!linked) return undefined;
+  const textOf = (payload: Payload) => constantPayload(payload) ?? null;
+  const partition = textOf(linked.partition);
+  const record: InitialRecord = {
+    ...linked,
+    count: written.count?.value ?? 1,
+    partition: partition === null ? null : Number(partition),
+    key: textOf(linked.key),
+    value: textOf(linked.value),
+    headers: linked.headers.map(([name, value]) => [name, textOf(value)]),
+  };
+  // The remaining checks need valid events and topic settings.
+  if (reader.errorCount > 0) return record;
+  // An event of another topic may name a partition that this topic lacks.
+  if (record.partition !== null) symbols.checkPartition({ value: record.partition, span }, topic.name);
+  if (record.key === null && isCompacted(topic)) return reader.wrongValue(span, 'key-for-compaction');
+  const refusal = refusalOf(record, topic);
+  if (refusal === null) return record;
+  return reader.wrongValue(span, refusal === 'INVALID_TIMESTAMP' ? 'earlier-timestamp' : 'smaller-record');
+}
+
+/** The broker's error code for the record, or null. Of `count` records, the last is the largest. */
+function refusalOf(record: InitialRecord, { name, config, eventId }: TopicSpec): string | null {
+  const log = new PartitionLog(name, 0, configure(topicSettings, config), scenarioStart);
+  const largest = numberedRecord(record, record.count, record.count, eventId);
+  try {
+    log.append(batchOf(largest, record.timestamp ?? scenarioStart), scenarioStart);
+    return null;
+  } catch (error) {
+    if (error instanceof KafkaRefusal) return error.code;
+    throw error;
+  }
+}

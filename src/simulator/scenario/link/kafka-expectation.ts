@@ -1,0 +1,96 @@
+import type { Read } from '../../../common/yaml/rules.js';
+import { topicsOf } from '../../trace/world-event.js';
+import type { ExpectedOffset, ExpectedPartitions, KafkaExpectation } from '../expectation.js';
+import type { stateExpectation } from '../grammar/expectation.js';
+import { splitByTopic } from './by-topic.js';
+import { findByName, type SymbolTable } from './symbol-table.js';
+
+type ReadState = Omit<Read<typeof stateExpectation>, 'span'>;
+type ReadPartitions = NonNullable<ReadState['paused']>[number]['value'];
+
+export function linkKafkaState(read: ReadState, symbols: SymbolTable): KafkaExpectation {
+  return {
+    lastStableOffset: linkOffsets(read['last-stable-offset'], symbols),
+    highWatermark: linkOffsets(read['high-watermark'], symbols),
+    paused: linkPaused(read.paused, symbols),
+    replicas: linkReplicas(read.replicas, symbols),
+    transactions: linkTransactions(read.transactions, symbols),
+  };
+}
+
+/** A consumer's partitions, for every topic of its group. */
+export function linkPartitions(read: ReadPartitions, group: string, symbols: SymbolTable): ExpectedPartitions {
+  const spec = findByName(symbols.groups, group);
+  return splitByTopic(read, spec ? topicsOf(spec) : [], symbols, '[0]').flatMap(({ topic, value }) =>
+    value.map((partition) => ({ ...(spec?.topics && { topic }), partition: partition.value })),
+  );
+}
+
+function linkOffsets(topics: ReadState['high-watermark'] = [], symbols: SymbolTable): ExpectedOffset[] {
+  return topics.flatMap(({ name: topic, value: partitions }) => {
+    if (!symbols.topic(topic)) return [];
+    return partitions.map(({ name, value }) => {
+      symbols.checkPartitionName(name, topic.value);
+      return {
+        line: symbols.reader.lineOf(name),
+        topic: topic.value,
+        partition: Number(name.value),
+        offset: value.value,
+      };
+    });
+  });
+}
+
+function linkPaused(consumers: ReadState['paused'] = [], symbols: SymbolTable): KafkaExpectation['paused'] {
+  const { reader } = symbols;
+  return consumers.flatMap(({ name, value }) => {
+    const participant = symbols.participant(name);
+    if (!participant) return [];
+    const { consumer } = participant;
+    if (!consumer) return reader.actorLacks(name.span, { actor: name.value, lack: 'group', action: 'pause' }) ?? [];
+    return {
+      line: reader.lineOf(name),
+      consumer: name.value,
+      partitions: linkPartitions(value, consumer.group, symbols),
+    };
+  });
+}
+
+function linkReplicas(topics: ReadState['replicas'] = [], symbols: SymbolTable): KafkaExpectation['replicas'] {
+  const { reader } = symbols;
+  return topics.flatMap(({ name: topic, value: partitions }) => {
+    const spec = symbols.topic(topic);
+    if (!spec) return [];
+    const { replicas } = spec;
+    if (replicas === undefined) return reader.wrongValue(topic.span, 'topic-with-replicas', topic.value) ?? [];
+    return partitions.map(({ name, value: { leader, 'in-sync': inSync, 'log-end': logEnds = [] } }) => {
+      symbols.checkPartitionName(name, topic.value);
+      const brokers = [
+        ...(leader?.value === '-' || !leader ? [] : [leader]),
+        ...(inSync ?? []),
+        ...logEnds.map((each) => each.name),
+      ];
+      for (const { value, span } of brokers) symbols.checkBroker({ value: Number(value), span }, replicas);
+      return {
+        line: reader.lineOf(name),
+        topic: topic.value,
+        partition: Number(name.value),
+        ...(leader && { leader: leader.value }),
+        ...(inSync && { inSync: inSync.map(({ value }) => value) }),
+        logEnds: logEnds.map((each) => ({ broker: Number(each.name.value), end: each.value.value })),
+      };
+    });
+  });
+}
+
+function linkTransactions(ids: ReadState['transactions'] = [], symbols: SymbolTable): KafkaExpectation['transactions'] {
+  const { reader, actors } = symbols;
+  const known =
+    ids.length === 0
+      ? []
+      : [...new Set(actors.flatMap(({ producer }) => producer['transactional.id'] ?? []).map(String))];
+  return ids.flatMap(({ name, value }) => {
+    if (!known.includes(name.value)) return reader.unknownName('transactional-id', name, known) ?? [];
+    return { line: reader.lineOf(name), id: name.value, state: value.value };
+  });
+}

@@ -1,0 +1,147 @@
+import type { Entry } from '../../../common/yaml/collections.js';
+import type { Reader } from '../../../common/yaml/reader.js';
+import { type KnobValues, knobText } from '../../programs/knob.js';
+import type { Program } from '../../programs/program.js';
+import { programOf, programs } from '../../programs/registry.js';
+import { type ResolvedVariant, resolveVariant, variantKnobsOf } from '../../programs/resolve-variant.js';
+import type { ReadProcess } from '../grammar/process.js';
+import type { ReadScenario } from '../grammar/scenario.js';
+import type { ProcessSpec } from '../setup.js';
+import { checkReserved, linkConsumer } from './actors.js';
+import { checkCode } from './challenge.js';
+import { linkConfig } from './config.js';
+import { requireDeadLetter } from './groups.js';
+import { checkSharedDatabases } from './shared-databases.js';
+import type { DatabaseSymbol, SymbolTable } from './symbol-table.js';
+
+export function linkProcesses(read: ReadScenario, symbols: SymbolTable): ProcessSpec[] {
+  const processes = (read.processes ?? []).flatMap((entry) => linkProcess(entry, symbols) ?? []);
+  checkSharedDatabases(processes, read.processes ?? [], symbols.reader);
+  checkStartValues(processes, read.processes ?? [], symbols);
+  return processes;
+}
+
+/** Reports processes that store different start values in the same database. */
+function checkStartValues(
+  processes: readonly ProcessSpec[],
+  entries: readonly Entry<ReadProcess>[],
+  { reader }: SymbolTable,
+): void {
+  for (const spec of processes) {
+    const stored = programOf(spec).startSql?.(spec.knobs) ?? {};
+    const written = entries.find(({ name }) => name.value === spec.name)?.value.knobs ?? [];
+    for (const { name, value } of written.filter((knob) => knob.name.value in stored)) {
+      const first = processes.find(({ database, knobs }) => database === spec.database && name.value in knobs);
+      if (!first || first.knobs[name.value] === value.value) continue;
+      reader.report('knobs-conflict', value.span, {
+        program: spec.program,
+        knob: `${name.value}: ${value.value}`,
+        other: `${name.value}: ${first.knobs[name.value]}`,
+        why: {
+          en: `${first.name} and ${spec.name} share this value in their database; set it once`,
+          ru: `у ${first.name} и ${spec.name} это значение общее, оно хранится в базе; задайте его один раз`,
+        },
+      });
+    }
+  }
+}
+
+function linkProcess({ name, value }: Entry<ReadProcess>, symbols: SymbolTable): ProcessSpec | undefined {
+  const { reader } = symbols;
+  checkReserved(name, symbols);
+  const program = programs.find((candidate) => candidate.name === value.program.value);
+  if (!program) {
+    reader.unknownName(
+      'program',
+      value.program,
+      programs.map((candidate) => candidate.name),
+    );
+    return reader.markBroken(name.value);
+  }
+  if (value.variant) checkVariant(value.variant, program, symbols);
+  if (value.database) symbols.database(value.database);
+  const consumer = value.group && linkConsumer({ ...value, group: value.group }, symbols);
+  const topic = value.topic && symbols.topic(value.topic);
+  if ((value.group && !consumer) || (value.topic && !topic)) return reader.markBroken(name.value);
+  const transactional = value.producer?.find((setting) => setting.name.value === 'transactional.id');
+  if (transactional)
+    reader.report('process-acts', transactional.name.span, { process: name.value, action: 'transactional.id' });
+  const knobs: KnobValues = Object.fromEntries(value.knobs.map((knob) => [knob.name.value, knob.value.value]));
+  const resolved = resolveVariant(program, value.variant?.value ?? null, knobs);
+  checkKnobs(value, program, resolved, symbols);
+  if (program.knobs.some(({ range }) => range.kind === 'code')) requireCode(value, reader);
+  if (value.variant && consumer && resolved.variant.sends?.produce)
+    requireDeadLetter(value.variant, name.value, consumer.group, symbols);
+  return {
+    name: name.value,
+    program: program.name,
+    variant: resolved.variant.name,
+    database: value.database?.value ?? null,
+    consumer: consumer ?? null,
+    topic: value.topic?.value ?? null,
+    producer: linkConfig('producer', value.producer, reader),
+    knobs,
+  };
+}
+
+function requireCode({ knobs, program }: ReadProcess, reader: Reader): void {
+  const code = knobs.find(({ name }) => name.value === 'code')?.value;
+  if (code) checkCode(code, program.value, reader);
+  else reader.report('missing-key', program.span, { keys: ['code'] });
+}
+
+function checkVariant(
+  variant: NonNullable<ReadProcess['variant']>,
+  { variants }: Program,
+  { reader }: SymbolTable,
+): void {
+  if (variants.some(({ name }) => name === variant.value)) return;
+  reader.unknownName(
+    'variant',
+    variant,
+    variants.map(({ name }) => name),
+  );
+}
+
+/** Reports conflicting knobs, pointing at the one to change. */
+function checkKnobs(
+  value: ReadProcess,
+  program: Program,
+  { variant, knobs }: ResolvedVariant,
+  { reader }: SymbolTable,
+): void {
+  const given = value.knobs.map(({ name }) => name.value);
+  const conflict = program.conflict?.(knobs, given);
+  const setting = (name: string) => {
+    const knob = program.knobs.find((each) => each.name === name);
+    return `${name}: ${knob ? knobText(knob, knobs[name] ?? '') : ''}`;
+  };
+  if (conflict) {
+    const at = value.knobs.find(({ name }) => name.value === conflict.knob)?.value ?? value.variant ?? value.program;
+    const [knob, other] = [setting(conflict.knob), setting(conflict.other)];
+    reader.report('knobs-conflict', at.span, { program: program.name, knob, other, why: conflict.why });
+    return;
+  }
+  // A named variant fixes some knobs, and the scenario must not contradict them.
+  if (!value.variant || value.variant.value === variant.name) return;
+  const fixedKnobs = variantKnobsOf(program);
+  const stray = value.knobs.find(({ name }) => fixedKnobs.includes(name.value));
+  if (!stray) return;
+  reader.report('knobs-conflict', stray.value.span, {
+    program: program.name,
+    knob: setting(stray.name.value),
+    other: `variant: ${value.variant.value}`,
+    why: { en: 'this variant needs a different value', ru: 'этому варианту нужно другое значение' },
+  });
+}
+
+/** Adds the tables that the processes' variants create in this database. */
+export function withAddedTables(database: DatabaseSymbol, processes: readonly ProcessSpec[]): DatabaseSymbol {
+  const { name, tables } = database;
+  if (tables === null) return database;
+  const users = processes.filter((process) => process.database === name);
+  const added = users.flatMap(
+    (spec) => resolveVariant(programOf(spec), spec.variant, spec.knobs).variant.addition?.tables ?? [],
+  );
+  return { ...database, tables: [...tables, ...new Set(added)] };
+}

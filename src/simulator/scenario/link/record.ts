@@ -1,0 +1,86 @@
+import type { Instant } from '../../../common/base/time.js';
+import type { Span } from '../../../common/model/diagnostic.js';
+import { type Read, unsignedInteger } from '../../../common/yaml/rules.js';
+import { type Template, templateText, type ValueTemplate } from '../../../common/yaml/template.js';
+import type { sentRecord } from '../grammar/record.js';
+import { isJson, type Payload, type ReadPayload } from '../grammar/values.js';
+import type { ActorContext } from '../steps/word.js';
+import { findByName, type SymbolTable } from './symbol-table.js';
+
+/** A record that a step sends. Its expressions are evaluated at run time. */
+export interface RecordTemplate {
+  readonly topic: string;
+  readonly partition: ValueTemplate;
+  readonly key: ValueTemplate;
+  readonly value: Payload;
+  readonly headers: readonly (readonly [name: string, value: ValueTemplate])[];
+  /** The record's CreateTime; null for the time of the step. */
+  readonly timestamp: Instant | null;
+  /** The name of the scenario's event; null for an inline record. */
+  readonly event: string | null;
+}
+
+type RecordContext = Pick<ActorContext, 'symbols' | 'reader' | 'span' | 'checkReferences'>;
+
+/** A field written in the step overrides the same field of the event. */
+export function linkRecord(written: Read<typeof sentRecord>, context: RecordContext): RecordTemplate | undefined {
+  const { symbols, reader, span } = context;
+  const event = written.event ? symbols.event(written.event) : undefined;
+  if (written.event && !event) return undefined;
+  if (written.topic && !symbols.topic(written.topic)) return undefined;
+  const topic = written.topic?.value ?? event?.topic;
+  if (topic === undefined)
+    return reader.report('missing-key', { start: span.start, end: span.start + 1 }, { keys: ['event', 'topic'] });
+  for (const part of [
+    written.partition,
+    written.key,
+    ...(written.headers ?? []).flatMap((header) => header.map(({ value }) => value)),
+  ]) {
+    if (part) context.checkReferences(part.template, part.span);
+  }
+  const { partition } = written;
+  if (partition?.template && !checkPartition(partition.template, topic, partition.span, symbols)) return undefined;
+  if (written.value) checkPayload(written.value.payload, written.value.span, context);
+  if (written.value) warnOfOddEventId(written.value, topic, symbols);
+  const literal = (value: string | null): ValueTemplate => (value === null ? null : [value]);
+  return {
+    event: event?.name ?? null,
+    topic,
+    partition: partition ? partition.template : literal(event?.partition?.toString() ?? null),
+    key: written.key ? written.key.template : literal(event?.key ?? null),
+    value: written.value ? written.value.payload : literal(event?.value ?? null),
+    headers: written.headers
+      ? written.headers.flatMap((header) => header.map((entry) => [entry.name.value, entry.value.template] as const))
+      : (event?.headers ?? []).map(([header, value]) => [header, literal(value)] as const),
+    timestamp: written.timestamp ? Date.parse(written.timestamp.value) : (event?.timestamp ?? null),
+  };
+}
+
+/** Warns of an `event_id` that is not a string, unless the topic has its id in another place or accepts numbers. */
+export function warnOfOddEventId({ oddEventId: id }: ReadPayload, topic: string, symbols: SymbolTable): void {
+  if (!id || findByName(symbols.topics, topic)?.eventId) return;
+  if (id.isNumber) symbols.reader.report('numeric-event-id', id.span, {});
+  else symbols.reader.report('no-event-id', id.span, { found: id.found });
+}
+
+function checkPayload(payload: Payload, span: Span, context: RecordContext): void {
+  if (payload === null) return;
+  const parts = isJson(payload) ? payload.json : [{ template: payload }];
+  for (const part of parts) if (typeof part !== 'string') context.checkReferences(part.template, span);
+}
+
+/** A literal must match `form`. A template with expressions always passes, and is checked at run time. */
+export function canBeNumber(template: Template, form = unsignedInteger): boolean {
+  const [only, ...others] = template;
+  return others.length > 0 || typeof only !== 'string' || form.test(only);
+}
+
+/** Reports a literal that is not a partition of the topic. */
+export function checkPartition(template: Template, topic: string, span: Span, symbols: SymbolTable): boolean {
+  const [only, ...more] = template;
+  if (!canBeNumber(template)) {
+    symbols.reader.wrongValue(span, 'partition-number', templateText(template));
+    return false;
+  }
+  return typeof only !== 'string' || more.length > 0 || symbols.checkPartition({ value: Number(only), span }, topic);
+}

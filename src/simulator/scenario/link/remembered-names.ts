@@ -1,0 +1,63 @@
+import type { Span } from '../../../common/model/diagnostic.js';
+import { nearest } from '../../../common/yaml/nearest.js';
+import { type Located, truncateNames } from '../../../common/yaml/reader.js';
+import { eachName, type Reference, referencesOf, type ValueTemplate } from '../../../common/yaml/template.js';
+import type { SymbolTable } from './symbol-table.js';
+
+/**
+ * The names that each actor has defined with `memory` or `as`, up to the step being linked. A crash does not remove
+ * names here, because a restart may bring them back.
+ */
+export class RememberedNames {
+  readonly #names = new Map<string, Set<string>>();
+
+  /** The `as` names of invalid steps. */
+  readonly #broken = new Set<string>();
+
+  constructor(readonly symbols: SymbolTable) {}
+
+  add(actor: string, name: string): void {
+    this.#namesOf(actor).add(name);
+  }
+
+  /** Suppresses errors about `name` for all actors, because the invalid step's actor may be unknown. */
+  markBroken(name: string): void {
+    this.#broken.add(name);
+  }
+
+  has(actor: string, name: string): boolean {
+    return this.#namesOf(actor).has(name);
+  }
+
+  /** Reports each reference to a name that the actor does not remember. */
+  checkAll(actor: string, template: ValueTemplate, span: Span, each: Located<string> | null): void {
+    for (const reference of referencesOf(template)) this.check(actor, reference, span, each);
+  }
+
+  check(actor: string, reference: Reference, span: Span, each: Located<string> | null): void {
+    const { name } = reference;
+    if (name === eachName && each === null && !this.has(actor, name))
+      return void this.symbols.reader.report('each-missing', span, {});
+    if (name === eachName ? each !== null : this.has(actor, name)) return;
+    this.reportMissing(actor, name, span, each ? [eachName] : []);
+  }
+
+  /** Reports a name that the actor does not remember. `others` are further names in scope, for suggestions. */
+  reportMissing(actor: string, name: string, span: Span, others: readonly string[] = []): undefined {
+    const { reader } = this.symbols;
+    if (this.#broken.has(name)) return undefined;
+    const known = reader.isAtLimit('not-remembered') ? [] : [...this.#namesOf(actor), ...others];
+    return reader.report('not-remembered', span, {
+      actor,
+      name,
+      nearest: nearest(name, known),
+      known: truncateNames(known),
+    });
+  }
+
+  #namesOf(actor: string): Set<string> {
+    const known = this.#names.get(actor) ?? new Set(Object.keys(this.symbols.actor(actor)?.memory ?? {}));
+    this.#names.set(actor, known);
+    return known;
+  }
+}

@@ -1,0 +1,248 @@
+import { limits } from '../../../common/base/limits.js';
+import type { Span } from '../../../common/model/diagnostic.js';
+import { INVARIANTS, type InvariantName, RESERVED_WORDS } from '../../../common/model/names.js';
+import type { Headers } from '../../../common/model/record.js';
+import { toLocalText } from '../../../common/yaml/collections.js';
+import type { Reader } from '../../../common/yaml/reader.js';
+import { unsignedInteger } from '../../../common/yaml/rules.js';
+import { isQuery } from '../../../servers/postgres/sql/statement.js';
+import { DATA_INVARIANTS, type DataInvariantSpec } from '../../invariants/data/spec.js';
+import { programOf } from '../../programs/registry.js';
+import type { ExpandedScenario } from '../expand/scenario.js';
+import { emptyStateExpectation } from '../expectation.js';
+import type { ReadBranch, ReadScenario } from '../grammar/scenario.js';
+import type { ReadStep } from '../grammar/step.js';
+import { constantPayload, type Payload } from '../grammar/values.js';
+import type { BranchSpec, Scenario } from '../scenario.js';
+import type { ActorSpec, CustomInvariantSpec, EventSpec } from '../setup.js';
+import { defaultVariantName } from '../variants.js';
+import { linkActors } from './actors.js';
+import { linkChallenge } from './challenge.js';
+import { linkConfig } from './config.js';
+import { linkDataInvariant } from './data-invariants.js';
+import { linkDatabases, type ReadFile } from './databases.js';
+import { linkState } from './expectation.js';
+import { linkGroups, overrideGroups } from './groups.js';
+import { withInitialRecords } from './initial-records.js';
+import { linkProcesses, withAddedTables } from './processes.js';
+import { warnOfOddEventId } from './record.js';
+import { linkStatement } from './statement.js';
+import { StepLinker } from './steps.js';
+import { SymbolTable } from './symbol-table.js';
+import { linkTopics } from './topics.js';
+
+type ReadInvariant = NonNullable<ReadBranch['invariants']>[number];
+
+/** Turns the grammar's output into a `Scenario`: resolves names and applies defaults. Errors go to `reader`. */
+export class Linker {
+  readonly symbols: SymbolTable;
+  readonly read: ReadScenario;
+  #stepCount = 0;
+
+  constructor(
+    readonly expanded: ExpandedScenario,
+    readonly reader: Reader,
+    readonly readFile: ReadFile,
+  ) {
+    this.read = expanded.read;
+    this.symbols = new SymbolTable(reader);
+  }
+
+  /** `hashOf` gets the contents of the scenario's SQL files. */
+  link(hashOf: (files: readonly string[]) => string): Scenario {
+    const { read, symbols, reader } = this;
+    symbols.topics = linkTopics(read, reader);
+    symbols.broker = linkConfig('broker', read.broker, reader);
+    const { databases, files } = linkDatabases(read, symbols, this.readFile);
+    symbols.events = (read.events ?? []).flatMap((entry) => this.#linkEvent(entry) ?? []);
+    symbols.topics = withInitialRecords(read, symbols);
+    symbols.groups = linkGroups(read, symbols);
+    symbols.processes = linkProcesses(read, symbols);
+    symbols.databases = symbols.databases.map((database) => withAddedTables(database, symbols.processes));
+    symbols.actors = linkActors(read, symbols);
+    symbols.actors = [...symbols.actors, ...this.#findImplicitProducers().map(implicitProducer)];
+    const scenario: Scenario = {
+      id: read.id.value,
+      hash: hashOf(files),
+      title: read.title ? toLocalText(read.title) : { en: read.id.value, ru: read.id.value },
+      hasTitle: read.title !== undefined,
+      teaches: read.teaches ? toLocalText(read.teaches) : null,
+      databases,
+      topics: symbols.topics,
+      events: symbols.events,
+      processes: symbols.processes,
+      actors: symbols.actors,
+      broker: symbols.broker,
+      ...this.#linkVariants(),
+    };
+    return read.challenge ? { ...scenario, challenge: linkChallenge(read.challenge, scenario, reader) } : scenario;
+  }
+
+  #linkVariants(): Pick<Scenario, 'branches' | 'variants'> {
+    const { variants } = this.expanded;
+    if (variants.length === 0) return { branches: this.#linkBranches(this.read) };
+    const taken = this.symbols.processes.flatMap((process) => programOf(process).variants.map(({ name }) => name));
+    for (const { name } of variants.filter((variant) => taken.includes(variant.name.value))) {
+      this.reader.report('duplicate-name', name.span, { what: 'variant', name: name.value });
+    }
+    this.symbols.ownVariants = [defaultVariantName, ...variants.map(({ name }) => name.value)];
+    const written = this.#linkBranches(this.read);
+    const linked = variants.map(({ name, read }) => [name.value, this.#linkBranches(read)] as const);
+    return {
+      branches: written.map((branch, index) => ({
+        ...branch,
+        byVariant: new Map(linked.map(([name, branches]) => [name, branches[index] ?? branch])),
+      })),
+      variants: variants.map(({ name, replaces }) => ({ name: name.value, replaces })),
+    };
+  }
+
+  #linkBranches(read: ReadScenario): BranchSpec[] {
+    const main = { title: undefined, groups: undefined, invariants: undefined, steps: undefined, end: undefined };
+    if (!read.branches || read.branches.length === 0) return [this.#linkBranch(read, null, main)];
+    return read.branches.flatMap(({ name, value }) => {
+      this.#stepCount += (read.steps?.length ?? 0) + (value.steps?.length ?? 0) + 1;
+      if (this.#stepCount <= limits.steps) return [this.#linkBranch(read, name.value, value)];
+      this.reader.wrongValue(name.span, { is: 'at-most-steps', count: limits.steps });
+      return [];
+    });
+  }
+
+  #linkBranch(read: ReadScenario, name: string | null, branch: Omit<ReadBranch, 'span'>): BranchSpec {
+    const { symbols } = this;
+    const end = branch.end ?? read.end;
+    const groups = overrideGroups(branch.groups ?? [], symbols);
+    const invariants = this.#linkInvariants([...(read.invariants ?? []), ...(branch.invariants ?? [])]);
+    // Partitions added in one branch must not carry over to the next.
+    symbols.forgetAddedPartitions();
+    const written = [...(read.steps ?? []), ...(branch.steps ?? [])];
+    const steps = new StepLinker(symbols).link(written);
+    return {
+      name,
+      title: branch.title ? toLocalText(branch.title) : null,
+      groups,
+      ...invariants,
+      steps,
+      ...(this.expanded.hasDefinitions ? { stepNodes: written.map(({ node }) => node) } : {}),
+      end: end ? linkState(end, symbols) : emptyStateExpectation,
+    };
+  }
+
+  #linkEvent({ name, value }: NonNullable<ReadScenario['events']>[number]): EventSpec | undefined {
+    const { symbols, reader } = this;
+    const topic = symbols.topic(value.topic);
+    if (!topic) return reader.markBroken(name.value);
+    const requireConstant = (payload: Payload, span: Span) => {
+      const constant = constantPayload(payload);
+      if (constant === undefined) reader.report('wrong-expression', span, { found: '${...}', why: 'event' });
+      return constant ?? null;
+    };
+    const partition = value.partition ? requireConstant(value.partition.template, value.partition.span) : null;
+    const number = partition === null ? null : Number(partition);
+    if (number !== null && value.partition) {
+      if (!unsignedInteger.test(partition ?? ''))
+        reader.wrongValue(value.partition.span, 'partition-number', partition ?? '');
+      else symbols.checkPartition({ value: number, span: value.partition.span }, topic.name);
+    }
+    warnOfOddEventId(value.value, topic.name, symbols);
+    const text = requireConstant(value.value.payload, value.value.span);
+    return {
+      name: name.value,
+      topic: topic.name,
+      partition: number,
+      key: value.key ? requireConstant(value.key.template, value.key.span) : null,
+      value: text,
+      headers: (value.headers ?? []).flatMap(
+        (header): Headers =>
+          header.map((entry) => [entry.name.value, requireConstant(entry.value.template, entry.value.span)] as const),
+      ),
+      timestamp: value.timestamp ? Date.parse(value.timestamp.value) : null,
+    };
+  }
+
+  /** The names that produce or enqueue in some step but have no definition. */
+  #findImplicitProducers(): string[] {
+    const { expanded, symbols } = this;
+    const all: ReadStep[] = [expanded, ...expanded.variants].flatMap(({ read }) => [
+      ...(read.steps ?? []),
+      ...(read.branches ?? []).flatMap(({ value }) => value.steps ?? []),
+    ]);
+    const names = all.flatMap(({ action }) =>
+      action?.kind === 'actor' && (action.word === 'produce' || action.word === 'enqueue') ? [action.key.value] : [],
+    );
+    return [...new Set(names)].filter(
+      (name) =>
+        !symbols.isParticipant(name) &&
+        !this.reader.isBroken(name) &&
+        !(RESERVED_WORDS as readonly string[]).includes(name),
+    );
+  }
+
+  /** Also sets `symbols.invariants`, the names that `violates` may use in this branch. */
+  #linkInvariants(
+    read: readonly ReadInvariant[],
+  ): Pick<BranchSpec, 'invariants' | 'dataInvariants' | 'customInvariants'> {
+    const { symbols, reader } = this;
+    const before = reader.diagnostics.length;
+    const invariants: InvariantName[] = [];
+    const customInvariants: CustomInvariantSpec[] = [];
+    const dataInvariants: DataInvariantSpec[] = [];
+    const names = () => [...invariants, ...[...dataInvariants, ...customInvariants].map(({ name }) => name)];
+    for (const item of read) {
+      if (!('sql' in item || 'value' in item)) {
+        const spec = linkDataInvariant(item, names(), symbols);
+        if (spec) dataInvariants.push(spec);
+        continue;
+      }
+      const name = 'sql' in item ? item.name : item;
+      if (names().includes(name.value)) {
+        reader.report('duplicate-name', name.span, { what: 'invariant', name: name.value });
+        continue;
+      }
+      if ('sql' in item) {
+        const custom = this.#linkCustomInvariant(item);
+        if (custom) customInvariants.push(custom);
+        continue;
+      }
+      const builtIn = INVARIANTS.find((name) => name === item.value);
+      if (builtIn) invariants.push(builtIn);
+      else reader.unknownName('invariant', item, [...INVARIANTS, ...DATA_INVARIANTS]);
+    }
+    symbols.invariants = names();
+    symbols.invariantsAreValid = reader.diagnostics.length === before && names().length >= read.length;
+    return { invariants, dataInvariants, customInvariants };
+  }
+
+  #linkCustomInvariant(item: Extract<ReadInvariant, { sql: unknown }>): CustomInvariantSpec | undefined {
+    const { symbols, reader } = this;
+    const { name, sql, database, message } = item;
+    if ((INVARIANTS as readonly string[]).includes(name.value)) {
+      return reader.report('reserved-name', name.span, { name: name.value });
+    }
+    const [only, ...others] = symbols.databases;
+    const found = database ? symbols.database(database) : others.length === 0 ? only : undefined;
+    if (!found) {
+      return database
+        ? undefined
+        : reader.report('missing-key', { start: item.span.start, end: item.span.start + 1 }, { keys: ['database'] });
+    }
+    const statement = linkStatement(sql, [], reader, 'invariant');
+    if (!statement) return undefined;
+    if (!isQuery(sql.value)) return reader.wrongValue(sql.span, 'invariant-query', sql.value);
+    if (statement.statement.parameters.length > 0) {
+      return reader.report('wrong-expression', sql.span, { found: '${...}', why: 'invariant' });
+    }
+    return {
+      name: name.value,
+      line: reader.lineOf(name),
+      database: found.name,
+      sql: found.unqualify(sql.value),
+      message: toLocalText(message),
+    };
+  }
+}
+
+/** An actor that only produces needs no definition. */
+function implicitProducer(name: string): ActorSpec {
+  return { name, sessions: {}, consumer: null, producer: {}, memory: {} };
+}

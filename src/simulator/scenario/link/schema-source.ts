@@ -1,0 +1,101 @@
+import { limits } from '../../../common/base/limits.js';
+import { pathBeside } from '../../../common/model/file-line.js';
+import type { ReadFile } from '../../../common/yaml/read-file.js';
+import type { Located, Reader } from '../../../common/yaml/reader.js';
+import { withoutDownSections } from '../../../servers/postgres/migrations/down-sections.js';
+import { filesAt, plainPath } from '../../../servers/postgres/migrations/files.js';
+import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import { builtInSchemas } from '../../programs/schemas.js';
+import type { SchemaFile, SchemaSource } from '../setup.js';
+
+/** The value of `schema`: a text, or a list of paths. */
+export type WrittenSchema = Located<string | readonly Located<string>[]>;
+
+/** Each migration commits, because the next may use an enum value that it added. */
+const afterMigration = '\n;COMMIT;\n';
+
+/** A single word is the name of a built-in schema, a path names a file or a folder, everything else is SQL. */
+export function linkSchema(
+  { value, span }: WrittenSchema,
+  readFile: ReadFile,
+  reader: Reader,
+): SchemaSource | undefined {
+  if (typeof value !== 'string')
+    return joinFiles(
+      value.map((path) => fromScenario(path, reader)),
+      readFile,
+      reader,
+    );
+  if (Object.hasOwn(builtInSchemas, value)) return { kind: 'built-in', name: value };
+  const inline = { kind: 'custom', sql: value, from: null, files: [] } as const;
+  const isWord = /^[\p{L}\w-]+$/u.test(value);
+  const kind = isWord ? 'path' : kindOf(value);
+  if (kind === 'sql') return inline;
+  const path = fromScenario({ value, span }, reader).value;
+  const folder = readFile.list?.(path);
+  if (folder && (kind === 'path' || 'names' in folder)) return joinFiles([{ value: path, span }], readFile, reader);
+  const file = readFile(path);
+  if ('problem' in file && kind === 'either') return inline;
+  if ('problem' in file && isWord && ['missing', 'not-available'].includes(file.problem))
+    return reader.unknownName('schema', { value, span }, Object.keys(builtInSchemas));
+  if ('problem' in file) return reader.report('schema-file', span, { file: path, problem: file.problem });
+  const sql = withoutDownSections(file.text);
+  return { kind: 'custom', sql, from: path, files: [{ name: path, start: 0, end: sql.length }] };
+}
+
+/** A path in an included file starts at that file, but `readFile` starts at the scenario. */
+function fromScenario({ value, span }: Located<string>, reader: Reader): Located<string> {
+  const file = reader.fileAt(span.start);
+  return { value: file ? pathBeside(file.name.value, value) : value, span };
+}
+
+/** The first words of the statements that need no parentheses. */
+const statementStart =
+  /^(?:--|\/\*|\\|(?:abort|alter|analy[sz]e|begin|call|checkpoint|cluster|comment|commit|copy|create|declare|delete|discard|do|drop|end|explain|grant|import|insert|listen|load|lock|merge|notify|prepare|reassign|refresh|reindex|reset|revoke|rollback|savepoint|security|select|set|show|start|table|truncate|update|vacuum|with)[\s'"$*])/i;
+
+/** `either` is a path only if that file or folder exists, as with `create tables`. */
+function kindOf(value: string): 'path' | 'sql' | 'either' {
+  // No SQL statement starts with `./` or `../`, so such a path may contain anything.
+  if (/^\.{1,2}[/\\][^\n]*$/.test(value)) return 'path';
+  if (/[\n;]|^\s/.test(value)) return 'sql';
+  if (/\.sql$/i.test(value)) return /\s--|^--\s|\/\*/.test(value) ? 'either' : 'path';
+  if (value.includes('(')) return statementStart.test(value) ? 'sql' : 'either';
+  return statementStart.test(value) ? 'either' : 'path';
+}
+
+function joinFiles(paths: readonly Located<string>[], readFile: ReadFile, reader: Reader): SchemaSource | undefined {
+  const files: SchemaFile[] = [];
+  const from = paths.map(({ value }) => value).join(', ');
+  const listed = new Set(paths.map(({ value }) => plainPath(value)));
+  let sql = '';
+  for (const { value, span } of paths) {
+    const plan = filesAt(value, readFile);
+    if ('problem' in plan) return reader.report('schema-file', span, plan);
+    for (const skipped of plan.skipped) {
+      if (!listed.has(plainPath(skipped.file))) reader.report('skipped-migration', span, skipped);
+    }
+    if (plan.applied.length === 0) return reader.report('schema-file', span, { file: value, problem: 'no-migrations' });
+    for (const name of plan.applied) {
+      const file = readFile(name);
+      if ('problem' in file) return reader.report('schema-file', span, { file: name, problem: file.problem });
+      if (sql.length + file.text.length > limits.scenarioBytes) {
+        return reader.report('schema-file', span, { file: from, problem: 'too-large' });
+      }
+      const text = withoutDownSections(file.text).trimEnd();
+      files.push({ name, start: sql.length, end: sql.length + text.length });
+      sql += text;
+      // A quote in a later file would close this one, and PostgreSQL would blame that file.
+      if (tokensOf(text).at(-1)?.closed === false) return { kind: 'custom', sql, from, files };
+      sql += afterMigration;
+    }
+  }
+  return { kind: 'custom', sql, from, files };
+}
+
+/** The file and the line of an offset in the schema's SQL, such as `./shop.sql:12`; null without files. */
+export function locateInFiles(schema: SchemaSource, offset: number): string | null {
+  if (schema.kind !== 'custom') return null;
+  const file = schema.files.findLast(({ start }) => start <= offset);
+  if (!file) return null;
+  return `${file.name}:${schema.sql.slice(file.start, Math.min(offset, file.end)).split('\n').length}`;
+}

@@ -1,0 +1,149 @@
+import type { Span } from '../../../common/model/diagnostic.js';
+import type { SqlOperation } from '../../../common/model/names.js';
+import { isServerOnly } from '../../../common/model/refusal.js';
+import type { Located, Reader } from '../../../common/yaml/reader.js';
+import { parseTemplate, type ValueTemplate } from '../../../common/yaml/template.js';
+import { tablesOf } from '../../../servers/postgres/sql/defined-tables.js';
+import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import type { Refusal } from '../../../servers/postgres/sql/refusal.js';
+import { describeDefinition, describeStatement } from '../../../servers/postgres/sql/statement.js';
+import { findIdCasts, idColumnsIn } from '../../../servers/postgres/sql/transaction-ids.js';
+
+/** A statement whose expressions have become parameters. */
+export interface Statement {
+  /** As the author wrote it. */
+  readonly source: string;
+  /** With `$1`, `$2`, ... in place of the expressions. */
+  readonly text: string;
+  readonly parameters: readonly ValueTemplate[];
+}
+
+/**
+ * Reports unsupported SQL in a schema and returns its table names, or null if only running it would reveal them.
+ * `locate` gives the file and the line of an offset; null for inline SQL.
+ */
+export function linkSchemaTables(
+  definition: Located<string>,
+  locate: (offset: number) => string | null,
+  reader: Reader,
+): readonly string[] | null {
+  const { refusal, unrepeatable } = describeDefinition(definition.value);
+  if (refusal) reportRefusal(definition, refusal, 'definition', reader, locate(refusal.start));
+  for (const span of unrepeatable) reportUnrepeatable(definition, span, reader);
+  for (const column of idColumnsIn(tokensOf(definition.value))) reader.idColumns.add(column);
+  const { tables, complete } = tablesOf(definition.value);
+  // The data after a refused COPY is not SQL, and hides the statements that follow.
+  return complete && !refusal ? tables.map(({ name }) => name) : null;
+}
+
+/**
+ * Checks that `source` is exactly one supported statement, and turns its expressions into parameters. `repeatable`
+ * lists functions that are normally nondeterministic, but are deterministic in this scenario.
+ */
+export function linkStatement(
+  source: Located<string>,
+  params: readonly ValueTemplate[],
+  reader: Reader,
+  place: 'step' | 'invariant' = 'step',
+  repeatable: readonly string[] = [],
+): { readonly statement: Statement; readonly operation: SqlOperation } | undefined {
+  const bound = bindExpressions(source, params, reader);
+  const { kind, second, refusal, unrepeatable } = describeStatement(source.value);
+  if (kind === 'empty') return reader.wrongValue(source.span, 'sql-statement');
+  if (refusal) {
+    if (place !== 'step' || !isServerOnly(refusal.code)) return reportRefusal(source, refusal, 'step', reader);
+    reader.report('server-only', reader.spanWithin(source, refusal), { why: refusal.code, words: refusal.words });
+  }
+  if (second) return reader.report('several-statements', reader.spanWithin(source, second), {});
+  for (const span of unrepeatable) {
+    if (!repeatable.includes(source.value.slice(span.start, span.end).toLowerCase())) {
+      reportUnrepeatable(source, span, reader);
+    }
+  }
+  for (const span of findIdCasts(tokensOf(source.value), reader.idColumns)) {
+    reader.report('plain-transaction-id', reader.spanWithin(source, span), {
+      column: source.value.slice(span.start, span.end),
+    });
+  }
+  if (!bound || !checkParameters(source, params, place, reader)) return undefined;
+  return { statement: bound, operation: kind === 'begin' || kind === 'commit' || kind === 'rollback' ? kind : 'sql' };
+}
+
+/** Removes qualifiers such as `public.`: at run time the tables are in another schema. */
+export function adaptStatement(statement: Statement, unqualify?: (sql: string) => string): Statement {
+  return unqualify ? { ...statement, text: unqualify(statement.text) } : statement;
+}
+
+/** Reports each `$n` that is not in `params`. It could otherwise silently get the value of a `${...}` expression. */
+function checkParameters(
+  source: Located<string>,
+  { length }: readonly ValueTemplate[],
+  place: 'step' | 'invariant',
+  reader: Reader,
+): boolean {
+  const given = place === 'step' ? length : null;
+  const missing = tokensOf(source.value).filter(
+    ({ kind, text }) => kind === 'parameter' && !(Number(text.slice(1)) >= 1 && Number(text.slice(1)) <= length),
+  );
+  for (const token of missing) {
+    reader.report('missing-parameter', reader.spanWithin(source, token), { parameter: token.text, given });
+  }
+  return missing.length === 0;
+}
+
+/** Replaces each `${...}` with the next parameter. Reports one inside quotes, which would stay literal text. */
+function bindExpressions(
+  source: Located<string>,
+  params: readonly ValueTemplate[],
+  reader: Reader,
+): Statement | undefined {
+  const parameters: ValueTemplate[] = [...params];
+  let text = '';
+  let copied = 0;
+  let isValid = true;
+  for (const { kind, start, end, text: piece } of tokensOf(source.value)) {
+    if (kind === 'expression') {
+      const parsed = parseTemplate(piece);
+      if (parsed.kind === 'template') parameters.push(parsed.template);
+      else {
+        reader.report('wrong-expression', reader.spanWithin(source, { start, end }), {
+          found: piece,
+          why: 'syntax',
+        });
+        isValid = false;
+      }
+      text += `${source.value.slice(copied, start)}$${parameters.length}`;
+      copied = end;
+    } else if (kind === 'other' && source.value.startsWith('${', start)) {
+      // An unclosed `${` would reach PostgreSQL as it is.
+      const found = source.value.slice(start).split(/\s/, 1)[0] ?? '';
+      reader.report('wrong-expression', reader.spanWithin(source, { start, end: start + found.length }), {
+        found,
+        why: 'syntax',
+      });
+      isValid = false;
+    } else if ((kind === 'string' || kind === 'dollar-string' || kind === 'identifier') && /\$\{[^}]*\}/.test(piece)) {
+      reader.report('quoted-expression', reader.spanWithin(source, { start, end }), { found: piece });
+      isValid = false;
+    }
+  }
+  text += source.value.slice(copied);
+  return isValid ? { source: source.value, text, parameters } : undefined;
+}
+
+function reportRefusal(
+  source: Located<string>,
+  refusal: Refusal,
+  place: 'step' | 'definition',
+  reader: Reader,
+  file: string | null = null,
+): undefined {
+  const { code, words } = refusal;
+  const span = file === null ? reader.spanWithin(source, refusal) : source.span;
+  return reader.report('refused-statement', span, { why: code, words, place, ...(file === null ? {} : { file }) });
+}
+
+function reportUnrepeatable(source: Located<string>, span: Span, reader: Reader): void {
+  if (reader.isAtLimit('wall-clock')) return;
+  reader.report('wall-clock', reader.spanWithin(source, span), { word: source.value.slice(span.start, span.end) });
+}

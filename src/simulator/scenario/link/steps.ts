@@ -1,0 +1,287 @@
+import type { Node } from 'yaml';
+import { limits } from '../../../common/base/limits.js';
+import type { Expected } from '../../../common/model/expected.js';
+import {
+  type ActorStep,
+  type Operation,
+  RESERVED_WORDS,
+  STEP_MODIFIERS,
+  WORLD_STEPS,
+  type WorldStep,
+} from '../../../common/model/names.js';
+import { whyNotAStep } from '../../../common/model/not-a-step.js';
+import { parseSessionName } from '../../../common/model/session-name.js';
+import { toLocalText } from '../../../common/yaml/collections.js';
+import { nearest } from '../../../common/yaml/nearest.js';
+import { type Located, pairsOf, type Reader, spanOf } from '../../../common/yaml/reader.js';
+import { eachName } from '../../../common/yaml/template.js';
+import { topicsOf } from '../../trace/world-event.js';
+import { type FaultContext, readFaults } from '../grammar/fault.js';
+import { operationWords, type ReadAction, type ReadStep } from '../grammar/step.js';
+import type { Conclusion, Step } from '../scenario.js';
+import { actorWord, type StepAction, stepWord, worldWord } from '../steps/registry.js';
+import { type LinkContext, RESTRICTED_MODIFIERS, type RestrictedModifier } from '../steps/word.js';
+import { checkResultKeys, linkStepExpectation } from './expectation.js';
+import { requireDeadLetter } from './groups.js';
+import { operationCalled } from './mistaken-word.js';
+import { RememberedNames } from './remembered-names.js';
+import { findByName, type SymbolTable } from './symbol-table.js';
+
+const millisecondsPerDay = 86_400_000;
+
+interface LinkedAction {
+  readonly action: StepAction;
+  /** Its name in messages. */
+  readonly name: string;
+  /** The operations that a fault can hit. */
+  readonly operations: readonly Operation[];
+  /** The modifiers that this step must not have. */
+  readonly forbiddenModifiers: readonly RestrictedModifier[];
+}
+
+/** Links the steps of one branch, shared ones included. Each word links its action; this class adds the modifiers. */
+export class StepLinker {
+  readonly #reader: Reader;
+  readonly #remembered: RememberedNames;
+  /** The step index of each label. */
+  readonly #labels = new Map<string, number>();
+  #elapsedMilliseconds = 0;
+
+  constructor(readonly symbols: SymbolTable) {
+    this.#reader = symbols.reader;
+    this.#remembered = new RememberedNames(symbols);
+  }
+
+  link(steps: readonly ReadStep[]): Step[] {
+    for (const [index, { modifiers }] of steps.entries()) {
+      const label = modifiers.label?.read;
+      if (!label) continue;
+      // In a fault, `later` means after the last step, so it cannot be a label.
+      if (label.value === 'later') this.#reader.report('reserved-name', label.span, { name: label.value });
+      if (this.#labels.has(label.value)) {
+        this.#reader.report('duplicate-name', label.span, { what: 'label', name: label.value });
+      } else this.#labels.set(label.value, index);
+    }
+    return steps.flatMap((step, index) => this.#linkStep(step, index) ?? []);
+  }
+
+  #linkStep(step: ReadStep, index: number): Step | undefined {
+    this.#reader.stepOffset = step.span.start;
+    const linked = this.#buildStep(step, index);
+    this.#reader.stepOffset = null;
+    // Mark the name as broken, to avoid follow-up errors.
+    if (!linked && step.modifiers.as) this.#remembered.markBroken(step.modifiers.as.read.value);
+    return linked;
+  }
+
+  #buildStep(step: ReadStep, index: number): Step | undefined {
+    const { actions, modifiers } = step;
+    const [first, second] = actions;
+    const misspeltModifier = second
+      ? actions.find(({ value }) => !this.#isAction(value) && nearest(value, STEP_MODIFIERS).length > 0)
+      : undefined;
+    if (misspeltModifier) return this.#reader.unknownKey(misspeltModifier, STEP_MODIFIERS);
+    if (second) {
+      return this.#reader.report('not-one-action', second.span, {
+        actions: actions.map(({ value }) => value),
+      });
+    }
+    if (!first && !modifiers.say) return this.#reader.report('not-one-action', step.span, { actions: [] });
+    const linked = first ? this.#linkAction(step) : this.#toLinkedAction('say', {});
+    const rest = this.#linkModifiers(step, linked, index);
+    if (!linked) return undefined;
+    if (linked.action.action === 'advance') this.#checkClock(linked.action.milliseconds, step);
+    const included = linked.action.action === 'sql' && this.#reader.includedLineAt((step.action ?? step).span.start);
+    return { line: this.#reader.lineAt(step.span.start), ...(included && { included }), ...rest, ...linked.action };
+  }
+
+  #isAction(key: string): boolean {
+    return (WORLD_STEPS as readonly string[]).includes(key) || this.symbols.isParticipant(key.split('.')[0] ?? '');
+  }
+
+  #linkAction({ action, modifiers }: ReadStep): LinkedAction | undefined {
+    if (!action) return undefined;
+    const context = { symbols: this.symbols, reader: this.#reader, span: action.span };
+    if (action.kind === 'world') {
+      const fields = worldWord(action.word).link(action.written, context);
+      return fields && this.#toLinkedAction(action.word, fields);
+    }
+    if ((RESERVED_WORDS as readonly string[]).includes(action.key.value)) {
+      return this.#reader.report('reserved-name', action.key.span, { name: action.key.value });
+    }
+    if (action.kind === 'unknown') return this.#reportUnknownAction(action.key, action.operation, action.value);
+    return this.#linkActorAction(action, modifiers, context);
+  }
+
+  #linkActorAction(
+    { word, key, written }: ReadAction & { readonly kind: 'actor' },
+    { each, params, expect }: ReadStep['modifiers'],
+    context: LinkContext,
+  ): LinkedAction | undefined {
+    const { symbols, reader } = context;
+    const actor = word === 'sql' ? parseSessionName(key.value).actor : key.value;
+    if (!symbols.isParticipant(actor)) return this.#reportUnknownKey(key);
+    // A name that is both a process and an actor is already reported. For SQL, treat it as the actor.
+    const isProcess = word === 'sql' ? !symbols.actor(actor) : findByName(symbols.processes, actor) !== undefined;
+    if (isProcess && !actorWord(word).acceptsProcess) {
+      return reader.report('process-acts', key.span, { process: actor, action: displayName(word) });
+    }
+    const remembered = this.#remembered;
+    const fields = actorWord(word).link(written, {
+      ...context,
+      key,
+      actor,
+      word,
+      remembered,
+      expectsError: Boolean(expect?.read.error ?? expect?.read.client),
+      params: (params?.read ?? []).map(({ template }) => template),
+      checkReferences: (template, span) => remembered.checkAll(actor, template, span, each?.read ?? null),
+    });
+    const linked = fields && this.#toLinkedAction(word, fields);
+    // A process has no named memory, and only its program decides an outcome.
+    return linked && isProcess ? { ...linked, forbiddenModifiers: RESTRICTED_MODIFIERS } : linked;
+  }
+
+  #toLinkedAction(name: WorldStep | ActorStep, fields: object): LinkedAction {
+    const word = stepWord(name);
+    return {
+      action: { action: name, ...fields } as StepAction,
+      name: displayName(name),
+      operations: word.operations?.(fields, this.symbols) ?? [],
+      forbiddenModifiers: RESTRICTED_MODIFIERS.filter((modifier) => !word.modifiers?.includes(modifier)),
+    };
+  }
+
+  #reportUnknownKey(key: Located<string>): undefined {
+    return this.#reader.unknownKey(key, [...WORLD_STEPS, ...this.symbols.participantNames()], true);
+  }
+
+  /** Reports the key if it names no participant, and otherwise the operation. */
+  #reportUnknownAction(key: Located<string>, operation: Located<string> | undefined, value: Node) {
+    const { symbols } = this;
+    const [name = ''] = key.value.split('.');
+    if (!symbols.isParticipant(name)) return this.#reportUnknownKey(key);
+    const operations: readonly string[] = symbols.processes.some((process) => process.name === name)
+      ? operationWords.filter((word) => actorWord(word).acceptsProcess)
+      : operationWords;
+    const [, second] = pairsOf(value);
+    if (second && operation && operations.includes(operation.value)) {
+      return this.#reader.wrongValue(spanOf(second.key), { is: 'one-operation', actor: name });
+    }
+    if (operation) {
+      const why = whyNotAStep(operation.value);
+      if (why) return this.#reader.report('not-a-step', operation.span, { word: operation.value, why });
+      const meant = operationCalled(operation.value);
+      return this.#reader.report('unknown-name', operation.span, {
+        what: 'operation',
+        name: operation.value,
+        nearest: meant && operations.includes(meant) ? [meant] : nearest(operation.value, operations),
+        known: operations,
+      });
+    }
+    const expected: Expected = operations.includes('produce')
+      ? { is: 'actor-action', actor: name }
+      : { is: 'process-action', process: name };
+    return this.#reader.wrongType(value, expected);
+  }
+
+  #linkModifiers({ modifiers, span }: ReadStep, linked: LinkedAction | undefined, index: number) {
+    const reader = this.#reader;
+    const forbidden = linked?.forbiddenModifiers ?? [];
+    for (const modifier of forbidden) {
+      const misplaced = modifiers[modifier];
+      if (misplaced) reader.report('modifier-not-here', misplaced.key.span, { modifier, action: linked?.name ?? '' });
+    }
+    // Skip the misplaced modifiers reported above.
+    const accepted = Object.entries(modifiers).filter(([key]) => !forbidden.some((modifier) => modifier === key));
+    const { fault, expect, as, each, concludes, writes, reads, ask, say, label }: ReadStep['modifiers'] =
+      Object.fromEntries(accepted);
+    const actor = linked && 'actor' in linked.action ? linked.action.actor : null;
+    if (as?.read.value === eachName) reader.report('reserved-name', as.read.span, { name: eachName });
+    const conclusion =
+      concludes && actor !== null ? this.#linkConclusion(concludes, actor, each?.read ?? null, span) : null;
+    if (each && actor !== null)
+      this.#remembered.check(actor, { name: each.read.value, path: [] }, each.read.span, null);
+    if (as && actor !== null) this.#remembered.add(actor, as.read.value);
+    if (expect && linked) checkResultKeys(expect.read, stepWord(linked.action.action).expects, linked.name, reader);
+    return {
+      label: label?.read.value ?? null,
+      ask: ask ? toLocalText(ask.read.question) : null,
+      quiz: ask?.read.quiz ?? null,
+      say: say ? toLocalText(say.read) : null,
+      as: as?.read.value ?? null,
+      each: each?.read.value ?? null,
+      concludes: conclusion,
+      ...this.#linkItems(writes?.read, reads?.read, actor, each?.read ?? null),
+      faults: linked && fault ? readFaults(fault.read, this.#faultContextOf(linked, index), reader) : [],
+      firstPartition: linked ? this.#linkFirstPartition(modifiers['first-partition'], linked) : null,
+      expect: expect ? linkStepExpectation(expect.read, this.symbols) : null,
+    };
+  }
+
+  #linkFirstPartition(given: ReadStep['modifiers']['first-partition'], { action, name, operations }: LinkedAction) {
+    if (!given) return null;
+    const { symbols } = this;
+    if (!('actor' in action) || !operations.includes('fetch')) {
+      this.#reader.report('modifier-not-here', given.key.span, { modifier: 'first-partition', action: name });
+      return null;
+    }
+    const participant = findByName(symbols.processes, action.actor) ?? symbols.actor(action.actor);
+    const group = findByName(symbols.groups, participant?.consumer?.group ?? '');
+    if (group) symbols.checkPartition(given.read, symbols.largestOf(topicsOf(group)));
+    return given.read.value;
+  }
+
+  #linkConclusion(
+    { key, read }: NonNullable<ReadStep['modifiers']['concludes']>,
+    actor: string,
+    each: Located<string> | null,
+    span: ReadStep['span'],
+  ): Conclusion {
+    const consumer = this.symbols.actor(actor)?.consumer;
+    if (!consumer) this.#reader.report('actor-lacks', key.span, { actor, lack: 'record', action: key.value });
+    else if (read.outcome.value === 'rejected') requireDeadLetter(read.outcome, actor, consumer.group, this.symbols);
+    if (!read.record) return { outcome: read.outcome.value, record: null };
+    this.#remembered.checkAll(actor, read.record.template, span, each);
+    return { outcome: read.outcome.value, record: read.record.template };
+  }
+
+  #linkItems(
+    writes: NonNullable<ReadStep['modifiers']['writes']>['read'] | undefined,
+    reads: NonNullable<ReadStep['modifiers']['reads']>['read'] | undefined,
+    actor: string | null,
+    each: Located<string> | null,
+  ): Pick<Step, 'writes' | 'reads'> {
+    const items = [writes?.item, writes?.value, reads?.item].filter((read) => read !== undefined);
+    for (const { template, span } of items) {
+      if (actor !== null) this.#remembered.checkAll(actor, template, span, each);
+    }
+    return {
+      writes: writes ? { item: writes.item.template, value: writes.value?.template } : null,
+      reads: reads
+        ? { item: reads.item.template, key: reads.key?.value ?? null, value: reads.value?.value ?? null }
+        : null,
+    };
+  }
+
+  #faultContextOf({ operations }: LinkedAction, index: number): FaultContext {
+    const labels = this.#labels;
+    return {
+      operations,
+      defaultOperation: operations.length === 1 ? (operations[0] ?? null) : null,
+      isLaterLabel: (name) => (labels.get(name) ?? -1) > index,
+      laterLabels: () => [...labels].flatMap(([label, at]) => (at > index ? [label] : [])).slice(0, 10),
+    };
+  }
+
+  #checkClock(milliseconds: number, { span }: ReadStep): void {
+    this.#elapsedMilliseconds += milliseconds;
+    if (this.#elapsedMilliseconds > limits.clockDays * millisecondsPerDay) {
+      this.#reader.wrongValue(span, { is: 'at-most-days', count: limits.clockDays });
+    }
+  }
+}
+
+function displayName(word: WorldStep | ActorStep): string {
+  return word === 'sql' ? 'SQL' : word;
+}

@@ -1,0 +1,204 @@
+import type { NameKind } from '../../../common/model/expected.js';
+import { parseSessionName, sessionName } from '../../../common/model/session-name.js';
+import type { Entry } from '../../../common/yaml/collections.js';
+import type { Located, Reader } from '../../../common/yaml/reader.js';
+import { programs } from '../../programs/registry.js';
+import type { ActorSpec, ConfigValues, EventSpec, GroupSpec, ProcessSpec, TopicSpec } from '../setup.js';
+
+/** The facts about a database that are known without running PostgreSQL. */
+export interface DatabaseSymbol {
+  readonly name: string;
+  /** Null if only running the schema would reveal its tables. */
+  readonly tables: readonly string[] | null;
+  readonly isReplica: boolean;
+  /** True for a replica and for its primary. Only these track a WAL position. */
+  readonly hasWalPosition: boolean;
+  /** Removes the schema names of its definition, such as `public.`, from a statement. */
+  readonly unqualify: (sql: string) => string;
+}
+
+/**
+ * The definitions of a scenario, filled in as the linker proceeds. A look-up that takes a `Located` name reports an
+ * error if the name is unknown; one that takes a string does not.
+ */
+export class SymbolTable {
+  topics: readonly TopicSpec[] = [];
+  broker: ConfigValues = {};
+  databases: readonly DatabaseSymbol[] = [];
+  events: readonly EventSpec[] = [];
+  groups: readonly GroupSpec[] = [];
+  /** The scenario's own variants, the default first. */
+  ownVariants: readonly string[] = [];
+  processes: readonly ProcessSpec[] = [];
+  actors: readonly ActorSpec[] = [];
+  invariants: readonly string[] = [];
+  /** False if the list of invariants has an error. Any invariant name is then accepted, to avoid follow-up errors. */
+  invariantsAreValid = true;
+  readonly #raisedPartitionCounts = new Map<string, number>();
+
+  constructor(readonly reader: Reader) {}
+
+  topic(name: Located<string>): TopicSpec | undefined {
+    return this.#find('topic', name, this.topics);
+  }
+
+  database(name: Located<string>): DatabaseSymbol | undefined {
+    return this.#find('database', name, this.databases);
+  }
+
+  event(name: Located<string>): EventSpec | undefined {
+    return this.#find('event', name, this.events);
+  }
+
+  group(name: Located<string>): GroupSpec | undefined {
+    return this.#find('group', name, this.groups);
+  }
+
+  process(name: Located<string>): ProcessSpec | undefined {
+    return this.#find('process', name, this.processes);
+  }
+
+  participant(name: Located<string>): ProcessSpec | ActorSpec | undefined {
+    const found = findByName(this.processes, name.value) ?? this.actor(name.value);
+    return found ?? this.reader.unknownName('process-or-actor', name, this.participantNames());
+  }
+
+  /** For error messages only: empty once the error limit is reached. */
+  participantNames(): string[] {
+    if (this.reader.isAtLimit('unknown-name')) return [];
+    return [...this.processes, ...this.actors].map(({ name }) => name);
+  }
+
+  /** Whether `name`, written as `participant` or `actor.session`, is a session. */
+  isSession(name: string): boolean {
+    const { actor, session } = parseSessionName(name);
+    const found = this.actor(actor);
+    return found
+      ? Object.hasOwn(found.sessions, session)
+      : session === '' && findByName(this.processes, actor) !== undefined;
+  }
+
+  /** For error messages only: empty once the error limit is reached. */
+  sessionNames(): string[] {
+    if (this.reader.isAtLimit('unknown-name')) return [];
+    const ofActors = this.actors.flatMap(({ name, sessions }) =>
+      Object.keys(sessions).map((session) => sessionName(name, session)),
+    );
+    return [...this.processes.map(({ name }) => name), ...ofActors];
+  }
+
+  /** The subscribers of a group. Consumers with manually assigned partitions take no part in a rebalance. */
+  membersOf(group: string): string[] {
+    return [...this.processes, ...this.actors].flatMap(({ name, consumer }) =>
+      consumer?.group === group && consumer.partitions === null ? [name] : [],
+    );
+  }
+
+  isParticipant(name: string): boolean {
+    return findByName(this.processes, name) !== undefined || findByName(this.actors, name) !== undefined;
+  }
+
+  actor(name: string): ActorSpec | undefined {
+    return findByName(this.actors, name);
+  }
+
+  invariant(name: Located<string>): string | undefined {
+    if (!this.invariantsAreValid || this.invariants.includes(name.value)) return name.value;
+    return this.reader.unknownName('listed-invariant', name, this.invariants);
+  }
+
+  /** Raises the topic's partition count to `partitions` for the rest of the branch. */
+  addPartitions(topic: string, partitions: number): void {
+    this.#raisedPartitionCounts.set(topic, Math.max(partitions, this.partitionCount(topic)));
+  }
+
+  forgetAddedPartitions(): void {
+    this.#raisedPartitionCounts.clear();
+  }
+
+  partitionCount(topic: string): number {
+    return this.#raisedPartitionCounts.get(topic) ?? findByName(this.topics, topic)?.partitions ?? 0;
+  }
+
+  /** The topic that has the most partitions. */
+  largestOf(topics: readonly string[]): string {
+    return topics.reduce(
+      (most, topic) => (this.partitionCount(topic) > this.partitionCount(most) ? topic : most),
+      topics[0] ?? '',
+    );
+  }
+
+  /** Reports a number above `count`. Brokers are numbered from 1. */
+  checkBroker({ value, span }: Located<number>, count: number): boolean {
+    if (value <= count) return true;
+    const known = Array.from({ length: count }, (_, index) => String(index + 1));
+    this.reader.report('unknown-name', span, { what: 'broker', name: String(value), nearest: [], known });
+    return false;
+  }
+
+  checkPartition({ value, span }: Located<number>, topic: string): boolean {
+    const count = this.partitionCount(topic);
+    if (value < count) return true;
+    this.reader.report('unknown-name', span, {
+      what: 'partition-of-topic',
+      of: topic,
+      name: String(value),
+      nearest: [],
+      known: count > 8 ? [`0..${count - 1}`] : Array.from({ length: count }, (_, index) => String(index)),
+    });
+    return false;
+  }
+
+  checkPartitionName(name: Located<string>, topic: string): boolean {
+    return this.checkPartition({ value: Number(name.value), span: name.span }, topic);
+  }
+
+  checkTable(name: Located<string>, database: string, table: string): void {
+    const found = findByName(this.databases, database);
+    if (found && (found.tables === null || found.tables.includes(table))) return;
+    const databases = this.reader.isAtLimit('unknown-name') ? [] : this.databases;
+    const known = databases.flatMap(({ name, tables }) => (tables ?? []).map((table) => `${name}.${table}`));
+    this.reader.unknownName('table', name, known);
+  }
+
+  checkVariant(name: Located<string>): void {
+    const variants = this.processes.flatMap(
+      (process) => programs.find((program) => program.name === process.program)?.variants ?? [],
+    );
+    // The processes may be missing because of an earlier error.
+    if (variants.length + this.ownVariants.length === 0 && this.reader.diagnostics.length > 0) return;
+    this.#find('variant', name, [...this.ownVariants.map((own) => ({ name: own })), ...variants]);
+  }
+
+  /** Reports each entry whose name is also in `others`. */
+  checkNameClashes(what: NameKind, entries: readonly Entry<unknown>[], others: readonly string[]): void {
+    const taken = new Set(others);
+    for (const { name } of entries) {
+      if (taken.has(name.value)) this.reader.report('duplicate-name', name.span, { what, name: name.value });
+    }
+  }
+
+  #find<T extends { readonly name: string }>(
+    what: NameKind,
+    name: Located<string>,
+    known: readonly T[],
+  ): T | undefined {
+    const found = findByName(known, name.value);
+    if (found) return found;
+    const names = this.reader.isAtLimit('unknown-name') ? [] : known.map((candidate) => candidate.name);
+    return this.reader.unknownName(what, name, [...new Set(names)]);
+  }
+}
+
+/** Caches an index by name for each searched list. */
+const indexes = new WeakMap<readonly object[], ReadonlyMap<string, object>>();
+
+/** Finds the first item with this name. The list must not change afterwards, because its index is cached. */
+export function findByName<T extends { readonly name: string }>(all: readonly T[], name: string): T | undefined {
+  let index = indexes.get(all) as ReadonlyMap<string, T> | undefined;
+  if (!index) {
+    index = new Map(all.toReversed().map((each) => [each.name, each]));
+    indexes.set(all, index);
+  }
+  return index.get(name);
+}

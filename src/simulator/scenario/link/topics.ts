@@ -1,0 +1,54 @@
+import { defaultEventIdPlace, type EventIdPlaces } from '../../../common/model/event-id.js';
+import type { Reader } from '../../../common/yaml/reader.js';
+import type { ReadScenario } from '../grammar/scenario.js';
+import type { TopicSpec } from '../setup.js';
+import { linkConfig } from './config.js';
+
+const replicaSettings = ['min.insync.replicas', 'unclean.leader.election.enable'];
+
+/** The topics without their `records`. */
+export function linkTopics(read: ReadScenario, reader: Reader): TopicSpec[] {
+  const places = eventIdPlaces(read);
+  return (read.topics ?? []).map(({ name, value }) => {
+    const eventId = places.get(name.value);
+    const stray = value.replicas ? undefined : value.config?.find((each) => replicaSettings.includes(each.name.value));
+    // An invalid `replicas` is reported, and marks the topic as broken.
+    if (stray && !reader.isBroken(name.value))
+      reader.report('conflicting-settings', stray.name.span, { conflict: 'without-replicas' });
+    return {
+      name: name.value,
+      partitions: value.partitions.value,
+      ...(value.replicas && { replicas: value.replicas.value }),
+      config: linkConfig('topic', value.config, reader),
+      ...(eventId && { eventId }),
+    };
+  });
+}
+
+/**
+ * A dead-letter topic without an `event-id` of its own looks where the topics of its groups have the id, because it gets
+ * their records. The default comes last, for a copy that the consumer has wrapped.
+ */
+function eventIdPlaces({ topics = [], groups = [] }: ReadScenario): Map<string, EventIdPlaces> {
+  const written = new Map(
+    topics.flatMap(({ name, value }) => (value['event-id'] ? [[name.value, value['event-id'].value]] : [])),
+  );
+  const parksIn = new Map<string, string[]>();
+  for (const { value } of groups) {
+    const target = value['dead-letter']?.value;
+    if (target === undefined || written.has(target)) continue;
+    for (const { value: topic } of value.topics) parksIn.set(topic, [...(parksIn.get(topic) ?? []), target]);
+  }
+  const places = new Map<string, EventIdPlaces>();
+  for (const [topic, place] of written) {
+    places.set(topic, [place]);
+    // A retry topic may have a dead-letter topic too. The loop also visits the topics that it adds.
+    const heirs = new Set(parksIn.get(topic));
+    for (const heir of heirs) {
+      const inherited = (places.get(heir) ?? []).slice(0, -1);
+      places.set(heir, [...new Set([...inherited, place]), defaultEventIdPlace]);
+      for (const next of parksIn.get(heir) ?? []) heirs.add(next);
+    }
+  }
+  return places;
+}

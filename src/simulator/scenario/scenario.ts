@@ -1,0 +1,115 @@
+import type { Node } from 'yaml';
+import type { Fault } from '../../common/model/fault.js';
+import type { FileLine } from '../../common/model/file-line.js';
+import type { InvariantName, Operation, Outcome } from '../../common/model/names.js';
+import type { LocalText, Quiz } from '../../common/model/text.js';
+import type { Template, ValueTemplate } from '../../common/yaml/template.js';
+import type { DataInvariantSpec } from '../invariants/data/spec.js';
+import type { Challenge } from './challenge.js';
+import type { SharedSetup } from './expand/shared-setup.js';
+import type { StateExpectation, StepExpectation } from './expectation.js';
+import type {
+  ActorSpec,
+  ConfigValues,
+  CustomInvariantSpec,
+  DatabaseSpec,
+  EventSpec,
+  GroupSpec,
+  ProcessSpec,
+  TopicSpec,
+} from './setup.js';
+import type { StepAction } from './steps/registry.js';
+
+/** A loaded, valid scenario: every name in it is resolved. Line numbers start at 1. */
+export interface Scenario {
+  readonly id: string;
+  /** SHA-256 of the text with line ends as LF, and of the files that it names. */
+  readonly hash: string;
+  readonly title: LocalText;
+  /** False if the file has no title, and the id stands in. */
+  readonly hasTitle: boolean;
+  readonly teaches: LocalText | null;
+  readonly challenge?: Challenge;
+  readonly databases: readonly DatabaseSpec[];
+  readonly topics: readonly TopicSpec[];
+  readonly events: readonly EventSpec[];
+  readonly processes: readonly ProcessSpec[];
+  readonly actors: readonly ActorSpec[];
+  /** Broker settings. Missing ones have Kafka's defaults. */
+  readonly broker: ConfigValues;
+  /** A scenario without `branches` has one unnamed branch. Each branch is played in a fresh world. */
+  readonly branches: readonly BranchSpec[];
+  /** The included files, relative to the scenario. */
+  readonly includes?: readonly string[];
+  readonly sharedSetup?: SharedSetup;
+  /** The scenario's own variants, each with the names of the definitions that it replaces. */
+  readonly variants?: readonly { readonly name: string; readonly replaces: readonly string[] }[];
+}
+
+export interface BranchSpec {
+  readonly name: string | null;
+  readonly title: LocalText | null;
+  readonly groups: readonly GroupSpec[];
+  /** The scenario's invariants plus those of this branch. */
+  readonly invariants: readonly InvariantName[];
+  readonly dataInvariants: readonly DataInvariantSpec[];
+  readonly customInvariants: readonly CustomInvariantSpec[];
+  readonly steps: readonly Step[];
+  readonly end: StateExpectation;
+  /** The YAML of `steps`, if the scenario has definitions. Its source then has other steps than these. */
+  readonly stepNodes?: readonly Node[];
+  /** This branch in each of the scenario's own variants. */
+  readonly byVariant?: ReadonlyMap<string, BranchSpec>;
+}
+
+export interface PlannedFault {
+  readonly line: number;
+  readonly operation: Operation;
+  readonly fault: Fault;
+  /** The fault hits the nth operation of this name in the step, counting from 1. */
+  readonly occurrence: number;
+}
+
+/** The outcome that an actor declares for the records in `record`, or for the last fetched record if that is null. */
+export interface Conclusion {
+  readonly outcome: Outcome;
+  readonly record: Template | null;
+}
+
+/** The item that a step writes. The write counts once it has succeeded and is committed. */
+export interface WritesItem {
+  readonly item: Template;
+  /** The new value. Null if the item is deleted; undefined if the scenario gives no value. */
+  readonly value: ValueTemplate | undefined;
+}
+
+/** The item that a query reads. */
+export interface ReadsItem {
+  readonly item: Template;
+  /** The column that identifies the item; null if every row belongs to it. */
+  readonly key: string | null;
+  /** The column with the item's value; null if the query only tests that the item exists. */
+  readonly value: string | null;
+}
+
+export type Step = StepAction & {
+  readonly line: number;
+  /** Where the step's SQL is written, if that is an included file. The path is relative to the scenario. */
+  readonly included?: FileLine;
+  readonly label: string | null;
+  /** A question for the user, shown before the step. */
+  readonly ask: LocalText | null;
+  readonly quiz: Quiz | null;
+  readonly say: LocalText | null;
+  /** The name under which the actor remembers the reply. */
+  readonly as: string | null;
+  /** The name of remembered rows or records. The operation runs once for each. */
+  readonly each: string | null;
+  readonly concludes: Conclusion | null;
+  readonly writes: WritesItem | null;
+  readonly reads: ReadsItem | null;
+  readonly faults: readonly PlannedFault[];
+  /** The partition that the step's fetches try first; null for round robin. */
+  readonly firstPartition: number | null;
+  readonly expect: StepExpectation | null;
+};

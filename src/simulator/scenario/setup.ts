@@ -1,0 +1,150 @@
+import type { Instant } from '../../common/base/time.js';
+import type { EventIdPlaces } from '../../common/model/event-id.js';
+import type { ResetPolicy } from '../../common/model/names.js';
+import type { OwnProgram } from '../../common/model/own-program.js';
+import type { Headers, NewRecord } from '../../common/model/record.js';
+import type { RoleBinding, Row } from '../../common/model/sql.js';
+import type { LocalText } from '../../common/model/text.js';
+import type { KnobValues } from '../programs/knob.js';
+
+/** Settings under their Kafka names. Durations are in the setting's unit, usually milliseconds. */
+export type ConfigValues = Readonly<Record<string, string | number | boolean>>;
+
+export interface DatabaseSpec {
+  readonly name: string;
+  readonly line: number;
+  readonly schema: SchemaSource;
+  /** Null for a primary. A replica has the schema and the rows of its primary. */
+  readonly replica: ReplicaSpec | null;
+  /** The roles of its tables, for invariants. Null uses the roles that the schema implies. */
+  readonly bindings: readonly RoleBinding[] | null;
+  readonly rows: readonly SeedRow[];
+}
+
+export interface ReplicaSpec {
+  readonly of: string;
+  /** The delay before it replays a commit; null if only `replay` steps advance it. */
+  readonly lagMilliseconds: number | null;
+}
+
+/** A built-in schema or the author's SQL. `from` has the paths as written; null for inline SQL. */
+export type SchemaSource =
+  | { readonly kind: 'built-in'; readonly name: string }
+  | {
+      readonly kind: 'custom';
+      readonly sql: string;
+      readonly from: string | null;
+      readonly files: readonly SchemaFile[];
+    };
+
+/** A file of a schema: its path relative to the scenario, and its place in the schema's SQL. */
+export interface SchemaFile {
+  readonly name: string;
+  readonly start: number;
+  readonly end: number;
+}
+
+export interface SeedRow {
+  readonly line: number;
+  readonly table: string;
+  /** Null means all columns in table order. */
+  readonly columns: readonly string[] | null;
+  readonly row: Row;
+}
+
+/** An invariant that the scenario defines: a query on the committed state that must return no rows. */
+export interface CustomInvariantSpec {
+  readonly name: string;
+  readonly line: number;
+  readonly database: string;
+  readonly sql: string;
+  readonly message: LocalText;
+}
+
+export interface TopicSpec {
+  readonly name: string;
+  readonly partitions: number;
+  /** The number of brokers that hold each partition. Only a topic that has it follows the rules of replicas. */
+  readonly replicas?: number;
+  readonly config: ConfigValues;
+  /** Absent if the event id is the text in `value.event_id`. */
+  readonly eventId?: EventIdPlaces;
+  /** The records before the first step, oldest first. */
+  readonly records?: readonly InitialRecord[];
+}
+
+export function isCompacted({ config }: Pick<TopicSpec, 'config'>): boolean {
+  return String(config['cleanup.policy']).includes('compact');
+}
+
+export interface InitialRecord extends NewRecord {
+  /** The name of the scenario's event; null for an inline record. */
+  readonly event: string | null;
+  readonly count: number;
+  /** The record's CreateTime; null for the start of the scenario. */
+  readonly timestamp: Instant | null;
+}
+
+export interface EventSpec {
+  readonly name: string;
+  readonly topic: string;
+  readonly partition: number | null;
+  readonly key: string | null;
+  readonly value: string | null;
+  readonly headers: Headers;
+  /** The record's CreateTime; null for the time of the step that sends it. */
+  readonly timestamp: Instant | null;
+}
+
+export interface GroupSpec {
+  readonly name: string;
+  /** The group's only topic, or the first of `topics`. */
+  readonly topic: string;
+  /** Present only if the group reads several topics. */
+  readonly topics?: readonly string[];
+  readonly reset: ResetPolicy;
+  /** The topic in which the group parks the records that it rejects. */
+  readonly deadLetter?: string;
+  /** The committed offsets at the start of the scenario. They name their topic only if the group has several. */
+  readonly committed: readonly { readonly topic?: string; readonly partition: number; readonly offset: number }[];
+}
+
+export interface ConsumerSpec {
+  readonly group: string;
+  /**
+   * The manually assigned partitions, in each topic that has them; null if the consumer subscribes and the group
+   * assigns them.
+   */
+  readonly partitions: readonly number[] | null;
+  /** Set if the consumer also assigns itself the partitions that the topic gains. */
+  readonly discoversPartitions?: true;
+  readonly config: ConfigValues;
+}
+
+/** A participant that runs a program. Fields that the program does not need are null. */
+export interface ProcessSpec {
+  readonly name: string;
+  readonly program: string;
+  /** Named in the scenario, or implied by the knobs. */
+  readonly variant: string;
+  readonly database: string | null;
+  readonly consumer: ConsumerSpec | null;
+  /** The topic that it writes to. */
+  readonly topic: string | null;
+  readonly producer: ConfigValues;
+  /** Only the knobs that the scenario sets. The variant or the program supplies the rest. */
+  readonly knobs: KnobValues;
+  /** Replaces the handler of `program`. Only `withOwnPrograms` sets it, never a file. */
+  readonly ownProgram?: OwnProgram;
+}
+
+/** A participant without a program: the steps script each of its operations. */
+export interface ActorSpec {
+  readonly name: string;
+  /** Maps session names to databases. The default session has the name ''. */
+  readonly sessions: Readonly<Record<string, string>>;
+  readonly consumer: ConsumerSpec | null;
+  readonly producer: ConfigValues;
+  /** Its memory at the start and after each restart. */
+  readonly memory: Readonly<Record<string, string | null>>;
+}

@@ -1,0 +1,17 @@
+import { described, text } from '../../../../common/yaml/rules.js';
+import { linkQueued, sentEventsText } from '../producing.js';
+import { defineActorWord, REQUEST_KEYS } from '../word.js';
+
+export const ack = defineActorWord({
+  grammar: described('Sends the queued record of this name and gets the reply of the broker.', text),
+  link: linkQueued,
+  modifiers: ['fault', 'as', 'each', 'concludes'],
+  expects: ['records', ...REQUEST_KEYS],
+  operations: () => ['produce'],
+  script: ({ actor, name }) => `${actor}: ack ${name}`,
+  subject: ({ name }) => ({ text: name }),
+  heading({ text }, step) {
+    const event = sentEventsText(step) || text;
+    return { en: `sends the queued ${event}`, ru: `отправляет ${event} из очереди` };
+  },
+});

@@ -1,0 +1,26 @@
+import { mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
+import { described, text } from '../../../../common/yaml/rules.js';
+import { type Template, templateText } from '../../../../common/yaml/template.js';
+import { value } from '../../grammar/values.js';
+import { defineActorWord, REQUEST_KEYS } from '../word.js';
+
+/** Refers to the event of the last fetched record. The empty name cannot clash with a name in a scenario. */
+const lastFetched: Template = [{ name: '', path: [] }];
+
+export const effect = defineActorWord({
+  grammar: described(
+    'Calls an outside system. No rollback undoes the call.',
+    shorthand('name', mapping({ name: required(text), event: optional(value) })),
+  ),
+  link({ name, event }, context) {
+    if (event) context.checkReferences(event.template, event.span);
+    return { actor: context.actor, effect: name.value, event: event ? event.template : lastFetched };
+  },
+  modifiers: ['fault', 'each', 'concludes'],
+  expects: REQUEST_KEYS,
+  operations: () => ['effect'],
+  script: ({ actor, effect, event }) =>
+    `${actor}: effect ${effect}${event === lastFetched ? '' : ` for ${templateText(event)}`}`,
+  subject: ({ effect }) => ({ text: effect }),
+  heading: ({ text }) => ({ en: `makes an outside call: ${text}`, ru: `делает внешний вызов: ${text}` }),
+});

@@ -1,0 +1,18 @@
+import { described } from '../../../../common/yaml/rules.js';
+import { sentRecord } from '../../grammar/record.js';
+import { linkSend, sendSubject, sendText, sentEventsText } from '../producing.js';
+import { defineActorWord, REQUEST_KEYS } from '../word.js';
+
+export const enqueue = defineActorWord({
+  grammar: described('Puts a record in the buffer of the producer without sending it. Name it with "as".', sentRecord),
+  link: linkSend,
+  modifiers: ['as', 'each', 'concludes'],
+  expects: ['records', ...REQUEST_KEYS],
+  script: (send, events) => `${send.actor}: enqueue ${sendText(send, events)}`,
+  subject: sendSubject,
+  heading({ count }, step) {
+    const event = sentEventsText(step);
+    if (count === undefined) return { en: `queues ${event}`, ru: `ставит ${event} в очередь` };
+    return { en: `queues ${count} events like ${event}`, ru: `ставит в очередь события вида ${event}: ${count}` };
+  },
+});

@@ -1,0 +1,29 @@
+import { limits } from '../../../../common/base/limits.js';
+import { mapping, optional, shorthand } from '../../../../common/yaml/collections.js';
+import { described, integer, orNothing } from '../../../../common/yaml/rules.js';
+import { linkSelection, selectionFields, selectionSubject, selectionText } from '../consuming.js';
+import { defineActorWord, REQUEST_KEYS } from '../word.js';
+
+export const fetch = defineActorWord({
+  grammar: described(
+    'Reads records from the current position.',
+    orNothing(shorthand('max', mapping({ max: optional(integer(1, limits.recordsPerFetch)), ...selectionFields }))),
+  ),
+  canStandAlone: true,
+  link(written, context) {
+    const selection = linkSelection(written ?? {}, context);
+    return selection && { ...selection, max: written?.max?.value ?? null };
+  },
+  modifiers: ['fault', 'as', 'each', 'concludes'],
+  expects: ['records', ...REQUEST_KEYS],
+  operations: () => ['fetch'],
+  script(action) {
+    const from = selectionText(selectionSubject(action));
+    return `${action.actor}: fetch${action.max === null ? '' : ` at most ${action.max}`}${from ? ` from ${from.en}` : ''}`;
+  },
+  subject: (action) => selectionSubject(action),
+  heading(subject) {
+    const { en, ru } = selectionText(subject) ?? { en: 'Kafka', ru: 'Kafka' };
+    return { en: `reads from ${en}`, ru: `читает из ${ru}` };
+  },
+});

@@ -1,0 +1,14 @@
+import { described, nothing } from '../../../../common/yaml/rules.js';
+import { findSubscriber } from '../consuming.js';
+import { defineActorWord, REQUEST_KEYS } from '../word.js';
+
+export const join = defineActorWord({
+  grammar: described('Subscribes: the consumer asks to become a member of its group.', nothing),
+  canStandAlone: true,
+  link: (_, context) => findSubscriber(context) && { actor: context.actor },
+  modifiers: ['fault', 'each', 'concludes'],
+  expects: REQUEST_KEYS,
+  operations: () => ['join'],
+  script: ({ actor }) => `${actor}: join`,
+  heading: () => ({ en: 'joins the group', ru: 'входит в группу' }),
+});

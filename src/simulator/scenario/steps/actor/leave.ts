@@ -1,0 +1,14 @@
+import { described, nothing } from '../../../../common/yaml/rules.js';
+import { findSubscriber } from '../consuming.js';
+import { defineActorWord, REQUEST_KEYS } from '../word.js';
+
+export const leave = defineActorWord({
+  grammar: described('The consumer leaves its group.', nothing),
+  canStandAlone: true,
+  link: (_, context) => findSubscriber(context) && { actor: context.actor },
+  modifiers: ['fault', 'each', 'concludes'],
+  expects: REQUEST_KEYS,
+  operations: () => ['leave'],
+  script: ({ actor }) => `${actor}: leave`,
+  heading: () => ({ en: 'leaves the group', ru: 'выходит из группы' }),
+});

@@ -1,0 +1,28 @@
+import { mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
+import { described, text } from '../../../../common/yaml/rules.js';
+import { injectableErrors } from '../../../../servers/kafka/errors.js';
+import { linkQueued, sentEventsText } from '../producing.js';
+import { defineActorWord, REQUEST_KEYS } from '../word.js';
+
+const defaultError = 'REQUEST_TIMED_OUT';
+const errors: readonly string[] = [...injectableErrors.produce, defaultError];
+
+export const nack = defineActorWord({
+  grammar: described(
+    'The producer gives up sending the queued record of this name.',
+    shorthand('record', mapping({ record: required(text), error: optional(text) })),
+  ),
+  link({ record, error }, context) {
+    if (error && !errors.includes(error.value)) return context.reader.unknownName('broker-error', error, errors);
+    const queued = linkQueued(record, context);
+    return queued && { ...queued, error: error?.value ?? defaultError };
+  },
+  modifiers: ['each', 'concludes'],
+  expects: ['records', ...REQUEST_KEYS],
+  script: ({ actor, name, error }) => `${actor}: nack ${name} (${error})`,
+  subject: ({ name }) => ({ text: name }),
+  heading({ text }, step) {
+    const event = sentEventsText(step) || text;
+    return { en: `gives up sending ${event}`, ru: `так и не смог отправить ${event}` };
+  },
+});

@@ -1,0 +1,33 @@
+import type { LocalText } from '../../../../common/model/text.js';
+import { mapping, shorthand } from '../../../../common/yaml/collections.js';
+import { described, orNothing } from '../../../../common/yaml/rules.js';
+import { linkSelection, selectionFields, selectionSubject, selectionText } from '../consuming.js';
+import { defineActorWord, REQUEST_KEYS } from '../word.js';
+
+function pausingWord(word: 'pause' | 'resume', description: string, verb: LocalText) {
+  return defineActorWord({
+    grammar: described(description, orNothing(shorthand('partition', mapping(selectionFields)))),
+    canStandAlone: true,
+    acceptsProcess: true,
+    link: (written, context) => linkSelection(written ?? {}, context),
+    modifiers: ['concludes'],
+    expects: REQUEST_KEYS,
+    script: (action) => `${action.actor}: ${word} ${selectionText(selectionSubject(action))?.en ?? ''}`.trimEnd(),
+    subject: selectionSubject,
+    heading(subject) {
+      const { en, ru } = selectionText(subject) ?? { en: 'all its partitions', ru: 'всех своих партиций' };
+      return { en: `${verb.en} ${en}`, ru: `${verb.ru} ${ru}` };
+    },
+  });
+}
+
+export const pause = pausingWord(
+  'pause',
+  'Stops fetching from some or all assigned partitions. The consumer keeps them and stays in its group.',
+  { en: 'pauses', ru: 'приостанавливает чтение' },
+);
+
+export const resume = pausingWord('resume', 'Fetches from paused partitions again.', {
+  en: 'resumes',
+  ru: 'возобновляет чтение',
+});

@@ -1,0 +1,19 @@
+import { described } from '../../../../common/yaml/rules.js';
+import { sentRecord } from '../../grammar/record.js';
+import { linkSend, sendSubject, sendText, sentEventsText } from '../producing.js';
+import { defineActorWord, REQUEST_KEYS } from '../word.js';
+
+export const produce = defineActorWord({
+  grammar: described('Sends a record and waits for the reply of the broker.', sentRecord),
+  link: linkSend,
+  modifiers: ['fault', 'as', 'each', 'concludes', 'writes'],
+  expects: ['records', ...REQUEST_KEYS],
+  operations: () => ['produce'],
+  script: (send, events) => `${send.actor}: produce ${sendText(send, events)}`,
+  subject: sendSubject,
+  heading({ count }, step) {
+    const event = sentEventsText(step);
+    if (count === undefined) return { en: `sends ${event}`, ru: `отправляет ${event}` };
+    return { en: `sends ${count} events like ${event}`, ru: `отправляет события вида ${event}: ${count}` };
+  },
+});

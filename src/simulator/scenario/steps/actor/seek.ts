@@ -1,0 +1,45 @@
+import { mapping, required } from '../../../../common/yaml/collections.js';
+import { described } from '../../../../common/yaml/rules.js';
+import { templateText, withValues } from '../../../../common/yaml/template.js';
+import { eventsOf } from '../../../trace/steps.js';
+import { template } from '../../grammar/values.js';
+import { canBeNumber } from '../../link/record.js';
+import { checkAssigned, findConsumer, linkTopic, onlyPartitionOf, selectionFields } from '../consuming.js';
+import { defineActorWord, REQUEST_KEYS } from '../word.js';
+
+export const seek = defineActorWord({
+  grammar: described(
+    'Moves the consumer to an offset without committing it.',
+    mapping({ ...selectionFields, offset: required(template) }),
+  ),
+  acceptsProcess: true,
+  link({ topic, partition: given, offset }, context) {
+    const { actor, reader } = context;
+    const consumer = findConsumer(context);
+    if (!consumer) return undefined;
+    context.checkReferences(offset.template, offset.span);
+    if (!checkAssigned(given, consumer, reader) || linkTopic(topic, consumer, context) === undefined) return undefined;
+    if (topic && given && !context.symbols.checkPartition(given, topic.value)) return undefined;
+    const partition = given?.value ?? onlyPartitionOf(consumer);
+    if (partition === undefined) return reader.wrongValue(offset.span, 'partition-beside-offset');
+    if (!canBeNumber(offset.template)) return reader.wrongValue(offset.span, 'offset', templateText(offset.template));
+    return { actor, topic: topic?.value ?? null, partition, offset: offset.template };
+  },
+  modifiers: ['each', 'concludes'],
+  expects: REQUEST_KEYS,
+  script: ({ actor, topic, partition, offset }) =>
+    `${actor}: seek partition ${partition}${topic === null ? '' : ` of ${topic}`} to ${templateText(offset)}`,
+  subject: ({ topic, partition, offset }) => ({
+    partition,
+    text: templateText(offset),
+    ...(topic !== null && { topic }),
+  }),
+  heading({ topic, partition, text }, { began, events }) {
+    const offset = eventsOf(events, 'position-moved')[0]?.offset ?? withValues(text, began.subject.values);
+    const [en, ru] = offset === null ? ['', ''] : [` to offset ${offset}`, ` на offset ${offset}`];
+    return {
+      en: `seeks${en} in partition ${partition}${topic === undefined ? '' : ` of ${topic}`}`,
+      ru: `делает seek${ru} в партиции ${partition}${topic === undefined ? '' : ` топика ${topic}`}`,
+    };
+  },
+});

@@ -1,0 +1,83 @@
+import { isScalar } from 'yaml';
+import { present } from '../../../../common/base/assert.js';
+import { ACTOR_STEPS } from '../../../../common/model/names.js';
+import { parseSessionName, sessionName } from '../../../../common/model/session-name.js';
+import { type Located, type Reader, sourceOf, spanOf } from '../../../../common/yaml/reader.js';
+import { type Rule, text } from '../../../../common/yaml/rules.js';
+import { walPositionFunctions } from '../../../../servers/postgres/sql/unrepeatable.js';
+import { reportMistakenWord } from '../../link/mistaken-word.js';
+import { reportCutByComment, reportOperationAsSql } from '../../link/not-sql.js';
+import { adaptStatement, linkStatement } from '../../link/statement.js';
+import { findByName } from '../../link/symbol-table.js';
+import { summarizeSql } from '../../sql-summary.js';
+import { defineActorWord, REQUEST_KEYS, RESTRICTED_MODIFIERS } from '../word.js';
+
+/** Accepts any scalar, even an empty one, because `link` gives better errors for text that is not SQL. */
+const anyScalar: Rule<Located<string>> = {
+  ...text,
+  read: (node, reader) => (isScalar(node) ? { value: sourceOf(node), span: spanOf(node) } : text.read(node, reader)),
+};
+
+/** `actor: SELECT ...`, or `actor.session: SELECT ...`. The word `sql` itself is never written. */
+export const sql = defineActorWord({
+  grammar: anyScalar,
+  link(source, context) {
+    const { symbols, reader, key } = context;
+    const { actor, session } = parseSessionName(key.value);
+    if (reportNonSql(source, actor, reader)) return undefined;
+    const spec = present(symbols.actor(actor), `actor ${actor}`);
+    const { sessions } = spec;
+    const names = Object.keys(sessions).map((each) => sessionName(actor, each));
+    // A scenario may show PostgreSQL's syntax error on purpose.
+    if ((names.length === 0 || !context.expectsError) && reportMistakenWord(source, spec, reader)) return undefined;
+    if (names.length === 0) return reader.actorLacks(key.span, { actor, lack: 'database', action: 'SQL' });
+    if (!Object.hasOwn(sessions, session)) return reader.unknownName('session', key, names);
+    const database = findByName(symbols.databases, sessions[session] ?? '');
+    const linked = linkStatement(
+      source,
+      context.params,
+      reader,
+      'step',
+      database?.hasWalPosition ? walPositionFunctions : [],
+    );
+    if (!linked) return undefined;
+    const statement = adaptStatement(linked.statement, database?.unqualify);
+    for (const template of statement.parameters) context.checkReferences(template, source.span);
+    return { actor, session, statement, operation: linked.operation };
+  },
+  modifiers: RESTRICTED_MODIFIERS,
+  expects: ['rows', 'count', 'tag', 'constraint', 'blocked', ...REQUEST_KEYS],
+  operations: ({ operation }) => [operation],
+  script: ({ actor, session, statement }) => `${sessionName(actor, session)}: ${oneLine(statement.source)}`,
+  subject: ({ statement, session }) => ({ text: statement.source, ...(session === '' ? {} : { session }) }),
+  heading({ text }) {
+    const { verb, table } = summarizeSql(text);
+    return {
+      begin: { en: 'begins a transaction', ru: 'открывает транзакцию' },
+      commit: { en: 'commits', ru: 'коммитит' },
+      rollback: { en: 'rolls back', ru: 'откатывает транзакцию' },
+      select: table ? { en: `reads ${table}`, ru: `читает ${table}` } : { en: 'runs a query', ru: 'выполняет запрос' },
+      lock: {
+        en: `reads and locks rows${table ? ` of ${table}` : ''}`,
+        ru: `читает и блокирует строки${table ? ` ${table}` : ''}`,
+      },
+      insert: { en: `inserts into ${table ?? 'a table'}`, ru: `пишет в ${table ?? 'таблицу'}` },
+      update: { en: `updates ${table ?? 'a table'}`, ru: `обновляет ${table ?? 'таблицу'}` },
+      delete: { en: `deletes from ${table ?? 'a table'}`, ru: `удаляет из ${table ?? 'таблицы'}` },
+      other: { en: 'runs a statement', ru: 'выполняет запрос' },
+    }[verb];
+  },
+});
+
+/** Reports an operation written without its braces, or a statement that a YAML comment cut short. */
+function reportNonSql(source: Located<string>, actor: string, reader: Reader): boolean {
+  if (ACTOR_STEPS.some((word) => word === source.value.trim())) {
+    reader.wrongValue(source.span, { is: 'actor-action', actor }, source.value);
+    return true;
+  }
+  return reportOperationAsSql(actor, source, reader) || reportCutByComment(source, reader);
+}
+
+function oneLine(statement: string): string {
+  return statement.trim().replace(/\s+/g, ' ');
+}

@@ -1,0 +1,72 @@
+import type { TransactionOperation } from '../../../../common/model/names.js';
+import type { LocalText } from '../../../../common/model/text.js';
+import { mapping, shorthand } from '../../../../common/yaml/collections.js';
+import { described, nothing } from '../../../../common/yaml/rules.js';
+import { ownOperations } from '../../../trace/steps.js';
+import { linkOffsets, offsetFields, offsetsScript, offsetsSubject, offsetsText } from '../committing.js';
+import { type ActorContext, defineActorWord, REQUEST_KEYS } from '../word.js';
+
+/** Reports an actor whose producer has no `transactional.id`. */
+function findTransactional({ symbols, reader, key, actor, word }: ActorContext): { actor: string } | undefined {
+  if (symbols.actor(actor)?.producer['transactional.id'] !== undefined) return { actor };
+  return reader.actorLacks(key.span, { actor, lack: 'transactional-id', action: word });
+}
+
+function bareWord(word: TransactionOperation | 'begin-transaction', description: string, heading: LocalText) {
+  return defineActorWord({
+    grammar: described(description, nothing),
+    canStandAlone: true,
+    link: (_, context) => findTransactional(context),
+    modifiers: ['fault', 'concludes'],
+    expects: REQUEST_KEYS,
+    operations: () => [word],
+    script: ({ actor }) => `${actor}: ${word}`,
+    heading: () => heading,
+  });
+}
+
+export const initTransactions = bareWord(
+  'init-transactions',
+  'Takes over the transactional.id: aborts its open transaction and fences its earlier producers. Needed after every start.',
+  { en: 'registers its transactional.id', ru: 'регистрирует свой transactional.id' },
+);
+
+export const beginTransaction = bareWord(
+  'begin-transaction',
+  'Begins a Kafka transaction in the producer. It sends nothing, so only a crash can hit it.',
+  { en: 'begins a Kafka transaction', ru: 'открывает транзакцию Kafka' },
+);
+
+export const commitTransaction = bareWord(
+  'commit-transaction',
+  'Commits the Kafka transaction: its records become visible to read_committed consumers, and its offsets are stored.',
+  { en: 'commits the Kafka transaction', ru: 'коммитит транзакцию Kafka' },
+);
+
+export const abortTransaction = bareWord(
+  'abort-transaction',
+  'Aborts the Kafka transaction: its records stay in the log, but read_committed consumers skip them.',
+  { en: 'aborts the Kafka transaction', ru: 'отменяет транзакцию Kafka' },
+);
+
+export const sendOffsets = defineActorWord({
+  grammar: described(
+    "Adds offsets of the actor's group to its open Kafka transaction. They count only if that commits.",
+    shorthand('offset', mapping(offsetFields)),
+  ),
+  link: (written, context) => findTransactional(context) && linkOffsets(written, context),
+  modifiers: ['fault', 'each', 'concludes'],
+  expects: REQUEST_KEYS,
+  operations: () => ['send-offsets'],
+  script: (send) => `${send.actor}: send-offsets ${offsetsScript(send)}`,
+  subject: offsetsSubject,
+  heading(_, step) {
+    const sent = ownOperations(step).flatMap(({ result }) => (result?.kind === 'offsets' ? result.offsets : []));
+    const offsets = offsetsText(
+      sent.map(({ offset }) => offset),
+      step,
+    );
+    if (offsets === null) return { en: 'adds an offset to the transaction', ru: 'добавляет offset в транзакцию' };
+    return { en: `adds offset ${offsets} to the transaction`, ru: `добавляет offset ${offsets} в транзакцию` };
+  },
+});

@@ -1,0 +1,105 @@
+import { entries, type FieldValues, optional } from '../../../common/yaml/collections.js';
+import { type Read, signedInteger, text } from '../../../common/yaml/rules.js';
+import { type Template, templateText, withValues } from '../../../common/yaml/template.js';
+import type { StepEvents } from '../../trace/steps.js';
+import { partitionKey } from '../grammar/names.js';
+import { template } from '../grammar/values.js';
+import { canBeNumber, checkPartition } from '../link/record.js';
+import type { ConsumerSpec } from '../setup.js';
+import { findConsumer, linkTopic, onlyPartitionOf, topicsReadBy } from './consuming.js';
+import type { ActorContext } from './word.js';
+
+/** The keys that `commit-offset` and `send-offsets` share. */
+export const offsetFields = {
+  offset: optional(template),
+  partition: optional(template),
+  offsets: optional(entries(partitionKey, template)),
+  topic: optional(template),
+  metadata: optional(text),
+};
+
+export interface Offsets {
+  readonly actor: string;
+  /** Null for the only topic of the group. */
+  readonly topic: Template | null;
+  readonly offsets: readonly { readonly partition: Template; readonly offset: Template }[];
+  readonly metadata: string;
+}
+
+export function linkOffsets(written: FieldValues<typeof offsetFields>, context: ActorContext): Offsets | undefined {
+  const { actor, symbols, reader, span } = context;
+  const consumer = findConsumer(context);
+  const offsets = consumer && listOffsets(written, consumer, context);
+  if (!offsets) return undefined;
+  if (offsets.length === 0) return reader.report('missing-key', context.key.span, { keys: ['offset'] });
+  const topic = topicToCheck(written.topic, consumer, context);
+  if (topic === undefined) return undefined;
+  for (const { partition, offset } of offsets) {
+    context.checkReferences(partition.template, span);
+    context.checkReferences(offset.template, span);
+    if (!checkPartition(partition.template, topic, partition.span, symbols)) return undefined;
+    // A negative offset passes, so that a scenario can show how the client rejects it.
+    if (!canBeNumber(offset.template, signedInteger)) {
+      return reader.wrongValue(offset.span, 'any-offset', templateText(offset.template));
+    }
+  }
+  return {
+    actor,
+    topic: written.topic?.template ?? null,
+    offsets: offsets.map(({ partition, offset }) => ({ partition: partition.template, offset: offset.template })),
+    metadata: written.metadata?.value ?? '',
+  };
+}
+
+/** As `show` prints the offsets. */
+export function offsetsScript({ topic, offsets, metadata }: Offsets): string {
+  const pairs = offsets.map(({ partition, offset }) => `${templateText(partition)}:${templateText(offset)}`);
+  return [...(topic ? [templateText(topic)] : []), ...pairs].join(' ') + (metadata && `, metadata ${metadata}`);
+}
+
+export function offsetsSubject({ topic, offsets }: Offsets): { readonly text: string } {
+  const of = topic ? ` of ${templateText(topic)}` : '';
+  return {
+    text: offsets
+      .map(({ partition, offset }) => `${templateText(offset)} (partition ${templateText(partition)}${of})`)
+      .join(', '),
+  };
+}
+
+/** Prefers the numbers that the broker got. Null if the step has got no value for its expression. */
+export function offsetsText(received: readonly number[], { began: { subject } }: StepEvents): string | null {
+  return received.join(', ') || withValues((subject.text ?? '').replace(/ \(partition [^)]*\)/g, ''), subject.values);
+}
+
+/** The topic that a literal partition must be in. For an expression, that is the topic with the most partitions. */
+function topicToCheck(
+  written: Read<typeof template> | undefined,
+  consumer: ConsumerSpec,
+  context: ActorContext,
+): string | undefined {
+  const { symbols } = context;
+  if (!written || written.template.every((part) => typeof part === 'string'))
+    return linkTopic(written && { value: written.template.join(''), span: written.span }, consumer, context);
+  context.checkReferences(written.template, written.span);
+  return symbols.largestOf(topicsReadBy(consumer, symbols));
+}
+
+/** Turns both forms into one list: `offsets` by partition, or one `offset` with an optional `partition`. */
+function listOffsets(
+  { offset, partition, offsets }: FieldValues<typeof offsetFields>,
+  consumer: ConsumerSpec,
+  { reader, span }: ActorContext,
+): Record<'partition' | 'offset', Read<typeof template>>[] | undefined {
+  if (offsets && !offset) {
+    if (partition) return reader.wrongValue(partition.span, 'partition-with-offset');
+    return offsets.map(({ name, value }) => ({
+      partition: { template: [name.value], span: name.span },
+      offset: value,
+    }));
+  }
+  if (offsets || !offset) return reader.wrongValue(span, 'offset-or-offsets');
+  if (partition) return [{ partition, offset }];
+  const only = onlyPartitionOf(consumer);
+  if (only === undefined) return reader.wrongValue(offset.span, 'partition-beside-offset');
+  return [{ partition: { template: [String(only)], span }, offset }];
+}

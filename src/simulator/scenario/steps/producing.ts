@@ -1,0 +1,45 @@
+import type { Located } from '../../../common/yaml/reader.js';
+import type { Read } from '../../../common/yaml/rules.js';
+import { templateText, withValues } from '../../../common/yaml/template.js';
+import { eventsOf, ownOperations, type StepEvents } from '../../trace/steps.js';
+import type { sentRecord } from '../grammar/record.js';
+import { linkRecord, type RecordTemplate } from '../link/record.js';
+import { recordText } from '../record-text.js';
+import type { EventSpec } from '../setup.js';
+import type { ActorContext } from './word.js';
+
+/** The action of `produce` and `enqueue`. */
+export interface Send {
+  readonly actor: string;
+  readonly record: RecordTemplate;
+  readonly count: number;
+}
+
+export function linkSend(written: Read<typeof sentRecord>, context: ActorContext): Send | undefined {
+  const record = linkRecord(written, context);
+  return record && { actor: context.actor, record, count: written.count?.value ?? 1 };
+}
+
+/** Resolves a name of queued records. After `as: batch`, `batch` means all; `batch.last` or `batch.0` means one. */
+export function linkQueued(name: Located<string>, { actor, remembered }: ActorContext) {
+  const [queue = ''] = name.value.split('.', 1);
+  return remembered.has(actor, queue) ? { actor, name: name.value } : remembered.reportMissing(actor, queue, name.span);
+}
+
+export function sendText({ record, count }: Send, events: readonly EventSpec[]): string {
+  return `${recordText(record, events)}${count > 1 ? ` x ${count}` : ''}`;
+}
+
+/** Names the record by its event, or else by its topic and key. */
+export function sendSubject({ record: { event, topic, key }, count }: Send) {
+  return { event: event ?? (key === null ? topic : `${topic} ${templateText(key)}`), ...(count > 1 ? { count } : {}) };
+}
+
+/** The event ids that a step sent or queued. They come from the trace, because the step may contain expressions. */
+export function sentEventsText(step: StepEvents): string {
+  const { event = '', count, values } = step.began.subject;
+  const queued = eventsOf(step.events, 'record-queued').map((record) => record.event);
+  const ids = [...queued, ...ownOperations(step).map(({ subject }) => subject)].filter((id) => id !== null);
+  if (count !== undefined || ids.length === 0) return withValues(event, values) ?? event.replace(/ .*/s, '');
+  return ids.length > 3 ? `${ids[0]} … ${ids.at(-1)}` : ids.join(', ');
+}

@@ -1,0 +1,106 @@
+import type { ActorStep, WorldStep } from '../../../common/model/names.js';
+import type { StepSubject } from '../../trace/event.js';
+import { ack } from './actor/ack.js';
+import { commitOffset } from './actor/commit-offset.js';
+import { effect } from './actor/effect.js';
+import { enqueue } from './actor/enqueue.js';
+import { fetch } from './actor/fetch.js';
+import { join } from './actor/join.js';
+import { leave } from './actor/leave.js';
+import { nack } from './actor/nack.js';
+import { pause, resume } from './actor/pausing.js';
+import { produce } from './actor/produce.js';
+import { seek } from './actor/seek.js';
+import { sql } from './actor/sql.js';
+import {
+  abortTransaction,
+  beginTransaction,
+  commitTransaction,
+  initTransactions,
+  sendOffsets,
+} from './actor/transactions.js';
+import type { ActorWord, StepWord, WorldWord } from './word.js';
+import { addPartitions } from './world/add-partitions.js';
+import { advance } from './world/advance.js';
+import { broker } from './world/broker.js';
+import { check } from './world/check.js';
+import { crash } from './world/crash.js';
+import { deleteRecords } from './world/delete-records.js';
+import { freeze } from './world/freeze.js';
+import { killSession } from './world/kill-session.js';
+import { rebalance } from './world/rebalance.js';
+import { recreateSlot } from './world/recreate-slot.js';
+import { replay } from './world/replay.js';
+import { restart } from './world/restart.js';
+import { run } from './world/run.js';
+import { say } from './world/say.js';
+import { thaw } from './world/thaw.js';
+
+// A new word needs its name in src/common/model/names.ts, its module with all its texts, and a function in src/simulator/engine/steps.
+
+const worldWords = {
+  run,
+  crash,
+  restart,
+  freeze,
+  thaw,
+  'kill-session': killSession,
+  'recreate-slot': recreateSlot,
+  advance,
+  replay,
+  rebalance,
+  'add-partitions': addPartitions,
+  'delete-records': deleteRecords,
+  broker,
+  check,
+  say,
+} satisfies Record<WorldStep, unknown>;
+
+const actorWords = {
+  sql,
+  produce,
+  enqueue,
+  ack,
+  nack,
+  fetch,
+  'commit-offset': commitOffset,
+  seek,
+  join,
+  leave,
+  effect,
+  'init-transactions': initTransactions,
+  'begin-transaction': beginTransaction,
+  'send-offsets': sendOffsets,
+  'commit-transaction': commitTransaction,
+  'abort-transaction': abortTransaction,
+  pause,
+  resume,
+} satisfies Record<ActorStep, unknown>;
+
+/** The union of what the words' `link` functions return, each tagged with its word as `action`. */
+type ActionOf<Words extends Record<string, { link(...args: never[]): unknown }>> = {
+  [Word in keyof Words]: Readonly<{ action: Word } & NonNullable<ReturnType<Words[Word]['link']>>>;
+}[keyof Words];
+
+export type ActorAction = ActionOf<typeof actorWords>;
+export type StepAction = ActionOf<typeof worldWords> | ActorAction;
+
+const allWords = { ...worldWords, ...actorWords };
+
+// These look-ups erase the types, so the compiler cannot stop you from passing one word's action to another word.
+
+export function worldWord(name: WorldStep): WorldWord<unknown, object, StepSubject> {
+  return worldWords[name];
+}
+
+export function actorWord(name: ActorStep): ActorWord<unknown, object, StepSubject> {
+  return actorWords[name];
+}
+
+export function stepWord(name: WorldStep | ActorStep): StepWord<unknown, object, StepSubject, never> {
+  return allWords[name];
+}
+
+export function subjectOf(action: StepAction): StepSubject {
+  return stepWord(action.action).subject?.(action) ?? {};
+}

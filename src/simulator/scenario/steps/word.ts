@@ -1,0 +1,114 @@
+import type { Span } from '../../../common/model/diagnostic.js';
+import type { ActorStep, Operation, StepModifier } from '../../../common/model/names.js';
+import type { LocalText } from '../../../common/model/text.js';
+import type { Located, Reader } from '../../../common/yaml/reader.js';
+import type { Rule } from '../../../common/yaml/rules.js';
+import type { ValueTemplate } from '../../../common/yaml/template.js';
+import type { StepSubject } from '../../trace/event.js';
+import type { StepEvents } from '../../trace/steps.js';
+import type { RememberedNames } from '../link/remembered-names.js';
+import type { SymbolTable } from '../link/symbol-table.js';
+import type { EventSpec } from '../setup.js';
+
+/** The modifiers that a word accepts only if it lists them in `modifiers`. */
+export const RESTRICTED_MODIFIERS = [
+  'fault',
+  'as',
+  'each',
+  'concludes',
+  'params',
+  'writes',
+  'reads',
+] as const satisfies readonly StepModifier[];
+export type RestrictedModifier = (typeof RESTRICTED_MODIFIERS)[number];
+
+/** The keys of `expect` that describe the step's result. State keys, such as `tables`, are allowed on every step. */
+export const RESULT_KEYS = [
+  'outcome',
+  'rows',
+  'count',
+  'tag',
+  'error',
+  'constraint',
+  'records',
+  'client',
+  'server',
+  'blocked',
+  'resumed',
+] as const;
+export type ResultKey = (typeof RESULT_KEYS)[number];
+
+/** The `expect` keys allowed on every actor step, and on steps that can interrupt a request, such as `crash`. */
+export const REQUEST_KEYS: readonly ResultKey[] = ['outcome', 'error', 'client', 'server', 'resumed'];
+
+/**
+ * One word of the scenario language, such as `crash` or `fetch`: how it is written, checked and printed.
+ * `src/simulator/engine/steps` has the function that executes it.
+ *
+ * A step goes from `Written` (the YAML value) to `Action` (what the engine gets) to `Subject` (what the trace keeps).
+ */
+export interface StepWord<Written, Action, Subject extends StepSubject, Context> {
+  /** Reads the value after the word. Editors get its JSON Schema and description. */
+  readonly grammar: Rule<Written>;
+  /** Resolves the names in the value. Returns undefined after reporting an error. */
+  link(written: Written, context: Context): Action | undefined;
+  /** The restricted modifiers that this word accepts; none by default. */
+  readonly modifiers?: readonly RestrictedModifier[];
+  /** The result keys allowed in `expect`. Any step can release a lock, so every word lists `resumed`. */
+  readonly expects: readonly ResultKey[];
+  /** The operations that the step sends, which a fault can hit. */
+  operations?(action: Action, symbols: SymbolTable): readonly Operation[];
+  /** The step as `inbox-sim show` prints it, without its modifiers. */
+  script(action: Action, events: readonly EventSpec[]): string;
+  /** The facts that the headings need. Reports read only the trace, never the action. */
+  subject?(action: Action): Subject;
+  /** The heading in the report. If the action has an `actor`, the report puts that name first. */
+  heading(subject: Subject, step: StepEvents): LocalText;
+}
+
+export interface LinkContext {
+  readonly symbols: SymbolTable;
+  readonly reader: Reader;
+  /** The position of the step's value. */
+  readonly span: Span;
+}
+
+export interface ActorContext extends LinkContext {
+  /** The key of the step: `actor`, or `actor.session` before SQL. */
+  readonly key: Located<string>;
+  readonly actor: string;
+  readonly word: ActorStep;
+  /** The values of the `params` modifier. */
+  readonly params: readonly ValueTemplate[];
+  readonly remembered: RememberedNames;
+  /** Whether the step's `expect` has `error` or `client`. */
+  readonly expectsError: boolean;
+  /** Reports each `${name}` in the template that the actor does not remember at this step. */
+  checkReferences(template: ValueTemplate, span: Span): void;
+}
+
+/** A word that is the key of its step: `crash: history`. */
+export type WorldWord<Written, Action, Subject extends StepSubject> = StepWord<Written, Action, Subject, LinkContext>;
+
+/** A word after the name of an actor: `C1: {fetch: 2}`. */
+export interface ActorWord<Written, Action, Subject extends StepSubject>
+  extends StepWord<Written, Action, Subject, ActorContext> {
+  /** Allows the short form `C1: fetch`. `link` then gets null. */
+  readonly canStandAlone?: true;
+  /** Allows a process in place of the actor. */
+  readonly acceptsProcess?: true;
+}
+
+/** Returns its argument; the call lets TypeScript infer the three types. */
+export function defineWorldWord<Written, Action extends object, Subject extends StepSubject>(
+  word: WorldWord<Written, Action, Subject>,
+): typeof word {
+  return word;
+}
+
+/** Like {@link defineWorldWord}. */
+export function defineActorWord<Written, Action extends { readonly actor: string }, Subject extends StepSubject>(
+  word: ActorWord<Written, Action, Subject>,
+): typeof word {
+  return word;
+}

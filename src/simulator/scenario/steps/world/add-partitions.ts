@@ -1,0 +1,27 @@
+import { limits } from '../../../../common/base/limits.js';
+import { mapping, required } from '../../../../common/yaml/collections.js';
+import { described, integer, text } from '../../../../common/yaml/rules.js';
+import { defineWorldWord } from '../word.js';
+
+export const addPartitions = defineWorldWord({
+  grammar: described(
+    'Raises the number of partitions of a topic. Existing records stay in their partitions.',
+    mapping({ topic: required(text), partitions: required(integer(1, limits.partitions)) }),
+  ),
+  link({ topic, partitions }, { symbols, reader }) {
+    if (!symbols.topic(topic)) return undefined;
+    const count = symbols.partitionCount(topic.value);
+    if (partitions.value <= count) {
+      return reader.wrongValue(partitions.span, { is: 'more-than', count }, String(partitions.value));
+    }
+    symbols.addPartitions(topic.value, partitions.value);
+    return { topic: topic.value, partitions: partitions.value };
+  },
+  expects: ['resumed'],
+  script: ({ topic, partitions }) => `add-partitions ${topic}: ${partitions}`,
+  subject: ({ topic, partitions }) => ({ topic, count: partitions }),
+  heading: ({ topic, count }) => ({
+    en: `${topic} gets more partitions: ${count} now`,
+    ru: `у ${topic} становится больше партиций: теперь ${count}`,
+  }),
+});

@@ -1,0 +1,17 @@
+import { formatDuration } from '../../../../common/base/time.js';
+import { described, duration } from '../../../../common/yaml/rules.js';
+import { defineWorldWord } from '../word.js';
+
+const russianUnits: Readonly<Record<string, string>> = { ms: 'мс', s: 'с', min: 'мин', h: 'ч', d: 'сут' };
+
+export const advance = defineWorldWord({
+  grammar: described('Advances the simulated clock.', duration),
+  link: ({ value }) => ({ milliseconds: value }),
+  expects: ['resumed'],
+  script: ({ milliseconds }) => `advance ${formatDuration(milliseconds)}`,
+  subject: ({ milliseconds }) => ({ milliseconds, text: formatDuration(milliseconds) }),
+  heading: ({ text }) => ({
+    en: `${text} later`,
+    ru: `через ${text.replace(/[a-z]+/g, (unit) => ` ${russianUnits[unit] ?? unit} `).trim()}`,
+  }),
+});

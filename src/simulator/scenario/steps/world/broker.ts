@@ -1,0 +1,160 @@
+import { present } from '../../../../common/base/assert.js';
+import { eventIdOf } from '../../../../common/model/event-id.js';
+import type { LocalText } from '../../../../common/model/text.js';
+import { mapping, optional, required, scalarOr } from '../../../../common/yaml/collections.js';
+import { described, oneOf, type Read, text } from '../../../../common/yaml/rules.js';
+import { type InjectedErrorOf, injectableErrors } from '../../../../servers/kafka/errors.js';
+import { brokerId } from '../../grammar/names.js';
+import { findByName, type SymbolTable } from '../../link/symbol-table.js';
+import { defineWorldWord, type LinkContext } from '../word.js';
+
+/** The records of one event, by its id, or all records for one topic. The other field is null. */
+interface Target {
+  readonly event: string | null;
+  readonly topic: string | null;
+}
+
+export type BrokerChange =
+  | { readonly kind: 'down' | 'up' }
+  | ({ readonly kind: 'refuse'; readonly error: InjectedErrorOf<'produce'> } & Target)
+  | ({ readonly kind: 'accept' } & Target)
+  | { readonly kind: 'replication-paused' | 'replication-resumed' | 'fail-over'; readonly topic: string }
+  | { readonly kind: (typeof NODE_CHANGES)[number]; readonly broker: number };
+
+/** The changes to one broker, for the topics that declare their replicas. */
+const NODE_CHANGES = ['stall', 'catch-up', 'stop', 'start'] as const;
+
+const targetRule = mapping({ event: optional(text), topic: optional(text) });
+const changeRule = scalarOr(
+  oneOf('broker-change', ['down', 'up']),
+  mapping({
+    refuse: optional(mapping({ ...targetRule.fields, error: required(text) })),
+    accept: optional(targetRule),
+    'pause-replication': optional(text),
+    'resume-replication': optional(text),
+    'fail-over': optional(text),
+    stall: optional(
+      described(
+        'This broker stops fetching as a follower. It leaves the in-sync set after replica.lag.time.max.ms.',
+        brokerId,
+      ),
+    ),
+    'catch-up': optional(described('This stalled broker fetches again, and rejoins the in-sync set.', brokerId)),
+    stop: optional(
+      described('Stops this broker. The partitions that it leads elect a new leader, if they can.', brokerId),
+    ),
+    start: optional(described('Starts this broker again. It drops what the leader lacks, and catches up.', brokerId)),
+  }),
+);
+
+export const broker = defineWorldWord({
+  grammar: described('Stops or starts the broker, makes it refuse records, or changes replication.', changeRule),
+  link(written, context) {
+    const change = linkChange(written, context);
+    return change && { change };
+  },
+  expects: ['resumed'],
+  script: ({ change }) => `broker ${brokerText(change)}`,
+  subject: ({ change }) => ({ text: brokerText(change) }),
+  heading({ text }) {
+    const [word = '', ...rest] = text.split(' ');
+    const error = word === 'refuse' ? rest.pop() : '';
+    // An event id may contain spaces.
+    const target = rest.join(' ');
+    const headings: Readonly<Record<string, LocalText>> = {
+      down: { en: 'the broker goes down', ru: 'брокер падает' },
+      up: { en: 'the broker is back', ru: 'брокер снова работает' },
+      refuse: {
+        en: `the broker starts to refuse ${target} with ${error}`,
+        ru: `брокер начинает отклонять ${target} с ошибкой ${error}`,
+      },
+      accept: { en: `the broker accepts ${target} again`, ru: `брокер снова принимает ${target}` },
+      'pause-replication': { en: `replication of ${target} stalls`, ru: `репликация ${target} останавливается` },
+      'resume-replication': { en: `replication of ${target} catches up`, ru: `репликация ${target} догоняет лидера` },
+      'fail-over': {
+        en: `a follower becomes the leader of ${target}`,
+        ru: `лидером ${target} становится другая реплика`,
+      },
+      stall: {
+        en: `broker ${target} stops fetching from leaders`,
+        ru: `брокер ${target} перестаёт получать записи от лидеров`,
+      },
+      'catch-up': { en: `broker ${target} catches up`, ru: `брокер ${target} догоняет лидеров` },
+      stop: { en: `broker ${target} stops`, ru: `брокер ${target} останавливается` },
+      start: { en: `broker ${target} starts`, ru: `брокер ${target} запускается` },
+    };
+    return present(headings[word], `heading of ${word}`);
+  },
+});
+
+/** Prints a change with its YAML word first. `heading` splits this text at spaces. */
+export function brokerText(change: BrokerChange): string {
+  switch (change.kind) {
+    case 'down':
+    case 'up':
+      return change.kind;
+    case 'refuse':
+      return `refuse ${change.event ?? change.topic ?? ''} ${change.error}`;
+    case 'accept':
+      return `accept ${change.event ?? change.topic ?? ''}`;
+    case 'replication-paused':
+      return `pause-replication ${change.topic}`;
+    case 'replication-resumed':
+      return `resume-replication ${change.topic}`;
+    case 'fail-over':
+      return `fail-over ${change.topic}`;
+    default:
+      return `${change.kind} ${change.broker}`;
+  }
+}
+
+function linkChange(
+  written: Read<typeof changeRule>,
+  { symbols, reader, span }: LinkContext,
+): BrokerChange | undefined {
+  if ('value' in written) return { kind: written.value };
+  const given = Object.entries(written).filter(([name, part]) => name !== 'span' && part !== undefined);
+  // The only key is misspelt, which the grammar has reported.
+  if (given.length === 0 && reader.hasReportedIn(span)) return undefined;
+  if (given.length !== 1) return reader.wrongValue(span, 'one-broker-change');
+  if (written.refuse) {
+    const { error } = written.refuse;
+    const target = linkTarget(written.refuse, symbols);
+    if (!target) return undefined;
+    const code = injectableErrors.produce.find((each) => each === error.value);
+    if (!code) return reader.unknownName('broker-error', error, injectableErrors.produce);
+    return { kind: 'refuse', ...target, error: code };
+  }
+  if (written.accept) {
+    const target = linkTarget(written.accept, symbols);
+    return target && { kind: 'accept', ...target };
+  }
+  const topicChanges = [
+    ['replication-paused', written['pause-replication']],
+    ['replication-resumed', written['resume-replication']],
+    ['fail-over', written['fail-over']],
+  ] as const;
+  for (const [kind, topic] of topicChanges) {
+    if (!topic) continue;
+    const spec = symbols.topic(topic);
+    if (spec?.replicas !== undefined) return reader.wrongValue(topic.span, 'topic-without-replicas', topic.value);
+    return spec && { kind, topic: topic.value };
+  }
+  for (const kind of NODE_CHANGES) {
+    const broker = written[kind];
+    if (!broker) continue;
+    const count = symbols.topics.reduce((most, { replicas = 0 }) => Math.max(most, replicas), 0);
+    if (count === 0) return reader.wrongValue(span, 'some-replicas');
+    return symbols.checkBroker(broker, count) ? { kind, broker: broker.value } : undefined;
+  }
+  return undefined;
+}
+
+/** `event` is the name of one of the scenario's events, or else an event id. */
+function linkTarget({ event, topic, span }: Read<typeof targetRule>, symbols: SymbolTable): Target | undefined {
+  if (topic && !event) return symbols.topic(topic) && { event: null, topic: topic.value };
+  if (topic || !event) return symbols.reader.wrongValue(span, 'event-or-topic');
+  const defined = findByName(symbols.events, event.value);
+  const id = defined && eventIdOf(defined, findByName(symbols.topics, defined.topic)?.eventId);
+  return { event: id ?? event.value, topic: null };
+}

@@ -1,0 +1,12 @@
+import { described } from '../../../../common/yaml/rules.js';
+import { stateExpectation } from '../../grammar/expectation.js';
+import { linkState } from '../../link/expectation.js';
+import { defineWorldWord } from '../word.js';
+
+export const check = defineWorldWord({
+  grammar: described('Checks the state of tables, topics and groups at this point.', stateExpectation),
+  link: (written, { symbols }) => ({ state: linkState(written, symbols) }),
+  expects: ['resumed'],
+  script: () => 'check',
+  heading: () => ({ en: 'the state now', ru: 'что имеем сейчас' }),
+});

@@ -1,0 +1,10 @@
+import { described, text } from '../../../../common/yaml/rules.js';
+import { defineWorldWord, REQUEST_KEYS } from '../word.js';
+
+export const crash = defineWorldWord({
+  grammar: described('Kills a process or an actor: it loses its memory and its connections.', text),
+  link: (name, { symbols }) => symbols.participant(name) && { actor: name.value },
+  expects: REQUEST_KEYS,
+  script: ({ actor }) => `crash ${actor}`,
+  heading: () => ({ en: 'crashes', ru: 'падает' }),
+});

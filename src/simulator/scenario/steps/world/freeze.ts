@@ -1,0 +1,10 @@
+import { described, text } from '../../../../common/yaml/rules.js';
+import { defineWorldWord, REQUEST_KEYS } from '../word.js';
+
+export const freeze = defineWorldWord({
+  grammar: described('Pauses a process or an actor, heartbeats included, like a long GC pause.', text),
+  link: (name, { symbols }) => symbols.participant(name) && { actor: name.value },
+  expects: REQUEST_KEYS,
+  script: ({ actor }) => `freeze ${actor}`,
+  heading: () => ({ en: 'freezes: no poll, no heartbeat', ru: 'зависает: ни poll, ни heartbeat' }),
+});

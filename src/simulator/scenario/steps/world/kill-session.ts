@@ -1,0 +1,15 @@
+import { parseSessionName, sessionName } from '../../../../common/model/session-name.js';
+import { described, text } from '../../../../common/yaml/rules.js';
+import { defineWorldWord, REQUEST_KEYS } from '../word.js';
+
+export const killSession = defineWorldWord({
+  grammar: described('The server ends a database session. The client does not know yet.', text),
+  link(name, { symbols, reader }) {
+    if (!symbols.isSession(name.value)) return reader.unknownName('session', name, symbols.sessionNames());
+    return parseSessionName(name.value);
+  },
+  expects: REQUEST_KEYS,
+  script: ({ actor, session }) => `kill-session ${sessionName(actor, session)}`,
+  subject: ({ session }) => (session === '' ? {} : { session }),
+  heading: () => ({ en: 'loses its database session', ru: 'теряет сессию в базе' }),
+});

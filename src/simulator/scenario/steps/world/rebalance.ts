@@ -1,0 +1,25 @@
+import { list, mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
+import { described, text } from '../../../../common/yaml/rules.js';
+import { defineWorldWord } from '../word.js';
+
+export const rebalance = defineWorldWord({
+  grammar: described(
+    'Makes the members of a group rejoin. Those in "without" miss the rebalance.',
+    shorthand('group', mapping({ group: required(text), without: optional(list(text)) })),
+  ),
+  link({ group, without = [] }, { symbols, reader }) {
+    if (!symbols.group(group)) return undefined;
+    const members = symbols.membersOf(group.value);
+    for (const member of without) {
+      if (!members.includes(member.value)) reader.unknownName('member', member, members);
+    }
+    return { group: group.value, without: without.map(({ value }) => value) };
+  },
+  expects: ['resumed'],
+  script: ({ group, without }) => `rebalance ${group}${without.length > 0 ? ` without ${without.join(', ')}` : ''}`,
+  subject: ({ group, without }) => ({ group, ...(without.length > 0 ? { text: without.join(', ') } : {}) }),
+  heading: ({ group, text: without }) => ({
+    en: `group ${group} rebalances${without ? `, which ${without} does not notice` : ''}`,
+    ru: `ребалансировка группы ${group}${without ? `, которую ${without} не замечает` : ''}`,
+  }),
+});

@@ -1,0 +1,18 @@
+import { described, text } from '../../../../common/yaml/rules.js';
+import { programOf } from '../../../programs/registry.js';
+import { defineWorldWord } from '../word.js';
+
+export const recreateSlot = defineWorldWord({
+  grammar: described('Replaces the replication slot of a process with one that starts at the current position.', text),
+  link(name, { symbols, reader }) {
+    const withSlot = symbols.processes.filter((process) => programOf(process).ports.includes('changes'));
+    const names = withSlot.map((process) => process.name);
+    return names.includes(name.value) ? { actor: name.value } : reader.unknownName('slot', name, names);
+  },
+  expects: ['resumed'],
+  script: ({ actor }) => `recreate-slot ${actor}`,
+  heading: () => ({
+    en: 'loses its replication slot and gets a new one',
+    ru: 'теряет слот репликации и получает новый',
+  }),
+});

@@ -1,0 +1,10 @@
+import { described, text } from '../../../../common/yaml/rules.js';
+import { defineWorldWord, REQUEST_KEYS } from '../word.js';
+
+export const restart = defineWorldWord({
+  grammar: described('Starts a process or an actor again. Stops it first if it is running.', text),
+  link: (name, { symbols }) => symbols.participant(name) && { actor: name.value },
+  expects: REQUEST_KEYS,
+  script: ({ actor }) => `restart ${actor}`,
+  heading: () => ({ en: 'restarts', ru: 'перезапускается' }),
+});

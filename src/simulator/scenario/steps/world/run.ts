@@ -1,0 +1,140 @@
+import { present } from '../../../../common/base/assert.js';
+import { limits } from '../../../../common/base/limits.js';
+import type { Operation } from '../../../../common/model/names.js';
+import { type Entry, entries, mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
+import type { Located, Reader } from '../../../../common/yaml/reader.js';
+import { described, integer, type Read, text } from '../../../../common/yaml/rules.js';
+import { describeOperation, operationsOf } from '../../../programs/operations.js';
+import type { Request } from '../../../programs/ports.js';
+import type { Program } from '../../../programs/program.js';
+import { programOf } from '../../../programs/registry.js';
+import type { OperationDone } from '../../../trace/event.js';
+import { fetchedRecords } from '../../../trace/fetched-records.js';
+import { eventsOf, ownOperations, type StepEvents } from '../../../trace/steps.js';
+import { findByName, type SymbolTable } from '../../link/symbol-table.js';
+import type { ProcessSpec } from '../../setup.js';
+import { defineWorldWord, type LinkContext, RESULT_KEYS } from '../word.js';
+
+/** Where a `run` step stops: when the process has nothing left to do, or before it sends an operation. */
+export type Until = 'idle' | { readonly operation: Operation; readonly occurrence: number };
+
+const untilRule = shorthand(
+  'operation',
+  mapping({ operation: required(text), occurrence: optional(integer(1, limits.faultOccurrence)) }),
+);
+
+export const run = defineWorldWord({
+  grammar: described(
+    'Lets a process handle one unit of work, or run to the point given in "until".',
+    shorthand(
+      'process',
+      mapping({ process: required(text), until: optional(untilRule), request: optional(entries(text, text)) }),
+    ),
+  ),
+  link({ process: name, until: writtenUntil, request }, context) {
+    const process = findProcess(name, context);
+    if (!process) return undefined;
+    const program = programOf(process);
+    const until = writtenUntil ? linkUntil(writtenUntil, targetsOf(process, context.symbols), context.reader) : null;
+    const linkedRequest = request ? linkRequest(request, name, program, context.reader) : null;
+    if (until === undefined || linkedRequest === undefined) return undefined;
+    return { actor: process.name, until, request: linkedRequest };
+  },
+  modifiers: ['fault'],
+  expects: RESULT_KEYS,
+  operations: ({ actor }, symbols) => targetsOf(present(findByName(symbols.processes, actor), 'process'), symbols),
+  script: ({ actor, until, request }) =>
+    `run ${actor}${until ? ` until ${untilText(until)}` : ''}${request ? ` request ${requestText(request)}` : ''}`,
+  subject: ({ until, request }) => ({
+    ...(until ? { until: until === 'idle' ? 'idle' : until.operation } : {}),
+    ...(request ? { text: requestText(request) } : {}),
+  }),
+  heading({ until, text: request }, step) {
+    if (until === 'idle') return { en: 'runs until idle', ru: 'обрабатывает всё, что есть' };
+    const missed = eventsOf(step.events, 'step-skipped').some(({ why, of }) => why === 'never-came' && !of);
+    const withPause = (en: string, ru: string) =>
+      until === undefined || missed
+        ? { en, ru }
+        : { en: `${en}, pauses before ${until}`, ru: `${ru}, пауза перед ${until}` };
+    if (request !== undefined) return withPause(`handles a request (${request})`, `принимает запрос (${request})`);
+    const fetch = headingFetch(step);
+    if (!fetch) {
+      const [first] = ownOperations(step);
+      const continues = first && describeOperation(first.name).isFollowUp;
+      return continues ? withPause('continues', 'продолжает') : withPause('runs', 'работает');
+    }
+    const [record] = fetchedRecords(fetch);
+    if (!record) return { en: 'finds nothing to read', ru: 'не находит новых записей' };
+    const { event, offset } = record;
+    return event === null
+      ? withPause(`reads offset ${offset}`, `читает offset ${offset}`)
+      : withPause(`reads ${event} at offset ${offset}`, `читает ${event}, offset ${offset}`);
+  },
+});
+
+/** The fetch that the heading of a `run` step already reports. */
+export function headingFetch(step: StepEvents): OperationDone | undefined {
+  const { action, subject } = step.began;
+  if (action !== 'run' || subject.until === 'idle') return undefined;
+  return ownOperations(step).find(({ name, client, error }) => name === 'fetch' && client === 'ok' && !error);
+}
+
+/**
+ * The operations that a fault or a pause can name. An own program may replace any consumer, send any SQL and reject
+ * records. A consumer produces only to the dead-letter topic of its group.
+ */
+function targetsOf(process: ProcessSpec, { groups }: SymbolTable): readonly Operation[] {
+  const sent = operationsOf(programOf(process));
+  if (!process.consumer) return sent;
+  const parks = findByName(groups, process.consumer.group)?.deadLetter !== undefined;
+  return [...new Set([...sent, 'sql', 'produce'])].filter((operation) => operation !== 'produce' || parks);
+}
+
+function findProcess(name: Located<string>, { symbols, reader }: LinkContext): ProcessSpec | undefined {
+  const actor = symbols.actor(name.value);
+  if (!actor) return symbols.process(name);
+  const write = Object.hasOwn(actor.sessions, '') ? 'SELECT ...' : '{produce: ...}';
+  return reader.report('actor-runs', name.span, { actor: actor.name, example: actor.consumer ? 'fetch' : write });
+}
+
+function linkUntil(
+  { operation, occurrence }: Read<typeof untilRule>,
+  sent: readonly Operation[],
+  reader: Reader,
+): Until | undefined {
+  if (operation.value === 'idle')
+    return occurrence ? reader.wrongValue(occurrence.span, 'occurrence-of-operation') : 'idle';
+  if (!sent.includes(operation.value)) return reader.unknownName('end-of-run', operation, ['idle', ...sent]);
+  return { operation: operation.value, occurrence: occurrence?.value ?? 1 };
+}
+
+/** The program must take requests, and the request must have exactly the keys that the program lists. */
+function linkRequest(
+  request: readonly Entry<Located<string>>[],
+  process: Located<string>,
+  { request: keys }: Program,
+  reader: Reader,
+): Request | undefined {
+  if (!keys) return reader.wrongValue(process.span, { is: 'service', process: process.value }, process.value);
+  const given = request.map(({ name }) => name);
+  const unknown = given.filter(({ value }) => keys.length > 0 && !keys.includes(value));
+  for (const name of unknown) reader.unknownKey(name, keys);
+  if (unknown.length > 0) return undefined;
+  const missing = keys.filter((key) => !given.some(({ value }) => value === key));
+  if (missing.length > 0) {
+    const { start, end } = given[0]?.span ?? process.span;
+    return reader.report('missing-key', { start, end: Math.min(end, start + 1) }, { keys: missing });
+  }
+  return Object.fromEntries(request.map(({ name, value }) => [name.value, value.value]));
+}
+
+function untilText(until: Until): string {
+  if (until === 'idle') return until;
+  return until.occurrence > 1 ? `${until.operation} (#${until.occurrence})` : until.operation;
+}
+
+function requestText(request: Request): string {
+  return Object.entries(request)
+    .map(([key, value]) => `${key}: ${value}`)
+    .join(', ');
+}

@@ -1,0 +1,12 @@
+import { localText } from '../../../../common/yaml/collections.js';
+import { described } from '../../../../common/yaml/rules.js';
+import { defineWorldWord } from '../word.js';
+
+/** A step with the modifier `say` and no action. The modifier carries the text. */
+export const say = defineWorldWord({
+  grammar: described('Prints a remark.', localText),
+  link: () => ({}),
+  expects: ['resumed'],
+  script: () => 'say',
+  heading: (_, { began }) => began.say ?? { en: '', ru: '' },
+});

@@ -1,0 +1,32 @@
+import type { Reader } from '../../../common/yaml/reader.js';
+import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.js';
+import { tablesOf } from '../../../servers/postgres/sql/defined-tables.js';
+import { splitStatements } from '../../../servers/postgres/sql/split.js';
+import type { ReadScenario } from '../grammar/scenario.js';
+import type { Scenario } from '../scenario.js';
+
+const keyColumns = ['ticket_id', 'aggregate_id'];
+
+/** Warns of a relay whose records all get a null key. */
+export function warnOfKeylessOutbox({ processes, databases }: Scenario, read: ReadScenario, reader: Reader): void {
+  for (const { name } of read.processes ?? []) {
+    const spec = processes.find((each) => each.name === name.value);
+    // The elements of a fan-out may have their own keys.
+    if (spec?.program !== 'relay' || spec.knobs.publishes === 'fan-out') continue;
+    const database = databases.find((each) => each.name === spec.database);
+    if (database?.schema.kind === 'custom' && lacksKey(adaptDefinition(database.schema.sql))) {
+      reader.report('keyless-outbox', name.span, { process: spec.name, database: database.name });
+    }
+  }
+}
+
+/** False if only running the SQL would tell. */
+function lacksKey(sql: string): boolean {
+  const columns = tablesOf(sql).tables.findLast(({ name }) => name === 'outbox')?.columns;
+  if (!columns || columns.some((column) => keyColumns.includes(column))) return false;
+  // A later migration may add the column, also in a DO block.
+  return !splitStatements(sql).some(({ start, end }) => {
+    const words = new Set(sql.slice(start, end).toLowerCase().split(/\W+/));
+    return words.has('alter') && words.has('outbox') && keyColumns.some((column) => words.has(column));
+  });
+}

@@ -1,0 +1,31 @@
+import type { Reader } from '../../../common/yaml/reader.js';
+import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.js';
+import { builtInSchemas } from '../../programs/schemas.js';
+import type { ReadScenario } from '../grammar/scenario.js';
+import { type ColumnRules, columnRulesOf } from '../link/column-rules.js';
+import type { Scenario } from '../scenario.js';
+
+/** Warns of a `pending` column that has to be NULL for a row to wait, but is not NULL in a new row. */
+export function warnOfPendingColumns({ databases }: Scenario, read: ReadScenario, reader: Reader): void {
+  for (const { name, value } of read.databases ?? []) {
+    const schema = databases.find((database) => database.name === name.value)?.schema;
+    for (const { table, pending = [] } of value.roles?.source ?? []) {
+      const columns = pending.filter(({ value: values }) => values.every(({ sql }) => sql === null));
+      if (!schema || columns.length === 0) continue;
+      const sql = schema.kind === 'custom' ? adaptDefinition(schema.sql) : (builtInSchemas[schema.name]?.sql ?? '');
+      const rules = columnRulesOf(sql, table.value);
+      for (const { name: column } of columns) {
+        const found = rules.get(column.value);
+        if (!found || !(found.isNotNull || found.initial !== null)) continue;
+        const why = found.isNotNull ? 'not-null' : 'default';
+        reader.report('never-pending', column.span, { column: column.value, why, value: exampleOf(found) });
+      }
+    }
+  }
+}
+
+/** The default as YAML, if it is a simple constant. */
+function exampleOf({ initial }: ColumnRules): string {
+  const [, text, other] = /^(?:'([\w-]+)'(?:::.*)?|(-?\d+|true|false))$/i.exec(initial ?? '') ?? [];
+  return text ?? other?.toLowerCase() ?? 'VALUE';
+}

@@ -1,0 +1,84 @@
+import type { Span } from '../../../common/model/diagnostic.js';
+import type { Reader } from '../../../common/yaml/reader.js';
+import type { ReadScenario } from '../grammar/scenario.js';
+import { constantPayload } from '../grammar/values.js';
+import type { TopicSpec } from '../setup.js';
+import type { StepPair } from './step-warnings.js';
+import { idOf, sketchOf } from './written-ids.js';
+
+/** A step or an initial record with a constant event id. */
+interface Send {
+  readonly id: string;
+  /** One id in two topics is no repeat: retry topics work that way. */
+  readonly idInTopic: string;
+  /** The name of the declared event; null for an inline record. */
+  readonly event: string | null;
+  /** The key and the payload. */
+  readonly content: string;
+  readonly count: number;
+  readonly span: Span;
+  readonly line: number;
+  readonly hasEach?: boolean;
+  readonly mayFail?: boolean;
+}
+
+/** Warns of an `each` or a `count` that repeats event ids in one branch. A plain second send is a deliberate duplicate. */
+export function warnOfRepeatedIds(sends: readonly Send[], reader: Reader): void {
+  const countedAt = new Map<string, number>();
+  for (const { span, line, id, idInTopic, count, hasEach, mayFail } of sends) {
+    if (hasEach) reader.report('repeated-event-id', span, { id, why: 'each', line });
+    if (count === 1) continue;
+    const first = countedAt.get(idInTopic);
+    if (first !== undefined) reader.report('repeated-event-id', span, { id: `${id}-1`, why: 'count', line: first });
+    // Sending a batch again after it has failed is a retry.
+    else if (!mayFail) countedAt.set(idInTopic, line);
+  }
+}
+
+/** Warns if one branch sends two declared events that differ in key or payload, but not in their id. */
+export function warnOfSharedIds(sends: readonly Send[], reader: Reader): void {
+  const firstSends = new Map<string, Send>();
+  for (const send of sends) {
+    const { span, id, idInTopic, event, content, count } = send;
+    if (event === null || count > 1) continue;
+    const first = firstSends.get(idInTopic);
+    if (!first) firstSends.set(idInTopic, send);
+    else if (first.event !== event && first.content !== content)
+      reader.report('repeated-event-id', span, { id, why: 'events', line: first.line });
+  }
+}
+
+export function initialSends(topics: readonly TopicSpec[], read: ReadScenario, reader: Reader): Send[] {
+  return topics.flatMap(({ name, records = [] }) => {
+    const written = read.topics?.find((topic) => topic.name.value === name)?.value.records;
+    return records.flatMap((record, index) => {
+      const { event, key, value, count } = record;
+      const id = idOf(record, topics);
+      const span = written?.[index]?.span;
+      if (id === null || !span) return [];
+      const content = JSON.stringify([key, value]);
+      return { id, idInTopic: `${name} ${id}`, event, content, count, span, line: reader.lineAt(span.start) };
+    });
+  });
+}
+
+export function sendsOf(steps: readonly StepPair[], topics: readonly TopicSpec[]): Send[] {
+  return steps.flatMap(({ read, step }) => {
+    if (step.action !== 'produce' && step.action !== 'enqueue') return [];
+    const { topic, event, key, value } = step.record;
+    const id = idOf(sketchOf(step.record, null), topics);
+    if (id === null) return [];
+    const constantKey = constantPayload(key);
+    return {
+      id,
+      idInTopic: `${topic} ${id}`,
+      event,
+      content: JSON.stringify([constantKey === undefined ? key : constantKey, constantPayload(value)]),
+      count: step.count,
+      span: read.action?.span ?? read.span,
+      line: step.line,
+      hasEach: step.each !== null,
+      mayFail: step.faults.length > 0 || Boolean(step.expect?.error),
+    };
+  });
+}

@@ -1,0 +1,114 @@
+import { isMap, isScalar, isSeq, type Node } from 'yaml';
+import type { DiagnosticArgs, Span } from '../../../common/model/diagnostic.js';
+import { FAULT_KINDS } from '../../../common/model/fault.js';
+import { pairsOf, type Reader, sourceOf, spanOf, valueNode } from '../../../common/yaml/reader.js';
+import type { ReadStep } from '../grammar/step.js';
+import { findByName } from '../link/symbol-table.js';
+import { maxSendsInUnit } from '../max-sends.js';
+import type { PlannedFault, Step } from '../scenario.js';
+import type { ProcessSpec } from '../setup.js';
+
+/** A step before and after linking. */
+export interface StepPair {
+  readonly read: ReadStep;
+  readonly step: Step;
+}
+
+/** These steps act on the server, so they work while the participant is down. */
+const serverSteps: readonly Step['action'][] = ['kill-session', 'recreate-slot'];
+
+/** Warns of faults that can never fire, and of steps of crashed participants, in one branch. */
+export function addStepWarnings(steps: readonly StepPair[], processes: readonly ProcessSpec[], reader: Reader): void {
+  /** For each participant that is certainly down, the line of its crash. */
+  const crashLines = new Map<string, number>();
+  /** The processes that may be paused in the middle of a unit of work. */
+  const paused = new Set<string>();
+  for (const { read, step } of steps) {
+    if (!('actor' in step)) continue;
+    const { actor } = step;
+    const crashLine = crashLines.get(actor);
+    if (step.action === 'restart') {
+      crashLines.delete(actor);
+      paused.delete(actor);
+      continue;
+    }
+    if (crashLine !== undefined && !serverSteps.includes(step.action)) {
+      const [key] = read.actions;
+      reader.report('dead-actor', key?.span ?? read.span, { name: actor, line: crashLine });
+    }
+    const process = findByName(processes, actor);
+    for (const { planned, span } of locateFaults(read, step)) {
+      const reason = crashLine === undefined ? whyNeverFires(step, planned, process, paused.has(actor)) : crashedReason;
+      if (reason) {
+        const { operation, fault, occurrence } = planned;
+        reader.report('fault-never-fires', span, { operation, fault: fault.kind, occurrence, who: actor, ...reason });
+      }
+    }
+    if (step.action === 'run' && step.until !== null && step.until !== 'idle') paused.add(actor);
+    if (crashLine === undefined && alwaysCrashes(step)) crashLines.set(actor, step.line);
+  }
+}
+
+type NeverFiresReason = Pick<DiagnosticArgs['fault-never-fires'], 'why' | 'most'>;
+
+const crashedReason: NeverFiresReason = { why: 'dead', most: 0 };
+
+function whyNeverFires(
+  step: Step,
+  { operation, occurrence }: PlannedFault,
+  process: ProcessSpec | undefined,
+  resumesUnit: boolean,
+): NeverFiresReason | null {
+  if (step.action !== 'run') {
+    const most = maxSendsInStep(step);
+    return most !== null && occurrence > most ? { why: 'once', most } : null;
+  }
+  if (!process) return null;
+  const most = maxSendsInUnit(process, operation);
+  if (most === 0) return { why: 'variant', most };
+  const { until } = step;
+  if (until === 'idle') return null;
+  if (most !== null && occurrence > most) return { why: 'unit', most };
+  if (until === null || until.operation !== operation) return null;
+  // A resumed unit of work first sends the operation that it paused before.
+  const before = until.occurrence - 1 + (resumesUnit ? 1 : 0);
+  return occurrence > before ? { why: 'pause', most: before } : null;
+}
+
+/** The most times that an actor's step sends its operation; null if that depends on the actor's memory. */
+function maxSendsInStep(step: Step): number | null {
+  if (step.each !== null || step.action === 'ack') return null;
+  if (step.action === 'produce') return step.count;
+  // Each partition is committed in a separate request.
+  return step.action === 'commit-offset' ? step.offsets.length : 1;
+}
+
+/** A crash fault is certain only if its operation is certainly sent. A program may never reach it. */
+function alwaysCrashes(step: Step): boolean {
+  if (step.action === 'crash') return true;
+  if (step.action === 'run' || step.action === 'ack' || step.each !== null) return false;
+  return step.faults.some(
+    ({ fault, occurrence }) => occurrence === 1 && (fault.kind === 'crash-before' || fault.kind === 'crash-after'),
+  );
+}
+
+/** Pairs each fault with its span. Relies on `step.faults` being in source order. */
+function locateFaults({ modifiers }: ReadStep, step: Step): { planned: PlannedFault; span: Span }[] {
+  const { fault } = modifiers;
+  if (!fault) return [];
+  const nodes = faultNodes(fault.read);
+  return step.faults.map((planned, index) => ({ planned, span: nodes[index] ? spanOf(nodes[index]) : fault.key.span }));
+}
+
+const longFormKeys: readonly string[] = [...FAULT_KINDS, 'kind', 'noticed', 'connection', 'occurrence'];
+
+function faultNodes(node: Node): Node[] {
+  const pairs = pairsOf(node);
+  const [first] = pairs;
+  const omitsOperation = !isMap(node) || (first && isScalar(first.key) && longFormKeys.includes(sourceOf(first.key)));
+  if (omitsOperation) return [node];
+  return pairs.flatMap((pair) => {
+    const value = valueNode(pair);
+    return isSeq(value) ? (value.items as Node[]) : [value];
+  });
+}

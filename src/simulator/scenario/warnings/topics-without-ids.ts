@@ -1,0 +1,54 @@
+import type { NewRecord } from '../../../common/model/record.js';
+import type { Reader } from '../../../common/yaml/reader.js';
+import { findMissingIds, type TopicContents } from '../../invariants/missing-ids.js';
+import type { ReadScenario } from '../grammar/scenario.js';
+import { constantPayload, isJson } from '../grammar/values.js';
+import { findByName } from '../link/symbol-table.js';
+import type { Scenario } from '../scenario.js';
+import type { StepPair } from './step-warnings.js';
+import { idOf, sketchOf } from './written-ids.js';
+
+/** Warns of a topic in which no record has the event id that an invariant needs. */
+export function warnOfTopicsWithoutIds(
+  scenario: Scenario,
+  steps: readonly StepPair[],
+  read: ReadScenario,
+  reader: Reader,
+): void {
+  const { branches } = scenario;
+  const missing = findMissingIds(contentsOf(scenario, steps), {
+    groups: branches[0]?.groups ?? [],
+    invariants: branches.flatMap(({ invariants }) => invariants),
+    dataInvariants: branches.flatMap(({ dataInvariants }) => dataInvariants),
+  });
+  for (const args of missing) {
+    const written = read.topics?.find(({ name }) => name.value === args.topic);
+    // A numeric `event_id` has its own warning.
+    if (written && args.guess !== args.place)
+      reader.report('topic-without-ids', (written.value['event-id'] ?? written.name).span, args);
+  }
+}
+
+function contentsOf({ topics, processes }: Scenario, steps: readonly StepPair[]): TopicContents[] {
+  const sent = new Map(
+    topics.map(({ name, records = [] }): [string, Omit<NewRecord, 'partition'>[]] => [name, [...records]]),
+  );
+  // A program puts the id where the topic says, and a value that is one expression may contain anything.
+  const mayHaveIds = new Set(processes.map(({ topic }) => topic));
+  for (const { step } of steps) {
+    if (step.action !== 'produce' && step.action !== 'enqueue') continue;
+    const { topic, value } = step.record;
+    sent.get(topic)?.push(sketchOf(step.record, 'unknown'));
+    const isInValue = findByName(topics, topic)?.eventId?.some((place) => place.startsWith('value')) ?? true;
+    if (isInValue && !isJson(value) && constantPayload(value) === undefined) mayHaveIds.add(topic);
+  }
+  return topics.map(({ name, eventId }) => {
+    const records = sent.get(name) ?? [];
+    return {
+      name,
+      eventId,
+      records,
+      hasIds: mayHaveIds.has(name) || records.some((each) => idOf(each, topics) !== null),
+    };
+  });
+}

@@ -1,0 +1,30 @@
+// What the text of a scenario tells about the event ids of its records.
+
+import { eventIdOf } from '../../../common/model/event-id.js';
+import type { NewRecord } from '../../../common/model/record.js';
+import { constantPayload, isJson, type Payload } from '../grammar/values.js';
+import type { RecordTemplate } from '../link/record.js';
+import { findByName } from '../link/symbol-table.js';
+import type { TopicSpec } from '../setup.js';
+
+type Content = Omit<NewRecord, 'partition'>;
+
+export function idOf(record: Content, topics: readonly TopicSpec[]): string | null {
+  return eventIdOf(record, findByName(topics, record.topic)?.eventId);
+}
+
+/** The record with `unknown` in place of each text that has an expression. */
+export function sketchOf({ topic, key, value, headers }: RecordTemplate, unknown: string | null): Content {
+  const textOf = (payload: Payload) => {
+    if (isJson(payload))
+      return payload.json.map((part) => (typeof part === 'string' ? part : JSON.stringify(unknown))).join('');
+    const constant = constantPayload(payload);
+    return constant === undefined ? unknown : constant;
+  };
+  return {
+    topic,
+    key: textOf(key),
+    value: textOf(value),
+    headers: headers.map(([name, header]) => [name, textOf(header)]),
+  };
+}

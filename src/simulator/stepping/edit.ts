@@ -1,0 +1,84 @@
+// A change to a run as plain data. People keep links that hold edits, so their meaning must never change.
+
+import type { FaultKind } from '../../common/model/fault.js';
+
+/** A place in the run that the earlier edits give. It names what happens there, so another run may not have it. */
+export interface Point {
+  /** The number of the author's step, from 1. An inserted step counts as a part of the step that it interrupts. */
+  readonly step: number;
+  readonly actor: string | null;
+  /** Null is the start of a step. */
+  readonly operation: string | null;
+  /** Counts the points with the same step, actor and operation, from 1. */
+  readonly nth: number;
+}
+
+/** A null `fault` removes the operation's fault. */
+export interface FaultEdit {
+  readonly kind: 'fault';
+  readonly at: Point;
+  readonly fault: FaultKind | null;
+}
+
+/** `run` gives a process one unit of work, and an actor its next step. `wait` advances the clock by a minute. */
+export type Action =
+  | { readonly kind: 'run' | 'crash' | 'restart'; readonly process: string }
+  | { readonly kind: 'wait' };
+
+/** Inserts a step before a point, or after the last step. */
+export type StepEdit = Action & { readonly at: Point | 'end' };
+
+export type Edit = FaultEdit | StepEdit;
+
+/** Each edit costs one run. */
+export const maxEdits = 30;
+
+/** Repeats `FAULT_KINDS`, so that a page can read a link without loading the texts of the faults. */
+const faultKinds = Object.keys({
+  'crash-before': 0,
+  'crash-after': 0,
+  'lost-request': 0,
+  'lost-reply': 0,
+  error: 0,
+  delay: 0,
+  'late-reply': 0,
+} satisfies Record<FaultKind, 0>) as FaultKind[];
+
+export function pointKey(at: Point | 'end'): string {
+  return at === 'end' ? at : JSON.stringify([at.step, at.actor, at.operation, at.nth]);
+}
+
+/** Copies the known fields of untrusted data. Returns null unless it is a list of at most `maxEdits` edits. */
+export function readEdits(value: unknown): Edit[] | null {
+  if (!Array.isArray(value) || value.length > maxEdits) return null;
+  const edits = value.flatMap((each) => readEdit(each) ?? []);
+  return edits.length === value.length ? edits : null;
+}
+
+function readEdit(value: unknown): Edit | null {
+  const { kind, at: point, fault: name, process }: Record<string, unknown> = Object(value);
+  const at = point === 'end' ? point : readPoint(point);
+  if (!at) return null;
+  if (kind === 'wait') return { kind, at };
+  if (kind === 'run' || kind === 'crash' || kind === 'restart') return isName(process) ? { kind, at, process } : null;
+  const fault = [...faultKinds, null].find((each) => each === name);
+  return kind === 'fault' && fault !== undefined && at !== 'end' && at.actor && at.operation
+    ? { kind, at, fault }
+    : null;
+}
+
+function readPoint(value: unknown): Point | null {
+  const { step, actor, operation, nth }: Record<string, unknown> = Object(value);
+  if (!isCount(step) || !isCount(nth)) return null;
+  return (actor === null || isName(actor)) && (operation === null || isName(operation))
+    ? { step, actor, operation, nth }
+    : null;
+}
+
+function isName(value: unknown): value is string {
+  return typeof value === 'string' && /^[\p{L}\p{N}_-]{1,100}$/u.test(value);
+}
+
+function isCount(value: unknown): value is number {
+  return Number.isSafeInteger(value) && Number(value) > 0;
+}

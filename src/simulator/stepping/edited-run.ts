@@ -1,0 +1,164 @@
+// Applies edits one at a time. Each needs the run that the earlier ones give, to find its point.
+
+import { present } from '../../common/base/assert.js';
+import type { Fault } from '../../common/model/fault.js';
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import type { Run } from '../engine/run.js';
+import { isActorStep } from '../engine/steps/actor-steps.js';
+import { faultOf, isDelay } from '../explore/free-run/move.js';
+import { branchOf } from '../explore/free-run/setup.js';
+import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
+import type { BranchSpec } from '../scenario/scenario.js';
+import type { OperationDone } from '../trace/event.js';
+import {
+  insertBefore,
+  type PlayFailure,
+  playByHand,
+  possibleFaults,
+  splitFaults,
+  stepsAsWritten,
+  toEditable,
+  withFault,
+  withoutNarration,
+} from './by-hand.js';
+import { type Edit, type FaultEdit, pointKey, type StepEdit } from './edit.js';
+import { type EditedStep, pointsOf, type RunPoint, type ScheduledRun } from './points.js';
+
+export interface AppliedEdit {
+  readonly edit: Edit;
+  /** The operation at the edit's point, before the edit. */
+  readonly operation: OperationDone | null;
+  /** The injected object, by which the fault is found again after its step has been split. */
+  readonly fault: Fault | null;
+  /** Why the edit was left out; null if it was made. */
+  readonly leftOut: 'no-point' | 'impossible' | 'follows-left-out' | PlayFailure | null;
+}
+
+export interface EditedRun extends ScheduledRun {
+  readonly base: BaseScenario;
+  readonly points: readonly RunPoint[];
+  readonly edits: readonly AppliedEdit[];
+}
+
+/** `run` is the branch as written, played with a picture. */
+export function uneditedRun(base: BaseScenario, run: Run): EditedRun {
+  const steps = stepsAsWritten(run.branch).map((step, index): EditedStep => {
+    // `concludes` applies to a failed statement only while the step expects an error.
+    const { concludes, expect } = present(run.branch.steps[index], 'step');
+    return { ...step, section: index + 1, ...(concludes && expect?.error && { errors: expect.error.value }) };
+  });
+  const played = { scenario: base.scenario, steps, run };
+  return { ...played, base, points: pointsOf(played), edits: [] };
+}
+
+export function isChanged({ edits }: EditedRun): boolean {
+  return edits.some(({ leftOut }) => leftOut === null);
+}
+
+/** Plays the run with one more edit. If the edit does not fit, the run stays the same and records why. */
+export async function withEdit(before: EditedRun, edit: Edit, server: DatabaseServer): Promise<EditedRun> {
+  const { base, points, edits } = before;
+  const point = points.find(({ at }) => pointKey(at) === pointKey(edit.at));
+  const operation = point?.operation ?? null;
+  const fault = edit.kind === 'fault' && edit.fault && operation ? faultOf(edit.fault, operation.name) : null;
+  const record = (leftOut: AppliedEdit['leftOut']) => ({
+    ...before,
+    edits: [...edits, { edit, operation, fault, leftOut }],
+  });
+  if (!point) return record('no-point');
+  if (edits.some((earlier) => mayShift(earlier, edit, branchOf(base)))) return record('follows-left-out');
+  const changed = edit.kind === 'fault' ? changeFault(before, point, edit, fault) : insertStep(before, point, edit);
+  if (!changed) return record('impossible');
+  // Even an early remark may describe the original ending.
+  const steps = withoutNarration(changed, branchOf(base), 0);
+  const result = await playByHand(base, steps, server, undefined, true);
+  if ('problems' in result) return record(result);
+  const played = { scenario: result.scenario, steps, run: result.run };
+  return { ...record(null), ...played, points: pointsOf(played) };
+}
+
+/** Without an inserted step, a later point in the same section may name another operation than the user meant. */
+function mayShift({ edit, leftOut }: AppliedEdit, later: Edit, branch: BranchSpec): boolean {
+  return leftOut !== null && edit.kind !== 'fault' && sectionOf(edit, branch) === sectionOf(later, branch);
+}
+
+function sectionOf({ at }: Edit, { steps }: BranchSpec): number {
+  return at === 'end' ? steps.length + 1 : at.step;
+}
+
+/** The operations of one step, in order. */
+export function operationsIn({ points }: EditedRun, step: number): OperationDone[] {
+  return points.flatMap((point) => (point.step === step && point.operation) || []);
+}
+
+function occurrenceOf(operation: OperationDone, all: readonly OperationDone[]) {
+  return {
+    operation: operation.name,
+    occurrence: all.filter(({ name }) => name === operation.name).indexOf(operation) + 1,
+  };
+}
+
+function changeFault(
+  edited: EditedRun,
+  { step, operation }: RunPoint,
+  { fault: kind }: FaultEdit,
+  fault: Fault | null,
+): EditedStep[] | null {
+  if (!operation || !(kind ? possibleFaults(operation.name).includes(kind) : operation.fault)) return null;
+  const sent = operationsIn(edited, step);
+  const steps = withFault(edited.steps, branchOf(edited.base), { step, next: occurrenceOf(operation, sent) }, fault);
+  // An actor would declare the author's outcome although its only request has failed.
+  const interrupted = sent.length === 1 && kind !== null && !isDelay(kind) && !concludesUnknown(edited, step);
+  return steps.with(step, { ...present(steps[step], 'step'), interrupted });
+}
+
+function concludesUnknown({ run }: EditedRun, step: number): boolean {
+  return run.branch.steps[step]?.concludes?.outcome === 'unknown';
+}
+
+function insertStep(edited: EditedRun, point: RunPoint, edit: StepEdit): EditedStep[] | null {
+  const { base, steps, run, scenario } = edited;
+  const process = 'process' in edit ? edit.process : '';
+  if (!point.actions.some((each) => each.kind === edit.kind && (each.kind === 'wait' || each.process === process)))
+    return null;
+  const moved =
+    edit.kind === 'run' && scenario.actors.some(({ name }) => name === process)
+      ? run.branch.steps.findIndex((step, index) => index > point.step && isActorStep(step) && step.actor === process)
+      : -1;
+  const forms = {
+    run: { run: process },
+    crash: { crash: process },
+    restart: { restart: process },
+    wait: { yaml: 'advance: 1m' },
+  };
+  const section = sectionOf(edit, branchOf(base));
+  const inserted = { ...(steps[moved] ?? forms[edit.kind]), section, edit: edited.edits.length };
+  const others = steps.filter((_, index) => index !== moved);
+  if (!point.operation) return others.toSpliced(point.step, 0, inserted);
+  const parts = splitAround(edited, point.step, point.operation, inserted).map((part) => ({ ...part, section }));
+  return [...others.slice(0, point.step), ...parts, ...others.slice(point.step + 1)];
+}
+
+/** Splits a `run` step before `next`. A step that runs until idle first gets one step for each finished unit of work. */
+function splitAround(edited: EditedRun, index: number, next: OperationDone, inserted: EditedStep): EditedStep[] {
+  const branch = branchOf(edited.base);
+  const step = toEditable(present(edited.steps[index], 'step'), branch) as Extract<EditedStep, { run: string }>;
+  const sent = operationsIn(edited, index);
+  const namesIn = (unit: number) =>
+    sent.filter((each) => each.unit === unit && each.id < next.id).map(({ name }) => name);
+  const { until, ...oneUnit } = step;
+  const parts: EditedStep[] = [];
+  let current = until === 'idle' ? oneUnit : step;
+  for (let unit = sent[0]?.unit ?? next.unit; unit < next.unit; unit++) {
+    const [faults, later] = splitFaults(current.faults ?? [], namesIn(unit));
+    parts.push({ ...current, faults });
+    const { label, request, ...repeated } = current;
+    current = { ...repeated, faults: later };
+  }
+  const resumesUnit = edited.points.some(
+    ({ step, operation }) => step < index && operation?.actor === next.actor && operation.unit === next.unit,
+  );
+  const stop = { step: 0, next: occurrenceOf(next, sent), done: namesIn(next.unit), resumesUnit };
+  parts.push(...present(insertBefore([current], branch, stop, inserted), 'split step'));
+  return until === 'idle' ? parts.with(-1, { ...present(parts.at(-1), 'step'), until }) : parts;
+}

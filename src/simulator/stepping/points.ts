@@ -1,0 +1,125 @@
+// Finds the points of a run at which an edit can apply.
+
+import { present } from '../../common/base/assert.js';
+import type { Run } from '../engine/run.js';
+import { isActorStep } from '../engine/steps/actor-steps.js';
+import { programOf } from '../programs/registry.js';
+import type { ScheduledStep } from '../scenario/generate/schedule.js';
+import type { Scenario } from '../scenario/scenario.js';
+import type { OperationDone, StepBegan, TraceEvent } from '../trace/event.js';
+import { isRequest } from '../trace/steps.js';
+import { type Action, type Point, pointKey } from './edit.js';
+
+export type EditedStep = ScheduledStep & {
+  /** See `Point.step`. Absent if the step only holds the label of a removed remark. */
+  readonly section?: number;
+  /** The index of the edit that put the step here. */
+  readonly edit?: number;
+};
+
+/** A run with a picture, and its steps in the same order as in `run.branch`. */
+export interface ScheduledRun {
+  readonly scenario: Scenario;
+  readonly steps: readonly EditedStep[];
+  readonly run: Run;
+}
+
+export interface RunPoint {
+  readonly at: Point | 'end';
+  /** The index of the step. An operation sent after a wait belongs to the step that waited. */
+  readonly step: number;
+  readonly operation: OperationDone | null;
+  /** What can be inserted before this point; empty where the run cannot pause. */
+  readonly actions: readonly Action[];
+}
+
+/** The start of each step, each operation that a fault can hit, and the end of the steps, in trace order. */
+export function pointsOf(played: ScheduledRun): RunPoint[] {
+  const { steps, run } = played;
+  const { operationsByStep } = present(run.sessions, 'session history');
+  const owners = new Map(operationsByStep.flatMap((ids, step) => [...ids].map((id) => [id, step] as const)));
+  const participants = new Participants(played);
+  const counts = new Map<string, number>();
+  const points: RunPoint[] = [];
+  const add = (step: number, actor: string | null, operation: OperationDone | null, canPause: boolean) => {
+    const section = steps[step]?.section;
+    if (section === undefined) return;
+    const first = { step: section, actor, operation: operation?.name ?? null, nth: 1 };
+    const nth = (counts.get(pointKey(first)) ?? 0) + 1;
+    counts.set(pointKey(first), nth);
+    points.push({ at: { ...first, nth }, step, operation, actions: canPause ? participants.actions(step, actor) : [] });
+  };
+  const started = new Set<number>();
+  let current: StepBegan | undefined;
+  let atEnd: Action[] | undefined;
+  for (const event of run.trace) {
+    if (event.kind === 'step-began') {
+      current = event;
+      if (event.line === null) atEnd = participants.actions(steps.length, null);
+      else if (event.action !== 'say' && event.action !== 'check') add(event.step - 1, event.actor, null, true);
+    } else if (event.kind === 'operation' && !event.arrived && (isRequest(event) || event.fault)) {
+      const step = owners.get(event.id) ?? -1;
+      add(step, event.actor, event, current?.action === 'run' && current.step === step + 1 && started.has(step));
+      started.add(step);
+    }
+    participants.apply(event);
+  }
+  const actions = atEnd ?? participants.actions(steps.length, null);
+  return [...points, { at: 'end', step: steps.length, operation: null, actions }];
+}
+
+/** Follows a trace to tell what each participant can do. */
+class Participants {
+  readonly #dead = new Set<string>();
+  readonly #frozen = new Set<string>();
+  readonly #waiting = new Set<string>();
+  readonly #paused = new Set<string>();
+  /** The index of each actor's last step. */
+  readonly #lastSteps: ReadonlyMap<string, number>;
+
+  constructor(readonly played: ScheduledRun) {
+    this.#lastSteps = new Map(
+      played.run.branch.steps.flatMap((step, index) => (isActorStep(step) ? [[step.actor, index]] : [])),
+    );
+  }
+
+  apply(event: TraceEvent): void {
+    if (event.kind === 'process') {
+      for (const names of [this.#frozen, this.#waiting, this.#paused]) names.delete(event.name);
+      toggle(this.#dead, event.name, event.state !== 'started');
+    } else if (event.kind === 'operation') toggle(this.#waiting, event.actor, event.client === 'waiting');
+    else if (event.kind === 'step-began' && event.actor !== null) {
+      const { actor, action, subject } = event;
+      if (action === 'freeze' || action === 'thaw') toggle(this.#frozen, actor, action === 'freeze');
+      if (action === 'run') toggle(this.#paused, actor, (subject.until ?? 'idle') !== 'idle');
+    }
+  }
+
+  /** `next` acts in that step anyway, so it cannot go before itself. */
+  actions(step: number, next: string | null): Action[] {
+    const { scenario, run } = this.played;
+    const upcoming = run.branch.steps[step];
+    const works = upcoming && (upcoming.action === 'run' || isActorStep(upcoming));
+    const all = [
+      // A service has nothing to do without a request.
+      ...scenario.processes.map(
+        (spec) => [spec.name, !programOf(spec).request || this.#paused.has(spec.name)] as const,
+      ),
+      ...scenario.actors
+        .filter(({ name }) => this.#lastSteps.has(name))
+        .map(({ name }) => [name, (this.#lastSteps.get(name) ?? 0) > step && name !== next] as const),
+    ];
+    const actions = all.flatMap(([process, hasWork]): Action[] => {
+      if (this.#dead.has(process)) return [{ kind: 'restart', process }];
+      const canRun =
+        hasWork && !(works && process === next) && !this.#frozen.has(process) && !this.#waiting.has(process);
+      return (['run', 'crash', 'restart'] as const).slice(canRun ? 0 : 1).map((kind) => ({ kind, process }));
+    });
+    return [...actions, { kind: 'wait' }];
+  }
+}
+
+function toggle(names: Set<string>, name: string, isIn: boolean): void {
+  if (isIn) names.add(name);
+  else names.delete(name);
+}

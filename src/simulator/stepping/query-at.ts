@@ -1,0 +1,96 @@
+// Answers the user's SQL at any point of a run, even inside a step: the run is played again and abandoned there.
+
+import { assert, present } from '../../common/base/assert.js';
+import { type DatabaseServer, EngineRefusal } from '../../servers/postgres/database.js';
+import { FaultPlan } from '../engine/operations/fault-plan.js';
+import { Actor } from '../engine/participants/actor.js';
+import { runBranch } from '../engine/run.js';
+import { StepRefused } from '../engine/step-player.js';
+import type { World } from '../engine/world/world.js';
+import { guestName } from '../scenario/generate/scenario-yaml.js';
+import type { BranchSpec } from '../scenario/scenario.js';
+import type { OperationDone, TraceEvent } from '../trace/event.js';
+import { eventsOf, stepsOf } from '../trace/steps.js';
+import { guestStep, loadByHand, type PlayFailure } from './by-hand.js';
+import type { EditedRun } from './edited-run.js';
+
+export interface Answer {
+  readonly operation: OperationDone;
+  /** PostgreSQL's error message. */
+  readonly message: string | null;
+}
+
+/** Their messages give advice about a scenario file. */
+const notOneStatement = ['several-statements', 'actor-lacks'];
+
+/** No scenario can use this name. */
+const readerName = '(reader)';
+
+/**
+ * Sends `sql` in a new session after the first `length` events of the trace. Returns null if the text is not one statement.
+ */
+export async function queryAt(
+  edited: EditedRun,
+  length: number,
+  { database, sql }: { readonly database: string; readonly sql: string },
+  server: DatabaseServer,
+): Promise<Answer | PlayFailure | null> {
+  const { base, scenario, run } = edited;
+  const typed = loadByHand({ ...base, guest: database }, [guestStep(sql)]);
+  if ('problems' in typed) return typed.problems.some(({ code }) => notOneStatement.includes(code)) ? null : typed;
+  const step = typed.branches[0]?.steps[0];
+  if (step?.action !== 'sql') return null;
+  const reader = {
+    ...present(
+      typed.actors.find(({ name }) => name === guestName),
+      'guest',
+    ),
+    name: readerName,
+  };
+  const played = run.trace.slice(0, length);
+  let left = played.slice(played.findIndex(({ kind }) => kind === 'step-began')).filter(isCounted).length;
+  let started: World | undefined;
+  const reached = new Error('the run has reached the query');
+  await runBranch({ ...scenario, actors: [...scenario.actors, reader] }, branchUpTo(run.branch, played), server, {
+    variant: base.variant ?? undefined,
+    onStart: (world) => {
+      started = world;
+    },
+    onEvent: (event) => {
+      if (started && isCounted(event) && --left === 0) throw reached;
+    },
+  }).catch((error) => {
+    if (error !== reached) throw error;
+  });
+  const world = present(started, 'world');
+  const actor = world.participant(readerName);
+  assert(actor instanceof Actor, 'the reader is not an actor');
+  try {
+    await actor.runStep({ ...step, actor: readerName }, new FaultPlan([]));
+  } catch (error) {
+    if (error instanceof EngineRefusal) return { problems: [], refused: new StepRefused(0, null, error) };
+    throw error;
+  }
+  const { events, serverMessages } = world.recorder;
+  const operation = present(
+    eventsOf(events, 'operation').findLast((each) => each.actor === readerName),
+    'query',
+  );
+  return { operation, message: serverMessages.get(operation.id) ?? null };
+}
+
+/** A manual run has no expectations in its trace. */
+function isCounted({ kind }: TraceEvent): boolean {
+  return kind !== 'expectation';
+}
+
+/** A `replay` step applies all its commits before it reports the first, so it has to be shortened. */
+function branchUpTo({ byVariant, ...branch }: BranchSpec, played: readonly TraceEvent[]): BranchSpec {
+  const steps = stepsOf(played);
+  const last = branch.steps[steps.length - 1];
+  if (last?.action !== 'replay') return branch;
+  const commits = eventsOf(steps.at(-1)?.events ?? [], 'rows-committed').filter(
+    ({ database }) => database === last.replica,
+  ).length;
+  return commits === 0 ? branch : { ...branch, steps: branch.steps.with(steps.length - 1, { ...last, commits }) };
+}

@@ -1,0 +1,51 @@
+import type { Operation } from '../../common/model/names.js';
+import type { OperationOccurrence } from '../scenario/generate/schedule.js';
+import type { OperationDone, TraceEvent } from '../trace/event.js';
+import { isRequest } from '../trace/steps.js';
+
+/** A point at which the user can pause a run: before a step, or before an operation within a `run` step. */
+export interface Stop {
+  /** The number of trace events before this stop. */
+  readonly at: number;
+  /** The index of the step in its branch. */
+  readonly step: number;
+  /** The participant that acts next, if any. */
+  readonly actor: string | null;
+  /** The step's next operation, if any. */
+  readonly next: OperationOccurrence | null;
+  /** The operations that the step has already sent. */
+  readonly done: readonly Operation[];
+  /** Whether the step resumes a unit of work that an earlier step paused. */
+  readonly resumesUnit: boolean;
+}
+
+/** Every stop of a run, in order. */
+export function stopsOf(trace: readonly TraceEvent[]): Stop[] {
+  const stops: Stop[] = [];
+  for (const [index, began] of trace.entries()) {
+    if (began.kind !== 'step-began' || began.line === null) continue;
+    const { actor, action, step } = began;
+    const end = trace.findIndex((event, at) => at > index && event.kind === 'step-ended');
+    const sent = trace
+      .slice(index, end < 0 ? trace.length : end)
+      .flatMap((event, offset) =>
+        isSentBy(event, actor) ? [{ name: event.name, unit: event.unit, at: index + offset }] : [],
+      );
+    const names = sent.map(({ name }) => name);
+    const resumesUnit = trace.slice(0, index).some((event) => isSentBy(event, actor) && event.unit === sent[0]?.unit);
+    const addStop = (number: number, at: number) => {
+      const operation = names[number];
+      const done = names.slice(0, number);
+      const next = operation && { operation, occurrence: done.filter((name) => name === operation).length + 1 };
+      stops.push({ at, step: step - 1, actor, next: next ?? null, done, resumesUnit });
+    };
+    addStop(0, index);
+    if (action !== 'run') continue;
+    for (const [number, { at }] of sent.entries()) if (number < sent.length - 1) addStop(number + 1, at + 1);
+  }
+  return stops;
+}
+
+function isSentBy(event: TraceEvent, actor: string | null): event is OperationDone {
+  return event.kind === 'operation' && event.actor === actor && !event.arrived && isRequest(event);
+}

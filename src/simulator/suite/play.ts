@@ -1,0 +1,51 @@
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import type { Run, RunOptions } from '../engine/run.js';
+import { StepRefused } from '../engine/step-player.js';
+import type { BranchSpec, Scenario } from '../scenario/scenario.js';
+import { playBranch } from './play-branch.js';
+
+export interface PlayOptions extends RunOptions {
+  readonly onBranchStart?: (branch: BranchSpec) => void;
+  readonly onBranchEnd?: (run: Run) => void;
+  readonly onBranchRefused?: (branch: BranchSpec, refused: StepRefused) => void;
+}
+
+/** The PostgreSQL engine has refused a step in some branches. It stands for the first of these refusals. */
+export class BranchesRefused extends StepRefused {
+  constructor(
+    /** One for each refused step; branches may share a step. */
+    readonly refusals: readonly [StepRefused, ...StepRefused[]],
+    /** The branches that were played to their end. */
+    readonly runs: readonly Run[],
+  ) {
+    const [{ step, line, refusal }] = refusals;
+    super(step, line, refusal);
+  }
+}
+
+/**
+ * Plays every branch of a scenario, each in a fresh world. Other errors of {@link playBranch} propagate at once.
+ * @throws BranchesRefused after the last branch.
+ */
+export async function playScenario(
+  scenario: Scenario,
+  server: DatabaseServer,
+  options: PlayOptions = {},
+): Promise<readonly Run[]> {
+  const runs: Run[] = [];
+  const refusals = new Map<string, StepRefused>();
+  for (const branch of scenario.branches) {
+    options.onBranchStart?.(branch);
+    const run = await playBranch(scenario, branch, server, options).catch((error: unknown) => {
+      if (!(error instanceof StepRefused)) throw error;
+      refusals.set(`${error.step} ${error.line} ${error.message}`, error);
+      options.onBranchRefused?.(branch, error);
+    });
+    if (!run) continue;
+    runs.push(run);
+    options.onBranchEnd?.(run);
+  }
+  const [first, ...others] = refusals.values();
+  if (first) throw new BranchesRefused([first, ...others], runs);
+  return runs;
+}

@@ -1,0 +1,21 @@
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import type { SuiteCase } from './cases.js';
+
+/**
+ * Names of things that a database does not isolate: transaction ids, snapshots, and the catalogues and functions of the
+ * server. Advisory locks belong to one database. A false match only costs time.
+ */
+const serverWide =
+  /pg_(?!catalog|(?:try_)?advisory)|txid|\bxid|xmin|xmax|deferrable|current_(?:database|catalog)|information_schema/i;
+
+/** Whether the result may depend on what the other databases of the same server do meanwhile. */
+export function seesWholeServer({ scenario, variant }: Pick<SuiteCase, 'scenario' | 'variant'>): boolean {
+  return serverWide.test(
+    JSON.stringify([scenario, variant], (_, value) => (value instanceof Map ? [...value] : value)),
+  );
+}
+
+/** Call it before such a case: a finished case keeps its transactions open until its worker's next reset. */
+export async function endAllSessions(workers: readonly DatabaseServer[]): Promise<void> {
+  await Promise.allSettled(workers.map((worker) => worker.reset()));
+}

@@ -1,0 +1,77 @@
+import { type PartitionOffset, partitionKey } from '../../common/model/record.js';
+import type { AssignmentChanged, PauseChanged, PositionMoved } from './group-event.js';
+
+interface ConsumerState {
+  /** By topic: the partitions that the consumer got from its group or discovered. */
+  readonly assigned: Map<string, readonly number[]>;
+  /** By topic. Has no empty lists. */
+  readonly paused: Map<string, readonly number[]>;
+  /** By partition name. */
+  readonly positions: Map<string, number>;
+}
+
+/** What each running consumer has in its memory, rebuilt from the trace. */
+export class ConsumerStates {
+  readonly #states = new Map<string, ConsumerState>();
+  /** Each pair of consumer and partition that ever had a position. */
+  readonly #everPositioned = new Set<string>();
+
+  assign({ process, topic, partitions }: AssignmentChanged): void {
+    this.#stateOf(process).assigned.set(topic, partitions);
+  }
+
+  pause({ process, topic, partitions }: PauseChanged): void {
+    const { paused } = this.#stateOf(process);
+    if (partitions.length > 0) paused.set(topic, partitions);
+    else paused.delete(topic);
+  }
+
+  /** A consumer that leaves its group closes its client. */
+  forgetPauses(process: string): void {
+    this.#states.get(process)?.paused.clear();
+  }
+
+  place({ process, topic, partition, offset }: PositionMoved): void {
+    this.#stateOf(process).positions.set(partitionName(topic, partition), offset);
+    this.#everPositioned.add(partitionKey(process, topic, partition));
+  }
+
+  movePast(process: string, { topic, partition, offset }: PartitionOffset): void {
+    this.#stateOf(process).positions.set(partitionName(topic, partition), offset + 1);
+  }
+
+  clear(process: string): void {
+    this.#states.delete(process);
+  }
+
+  assigned(process: string, topic: string): readonly number[] | undefined {
+    return this.#states.get(process)?.assigned.get(topic);
+  }
+
+  paused(process: string, topic: string): readonly number[] {
+    return this.#states.get(process)?.paused.get(topic) ?? [];
+  }
+
+  position(process: string, topic: string, partition: number): number | null {
+    return this.#states.get(process)?.positions.get(partitionName(topic, partition)) ?? null;
+  }
+
+  everHadPosition(process: string, topic: string, partition: number): boolean {
+    return this.#everPositioned.has(partitionKey(process, topic, partition));
+  }
+
+  fingerprint(process: string): unknown[] {
+    const { assigned = [], positions = [], paused = [] } = this.#states.get(process) ?? {};
+    return [Object.fromEntries(assigned), Object.fromEntries(positions), Object.fromEntries(paused)];
+  }
+
+  #stateOf(process: string): ConsumerState {
+    const state = this.#states.get(process) ?? { assigned: new Map(), paused: new Map(), positions: new Map() };
+    this.#states.set(process, state);
+    return state;
+  }
+}
+
+function partitionName(topic: string, partition: number): string {
+  return `${topic}-${partition}`;
+}

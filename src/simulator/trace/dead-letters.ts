@@ -1,0 +1,101 @@
+import type { LogRecord } from '../../common/model/record.js';
+import type { GroupInfo } from './event.js';
+import type { StoredRecord } from './partition-state.js';
+import type { TransactionStates } from './transaction-states.js';
+import { topicsOf } from './world-event.js';
+
+type Identified = Pick<StoredRecord, 'record' | 'event'>;
+
+interface Copy extends StoredRecord {
+  /** The group that parked it; null if its sender is in no group with this dead-letter topic. */
+  group: string | null;
+}
+
+/** Matches the records that groups read with their copies in the groups' dead-letter topics. */
+export class DeadLetters {
+  /** By topic that such a group reads: its records in append order, including those below the log start. */
+  readonly #originals = new Map<string, StoredRecord[]>();
+  /** The topic and the event id of each of those records that has one. */
+  readonly #ids = new Set<string>();
+  /** By dead-letter topic, then by `idKey` and by `contentKey`. */
+  readonly #copies = new Map<string, Map<string, Copy[]>>();
+  /** The copy whose `produce` operation is the next one in the trace. */
+  #unclaimed: Copy | null = null;
+  readonly #senders: (string | null)[] = [];
+
+  constructor(readonly transactions: TransactionStates) {}
+
+  watch(group: GroupInfo): void {
+    const { deadLetter } = group;
+    if (deadLetter === undefined) return;
+    for (const topic of topicsOf(group)) this.#originals.set(topic, []);
+    this.#copies.set(deadLetter, new Map());
+  }
+
+  append(stored: StoredRecord, isInitial: boolean): void {
+    const originals = this.#originals.get(stored.record.topic);
+    originals?.push(stored);
+    if (originals && stored.event !== null) this.#ids.add(JSON.stringify([stored.record.topic, stored.event]));
+    const index = this.#copies.get(stored.record.topic);
+    if (!index) return;
+    const copy: Copy = { ...stored, group: null };
+    for (const key of [contentKey(stored), idKey(stored)]) {
+      const same = index.get(key);
+      if (same) same.push(copy);
+      else index.set(key, [copy]);
+    }
+    this.#unclaimed = isInitial ? null : copy;
+  }
+
+  /** Notes the sender's group. If groups share a dead-letter topic, the copy of one does not excuse the other. */
+  claim(group: GroupInfo | undefined): void {
+    const copy = this.#unclaimed;
+    if (!copy) return;
+    this.#unclaimed = null;
+    if (group?.deadLetter === copy.record.topic) copy.group = group.name;
+    this.#senders.push(copy.group);
+  }
+
+  /** Forgets the records that a leader change has lost. */
+  truncate(topic: string, partition: number, end: number): void {
+    const survives = ({ record }: StoredRecord) => record.partition !== partition || record.offset < end;
+    const originals = this.#originals.get(topic);
+    if (originals) this.#originals.set(topic, originals.filter(survives));
+    const index = this.#copies.get(topic);
+    for (const [key, copies] of index ?? []) index?.set(key, copies.filter(survives));
+  }
+
+  /** Every record that the group's topics have had; empty if the group has no dead-letter topic. */
+  recordsOf(group: GroupInfo): readonly StoredRecord[] {
+    return group.deadLetter === undefined ? [] : topicsOf(group).flatMap((topic) => this.#originals.get(topic) ?? []);
+  }
+
+  /**
+   * The latest committed copy that the broker has stored, even if retention has deleted it since. A copy has the same
+   * event id, or else the same key and value, unless its id shows that it is the copy of another record.
+   */
+  copyOf({ name, deadLetter }: GroupInfo, original: Identified | undefined): LogRecord | undefined {
+    const index = deadLetter === undefined ? undefined : this.#copies.get(deadLetter);
+    if (!index || !original) return undefined;
+    const { topic } = original.record;
+    const counts = (copy: Copy) =>
+      (copy.group === null || copy.group === name) && this.transactions.outcomeOf(copy) === 'committed';
+    const hasId = original.event !== null;
+    const byId = hasId ? index.get(idKey(original))?.findLast(counts) : undefined;
+    const fits = (copy: Copy) => counts(copy) && (!hasId || !this.#ids.has(JSON.stringify([topic, copy.event])));
+    return (byId ?? index.get(contentKey(original))?.findLast(fits))?.record;
+  }
+
+  /** The part of the state that the logs do not show. */
+  fingerprint(): unknown {
+    return [...this.#senders];
+  }
+}
+
+function idKey({ event }: Identified): string {
+  return JSON.stringify([event]);
+}
+
+function contentKey({ record: { key, value } }: Identified): string {
+  return JSON.stringify([key, value]);
+}

@@ -1,0 +1,51 @@
+/** Trace events about the end of a run. */
+import type { FaultKind } from '../../common/model/fault.js';
+import type { Operation } from '../../common/model/names.js';
+
+/** A fault that matched no operation of its step. It makes the run inconclusive. */
+export interface FaultUnfired {
+  readonly kind: 'fault-unfired';
+  readonly step: number;
+  readonly line: number;
+  readonly operation: Operation;
+  readonly fault: FaultKind;
+  readonly occurrence: number;
+  /** An own program is free not to send the operation, so the run stays conclusive. */
+  readonly ofOwnProgram?: true;
+}
+
+/** Why the run abandoned PostgreSQL: a limit was exceeded, it stopped replying (`broken`), or the server is gone. */
+export type StopReason =
+  | 'statement-time'
+  | 'scenario-time'
+  | 'memory'
+  | 'answer-rows'
+  | 'answer-bytes'
+  | 'broken'
+  /** An own program failed; the preceding `program-failed` event says how. */
+  | 'program'
+  | 'server-gone';
+
+/** The run ends early because PostgreSQL's state is no longer known. It makes the run inconclusive. */
+export interface RunStopped {
+  readonly kind: 'run-stopped';
+  readonly step: number;
+  /** The line in the scenario file; null after the last step. */
+  readonly line: number | null;
+  readonly why: StopReason;
+  /** The exceeded limit in milliseconds, bytes or rows; null if the reason is not a limit. */
+  readonly limit: number | null;
+}
+
+/** Starts the drain, in which every process finishes its work, restarts once and runs until idle. */
+export interface DrainBegan {
+  readonly kind: 'drain-began';
+}
+
+export interface RunEnded {
+  readonly kind: 'run-ended';
+  /** Participants that have an open transaction or wait for a reply. */
+  readonly unfinished: readonly string[];
+  /** Sessions that are still blocked by another session. */
+  readonly blocked: readonly string[];
+}

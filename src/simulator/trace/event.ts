@@ -1,0 +1,283 @@
+import type { Instant } from '../../common/base/time.js';
+import type { Fault } from '../../common/model/fault.js';
+import type { ItemRead, ItemWrite } from '../../common/model/item.js';
+import type { ActorStep, Operation, Outcome, WorldStep } from '../../common/model/names.js';
+import type { PartitionOffset } from '../../common/model/record.js';
+import type { RowChange, SentSql, SqlValue } from '../../common/model/sql.js';
+import type { LocalText, Quiz } from '../../common/model/text.js';
+import type { DrainBegan, FaultUnfired, RunEnded, RunStopped } from './end-event.js';
+import type {
+  AssignmentChanged,
+  CommitRefused,
+  FetchObstacle,
+  GroupChanged,
+  MemberRemoved,
+  MembershipLost,
+  PauseChanged,
+  PositionMoved,
+} from './group-event.js';
+import type { LogCompacted, ReplicasChanged } from './log-event.js';
+import type { ProgramEvent, ProgramStatement } from './program-event.js';
+import type { StepSkipped } from './skip-event.js';
+import type {
+  BrokerChanged,
+  EffectDone,
+  LogStartMoved,
+  LogTruncated,
+  OffsetCommitted,
+  OffsetExpired,
+  PartitionsAdded,
+  QueryAnswered,
+  RecordAppended,
+  RecordQueued,
+  RowsCommitted,
+} from './store-event.js';
+import type {
+  MarkerAppended,
+  OffsetPending,
+  ProducerState,
+  TransactionBegan,
+  TransactionChanged,
+} from './transaction-event.js';
+import type { WorldBegan } from './world-event.js';
+
+export type * from './world-event.js';
+
+/** A trace is the ordered list of these events. Invariants and reports see a run only through its trace. */
+export type TraceEvent =
+  | WorldBegan
+  | StepBegan
+  | OperationDone
+  | ProcessChanged
+  | RecordConcluded
+  | RowsCommitted
+  | RecordQueued
+  | RecordAppended
+  | LogStartMoved
+  | LogTruncated
+  | LogCompacted
+  | ReplicasChanged
+  | PartitionsAdded
+  | TransactionBegan
+  | TransactionChanged
+  | MarkerAppended
+  | OffsetPending
+  | OffsetCommitted
+  | OffsetExpired
+  | PositionMoved
+  | AssignmentChanged
+  | PauseChanged
+  | GroupChanged
+  | MemberRemoved
+  | MembershipLost
+  | CommitRefused
+  | BrokerChanged
+  | EffectDone
+  | SessionEnded
+  | ClockAdvanced
+  | RunNote;
+
+/**
+ * An event that tells how the run goes, and changes nothing in the servers or the participants. Code that follows their
+ * state ends its `switch` with `event satisfies RunNote`, so that any other new kind of event fails the type check.
+ */
+export type RunNote =
+  | StepSkipped
+  | StepEnded
+  | ProgramEvent
+  | QueryAnswered
+  | Expectation
+  | FaultUnfired
+  | DrainBegan
+  | RunStopped
+  | RunEnded;
+
+export interface StepBegan {
+  readonly kind: 'step-began';
+  /** Counts from 1. Late arrivals and the drain follow the scenario's steps as one extra step. */
+  readonly step: number;
+  /** The line in the scenario file; null for late arrivals and the drain. */
+  readonly line: number | null;
+  readonly actor: string | null;
+  readonly action: WorldStep | ActorStep | 'arrivals' | 'drain';
+  readonly subject: StepSubject;
+  /** The question shown to the user before the step. */
+  readonly ask: LocalText | null;
+  /** Absent if the scenario gives no answers. */
+  readonly quiz?: Quiz;
+  readonly say: LocalText | null;
+}
+
+/** The details shown in a step's heading. */
+export interface StepSubject {
+  /** The variable in `each`, if it is empty. Not enumerable, so that stored traces do not change. */
+  readonly emptyEach?: string;
+  /** The value of each `${…}` in `text` and `event` that has one when the step begins. Not enumerable either. */
+  readonly values?: Readonly<Record<string, string>>;
+  readonly event?: string;
+  readonly count?: number;
+  readonly topic?: string;
+  readonly partition?: number;
+  readonly offset?: number;
+  readonly milliseconds?: number;
+  /** `idle`, or the operation before which a run pauses. */
+  readonly until?: string;
+  readonly session?: string;
+  readonly replica?: string;
+  readonly group?: string;
+  /** The statement as written in the scenario, the name of a queued record, or the change to the broker. */
+  readonly text?: string;
+}
+
+export interface StepEnded {
+  readonly kind: 'step-ended';
+  readonly step: number;
+  /** Rows that a session has written and not committed. */
+  readonly uncommitted: readonly {
+    readonly database: string;
+    readonly session: string;
+    readonly changes: readonly RowChange[];
+  }[];
+}
+
+/**
+ * An operation as the client sees it:
+ * - `ok`, `error`: it got this reply;
+ * - `no-reply`: it got no reply;
+ * - `crashed`: it crashed before sending, or before the reply came;
+ * - `not-sent`: the request failed on the client side;
+ * - `waiting`: it is still waiting for the reply.
+ */
+export type ClientView = 'ok' | 'error' | 'no-reply' | 'crashed' | 'not-sent' | 'waiting';
+
+/**
+ * An operation as the server sees it:
+ * - `done`: it applied the request;
+ * - `nothing`: the request never arrived, or the client ended an empty Kafka transaction without one;
+ * - `refused`: it rejected the request;
+ * - `pending`: the request is in flight;
+ * - `blocked`: the request waits for another session.
+ */
+export type ServerView = 'done' | 'nothing' | 'refused' | 'pending' | 'blocked';
+
+/** The server's reply, whether or not the client received it. */
+export type OperationResult =
+  | {
+      readonly kind: 'sql';
+      readonly tag: string;
+      readonly columns: readonly string[];
+      readonly rows: readonly (readonly SqlValue[])[];
+    }
+  | { readonly kind: 'record'; readonly record: RecordRef | null; readonly obstacle?: FetchObstacle }
+  | { readonly kind: 'records'; readonly records: readonly RecordRef[]; readonly obstacle?: FetchObstacle }
+  | { readonly kind: 'offset'; readonly topic: string; readonly partition: number; readonly offset: number }
+  | { readonly kind: 'transaction'; readonly transactionalId: string }
+  /** The offsets that `send-offsets` has added to a transaction. */
+  | { readonly kind: 'offsets'; readonly group: string; readonly offsets: readonly PartitionOffset[] }
+  | { readonly kind: 'effect' }
+  /** A read from a replication slot. `position` is the last transaction's log position; null if none was read. */
+  | { readonly kind: 'changes'; readonly transactions: number; readonly position: number | null }
+  | { readonly kind: 'position'; readonly position: number }
+  | { readonly kind: 'membership'; readonly group: string };
+
+export interface RecordRef {
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly event: string | null;
+}
+
+export interface OperationDone extends ProgramStatement {
+  readonly kind: 'operation';
+  /**
+   * Counts from 1 within the run; events of the same operation share an id. A delayed operation is reported when it is
+   * sent and when it arrives, and a third time when a frozen sender resumes and sees the reply. A blocked operation is
+   * reported when it blocks and when it resumes.
+   */
+  readonly id: number;
+  /** True for the later events of a delayed or blocked operation. */
+  readonly arrived: boolean;
+  /** The sessions that directly block the operation; absent if it is not blocked. */
+  readonly blockedBy?: readonly string[];
+  /** The session in which the operation resumed after being blocked; otherwise absent. */
+  readonly resumed?: string;
+  readonly actor: string;
+  /** The process's unit of work, counted from 1; 0 for an actor. */
+  readonly unit: number;
+  readonly name: Operation;
+  /** The statement as written in the scenario, the event sent, or the effect; null if `name` is enough. */
+  readonly subject: string | null;
+  /** The values of a statement's expressions, or the event of a sent record or an effect. Absent if empty. */
+  readonly values?: readonly SqlValue[];
+  /** Present only for PostgreSQL operations. */
+  readonly sql?: SentSql;
+  /** The item that the operation wrote on the server, if any. */
+  readonly writes?: ItemWrite;
+  /** The result of reading an item. Absent if the step names no item or the client got no reply. */
+  readonly reads?: ItemRead;
+  readonly fault: Fault | null;
+  readonly client: ClientView;
+  readonly server: ServerView;
+  readonly result: OperationResult | null;
+  /** The error that the client saw or the server returned. */
+  readonly error: OperationError | null;
+}
+
+export interface OperationError {
+  /** An SQLSTATE or a Kafka error name. */
+  readonly code: string;
+  readonly constraint: string | null;
+  /** PostgreSQL's error position in the statement, in characters from 1. */
+  readonly position: number | null;
+  /** The exception that Kafka's Java client throws; null if the application sees no error. */
+  readonly exception?: string | null;
+  /** The state that a transactional producer is in after the error. It tells why the client has refused a call. */
+  readonly producerState?: ProducerState;
+}
+
+export interface ProcessChanged {
+  readonly kind: 'process';
+  readonly name: string;
+  readonly state: 'started' | 'crashed' | 'stopped';
+}
+
+/** A consumer finished handling a record. */
+export interface RecordConcluded {
+  readonly kind: 'concluded';
+  readonly process: string;
+  readonly unit: number;
+  readonly record: RecordRef;
+  readonly outcome: Outcome;
+  /** The source of the error that the program passed on: an operation's id or `other`. Null without an error. */
+  readonly errorFrom: number | 'other' | null;
+  /** The message of an `other` error. It appears in stored snapshots and traces, so programs must never reword it. */
+  readonly reason: string | null;
+}
+
+/** A `kill-session` step or a timeout ended a session. A lost connection emits no such event. */
+export interface SessionEnded {
+  readonly kind: 'session-ended';
+  readonly actor: string;
+  readonly session: string;
+  /** The name of the PostgreSQL timeout setting that ended the session; absent if a step ended it. */
+  readonly timeout?: string;
+}
+
+export interface ClockAdvanced {
+  readonly kind: 'clock-advanced';
+  readonly clock: Instant;
+}
+
+/** The result of checking one of the scenario's expectations. Values are formatted as in the scenario. */
+export interface Expectation {
+  readonly kind: 'expectation';
+  readonly line: number;
+  /** Such as `outcome`, `history.inbox`, `offset of history in tickets.status.v1-1`, `violates`. */
+  readonly subject: string;
+  /** One line, or one for each row or record. */
+  readonly expected: readonly string[];
+  readonly found: readonly string[];
+  readonly met: boolean;
+  /** The group of an `assignment` expectation, if it was rebalancing. */
+  readonly rebalancing?: string;
+}

@@ -1,0 +1,132 @@
+import type { PartitionOffset } from '../../common/model/record.js';
+import type { PartitionsByTopic } from './world-event.js';
+
+/** Trace events about consumers and their groups. */
+
+export interface PositionMoved {
+  readonly kind: 'position-moved';
+  readonly process: string;
+  readonly group: string;
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+  /**
+   * `skipped`: the client passed transaction markers, aborted records or a gap. `truncated`: it went back to where a new
+   * leader's log differs from what it has read.
+   */
+  readonly cause: 'committed' | 'reset' | 'seek' | 'skipped' | 'truncated';
+}
+
+/** A consumer received an assignment, possibly an empty one, discovered partitions, or gave up its partitions. */
+export interface AssignmentChanged {
+  readonly kind: 'assignment-changed';
+  readonly process: string;
+  readonly group: string;
+  readonly topic: string;
+  /** The complete assignment in this topic after the change. A group with several topics has an event for each. */
+  readonly partitions: readonly number[];
+  /** Present only in a cooperative rebalance, in which a member keeps the partitions that do not move. */
+  readonly added?: readonly number[];
+  readonly removed?: readonly number[];
+  /** `lost` means that the member was already out of the group and could no longer commit. */
+  readonly cause: 'assigned' | 'discovered' | 'revoked' | 'lost';
+}
+
+/** The partitions of a topic from which a consumer does not fetch have changed. */
+export interface PauseChanged {
+  readonly kind: 'pause-changed';
+  readonly process: string;
+  readonly group: string;
+  readonly topic: string;
+  /** All paused partitions of the topic after the change. */
+  readonly partitions: readonly number[];
+  /** A `rebalance` forgets the pause of every partition that it revokes. */
+  readonly cause: 'pause' | 'resume' | 'rebalance';
+}
+
+/** Why a fetch returned nothing. The client cannot see it; only the report for people shows it. */
+export type FetchObstacle =
+  | { readonly kind: 'rebalance'; readonly group: string }
+  /** `offset` is the consumer's position. For `transaction`, an open transaction holds the last stable offset there. */
+  | ({ readonly kind: 'replication' | 'transaction' } & PartitionOffset)
+  /** For `pending-offset`, the consumer has no position until an open transaction with the group's offset ends. */
+  | { readonly kind: 'paused' | 'pending-offset' | 'no-leader'; readonly topic: string; readonly partition: number };
+
+export interface GroupMember {
+  readonly memberId: string;
+  /** The participant behind the member; null if the client id matches no participant. */
+  readonly process: string | null;
+  readonly instanceId: string | null;
+  readonly partitions: readonly number[];
+  /** During a rebalance, the previous assignment. Absent if empty. */
+  readonly formerPartitions?: readonly number[];
+  /** These two are present only if the group reads several topics. The two above are then for the first. */
+  readonly byTopic?: PartitionsByTopic;
+  readonly formerByTopic?: PartitionsByTopic;
+}
+
+/** The partitions of one of the group's topics that the coordinator has assigned to the member. */
+export function memberPartitions(
+  holder: Pick<GroupMember, 'partitions' | 'byTopic'>,
+  topic: string,
+): readonly number[] {
+  if (!holder.byTopic) return holder.partitions;
+  return Object.hasOwn(holder.byTopic, topic) ? (holder.byTopic[topic] ?? []) : [];
+}
+
+/** Like `memberPartitions`, for the previous assignment during a rebalance. */
+export function formerPartitionsOf({ formerPartitions, formerByTopic }: GroupMember, topic: string): readonly number[] {
+  return memberPartitions(
+    { partitions: formerPartitions ?? [], ...(formerByTopic && { byTopic: formerByTopic }) },
+    topic,
+  );
+}
+
+export interface GroupChanged {
+  readonly kind: 'group-changed';
+  readonly group: string;
+  /** Kafka's `ClassicGroupState`. */
+  readonly state: string;
+  readonly generation: number;
+  /** The assignor that the members have agreed on; absent for `range`. */
+  readonly assignor?: string;
+  readonly members: readonly GroupMember[];
+}
+
+/** After a restart, the old member stays until its session times out. Only the member id distinguishes the two. */
+export function memberName({ memberId, process }: GroupMember, { members }: GroupChanged): string {
+  return process === null || members.filter((other) => other.process === process).length > 1 ? memberId : process;
+}
+
+export function isRebalancing(group: GroupChanged | undefined): boolean {
+  return group?.state === 'PreparingRebalance' || group?.state === 'CompletingRebalance';
+}
+
+export interface MemberRemoved {
+  readonly kind: 'member-removed';
+  readonly group: string;
+  readonly memberId: string;
+  readonly process: string | null;
+  readonly why: 'left' | 'session-timeout' | 'rebalance-timeout' | 'sync-timeout' | 'fenced';
+}
+
+/** A consumer found that it is out of its group, or left because it polled too late. */
+export interface MembershipLost {
+  readonly kind: 'membership-lost';
+  readonly process: string;
+  readonly group: string;
+  readonly topic: string;
+  /** A Kafka error name, or `max.poll.interval.ms`. */
+  readonly cause: string;
+}
+
+/** An auto-commit or an asynchronous commit failed in the background. */
+export interface CommitRefused {
+  readonly kind: 'commit-refused';
+  readonly process: string;
+  readonly group: string;
+  readonly topic: string;
+  readonly code: string;
+  /** The Java client's exception for `code`. */
+  readonly exception: string;
+}

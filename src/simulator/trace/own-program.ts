@@ -1,0 +1,12 @@
+import { ownVariantName } from '../../common/model/own-program.js';
+import type { TraceEvent } from './event.js';
+import type { WorldState } from './world-state.js';
+
+export function runsOwnProgram(process: string, world: WorldState): boolean {
+  return world.processes.get(process)?.variant === ownVariantName;
+}
+
+/** Whether the event only says that an own program did not send an operation that the scenario mentions. */
+export function isOptionalOperation(event: TraceEvent): boolean {
+  return 'ofOwnProgram' in event;
+}

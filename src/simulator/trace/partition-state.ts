@@ -1,0 +1,185 @@
+import { OffsetLog } from '../../common/model/offset-log.js';
+import type { LogRecord } from '../../common/model/record.js';
+import type { LogCompacted, ReplicasChanged } from './log-event.js';
+import type { LogStartMoved } from './store-event.js';
+import type { MarkerAppended, TransactionOutcome } from './transaction-event.js';
+
+/** The records that one transaction has in a partition share this object. Its state changes when the marker comes. */
+export interface RecordTransaction {
+  /** The producer's `transactional.id`. */
+  readonly id: string;
+  readonly firstOffset: number;
+  state: 'open' | TransactionOutcome;
+}
+
+export interface StoredRecord {
+  readonly record: LogRecord;
+  readonly event: string | null;
+  /** The step that appended it. */
+  readonly step: number;
+  /** Absent for a record outside a transaction. */
+  readonly transaction?: Readonly<RecordTransaction>;
+}
+
+export interface StoredMarker extends Pick<MarkerAppended, 'offset' | 'transactionalId' | 'outcome'> {
+  readonly step: number;
+}
+
+export type LogChange = LogStartMoved | MarkerAppended | LogCompacted | ReplicasChanged;
+
+interface EndedTransaction {
+  readonly markerOffset: number;
+  readonly transaction: RecordTransaction;
+}
+
+export function isAborted(stored: StoredRecord | undefined): boolean {
+  return stored?.transaction?.state === 'aborted';
+}
+
+/** Whether the record is outside a transaction, or in one that has committed. */
+export function isCommitted({ transaction }: StoredRecord): boolean {
+  return transaction === undefined || transaction.state === 'committed';
+}
+
+export function offsetOfEntry(entry: StoredRecord | StoredMarker): number {
+  return 'record' in entry ? entry.record.offset : entry.offset;
+}
+
+export class PartitionState extends OffsetLog<StoredRecord> {
+  /** The latest state; null unless the topic declares replicas. */
+  replicas: ReplicasChanged | null = null;
+  #markers: StoredMarker[] = [];
+  /** By `transactional.id`. */
+  readonly #open = new Map<string, RecordTransaction>();
+  readonly #ended: EndedTransaction[] = [];
+  /** The records that retention or compaction has removed, by offset. */
+  readonly #removed = new Map<number, StoredRecord>();
+  readonly #compacted: StoredRecord[] = [];
+  #lastDeleted = -1;
+
+  constructor(
+    readonly topic: string,
+    readonly partition: number,
+  ) {
+    super(({ record }) => record.offset);
+  }
+
+  get records(): readonly StoredRecord[] {
+    return this.entries;
+  }
+
+  /** The transaction markers, oldest first. */
+  get markers(): readonly StoredMarker[] {
+    return this.#markers;
+  }
+
+  /** The records and the transaction markers, oldest first. */
+  get recordsAndMarkers(): readonly (StoredRecord | StoredMarker)[] {
+    return this.#markers.length === 0 ? this.entries : this.latest(this.entries.length + this.#markers.length);
+  }
+
+  /** Whether a transaction has ever written to the partition. */
+  get hasTransactions(): boolean {
+    return this.#open.size + this.#ended.length + this.#markers.length > 0;
+  }
+
+  /** The records that compaction has removed, in the order of their removal. */
+  get compacted(): readonly StoredRecord[] {
+    return this.#compacted;
+  }
+
+  override get highWatermark(): number {
+    return this.replicas?.highWatermark ?? super.highWatermark;
+  }
+
+  /** A `read_committed` consumer reads only below this offset. */
+  get lastStableOffset(): number {
+    let stable = this.highWatermark;
+    for (const { firstOffset } of this.#open.values()) stable = Math.min(stable, Math.max(firstOffset, this.start));
+    // A transaction also holds consumers back until its marker is replicated.
+    for (const { transaction } of this.#endedAbove(this.highWatermark))
+      stable = Math.min(stable, Math.max(transaction.firstOffset, this.start));
+    return stable;
+  }
+
+  /** The lowest position from which a consumer has nothing more to read. */
+  get afterLastRecord(): number {
+    return Math.max(this.start, (this.entries.at(-1)?.record.offset ?? -1) + 1);
+  }
+
+  /** The last `count` of the records and transaction markers, oldest first. `count` is above 0. */
+  latest(count: number): (StoredRecord | StoredMarker)[] {
+    const both = [...this.entries.slice(-count), ...this.#markers.slice(-count)];
+    return both.sort((one, other) => offsetOfEntry(one) - offsetOfEntry(other)).slice(-count);
+  }
+
+  /** The record at `offset`, even if retention or compaction has removed it. */
+  everAt(offset: number): StoredRecord | undefined {
+    return this.at(offset) ?? this.#removed.get(offset);
+  }
+
+  /** The open transaction of `id` in this partition. It begins at `offset` if there is none yet. */
+  transactionOf(id: string, offset: number): RecordTransaction {
+    const transaction = this.#open.get(id) ?? { id, firstOffset: offset, state: 'open' };
+    this.#open.set(id, transaction);
+    return transaction;
+  }
+
+  apply(event: LogChange, step: number): void {
+    if (event.kind === 'log-start-moved') this.deleteBefore(event.offset);
+    else if (event.kind === 'marker-appended') this.#appendMarker({ ...event, step });
+    else if (event.kind === 'log-compacted') this.#compact(event.offsets);
+    else this.replicas = event;
+  }
+
+  #appendMarker(marker: StoredMarker): void {
+    const transaction = this.#open.get(marker.transactionalId);
+    this.#open.delete(marker.transactionalId);
+    if (transaction) {
+      transaction.state = marker.outcome;
+      this.#ended.push({ markerOffset: marker.offset, transaction });
+    }
+    this.#markers.push(marker);
+    this.extendTo(marker.offset + 1);
+  }
+
+  #compact(offsets: readonly number[]): void {
+    const gone = new Set(offsets);
+    this.#markers = this.#markers.filter(({ offset }) => !gone.has(offset));
+    for (const stored of this.removeWhere(({ record }) => gone.has(record.offset))) {
+      this.#compacted.push(stored);
+      this.#removed.set(stored.record.offset, stored);
+    }
+  }
+
+  override deleteBefore(start: number): StoredRecord[] {
+    const deleted = super.deleteBefore(start);
+    for (const stored of deleted) this.#removed.set(stored.record.offset, stored);
+    this.#markers = this.#markers.filter(({ offset }) => offset >= start);
+    this.#lastDeleted = deleted.at(-1)?.record.offset ?? this.#lastDeleted;
+    return deleted;
+  }
+
+  /** A transaction that loses its marker, but not all its records, is open again. */
+  override truncate(end: number): StoredRecord[] {
+    this.#markers = this.#markers.filter(({ offset }) => offset < end);
+    const unmarked = this.#ended.splice(this.#ended.length - this.#endedAbove(end).length);
+    for (const [id, { firstOffset }] of this.#open) if (firstOffset >= end) this.#open.delete(id);
+    for (const { transaction } of unmarked.filter(({ transaction }) => transaction.firstOffset < end)) {
+      transaction.state = 'open';
+      this.#open.set(transaction.id, transaction);
+    }
+    for (const offset of this.#removed.keys()) if (offset >= end) this.#removed.delete(offset);
+    return super.truncate(end);
+  }
+
+  /** Whether a jump from `from` to `to`, which is within the log, passes a record, even a deleted one. */
+  skipsRecord(from: number, to: number): boolean {
+    return from < to && (from <= this.#lastDeleted || this.between(from, to).length > 0);
+  }
+
+  /** The transactions whose markers are at or above `offset`. */
+  #endedAbove(offset: number): readonly EndedTransaction[] {
+    return this.#ended.slice(this.#ended.findLastIndex(({ markerOffset }) => markerOffset < offset) + 1);
+  }
+}

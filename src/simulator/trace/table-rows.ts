@@ -1,0 +1,108 @@
+import { present } from '../../common/base/assert.js';
+import type { Row, RowChange, SqlValue, TableInfo } from '../../common/model/sql.js';
+
+export interface StoredRow {
+  readonly values: Row;
+  /** The step that last wrote the row, counted from 1; 0 for the scenario's initial rows. */
+  readonly step: number;
+  /** Stays `insert` if the same step inserted and then updated the row. */
+  readonly change: 'insert' | 'update';
+}
+
+/** The committed rows of one table in insertion order, rebuilt from the row changes in the trace. */
+export class TableRows {
+  readonly #rows = new Map<number, StoredRow>();
+  /** Holds a list of ids, because a table without a key can contain equal rows. */
+  readonly #idsByRow = new Map<string, number[]>();
+  readonly #idsByEvent = new Map<string, Set<number>>();
+  readonly #eventIndex: number;
+  readonly #pendingIndices: readonly number[];
+  #lastId = 0;
+
+  constructor(readonly info: TableInfo) {
+    this.#eventIndex = info.binding ? info.columns.indexOf(info.binding.eventColumn) : -1;
+    this.#pendingIndices = (info.binding?.pendingColumns ?? []).map((column) => info.columns.indexOf(column));
+  }
+
+  get size(): number {
+    return this.#rows.size;
+  }
+
+  rows(): IterableIterator<StoredRow> {
+    return this.#rows.values();
+  }
+
+  /** The rows that have `event` in the table's event column. */
+  ofEvent(event: string): StoredRow[] {
+    return [...(this.#idsByEvent.get(event) ?? [])].map((id) => present(this.#rows.get(id), 'row'));
+  }
+
+  /** Every event that has a row. */
+  events(): IterableIterator<string> {
+    return this.#idsByEvent.keys();
+  }
+
+  /** Whether the row is still waiting for a relay to publish it. */
+  isPending({ values }: Pick<StoredRow, 'values'>): boolean {
+    const waits = (index: number, at: number) =>
+      (this.info.binding?.pendingValues?.[at] ?? [null]).some((value) => unpadded(value) === unpadded(values[index]));
+    return this.#pendingIndices.length > 0 && this.#pendingIndices.every(waits);
+  }
+
+  apply(change: RowChange, step: number): void {
+    switch (change.kind) {
+      case 'insert':
+        this.#add(++this.#lastId, { values: present(change.after, 'new row'), step, change: 'insert' });
+        break;
+      case 'delete':
+        this.#rows.delete(this.#unindex(present(change.before, 'old row')));
+        break;
+      case 'update': {
+        const id = this.#unindex(present(change.before, 'old row'));
+        const before = this.#rows.get(id);
+        const isNew = before?.change === 'insert' && before.step === step;
+        // Reusing the id keeps the row in its place, so that it is easy to follow in reports.
+        this.#add(id, { values: present(change.after, 'new row'), step, change: isNew ? 'insert' : 'update' });
+        break;
+      }
+      case 'truncate':
+        this.#rows.clear();
+        this.#idsByRow.clear();
+        this.#idsByEvent.clear();
+        break;
+    }
+  }
+
+  #add(id: number, row: StoredRow): void {
+    this.#rows.set(id, row);
+    const key = JSON.stringify(row.values);
+    const same = this.#idsByRow.get(key);
+    if (same) same.push(id);
+    else this.#idsByRow.set(key, [id]);
+    const event = row.values[this.#eventIndex];
+    if (event == null) return;
+    const ids = this.#idsByEvent.get(event);
+    if (ids) ids.add(id);
+    else this.#idsByEvent.set(event, new Set([id]));
+  }
+
+  /** Removes one row equal to `values` from the indexes and returns its id. */
+  #unindex(values: Row): number {
+    const key = JSON.stringify(values);
+    const ids = present(this.#idsByRow.get(key), `row ${key} of ${this.info.name}`);
+    const id = present(ids.shift(), 'row id');
+    if (ids.length === 0) this.#idsByRow.delete(key);
+    const event = values[this.#eventIndex];
+    if (event != null) {
+      const ofEvent = this.#idsByEvent.get(event);
+      ofEvent?.delete(id);
+      if (ofEvent?.size === 0) this.#idsByEvent.delete(event);
+    }
+    return id;
+  }
+}
+
+/** Removes what a column's type modifier adds: the blanks of `char(n)` and the zeros of `numeric(p, s)`. */
+function unpadded(value: SqlValue | undefined): string | undefined {
+  return value?.trimEnd().replace(/^(-?\d+)(?:(\.\d*[1-9])|\.)0*$/, '$1$2');
+}

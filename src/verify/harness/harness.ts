@@ -1,0 +1,296 @@
+import { present } from '../../common/base/assert.js';
+import { batchOf } from '../../servers/kafka/protocol/record-text.js';
+import { partitionOf } from '../inputs.js';
+import type { Judge } from '../judge/judge.js';
+import { CannotVerify } from '../result.js';
+import type { SendInput, Service } from '../service-file/service.js';
+import type { State } from '../state.js';
+import { crashLoopExits, timing } from '../timing.js';
+import { acceptsConnections, type HttpResponse, sendRequest } from './http-input.js';
+import { Journal } from './journal.js';
+import type { Reader } from './kafka-view.js';
+import { Servers, type SharedResources } from './servers.js';
+import { setUp } from './set-up.js';
+import { type Exit, Supervisor } from './supervisor.js';
+
+const logLines = 12;
+
+/** What a service does once it is up, beyond what its input demands. The clean run learns it. */
+export interface Subscriptions {
+  readonly readers: readonly Reader[];
+  /** Also the topics that it reads without a group. */
+  readonly topics: readonly string[];
+}
+
+/** The service with servers of its own, for one run, or for one after another. */
+export class Harness {
+  readonly journal: Journal;
+  readonly servers: Servers;
+  /** Whether it has served an earlier schedule. */
+  isReused = false;
+  /** The first takes the requests. */
+  readonly #copies: Supervisor[] = [];
+  readonly #failed = new AbortController();
+  readonly #listening = new Set<string>();
+  #seen: { state: State; fingerprint: string; version: number; at: number } | null = null;
+  #isWatching = false;
+  #isFrozen = false;
+  #isClosed = false;
+
+  constructor(
+    readonly resources: SharedResources,
+    readonly judge: Judge,
+    readonly subscriptions: Subscriptions,
+  ) {
+    this.journal = new Journal(resources.clock);
+    this.servers = new Servers(resources, this.journal, (error) => this.fail(error));
+  }
+
+  /** Opens the servers, runs the setup, and ends everything after `use`. */
+  static with<Result>(
+    resources: SharedResources,
+    judge: Judge,
+    subscriptions: Subscriptions,
+    use: (harness: Harness) => Promise<Result>,
+  ) {
+    const harness = new Harness(resources, judge, subscriptions);
+    return harness.run(() => harness.open().then(() => use(harness))).finally(() => harness.close());
+  }
+
+  async open(): Promise<void> {
+    this.resources.signal.throwIfAborted();
+    await this.servers.open();
+    await setUp(await this.#addCopy(), this.servers);
+  }
+
+  /** Gives an obstacle the end of the log. */
+  run<Result>(work: () => Promise<Result>): Promise<Result> {
+    return work().catch((error: unknown) => {
+      const lacksLog = error instanceof CannotVerify && error.log.length === 0;
+      throw lacksLog ? new CannotVerify(error.obstacle, this.log()) : error;
+    });
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.all(this.#copies.map((each) => each.close())).finally(() => this.servers.close());
+  }
+
+  get service(): Service {
+    return this.resources.service;
+  }
+
+  get now(): number {
+    return this.resources.clock.now();
+  }
+
+  get second(): Supervisor | undefined {
+    return this.#copies[1];
+  }
+
+  get first(): Supervisor {
+    return present(this.#copies[0], 'copy of the service');
+  }
+
+  log(): string[] {
+    return this.#copies[0]?.copy.log(logLines) ?? [];
+  }
+
+  /** Makes the next `pause` throw. */
+  fail(error: unknown): void {
+    this.#failed.abort(error);
+  }
+
+  /** Every wait goes through this, so that Ctrl-C, the budget and a failure end it. */
+  async pause(milliseconds: number = timing.tick): Promise<void> {
+    await this.resources.clock.sleep(milliseconds);
+    this.journal.look(milliseconds);
+    this.#throwIfEnded();
+  }
+
+  #throwIfEnded(): void {
+    this.resources.signal.throwIfAborted();
+    this.#failed.signal.throwIfAborted();
+    if (this.#isClosed) throw new Error('the schedule has ended');
+  }
+
+  async waitWhile(goesOn: () => boolean | Promise<boolean>, atMost: number): Promise<void> {
+    for (const end = this.now + atMost; (await goesOn()) && this.now < end; ) await this.pause();
+  }
+
+  /** The current state. It is the same object until something may have changed. A real change counts as progress. */
+  async state(): Promise<State> {
+    const { journal, servers } = this;
+    const { version } = journal;
+    if (version === this.#seen?.version && this.now - this.#seen.at < timing.reread) return this.#seen.state;
+    if (this.#isWatching && servers.hasNewTables) await this.watchTables();
+    // A migration that waits for the frozen copy keeps every reader of its table waiting too.
+    const mayBeLocked = () => {
+      this.#throwIfEnded();
+      return this.#isFrozen;
+    };
+    const tables = (await servers.database?.tables(mayBeLocked)) ?? [];
+    const { calls, deleted, period } = journal;
+    const lasting = { tables, records: [...journal.kafka.records], calls: [...calls], deleted: [...deleted] };
+    const fingerprint = this.judge.fingerprint({ ...lasting, period });
+    if (fingerprint !== this.#seen?.fingerprint) journal.active();
+    // No commit is reported for a table without our trigger.
+    if (fingerprint !== this.#seen?.fingerprint || !this.#isWatching) period.to = Date.now();
+    const state = { ...lasting, period: { ...period } };
+    this.#seen = { state, fingerprint, version, at: this.now };
+    return state;
+  }
+
+  async watchTables(): Promise<void> {
+    this.#isWatching = true;
+    this.servers.hasNewTables = false;
+    await this.servers.database?.watch();
+  }
+
+  /** Whether a statement of the service has found our triggers in the catalog. */
+  async hasShownTriggers(): Promise<boolean> {
+    for (const text of this.journal.statements.keys())
+      if (await this.servers.database?.showsTriggersTo(text)) return true;
+    return false;
+  }
+
+  /** Whether the process accepts connections. */
+  async isListening(process: string): Promise<boolean> {
+    if (!this.#listening.has(process) && (await acceptsConnections(this.first.copy, process)))
+      this.#listening.add(process);
+    return this.#listening.has(process);
+  }
+
+  /** What the service has yet to do before it can take input; null if nothing. */
+  async notReady(): Promise<{ what: 'process' | 'login' | 'listener' | 'topic' | 'group'; name: string } | null> {
+    const { service, journal, subscriptions } = this;
+    if (!this.#copies.every(({ isRunning }) => isRunning)) return { what: 'process', name: '' };
+    if (service.postgres.connects === 'at-start' && journal.logins === 0) return { what: 'login', name: '' };
+    const fetched = journal.kafka.fetchedTopics();
+    const sent = service.input.flatMap((input) => (input.kind === 'send' ? [input.topic] : []));
+    const topic = [...sent, ...subscriptions.topics].find((each) => !fetched.includes(each));
+    if (topic !== undefined) return { what: 'topic', name: topic };
+    const reader = subscriptions.readers.find(({ group }) => !journal.kafka.isStable(group));
+    if (reader) return { what: 'group', name: reader.group };
+    for (const input of service.input)
+      if (input.kind === 'http' && !(await this.isListening(input.to))) return { what: 'listener', name: input.to };
+    return null;
+  }
+
+  /** The last exit of a process that has exited again and again since the last progress. */
+  crashLoop(): Exit | null {
+    const recent = this.journal.exits.filter(({ at }) => at > this.journal.activeAt);
+    return (
+      recent.findLast((exit) => recent.filter(({ process }) => process === exit.process).length >= crashLoopExits) ??
+      null
+    );
+  }
+
+  /** Null for a record. */
+  async feed(index: number, isRepeat = false, to = this.first): Promise<HttpResponse | null> {
+    const input = present(this.service.input[index], 'input');
+    this.journal.add({
+      kind: 'input',
+      index,
+      isRepeat,
+      ...(input.kind === 'http' && to !== this.first && { toSecond: true }),
+    });
+    let response: HttpResponse | null = null;
+    if (input.kind === 'send') await this.produce(input);
+    else response = await sendRequest(input, to.copy, this.resources.signal);
+    if (response) this.journal.add({ kind: 'response', index, ...response });
+    this.journal.active();
+    await this.pause(0);
+    return response;
+  }
+
+  async produce(record: SendInput): Promise<void> {
+    await this.servers.client.produce(record.topic, this.partitionOf(record), batchOf(record, Date.now()));
+  }
+
+  partitionOf(record: SendInput): number {
+    return partitionOf(record, this.journal.kafka.partitionsOf(record.topic));
+  }
+
+  /** With `killed`, SIGKILL is sent before this returns its promise. A second copy does not come back. */
+  async restart(how: 'killed' | 'stopped' | 'terminated'): Promise<void> {
+    const ended = Promise.all(this.#copies.map((each) => (how === 'killed' ? each.kill() : each.stop())));
+    this.journal.add({ kind: 'service', what: how });
+    // The end of the run does not wait for the grace time.
+    const kill = () => void Promise.allSettled(this.#copies.map((each) => each.kill()));
+    this.resources.signal.addEventListener('abort', kill);
+    await ended.finally(() => this.resources.signal.removeEventListener('abort', kill));
+    this.servers.endHolds('drop');
+    for (const second of this.#copies.splice(1)) await second.close();
+    // The ports may still be reading what the processes had sent.
+    await this.pause();
+    await this.#beforeStart();
+    this.#listening.clear();
+    this.first.startAll();
+    this.journal.add({ kind: 'service', what: 'restarted' });
+  }
+
+  /** The other processes go on. SIGKILL is sent before this returns its promise. */
+  async restartProcess(process: string): Promise<void> {
+    const ended = this.first.copy.kill(process);
+    this.journal.add({ kind: 'service', what: 'killed', process });
+    await ended;
+    this.servers.endHolds('release');
+    await this.pause();
+    await this.servers.expireMembers();
+    this.#listening.delete(process);
+    if (!this.first.copy.isRunning(process)) this.first.start(process);
+    this.journal.add({ kind: 'service', what: 'restarted', process });
+  }
+
+  freeze(): void {
+    this.first.copy.freeze();
+    this.#isFrozen = true;
+    this.journal.add({ kind: 'service', what: 'frozen' });
+  }
+
+  thaw(): void {
+    this.journal.add({ kind: 'service', what: 'thawed' });
+    this.#isFrozen = false;
+    this.first.copy.thaw();
+  }
+
+  /** For one that `takesOver`, the first counts as dead. */
+  async startSecondCopy(takesOver: boolean): Promise<void> {
+    await this.pause();
+    if (takesOver) await this.#beforeStart();
+    (await this.#addCopy()).startAll();
+    this.journal.add({ kind: 'service', what: 'second-copy' });
+  }
+
+  async stopSecondCopy(): Promise<void> {
+    const [second, members] = [this.second, this.servers.members];
+    this.journal.add({ kind: 'service', what: 'second-leaves' });
+    await second?.stop();
+    for (const each of this.#copies.splice(1)) await each.close();
+    await this.pause();
+    if (this.servers.members >= members) await this.servers.expireMembers();
+  }
+
+  async #beforeStart(): Promise<void> {
+    await this.servers.expireMembers();
+    await this.servers.timeOutTransactions();
+    await this.pause(0);
+    this.journal.serviceStarts();
+  }
+
+  async #addCopy(): Promise<Supervisor> {
+    const { launcher, service } = this.resources;
+    const added = await Supervisor.prepare(launcher, service, this.servers.addresses, (exit) => {
+      this.journal.exits.push({ ...exit, at: this.now });
+      this.journal.add({ kind: 'exited', process: exit.process, status: exit.status });
+      this.#listening.delete(exit.process);
+      // Nothing tells which members were this process's. The others join again.
+      this.servers.expireMembers().catch((error: unknown) => this.fail(error));
+    });
+    if (this.#isClosed) await added.close();
+    else this.#copies.push(added);
+    await this.pause(0);
+    return added;
+  }
+}

@@ -1,0 +1,184 @@
+import type { RowChange } from '../../common/model/sql.js';
+import type { Statement } from '../../servers/wire/postgres-proxy/statements.js';
+import type { Clock } from '../clock.js';
+import type { Happening } from '../result.js';
+import type { LastingChange } from '../schedule.js';
+import type { Call, State } from '../state.js';
+import { shapeOf, tablesNamed } from '../statement.js';
+import { timing } from '../timing.js';
+import { KafkaView } from './kafka-view.js';
+import { LogNews } from './log-news.js';
+import type { Exit } from './supervisor.js';
+
+type Untimed<Each> = Each extends unknown ? Omit<Each, 'at'> : never;
+
+/** Beyond these, a service that never rests would fill the memory. */
+const most = { happenings: 10_000, statements: 1000, parameterBytes: 10_000 };
+
+/** The last time at which a statement has run, and its longest pause before that. */
+interface StatementTimes {
+  readonly last: number;
+  readonly longestPause: number;
+}
+
+export interface JournalChange {
+  readonly change: LastingChange;
+  /** Whether the service had fetched a record by then. */
+  readonly followsFetch: boolean;
+  /** Of a commit. */
+  readonly rows: readonly RowChange[];
+}
+
+/** The first run of a statement since an input. */
+export interface JournalStatement extends Statement {
+  readonly shape: string;
+  /** How many lasting changes the input had caused by then. */
+  readonly changesBefore: number;
+}
+
+/** All that the servers have seen of the service in one schedule. Times are those of the clock. */
+export class Journal {
+  readonly kafka = new KafkaView();
+  readonly news = new LogNews();
+  readonly calls: Call[] = [];
+  /** From the first input on. */
+  readonly happenings: Happening[] = [];
+  readonly deleted: State['deleted'][number][] = [];
+  /** By the wall clock, which the service and PostgreSQL read too. */
+  readonly period = { from: Date.now(), to: Date.now() };
+  /** The lasting changes since they were last taken. */
+  #changes: JournalChange[] = [];
+  /** The same for statements, by shape, and for logins. */
+  readonly #executed = new Map<string, JournalStatement>();
+  #hasLoggedIn = false;
+  #hasFetched = false;
+  readonly exits: Exit[] = [];
+  statements = new Map<string, StatementTimes>();
+  /** Counts everything that may have changed the state. */
+  version = 0;
+  /** Since the service last started. */
+  logins = 0;
+  sqlErrors = 0;
+  kafkaRequests = 0;
+  /** The last time at which the service has sent a statement for the first time. */
+  newStatementAt = 0;
+  /** The last progress, input, fault or start. */
+  activeAt: number;
+  /** The time for which the service has been watched closely. On a busy machine it passes more slowly than real time. */
+  watched = 0;
+  #watchedWhenActive = 0;
+  #lookedAt: number;
+  #firstInputAt: number | null = null;
+
+  constructor(readonly clock: Clock) {
+    this.activeAt = this.#lookedAt = clock.now();
+  }
+
+  add(happening: Untimed<Happening>): void {
+    if (['input', 'backlog', 'server'].includes(happening.kind)) this.#firstInputAt ??= this.clock.now();
+    if (happening.kind === 'service' && happening.what === 'stopped') this.news.end();
+    if (happening.kind === 'service' && happening.what === 'killed') this.news.restarts();
+    if (happening.kind === 'service' && happening.what === 'terminated') this.news.restarts();
+    if (happening.kind === 'fetched') this.#hasFetched = true;
+    if (this.#firstInputAt === null || this.happenings.length >= most.happenings) return;
+    this.happenings.push({ ...happening, at: Math.round(this.clock.now() - this.#firstInputAt) });
+  }
+
+  changed(change: LastingChange, rows: readonly RowChange[] = []): void {
+    this.version++;
+    this.period.to = Date.now();
+    if (this.#changes.length < most.happenings) this.#changes.push({ change, followsFetch: this.#hasFetched, rows });
+    for (const { table, kind, before } of this.#firstInputAt === null ? [] : rows)
+      if (kind === 'delete' && before && this.deleted.length < most.happenings)
+        this.deleted.push({ table, row: before });
+  }
+
+  takeChanges() {
+    this.#hasFetched = false;
+    return this.#changes.splice(0);
+  }
+
+  executes(statement: Statement): void {
+    const shape = shapeOf(statement.text);
+    if (this.#executed.has(shape) || this.#executed.size >= most.statements) return;
+    // A parameter is a view of all that has arrived with it.
+    const parameters = statement.parameters.map((each) => Buffer.from(each.subarray(0, most.parameterBytes)));
+    this.#executed.set(shape, { ...statement, parameters, shape, changesBefore: this.#changes.length });
+  }
+
+  loggedIn(): void {
+    this.logins++;
+    this.#hasLoggedIn = true;
+  }
+
+  takeStatements(): { statements: JournalStatement[]; hasLoggedIn: boolean } {
+    const taken = { statements: [...this.#executed.values()], hasLoggedIn: this.#hasLoggedIn };
+    this.#executed.clear();
+    this.#hasLoggedIn = false;
+    return taken;
+  }
+
+  /** Call it after each pause, with the length that it should have had. */
+  look(pause: number): void {
+    const now = this.clock.now();
+    this.watched += Math.min(now - this.#lookedAt, pause + timing.lateLook);
+    this.#lookedAt = now;
+  }
+
+  active(): void {
+    this.look(timing.tick);
+    [this.activeAt, this.#watchedWhenActive] = [this.clock.now(), this.watched];
+  }
+
+  /** In watched time. */
+  get idleFor(): number {
+    return this.watched - this.#watchedWhenActive;
+  }
+
+  statement(text: string): void {
+    const shape = shapeOf(text);
+    const [now, known] = [this.clock.now(), this.statements.get(shape)];
+    if (!known) this.newStatementAt = now;
+    if (known || this.statements.size < most.statements)
+      this.statements.set(shape, {
+        last: now,
+        longestPause: known ? Math.max(known.longestPause, now - known.last) : 0,
+      });
+  }
+
+  /** The times of the statements that name one of the tables, unlike a pool's health check. */
+  statementsAbout(tables: readonly { readonly name: string }[]): StatementTimes[] {
+    const names = tables.map(({ name }) => name.slice(name.indexOf('.') + 1).toLowerCase());
+    const callsFunction = /^\s*(?:call\b|select\b.*\w\s*\()/s;
+    return [...this.statements]
+      .filter(
+        ([text]) => callsFunction.test(text.toLowerCase()) || names.some((name) => text.toLowerCase().includes(name)),
+      )
+      .map(([, times]) => times);
+  }
+
+  /** The tables that a statement has named since the statements were last cleared. */
+  tablesAsked(tables: readonly { readonly name: string }[]): string[] {
+    return tablesNamed(
+      [...this.statements.keys()].join(' '),
+      tables.map(({ name }) => name),
+    );
+  }
+
+  /** The next schedule begins on the same copy. */
+  clear(): void {
+    for (const list of [this.calls, this.happenings, this.deleted, this.exits, this.#changes]) list.length = 0;
+    this.takeStatements();
+    this.statements.clear();
+    [this.#firstInputAt, this.#hasFetched, this.sqlErrors] = [null, false, 0];
+    this.version++;
+    this.active();
+  }
+
+  serviceStarts(): void {
+    this.kafka.serviceStarts();
+    this.logins = 0;
+    this.sqlErrors = 0;
+    this.active();
+  }
+}

@@ -1,0 +1,226 @@
+import type { LogRecord } from '../../common/model/record.js';
+import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
+import { consumerProtocolType, decodeAssignment } from '../../servers/kafka/protocol/consumer-protocol.js';
+import { lastOffsetOf } from '../../servers/kafka/protocol/record-batch.js';
+import { logRecordOf } from '../../servers/kafka/protocol/record-text.js';
+import { ownClientId } from '../../servers/wire/kafka/own-client.js';
+
+/** A group that reads a topic. */
+export interface Reader {
+  readonly group: string;
+  readonly topic: string;
+}
+
+export interface Lag extends Reader {
+  readonly partition: number;
+  readonly records: number;
+  /** Whether the consumer has at least fetched them. */
+  readonly isFetched: boolean;
+  /** Whether the group has ever committed an offset of the topic. */
+  readonly hasCommitted: boolean;
+}
+
+interface Log {
+  /** After the last record that must be handled. A marker or an aborted record need not be. */
+  end: number;
+  /** The last offset that a `read_uncommitted` consumer has got, and the first one of an aborted record. */
+  lastDirtyRead: number;
+  firstAborted: number;
+  readonly committed: Map<string, number>;
+  /** The offsets that fetches have asked for since the service last started; null before the first. */
+  asked: { lowest: number; highest: number } | null;
+  /** The groups that had a committed offset when the service last started. */
+  resumed: ReadonlySet<string>;
+}
+
+type Appended = Extract<BrokerEvent, { kind: 'batch-appended' }>;
+
+/** What the events of the port tell about topics and groups. It is the same for the simulated and a real cluster. */
+export class KafkaView {
+  /** The service's own records. Those of a transaction come when it commits. */
+  readonly records: LogRecord[] = [];
+  /** Whether a client has asked for the list of all topics. It may then never name one that is missing. */
+  listsTopics = false;
+  /** The topics that have been fetched since this set was last cleared. */
+  readonly fetchedLately = new Set<string>();
+  /** The topics to which the service produces with acks=0. */
+  readonly withoutAcks = new Set<string>();
+  readonly #topics = new Map<string, Log[]>();
+  readonly #readers = new Map<string, Reader>();
+  readonly #stableGroups = new Set<string>();
+  readonly #wanted = new Set<string>();
+  /** The batches of each open transaction. */
+  readonly #open = new Map<number, Appended[]>();
+  #hasSkipped = false;
+
+  /** Returns whether the event is progress: a committed offset has moved forward. */
+  apply(event: BrokerEvent): boolean {
+    switch (event.kind) {
+      case 'topic-created':
+        this.#log(event.topic, event.partitions - 1);
+        break;
+      case 'partitions-added':
+        this.#log(event.topic, event.to - 1);
+        break;
+      case 'topic-deleted':
+        this.#topics.delete(event.topic);
+        break;
+      case 'batch-appended':
+        if (event.transaction === undefined) this.#store(event);
+        else this.#open.set(event.transaction, [...(this.#open.get(event.transaction) ?? []), event]);
+        break;
+      case 'transaction-ended':
+        for (const each of this.#open.get(event.transaction) ?? []) {
+          const log = this.#log(each.topic, each.partition);
+          if (event.outcome === 'commit') this.#store(each);
+          else log.firstAborted = Math.min(log.firstAborted, each.batch.baseOffset);
+        }
+        this.#open.delete(event.transaction);
+        break;
+      case 'offset-committed': {
+        const advances = this.advances(event.group, event);
+        this.#log(event.topic, event.partition).committed.set(event.group, event.offset);
+        return advances;
+      }
+      case 'group-changed':
+        this.#stableGroups[event.state === 'Stable' ? 'add' : 'delete'](event.group);
+        if (event.state !== 'Stable' || event.protocolType !== consumerProtocolType) break;
+        for (const topic of event.members.flatMap(({ assignment }) => [...decodeAssignment(assignment).keys()]))
+          this.#readers.set(JSON.stringify([event.group, topic]), { group: event.group, topic });
+        break;
+    }
+    return false;
+  }
+
+  advances(group: string, to: { readonly topic: string; readonly partition: number; readonly offset: number | null }) {
+    return (to.offset ?? 0) > (this.#topics.get(to.topic)?.[to.partition]?.committed.get(group) ?? 0);
+  }
+
+  asked(topic: string, partition: number, offset: number): void {
+    const log = this.#topics.get(topic)?.[partition];
+    if (!log) return;
+    this.fetchedLately.add(topic);
+    const { lowest = offset, highest = offset } = log.asked ?? {};
+    log.asked = { lowest: Math.min(lowest, offset), highest: Math.max(highest, offset) };
+  }
+
+  gotUncommitted(last: { readonly topic: string; readonly partition: number; readonly offset: number | null }): void {
+    const log = this.#logs(last.topic)[last.partition];
+    if (log) log.lastDirtyRead = Math.max(log.lastDirtyRead, last.offset ?? -1);
+  }
+
+  get hasReadAborted(): boolean {
+    return [...this.#topics.values()].flat().some((log) => log.lastDirtyRead >= log.firstAborted);
+  }
+
+  /** Whether a transaction has records that may still commit. */
+  get hasOpenTransaction(): boolean {
+    return this.#open.size > 0;
+  }
+
+  wanted(topic: string): void {
+    if (/^(?!__)[\w.-]{1,249}$/.test(topic) && !/^\.+$/.test(topic)) this.#wanted.add(topic);
+  }
+
+  /** The topics that the service has asked for by name, and that do not exist. */
+  missingTopics(): string[] {
+    return [...this.#wanted].filter((topic) => !this.#topics.has(topic));
+  }
+
+  /** Forgets the positions of the consumers. */
+  serviceStarts(): void {
+    this.#hasSkipped = this.startsAtLatest;
+    for (const log of [...this.#topics.values()].flat()) {
+      log.asked = null;
+      log.resumed = new Set(log.committed.keys());
+    }
+  }
+
+  hasCommitted(group: string, topic: string): boolean {
+    return this.#logs(topic).some(({ committed }) => committed.has(group));
+  }
+
+  /** Follows a broker that has forgotten its records, and the offsets that `keeps` does not pick. */
+  forget(keeps: (group: string, topic: string) => boolean): void {
+    this.records.length = 0;
+    this.#hasSkipped = false;
+    for (const [topic, logs] of this.#topics)
+      for (const log of logs) {
+        for (const group of log.committed.keys()) if (!keeps(group, topic)) log.committed.delete(group);
+        log.asked &&= { lowest: log.end, highest: log.asked.highest };
+        // A consumer that goes on has skipped nothing.
+        log.resumed = new Set(this.readers().map(({ group }) => group));
+        [log.lastDirtyRead, log.firstAborted] = [-1, Number.POSITIVE_INFINITY];
+      }
+  }
+
+  /** Whether a group without a committed offset has begun behind records that it had never handled. */
+  get startsAtLatest(): boolean {
+    const skips = (group: string, { asked, resumed }: Log) => !resumed.has(group) && (asked?.lowest ?? 0) > 0;
+    return (
+      this.#hasSkipped || this.readers().some(({ group, topic }) => this.#logs(topic).some((log) => skips(group, log)))
+    );
+  }
+
+  /** All that have had partitions at some time. */
+  readers(): Reader[] {
+    return [...this.#readers.values()];
+  }
+
+  isStable(group: string): boolean {
+    return this.#stableGroups.has(group);
+  }
+
+  partitionsOf(topic: string): number {
+    return this.#logs(topic).length;
+  }
+
+  recordsIn(topic: string): number[] {
+    return this.#logs(topic).map(({ end }) => end);
+  }
+
+  /** The topics in which a consumer has a position in every partition. */
+  fetchedTopics(): string[] {
+    return [...this.#topics].filter(([, logs]) => logs.every(({ asked }) => asked !== null)).map(([topic]) => topic);
+  }
+
+  /** A group that has never committed counts from where its consumer has begun. */
+  lags(): Lag[] {
+    return this.readers().flatMap((reader) =>
+      this.#logs(reader.topic).flatMap(({ end, committed, asked }, partition) => {
+        const records = end - (committed.get(reader.group) ?? asked?.lowest ?? 0);
+        const hasCommitted = this.hasCommitted(reader.group, reader.topic);
+        const isFetched = (asked?.highest ?? 0) >= end;
+        return records > 0 ? [{ ...reader, partition, records, isFetched, hasCommitted }] : [];
+      }),
+    );
+  }
+
+  #store({ topic, partition, batch, clientId }: Appended): void {
+    const log = this.#log(topic, partition);
+    log.end = Math.max(log.end, lastOffsetOf(batch) + 1);
+    if (clientId === ownClientId) return;
+    for (const record of batch.records) this.records.push(logRecordOf(topic, partition, batch, record));
+  }
+
+  #logs(topic: string): readonly Log[] {
+    return this.#topics.get(topic) ?? [];
+  }
+
+  #log(topic: string, partition: number): Log {
+    const logs = this.#topics.get(topic) ?? [];
+    this.#topics.set(topic, logs);
+    for (;;) {
+      const log = logs[partition];
+      if (log) return log;
+      logs.push({
+        end: 0,
+        lastDirtyRead: -1,
+        firstAborted: Number.POSITIVE_INFINITY,
+        committed: new Map(),
+        asked: null,
+        resumed: new Set(),
+      });
+    }
+  }
+}

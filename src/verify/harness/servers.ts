@@ -1,0 +1,261 @@
+import { present } from '../../common/base/assert.js';
+import { Broker } from '../../servers/kafka/broker/broker.js';
+import { ArmedFaults } from '../../servers/wire/armed-faults.js';
+import type { Address, Cluster } from '../../servers/wire/kafka/cluster.js';
+import { forwardedCluster } from '../../servers/wire/kafka/forward/forwarded-cluster.js';
+import { OwnClient } from '../../servers/wire/kafka/own-client.js';
+import { type KafkaPort, openKafkaPort } from '../../servers/wire/kafka/port.js';
+import type { PortEvent, Refusal } from '../../servers/wire/kafka/port-event.js';
+import { simulatedCluster } from '../../servers/wire/kafka/simulated/simulated-cluster.js';
+import { openPostgresProxy, type PostgresProxy } from '../../servers/wire/postgres-proxy/proxy.js';
+import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
+import type { StatementWatcher } from '../../servers/wire/postgres-proxy/statements.js';
+import { commitOf } from '../change.js';
+import type { Clock } from '../clock.js';
+import type { Database } from '../database/database.js';
+import type { Databases } from '../database/databases.js';
+import type { Addresses } from '../launch/addresses.js';
+import type { Launcher } from '../launch/launcher.js';
+import { CannotVerify, type Refused } from '../result.js';
+import type { Service } from '../service-file/service.js';
+import type { Call } from '../state.js';
+import { Gate } from './gate.js';
+import type { Journal } from './journal.js';
+import { type CallRule, openStub, type StubOwner } from './stub-server.js';
+import { watchedCluster } from './watched-cluster.js';
+
+/** What all schedules of a verification share. */
+export interface SharedResources {
+  readonly service: Service;
+  readonly launcher: Launcher;
+  /** `template` has the SQL files with which the setup begins. Null for a service without a database. */
+  readonly postgres: { readonly databases: Databases; readonly template: Database } | null;
+  readonly realKafka: Address | null;
+  readonly signal: AbortSignal;
+  readonly clock: Clock;
+  /** The offset at which the topics that we create begin; 0 unless given. */
+  readonly firstOffset?: number;
+  /** Gets each request that a server of ours has turned away. */
+  onRefused(refused: Refused): void;
+}
+
+/** After one of these the service cannot work, however long we wait. */
+const fatalRefusals: readonly Refusal['reason'][] = ['tls', 'sasl', 'consumer-protocol', 'share-groups', 'foreign'];
+
+const mostShiftedPartitions = 32;
+
+/** A group starts at once, and a test may use short sessions. */
+const brokerSettings = { 'group.initial.rebalance.delay.ms': 0, 'group.min.session.timeout.ms': 1 };
+
+/** The database, the Kafka and the HTTP peers of one schedule. They write what they see into the journal. */
+export class Servers {
+  database: Database | null = null;
+  proxy: PostgresProxy | null = null;
+  port!: KafkaPort;
+  client!: OwnClient;
+  addresses!: Addresses;
+  readonly callFaults = new ArmedFaults<CallRule, Call>(() => true);
+  /** By rule: what is called when it has fired. An error of PostgreSQL comes with its SQLSTATE. */
+  readonly onFired = new WeakMap<object, (sqlState?: string) => void>();
+  /** They are asked in order, until one has a fault for the statement or the login. */
+  readonly watchers: Partial<StatementWatcher>[] = [];
+  readonly fetches = new Gate();
+  /** Set when the tables need our triggers again. */
+  hasNewTables = false;
+  readonly #login = new Gate();
+  /** They open when the servers close. */
+  readonly gates = [this.#login, this.fetches];
+  #cluster!: Cluster;
+  /** Null behind a real cluster. */
+  #broker: Broker | null = null;
+  readonly #topics = new Map<string, Promise<void>>();
+  readonly #closers: (() => unknown)[] = [];
+
+  constructor(
+    readonly resources: SharedResources,
+    readonly journal: Journal,
+    readonly fail: (error: unknown) => void,
+  ) {}
+
+  async open(): Promise<void> {
+    const { service, postgres } = this.resources;
+    if (postgres) {
+      const database = await postgres.databases.create(postgres.template);
+      this.database = database;
+      this.#closers.push(() => database.drop());
+      const onEvent = (event: ProxyEvent) => this.#fromPostgres(event);
+      this.proxy = await this.#listen(service.postgres.port, (port) =>
+        openPostgresProxy({ port, upstream: database.upstream, onEvent, watcher: this.#watcher() }),
+      );
+    }
+    await this.#openKafka();
+    const stubs: Record<string, Address> = {};
+    for (const stub of service.stubs) {
+      const owner: StubOwner = {
+        faults: this.callFaults,
+        executed: (call) => this.#called(call),
+        fired: (rule) => this.onFired.get(rule)?.(),
+      };
+      stubs[stub.name] = (await this.#listen(stub.port, () => openStub(stub, owner))).address;
+    }
+    this.addresses = { postgres: this.proxy?.address ?? null, kafka: this.port.address, stubs };
+  }
+
+  /** A service that has not reached our PostgreSQL may be working on a real one, so Kafka waits for its next login. */
+  awaitLogin(): void {
+    this.#login.close();
+  }
+
+  /** Lets all that faults hold go on, or ends it without an effect. */
+  endHolds(how: 'release' | 'drop'): void {
+    for (const faults of [this.port.faults, this.proxy?.faults, this.callFaults]) faults?.[how]();
+  }
+
+  /** Removes all faults, gates and records, and the committed offsets that `keeps` does not pick. */
+  forget(keeps: (group: string, topic: string) => boolean): void {
+    for (const faults of [this.port.faults, this.proxy?.faults, this.callFaults]) faults?.disarm();
+    this.watchers.length = 0;
+    for (const gate of this.gates.splice(2)) gate.open();
+    present(this.#broker, 'simulated broker').forget(keeps);
+    this.journal.kafka.forget(keeps);
+  }
+
+  get members(): number {
+    return this.#cluster.members().length;
+  }
+
+  /** A dead member would otherwise hold its partitions until its session ends. */
+  async expireMembers(): Promise<void> {
+    await Promise.all(this.#cluster.members().map((member) => this.#cluster.expire(member)));
+  }
+
+  /** A dead producer's transaction would otherwise hold readers back until its timeout. */
+  async timeOutTransactions(): Promise<void> {
+    await Promise.all(this.#cluster.transactions().map((each) => this.#cluster.timeOut(each)));
+  }
+
+  async close(): Promise<void> {
+    for (const gate of this.gates) gate.open();
+    this.callFaults.drop();
+    const failures: unknown[] = [];
+    for (const close of this.#closers.splice(0).reverse())
+      await Promise.resolve()
+        .then(close)
+        .catch((error: unknown) => failures.push(error));
+    if (failures.length > 0) throw failures[0];
+  }
+
+  #watcher(): StatementWatcher {
+    const { journal, watchers } = this;
+    return {
+      async statement(statement) {
+        journal.executes(statement);
+        for (const watcher of watchers) {
+          const fault = await watcher.statement?.(statement);
+          if (fault) return fault;
+        }
+        return null;
+      },
+      login: () => watchers.map((watcher) => watcher.login?.()).find(Boolean) ?? null,
+    };
+  }
+
+  async #openKafka(): Promise<void> {
+    const { service, realKafka, signal } = this.resources;
+    const { journal } = this;
+    const real = realKafka && (await forwardedCluster(realKafka));
+    this.#broker = real ? null : new Broker(brokerSettings, Date.now());
+    this.#cluster = real ?? simulatedCluster(present(this.#broker, 'broker'));
+    this.#closers.push(() => this.#cluster.close());
+    const cluster = watchedCluster(this.#cluster, {
+      view: journal.kafka,
+      permission: (api) => this.#login.pass().then(() => (api === 'Fetch' ? this.fetches.pass() : undefined)),
+      requested: () => journal.kafkaRequests++,
+      // An invalid name is the broker's to refuse.
+      subscribes: (topics) => this.#createTopics(topics).catch(() => {}),
+      changed: (change) => journal.changed(change),
+      fetched(partitions) {
+        for (const { topic, partition, offset } of partitions)
+          journal.add({ kind: 'fetched', topic, partition, offset: offset ?? 0 });
+      },
+    });
+    const onEvent = (event: PortEvent) => this.#fromKafka(event);
+    this.port = await this.#listen(service.kafka.port, (port) => openKafkaPort({ port, cluster, onEvent }));
+    this.client = new OwnClient(this.port.address, cluster.versions, signal);
+    for (const { name, partitions } of service.topics) await this.#createTopic(name, partitions);
+    await this.#createTopics(service.input.flatMap((input) => (input.kind === 'send' ? [input.topic] : [])));
+  }
+
+  async #createTopics(names: readonly string[]): Promise<void> {
+    for (const name of names) {
+      if (this.journal.kafka.partitionsOf(name) === 0) this.#topics.set(name, this.#createTopic(name, 1));
+      await this.#topics.get(name);
+    }
+  }
+
+  async #createTopic(name: string, partitions: number): Promise<void> {
+    const { firstOffset = 0 } = this.resources;
+    await this.client.createTopic({ name, partitions });
+    for (let partition = 0; firstOffset > 0 && partition < Math.min(partitions, mostShiftedPartitions); partition++)
+      await this.client.skipOffsets(name, partition, firstOffset);
+  }
+
+  async #listen<Server extends { close(): unknown }>(fixed: number | null, open: (port: number) => Promise<Server>) {
+    // With isolation, the fixed port is inside the namespace of each copy.
+    const server = await open(this.resources.service.isolate ? 0 : (fixed ?? 0)).catch(
+      (error: NodeJS.ErrnoException) => {
+        const isTaken = fixed !== null && (error.code === 'EADDRINUSE' || error.code === 'EACCES');
+        throw isTaken ? new CannotVerify({ kind: 'port-taken', port: fixed }) : error;
+      },
+    );
+    this.#closers.push(() => server.close());
+    return server;
+  }
+
+  #fromKafka(event: PortEvent): void {
+    const { journal } = this;
+    if (event.kind === 'broker') {
+      journal.version++;
+      if (journal.kafka.apply(event.event)) journal.active();
+      const isRepeat = event.event.kind === 'offset-committed' && event.event.previous === event.event.offset;
+      if (!isRepeat) journal.add({ kind: 'broker', event: event.event });
+    }
+    if (event.kind === 'fault') this.onFired.get(event.rule)?.();
+    if (event.kind === 'bug') this.fail(event.error);
+    if (event.kind === 'refused')
+      this.#refused({ server: 'kafka', refusal: event.refusal }, fatalRefusals.includes(event.refusal.reason));
+  }
+
+  #fromPostgres(event: ProxyEvent): void {
+    const { journal } = this;
+    if (event.kind === 'login') {
+      journal.loggedIn();
+      this.#login.open();
+    }
+    if (event.kind === 'committed') {
+      journal.changed(commitOf(event.rows), event.rows);
+      journal.add({ kind: 'commit', rows: event.rows });
+    }
+    if (event.kind === 'tables-changed') {
+      journal.version++;
+      this.hasNewTables = true;
+    }
+    if (event.kind === 'statement') journal.statement(event.text);
+    if (event.kind === 'error') journal.sqlErrors++;
+    if (event.kind === 'fault') this.onFired.get(event.rule)?.(event.code);
+    if (event.kind === 'bug') this.fail(event.error);
+    if (event.kind === 'refused')
+      this.#refused({ server: 'postgres', refusal: event.refusal }, event.refusal.reason === 'replication');
+  }
+
+  #refused(refused: Refused, isFatal: boolean): void {
+    if (isFatal) this.fail(new CannotVerify({ kind: 'refused', ...refused }));
+    else this.resources.onRefused(refused);
+  }
+
+  #called(call: Call): void {
+    this.journal.calls.push(call);
+    this.journal.changed({ kind: 'call', stub: call.stub, method: call.method });
+    this.journal.add({ kind: 'call', call });
+  }
+}

@@ -1,0 +1,97 @@
+import { consumerProtocolType, decodeSubscribedTopics } from '../../servers/kafka/protocol/consumer-protocol.js';
+import type { AnyReply, Cluster, ClusterConnection } from '../../servers/wire/kafka/cluster.js';
+import type { WireRequest } from '../../servers/wire/kafka/codec/frames.js';
+import type { Draft, ReplyBody } from '../../servers/wire/kafka/codec/messages.js';
+import { firstErrorOf } from '../../servers/wire/kafka/faults/broker-side.js';
+import type { RequestMeaning } from '../../servers/wire/kafka/faults/fault-rule.js';
+import { meaningOf, meaningOfFetch } from '../../servers/wire/kafka/faults/meaning.js';
+import { ownClientId } from '../../servers/wire/kafka/own-client.js';
+import type { LastingChange } from '../schedule.js';
+import { timing } from '../timing.js';
+import type { KafkaView } from './kafka-view.js';
+
+const readUncommitted = 0;
+
+export interface ClusterWatcher {
+  readonly view: KafkaView;
+  /** Resolves when the service may produce and fetch. */
+  permission(api: 'Produce' | 'Fetch'): Promise<void>;
+  requested(): void;
+  /** Before a consumer joins. Some clients never look again for a topic that was missing then. */
+  subscribes(topics: readonly string[]): Promise<void>;
+  fetched(partitions: RequestMeaning['partitions']): void;
+  changed(change: LastingChange): void;
+}
+
+/** The lasting changes that a request makes if it succeeds. */
+export function changesOf(
+  { operation, clientId, group, partitions }: RequestMeaning,
+  view: KafkaView,
+): LastingChange[] {
+  if (clientId === ownClientId) return [];
+  const topicsOf = (some: typeof partitions) => [...new Set(some.map(({ topic }) => topic))];
+  if (operation === 'produce') return topicsOf(partitions).map((topic) => ({ kind: 'produce', topic }));
+  if (operation === 'send-offsets' || operation === 'commit-transaction') return [{ kind: operation }];
+  if (operation !== 'commit-offset' || group === null) return [];
+  return topicsOf(partitions.filter((each) => view.advances(group, each))).map((topic) => ({
+    kind: 'offset-commit',
+    group,
+    topic,
+  }));
+}
+
+/** Tells the watcher what the service asks of a cluster. */
+export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Cluster {
+  const topicName = (id: string) => cluster.topicName(id);
+
+  async function fetch(connection: ClusterConnection, request: WireRequest<'Fetch'>): Promise<AnyReply> {
+    for (const { topic, topicId, partitions } of request.body.topics)
+      for (const { partition, fetchOffset } of partitions)
+        watcher.view.asked(topic || (topicName(topicId) ?? ''), partition, fetchOffset);
+    await watcher.permission('Fetch');
+    const maxWaitMs = Math.min(request.body.maxWaitMs, timing.fetchWait);
+    const reply = await connection.send({ ...request, body: { ...request.body, maxWaitMs } });
+    const meaning = meaningOfFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName);
+    if (meaning) watcher.fetched(meaning.partitions);
+    if (request.body.isolationLevel === readUncommitted)
+      for (const each of meaning?.partitions ?? []) watcher.view.gotUncommitted(each);
+    return reply;
+  }
+
+  async function send(connection: ClusterConnection, request: WireRequest): Promise<AnyReply> {
+    if (request.clientId === ownClientId) return connection.send(request);
+    watcher.requested();
+    if (request.api === 'Fetch') return fetch(connection, request);
+    if (request.api === 'Metadata') for (const { name } of request.body.topics ?? []) watcher.view.wanted(name ?? '');
+    if (request.api === 'Metadata' && request.body.topics === null) watcher.view.listsTopics = true;
+    if (request.api === 'Produce') await watcher.permission('Produce');
+    if (request.api === 'JoinGroup' && request.body.protocolType === consumerProtocolType)
+      await watcher.subscribes(
+        request.body.protocols.flatMap(({ metadata }) => decodeSubscribedTopics(metadata) ?? []),
+      );
+    const meaning = meaningOf(request, topicName);
+    const changes = meaning ? changesOf(meaning, watcher.view) : [];
+    if (request.api === 'Produce' && request.body.acks === 0)
+      for (const { topic } of meaning?.partitions ?? []) watcher.view.withoutAcks.add(topic);
+    const reply = await connection.send(request);
+    if (changes.length > 0 && firstErrorOf(reply) === null) for (const change of changes) watcher.changed(change);
+    return reply;
+  }
+
+  return {
+    versions: cluster.versions,
+    transactionVersion: cluster.transactionVersion,
+    nodes: cluster.nodes,
+    transactions: () => cluster.transactions(),
+    timeOut: (transaction) => cluster.timeOut(transaction),
+    topicName,
+    attach: (host) => cluster.attach(host),
+    members: () => cluster.members(),
+    expire: (member) => cluster.expire(member),
+    close: () => cluster.close(),
+    connect(nodeId, hangUp) {
+      const connection = cluster.connect(nodeId, hangUp);
+      return { send: (request) => send(connection, request), close: () => connection.close() };
+    },
+  };
+}

@@ -1,0 +1,48 @@
+import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
+import { locateInFile, openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.js';
+import { normalizeSource } from '../../common/yaml/normalize-source.js';
+import type { Reader } from '../../common/yaml/reader.js';
+import { serviceFile } from './grammar.js';
+import { ServiceLinker } from './link.js';
+import type { Service } from './service.js';
+import type { Surroundings } from './service-files.js';
+import { expected, templateProblems } from './texts.js';
+
+export type LoadedService =
+  | { readonly kind: 'service'; readonly service: Service; readonly warnings: readonly Diagnostic[] }
+  | { readonly kind: 'diagnostics'; readonly diagnostics: readonly Diagnostic[] };
+
+/** Checks a service file, and runs nothing. Does not throw on a bad one, but returns its diagnostics in source order. */
+export function loadService(file: string, source: string, surroundings: Surroundings): LoadedService {
+  const text = normalizeSource(source);
+  const opened = openDocument(source);
+  if (opened.kind === 'diagnostics')
+    return { ...opened, diagnostics: opened.diagnostics.map((each) => explained(each, text)) };
+  const { root, reader, lost } = opened;
+  const read = serviceFile.read(root, reader);
+  const service = read && new ServiceLinker(read, reader, surroundings).link(file);
+  reader.diagnostics.push(...lost);
+  if (reader.errorCount > 0) reportOddCharacters(text, reader);
+  return resultOf(service, reader);
+}
+
+export function resultOf(service: Service | undefined, reader: Reader): LoadedService {
+  const diagnostics = sortAndDeduplicate(reader.diagnostics.map((each) => locateInFile(each, reader)));
+  return service && diagnostics.every(({ code }) => isWarning(code))
+    ? { kind: 'service', service, warnings: diagnostics }
+    : { kind: 'diagnostics', diagnostics };
+}
+
+/** Rewords the parser's errors that a service file can explain better. */
+function explained(diagnostic: Diagnostic, text: string): Diagnostic {
+  const { code, span } = diagnostic;
+  if (code === 'empty') return { code: 'wrong-type', span, args: { expected: expected.service, found: null } };
+  const start = span.start - 1;
+  const [found] = (code === 'yaml-syntax' && /^\$\{[^}\n]{1,200}\}/.exec(text.slice(start, start + 300))) || [];
+  if (found === undefined) return diagnostic;
+  return {
+    code: 'wrong-template',
+    span: { start, end: start + found.length },
+    args: { found, why: templateProblems.unquoted },
+  };
+}

@@ -1,0 +1,40 @@
+import { type Located, Reader } from '../../common/yaml/reader.js';
+import { topicNamePattern } from '../../servers/kafka/protocol/topic-name.js';
+import type { ReadInput, ReadService } from './grammar.js';
+import { ServiceLinker } from './link.js';
+import { type LoadedService, resultOf } from './load.js';
+import type { Surroundings } from './service-files.js';
+
+export interface CommandOptions {
+  readonly send: readonly { readonly topic: string; readonly path: string }[];
+  /** SQL files and folders of migrations. */
+  readonly setup?: readonly string[];
+  /** In milliseconds. */
+  readonly patience?: number | undefined;
+}
+
+/** The service of one process that a command line describes. The spans of the diagnostics refer to `text`. */
+export function serviceOfCommand(
+  command: string,
+  { send, setup = [], patience }: CommandOptions,
+  surroundings: Surroundings,
+): LoadedService & { readonly text: string } {
+  const reader = new Reader('', () => 1);
+  const write = (before: string, value: string): Located<string> => {
+    reader.text += before + value;
+    return { value, span: { start: reader.text.length - value.length, end: reader.text.length } };
+  };
+  const run = write('', command);
+  const steps = setup.map((path) => write(' --setup ', path));
+  const input = send.map(({ topic: name, path }) => {
+    const [topic, file] = [write(' --send ', name), write('=', path)];
+    if (!topicNamePattern.test(name)) reader.wrongValue(topic.span, 'topic-name', name);
+    return { span: file.span, send: { span: file.span, topic, file } } as ReadInput;
+  });
+  const { span } = run;
+  const process = { name: { value: 'service', span }, value: { run, span } };
+  // The other keys are undefined, as if a file had omitted them.
+  const read = { span, setup: steps, processes: { value: [process], span }, input: { value: input, span }, patience };
+  const service = new ServiceLinker(read as ReadService, reader, surroundings).link(null);
+  return { ...resultOf(service, reader), text: reader.text };
+}

@@ -1,0 +1,78 @@
+import { isJsonObject, parseExactly } from '../../common/model/json.js';
+import type { Headers } from '../../common/model/record.js';
+import type { LocalText } from '../../common/model/text.js';
+import { otherFileProblems } from './texts.js';
+
+/** What a line says of its record. */
+export interface RecordLine {
+  readonly value: string | null;
+  readonly key?: string | null;
+  readonly headers?: Headers;
+  readonly partition?: number;
+}
+
+const envelopeNames = ['$key', '$headers', '$partition', '$value'];
+
+/** The records of a JSONL file, or why it has none. Stops after `most` + 1 records. */
+export function recordLines(text: string, most: number): RecordLine[] | LocalText {
+  const records: RecordLine[] = [];
+  for (const [index, line] of text.split('\n').entries()) {
+    if (line.trim() === '') continue;
+    const parsed = parseExactly(line);
+    if (parsed === undefined) return isArray(text) ? otherFileProblems.array : otherFileProblems.notJson(index + 1);
+    const record = isJsonObject(parsed) && isEnvelope(Object.keys(parsed)) ? fromEnvelope(line) : { value: line };
+    if (!record) return otherFileProblems.envelope(index + 1);
+    if (records.push(record) > most) break;
+  }
+  return records.length > 0 ? records : otherFileProblems.noLines;
+}
+
+/** Whether the whole text is one JSON array. On one line it is a record, because a service may take batches. */
+export function isArray(text: string): boolean {
+  return text.trimStart().startsWith('[') && Array.isArray(parseExactly(text));
+}
+
+/** Beside other names, `$value` is no envelope: Json.NET writes it next to `$type`. */
+function isEnvelope(names: readonly string[]): boolean {
+  return names.some((name) => envelopeNames.includes(name) && (name !== '$value' || names.length === 1));
+}
+
+function fromEnvelope(line: string): RecordLine | null {
+  const members = new Map(membersOf(line));
+  const [key, headers, partition, value] = envelopeNames.map((name) => members.get(name));
+  const isValid =
+    value !== undefined &&
+    [...members.keys()].every((name) => envelopeNames.includes(name)) &&
+    (headers?.startsWith('{') ?? true) &&
+    /^\d{1,9}$/.test(partition ?? '0');
+  if (!isValid) return null;
+  return {
+    value: textOf(value),
+    ...(key !== undefined && { key: textOf(key) }),
+    ...(headers !== undefined && { headers: membersOf(headers).map(([name, each]) => [name, textOf(each)] as const) }),
+    ...(partition !== undefined && { partition: Number(partition) }),
+  };
+}
+
+/** A string gives its content, null stays null, and any other value stays as it is written. */
+function textOf(json: string): string | null {
+  return json === 'null' || json.startsWith('"') ? JSON.parse(json) : json;
+}
+
+/** The members of a valid JSON object, each value as it is written. */
+function membersOf(object: string): [name: string, json: string][] {
+  const members: [string, string][] = [];
+  let [depth, start] = [0, 0];
+  let name: string | null = null;
+  for (const { 0: token, index } of object.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\],:]/gs)) {
+    if (depth === 1 && name === null && token.startsWith('"')) name = JSON.parse(token);
+    else if (depth === 1 && token === ':') start = index + 1;
+    else if (depth === 1 && name !== null && (token === ',' || token === '}')) {
+      members.push([name, object.slice(start, index).trim()]);
+      name = null;
+    }
+    if (token === '{' || token === '[') depth++;
+    if (token === '}' || token === ']') depth--;
+  }
+  return members;
+}

@@ -1,0 +1,11 @@
+import { type JsonSchema, sqlValue, text } from '../../common/yaml/rules.js';
+import { schemaDocument } from '../../common/yaml/schema-document.js';
+import { serviceFile } from './grammar.js';
+
+/** The JSON Schema (draft-07) of a service file, for editors. It checks the shape, but no names, templates or files. */
+export function serviceSchema(): JsonSchema {
+  return schemaDocument('A service file of inbox-sim', serviceFile.schema, {
+    text: text.schema,
+    value: sqlValue.schema,
+  });
+}

@@ -1,0 +1,79 @@
+import type { FileProblem } from '../../common/model/diagnostic.js';
+import type { LocalText } from '../../common/model/text.js';
+import type { ReadFile } from '../../common/yaml/read-file.js';
+import type { Located, Reader } from '../../common/yaml/reader.js';
+import { withoutDownSections } from '../../servers/postgres/migrations/down-sections.js';
+import { filesAt, plainPath } from '../../servers/postgres/migrations/files.js';
+import { serviceLimits } from './limits.js';
+import type { SetupStep } from './service.js';
+import { fileProblems, otherFileProblems, skipAdvice } from './texts.js';
+
+/** What the loader needs from the machine. Names are relative to the service's folder, or absolute. */
+export interface Surroundings {
+  readonly readFile: ReadFile;
+  absolutePath(name: string): string;
+  /** Whether the user has this environment variable. */
+  hasVariable(name: string): boolean;
+}
+
+/** Reads the files that a service names, and reports those that it cannot use. */
+export class ServiceFiles {
+  readonly #surroundings: Surroundings;
+  readonly #reader: Reader;
+  readonly #sources = new Set<string>();
+  #chars = 0;
+
+  constructor(surroundings: Surroundings, reader: Reader) {
+    this.#surroundings = surroundings;
+    this.#reader = reader;
+  }
+
+  /** Absolute paths. */
+  get sources(): string[] {
+    return [...new Set([...this.#sources].map((name) => this.#surroundings.absolutePath(name)))];
+  }
+
+  refuse({ value, span }: Located<string>, why: FileProblem | LocalText): undefined {
+    const own = typeof why === 'string' ? fileProblems[why] : undefined;
+    return this.#reader.report('unusable-file', span, { file: value, why: own ?? why });
+  }
+
+  /** `ifMissing` replaces the usual reason. */
+  text(path: Located<string>, ifMissing?: LocalText): string | undefined {
+    // The file that exceeded the limit has the error.
+    if (this.#chars > serviceLimits.filesChars) return undefined;
+    const file = this.#surroundings.readFile(path.value);
+    if ('problem' in file) return this.refuse(path, (file.problem === 'missing' && ifMissing) || file.problem);
+    this.#sources.add(path.value);
+    this.#chars += file.text.length;
+    return this.#chars > serviceLimits.filesChars ? this.refuse(path, otherFileProblems.tooMuch) : file.text;
+  }
+
+  /** A file, or a folder of migrations. `listed` are all paths of the setup. */
+  sql(path: Located<string>, listed: readonly string[]): SetupStep | undefined {
+    const { value, span } = path;
+    const plan = filesAt(value, this.#surroundings.readFile);
+    if ('problem' in plan) return this.refuse({ value: plan.file, span }, plan.problem);
+    for (const { file, why } of plan.skipped) {
+      const isListed = listed.some((each) => plainPath(each) === plainPath(file));
+      if (!isListed) this.#reader.report('skipped-migration', span, { file, why, advice: skipAdvice[why] });
+    }
+    if (plan.applied.length === 0) return this.refuse(path, 'no-migrations');
+    // Down migrations do not run, but a report must not replace them either.
+    const beside = this.#surroundings.readFile.list?.(value);
+    for (const name of beside && 'names' in beside ? beside.names.toSorted() : [])
+      this.#sources.add(`${value}/${name}`);
+    const files: { path: string; text: string }[] = [];
+    for (const name of plan.applied) {
+      const text = this.text({ value: name, span }, /\.sql$/i.test(name) ? undefined : otherFileProblems.notSql);
+      if (text === undefined) return undefined;
+      if (text.startsWith('#!')) return this.refuse({ value: name, span }, otherFileProblems.program);
+      files.push({ path: this.#surroundings.absolutePath(name), text: withoutDownSections(text) });
+    }
+    return { kind: 'sql', files };
+  }
+
+  requireFolder(path: Located<string>): void {
+    if (!this.#surroundings.readFile.list?.(path.value)) this.refuse(path, otherFileProblems.noFolder);
+  }
+}

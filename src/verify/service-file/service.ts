@@ -1,0 +1,118 @@
+import type { Headers } from '../../common/model/record.js';
+
+/** A text in which `${...}` stands for an address or a path of the schedule. `src/verify/service-file/template.ts` fills it in. */
+export type Template = string;
+
+/** A checked service file, or what the command line says in its place. Paths are absolute. */
+export interface Service {
+  /** As the user has named it; null if the service is a command on the command line. */
+  readonly file: string | null;
+  /** The folder of the file, or the current one. It is `${folder}`, and a relative `cwd` starts there. */
+  readonly folder: string;
+  /** The files that the loader has read for it, and the others in its folders of migrations. */
+  readonly sources: readonly string[];
+  readonly setup: readonly SetupStep[];
+  readonly topics: readonly { readonly name: string; readonly partitions: number }[];
+  /** For the setup commands and every process. */
+  readonly env: Readonly<Record<string, Template>>;
+  /** Config files, rendered into the temporary folder `${files}`. */
+  readonly files: readonly { readonly path: string; readonly text: Template }[];
+  /** In the order in which they start. */
+  readonly processes: readonly ServiceProcess[];
+  /** HTTP peers that answer every call and count it. */
+  readonly stubs: readonly Stub[];
+  readonly input: readonly Input[];
+  /** Tables, columns, topics and fields that are not compared, as written: `outbox.note`. */
+  readonly ignore: readonly string[];
+  /** Written like `ignore`. They are compared even if a rule would leave them out. */
+  readonly compare: readonly string[];
+  /** The topics on which events of one key must keep their order. */
+  readonly ordered: readonly string[];
+  /** What the user says happens outside the processes and Kafka: sending the outbox, and keeping offsets. */
+  readonly elsewhere: { readonly relay: boolean; readonly offsets: boolean };
+  /** Whether two copies may run at once. `copies: 1` says that they never do. */
+  readonly hasCopies: boolean;
+  /** What the user says is meant to become of a record that cannot be handled. */
+  readonly poison: 'blocks' | 'drops' | null;
+  /** The bugs that the team lives with. */
+  readonly known: readonly KnownBug[];
+  /** Each copy runs in a network namespace of its own. */
+  readonly isolate: boolean;
+  /** `port` is set if the service has it written into its code. */
+  readonly postgres: { readonly port: number | null; readonly connects: 'at-start' | 'later' | 'never' };
+  readonly kafka: { readonly port: number | null };
+  /** How long a difference must last before it counts, in milliseconds. */
+  readonly patience: number;
+  /** How long a start may take, in milliseconds. */
+  readonly startTimeout: number;
+  readonly parallel: boolean;
+}
+
+/** The outcomes that a line of `known` may name. */
+export const knownOutcomes = [
+  ...(['lost', 'doubled', 'half-done', 'stuck', 'different'] as const),
+  ...(['reordered', 'parked', 'interleaved', 'needs-restart'] as const),
+];
+
+/** What sets a bug off. */
+export const triggers = ['kill', 'error', 'repeat', 'overlap', 'poison'] as const;
+
+/** It describes one bug by facts alone, which neither the ids of schedules nor a guess of the cause can change. */
+export interface KnownBug {
+  readonly is: readonly (typeof knownOutcomes)[number][];
+  /** The tables, topics and stubs that may differ. */
+  readonly in: readonly string[];
+  readonly after: readonly (typeof triggers)[number][];
+}
+
+export interface Command {
+  /** For the shell. */
+  readonly run: Template;
+  /** Absolute once it is filled in, or else relative to the service's folder. */
+  readonly cwd: Template;
+  readonly env: Readonly<Record<string, Template>>;
+}
+
+export type SetupStep =
+  /** SQL files in the order in which they run, without the down parts of migrations. */
+  | { readonly kind: 'sql'; readonly files: readonly { readonly path: string; readonly text: string }[] }
+  | ({ readonly kind: 'run' } & Command);
+
+export interface ServiceProcess extends Command {
+  readonly name: string;
+  /** Set if the process has it written into its code. Otherwise `${port}` is a free one. */
+  readonly port: number | null;
+}
+
+export interface Stub {
+  readonly name: string;
+  readonly port: number | null;
+  readonly status: number;
+  readonly contentType: string;
+  readonly body: string;
+}
+
+export type Input = SendInput | HttpInput;
+
+export interface SendInput {
+  readonly kind: 'send';
+  readonly topic: string;
+  /** Null leaves it to the key, as in the Java client; a record without a key goes to partition 0. */
+  readonly partition: number | null;
+  readonly key: string | null;
+  readonly value: string | null;
+  readonly headers: Headers;
+}
+
+export interface HttpInput {
+  readonly kind: 'http';
+  /** The name of a process. */
+  readonly to: string;
+  readonly method: string;
+  readonly path: string;
+  /** With the content type of the body. */
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: string | null;
+  /** The service promises that sending it again does no harm. */
+  readonly idempotent: boolean;
+}

@@ -1,0 +1,77 @@
+import type { Span } from '../../common/model/diagnostic.js';
+import type { LocalText } from '../../common/model/text.js';
+import { nearest } from '../../common/yaml/nearest.js';
+import { parseTemplate } from '../../common/yaml/template.js';
+import { KAFKA_PARTS, POSTGRES_PARTS, PROCESS_PARTS, STUB_PARTS } from './template.js';
+import { templateProblems } from './texts.js';
+
+/** What the templates of a service can name. */
+export interface TemplateScope {
+  readonly processes: readonly string[];
+  readonly stubs: readonly string[];
+  readonly hasPostgres: boolean;
+  hasVariable(name: string): boolean;
+  /** Whether the definition of a process or a stub has an error of its own. */
+  isBroken(name: string): boolean;
+}
+
+export interface TemplateProblem {
+  /** Within the text. */
+  readonly span: Span;
+  readonly found: string;
+  readonly why: LocalText;
+}
+
+const shownChars = 60;
+const roots =
+  '${postgres.url}, ${kafka.brokers}, ${port}, ${processes.NAME.url}, ${stubs.NAME.url}, ${files}, ${folder}, ${env.NAME}';
+
+/** The templates in a text that cannot be filled in. A config file belongs to no process. */
+export function* problemsIn(text: string, scope: TemplateScope, place: 'command' | 'file'): Generator<TemplateProblem> {
+  const known = namesIn(scope);
+  for (const { 0: written, index } of text.matchAll(/(?<!\$)\$\{(?:(?!\$\{)[^}\n])*\}?/g)) {
+    const isName = parseTemplate(written).kind === 'template';
+    const why = isName ? problemOf(written.slice(2, -1), known, scope, place) : templateProblems.syntax;
+    const found = written.length > shownChars ? `${written.slice(0, shownChars - 1)}…` : written;
+    if (why) yield { span: { start: index, end: index + written.length }, found, why };
+  }
+}
+
+function namesIn({ processes, stubs }: TemplateScope): string[] {
+  const under = (prefix: string, parts: readonly string[]) => parts.map((part) => `${prefix}.${part}`);
+  return [
+    ...under('postgres', POSTGRES_PARTS),
+    ...under('kafka', KAFKA_PARTS),
+    ...processes.flatMap((name) => under(`processes.${name}`, PROCESS_PARTS)),
+    ...stubs.flatMap((name) => under(`stubs.${name}`, STUB_PARTS)),
+    'port',
+    'files',
+    'folder',
+  ];
+}
+
+function problemOf(
+  name: string,
+  known: readonly string[],
+  scope: TemplateScope,
+  place: 'command' | 'file',
+): LocalText | null {
+  const [root = '', second = '', ...rest] = name.split('.');
+  const [first = '', ...others] = scope.processes;
+  if (root === 'env' && second !== '' && rest.length === 0)
+    return scope.hasVariable(second) ? null : templateProblems.unset(second);
+  if (root === 'postgres' && !scope.hasPostgres) return templateProblems.noPostgres;
+  if (name === 'port' && place === 'file' && others.length > 0) return templateProblems.whosePort(first);
+  if (known.includes(name) || (['processes', 'stubs'].includes(root) && scope.isBroken(second))) return null;
+  if (/^[A-Z_][A-Z\d_]*$/.test(name)) return templateProblems.shellVariable(name);
+  if (root === 'stubs' && scope.stubs.length === 0) return templateProblems.noStubs;
+  const listed = (names: readonly string[]) => names.map((each) => `\${${each}}`).join(', ');
+  const siblings = known.filter((each) => each.startsWith(`${root}.`));
+  // A shared prefix would make all siblings look alike.
+  const prefix = siblings.some((each) => each.startsWith(`${root}.${second}.`)) ? `${root}.${second}.` : `${root}.`;
+  const parts = siblings.filter((each) => each.startsWith(prefix)).map((each) => each.slice(prefix.length));
+  const [similar] =
+    parts.length > 0 ? nearest(name.slice(prefix.length), parts).map((part) => prefix + part) : nearest(name, known);
+  if (similar !== undefined) return templateProblems.misspelt(listed([similar]));
+  return templateProblems.unknown(parts.length > 0 ? listed(parts.map((part) => prefix + part)) : roots);
+}

@@ -1,0 +1,83 @@
+import { Bug } from '../../common/base/assert.js';
+import { parseTemplate, referenceText } from '../../common/yaml/template.js';
+import type { Template } from './service.js';
+
+/** The value of a name such as `postgres.url`; undefined if there is none. */
+export type Lookup = (name: string) => string | undefined;
+
+export const POSTGRES_PARTS = [
+  'url',
+  'jdbc',
+  'dsn',
+  'address',
+  'host',
+  'port',
+  'user',
+  'password',
+  'database',
+] as const;
+export const KAFKA_PARTS = ['brokers', 'host', 'port'] as const;
+export const PROCESS_PARTS = ['url', 'port'] as const;
+export const STUB_PARTS = ['url', 'host', 'port'] as const;
+
+/** Literal texts and filled-in values, in order. The loader has checked the template. */
+function piecesOf(template: Template, lookup: Lookup): (string | { readonly value: string })[] {
+  const parsed = parseTemplate(template);
+  if (parsed.kind === 'wrong') throw new Bug(`${parsed.text} is not an expression`);
+  return parsed.template.map((part) => {
+    if (typeof part === 'string') return part;
+    const value = lookup([part.name, ...part.path].join('.'));
+    if (value === undefined) throw new Bug(`${referenceText(part)} has no value`);
+    return { value };
+  });
+}
+
+export function fillTemplate(template: Template, lookup: Lookup): string {
+  return piecesOf(template, lookup)
+    .map((piece) => (typeof piece === 'string' ? piece : piece.value))
+    .join('');
+}
+
+/**
+ * Fills in a command for a POSIX shell. A value with special characters never becomes part of the command's text: the
+ * command reads it from one of `variables`, so it stays one word, with or without quotes around the expression.
+ */
+export function fillCommand(
+  template: Template,
+  lookup: Lookup,
+): { readonly command: string; readonly variables: Readonly<Record<string, string>> } {
+  const variables: Record<string, string> = {};
+  let command = '';
+  for (const piece of piecesOf(template, lookup)) {
+    if (typeof piece === 'string') command += piece;
+    else if (/^[\w@%+:,./-]+$/.test(piece.value)) command += piece.value;
+    else {
+      const name = `INBOX_SIM_VALUE_${Object.keys(variables).length + 1}`;
+      variables[name] = piece.value;
+      const { quote, isEscaped } = quotingAtEnd(command);
+      // With a line break, a backslash before the expression escapes nothing.
+      if (isEscaped) command += '\n';
+      command += quote === '"' ? `\${${name}}` : `${quote}"\${${name}}"${quote}`;
+    }
+  }
+  return { command, variables };
+}
+
+/** The quote that is open at the end of a command. `$(` and a backquote begin anew, without one. */
+function quotingAtEnd(command: string): { readonly quote: '' | '"' | "'"; readonly isEscaped: boolean } {
+  const open: string[] = [];
+  let at = 0;
+  for (; at < command.length; at++) {
+    const [character, last] = [command.charAt(at), open.at(-1)];
+    if (character === (last === '(' ? ')' : last)) open.pop();
+    else if (last === "'" || last === '\n') continue;
+    else if (character === '\\') at++;
+    else if (character === '`' || (character === '(' && (last !== '"' || command[at - 1] === '$')))
+      open.push(character);
+    else if (last === '"') continue;
+    else if (character === '"' || character === "'") open.push(character);
+    else if (character === '#' && /^[\s;&|(]?$/.test(command.charAt(at - 1))) open.push('\n');
+  }
+  const last = open.at(-1);
+  return { quote: last === '"' || last === "'" ? last : '', isEscaped: at > command.length };
+}

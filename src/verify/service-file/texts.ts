@@ -1,0 +1,165 @@
+import { limits } from '../../common/base/limits.js';
+import type { FileProblem, SkipReason } from '../../common/model/diagnostic.js';
+import type { Expected } from '../../common/model/expected.js';
+import type { LocalText } from '../../common/model/text.js';
+import { serviceLimits } from './limits.js';
+
+const text = (en: string, ru: string): LocalText => ({ en, ru });
+const expect = (en: string, ru: string): Expected => ({ is: 'described', text: { en, ru } });
+
+/** Each text follows the word "expected". */
+export const expected = {
+  service: expect('a service with "processes" and "input"', 'описание сервиса с ключами "processes" и "input"'),
+  variable: expect(
+    'the name of a variable: Latin letters, digits and "_", not starting with a digit',
+    'имя переменной: латинские буквы, цифры и "_", не с цифры',
+  ),
+  variables: expect(
+    'a mapping from variables to values, such as {LOG_LEVEL: debug}',
+    'словарь «переменная: значение», например {LOG_LEVEL: debug}',
+  ),
+  filePath: expect(
+    'a relative path without "..", such as config/app.yaml',
+    'относительный путь без "..", например config/app.yaml',
+  ),
+  otherPath: (path: string) => expect(`another path: ${path} is already a file`, `другой путь: ${path} — уже файл`),
+  requestPath: expect(
+    'a path that starts with "/", such as /orders',
+    'путь, который начинается с "/", например /orders',
+  ),
+  headerName: expect('the name of an HTTP header, such as X-Request-Id', 'имя HTTP-заголовка, например X-Request-Id'),
+  headerValue: expect('one line of ASCII characters', 'одна строка из символов ASCII'),
+  json: expect(
+    'a mapping, a list, or a string with JSON; use "body" for other text',
+    'словарь, список или строка с JSON; для другого текста есть "body"',
+  ),
+  wait: expect('a duration from 1ms to 1h, such as 30s', 'длительность от 1ms до 1h, например 30s'),
+  oneOf: (keys: readonly string[]) =>
+    expect(`exactly one of the keys ${keys.join(', ')}`, `ровно один из ключей ${keys.join(', ')}`),
+  atMostOneOf: (keys: readonly string[]) =>
+    expect(`at most one of the keys ${keys.join(', ')}`, `не больше одного из ключей ${keys.join(', ')}`),
+  processes: expect(
+    `1 to ${serviceLimits.processes} processes by name, such as {api: {run: ./bin/api}}`,
+    `от 1 до ${serviceLimits.processes} процессов с именами, например {api: {run: ./bin/api}}`,
+  ),
+  stubs: expect(`at most ${serviceLimits.stubs} stubs`, `не больше ${serviceLimits.stubs} заглушек`),
+  someInput: expect(
+    'at least one input, such as {send: {topic: orders, value: {id: e1}}}',
+    'хотя бы одна запись или запрос, например {send: {topic: orders, value: {id: e1}}}',
+  ),
+  fewerInputs: expect(
+    `at most ${serviceLimits.inputs} records and requests in all; a few of each kind are enough`,
+    `не больше ${serviceLimits.inputs} записей и запросов в сумме; хватит нескольких каждого вида`,
+  ),
+  partitionOf: (topic: string, count: number) =>
+    expect(
+      `a partition below ${count}, or more partitions for ${topic} in "topics"`,
+      `номер partition меньше ${count}; число partitions у ${topic} задаётся в "topics"`,
+    ),
+  otherPort: expect('another port: this one is used twice in the file', 'другой порт: этот встречается в файле дважды'),
+  database: expect(
+    'a command, as in {run: ...}: with "postgres: none" there is no database for SQL',
+    'команда {run: ...}: при "postgres: none" базы для SQL нет',
+  ),
+  command: expect('a command that starts the service', 'команда, которая запускает сервис'),
+};
+
+const literal = text(`write $\${ for a literal \${`, `чтобы оставить \${ как есть, напишите $\${`);
+
+/** Why a template cannot be filled in. */
+export const templateProblems = {
+  syntax: text(
+    `a template is a name in braces, such as \${postgres.url}; ${literal.en}`,
+    `шаблон — это имя в фигурных скобках, например \${postgres.url}; ${literal.ru}`,
+  ),
+  unquoted: text(
+    'inside braces or brackets, YAML needs quotes around the whole value',
+    'внутри скобок YAML требует взять всё значение в кавычки',
+  ),
+  misspelt: (names: string) => text(`did you mean ${names}?`, `возможно, имелось в виду ${names}?`),
+  unknown: (names: string) => text(`available: ${names}; ${literal.en}`, `доступны: ${names}; ${literal.ru}`),
+  shellVariable: (name: string) =>
+    text(
+      `write \${env.${name}} for a variable of your own environment, or $\${${name}} to leave it to the service`,
+      `напишите \${env.${name}}, чтобы взять переменную из вашего окружения, или $\${${name}}, чтобы оставить её сервису`,
+    ),
+  noStubs: text('there are no stubs; add one to "stubs"', 'заглушек нет; добавьте её в "stubs"'),
+  noPostgres: text(
+    'the file says "postgres: none"; remove one of the two',
+    'в файле указано "postgres: none"; уберите одно из двух',
+  ),
+  whosePort: (process: string) =>
+    text(
+      `each process has its own port; name one, as in \${processes.${process}.port}`,
+      `у каждого процесса свой порт; укажите процесс, например \${processes.${process}.port}`,
+    ),
+  unset: (name: string) =>
+    text(`the variable ${name} is not set; export it first`, `переменная ${name} не задана; сначала экспортируйте её`),
+  inData: text(
+    `input and the answers of stubs are the same in every schedule, so they have no templates; ${literal.en}`,
+    `входные данные и ответы заглушек одинаковы во всех прогонах, поэтому шаблонов в них нет; ${literal.ru}`,
+  ),
+};
+
+const mebibytes = (bytes: number) => bytes / 2 ** 20;
+
+/** These replace the texts that speak of a scenario. */
+export const fileProblems: Partial<Record<FileProblem, LocalText>> = {
+  missing: text('there is no such file; check the path', 'такого файла нет; проверьте путь'),
+  'too-large': text(
+    `it is larger than ${mebibytes(limits.scenarioBytes)} MiB; remove what the service does not need`,
+    `он больше ${mebibytes(limits.scenarioBytes)} MiB; уберите то, что сервису не нужно`,
+  ),
+};
+
+const asCommand = text(
+  'a service file runs a command as "setup: [{run: ...}]"',
+  'команду записывают в файле сервиса как "setup: [{run: ...}]"',
+);
+
+export const otherFileProblems = {
+  notSql: text(
+    `there is no such SQL file or folder; check the path; ${asCommand.en}`,
+    `такого файла SQL или папки нет; проверьте путь; ${asCommand.ru}`,
+  ),
+  program: text(`it is a program, not SQL; ${asCommand.en}`, `это программа, а не SQL; ${asCommand.ru}`),
+  noFolder: text('there is no such folder; check the path', 'такой папки нет; проверьте путь'),
+  tooMuch: text(
+    `the files of the service are larger than ${mebibytes(serviceLimits.filesChars)} MiB together; ${asCommand.en}`,
+    `файлы сервиса в сумме больше ${mebibytes(serviceLimits.filesChars)} MiB; ${asCommand.ru}`,
+  ),
+  noLines: text(
+    'it has no records; write one JSON value on each line',
+    'в нём нет записей; пишите по одному значению JSON на строке',
+  ),
+  array: text(
+    `it is a JSON array; write each item on a line of its own, as jq -c '.[]' does`,
+    `это массив JSON; запишите каждый элемент на отдельной строке, как это делает jq -c '.[]'`,
+  ),
+  notJson: (line: number) =>
+    text(
+      `line ${line} is not JSON; write one JSON value on each line, and other text as {"$value": "text"}`,
+      `строка ${line} — не JSON; пишите по одному значению JSON на строке, а другой текст — как {"$value": "текст"}`,
+    ),
+  envelope: (line: number) =>
+    text(
+      `line ${line} must look like {"$key": "anna", "$headers": {"name": "text"}, "$partition": 0, "$value": ...}, where only "$value" is required`,
+      `строка ${line} должна выглядеть как {"$key": "anna", "$headers": {"имя": "текст"}, "$partition": 0, "$value": ...}, где обязателен только "$value"`,
+    ),
+};
+
+export const skipAdvice: Readonly<Record<SkipReason, LocalText>> = {
+  'not-flyway': text(
+    'the folder has Flyway migrations, whose names look like V2__name.sql; rename it, or list it in "setup"',
+    'в папке миграции Flyway, а их имена выглядят как V2__name.sql; переименуйте его или перечислите в "setup"',
+  ),
+  callback: text(
+    'callbacks of Flyway do not run; if the service needs it, list it in "setup"',
+    'колбэки Flyway не выполняются; если он нужен сервису, перечислите его в "setup"',
+  ),
+  'looks-down': text(
+    'it looks like a down migration; if it must run, rename it or list it in "setup"',
+    'он похож на down-миграцию; если он нужен, переименуйте его или перечислите в "setup"',
+  ),
+  'not-sql': text(`only .sql files run; ${asCommand.en}`, `выполняются только файлы .sql; ${asCommand.ru}`),
+};

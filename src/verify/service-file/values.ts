@@ -1,0 +1,93 @@
+import { isMap, isScalar, isSeq, type Node } from 'yaml';
+import { parseDuration } from '../../common/base/time.js';
+import { parseExactly } from '../../common/model/json.js';
+import {
+  isRestOfText,
+  type Located,
+  pairsOf,
+  type Reader,
+  sourceOf,
+  spanOf,
+  valueNode,
+} from '../../common/yaml/reader.js';
+import { duration, type Rule, sqlValue, text } from '../../common/yaml/rules.js';
+import { parseTemplate, referencesOf, referenceText } from '../../common/yaml/template.js';
+import { serviceLimits } from './limits.js';
+import { expected, templateProblems } from './texts.js';
+
+/** The source text of a scalar, which may be empty. */
+export const anyText: Rule<Located<string>> = {
+  expects: text.expects,
+  schema: sqlValue.schema,
+  read: (node, reader) =>
+    isScalar(node) ? { value: sourceOf(node), span: spanOf(node) } : reader.wrongType(node, text.expects),
+};
+
+/** A text of the input or of a stub's answer. */
+export const data: Rule<Located<string>> = {
+  ...anyText,
+  read: (node, reader) => {
+    const read = anyText.read(node, reader);
+    if (!read) return undefined;
+    const parsed = parseTemplate(read.value);
+    const found = parsed.kind === 'wrong' ? parsed.text : referencesOf(parsed.template).map(referenceText)[0];
+    if (found === undefined) return { ...read, value: read.value.replaceAll('$${', () => '${') };
+    return reader.report('wrong-template', read.span, { found, why: templateProblems.inData });
+  },
+};
+
+/** A record's key or header; YAML's null stays null. */
+export const dataOrNull: Rule<Located<string | null>> = {
+  expects: sqlValue.expects,
+  schema: sqlValue.schema,
+  read: (node, reader) =>
+    isScalar(node) && node.value === null ? { value: null, span: spanOf(node) } : data.read(node, reader),
+};
+
+/** A record's value: a mapping or a list becomes JSON, text stays as it is, and null is a tombstone. */
+export const payload: Rule<Located<string | null>> = {
+  expects: 'payload',
+  schema: { type: ['object', 'array', 'string', 'number', 'boolean', 'null'] },
+  read: (node, reader) =>
+    isScalar(node) ? dataOrNull.read(node, reader) : { value: jsonOf(node, reader), span: spanOf(node) },
+};
+
+/** A mapping or a list as JSON, or a string that is JSON already. */
+export const json: Rule<Located<string>> = {
+  expects: expected.json,
+  schema: payload.schema,
+  read: (node, reader) => {
+    if (!isScalar(node)) return { value: jsonOf(node, reader), span: spanOf(node) };
+    const read = data.read(node, reader);
+    return read && parseExactly(read.value) === undefined ? reader.wrongType(node, expected.json) : read;
+  },
+};
+
+const jsonLiteral = /^(?:true|false|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?)$/;
+
+/** A number keeps its digits, however many. One that JSON cannot spell, such as 0900, becomes a string. */
+function jsonOf(node: Node, reader: Reader): string {
+  if (isSeq(node)) return `[${node.items.map((item) => jsonOf(item as Node, reader)).join(',')}]`;
+  if (isMap(node)) {
+    const members = pairsOf(node).map((pair) => {
+      const key = data.read(pair.key, reader);
+      if (key && isRestOfText(pair, node)) reader.report('unquoted-text', key.span, { rest: key.value });
+      return `${JSON.stringify(key?.value ?? '')}:${jsonOf(valueNode(pair), reader)}`;
+    });
+    return `{${members.join(',')}}`;
+  }
+  if (isScalar(node) && node.type === 'PLAIN' && jsonLiteral.test(sourceOf(node))) return sourceOf(node);
+  return JSON.stringify(dataOrNull.read(node, reader)?.value ?? null);
+}
+
+/** `patience` or `start-timeout` in milliseconds; null if it is not a duration within the limit. */
+export function parseWait(written: string): number | null {
+  const milliseconds = parseDuration(written);
+  return milliseconds && milliseconds <= serviceLimits.waitMilliseconds ? milliseconds : null;
+}
+
+export const wait: Rule<number> = {
+  expects: expected.wait,
+  schema: duration.schema,
+  read: (node, reader) => (isScalar(node) && parseWait(sourceOf(node))) || reader.wrongType(node, expected.wait),
+};

@@ -1,8 +1,0 @@
-import type { Language } from '../model/text.js';
-import { en } from './en/report.js';
-import { ru } from './ru/report.js';
-
-/** The texts of reports. The English files define the keys; each Russian file `satisfies` its English original. */
-export type Wording = typeof en;
-
-export const wordings: Readonly<Record<Language, Wording>> = { en, ru };

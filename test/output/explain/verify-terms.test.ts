@@ -1,0 +1,43 @@
+import { describe, expect, test } from 'vitest';
+import { LANGUAGES } from '../../../src/common/model/text.js';
+import { allMeanings, findMeanings } from '../../../src/output/explain/meanings.js';
+import { verify as en } from '../../../src/output/wording/en/verify.js';
+import { verify as ru } from '../../../src/output/wording/ru/verify.js';
+import { bundledIds } from '../../support/bundled.js';
+import { cli } from '../../support/cli.js';
+
+describe.each(LANGUAGES)('in %s', (language) => {
+  const found = (typed: string) => findMeanings(typed, language).map(({ kind, name }) => `${kind} ${name}`);
+
+  test.each([
+    ['names', 'verify-outcome'],
+    ['kinds', 'verify-schedule'],
+  ] as const)('each of the %s of verify has a term, by its key and by its words in a report', (table, kind) => {
+    for (const [key, words] of [en, ru].flatMap((wording) => Object.entries(wording[table])))
+      for (const typed of [key, words])
+        expect(found(typed), `add ${key} to src/output/wording/en/explain-verify.ts`).toContain(`${kind} ${key}`);
+  });
+
+  test('the id of a schedule leads to its kind', () => {
+    expect(found('two-copies-1')).toEqual(['verify-schedule two-copies']);
+    expect(['race-2', 'restart-kafka', '3d+1a'].map((id) => found(id).join())).toEqual(
+      ['race', 'restart', 'recovery'].map((kind) => expect.stringContaining(`verify-schedule ${kind}`)),
+    );
+  });
+
+  test('a word keeps its other meanings, which come first', () => {
+    expect(found('lost-reply')).toEqual(['fault lost-reply', 'verify-schedule lost-reply']);
+    expect(found('дубль')).toEqual(['word duplicate', 'verify-outcome doubled']);
+    expect(found('question')).toEqual(['key question', 'verify-outcome question']);
+  });
+
+  test('the lessons of the terms exist', () => {
+    const lessons = allMeanings(language).flatMap(({ shownBy }) => shownBy ?? []);
+    expect(bundledIds()).toEqual(expect.arrayContaining(lessons));
+  });
+});
+
+test('a word of verify is also searched in the lessons', async () => {
+  const { out } = await cli(['explain', 'lost']);
+  expect(out).toMatch(/^lost · outcome of verify\n.*It also comes up in these lessons:/s);
+});

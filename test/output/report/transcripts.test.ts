@@ -1,0 +1,102 @@
+import { readFileSync } from 'node:fs';
+import { Ajv } from 'ajv';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { OwnProgram } from '../../../src/common/model/own-program.js';
+import { LANGUAGES } from '../../../src/common/model/text.js';
+import { traceSchema } from '../../../src/output/json-trace/document-schema.js';
+import { traceDocument } from '../../../src/output/report/json-trace.js';
+import { renderText } from '../../../src/output/report/story/render.js';
+import type { PgliteServer } from '../../../src/servers/postgres/pglite/pglite-server.js';
+import { withOwnPrograms } from '../../../src/simulator/scenario/own-programs.js';
+import { playScenario } from '../../../src/simulator/suite/play.js';
+import { bundledText } from '../../support/bundled.js';
+import { compactJson } from '../../support/compact-json.js';
+import { fakeProgram } from '../../support/fake-program.js';
+import { scenarioOf, smallWorld } from '../../support/play.js';
+import { openServer } from '../../support/server.js';
+
+const validate = new Ajv({ allErrors: true, strict: false }).compile(traceSchema);
+
+let server: PgliteServer;
+beforeAll(() => {
+  server = openServer();
+});
+afterAll(() => server.close());
+
+async function reported(
+  text: string,
+  lang: (typeof LANGUAGES)[number],
+  { programs = new Map<string, OwnProgram>(), withPicture = false } = {},
+) {
+  const scenario = withOwnPrograms(scenarioOf(text), programs);
+  const runs = await playScenario(scenario, server, { withPicture });
+  return { scenario, runs, options: { target: scenario.id, variant: null, lang } };
+}
+
+/** Together they show every kind of result that a run can have. */
+const own = ['outbox-by-hand', 'members-by-hand', 'processes-and-replicas', 'other-than-announced', 'parked'].map(
+  (id) => ({
+    id,
+    text: readFileSync(new URL(`scenarios/${id}.yaml`, import.meta.url), 'utf8'),
+  }),
+);
+
+describe.each(own)('$id', ({ id, text }) => {
+  test('as JSON', async () => {
+    const report = await reported(text, 'en');
+    await expect(`${compactJson(traceDocument(report))}\n`).toMatchFileSnapshot(`./transcripts/${id}.json`);
+  });
+});
+
+describe.each([{ id: 'duplicate-900', text: bundledText('duplicate-900') }, ...own])('$id', ({ id, text }) => {
+  test.each(id === 'duplicate-900' ? LANGUAGES : (['en'] as const))('as text in %s', async (lang) => {
+    const printed = renderText(await reported(text, lang), {
+      columns: 80,
+      color: 0,
+      tables: id === 'processes-and-replicas' ? 'all' : 'changed',
+      branch: 'all',
+      offersTerms: id === 'duplicate-900',
+      toCommand: (args: string) => `inbox-sim ${args}${lang === 'en' ? '' : ` --lang ${lang}`}`,
+    });
+    await expect(printed).toMatchFileSnapshot(`./transcripts/${id}.${lang}.txt`);
+  });
+});
+
+/** The names of all members, and the values that a member can only have. */
+function membersOf(schema: unknown): string[] {
+  if (typeof schema !== 'object' || schema === null) return [];
+  const { properties = {}, enum: values = [] } = schema as { properties?: object; enum?: unknown[] };
+  return [...Object.keys(properties), ...values.map(String), ...Object.values(schema).flatMap(membersOf)];
+}
+
+function shownIn(value: unknown): string[] {
+  if (typeof value !== 'object' || value === null) return [String(value)];
+  return Object.entries(value).flatMap(([key, each]) => [key, ...shownIn(each)]);
+}
+
+test('the schema knows all that they show, and they show all that it knows', async () => {
+  const shown = new Set<string>();
+  const lesson = bundledText('commit-lost-in-network');
+  const reports = [await reported(lesson, 'en', { programs: new Map([['history', fakeProgram()]]) })];
+  const rare = smallWorld('  [{freeze: p}, {w: {produce: e1}}]', 'actors: {w: {producer: {acks: "0"}}}');
+  const kafka = ['transactions', 'groups', 'logs'].map((id) =>
+    readFileSync(new URL(`kafka/${id}.yaml`, import.meta.url), 'utf8'),
+  );
+  const duringRebalance = (kafka[1] ?? '').replace(/(?<=- C2: join\n)[\s\S]*/, '');
+  const texts = [
+    lesson,
+    rare,
+    ...kafka,
+    duringRebalance,
+    bundledText('two-relays-skip-locked'),
+    bundledText('offset-before-commit'),
+    ...own.map(({ text }) => text),
+  ];
+  for (const text of texts) reports.push(await reported(text, 'en', { withPicture: true }));
+  for (const document of reports.map(traceDocument)) {
+    validate(document);
+    expect(validate.errors).toBeNull();
+    for (const name of shownIn(document)) shown.add(name);
+  }
+  expect([...new Set(membersOf(traceSchema))].filter((name) => !shown.has(name))).toEqual([]);
+});

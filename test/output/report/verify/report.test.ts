@@ -1,0 +1,480 @@
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { loadServiceOrFail } from '../../../../src/app/load-service.js';
+import { LANGUAGES, type Language } from '../../../../src/common/model/text.js';
+import { sceneAt } from '../../../../src/output/picture/scene.js';
+import { githubReporter } from '../../../../src/output/report/reporters/github.js';
+import { jsonReporter } from '../../../../src/output/report/reporters/json.js';
+import { junitReporter } from '../../../../src/output/report/reporters/junit.js';
+import { tapReporter } from '../../../../src/output/report/reporters/tap.js';
+import { additionLines, ignoreAddition } from '../../../../src/output/report/verify/addition.js';
+import { bugParagraphs } from '../../../../src/output/report/verify/bug-lines.js';
+import { bugsOf } from '../../../../src/output/report/verify/bugs.js';
+import { summaryOf } from '../../../../src/output/report/verify/cases.js';
+import { cureOf, cureOfFate } from '../../../../src/output/report/verify/cure.js';
+import { lessonByCure } from '../../../../src/output/report/verify/cure-lessons.js';
+import { schedulePicture } from '../../../../src/output/report/verify/page.js';
+import { TextReport } from '../../../../src/output/report/verify/text-report.js';
+import { type Ending, statusOf } from '../../../../src/output/report/verify/verdict.js';
+import { type Subject, View } from '../../../../src/output/report/verify/view.js';
+import { wordings } from '../../../../src/output/wording/wordings.js';
+import type { SetAside } from '../../../../src/verify/judge/difference.js';
+import {
+  CannotVerify,
+  type CleanRun,
+  nothingCompared,
+  type Obstacle,
+  type Outcome,
+  type Played,
+} from '../../../../src/verify/result.js';
+import { codeBlocks, readText, root } from '../../../project/docs/pages.js';
+import { inFolder } from '../../../support/cli.js';
+import { isWider } from '../../../support/line-width.js';
+import { changes, differs, does, made, ofCommand, ofFile, rows, sitesOf } from './made.js';
+import { sketches } from './sketches.js';
+
+const verbose: Subject = { ...ofFile, isVerbose: true };
+const { played: doubled, finding } = made(sketches['no-inbox']);
+const withOutcome = (id: string, outcome: Outcome): Played => ({
+  ...doubled,
+  schedule: { ...doubled.schedule, id },
+  outcome,
+});
+const same = withOutcome('2a', { kind: 'same' });
+const notFired = withOutcome('4a', { kind: 'not-fired' });
+const late = withOutcome('7a', { kind: 'out-of-time' });
+const parked = made(sketches.parked).played;
+
+const question = { entry: 'stock.attempts', isByName: true, differences: [differs.field('attempts', '2', '1')] };
+const asking = (id: string): Played => ({ ...withOutcome(id, { kind: 'same' }), questions: [question] });
+
+const sites = [
+  ...[0, 1].flatMap((input) => sitesOf([changes.work, changes.offset], input)),
+  ...sitesOf([changes.withOutbox, changes.produce], 2),
+];
+const clean: CleanRun = {
+  ...made(sketches.parked).clean,
+  sites,
+  numbered: sites.filter(({ input }) => input !== 1),
+  groups: [],
+};
+const warnings: CleanRun['warnings'] = [
+  { kind: 'unsent-outbox', table: 'outbox' },
+  { kind: 'sent-again', topic: 'order-events', copies: 31 },
+  ...[false, true].map(
+    (hasCommitted) => ({ kind: 'uncommitted', group: 'stock', topic: 'orders', hasCommitted }) as const,
+  ),
+];
+const hints: CleanRun['hints'] = [
+  { kind: 'input-changed-nothing', input: 2, status: 404 },
+  { kind: 'topic-without-input', topic: 'refunds' },
+  { kind: 'no-second-record', topic: 'orders' },
+  { kind: 'no-second-record', topic: 'order-events' },
+  { kind: 'topic-created', topic: 'order-events' },
+  { kind: 'commit-without-fault', table: 'jobs' },
+];
+const aside = (why: SetAside['why'], name: string, field: string | null): SetAside => ({
+  place: { kind: 'table', name },
+  field,
+  why,
+});
+
+function endingOf(played: Played[], more: Partial<Ending> = {}): Ending {
+  return {
+    clean,
+    schedules: played.map(({ schedule }) => schedule),
+    played,
+    ...nothingCompared,
+    stoppedBy: null,
+    ...more,
+  };
+}
+
+const everyOutcome = endingOf(
+  [
+    doubled,
+    same,
+    withOutcome('3a', { kind: 'finding', finding }),
+    asking('3b'),
+    asking('3c'),
+    notFired,
+    withOutcome('5a', { kind: 'not-confirmed', finding }),
+    withOutcome('6a', { kind: 'impossible', why: 'fixed-port' }),
+    parked,
+    withOutcome('backlog-4', { kind: 'no-occasion' }),
+    withOutcome('race-1', { kind: 'finding', finding: { ...finding, diagnosis: { name: 'interleaved' } } }),
+    {
+      ...made(sketches['poison-blocks']).played,
+      outcome: { kind: 'poison', fate: { name: 'parks', place: { kind: 'topic', name: 'orders.DLT' } }, isMeant: true },
+    },
+    late,
+    withOutcome('8a', { kind: 'out-of-time', unconfirmed: finding }),
+  ],
+  {
+    unusedEntries: [{ list: 'ignore', entry: 'outbox.noet' }],
+    refused: [{ server: 'kafka', refusal: { reason: 'unsupported-request', api: 'OffsetCommit', version: 1 } }],
+    setAside: [
+      ...[aside('id', 'outbox', 'id'), aside('id', 'outbox', 'payload.id'), aside('sequence', 'orders', 'id')],
+      ...[aside('time', 'orders', 'at'), aside('varies', 'orders', 'code'), aside('bookkeeping', 'outbox', 'attempts')],
+      ...[aside('tooling', 'shedlock', null), aside('tooling', 'goose_db_version', null)],
+      ...[aside('background', 'pulse', null), aside('ignored', 'outbox', 'note')],
+    ],
+  },
+);
+
+const noStock = ['error: relation "stock" does not exist'];
+const obstacles: readonly (readonly [Obstacle, string[]?])[] = [
+  [{ kind: 'setup-failed', step: '/shop/seed.sql:3', detail: 'syntax error at or near "FORM"\nA hint.' }],
+  [{ kind: 'setup-failed', step: './bin/migrate', detail: 'exit 1' }, ['DB_DSN is not set']],
+  [{ kind: 'port-taken', port: 8080 }],
+  [{ kind: 'exits', process: 'api', status: 'exit 127' }, ['sh: 1: ./bin/api: not found']],
+  [{ kind: 'exits', process: 'api', status: 'exit 1' }, ["No module named 'psycopg'"]],
+  [{ kind: 'exits', process: 'api', status: 'exit 1' }, noStock],
+  [{ kind: 'exits', process: 'api', status: 'exit 1' }, ['no brokers available']],
+  [{ kind: 'exits', process: 'api', status: 'exit 1' }, ['Error: SHOP_DB_URL is required']],
+  [{ kind: 'exits', process: 'api', status: 'exit 0' }],
+  [{ kind: 'no-postgres' }, ['connecting to db:5432']],
+  [{ kind: 'no-kafka' }],
+  [{ kind: 'still-starting', milliseconds: 300_000 }, ['Starting Shop using Java 17']],
+  [{ kind: 'sees-triggers' }, ['schema drift']],
+  [{ kind: 'not-listening', process: 'api', port: 12_000 }, ['listening on :8080']],
+  [{ kind: 'topic-not-read', topic: 'orders', reads: ['orders.v1'] }],
+  [{ kind: 'topic-not-read', topic: 'orders', reads: [] }],
+  [{ kind: 'request-failed', input: 2, status: 500, body: '{"error":"no such host"}' }],
+  [{ kind: 'nothing-changed', statuses: [404, 404] }],
+  [{ kind: 'nothing-changed', statuses: [] }],
+  [{ kind: 'work-repeats', input: 0, differences: [differs.extra('table', 'orders')] }],
+  [{ kind: 'never-quiet', input: -1, differences: [] }],
+  [{ kind: 'never-quiet', input: 0, differences: Array(5).fill(differs.extra('table', 'ticks')) }],
+  [{ kind: 'clean-runs-differ', differences: [differs.field('courier', 'bob', 'eve')] }],
+  [{ kind: 'clean-runs-differ', differences: [differs.missing('table', 'vans'), differs.extra('table', 'bikes')] }],
+  [{ kind: 'work-varies', differences: [differs.missing('table', 'orders')] }],
+  [
+    { kind: 'unhandled', input: 1, group: 'stock', topic: 'orders' },
+    ['invalid byte sequence for encoding "UTF8": 0x00'],
+  ],
+  [{ kind: 'unknown-topic' }, ['[3] Unknown Topic Or Partition']],
+  [{ kind: 'refused', server: 'kafka', refusal: { reason: 'share-groups' } }],
+  [{ kind: 'refused', server: 'postgres', refusal: { reason: 'replication' } }],
+  [{ kind: 'too-many-rows', table: 'cities', limit: 50_000 }],
+];
+const stoppedBy = (obstacle: Obstacle, log?: string[]) =>
+  endingOf([], { clean: null, stoppedBy: new CannotVerify(obstacle, log) });
+
+const endings = {
+  'every outcome': [everyOutcome, 'failed'],
+  'a pass with warnings': [endingOf([same, notFired, parked]), 'passed'],
+  'a pass with a warning of the clean run': [
+    endingOf([same], { clean: { ...clean, warnings: warnings.slice(0, 1) } }),
+    'passed',
+  ],
+  'the clean run is stuck': [stoppedBy({ kind: 'unhandled', input: 1, group: 'stock', topic: 'orders' }), 'failed'],
+  'the budget ends': [endingOf([same, late]), 'inconclusive'],
+  'the budget ends in the clean run': [endingOf([], { clean: null }), 'inconclusive'],
+  'no fault fires': [endingOf([notFired]), 'invalid'],
+  'an empty shard': [endingOf([]), 'invalid'],
+  'Ctrl-C': [{ ...endingOf([same, late]), played: [same], stoppedBy: 'interrupt' }, 'inconclusive'],
+  'a late obstacle': [
+    { ...endingOf([same, late]), played: [same], stoppedBy: new CannotVerify({ kind: 'port-taken', port: 80 }) },
+    'invalid',
+  ],
+} satisfies Record<string, [Ending, string]>;
+
+function whole(ending: Ending, subject: Subject, lang: Language): string {
+  const report = new TextReport(new View(subject, lang));
+  const { clean: run, schedules, played } = ending;
+  const middle = run ? [report.cleanRun(run, schedules), ...played.map((each) => report.played(each, run))] : [];
+  return [report.begin(), ...middle, report.end(ending)].join('');
+}
+
+async function expectTranscript(name: string, sections: readonly (readonly [string, string])[]): Promise<void> {
+  const text = sections.map(([title, body]) => `==== ${title}\n${body}`).join('\n');
+  // Commands are never wrapped.
+  expect(text.split('\n').filter((line) => isWider(line, 80) && !line.includes('inbox-sim '))).toEqual([]);
+  expect(text.replaceAll('\n', '')).not.toMatch(/\p{Cc}|undefined/u);
+  await expect(text).toMatchFileSnapshot(`transcripts/${name}.txt`);
+}
+
+test.each(Object.entries(sketches))('the cure %s is chosen, and its lesson exists', (cure, sketch) => {
+  const { played, finding: found, clean: run } = made(sketch);
+  const chosen = (sketch.fate ? cureOfFate(played) : cureOf(played, found, run, ofFile))!;
+  expect([chosen, existsSync(join(root, `scenarios/${lessonByCure[chosen]}.yaml`))]).toEqual([cure, true]);
+});
+
+test.each([
+  ['repeated-request', 'orders', { name: 'doubled' }],
+  ['no-inbox', 'stock', { name: 'doubled' }],
+  ['dual-write', 'orders', { name: 'half-done', event: 'phantom' }],
+  ['skipped', 'stock', { name: 'half-done', event: 'phantom' }],
+] as const)('a service that reads its own event gets the cure %s if %s differs', (cure, table, diagnosis) => {
+  const usual = [changes.order, changes.produce, changes.work];
+  const differences = [differs[diagnosis.name === 'doubled' ? 'extra' : 'missing']('table', table)];
+  const {
+    played,
+    finding: found,
+    clean: run,
+  } = made({
+    ...sketches['dual-write'],
+    kind: 'error',
+    usual,
+    diagnosis,
+    differences,
+    steps: [does.request, does.error(changes.work), does.offset()],
+  });
+  expect(cureOf(played, found, { ...run, groups: [{ group: 'stock', topics: ['order-events'] }] }, ofFile)).toBe(cure);
+});
+
+test.each(Object.entries(endings))('the status if %s', (_, [ending, status]) => {
+  expect(statusOf(ending, ofFile)).toBe(status);
+});
+
+test('with --strict, each kind of warning fails, in the exit code and in the reporters', () => {
+  const strict = { ...ofFile, isStrict: true };
+  const all = [
+    endingOf([same]),
+    endingOf([same, asking('3b')]),
+    endingOf([same, parked]),
+    endingOf([same], { clean: { ...clean, warnings } }),
+    endingOf([same], { refused: everyOutcome.refused }),
+  ];
+  const failures = (ending: Ending) =>
+    summaryOf(ending, new View(strict, 'en')).results.flatMap(({ findings }) => findings.map(({ code }) => code));
+  expect(
+    all.map((ending) => [statusOf(ending, ofFile), statusOf(ending, strict), ...failures(ending)].join(' ')),
+  ).toEqual([
+    'passed passed',
+    'passed failed question',
+    'passed failed parked',
+    'passed failed unsent-outbox sent-again uncommitted uncommitted',
+    'passed failed refused',
+  ]);
+});
+
+test('reordered events fail only on a topic that is called ordered', () => {
+  const statusIf = (isForbidden: boolean) =>
+    statusOf(endingOf([made({ ...sketches.overtakes, diagnosis: { name: 'reordered', isForbidden } }).played]), ofFile);
+  expect([statusIf(false), statusIf(true)]).toEqual(['passed', 'failed']);
+});
+
+test('two findings that differ alike are joined only if they have the same cause', () => {
+  const report = new TextReport(new View(verbose, 'en'));
+  const told = (['skipped', 'starts-at-latest', 'skipped'] as const).map((cure, at) =>
+    report.played(made({ ...sketches[cure], id: `${at}x` }).played, clean),
+  );
+  expect(told.map((text) => /\(.*?\)/.exec(text)?.[0])).toEqual(['(0x)', '(1x)', '(2x, like 0x)']);
+});
+
+test.each<[string, Partial<(typeof sketches)['parked']>, string | null]>([
+  [
+    'the transaction has come before the offset',
+    {
+      usual: [changes.work, changes.offset, changes.order],
+      at: 1,
+      steps: [does.record(), does.commit(rows.work), does.offset(), does.service('killed')],
+    },
+    null,
+  ],
+  [
+    'the missing work is two calls',
+    {
+      usual: [changes.marker, changes.call, changes.call, changes.offset],
+      differences: [differs.missing('stub', 'payments')],
+      steps: [does.record(), does.commit(rows.marker), does.service('killed', 'restarted'), does.offset()],
+    },
+    'dual-write',
+  ],
+  [
+    'the handler has an inbox',
+    {
+      usual: [changes.marked],
+      diagnosis: { name: 'doubled' },
+      steps: [does.record(), does.commit(rows.marked), does.service('killed')],
+    },
+    null,
+  ],
+  [
+    'the request has got an error',
+    {
+      ...sketches['false-success'],
+      steps: [does.request, does.fault(changes.order, 'lost-request'), does.response(500)],
+    },
+    null,
+  ],
+  [
+    'the error of a call is swallowed',
+    {
+      ...{ kind: 'error', usual: [changes.call, changes.work], diagnosis: { name: 'half-done', event: 'lost' } },
+      differences: [differs.missing('stub', 'payments')],
+      steps: [does.record(), does.error(changes.call, '503'), does.commit(rows.work)],
+    },
+    'skipped',
+  ],
+])('no cure contradicts the timeline: %s', (_, changed, cure) => {
+  const { played, finding: found, clean: run } = made({ ...sketches['offset-first'], ...changed });
+  expect(cureOf(played, found, run, ofFile)).toBe(cure);
+});
+
+test('a service with a stub is not told to get one', () => {
+  const stubs = [{ name: 'bank', port: null, status: 200, contentType: '', body: '{}' }];
+  const report = new TextReport(new View({ ...ofFile, service: { ...ofFile.service, stubs } }, 'en'));
+  expect(
+    report
+      .end(stoppedBy({ kind: 'request-failed', input: 2, status: 500, body: '' }))
+      .match(/in its place|answer of a stub/g),
+  ).toEqual(['answer of a stub']);
+});
+
+describe.each(LANGUAGES)('in %s', (lang) => {
+  const report = (subject = ofFile) => new TextReport(new View(subject, lang));
+  const told = (sketch: (typeof sketches)['parked']) => {
+    const { played, clean: run } = made(sketch);
+    const view = new View(ofFile, lang);
+    return `${bugParagraphs(bugsOf([played], run, ofFile), run, view)
+      .flat()
+      .join('\n')}\n`;
+  };
+
+  test('every cure', () =>
+    expectTranscript(
+      `cures.${lang}`,
+      Object.entries(sketches).map(([cure, sketch]) => [cure, told(sketch)]),
+    ));
+
+  test('every ending and hint', () =>
+    expectTranscript(`endings.${lang}`, [
+      ['a whole report', whole(everyOutcome, ofFile, lang)],
+      ['a verbose one', whole({ ...everyOutcome, clean: { ...clean, hints, warnings } }, verbose, lang)],
+      [
+        'a list',
+        report().list(
+          clean,
+          Object.values(sketches)
+            .filter((_, at) => at % 6 === 0)
+            .map((each) => made(each).played.schedule),
+        ),
+      ],
+      ['a quick pass on running copies', whole(endingOf([same], { reuses: 1 }), { ...ofFile, part: 'quick' }, lang)],
+      [
+        'the hints of a command, in a shard',
+        report({ ...ofCommand, shard: { index: 1, count: 4 } }).cleanRun({ ...clean, hints }, []),
+      ],
+      ...Object.entries(endings)
+        .slice(1)
+        .map(([name, [ending]]) => [name, report({ ...ofFile, hasRealKafka: true }).end(ending)] as const),
+    ]));
+
+  test('every obstacle', () =>
+    expectTranscript(
+      `obstacles.${lang}`,
+      obstacles.flatMap(([obstacle, log]) => {
+        const kinds = ['exits', 'no-postgres', 'topic-not-read', 'nothing-changed', 'clean-runs-differ'];
+        const texts = [ofFile, ...(kinds.includes(obstacle.kind) ? [ofCommand] : [])].map((subject) =>
+          report(subject).end(stoppedBy(obstacle, log)),
+        );
+        return [...new Set(texts)].map((text) => [obstacle.kind, text] as const);
+      }),
+    ));
+
+  test('a replay', () => {
+    const cures = [
+      'no-inbox',
+      'select-then-insert',
+      'repeated-request',
+      'idempotency-key',
+      'no-ack',
+      'fails-on-repeat',
+    ] as const;
+    const replay = (played: Played) => whole(endingOf([played]), { ...ofFile, replay: [played.schedule.id] }, lang);
+    return expectTranscript(`replays.${lang}`, [
+      ...cures.map((cure) => [cure, replay(made(sketches[cure]).played)] as const),
+      ['same', replay(same)],
+    ]);
+  });
+
+  test('the manual shows a real finding', () => {
+    const page = readText(lang === 'en' ? 'docs/verify.md' : 'docs/ru/verify.md');
+    expect(codeBlocks(page, 'console')).toEqual([told(sketches['no-inbox']).trimStart()]);
+  });
+});
+
+test('the reporters of test count a warning as skipped', async () => {
+  const sections = (['every outcome', 'no fault fires', 'Ctrl-C', 'a late obstacle'] as const).flatMap((name) => {
+    const summary = summaryOf(endings[name][0], new View(ofFile, 'en'));
+    const planned = summary.results.length + summary.notRun.length + (summary.skipped?.length ?? 0);
+    return [junitReporter, tapReporter, githubReporter, jsonReporter].map((create) => {
+      const reporter = create(wordings.en);
+      return `==== ${name}\n${reporter.begin(planned)}${summary.results.map(reporter.caseEnded).join('')}${reporter.end(summary)}`;
+    });
+  });
+  await expect(sections.join('\n')).toMatchFileSnapshot('transcripts/reporters.txt');
+});
+
+test('the service file that is offered in place of a command describes the same service', () =>
+  inFolder(async (folder) => {
+    const [records, seed, file] = [
+      join(folder, 'my: events.jsonl'),
+      join(folder, 'seed.sql'),
+      join(folder, 'service.yaml'),
+    ];
+    writeFileSync(records, '{"id":1}\n');
+    writeFileSync(seed, 'SELECT 1;');
+    const given = { target: `./stock --name "a, b" # 'c'`, send: [`orders=${records}`], setup: [seed] };
+    const view = new View({ ...ofCommand, given }, 'en');
+    writeFileSync(
+      file,
+      additionLines(ignoreAddition(['stock.note'], view), view)
+        .slice(1)
+        .join('\n'),
+    );
+    const [{ input, processes, ignore, setup }, command] = [
+      loadServiceOrFail({ target: file }),
+      loadServiceOrFail(given),
+    ];
+    expect({ input, processes, ignore, setup }).toEqual({
+      input: command.input,
+      processes: command.processes,
+      ignore: ['stock.note'],
+      setup: command.setup,
+    });
+  }));
+
+describe('the picture', () => {
+  const pictureOf = (cure: keyof typeof sketches) =>
+    schedulePicture(made(sketches[cure]).played, made(sketches[cure]).clean, ofFile);
+
+  test.each(Object.keys(sketches) as (keyof typeof sketches)[])(
+    'of %s uses only its cast, and leaves nothing in flight',
+    (cure) => {
+      const picture = pictureOf(cure);
+      const used = picture.moments.flatMap(({ actor, message }) => [actor, message?.to ?? actor]);
+      expect(used.filter((id) => !picture.cast.some((member) => member.id === id))).toEqual([]);
+      expect([...sceneAt(picture, picture.moments.length).inFlight.keys()]).toEqual([]);
+      expect(picture.end.next[0]?.lesson).toBe(lessonByCure[cure]);
+    },
+  );
+
+  test('shows both sides of a kill, and ends with the rows of the finding', () => {
+    const picture = pictureOf('no-inbox');
+    expect(
+      picture.moments.map(({ actor, label, message }) =>
+        [actor, label.en, message?.client, message?.server].join(' ').trim(),
+      ),
+    ).toEqual([
+      'client produce ok done',
+      'service fetch ok done',
+      'service commit crashed done',
+      'service kill',
+      'service restart',
+      'service fetch ok done',
+      'service commit ok done',
+      'service commit-offset ok done',
+      'service stop',
+      'service restart',
+    ]);
+    expect(sceneAt(picture, 10).tables.map(({ rows }) => rows.map(({ values }) => values))).toEqual([[['tea', '4']]]);
+    expect(picture.end.invariants.flatMap(({ evidence }) => evidence)).toEqual([
+      { en: 'product=tea: reserved is 4 instead of 2', ru: 'product=tea: reserved = 4 вместо 2' },
+    ]);
+  });
+});

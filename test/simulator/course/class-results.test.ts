@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { renderResultsCsv } from '../../../src/output/report/results/csv.js';
+import { renderClassTable, renderOwnResults, renderResultsJson } from '../../../src/output/report/results/tables.js';
+import { classResults, courseResult, supersedes } from '../../../src/simulator/course/class-results.js';
+import { bundledCourse } from '../../../src/simulator/course/current-course.js';
+import type { Results } from '../../../src/simulator/course/results-file.js';
+
+const course = bundledCourse();
+const challenges = ['pay-twice', 'save-boris', 'lose-an-order'];
+const display = { columns: 80, color: 0 } as const;
+const of = (name: string, rest: Partial<Results> = {}): Results => ({ course: course.id, name, done: [], ...rest });
+const anna = of('Anna', { wins: ['save-boris', 'gone'], check: { passed: 26, total: 26 } });
+const files = [
+  anna,
+  of('anna', { wins: ['pay-twice', 'save-boris'], check: { passed: 3, total: 26 } }),
+  of('Boris'),
+].map((results, at) => ({ file: `${at}.json`, results }));
+
+test('the files of a student give all wins that the course has, and the best check, in any order', () => {
+  for (const order of [files, files.toReversed()])
+    expect(JSON.parse(renderResultsJson(course, classResults(course, order, challenges), [])).students).toMatchObject([
+      { challenges: 3, wins: ['pay-twice', 'save-boris'], check: { passed: 26, total: 26 } },
+      { challenges: 3, wins: [], check: null },
+    ]);
+});
+
+test('the table and the CSV have columns for wins and check', () => {
+  const students = classResults(course, files, challenges);
+  expect(renderClassTable(course, students, [], 'en', display)).toMatch(
+    /won +check\nAnna .* 2\/3 +26\/26\nBoris .* 0\/3 +-\n/,
+  );
+  const [heading, ...rows] = renderResultsCsv(course, students, 'en', 'comma').split('\r\n');
+  expect(heading).toContain('"files","won (of 3)","check: passed","check: total",');
+  expect(rows.slice(0, 2).map((row) => row.split(',').slice(7, 10).join())).toEqual(['2,26,26', '0,,']);
+});
+
+test('own results show wins and check', () => {
+  expect(renderOwnResults(course, courseResult(course, anna, challenges), 'en', display)).toMatch(
+    /challenge +won\nsave-boris +✓\n\n.*\nChallenges won: 1 of 3\.\nYour last check: 26 of 26 passed\.\n$/,
+  );
+});
+
+test('a newer file must lose neither a win nor the check', () => {
+  const { check: _, ...unchecked } = anna;
+  const newer = [{ ...anna, wins: ['gone'] }, unchecked, { ...anna, check: { passed: 1, total: 26 } }];
+  expect(newer.map((each) => supersedes(each, anna))).toEqual([false, false, true]);
+});

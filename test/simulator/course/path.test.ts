@@ -1,0 +1,149 @@
+import { describe, expect, test } from 'vitest';
+import { diagnosticSentence } from '../../../src/output/report/errors/diagnostics.js';
+import { renderCourseIndex } from '../../../src/output/report/html/course-index.js';
+import { renderCatalogue, renderOverview } from '../../../src/output/report/listing/lesson-list.js';
+import { nextInChapters, nextOnPath } from '../../../src/output/report/story/course-suggestions.js';
+import {
+  type CatalogueEntry,
+  type Course,
+  challengesOf,
+  entriesOf,
+  lessonsOf,
+} from '../../../src/simulator/course/course.js';
+import { bundledCourse } from '../../../src/simulator/course/current-course.js';
+import { loadCourse } from '../../../src/simulator/course/load.js';
+import { minutesOf, placeOnPath } from '../../../src/simulator/course/path.js';
+import { bundledChallengeIds } from '../../support/bundled.js';
+
+const both = (text: string) => ({ en: text, ru: text });
+const entry = (id: string): CatalogueEntry => ({ id, title: both(id), teaches: both(id), variants: [], questions: [] });
+const challenge = (id: string): CatalogueEntry => ({ ...entry(id), challenge: 'mend' });
+const files = new Map([
+  ['challenges/own.yaml', challenge('own')],
+  ['clash.yaml', challenge('one')],
+]);
+const load = (text: string) =>
+  loadCourse(text, {
+    bundled: [...['one', 'two', 'three', 'deep'].map(entry), challenge('first'), challenge('last')],
+    load: (path) => files.get(path) ?? 'missing',
+    exists: (path) => files.has(path),
+  });
+const withPath = (stops: string, chapters = '[]') => `title: T\npath: [${stops}]\nchapters: ${chapters}\n`;
+const idsOf = (entries: readonly CatalogueEntry[]) => entries.map(({ id }) => id);
+
+function courseOf(text: string): Course {
+  const loaded = load(text);
+  return loaded.kind === 'course' ? loaded.course : expect.fail(JSON.stringify(loaded.diagnostics));
+}
+
+const course = courseOf(`title: T
+path:
+  - { lesson: one, minutes: 9, challenge: [first, challenges/own.yaml], homework: [{ title: <Early>, text: X }] }
+  - { lesson: two, minutes: 5 }
+  - { lesson: three, minutes: 10, challenge: last }
+chapters: [{ title: C, audience: For <some>., lessons: [deep] }]
+twins: [[two, deep]]
+homework: [{ title: Late, text: X }]
+`);
+
+test('the bundled path takes 90 minutes, as the course says, and has every bundled challenge', () => {
+  const bundled = bundledCourse();
+  expect(minutesOf(bundled.path ?? [])).toBe(90);
+  for (const text of Object.values(bundled.about ?? { en: '' })) expect(text).toContain(' 90 ');
+  expect(idsOf(challengesOf(bundled)).toSorted()).toEqual(bundledChallengeIds());
+  expect(bundled.chapters.filter(({ audience }) => !audience)).toEqual([]);
+});
+
+test('the path comes first, and challenges are no lessons', () => {
+  expect(idsOf(lessonsOf(course))).toEqual(['one', 'two', 'three', 'deep']);
+  expect(idsOf(challengesOf(course))).toEqual(['first', 'own', 'last']);
+  expect(idsOf(entriesOf(course))).toEqual(['one', 'first', 'own', 'two', 'three', 'last', 'deep']);
+  expect(course.homework.map(({ title }) => title.en)).toEqual(['<Early>', 'Late']);
+});
+
+test.each([
+  [withPath(''), '[]', 'at least one stop'],
+  [withPath('{lesson: one, minutes: 0}'), '0', 'from 1 to 600'],
+  [withPath('{lesson: first, minutes: 1}'), 'first', 'a challenge belongs in "path"'],
+  [withPath('{lesson: one, minutes: 1, challenge: two}'), 'two', 'a scenario with the key "challenge"'],
+  [withPath('{lesson: one, minutes: 1, challenge: frist}'), 'frist', 'a bundled challenge (did you mean first?)'],
+  [withPath('{lesson: one, minutes: 1, challenge: own}'), 'own', 'challenges/own.yaml'],
+  [withPath('{lesson: one, minutes: 1, challenge: [last, last]}'), 'last', 'duplicate challenge "last"'],
+  [withPath('{lesson: one, minutes: 1, challenge: clash.yaml}'), 'clash.yaml', 'duplicate challenge "one"'],
+  [withPath('{lesson: one, minutes: 1}, {lesson: one, minutes: 1}'), 'one', 'duplicate lesson "one"'],
+  [withPath('{lesson: one, minutes: 1}', '[{title: C, lessons: [one]}]'), 'one', 'not on the path'],
+  [withPath('{lesson: one, minutes: 1}', '[{id: path, title: C, lessons: [two]}]'), 'path', 'duplicate chapter'],
+  [withPath(`{lesson: one, minutes: 1, challenge: [${'last, '.repeat(100)}first]}`), 'first', 'at most 100'],
+])('mistake %# has one diagnostic at its place', (text, place, message) => {
+  const loaded = load(text);
+  const found = loaded.kind === 'diagnostics' ? loaded.diagnostics : [];
+  expect(found.map((each) => [text.slice(each.span.start, each.span.end), diagnosticSentence(each, 'en')])).toEqual([
+    [place, expect.stringContaining(message)],
+  ]);
+});
+
+test.each([
+  [[], [], 'one', 24],
+  [['two'], [], 'one', 19],
+  [['one'], [], 'first', 21],
+  [['one'], ['first'], 'own', 18],
+  [['one', 'two'], [], 'three', 16],
+  [['one', 'two', 'three'], [], 'last', 11],
+  [['one', 'two', 'three'], ['last'], 'first', 6],
+  [['one', 'two', 'three'], ['first', 'own', 'last'], undefined, 0],
+])('after reading %j and winning %j, %s is next and %i minutes are left', (done, wins, id, minutes) => {
+  const { next, minutesLeft } = placeOnPath(course.path ?? [], { done, wins });
+  expect([next?.id, minutesLeft]).toEqual([id, minutes]);
+});
+
+test.each([
+  ['one', ['run first']],
+  ['first', ['run own']],
+  ['own', ['list homework', 'run two']],
+  ['two', ['run three', 'run deep']],
+  ['last', ['list deeper']],
+  ['deep', ['run two', 'list homework']],
+  ['stranger', []],
+])('%s leads to %j', (id, commands) => {
+  const all = [...nextOnPath(course, id, 'en'), ...nextInChapters(course, id, 'en')];
+  expect(all.map(({ command }) => command)).toEqual(commands);
+});
+
+describe('the views', () => {
+  const options = { language: 'en', columns: 60, color: 0, launcher: '', toCommand: (args: string) => args } as const;
+
+  test('list shows the place on the path', () => {
+    expect(renderOverview(course, { ...options, done: ['one'], wins: ['first'] }, 23)).toMatchInlineSnapshot(`
+      "T
+      The path: 3 lessons, about 24 minutes · about 18 min left
+       ✓  1. one                               9 min  ★▶ challenge
+             Homework, for later: <Early>
+          2. two                               5 min
+          3. three                            10 min  ☆ challenge
+      The path ends here, and you may stop.
+
+      Deeper: 1 lesson in 1 chapter; take only what you need
+          1. C
+
+      Next:        run own
+      Deeper:      list deeper
+      All lessons: list --all
+      Homework:    list homework
+      "
+    `);
+  });
+
+  test('a course may be only a path', () => {
+    const short = courseOf(withPath('{lesson: one, minutes: 1}'));
+    const read = { ...options, done: ['one'] };
+    expect(renderOverview(short, read, 23)).toContain('The path is finished.');
+    expect(renderCatalogue(short, read)).not.toContain('Deeper');
+    expect(nextOnPath(short, 'one', 'en')).toMatchObject([{ command: 'new my-scenario' }]);
+  });
+
+  test("the contents link each lesson once, and keep a teacher's text as text", () => {
+    const html = renderCourseIndex(course, 'en', { rules: [], head: '', tail: '' });
+    expect(html.match(/(?<=data-id=")\w+/g)).toEqual(['one', 'two', 'three', 'deep']);
+    expect(html).not.toMatch(/<Early>|<some>/);
+  });
+});

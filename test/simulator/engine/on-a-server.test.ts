@@ -1,0 +1,64 @@
+import { readFileSync } from 'node:fs';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { normalizeSource } from '../../../src/common/yaml/normalize-source.js';
+import { traceDocument } from '../../../src/output/report/json-trace.js';
+import { renderSnapshot } from '../../../src/output/stored/snapshot/snapshot.js';
+import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
+import type { Scenario } from '../../../src/simulator/scenario/scenario.js';
+import { playScenario } from '../../../src/simulator/suite/play.js';
+import { compactJson } from '../../support/compact-json.js';
+import { openSharedServer } from '../../support/embedded-server.js';
+import { scenarioOf } from '../../support/play.js';
+import { openServer } from '../../support/server.js';
+import { slow } from '../../support/slow.js';
+import { casesIn, realFailures } from '../../support/suite.js';
+
+const embedded = openServer();
+let server: DatabaseServer;
+beforeAll(async () => {
+  server = await openSharedServer();
+});
+afterAll(() => Promise.all([server.close(), embedded.close()]));
+
+function stored(path: string): string {
+  return normalizeSource(readFileSync(new URL(path, import.meta.url), 'utf8'));
+}
+
+const programsPlayed = new Set<string>();
+
+/**
+ * Whether a scenario has a replica, or programs that have not been played yet. test/servers/postgres/server compares the forms
+ * of an author's statements on a server.
+ */
+function coversSomethingNew({ databases, processes }: Scenario): boolean {
+  const programs = [...new Set(processes.map(({ program, variant }) => `${program} ${variant}`))].sort().join();
+  const isNew = !programsPlayed.has(programs);
+  programsPlayed.add(programs);
+  return isNew || databases.some(({ replica }) => replica !== null);
+}
+
+const cases = [...casesIn(new URL('../../../scenarios/', import.meta.url)), ...realFailures()].filter(
+  ({ scenario, variant }) => variant === null && scenario.databases.length > 0 && coversSomethingNew(scenario),
+);
+
+test.each(slow.rows(cases, { except: ['cdc-relay'] }))(
+  '$name has the snapshot of PGlite on a server',
+  async (suiteCase) => {
+    const snapshotOn = async (engine: DatabaseServer) =>
+      renderSnapshot(suiteCase, await playScenario(suiteCase.scenario, engine));
+    expect(await snapshotOn(server)).toBe(await snapshotOn(embedded));
+  },
+);
+
+/** The scenarios of `test/output/report/transcripts` show every kind of result that a run can have. */
+const transcripts = ['outbox-by-hand', 'members-by-hand', 'processes-and-replicas', 'other-than-announced'];
+
+test.each(slow.rows(transcripts, { except: ['processes-and-replicas'] }))(
+  '%s has the trace of PGlite on a server',
+  async (name) => {
+    const scenario = scenarioOf(stored(`../../output/report/scenarios/${name}.yaml`));
+    const runs = await playScenario(scenario, server);
+    const trace = traceDocument({ scenario, runs, options: { target: name, variant: null, lang: 'en' } });
+    expect(`${compactJson(trace)}\n`).toBe(stored(`../../output/report/transcripts/${name}.json`));
+  },
+);

@@ -1,0 +1,261 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { FaultKind } from '../../../../src/common/model/fault.js';
+import { renderExplorationMarkdown } from '../../../../src/output/report/explore/markdown.js';
+import { verdictOf } from '../../../../src/output/report/explore/summary.js';
+import { renderExploration } from '../../../../src/output/report/explore/text.js';
+import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
+import type { FreeRun } from '../../../../src/simulator/explore/free-run/free-run.js';
+import { createSeededChooser } from '../../../../src/simulator/explore/search/seeded-chooser.js';
+import {
+  exploreStateless,
+  type StatelessOptions,
+} from '../../../../src/simulator/explore/stateless/explore-stateless.js';
+import { setupWithPrograms } from '../../../../src/simulator/explore/stateless/program-setup.js';
+import { StatelessSearch } from '../../../../src/simulator/explore/stateless/stateless-search.js';
+import { eventsOf } from '../../../../src/simulator/trace/steps.js';
+import { historyWorld } from '../../../support/explore.js';
+import { type FakeHandler, fakeProgram, inboxHandler, saveHistory, tryInbox } from '../../../support/fake-program.js';
+import { scenarioOf } from '../../../support/play.js';
+import { openServer } from '../../../support/server.js';
+import { slow } from '../../../support/slow.js';
+
+let server: DatabaseServer;
+beforeAll(() => {
+  server = openServer();
+});
+afterAll(() => server.close());
+
+const source = historyWorld([0]);
+const base = { source, scenario: scenarioOf(source), branch: null, variant: null, processes: 1 };
+const boundOf = (...faults: FaultKind[]) => ({ faults, maxFaults: 1, crashes: 1 });
+
+async function explored(handler: FakeHandler, options: Partial<StatelessOptions> = {}, changes = {}) {
+  const program = fakeProgram(handler);
+  const defaults = { bound: boundOf('lost-reply'), programs: new Map([['p', program]]), shouldStop: () => false };
+  const exploration = await exploreStateless({ ...base, ...changes }, server, { ...defaults, ...options });
+  expect(program.kills).toBe(program.starts);
+  const named = [{ name: 'fake', exploration, replay: null }];
+  const text = renderExploration(named, { columns: 300, color: 0, lang: 'en' });
+  return { ...exploration, text, markdown: renderExplorationMarkdown(named, 'en') };
+}
+
+slow.test('the reduction shows a program every sequence of replies that playing all orders shows', async () => {
+  const program = fakeProgram(async (_, { query }) => {
+    await query('SELECT count(*) FROM inbox');
+    await query("INSERT INTO inbox VALUES ('e0')");
+    return 'applied';
+  });
+  const setup = setupWithPrograms({ ...base, processes: 2 }, new Map([['p', program]]));
+  const collect = (ends: Set<string>) => (run: FreeRun) => {
+    const sent = eventsOf(run.world.recorder.events, 'operation').toSorted((one, other) =>
+      one.actor.localeCompare(other.actor),
+    );
+    ends.add(JSON.stringify(sent.map(({ actor, result, error }) => [actor, result, error])));
+  };
+  const [allEnds, reducedEnds] = [new Set<string>(), new Set<string>()];
+  const prefixes: number[][] = [[]];
+  for (const prefix of prefixes) {
+    const taken: number[] = [];
+    const choose = async (_: string, moves: readonly unknown[]) => {
+      const known = prefix[taken.length];
+      for (let other = 1; known === undefined && other < moves.length; other++) prefixes.push([...taken, other]);
+      taken.push(known ?? 0);
+      return known ?? 0;
+    };
+    await new StatelessSearch(setup, server, {
+      bound: boundOf(),
+      chooser: { choose },
+      onEnd: collect(allEnds),
+    }).playNext();
+  }
+  const reduced = new StatelessSearch(setup, server, { bound: boundOf(), onEnd: collect(reducedEnds) });
+  while (await reduced.playNext());
+  expect(reducedEnds).toEqual(allEnds);
+  expect(reduced.played).toBeLessThan(prefixes.length / 2);
+});
+
+slow.test('the first schedule of two processes finds SELECT, then INSERT', async () => {
+  const handler: FakeHandler = async (record, { query }) => {
+    if ((await query("SELECT * FROM inbox WHERE event_id = 'e0'")).rows.length > 0) return 'already-applied';
+    await query('BEGIN');
+    try {
+      await query("INSERT INTO inbox VALUES ('e0')");
+      await saveHistory(query, record);
+      return 'applied';
+    } finally {
+      await query('COMMIT');
+    }
+  };
+  const tables =
+    'CREATE TABLE inbox (event_id text); CREATE TABLE history_events (event_id text, a text, b text, c text, d text)';
+  const roles = '{marker: inbox, effect: history_events}';
+  const keyless = source.replace('schema: history', `schema: "${tables}", roles: ${roles}`);
+  const changes = { source: keyless, scenario: scenarioOf(keyless), processes: 2 };
+  const found = await explored(handler, { shouldStop: ({ played }) => played >= 1 }, changes);
+  expect([verdictOf(found), found.counterexample?.faults]).toEqual(['not-as-expected', 0]);
+  expect(found.text).toContain('SELECT, then INSERT');
+});
+
+test('changing values do not stop the search, and each operation meets the fault', async () => {
+  let time = 0;
+  const found = await explored(async (record, context) => {
+    await context.query(`SELECT ${++time}, $1::int FROM inbox WHERE event_id = 'e0'`, String(time));
+    return inboxHandler(record, context);
+  });
+  // One without faults, seven with one, and five in which the failed record comes again without a restart.
+  expect([found.complete, found.played, verdictOf(found)]).toEqual([true, 13, 'as-expected']);
+  expect(found.callSites.map(({ operation, verdict }) => [operation, verdict])).toEqual(
+    ['fetch', 'sql', 'begin', 'tryInbox', 'saveHistory', 'commit', 'commit-offset'].map((name) => [name, 'held']),
+  );
+  expect(found.text).toContain('The values in "SELECT ?, $1::int FROM inbox WHERE event_id = ?" differ between runs.');
+});
+
+/** No consumer can survive every order here: a cleaner deletes the marker, and the history table has no key. */
+function withCleaner() {
+  const tables =
+    'CREATE TABLE inbox (event_id text PRIMARY KEY); CREATE TABLE history_events (event_id text, ticket_id text, from_status text, to_status text, changed_at text)';
+  const text = `${source}  - cleaner: DELETE FROM inbox\nactors: {cleaner: {database: history}}\n`
+    .replace('schema: history', `schema: "${tables}", roles: {marker: inbox, effect: history_events}`)
+    .replace(/invariants: .*/, 'invariants: [one-row-per-event]');
+  return { source: text, scenario: scenarioOf(text) };
+}
+
+const correctHandlers: Record<string, FakeHandler> = {
+  'an extra statement': async (record, context) => {
+    await context.query('SELECT count(*) FROM history_events');
+    return inboxHandler(record, context);
+  },
+  'one statement without BEGIN': async (_, { query }) => {
+    const marker = "INSERT INTO inbox VALUES ('e0') ON CONFLICT DO NOTHING RETURNING event_id";
+    const row = "SELECT event_id, 'k', 'a', 'b', '2026-10-03T08:00:00Z' FROM new";
+    const { rows } = await query(`WITH new AS (${marker}) INSERT INTO history_events ${row} RETURNING 1`);
+    return rows.length > 0 ? 'applied' : 'already-applied';
+  },
+};
+
+test.each(slow.rows(Object.entries(correctHandlers), { except: ['one statement without BEGIN'] }))(
+  'a program with %s passes where inbox breaks too',
+  async (_, handler) => {
+    const found = await explored(handler, {}, withCleaner());
+    expect([verdictOf(found), found.complete, found.counterexample]).toEqual(['as-expected', true, null]);
+    expect(found.callSites.filter(({ verdict }) => verdict !== 'held')).toEqual([]);
+    expect(found.text).toMatch(/Your program passes.*Not counted: one-row-per-event/);
+  },
+);
+
+slow.test('a program fails if inbox violates the same invariant only under other schedules', async () => {
+  const ignoresMarker: FakeHandler = async (record, { query }) => {
+    await query('BEGIN');
+    await tryInbox(query, record);
+    await saveHistory(query, record);
+    await query('COMMIT');
+    return 'applied';
+  };
+  const found = await explored(ignoresMarker, {}, withCleaner());
+  expect([verdictOf(found), found.counterexample?.violated]).toEqual(['not-as-expected', ['one-row-per-event']]);
+  expect(found.counterexample?.text).not.toContain('DELETE');
+  expect(found.text).toContain('Your program breaks.');
+});
+
+test('says where two runs diverged', async () => {
+  let calls = 0;
+  const found = await explored(async (record, context) => {
+    if (++calls === 3) await context.query("SELECT 'e0' FROM inbox");
+    return inboxHandler(record, context);
+  });
+  expect([found.complete, verdictOf(found)]).toEqual([false, 'inconclusive']);
+  expect(found.text).toContain(
+    'operations of p: fetch. One continued with "BEGIN", the other with "SELECT ? FROM inbox".',
+  );
+});
+
+test('says what the budget left out', async () => {
+  const { text } = await explored(inboxHandler, { shouldStop: ({ played }) => played >= 3 });
+  expect(text).toMatch(/begin +ok\?\n +tryInbox +\?\n/);
+  expect(text).toContain('left out: 0 without faults and 5 with faults');
+});
+
+test('samples random schedules', async () => {
+  const found = await explored(inboxHandler, {
+    chooser: createSeededChooser(1),
+    shouldStop: ({ played }) => played >= 3,
+  });
+  expect([found.played, found.complete, found.stateless?.queued, verdictOf(found)]).toEqual([
+    3,
+    false,
+    null,
+    'as-expected',
+  ]);
+});
+
+test('stops at once if the program cannot run, and shows its log', async () => {
+  const found = await explored(async (_, { log }) => {
+    log.push('no such module');
+    return { kind: 'exited', code: 1, signal: null };
+  });
+  expect([found.played, found.ends, verdictOf(found)]).toEqual([
+    1,
+    [{ violated: ['program-failed'], count: 1n }],
+    'not-as-expected',
+  ]);
+  for (const report of [found.text, found.markdown]) expect(report).toContain('no such module');
+});
+
+/** Skips every offset up to the highest one that it has stored since its start. */
+function highestOffset(): FakeHandler {
+  const highest = new WeakMap<object, number>();
+  return async (record, context) => {
+    if (record.offset <= (highest.get(context) ?? -1)) return 'already-applied';
+    const outcome = await inboxHandler(record, context);
+    highest.set(context, record.offset);
+    return outcome;
+  };
+}
+
+const worldOf = (text: string) => ({ source: text, scenario: scenarioOf(text) });
+
+test('a failed record comes again without a restart', async () => {
+  const twoEvents = worldOf(historyWorld([0, 0]));
+  const options = { bound: boundOf('error'), shouldStop: ({ foundViolation = false }) => foundViolation };
+  const { counterexample, text } = await explored(highestOffset(), options, twoEvents);
+  expect(counterexample?.violated).toEqual(['no-lost-event', 'honest-outcome']);
+  expect(text).toMatch(/p seeks to offset 0.*\n\d +p reads e0 at offset 0/);
+});
+
+test('one event is too few for that mistake, and the result says so', async () => {
+  const { text, ...exploration } = await explored(highestOffset(), { bound: boundOf('error') });
+  expect(verdictOf(exploration)).toBe('as-expected');
+  expect(text.split('\n')[1]).toMatch(
+    /^Nothing is violated in the schedules that were tried. Your program never got two/,
+  );
+});
+
+test.each(
+  slow.rows([
+    ['hides', true, ['no-lost-event', 'honest-outcome', 'repository-contract']],
+    ['reports', false, undefined],
+  ]),
+)('time ends the transaction of a program that %s the error', async (_, hides, violated) => {
+  const handler: FakeHandler = async (record, { query }) => {
+    await query('BEGIN');
+    await query("SET LOCAL idle_in_transaction_session_timeout = '10s'");
+    if (await tryInbox(query, record)) await saveHistory(query, record);
+    await query('COMMIT').catch((error) => hides || Promise.reject(error));
+    return 'applied';
+  };
+  const { counterexample, complete } = await explored(
+    handler,
+    { bound: boundOf() },
+    worldOf(`${source}  - advance: 1m`),
+  );
+  expect([complete, counterexample?.violated]).toEqual([true, violated]);
+});
+
+test('a row that differs from that of the built-in variant is a violation', async () => {
+  const { counterexample, text } = await explored(
+    (record, context) => inboxHandler({ ...record, value: record.value?.replace('"b"', '"c"') ?? null }, context),
+    { bound: boundOf() },
+  );
+  expect(counterexample?.violated).toEqual(['matches-built-in']);
+  expect(text).toContain('They differ in to_status');
+});

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { CodeProblem, type CodeRole, parseCode } from '../../../../src/simulator/programs/written/code.js';
+import { linesOf } from '../../../../src/simulator/programs/written/lines.js';
+
+test.each([
+  ['BEGIN\nSELECT 1\ncommit\nCommit Offset', 4],
+  ['BEGIN; SELECT 1; COMMIT; commit offset;', 4],
+  ['INSERT INTO a (b)\n  VALUES (:b)\n  ON CONFLICT DO NOTHING\nif row\nend', 3],
+  ['INSERT INTO a\nSELECT 1\nWHERE NOT EXISTS (\nSELECT 2)\nSELECT 3', 2],
+  ['INSERT INTO a VALUES (1)\nSELECT 3', 2],
+  ['INSERT INTO a VALUES (1)\nON CONFLICT (b) DO\nUPDATE\nSET b = 1\nUPDATE a SET b = 2', 2],
+  ['WITH a AS (INSERT INTO b VALUES (1) RETURNING c)\nINSERT INTO d\nSELECT c FROM a\nDELETE FROM e', 2],
+  ['SELECT 1 FROM a\nFOR UPDATE\nfor each row\nsend\nend', 4],
+  ['SELECT CASE WHEN true THEN 1\nELSE 2\nEND\nelse\nend', 3],
+  ["SELECT 'a;\nCOMMIT' -- b;\n/* c\nCOMMIT */\non bad data", 2],
+  ['SELECT 1\nUNION ALL\nSELECT 2', 1],
+  ['INSERT INTO a VALUES (1\nCOMMIT', 2],
+])('%j has %i instructions', (text, count) => {
+  expect(linesOf(text)).toHaveLength(count);
+});
+
+test.each<[string, CodeRole, string]>([
+  ['SELECT 1\nif row\nSELECT 2', 'handler', '2: "if row" needs a line "end"'],
+  ['if row\non any error\nend', 'handler', '1: "if row" needs a line "end"'],
+  ['end', 'handler', '1: this "end" closes no "if" and no "for"'],
+  ['for each row\nelse\nend', 'poller', '2: this "else" belongs to no "if"'],
+  ['\n\nif inserted', 'handler', '3: write only this on the line: "if row", "if no row"'],
+  ['SELECT 1\non error', 'handler', '2: write only this on the line: "on duplicate", "on bad data", "on any error"'],
+  ['BEGIN\ncommit ofset', 'handler', '2: write only this on the line: "COMMIT", "commit offset"'],
+  ['SELECT 1\nCOMMIT', 'handler', '2: COMMIT needs a BEGIN above it'],
+  ['send', 'handler', '1: this program only reads from Kafka, and cannot send'],
+  ['commit offset', 'endpoint', '1: this program reads no records, so it has no offset to commit'],
+  ["SELECT 'a\ncommit offset", 'handler', '1: a quote or a comment is not closed'],
+  ['SELECT 1\n'.repeat(61), 'handler', '61: the code may have at most 60 lines'],
+])('%j is no code for a %s', (text, role, problem) => {
+  const told = () => {
+    try {
+      return parseCode(text, role);
+    } catch (error) {
+      return error instanceof CodeProblem && `${error.line}: ${error.why.en}`;
+    }
+  };
+  expect(told()).toBe(problem);
+});

@@ -1,0 +1,27 @@
+import { realpathSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseServiceFile } from '../../../src/app/load-service.js';
+import type { LoadedService } from '../../../src/verify/service-file/load.js';
+import { inFolder } from '../../support/cli.js';
+import { writeFiles } from '../../support/write-files.js';
+
+const smallest = { processes: 'processes: {api: ./api}', input: 'input: [{http: {get: /}}]' };
+
+/** Adds the required keys that `part` lacks, after it. */
+export function serviceAround(part: string): string {
+  const lacking = Object.entries(smallest).filter(([key]) => !new RegExp(`^${key}:`, 'm').test(part));
+  return `${[part, ...lacking.map(([, line]) => line)].join('\n')}\n`;
+}
+
+/** Loads `shop/service.yaml` among other files. In the result, their temporary folder is `/root`. */
+export function loadAmong(
+  text: string,
+  files: Readonly<Record<string, string | Uint8Array>> = {},
+): Promise<LoadedService> {
+  return inFolder(async (folder) => {
+    const root = realpathSync(folder);
+    writeFiles(root, { 'shop/service.yaml': text, ...files });
+    const loaded = parseServiceFile({ path: join(root, 'shop/service.yaml'), text }, 'run');
+    return JSON.parse(JSON.stringify(loaded).replaceAll(root, '/root'));
+  });
+}
