@@ -15,7 +15,7 @@ export function listPages(folder: string): string[] {
 }
 
 /** The pages of the manual, in both languages. */
-export const manual = ['docs', 'docs/reference', 'docs/ru'].flatMap(listPages);
+export const manual = ['docs', 'docs/kafka-rules', 'docs/reference', 'docs/ru'].flatMap(listPages);
 
 /** The pages that exist in both languages. */
 export const translations = ['README.ru.md', ...listPages('docs/ru')].map((ru) => ({ en: englishPathOf(ru), ru }));

@@ -7,13 +7,14 @@ import { rulesWithRows } from './rules-with-rows.js';
 const root = new URL('../../../', import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, root), 'utf8');
 
-const page = read('docs/kafka-rules.md');
-const sections = page.split(/^(?=#)/m);
+const index = read('docs/kafka-rules.md');
+const pages = readdirSync(new URL('docs/kafka-rules', root));
+const sections = pages.flatMap((name) => read(`docs/kafka-rules/${name}`).split(/^(?=#)/m));
 const section = (title: string) => sections.find((text) => text.startsWith(`## ${title}\n`)) ?? '';
 
 const entries = sections
-  .filter((text) => text.startsWith('### '))
-  .map((text) => ({ code: text.match(/^### (\S+):/)?.[1], recorded: text.match(/^Recorded: (.*)\.$/m)?.[1] }));
+  .filter((text) => /^#+ \S+:/.test(text))
+  .map((text) => ({ code: text.match(/^#+ (\S+):/)?.[1], recorded: text.match(/^Recorded: (.*)\.$/m)?.[1] }));
 
 const lacksEntry = (code: string) => !entries.some((entry) => entry.code === code);
 
@@ -35,7 +36,11 @@ it('finds citations of rules in comments', () => {
   expect(findCitedCodes(source)).toEqual(['1.3', 'G5', 'L1', 'L3', 'R1', 'R5']);
 });
 
-describe('docs/kafka-rules.md', () => {
+describe('docs/kafka-rules', () => {
+  it('has no page that its index lacks', () => {
+    expect(pages.filter((name) => !index.includes(`](kafka-rules/${name})`))).toEqual([]);
+  });
+
   it('has an entry for every rule that the sources cite', () => {
     const cited = readdirSync(new URL('src', root), { recursive: true, encoding: 'utf8' })
       .filter((file) => file.endsWith('.ts'))
@@ -70,6 +75,6 @@ describe('docs/kafka-rules.md', () => {
 
   it('names the recorded version of Kafka', () => {
     const version = read('test/servers/kafka/recorded/pom.xml').match(/org\.apache\.kafka.*?<version>(.*?)</s)?.[1];
-    expect(page).toContain(`Kafka ${version} `);
+    expect(index).toContain(`Kafka ${version} `);
   });
 });

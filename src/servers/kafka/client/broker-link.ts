@@ -20,7 +20,7 @@ export interface ClientNetwork extends Endpoint {
 
 /**
  * A simulated client's connection. Its requests ignore an outage: the engine fails the application's call before the
- * client sends anything, and the client's background work goes on (see "Deliberate differences" in docs/kafka-rules.md).
+ * client sends anything, and the client's background work goes on (see docs/kafka-rules/differences.md).
  */
 export class BrokerLink {
   constructor(
