@@ -1,11 +1,11 @@
 import { platform } from '#platform';
+import { headerBytes, sizeAt } from './framing.js';
 
 export interface ReplyLimits {
   readonly rowsPerAnswer: number;
   readonly answerBytes: number;
 }
 
-const headerBytes = 5;
 const dataRow = 'D'.charCodeAt(0);
 
 /**
@@ -58,12 +58,11 @@ export class ReplyReader {
   }
 
   #split(bytes: Uint8Array): void {
-    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     let batchStart = 0;
     let at = 0;
     this.#neededBytes = headerBytes;
     while (at + headerBytes <= bytes.length) {
-      const length = 1 + view.getUint32(at + 1);
+      const length = sizeAt(bytes, at);
       const isRow = bytes[at] === dataRow;
       if (isRow && this.#exceedsLimit(length)) {
         this.#flush(bytes.subarray(batchStart, at));

@@ -1,7 +1,9 @@
+import { headerBytes, typeOf } from '../../servers/postgres/framing.js';
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
 import { MessageBody } from '../../servers/wire/postgres/message-body.js';
+import { messageOf } from '../../servers/wire/postgres-framing/messages.js';
 import { confine, shownStatement } from '../../servers/wire/postgres-proxy/confine.js';
-import { fieldsOf, headerBytes, messageOf, send, typeOf } from '../../servers/wire/postgres-proxy/messages.js';
+import { fieldsOf, send } from '../../servers/wire/postgres-proxy/messages.js';
 import { Refused } from '../../servers/wire/postgres-proxy/proxy-event.js';
 import { proxyLimits } from '../../servers/wire/postgres-proxy/proxy-limits.js';
 import { logIn, type ServerSide, type Upstream } from '../../servers/wire/postgres-proxy/upstream.js';

@@ -3,9 +3,9 @@
 
 import { platform } from '#platform';
 import type { BoundValue } from '../backend-reply.js';
+import { int16, sizeAt, valueFields, withHeader } from '../framing.js';
 import { hexOf } from './binary-format.js';
 
-const utf8 = new TextEncoder();
 const dataRow = 'D'.charCodeAt(0);
 
 /** A Bind message for the unnamed portal and statement. */
@@ -16,7 +16,7 @@ export function bindMessage(values: readonly BoundValue[], binaryColumns: readon
     emptyNames,
     ...formats(values.map((value) => value instanceof Uint8Array)),
     int16(values.length),
-    ...values.flatMap(field),
+    ...values.flatMap(valueFields),
     ...formats(binaryColumns),
   ]);
 }
@@ -27,7 +27,7 @@ export function withHexColumns(messages: Uint8Array, binaryColumns: readonly boo
   const view = new DataView(messages.buffer, messages.byteOffset, messages.byteLength);
   const rewritten: Uint8Array[] = [];
   for (let start = 0, end = 0; start < messages.length; start = end) {
-    end = start + 1 + view.getUint32(start + 1);
+    end = start + sizeAt(messages, start);
     if (messages[start] !== dataRow) {
       rewritten.push(messages.subarray(start, end));
       continue;
@@ -38,7 +38,7 @@ export function withHexColumns(messages: Uint8Array, binaryColumns: readonly boo
       const length = view.getInt32(at);
       const value = length < 0 ? null : messages.subarray(at + 4, at + 4 + length);
       at += 4 + (value?.length ?? 0);
-      return field(value && isBinary ? hexOf(value) : value);
+      return valueFields(value && isBinary ? hexOf(value) : value);
     });
     rewritten.push(message('D', [int16(binaryColumns.length), ...fields]));
   }
@@ -46,19 +46,5 @@ export function withHexColumns(messages: Uint8Array, binaryColumns: readonly boo
 }
 
 function message(type: string, parts: readonly Uint8Array[]): Uint8Array {
-  const length = parts.reduce((sum, part) => sum + part.length, 4);
-  return platform.concatBytes([Uint8Array.of(type.charCodeAt(0)), int32(length), ...parts]);
-}
-
-function field(value: BoundValue): Uint8Array[] {
-  const bytes = typeof value === 'string' ? utf8.encode(value) : value;
-  return bytes ? [int32(bytes.length), bytes] : [int32(-1)];
-}
-
-function int16(value: number): Uint8Array {
-  return Uint8Array.of(value >> 8, value);
-}
-
-function int32(value: number): Uint8Array {
-  return Uint8Array.of(value >> 24, value >> 16, value >> 8, value);
+  return platform.concatBytes(withHeader(type, parts));
 }

@@ -10,6 +10,9 @@ const tlsAlert = Uint8Array.of(0x15, 0x03, 0x03, 0x00, 0x02, 0x02, 0x28);
 /** Reading stops while this many requests or bytes wait for their turn. Below that it goes on, to see a client hang up. */
 const backlog = { frames: 256, bytes: 1024 * 1024 };
 
+/** The key, the version and the correlation id. */
+const smallestRequest = 8;
+
 export interface SocketOwner {
   readonly limits: PortLimits;
   readonly budget: ByteBudget;
@@ -21,7 +24,7 @@ export interface SocketOwner {
 /** One client's socket as a sequence of frames, within the limits of the port. */
 export class ClientSocket {
   readonly #frames: Buffer[] = [];
-  readonly #splitter: FrameSplitter;
+  readonly #splitter: FrameSplitter<Refusal>;
   #waitingBytes = 0;
   /** This socket's share of the budget, and the part of it that the current request has. */
   #taken = 0;
@@ -29,14 +32,14 @@ export class ClientSocket {
   #deadline: NodeJS.Timeout | null = null;
   #wake = () => {};
   #isOpen = true;
+  #isFirst = true;
 
   constructor(
     readonly socket: Socket,
     readonly owner: SocketOwner,
   ) {
     this.#splitter = new FrameSplitter(
-      owner.limits.requestBytes,
-      (bytes) => this.#take(bytes),
+      (size, sizeField) => this.#refusalOf(size, sizeField),
       (frame) => this.#add(frame),
     );
     socket.on('data', (chunk: Buffer) => this.#read(chunk));
@@ -99,7 +102,19 @@ export class ClientSocket {
     else this.#pace();
   }
 
+  #refusalOf(size: number, sizeField: Buffer): Refusal | null {
+    const { requestBytes } = this.owner.limits;
+    if (size < smallestRequest || size > requestBytes) {
+      if (this.#isFirst && sizeField[0] === 0x16 && sizeField[1] === 0x03) return { reason: 'tls' };
+      if (this.#isFirst && /^[ -~]+$/.test(sizeField.toString('latin1'))) return { reason: 'not-kafka' };
+      if (size > requestBytes) return { reason: 'limit', limit: 'requestBytes' };
+      return { reason: 'broken-request', detail: `a request cannot have ${size} bytes` };
+    }
+    return this.#take(size) ? null : { reason: 'limit', limit: 'bufferedBytes' };
+  }
+
   #add(frame: Buffer): void {
+    this.#isFirst = false;
     this.#frames.push(frame);
     this.#waitingBytes += frame.length;
     this.#clearDeadline();

@@ -1,5 +1,5 @@
 import { on } from 'node:events';
-import { connect } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RecordBatch } from '../../kafka/protocol/record-batch.js';
 import { batchOf } from '../../kafka/protocol/record-text.js';
@@ -8,6 +8,7 @@ import { encodeBatches } from './codec/batches.js';
 import { type ErrorName, errorName } from './codec/error-codes.js';
 import { decodeReply, encodeRequest } from './codec/frames.js';
 import type { Draft, ReplyBody, RequestBody } from './codec/messages.js';
+import { FrameSplitter } from './frame-splitter.js';
 
 /** Tells our requests from those of a service. Some clients have an empty id. */
 export const ownClientId = 'inbox-sim-input';
@@ -150,14 +151,24 @@ export class OwnClient {
       socket.setTimeout(replyMilliseconds, () => socket.destroy(new Error(`${api} got no reply`)));
       socket.on('end', () => socket.destroy(new Error(`the connection was closed during ${api}`)));
       socket.write(encodeRequest<A>(request));
-      let received = Buffer.alloc(0);
-      const chunks = on(socket, 'data', { signal: this.signal });
-      while (received.length < 4 || received.length < 4 + received.readInt32BE(0))
-        received = Buffer.concat([received, (await chunks.next()).value[0]]);
-      await chunks.return?.();
-      return decodeReply(request, received.subarray(4));
+      return decodeReply(request, await firstFrame(socket, this.signal));
     } finally {
       socket.destroy();
     }
   }
+}
+
+async function firstFrame(socket: Socket, signal: AbortSignal): Promise<Buffer> {
+  const frames: Buffer[] = [];
+  const splitter = new FrameSplitter(
+    (size) => (size < 0 ? new Error(`a reply cannot have ${size} bytes`) : null),
+    (frame) => frames.push(frame),
+  );
+  const chunks = on(socket, 'data', { signal });
+  while (!frames[0]) {
+    const problem = splitter.push((await chunks.next()).value[0]);
+    if (problem) throw problem;
+  }
+  await chunks.return?.();
+  return frames[0];
 }

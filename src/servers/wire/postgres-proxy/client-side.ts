@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
-import { send, typeOf } from './messages.js';
+import { typeOf } from '../../postgres/framing.js';
+import { send } from './messages.js';
 
 /** A larger reply goes on in part, as it does when the server's own buffer is full. */
 const maxWithheldBytes = 1024 * 1024;

@@ -1,29 +1,15 @@
 // Whole messages as bytes: https://www.postgresql.org/docs/18/protocol-message-formats.html
 
 import type { Socket } from 'node:net';
-import { brokenMessage, pastLimit } from './proxy-event.js';
-
-export const protocolVersion = 3 << 16;
-
-/** The type and the length. */
-export const headerBytes = 5;
-
-export function typeOf(message: Buffer): string {
-  return String.fromCharCode(message.readUInt8());
-}
-
-/** The startup message has the type ''. */
-export function messageOf(type: string, ...parts: readonly Uint8Array[]): Buffer {
-  const bytes = Buffer.concat([Buffer.from(type), Buffer.alloc(4), ...parts]);
-  bytes.writeInt32BE(bytes.length - type.length, type.length);
-  return bytes;
-}
+import { headerBytes, int32 } from '../../postgres/framing.js';
+import { protocolVersion } from '../postgres-framing/handshake.js';
+import { MessageReader, type MessageSource } from '../postgres-framing/message-reader.js';
+import { errorOf, messageOf } from '../postgres-framing/messages.js';
+import { brokenMessage, pastLimit, Refused } from './proxy-event.js';
 
 /** Names and values are bytes as Latin-1 text, because the client chooses their encoding. */
 export function startupMessage(parameters: Iterable<readonly [string, string]>): Buffer {
-  const version = Buffer.alloc(4);
-  version.writeInt32BE(protocolVersion);
-  return messageOf('', version, Buffer.from(`${[...parameters].flat().join('\0')}\0\0`, 'latin1'));
+  return messageOf('', int32(protocolVersion), Buffer.from(`${[...parameters].flat().join('\0')}\0\0`, 'latin1'));
 }
 
 /** The fields of an ErrorResponse or a NoticeResponse, by their letters. */
@@ -38,8 +24,7 @@ export function errorMessage(
   text: string,
   { detail, hint }: { readonly detail?: string; readonly hint?: string } = {},
 ): Buffer {
-  const more = `${detail ? `D${detail}\0` : ''}${hint ? `H${hint}\0` : ''}`;
-  return messageOf('E', Buffer.from(`S${severity}\0V${severity}\0C${code}\0M${text}\0${more}\0`));
+  return errorOf(severity, code, text, { D: detail || null, H: hint || null });
 }
 
 /** Resolves when the socket takes more, or has closed. */
@@ -54,59 +39,18 @@ export async function send(socket: Socket, messages: readonly Buffer[]): Promise
   });
 }
 
-/** Reads a socket only on demand, so a slow consumer slows the sender down. */
-export class MessageReader {
-  readonly #source: AsyncIterator<Buffer>;
-  #buffered: Buffer;
-
-  constructor(
-    socket: Socket,
-    private readonly maxBytes: number,
-    received: Buffer = Buffer.alloc(0),
-  ) {
-    this.#source = socket.iterator({ destroyOnReturn: false });
-    this.#buffered = received;
-  }
-
-  /** Null if the connection ends first. */
-  async bytes(count: number): Promise<Buffer | null> {
-    return (await this.#fill(count)) ? this.#take(count) : null;
-  }
-
-  /** All whole messages that have arrived, at least one. Null if the connection ends first. @throws Refused */
-  async messages(): Promise<Buffer[] | null> {
-    if (!(await this.#fill(headerBytes))) return null;
-    const size = this.#nextSize();
-    if (size < headerBytes) throw brokenMessage('invalid message length');
-    if (size > this.maxBytes) throw pastLimit('messageBytes', this.maxBytes);
-    if (!(await this.#fill(size))) return null;
-    const messages: Buffer[] = [];
-    for (let next = size; next >= headerBytes && next <= this.#buffered.length; next = this.#nextSize()) {
-      messages.push(this.#take(next));
-    }
-    return messages;
-  }
-
-  #nextSize(): number {
-    return this.#buffered.length < headerBytes ? 0 : this.#buffered.readInt32BE(1) + 1;
-  }
-
-  #take(count: number): Buffer {
-    const taken = this.#buffered.subarray(0, count);
-    this.#buffered = this.#buffered.subarray(count);
-    return taken;
-  }
-
-  async #fill(count: number): Promise<boolean> {
-    if (this.#buffered.length >= count) return true;
-    const chunks = [this.#buffered];
-    for (let size = this.#buffered.length; size < count; ) {
-      const chunk = await this.#source.next().catch(() => null);
-      if (!chunk || chunk.done) return false;
-      chunks.push(chunk.value);
-      size += chunk.value.length;
-    }
-    this.#buffered = Buffer.concat(chunks);
-    return true;
-  }
+/** Reads a socket only on demand, so a slow consumer slows the sender down. The reader throws `Refused`. */
+export function readerOf(socket: Socket, maxBytes: number, received?: Buffer): MessageReader {
+  const chunks: AsyncIterator<Buffer> = socket.iterator({ destroyOnReturn: false });
+  const source: MessageSource = {
+    nextChunk: () =>
+      chunks.next().then(
+        ({ done, value }) => (done ? null : value),
+        () => null,
+      ),
+    notPostgres: (code, text) => new Refused({ reason: 'not-postgres' }, code, text),
+    broken: brokenMessage,
+    tooLarge: () => pastLimit('messageBytes', maxBytes),
+  };
+  return new MessageReader(source, maxBytes, received);
 }

@@ -1,4 +1,4 @@
-import { headerBytes, typeOf } from './messages.js';
+import { headerBytes, typeOf } from '../../postgres/framing.js';
 
 const mostStatements = 1000;
 

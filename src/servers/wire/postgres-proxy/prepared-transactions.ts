@@ -1,7 +1,8 @@
 import type { RowChange } from '../../../common/model/sql.js';
+import { typeOf } from '../../postgres/framing.js';
 import { isWord, splitStatements } from '../../postgres/sql/split.js';
+import { messageOf } from '../postgres-framing/messages.js';
 import type { Gatekeeper } from './gatekeeper.js';
-import { messageOf, typeOf } from './messages.js';
 import type { ProxyEvent } from './proxy-event.js';
 
 export interface PreparedTransaction {

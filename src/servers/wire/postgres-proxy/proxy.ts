@@ -5,7 +5,7 @@ import { ArmedFaults } from '../armed-faults.js';
 import { type CommitFaults, meetsRule } from './commit-rule.js';
 import { keySetting } from './gate-sql.js';
 import { Gatekeeper } from './gatekeeper.js';
-import { errorMessage, MessageReader } from './messages.js';
+import { errorMessage, readerOf } from './messages.js';
 import { PreparedTransactions } from './prepared-transactions.js';
 import { type ProxyEvent, pastLimit, Refused } from './proxy-event.js';
 import { type ProxyLimits, proxyLimits } from './proxy-limits.js';
@@ -59,7 +59,7 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
   let closing: Promise<void> | null = null;
 
   async function serve(client: Socket): Promise<void> {
-    const reader = new MessageReader(client, limits.messageBytes);
+    const reader = readerOf(client, limits.messageBytes);
     const tooSlow = () => fail(client, pastLimit('startupMilliseconds', limits.startupMilliseconds));
     const timer = setTimeout(tooSlow, limits.startupMilliseconds);
     const isTooMany = clients.size > limits.connections;

@@ -1,5 +1,6 @@
+import { headerBytes, typeOf } from '../../postgres/framing.js';
+import { messageOf } from '../postgres-framing/messages.js';
 import { confine } from './confine.js';
-import { headerBytes, messageOf, typeOf } from './messages.js';
 import { brokenMessage } from './proxy-event.js';
 import type { Upstream } from './upstream.js';
 

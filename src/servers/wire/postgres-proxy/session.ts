@@ -1,8 +1,10 @@
 import type { Socket } from 'node:net';
+import { headerBytes, typeOf } from '../../postgres/framing.js';
+import type { MessageReader } from '../postgres-framing/message-reader.js';
 import { ClientSide } from './client-side.js';
 import { type CommitHost, Commits } from './commits.js';
 import { gateCodes } from './gate-sql.js';
-import { errorMessage, fieldsOf, headerBytes, type MessageReader, send, typeOf } from './messages.js';
+import { errorMessage, fieldsOf, send } from './messages.js';
 import { PreparedTexts } from './prepared-texts.js';
 import { failingRequest, preparedName } from './prepared-transactions.js';
 import type { CommitMoment, InjectedError } from './real-errors.js';

@@ -1,4 +1,4 @@
-import { headerBytes, typeOf } from './messages.js';
+import { headerBytes, typeOf } from '../../postgres/framing.js';
 import { failingRequest } from './prepared-transactions.js';
 import type { InjectedError } from './real-errors.js';
 

@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import { type ServerAddress, withoutSecrets } from '../../postgres/server/address.js';
-import { MessageReader, startupMessage } from './messages.js';
+import type { MessageReader } from '../postgres-framing/message-reader.js';
+import { readerOf, startupMessage } from './messages.js';
 import { Refused } from './proxy-event.js';
 import { openRawSession } from './raw-session.js';
 import type { Rewrites } from './rewrites.js';
@@ -54,7 +55,7 @@ export async function logIn(
         new Map([...parameters, ['options', options], ['user', asBytes(user)], ['database', database], ...last]),
       );
     const { socket, received } = await openRawSession(as, startupOf);
-    return { socket, reader: new MessageReader(socket, maxBytes, received) };
+    return { socket, reader: readerOf(socket, maxBytes, received) };
   };
   try {
     if (!role) return await open(address);

@@ -1,4 +1,7 @@
 import type { Socket } from 'node:net';
+import { headerBytes, typeOf } from '../../postgres/framing.js';
+import { type FirstRequest, readFirstRequest } from '../postgres-framing/handshake.js';
+import { MessageReader, type MessageSource } from '../postgres-framing/message-reader.js';
 import { MessageBody } from './message-body.js';
 import { Disconnected, fatalError } from './wire-error.js';
 import { wireLimits } from './wire-limits.js';
@@ -10,22 +13,30 @@ export interface ClientMessage {
 }
 
 /**
- * Frames the messages of one socket. Callers ask for the next message and cannot see how much input has arrived, so
+ * One client's socket as messages. Callers ask for the next message and cannot see how much input has arrived, so
  * nothing depends on how TCP splits it. Messages that arrived before the client left are still delivered.
  */
 export class ClientSocket {
-  private input: Buffer[] = [];
+  private readonly input: Buffer[] = [];
   private inputBytes = 0;
   private hasInputEnded = false;
   private readonly peeked: ClientMessage[] = [];
   private output: Buffer[] = [];
   private outputBytes = 0;
   private wake = () => {};
+  private readonly reader: MessageReader;
 
   constructor(
     private readonly socket: Socket,
-    private readonly hints: WireHints,
+    hints: WireHints,
   ) {
+    const source: MessageSource = {
+      nextChunk: () => this.nextChunk(),
+      notPostgres: fatalError,
+      broken: (text) => fatalError('08P01', text),
+      tooLarge: (size, maxBytes) => tooLarge(size - headerBytes, maxBytes - headerBytes, hints),
+    };
+    this.reader = new MessageReader(source, headerBytes + wireLimits.messageBytes);
     socket.on('data', (chunk: Buffer) => {
       this.input.push(chunk);
       this.inputBytes += chunk.length;
@@ -41,11 +52,13 @@ export class ClientSocket {
     }
   }
 
-  /** The first messages of a connection have no type. */
-  async nextStartup(): Promise<MessageBody> {
-    const length = (await this.read(4)).readInt32BE();
-    if (length < 8 || length > wireLimits.startupBytes) throw fatalError('08P01', 'invalid length of startup packet');
-    return new MessageBody(await this.read(length - 4));
+  async firstRequest(): Promise<FirstRequest> {
+    const request = await readFirstRequest(this.reader, (reply) => {
+      this.send(reply);
+      this.flush();
+    });
+    if (!request) throw new Disconnected();
+    return request;
   }
 
   async next(maxBytes: number = wireLimits.messageBytes): Promise<ClientMessage> {
@@ -78,30 +91,19 @@ export class ClientSocket {
   private async readMessage(maxBytes: number): Promise<ClientMessage> {
     // A client that never reads its replies must not fill the memory.
     while (this.socket.writableLength > wireLimits.messageBytes && !this.socket.destroyed) await this.nextEvent();
-    const header = await this.read(5);
-    const length = header.readInt32BE(1) - 4;
-    if (length < 0) throw fatalError('08P01', 'invalid message length');
-    if (length > maxBytes) {
-      const hint = maxBytes === wireLimits.messageBytes ? this.hints.messageSize : undefined;
-      throw fatalError('54000', `message of ${length} bytes exceeds the limit of ${maxBytes} bytes`, hint);
-    }
-    return { type: header.toString('latin1', 0, 1), body: new MessageBody(await this.read(length)) };
+    const message = await this.reader.message(headerBytes + maxBytes);
+    if (!message) throw new Disconnected();
+    return { type: typeOf(message), body: new MessageBody(message.subarray(headerBytes)) };
   }
 
-  private async read(count: number): Promise<Buffer> {
-    while (this.inputBytes < count) {
-      if (this.hasInputEnded) throw new Disconnected();
+  private async nextChunk(): Promise<Buffer | null> {
+    while (this.input.length === 0 && !this.hasInputEnded) {
       this.socket.resume();
       await this.nextEvent();
     }
-    let [first] = this.input;
-    if (!first || first.length < count) {
-      first = Buffer.concat(this.input);
-      this.input = [first];
-    }
-    this.input[0] = first.subarray(count);
-    this.inputBytes -= count;
-    return first.subarray(0, count);
+    const chunk = this.input.shift() ?? null;
+    this.inputBytes -= chunk?.length ?? 0;
+    return chunk;
   }
 
   private nextEvent(): Promise<void> {
@@ -109,4 +111,9 @@ export class ClientSocket {
       this.wake = resolve;
     });
   }
+}
+
+function tooLarge(bytes: number, maxBytes: number, hints: WireHints): Error {
+  const hint = maxBytes === wireLimits.messageBytes ? hints.messageSize : undefined;
+  return fatalError('54000', `message of ${bytes} bytes exceeds the limit of ${maxBytes} bytes`, hint);
 }

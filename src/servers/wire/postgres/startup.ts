@@ -1,7 +1,8 @@
 import { timingSafeEqual } from 'node:crypto';
-import { encryptionDeclined, negotiateProtocolVersion, passwordRequest } from './backend-messages.js';
+import { asksForReplication, negotiateVersion } from '../postgres-framing/handshake.js';
+import { passwordRequest } from './backend-messages.js';
 import type { ClientSocket } from './client-socket.js';
-import type { MessageBody } from './message-body.js';
+import { MessageBody } from './message-body.js';
 import { fatalError } from './wire-error.js';
 import { wireLimits } from './wire-limits.js';
 import type { WireHints } from './wire-words.js';
@@ -17,32 +18,15 @@ export type Startup =
   /** The names of the settings are in lower case. */
   | { readonly kind: 'session'; readonly settings: ReadonlyMap<string, string> };
 
-const protocolVersion = 3 << 16;
-const cancelRequest = 80877102;
-const sslRequest = 80877103;
-const gssRequest = 80877104;
-
 /** Reads a new connection up to its cancel request or its correct password. */
 export async function readStartup(client: ClientSocket, credentials: Credentials, hints: WireHints): Promise<Startup> {
-  const encryptionRequests = new Set([sslRequest, gssRequest]);
-  let body = await client.nextStartup();
-  let version = body.int32();
-  while (encryptionRequests.delete(version)) {
-    client.send(encryptionDeclined);
-    client.flush();
-    body = await client.nextStartup();
-    version = body.int32();
+  const request = await client.firstRequest();
+  if (request.kind === 'cancel') {
+    const key = new MessageBody(request.key);
+    return { kind: 'cancel', processId: key.int32(), secret: key.int32() };
   }
-  if (version === cancelRequest) return { kind: 'cancel', processId: body.int32(), secret: body.int32() };
-  if (version >>> 16 !== 3) {
-    const requested = `${version >>> 16}.${version & 0xffff}`;
-    throw fatalError('0A000', `unsupported frontend protocol ${requested}: server supports 3.0 to 3.0`);
-  }
-  const parameters = readParameters(body);
-  const extensions = [...parameters.keys()].filter((name) => name.startsWith('_pq_.'));
-  if (version !== protocolVersion || extensions.length > 0) {
-    client.send(negotiateProtocolVersion(protocolVersion, extensions));
-  }
+  const parameters = readParameters(new MessageBody(request.parameters));
+  negotiateVersion(request.version, parameters, (reply) => client.send(reply));
   const user = parameters.get('user') ?? '';
   if (!(await checkPassword(client, credentials.password)) || user !== credentials.user) {
     throw fatalError('28P01', `password authentication failed for user "${user}"`, hints.credentials);
@@ -51,11 +35,11 @@ export async function readStartup(client: ClientSocket, credentials: Credentials
   if (database !== credentials.database) {
     throw fatalError('3D000', `database "${database}" does not exist`, hints.credentials);
   }
-  if (!/^(?:false|off|no|0)$/i.test(parameters.get('replication') ?? 'off')) {
+  if (asksForReplication(parameters)) {
     throw fatalError('0A000', 'inbox-sim does not support replication connections');
   }
   const options = parseOptions(parameters.get('options') ?? '');
-  for (const name of ['user', 'database', 'replication', 'options', ...extensions]) parameters.delete(name);
+  for (const name of ['user', 'database', 'replication', 'options']) parameters.delete(name);
   return { kind: 'session', settings: new Map([...options, ...parameters]) };
 }
 

@@ -1,8 +1,10 @@
+import { maxStartupBytes } from '../postgres-framing/message-reader.js';
+
 /** The limits of the port that an own program connects to. */
 export const wireLimits = {
   messageBytes: 16 * 1024 * 1024,
   /** A message before authentication. PostgreSQL has the same limit for the startup message. */
-  startupBytes: 10_000,
+  startupBytes: maxStartupBytes,
   /** Time to authenticate. */
   startupMilliseconds: 60_000,
   /** PostgreSQL's default for `max_connections`. */

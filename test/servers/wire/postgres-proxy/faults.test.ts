@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { messageOf } from '../../../../src/servers/wire/postgres-framing/messages.js';
 import type { CommitRule } from '../../../../src/servers/wire/postgres-proxy/commit-rule.js';
-import { messageOf } from '../../../../src/servers/wire/postgres-proxy/messages.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { execute, flush, query, type RawClient, sync, text, until, useProxy } from './proxied.js';
 

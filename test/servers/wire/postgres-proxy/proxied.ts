@@ -3,13 +3,9 @@ import { connect, type Socket } from 'node:net';
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, vi } from 'vitest';
 import type { RowChange } from '../../../../src/common/model/sql.js';
-import {
-  fieldsOf,
-  MessageReader,
-  messageOf,
-  startupMessage,
-  typeOf,
-} from '../../../../src/servers/wire/postgres-proxy/messages.js';
+import { typeOf } from '../../../../src/servers/postgres/framing.js';
+import { messageOf } from '../../../../src/servers/wire/postgres-framing/messages.js';
+import { fieldsOf, readerOf, startupMessage } from '../../../../src/servers/wire/postgres-proxy/messages.js';
 import { openPostgresProxy, type PostgresProxy } from '../../../../src/servers/wire/postgres-proxy/proxy.js';
 import type { ProxyEvent } from '../../../../src/servers/wire/postgres-proxy/proxy-event.js';
 import type { StatementWatcher } from '../../../../src/servers/wire/postgres-proxy/statements.js';
@@ -56,7 +52,7 @@ export class RawClient {
   }
 
   async #read(): Promise<void> {
-    const reader = new MessageReader(this.socket, Infinity);
+    const reader = readerOf(this.socket, Infinity);
     for (let batch = await reader.messages(); batch; batch = await reader.messages()) {
       for (const message of batch) {
         const type = typeOf(message);

@@ -2,7 +2,7 @@
 
 import pg from 'pg';
 import { describe, expect, it } from 'vitest';
-import { messageOf } from '../../../../src/servers/wire/postgres-proxy/messages.js';
+import { messageOf } from '../../../../src/servers/wire/postgres-framing/messages.js';
 import { execute, flush, query, type RawClient, sync, text, until, useProxy } from './proxied.js';
 
 const bench = useProxy(

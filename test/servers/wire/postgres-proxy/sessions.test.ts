@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
-import { messageOf, startupMessage } from '../../../../src/servers/wire/postgres-proxy/messages.js';
+import { messageOf } from '../../../../src/servers/wire/postgres-framing/messages.js';
+import { startupMessage } from '../../../../src/servers/wire/postgres-proxy/messages.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { execute, query, RawClient, sync, text, until, useProxy } from './proxied.js';
 

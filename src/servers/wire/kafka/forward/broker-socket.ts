@@ -3,6 +3,7 @@ import { type Address, ConnectionLost } from '../cluster.js';
 import { BrokenMessage } from '../codec/codec-errors.js';
 import { type DraftRequest, decodeReply, encodeRequest } from '../codec/frames.js';
 import type { ApiName, ReplyBody } from '../codec/messages.js';
+import { FrameSplitter } from '../frame-splitter.js';
 import { forwardLimits } from './forward-limits.js';
 
 export function addressText({ host, port }: Address): string {
@@ -31,10 +32,10 @@ interface Waiter {
 export class BrokerSocket {
   readonly #socket: Socket;
   readonly #waiters: Waiter[] = [];
-  #chunks: Buffer[] = [];
-  #received = 0;
-  /** How many bytes the next step of reading needs. */
-  #needed = 4;
+  readonly #splitter = new FrameSplitter(
+    (size, sizeField) => this.#problemOf(size, sizeField),
+    (frame) => this.#waiters.shift()?.resolve(frame),
+  );
   #correlationId = 0;
   #failure: SocketFailure | null = null;
 
@@ -84,22 +85,13 @@ export class BrokerSocket {
   }
 
   #take(chunk: Buffer): void {
-    this.#chunks.push(chunk);
-    this.#received += chunk.length;
-    if (this.#received < this.#needed) return;
-    let bytes = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks);
-    for (this.#needed = 4; bytes.length >= 4; this.#needed = 4) {
-      this.#needed += bytes.readUInt32BE(0);
-      if (this.#needed > forwardLimits.replyBytes || this.#waiters.length === 0) {
-        this.#end('not-kafka', `the answer starts with the bytes ${bytes.toString('hex', 0, 4)}`);
-        return;
-      }
-      if (bytes.length < this.#needed) break;
-      this.#waiters.shift()?.resolve(bytes.subarray(4, this.#needed));
-      bytes = bytes.subarray(this.#needed);
-    }
-    this.#chunks = bytes.length > 0 ? [bytes] : [];
-    this.#received = bytes.length;
+    const problem = this.#splitter.push(chunk);
+    if (problem) this.#end('not-kafka', problem);
+  }
+
+  #problemOf(size: number, sizeField: Buffer): string | null {
+    const isReply = size >= 0 && sizeField.length + size <= forwardLimits.replyBytes && this.#waiters.length > 0;
+    return isReply ? null : `the answer starts with the bytes ${sizeField.toString('hex')}`;
   }
 
   #end(kind: FailureKind, message: string): SocketFailure {

@@ -1,0 +1,38 @@
+// How PostgreSQL frames a message: https://www.postgresql.org/docs/18/protocol-message-formats.html
+// The embedded engine uses this file in a browser too, so it has no Buffer.
+
+/** The type and the length. */
+export const headerBytes = 5;
+
+const utf8 = new TextEncoder();
+
+export function typeOf(message: Uint8Array): string {
+  return String.fromCharCode(message[0] ?? 0);
+}
+
+/** The size of the message that starts at `at`, with its header. The whole header must be there. */
+export function sizeAt(bytes: Uint8Array, at: number): number {
+  const high = ((bytes[at + 1] ?? 0) << 8) | (bytes[at + 2] ?? 0);
+  const low = ((bytes[at + 3] ?? 0) << 8) | (bytes[at + 4] ?? 0);
+  return 1 + high * 0x10000 + low;
+}
+
+/** Puts the header before the fields of a message. The startup message has the type ''. */
+export function withHeader(type: string, fields: readonly Uint8Array[]): Uint8Array[] {
+  const length = int32(fields.reduce((sum, field) => sum + field.length, 4));
+  return type ? [Uint8Array.of(type.charCodeAt(0)), length, ...fields] : [length, ...fields];
+}
+
+/** A parameter or a column: its length and bytes, or -1 for NULL. */
+export function valueFields(value: Uint8Array | string | null): Uint8Array[] {
+  const bytes = typeof value === 'string' ? utf8.encode(value) : value;
+  return bytes ? [int32(bytes.length), bytes] : [int32(-1)];
+}
+
+export function int16(value: number): Uint8Array {
+  return Uint8Array.of(value >> 8, value);
+}
+
+export function int32(value: number): Uint8Array {
+  return Uint8Array.of(value >> 24, value >> 16, value >> 8, value);
+}

@@ -1,0 +1,56 @@
+// The start of a connection: https://www.postgresql.org/docs/18/protocol-flow.html#PROTOCOL-FLOW-START-UP
+
+import { int32 } from '../../postgres/framing.js';
+import type { MessageReader } from './message-reader.js';
+import { messageOf, stringField } from './messages.js';
+
+export const protocolVersion = 3 << 16;
+
+const cancelRequest = 80877102;
+const sslRequest = 80877103;
+const gssRequest = 80877104;
+const encryptionDeclined = Buffer.from('N');
+
+export type FirstRequest =
+  /** `key` is the body of the session's BackendKeyData. */
+  | { readonly kind: 'cancel'; readonly key: Buffer }
+  /** `parameters` has names and values, each with a final zero byte. */
+  | { readonly kind: 'session'; readonly version: number; readonly parameters: Buffer };
+
+/** Declines encryption, and reads up to the startup message or a cancel request. Null if the client leaves first. */
+export async function readFirstRequest(
+  reader: MessageReader,
+  write: (reply: Buffer) => void,
+): Promise<FirstRequest | null> {
+  const encryptionRequests = new Set([sslRequest, gssRequest]);
+  for (let body = await reader.startupBody(); body; body = await reader.startupBody()) {
+    const version = body.readInt32BE();
+    if (version === cancelRequest) return { kind: 'cancel', key: body.subarray(4) };
+    if (version >>> 16 === 3) return { kind: 'session', version, parameters: body.subarray(4) };
+    if (!encryptionRequests.delete(version)) {
+      const requested = `${version >>> 16}.${version & 0xffff}`;
+      throw reader.source.notPostgres(
+        '0A000',
+        `unsupported frontend protocol ${requested}: server supports 3.0 to 3.0`,
+      );
+    }
+    write(encryptionDeclined);
+  }
+  return null;
+}
+
+/** Removes the protocol's extensions from `parameters`, and tells a client that wants more than 3.0 what it gets. */
+export function negotiateVersion(
+  version: number,
+  parameters: Map<string, string>,
+  write: (reply: Buffer) => void,
+): void {
+  const extensions = [...parameters.keys()].filter((name) => name.startsWith('_pq_.'));
+  for (const name of extensions) parameters.delete(name);
+  if (version === protocolVersion && extensions.length === 0) return;
+  write(messageOf('v', int32(protocolVersion), int32(extensions.length), ...extensions.map(stringField)));
+}
+
+export function asksForReplication(parameters: ReadonlyMap<string, string>): boolean {
+  return !/^(?:false|off|no|0)$/i.test(parameters.get('replication') ?? 'off');
+}

@@ -1,0 +1,81 @@
+import { headerBytes, sizeAt } from '../../postgres/framing.js';
+
+/** PostgreSQL's MAX_STARTUP_PACKET_LENGTH. */
+export const maxStartupBytes = 10_000;
+
+/** The length field is a signed integer. */
+const largestSize = 2 ** 31;
+
+/** One side of a connection. Each port has its own way to wait for bytes, and its own errors. */
+export interface MessageSource {
+  /** Null when the connection has ended. */
+  nextChunk(): Promise<Buffer | null>;
+  /** The error for a client whose first bytes are not those of protocol 3. */
+  notPostgres(code: string, text: string): Error;
+  broken(text: string): Error;
+  /** `size` and `maxBytes` include the header. */
+  tooLarge(size: number, maxBytes: number): Error;
+}
+
+/** Cuts a stream into messages. It asks for bytes only on demand. Its methods give null if the connection ends first. */
+export class MessageReader {
+  #buffered: Buffer;
+
+  constructor(
+    readonly source: MessageSource,
+    private readonly maxBytes: number,
+    received: Buffer = Buffer.alloc(0),
+  ) {
+    this.#buffered = received;
+  }
+
+  /** The body of one of the first messages of a connection, which have no type. */
+  async startupBody(): Promise<Buffer | null> {
+    if (!(await this.#fill(4))) return null;
+    const size = this.#buffered.readInt32BE();
+    if (size < 8 || size > maxStartupBytes) throw this.source.notPostgres('08P01', 'invalid length of startup packet');
+    return (await this.#fill(size)) ? this.#take(size).subarray(4) : null;
+  }
+
+  async message(maxBytes = this.maxBytes): Promise<Buffer | null> {
+    if (!(await this.#fill(headerBytes))) return null;
+    const size = this.#nextSize();
+    if (size < headerBytes || size > largestSize) throw this.source.broken('invalid message length');
+    if (size > maxBytes) throw this.source.tooLarge(size, maxBytes);
+    return (await this.#fill(size)) ? this.#take(size) : null;
+  }
+
+  /** All whole messages that have arrived, at least one. */
+  async messages(): Promise<Buffer[] | null> {
+    const first = await this.message();
+    if (!first) return null;
+    const messages = [first];
+    for (let size = this.#nextSize(); size >= headerBytes && size <= this.#buffered.length; size = this.#nextSize()) {
+      messages.push(this.#take(size));
+    }
+    return messages;
+  }
+
+  #nextSize(): number {
+    return this.#buffered.length < headerBytes ? 0 : sizeAt(this.#buffered, 0);
+  }
+
+  #take(count: number): Buffer {
+    const taken = this.#buffered.subarray(0, count);
+    this.#buffered = this.#buffered.subarray(count);
+    return taken;
+  }
+
+  async #fill(count: number): Promise<boolean> {
+    if (this.#buffered.length >= count) return true;
+    const chunks = [this.#buffered];
+    for (let size = this.#buffered.length; size < count; ) {
+      const chunk = await this.source.nextChunk();
+      if (!chunk) return false;
+      chunks.push(chunk);
+      size += chunk.length;
+    }
+    this.#buffered = Buffer.concat(chunks);
+    return true;
+  }
+}
