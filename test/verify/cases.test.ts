@@ -128,7 +128,7 @@ slow.describe('a service', () => {
 
     for (const [name, obstacle, changed] of [
       ['topic-in-code', { kind: 'unknown-topic' }, {}],
-      ['replication', { kind: 'refused', server: 'postgres', refusal: { reason: 'replication' } }, {}],
+      ['replication', { kind: 'refused', server: 'postgres', refusal: { reason: 'physical-replication' } }, {}],
       ['poison', { kind: 'unhandled', input: 1, group: 'cases', topic: 'in' }, {}],
       ['by-chance', { kind: 'work-varies' }, { env: { MARK_FILE: join(folder, 'count') }, patience: 1500 }],
       ['copies-for-ever', { kind: 'work-repeats', input: 0 }, { patience: 1000 }],

@@ -42,6 +42,8 @@ export interface StartOptions {
   readonly signal?: AbortSignal | undefined;
   /** By default a server refuses PREPARE TRANSACTION, as scenarios do. */
   readonly allowsPrepared?: boolean;
+  /** Logical replication, which makes the server write more WAL. */
+  readonly allowsReplication?: boolean;
 }
 
 const settings = {
@@ -58,6 +60,8 @@ const settings = {
   log_min_error_statement: 'panic',
 };
 
+const replicationSettings = { wal_level: 'logical', max_replication_slots: 200, max_wal_senders: 100 };
+
 /** How long an exit waits for the keeper, from the first request to stop. The keeper finishes its work in any case. */
 const exitMilliseconds = 3000;
 
@@ -66,12 +70,13 @@ export async function startLocalServer(
   installation: Installation,
   user: ServerUser | null,
   maxConnections = 100,
-  { signal, allowsPrepared = false }: StartOptions = {},
+  { signal, allowsPrepared = false, allowsReplication = false }: StartOptions = {},
 ): Promise<LocalServer> {
   const password = randomBytes(24).toString('hex');
   const files = createFolder(password, user);
   const limits = { max_connections: maxConnections, max_prepared_transactions: allowsPrepared ? maxConnections : 0 };
-  const plan: ServerPlan = { ...files, installation, user, settings: { ...settings, ...limits } };
+  const all = { ...settings, ...limits, ...(allowsReplication && replicationSettings) };
+  const plan: ServerPlan = { ...files, installation, user, settings: all };
   const { keeper, stop } = startKeeper(plan);
   const giveUp = () => void keeper.stdin?.destroy();
   signal?.addEventListener('abort', giveUp);

@@ -12,7 +12,11 @@ const maxConnections = 500;
  */
 export async function openServiceDatabases(postgres: string, signal?: AbortSignal): Promise<Databases> {
   if (postgres !== 'local') return openDatabases(postgres);
-  const local = await startOnThisMachine(maxConnections, true, { signal, allowsPrepared: true });
+  const local = await startOnThisMachine(maxConnections, true, {
+    signal,
+    allowsPrepared: true,
+    allowsReplication: true,
+  });
   try {
     // Without `sslmode`, PGSSLMODE would apply.
     const databases = await openDatabases(`${local.url}?sslmode=disable`, { ownsServer: true });

@@ -4,6 +4,8 @@ import type { ServerConnection } from '../../servers/postgres/server/connection.
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
 import type { TypedResult } from '../../servers/postgres/server-ids.js';
 import { literal } from '../../servers/postgres/sql/quote.js';
+import { slotPrefix } from '../../servers/wire/postgres-proxy/replication/slot-names.js';
+import { slotSql } from '../../servers/wire/postgres-proxy/replication/slot-sql.js';
 import type { Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
 import type { Table } from '../state.js';
 import { type KeptRows, keepRows, restoreRows } from './kept-rows.js';
@@ -39,6 +41,8 @@ export class Database {
   readonly upstream: Upstream;
   readonly #session: OwnSession;
   readonly #reader = new TableReader();
+  readonly #files: SqlFile[] = [];
+  #hadSlots = false;
   #isWatched: boolean;
   /** A table was locked when it was to get its triggers. */
   #isBehind = false;
@@ -63,8 +67,20 @@ export class Database {
     return this.#isWatched;
   }
 
+  /** A copy would lack the slots that these files have created, so it must run them again. Null if they have created none. */
+  get filesWithSlots(): readonly SqlFile[] | null {
+    return this.#hadSlots ? this.#files : null;
+  }
+
+  /** Lets each copy of this database use the same names for its replication slots. It needs a superuser. */
+  async separateSlots(): Promise<void> {
+    const { failure } = await this.#use((connection) => connection.script(slotSql));
+    if (failure) throw new ServerUnavailable('other', this.upstream.address.place, failure.message);
+  }
+
   /** Runs each file in a session of its own, as psql would. @throws CannotVerify 'setup-failed' */
   async runFiles(files: readonly SqlFile[]): Promise<void> {
+    this.#files.push(...files);
     for (const file of files) await runFile(file, this.upstream);
     await this.upstream.tablesChanged();
   }
@@ -106,7 +122,7 @@ export class Database {
     return this.#session.close();
   }
 
-  /** Ends all sessions and prepared transactions, so that the database can be a template. */
+  /** Ends all sessions, prepared transactions and replication slots, so that the database can be a template. */
   async endSessions(): Promise<void> {
     await this.disconnect();
     const sessions = `FROM pg_stat_activity WHERE datname = ${literal(this.name)} AND pg_has_role(usesysid, 'USAGE')`;
@@ -115,6 +131,10 @@ export class Database {
       return rows.length === 0 || null;
     });
     await rollBackPrepared(this.upstream.address, this.name, this.host.ask);
+    if (!this.host.ownsServer) return;
+    const { rows } = await this.host.ask(`SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots
+      WHERE starts_with(slot_name, '${slotPrefix(this.name)}') AND NOT active`);
+    this.#hadSlots ||= rows.length > 0;
   }
 
   drop(): Promise<void> {

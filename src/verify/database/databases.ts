@@ -54,6 +54,8 @@ export async function openDatabases(url: string, { ownsServer = false }: Databas
 
   async function create(template: Database | null): Promise<Database> {
     if (closing) throw new ServerUnavailable('gone', address.place);
+    const files = template?.filesWithSlots;
+    if (files) return create(null).then((database) => database.runFiles(files).then(() => database));
     const name = `${run}_${++count}`;
     const database: Database = new Database(name, address, {
       ownsServer,
@@ -70,6 +72,7 @@ export async function openDatabases(url: string, { ownsServer = false }: Databas
     const owner = role ? `OWNER ${role.name}` : '';
     await ask(`CREATE DATABASE ${name} ${owner} TEMPLATE ${template?.name ?? 'template0'} STRATEGY ${strategy}`);
     if (template) await ask(copySettings(template.name, name));
+    else if (ownsServer) await database.separateSlots();
     return database;
   }
 

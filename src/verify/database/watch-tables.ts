@@ -47,7 +47,9 @@ export async function watchTables(connection: ServerConnection, address: ServerA
   const run = (script: string) => connection.script(rows[0]?.[1] === 't' ? `${script}; ${hideTriggers}` : script);
   if (rows[0]?.[0] === null) {
     if (rows[0][2] === 'f') return true;
-    const { failure } = await run(`${gateSql}; ${hideGate}`);
+    // The first snapshot of a CDC relay reads the tables of all schemas but the server's own.
+    const home = rows[0][1] === 't' ? 'information_schema' : gateSchema;
+    const { failure } = await run(`${gateSql(home)}; ${hideGate(home)}`);
     if (failure) expectPassing(failure, address);
   }
   let isComplete = true;

@@ -8,7 +8,7 @@ import { type KafkaPort, openKafkaPort } from '../../servers/wire/kafka/port.js'
 import type { PortEvent, Refusal } from '../../servers/wire/kafka/port-event.js';
 import { simulatedCluster } from '../../servers/wire/kafka/simulated/simulated-cluster.js';
 import { openPostgresProxy, type PostgresProxy } from '../../servers/wire/postgres-proxy/proxy.js';
-import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
+import type { ProxyEvent, ProxyRefusal } from '../../servers/wire/postgres-proxy/proxy-event.js';
 import type { StatementWatcher } from '../../servers/wire/postgres-proxy/statements.js';
 import { commitOf } from '../change.js';
 import type { Clock } from '../clock.js';
@@ -41,6 +41,7 @@ export interface SharedResources {
 
 /** After one of these the service cannot work, however long we wait. */
 const fatalRefusals: readonly Refusal['reason'][] = ['tls', 'sasl', 'consumer-protocol', 'share-groups', 'foreign'];
+const fatalPostgresRefusals: readonly ProxyRefusal['reason'][] = ['replication', 'physical-replication', 'slot-name'];
 
 const mostShiftedPartitions = 32;
 
@@ -245,7 +246,10 @@ export class Servers {
     if (event.kind === 'fault') this.onFired.get(event.rule)?.(event.code);
     if (event.kind === 'bug') this.fail(event.error);
     if (event.kind === 'refused')
-      this.#refused({ server: 'postgres', refusal: event.refusal }, event.refusal.reason === 'replication');
+      this.#refused(
+        { server: 'postgres', refusal: event.refusal },
+        fatalPostgresRefusals.includes(event.refusal.reason),
+      );
   }
 
   #refused(refused: Refused, isFatal: boolean): void {

@@ -165,7 +165,11 @@ export const serve = {
     keepsLocks: 'PostgreSQL has not committed yet, and keeps the locks',
     refused: (why: string) => `a client of PostgreSQL is refused: ${why}`,
     refusals: {
-      replication: 'it asks for replication, which this port does not support. Use a relay that polls.',
+      replication:
+        'it asks for replication, and a slot that is left behind would fill the disk of your server. Write "--postgres local": the throw-away server allows it.',
+      'physical-replication':
+        'it asks for physical replication, which would copy the whole server. For logical replication, connect with replication=database.',
+      'slot-name': 'the name of its replication slot has more than 56 characters. Choose a shorter one.',
       'not-postgres': 'it speaks another protocol, such as HTTP or TLS. Give DATABASE_URL to a PostgreSQL driver.',
       'broken-message': (detail: string) => `its message cannot be read (${detail}), so the connection is closed.`,
       server: (detail: string) => `the server does not let it in (${detail}).`,

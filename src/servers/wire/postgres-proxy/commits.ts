@@ -4,12 +4,14 @@ import type { Gatekeeper, Verdict } from './gatekeeper.js';
 import type { PreparedTransaction, PreparedTransactions } from './prepared-transactions.js';
 import type { ProxyEvent } from './proxy-event.js';
 import { type CommitMoment, type InjectedError, injectedError } from './real-errors.js';
+import type { Slots } from './replication/slots.js';
 import type { AtGate } from './written-rows.js';
 
 export interface CommitHost {
   readonly faults: CommitFaults;
   readonly gatekeeper: Gatekeeper;
   readonly prepared: PreparedTransactions;
+  readonly slots: Slots;
   report(event: ProxyEvent): void;
 }
 
@@ -37,6 +39,7 @@ interface OpenCommit {
 /** Leads the commits of one session from the gate to their end, each with the fault of the first rule that picks it. */
 export class Commits {
   #open: OpenCommit | null = null;
+  #position = '0/0';
 
   constructor(
     private readonly host: CommitHost,
@@ -63,7 +66,8 @@ export class Commits {
   }
 
   /** `name` is that of a PREPARE TRANSACTION, which commits nothing and so takes no fault. */
-  async atGate({ transaction, isolation, rows }: AtGate, name: string | null): Promise<void> {
+  async atGate({ transaction, isolation, position, rows }: AtGate, name: string | null): Promise<void> {
+    this.#position = position;
     // A chain of deferred triggers has written after the gate, and has queued it again.
     if (this.#open) {
       this.#open.rows = rows;
@@ -106,7 +110,7 @@ export class Commits {
 
   /** Call it before any reply to the commit goes on. Unless the commit `isCertain`, the server is asked. */
   async end(isCertain: boolean): Promise<void> {
-    const { faults, gatekeeper, prepared, report } = this.host;
+    const { faults, gatekeeper, prepared, slots, report } = this.host;
     if (!this.#open?.verdict) return;
     const { form, transaction, rule, rows, verdict } = this.#open;
     const committed = verdict === 'pass' && (isCertain || (await gatekeeper.statusOf(transaction)) === 'committed');
@@ -114,7 +118,10 @@ export class Commits {
     if (form !== 'commit-prepared') gatekeeper.forget(transaction, verdict).catch(() => {});
     if (typeof form === 'object') prepared.add({ name: form.name, transaction, rows });
     if (form !== 'commit') await prepared.settle();
-    else if (committed) report({ kind: 'committed', rows });
+    else if (committed) {
+      report({ kind: 'committed', rows });
+      slots.committed(rows, this.#position);
+    }
     if (!rule) return;
     const { fault } = rule;
     if (fault.kind === 'lost-reply' || fault.kind === 'late-reply') {

@@ -11,8 +11,8 @@ export const gateSchema = 'inbox_sim';
 /** The startup parameter with the proxy's key. Sessions without it are left alone. */
 export const keySetting = 'inbox_sim.proxy';
 
-/** The SQLSTATEs of the two INFO messages, and of the error of a commit that the proxy has refused. */
-export const gateCodes = { row: 'IS001', commit: 'IS002', refused: 'IS003' } as const;
+/** The SQLSTATEs of the INFO messages, and of the error of a commit that the proxy has refused. */
+export const gateCodes = { row: 'IS001', commit: 'IS002', refused: 'IS003', slot: 'IS004' } as const;
 
 /**
  * The proxy speaks through advisory locks, which a transaction sees at any isolation level. It holds (key, 0) while it
@@ -30,13 +30,16 @@ export function tableNameSql(alias: string): string {
 
 const header = 'RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp';
 
-const queueGate = 'SET CONSTRAINTS inbox_sim.gate DEFERRED; INSERT INTO inbox_sim.commits VALUES (false);';
+export const gateTable = (home: string): string => `${home}.inbox_sim_commits`;
+
+const queueGate = (home: string) =>
+  `SET CONSTRAINTS ${home}.gate DEFERRED; INSERT INTO ${gateTable(home)} VALUES (false);`;
 
 /**
  * Rows are numbered in a local setting, which a rollback to a savepoint resets. The message is in hexadecimal, because
  * the client's encoding may lack its characters. A partition may have another order of columns than its table.
  */
-const reportRow = `CREATE FUNCTION inbox_sim.report_row() ${header}
+const reportRow = (home: string) => `CREATE FUNCTION inbox_sim.report_row() ${header}
   SET TimeZone = 'UTC' SET DateStyle = 'ISO, MDY' SET IntervalStyle = 'postgres' SET bytea_output = 'hex'
   SET extra_float_digits = 1 AS $$
 DECLARE
@@ -48,7 +51,7 @@ BEGIN
   IF coalesce(current_setting('${keySetting}', true), '') = '' THEN RETURN NULL; END IF;
   IF current_setting('inbox_sim.gate', true) IS DISTINCT FROM 'queued' THEN
     PERFORM set_config('inbox_sim.gate', 'queued', true);
-    ${queueGate}
+    ${queueGate(home)}
   END IF;
   IF number > ${reportLimits.rows} THEN RETURN NULL; END IF;
   PERFORM set_config('inbox_sim.rows', number::text, true);
@@ -71,22 +74,34 @@ BEGIN
   RETURN NULL;
 END $$`;
 
+/** A block of PL/pgSQL that waits for the verdict on the variables `key` and `ticket`. */
+export const awaitTicket = `DECLARE
+    pause float8 := 0.001;
+    is_alive boolean;
+    verdict text;
+  BEGIN LOOP
+    PERFORM pg_sleep(pause);
+    SELECT bool_or(objid = 0), min(mode) FILTER (WHERE objid = ticket) INTO is_alive, verdict
+      FROM pg_locks WHERE locktype = 'advisory' AND classid = key AND objsubid = 2;
+    EXIT WHEN verdict = 'ShareLock';
+    IF verdict IS NOT NULL THEN RAISE USING ERRCODE = '${gateCodes.refused}'; END IF;
+    IF is_alive IS NOT TRUE THEN RAISE connection_failure USING MESSAGE = 'inbox-sim has gone'; END IF;
+    pause := least(pause * 1.2, 0.02);
+  END LOOP; END`;
+
 /**
  * The gate first queues itself again, to come after the user's deferred triggers. If that second one fires at once,
  * this is no commit but SET CONSTRAINTS ALL IMMEDIATE. PREPARE TRANSACTION fires it too, which only the query shows.
  */
-const awaitVerdict = `CREATE FUNCTION inbox_sim.await_verdict() ${header} AS $$
+const awaitVerdict = (home: string) => `CREATE FUNCTION inbox_sim.await_verdict() ${header} AS $$
 DECLARE
   key oid := current_setting('${keySetting}');
   ticket oid := pg_current_xact_id()::text::bigint % 2000000000 + 1;
-  pause float8 := 0.001;
-  is_alive boolean;
-  verdict text;
 BEGIN
   IF NOT NEW.is_second THEN
     PERFORM set_config('inbox_sim.gate', 'probing', true);
-    INSERT INTO inbox_sim.commits VALUES (true);
-    IF current_setting('inbox_sim.gate') = 'immediate' THEN ${queueGate} END IF;
+    INSERT INTO ${gateTable(home)} VALUES (true);
+    IF current_setting('inbox_sim.gate') = 'immediate' THEN ${queueGate(home)} END IF;
     PERFORM set_config('inbox_sim.gate', 'queued', true);
     RETURN NULL;
   ELSIF current_setting('inbox_sim.gate') = 'probing' THEN
@@ -96,23 +111,20 @@ BEGIN
   PERFORM set_config('inbox_sim.gate', '', true);
   RAISE INFO USING ERRCODE = '${gateCodes.commit}', MESSAGE = concat_ws(',',
     pg_current_xact_id(), current_setting('inbox_sim.rows'), current_setting('transaction_isolation'),
+    pg_current_wal_insert_lsn(),
     CASE WHEN current_query() ~* 'prepare.*transaction' THEN encode(convert_to(current_query(), 'UTF8'), 'hex') END);
-  LOOP
-    PERFORM pg_sleep(pause);
-    SELECT bool_or(objid = 0), min(mode) FILTER (WHERE objid = ticket) INTO is_alive, verdict
-      FROM pg_locks WHERE locktype = 'advisory' AND classid = key AND objsubid = 2;
-    IF verdict = 'ShareLock' THEN RETURN NULL; END IF;
-    IF verdict IS NOT NULL THEN RAISE USING ERRCODE = '${gateCodes.refused}'; END IF;
-    IF is_alive IS NOT TRUE THEN RAISE connection_failure USING MESSAGE = 'inbox-sim has gone'; END IF;
-    pause := least(pause * 1.2, 0.02);
-  END LOOP;
+  ${awaitTicket};
+  RETURN NULL;
 END $$`;
 
-/** Nothing reads `commits`, so it causes no serialization failure. */
-export const gateSql = `CREATE SCHEMA inbox_sim;
-  CREATE UNLOGGED TABLE inbox_sim.commits (is_second boolean);
-  ${reportRow};
-  ${awaitVerdict};
-  CREATE CONSTRAINT TRIGGER gate AFTER INSERT ON inbox_sim.commits DEFERRABLE INITIALLY DEFERRED
+/**
+ * `home` is the schema of the gate's table. Nothing reads that table, so it causes no serialization failure. It is
+ * unlogged, so no publication has it.
+ */
+export const gateSql = (home: string): string => `CREATE SCHEMA inbox_sim;
+  CREATE UNLOGGED TABLE ${gateTable(home)} (is_second boolean);
+  ${reportRow(home)};
+  ${awaitVerdict(home)};
+  CREATE CONSTRAINT TRIGGER gate AFTER INSERT ON ${gateTable(home)} DEFERRABLE INITIALLY DEFERRED
     FOR EACH ROW EXECUTE FUNCTION inbox_sim.await_verdict();
-  ALTER TABLE inbox_sim.commits ENABLE ALWAYS TRIGGER gate`;
+  ALTER TABLE ${gateTable(home)} ENABLE ALWAYS TRIGGER gate`;

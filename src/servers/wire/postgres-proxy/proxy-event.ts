@@ -1,9 +1,12 @@
 import type { Commit, CommitRule } from './commit-rule.js';
 import type { ProxyLimits } from './proxy-limits.js';
+import type { ConfirmRule } from './replication/confirm-rule.js';
+import type { SlotState } from './replication/slot.js';
 
 /** Why the proxy has ended a connection. `detail` is in English. */
 export type ProxyRefusal =
-  | { readonly reason: 'replication' }
+  /** `replication` is refused on the user's server, where a slot that is left behind would fill the disk. */
+  | { readonly reason: 'replication' | 'physical-replication' | 'slot-name' }
   /** The first bytes are those of another protocol, such as HTTP or TLS. */
   | { readonly reason: 'not-postgres' }
   | { readonly reason: 'broken-message'; readonly detail: string }
@@ -17,7 +20,21 @@ interface FaultOn extends Commit {
   readonly committed: boolean;
 }
 
+export interface SlotEvent {
+  readonly kind: 'slot';
+  /**
+   * - `read`: a client has begun to stream the slot, or calls a function that reads it;
+   * - `sent`: the client gets a transaction;
+   * - `confirmed`: it has confirmed one or more;
+   * - `lag`: the counts may have changed for another reason.
+   */
+  readonly what: 'read' | 'sent' | 'confirmed' | 'lag' | 'gone';
+  readonly slot: SlotState;
+}
+
 export type ProxyEvent =
+  | SlotEvent
+  | { readonly kind: 'confirm-fault'; readonly rule: ConfirmRule; readonly code?: string }
   | { readonly kind: 'login' }
   /** A prepared statement shows each time that it runs. A long text is cut. */
   | { readonly kind: 'statement'; readonly text: string }
@@ -48,6 +65,11 @@ export class Refused extends Error {
 
 export function brokenMessage(detail: string): Refused {
   return new Refused({ reason: 'broken-message', detail }, '08P01', detail);
+}
+
+export function noReplication(): Refused {
+  const message = 'inbox-sim allows replication only on its own throw-away server: leave out --postgres URL';
+  return new Refused({ reason: 'replication' }, '0A000', message);
 }
 
 export function pastLimit(limit: keyof ProxyLimits, value: number): Refused {

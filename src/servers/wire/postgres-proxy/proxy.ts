@@ -7,9 +7,12 @@ import { keySetting } from './gate-sql.js';
 import { Gatekeeper } from './gatekeeper.js';
 import { errorMessage, readerOf } from './messages.js';
 import { PreparedTransactions } from './prepared-transactions.js';
-import { type ProxyEvent, pastLimit, Refused } from './proxy-event.js';
+import { noReplication, type ProxyEvent, pastLimit, Refused } from './proxy-event.js';
 import { type ProxyLimits, proxyLimits } from './proxy-limits.js';
 import { serverErrors } from './real-errors.js';
+import type { ConfirmFaults } from './replication/confirm-rule.js';
+import { askedDatabaseSetting } from './replication/slot-sql.js';
+import { Slots } from './replication/slots.js';
 import { Session, type SessionHost } from './session.js';
 import { readStartup } from './startup.js';
 import type { StatementWatcher } from './statements.js';
@@ -31,6 +34,7 @@ export interface PostgresProxy {
   readonly address: { readonly host: string; readonly port: number };
   /** `drop` ends the held connections, and a held commit then never happens. */
   readonly faults: CommitFaults;
+  readonly confirmFaults: ConfirmFaults;
   /** The sessions that the server still has. One may outlive its client for a moment, or while a fault holds it. */
   sessions(): number;
   /** As a server that restarts, it ends all sessions and refuses logins, until the returned function is called. */
@@ -49,9 +53,10 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
   const faults: CommitFaults = new ArmedFaults(meetsRule);
   const gatekeeper = new Gatekeeper(upstream.address);
   const prepared = new PreparedTransactions(gatekeeper, report);
+  const slots = new Slots(upstream.database, gatekeeper, report);
   const fail = (client: Socket, error: unknown) =>
     endFor(client, error, (event) => (closing && event.kind === 'refused' ? undefined : report(event)));
-  const host: SessionHost = { upstream, watcher, faults, gatekeeper, prepared, report, fail };
+  const host: SessionHost = { upstream, watcher, faults, gatekeeper, prepared, slots, report, fail };
   const clients = new Set<Socket>();
   const sessions = new Set<Session>();
   const serving = new Set<Promise<void>>();
@@ -69,13 +74,15 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
       return client.destroySoon();
     }
     if (isTooMany) throw pastLimit('connections', limits.connections);
+    if (startup.isReplication && !upstream.ownsServer) throw noReplication();
     const refusal = isAway ? serverErrors.startingUp : watcher?.login();
     if (refusal) return void client.end(errorMessage('FATAL', refusal.code, refusal.message));
     await gatekeeper.connect();
     const parameters = startup.parameters.set(keySetting, String(gatekeeper.key));
+    parameters.set(askedDatabaseSetting, parameters.get('database') || (parameters.get('user') ?? ''));
     const server = await logIn(upstream, parameters, limits.messageBytes);
     if (client.destroyed) return void server.socket.destroy();
-    const session = new Session(client, reader, server, host);
+    const session = new Session(client, reader, server, host, startup.isReplication);
     sessions.add(session);
     const ended = session.run().finally(() => sessions.delete(session));
     report({ kind: 'login' });
@@ -98,17 +105,14 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     listener.close();
     for (const session of sessions) session.cut();
     for (const client of clients) client.destroy();
-    faults.disarm();
-    faults.drop();
-    // A commit under way may still come to have its reply held.
-    const dropping = setInterval(() => faults.drop(), 20);
-    await Promise.all(serving).finally(() => clearInterval(dropping));
+    await dropUntil(Promise.all(serving), [faults, slots.faults]);
     await gatekeeper.close();
   }
 
   return {
     address: { host: loopback, port: (listener.address() as AddressInfo).port },
     faults,
+    confirmFaults: slots.faults,
     sessions: () => sessions.size,
     goAway() {
       isAway = true;
@@ -119,6 +123,17 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     },
     close: () => (closing ??= close()),
   };
+}
+
+/** A commit under way may still come to have its reply held. */
+async function dropUntil(ended: Promise<unknown>, faults: readonly (CommitFaults | ConfirmFaults)[]): Promise<void> {
+  const drop = () => {
+    for (const each of faults) each.drop();
+  };
+  for (const each of faults) each.disarm();
+  drop();
+  const dropping = setInterval(drop, 20);
+  await ended.finally(() => clearInterval(dropping));
 }
 
 /** Tells the client and the listener why the connection ends. */

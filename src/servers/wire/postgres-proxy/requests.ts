@@ -1,7 +1,8 @@
 import { headerBytes, typeOf } from '../../postgres/framing.js';
 import { messageOf } from '../postgres-framing/messages.js';
 import { confine } from './confine.js';
-import { brokenMessage } from './proxy-event.js';
+import { brokenMessage, noReplication } from './proxy-event.js';
+import { createsSlot } from './replication/slot-names.js';
 import type { Upstream } from './upstream.js';
 
 const clientTypes = 'BCDEFHPQSXcdf';
@@ -25,6 +26,7 @@ export function readRequest(message: Buffer, upstream: Upstream): Request {
   const text = message.toString('utf8', start, Math.min(end, start + maxReportedBytes));
   // Latin-1 keeps the bytes of any client encoding.
   const sent = message.toString('latin1', start, end);
+  if (!upstream.ownsServer && createsSlot(sent)) throw noReplication();
   const confined = confine(sent, upstream, ({ kind, statement }) =>
     upstream.rewrites.add({ kind, statement: Buffer.from(statement, 'latin1').toString() }),
   );

@@ -8,14 +8,13 @@ import { errorMessage, fieldsOf, send } from './messages.js';
 import { PreparedTexts } from './prepared-texts.js';
 import { failingRequest, preparedName } from './prepared-transactions.js';
 import type { CommitMoment, InjectedError } from './real-errors.js';
+import { type SlotHost, SlotSession } from './replication/slot-session.js';
 import { readRequest } from './requests.js';
-import { Statements, type StatementWatcher } from './statements.js';
-import type { ServerSide, Upstream } from './upstream.js';
+import { Statements } from './statements.js';
+import type { ServerSide } from './upstream.js';
 import { WrittenRows } from './written-rows.js';
 
-export interface SessionHost extends CommitHost {
-  readonly upstream: Upstream;
-  readonly watcher: StatementWatcher | undefined;
+export interface SessionHost extends CommitHost, SlotHost {
   /** Tells the client and the listener why a connection ends, and closes it. */
   fail(client: Socket, error: unknown): void;
 }
@@ -36,6 +35,7 @@ const beginTags = /^(?:BEGIN|START TRANSACTION)\0/;
 export class Session {
   readonly #client: ClientSide;
   readonly #commits: Commits;
+  readonly #slots: SlotSession;
   readonly #written = new WrittenRows();
   #key: Buffer | null = null;
   readonly #prepared = new PreparedTexts();
@@ -58,14 +58,12 @@ export class Session {
     private readonly requests: MessageReader,
     private readonly server: ServerSide,
     private readonly host: SessionHost,
+    isReplication: boolean,
   ) {
     this.#client = new ClientSide(client);
-    this.#commits = new Commits(host, {
-      clientWaits: () => this.#client.waits,
-      cut: () => this.cut(),
-      endWith: (error) => this.endWith(error),
-      place: () => this.#place(),
-    });
+    const ends = { cut: () => this.cut(), endWith: (error: InjectedError) => this.endWith(error) };
+    this.#commits = new Commits(host, { ...ends, clientWaits: () => this.#client.waits, place: () => this.#place() });
+    this.#slots = new SlotSession(host, { ...ends, hasEnded: () => server.socket.destroyed }, isReplication);
   }
 
   /** Resolves when the backend has gone. */
@@ -147,7 +145,11 @@ export class Session {
     for (let batch = await this.requests.messages(); batch; batch = await this.requests.messages()) {
       const messages: Buffer[] = [];
       for (const sent of batch) {
-        const message = await this.#watched(this.#onRequest(sent));
+        if (this.#slots.confirms(sent)) {
+          if (await this.#slots.confirm(sent, () => send(this.server.socket, [...messages.splice(0), sent]))) continue;
+          return;
+        }
+        const message = await this.#watched(this.#slots.request(this.#onRequest(sent)));
         if (!message) return this.cut();
         const type = typeOf(message);
         const prepared = 'QE'.includes(type) && this.#isReady ? this.host.prepared.committedBy(this.#lastText) : null;
@@ -193,8 +195,9 @@ export class Session {
     for (let batch = await reader.messages(); batch; batch = await reader.messages()) {
       for (const message of batch) {
         // Rows need no attention, and there may be millions.
-        if (typeOf(message) === 'D' && this.#commits.transaction === null) this.#client.add(message);
-        else await this.#onReply(message);
+        if (typeOf(message) === 'D' && this.#commits.transaction === null && !this.#slots.readsRows)
+          this.#client.add(message);
+        else await this.#onReply(await this.#slots.reply(message));
       }
       await this.#client.pass();
     }
@@ -204,6 +207,7 @@ export class Session {
     const type = typeOf(message);
     const { C: code = '', M: text = '' } = type === 'N' || type === 'E' ? fieldsOf(message) : {};
     if (type === 'N' && (code === gateCodes.row || code === gateCodes.commit)) return this.#onTrigger(code, text);
+    if (type === 'N' && code === gateCodes.slot) return this.#isCut ? undefined : this.#slots.notice(text);
     // The client has logged in to the proxy, so it gets only the end of the authentication.
     if (type === 'R' && message.readInt32BE(headerBytes) !== 0) return;
     if (type === 'K') this.#key = message.subarray(headerBytes);

@@ -6,7 +6,7 @@ import { brokenMessage, Refused } from './proxy-event.js';
 export type Startup =
   /** `key` is the body of the session's BackendKeyData. */
   | { readonly kind: 'cancel'; readonly key: Buffer }
-  | { readonly kind: 'session'; readonly parameters: Map<string, string> };
+  | { readonly kind: 'session'; readonly parameters: Map<string, string>; readonly isReplication: boolean };
 
 /** Reads a new connection up to its startup message. Null if the client leaves first. @throws Refused */
 export async function readStartup(client: Socket, reader: MessageReader): Promise<Startup | null> {
@@ -21,10 +21,11 @@ function sessionOf(client: Socket, version: number, text: string): Startup {
   const parameters = new Map(
     [...text.matchAll(/([^\0]+)\0([^\0]*)\0/g)].map(([, name = '', value = '']) => [name, value]),
   );
-  // A slot would outlive the run, and a physical connection would read all databases of the server.
-  if (asksForReplication(parameters)) {
-    throw new Refused({ reason: 'replication' }, '0A000', 'inbox-sim does not support replication connections');
+  const isReplication = parameters.get('replication') === 'database';
+  // A physical connection would read all databases of the server.
+  if (!isReplication && asksForReplication(parameters)) {
+    throw new Refused({ reason: 'physical-replication' }, '0A000', 'inbox-sim supports only logical replication');
   }
   negotiateVersion(version, parameters, (reply) => client.write(reply));
-  return { kind: 'session', parameters };
+  return { kind: 'session', parameters, isReplication };
 }

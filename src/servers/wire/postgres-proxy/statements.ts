@@ -23,6 +23,8 @@ export interface StatementWatcher {
   /** The statement waits for the answer. */
   statement(statement: Statement): StatementFault | Promise<StatementFault>;
   login(): InjectedError | null;
+  /** Each change that a slot streams waits for it. */
+  change?(): void | Promise<void>;
 }
 
 const leadingComments = /^(?:\s+|--.*|\/\*[\s\S]*?\*\/)+/;

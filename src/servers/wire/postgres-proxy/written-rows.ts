@@ -14,6 +14,8 @@ type RowMessage = [
 export interface AtGate {
   readonly transaction: string;
   readonly isolation: string;
+  /** In the WAL, after the rows and before the commit record. */
+  readonly position: string;
   /** The query that runs. Empty unless it may have a PREPARE TRANSACTION. */
   readonly query: string;
   readonly rows: readonly RowChange[];
@@ -42,9 +44,9 @@ export class WrittenRows {
 
   /** Reads the gate's message. It has no count of rows after RESET ALL. */
   atGate(message: string): AtGate {
-    const [transaction = '', count, isolation = '', hex = ''] = message.split(',');
+    const [transaction = '', count, isolation = '', position = '0/0', hex = ''] = message.split(',');
     const query = Buffer.from(hex, 'hex').toString();
-    return { transaction, isolation, query, rows: this.#rows.slice(0, count ? Number(count) : undefined) };
+    return { transaction, isolation, position, query, rows: this.#rows.slice(0, count ? Number(count) : undefined) };
   }
 
   clear(): void {

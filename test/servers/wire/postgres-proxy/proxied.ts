@@ -70,10 +70,11 @@ const lineOf = ({ kind, table, before, after }: RowChange) =>
   [kind, table, before?.join('|'), after?.join('|')].filter((part) => part !== undefined).join(' ');
 
 /** One watched database for a test file, and a new proxy for each test. `reset` runs before each test. */
-export function useProxy(schema: string, reset: string, server = sharedServer) {
+export function useProxy(schema: string, reset: string, server = sharedServer, ownsServer = false) {
   let databases: Databases;
   let clients: pg.Client[] = [];
   const bench = {
+    databases: () => databases,
     database: null as unknown as Database,
     proxy: null as unknown as PostgresProxy,
     events: [] as ProxyEvent[],
@@ -111,7 +112,7 @@ export function useProxy(schema: string, reset: string, server = sharedServer) {
   };
 
   beforeAll(async () => {
-    databases = await openDatabases((await server()).url);
+    databases = await openDatabases((await server()).url, { ownsServer });
     bench.database = await databases.create(null);
     await bench.database.runFiles([{ path: 'schema.sql', text: schema }]);
     await bench.database.watch();

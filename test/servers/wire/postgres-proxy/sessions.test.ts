@@ -42,6 +42,7 @@ describe('the login', () => {
 
   it.each([
     ['replication', startupMessage([['replication', 'database']]), 'E 0A000', 'replication'],
+    ['physical replication', startupMessage([['replication', 'true']]), 'E 0A000', 'physical-replication'],
     ['a setting that the server lacks', startupMessage([['colour', 'red']]), 'E 42704', 'server'],
     ['HTTP', Buffer.from('GET / HTTP/1.1\r\n\r\n'), 'E 08P01', 'not-postgres'],
     ['protocol 2', code(0x20000), 'E 0A000', 'not-postgres'],
@@ -50,6 +51,12 @@ describe('the login', () => {
     const client = connect().send(bytes);
     await client.closed;
     expect([client.lines, bench.story()]).toEqual([[line], [`refused ${reason}`]]);
+  });
+
+  it("refuses to create a slot on the user's server", async () => {
+    const created = (await bench.client()).query("SELECT pg_create_logical_replication_slot('relay', 'pgoutput')");
+    await expect(created).rejects.toThrow('only on its own throw-away server');
+    expect(bench.story()).toEqual(['refused replication']);
   });
 
   it('refuses a connection past the limit', async () => {

@@ -35,7 +35,7 @@ const others = {
   'topic-in-code': { ...withOutbox, relay: listing(() => 'order-events') },
   replication: {
     ...withOutbox,
-    relay: () => new pg.Client({ replication: 'database' }).on('error', () => {}).connect(),
+    relay: () => new pg.Client({ replication: 'true' }).on('error', () => {}).connect(),
   },
   // Its offset commits go out as OffsetCommit v1, as those of sarama up to 1.40 do.
   'old-commit': {

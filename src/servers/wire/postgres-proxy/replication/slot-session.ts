@@ -1,0 +1,178 @@
+// The stream of a replication connection: https://www.postgresql.org/docs/18/protocol-replication.html
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { headerBytes, typeOf } from '../../../postgres/framing.js';
+import { messageOf } from '../../postgres-framing/messages.js';
+import type { CommitSession } from '../commits.js';
+import type { Gatekeeper } from '../gatekeeper.js';
+import type { ProxyEvent } from '../proxy-event.js';
+import { serverErrors } from '../real-errors.js';
+import type { StatementWatcher } from '../statements.js';
+import type { Upstream } from '../upstream.js';
+import type { ConfirmRule } from './confirm-rule.js';
+import { positionOf, type Slot } from './slot.js';
+import { type SlotCommand, slotCommandOf, slotPrefix, withoutPrefix } from './slot-names.js';
+import type { SlotNotice } from './slot-sql.js';
+import type { Slots } from './slots.js';
+
+export interface SlotHost {
+  readonly upstream: Upstream;
+  readonly slots: Slots;
+  readonly gatekeeper: Gatekeeper;
+  readonly watcher: StatementWatcher | undefined;
+  report(event: ProxyEvent): void;
+}
+
+interface Ends extends Pick<CommitSession, 'cut' | 'endWith'> {
+  hasEnded(): boolean;
+}
+
+/** Where the parts of a CopyData message begin. The server's position is the first part of both of its messages. */
+const at = { kind: headerBytes, position: headerBytes + 1, flushed: headerBytes + 9, change: headerBytes + 25 };
+
+/** The server answers a status update with nothing, so we ask it for so long whether it has taken one. */
+const confirmMilliseconds = 5000;
+
+/** What one session does with slots, through the replication protocol or through the functions of slot-sql.ts. */
+export class SlotSession {
+  readonly #prefix: string;
+  #command: SlotCommand | null = null;
+  #streamed: Slot | undefined;
+  /** A function that is confirming. Its `slot` is null if the position confirms no transaction. */
+  #call: { readonly ticket: string; readonly slot: Slot | null; readonly rule: ConfirmRule | null } | null = null;
+
+  constructor(
+    private readonly host: SlotHost,
+    private readonly session: Ends,
+    private readonly isReplication: boolean,
+  ) {
+    this.#prefix = slotPrefix(host.upstream.database);
+  }
+
+  /** What the server gets in place of the request. @throws Refused */
+  request(message: Buffer): Buffer {
+    if (!this.isReplication || typeOf(message) !== 'Q') return message;
+    this.#command = slotCommandOf(message.toString('latin1', headerBytes, message.length - 1), this.#prefix);
+    return this.#command ? messageOf('Q', Buffer.from(`${this.#command.text}\0`, 'latin1')) : message;
+  }
+
+  /** Whether the request is a status update that confirms a transaction. It must then go through {@link confirm}. */
+  confirms(message: Buffer): boolean {
+    if (!this.#streamed || kindOf(message) !== 'r' || message.length < at.flushed + 8) return false;
+    return this.#streamed.advances(message.readBigUInt64BE(at.flushed));
+  }
+
+  /** Returns whether the session goes on. */
+  async confirm(message: Buffer, send: () => Promise<void>): Promise<boolean> {
+    const { slots } = this.host;
+    const [slot, position] = [this.#streamed, message.readBigUInt64BE(at.flushed)];
+    const rule = slot ? await this.#before(slot) : null;
+    if (rule === 'ended') return false;
+    await send();
+    for (const end = performance.now() + confirmMilliseconds; slot; await sleep(2)) {
+      const isLast = this.session.hasEnded() || performance.now() > end;
+      const confirmed = await slots.confirmedPosition(slot);
+      if (confirmed !== null && slot.advances(confirmed)) return this.#after(slot, confirmed, rule);
+      if (isLast || confirmed === null || confirmed >= position) break;
+    }
+    return true;
+  }
+
+  /** Whether a row of the server may have the name of a slot. */
+  get readsRows(): boolean {
+    return this.#command !== null;
+  }
+
+  /** What the client gets in place of the reply. */
+  async reply(message: Buffer): Promise<Buffer> {
+    const type = typeOf(message);
+    if (type === 'W' && this.#command?.options)
+      this.#streamed = await this.host.slots.open(this.#command.slot, this.#command.options);
+    if (type === 'd' && this.#streamed) await this.#streams(this.#streamed, message);
+    if (type === 'Z') [this.#command, this.#streamed] = [null, undefined];
+    if (type === 'E') this.#endCall();
+    const mayName = type === 'E' ? this.host.upstream.ownsServer : type === 'D' && this.readsRows;
+    return mayName ? withoutPrefix(message, this.#prefix) : message;
+  }
+
+  async notice(hex: string): Promise<void> {
+    const { slots, gatekeeper } = this.host;
+    const notice: SlotNotice = JSON.parse(Buffer.from(hex, 'hex').toString());
+    const slot = slots.get(notice[1]);
+    if (notice[0] === 'confirms') {
+      const advanced = slot?.advances(positionOf(notice[2])) ? slot : null;
+      const rule = advanced && (await this.#before(advanced));
+      if (rule === 'ended') return;
+      this.#call = { ticket: notice[3], slot: advanced, rule };
+      await gatekeeper.decide(notice[3], 'pass');
+    } else if (notice[0] === 'confirmed') {
+      const [call, position] = [this.#endCall(), positionOf(notice[2] ?? '0/0')];
+      if (call?.slot) await this.#after(call.slot, position, call.rule);
+      else if (slot) this.#moves(slot, () => slot.confirmed(position));
+    } else if (notice[0] === 'read' && notice[2] !== null) {
+      if (!slot) return void (await slots.open(notice[1], notice[3]));
+      slot.confirmed(positionOf(notice[2]));
+      slots.tell('read', slot);
+    } else if (slot && notice[0] === 'change') {
+      if (slot.sends(positionOf(notice[2]), Buffer.from(notice[3], 'hex'))) slots.tell('sent', slot);
+    } else if (slot && notice[0] === 'passed') this.#moves(slot, () => slot.passed(positionOf(notice[2])));
+  }
+
+  async #streams(slot: Slot, message: Buffer): Promise<void> {
+    const kind = kindOf(message);
+    if (kind !== 'k' && kind !== 'w') return;
+    const position = message.readBigUInt64BE(at.position);
+    if (kind === 'k') return this.#moves(slot, () => slot.passed(position));
+    await this.host.watcher?.change?.();
+    if (slot.sends(position, message.subarray(at.change))) this.host.slots.tell('sent', slot);
+    else this.host.slots.tell('lag', slot);
+  }
+
+  #moves(slot: Slot, move: () => void): void {
+    const { unconfirmed } = slot.state;
+    move();
+    if (slot.state.unconfirmed !== unconfirmed) this.host.slots.tell('lag', slot);
+  }
+
+  #endCall() {
+    const call = this.#call;
+    this.#call = null;
+    if (call) this.host.gatekeeper.forget(call.ticket, 'pass').catch(() => {});
+    return call;
+  }
+
+  /** Injects a fault of the request. Returns the rule that has picked it, unless that has ended the session. */
+  async #before(slot: Slot): Promise<ConfirmRule | null | 'ended'> {
+    const { faults } = this.host.slots;
+    const rule = faults.take(() => slot.state)?.rule ?? null;
+    if (!rule || rule.fault.kind === 'lost-reply' || rule.fault.kind === 'late-reply') return rule;
+    const { fault } = rule;
+    const goesOn = fault.kind === 'delay' && faults.hold(fault.milliseconds);
+    this.host.report({
+      kind: 'confirm-fault',
+      rule,
+      ...(fault.kind === 'error' && { code: serverErrors.shutdown.code }),
+    });
+    if (await goesOn) return rule;
+    if (fault.kind === 'error') await this.session.endWith(serverErrors.shutdown);
+    else this.session.cut();
+    return 'ended';
+  }
+
+  /** The position has lasted. Injects a fault of the reply, and returns whether the session goes on. */
+  async #after(slot: Slot, position: bigint, rule: ConfirmRule | null): Promise<boolean> {
+    const { slots, report } = this.host;
+    slot.confirmed(position);
+    slots.tell('confirmed', slot);
+    if (rule?.fault.kind !== 'lost-reply' && rule?.fault.kind !== 'late-reply') return true;
+    const goesOn = rule.fault.kind === 'late-reply' && slots.faults.hold(rule.fault.milliseconds);
+    report({ kind: 'confirm-fault', rule });
+    if (await goesOn) return true;
+    this.session.cut();
+    return false;
+  }
+}
+
+function kindOf(message: Buffer): string | null {
+  return typeOf(message) === 'd' ? message.toString('latin1', at.kind, at.kind + 1) : null;
+}

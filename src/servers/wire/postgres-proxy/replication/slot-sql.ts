@@ -1,0 +1,127 @@
+// A slot's name may be a parameter, or be computed inside a function, so the proxy cannot rewrite it in SQL. Instead, each
+// database of a throw-away server has its own versions of PostgreSQL's slot functions and views. They add the prefix, tell
+// the proxy what the client reads, and ask it before they confirm a position.
+
+import { awaitTicket, gateCodes, keySetting } from '../gate-sql.js';
+import { longestSlotName, prefixLength, slotPrefixSql, tooLongName } from './slot-names.js';
+
+/** The startup parameter with the database that the client has asked for. */
+export const askedDatabaseSetting = 'inbox_sim.database';
+
+/** So much of a decoded change tells whether it begins or ends a transaction. */
+const headBytes = 32;
+
+/** The INFO messages of the functions. Positions are in PostgreSQL's text form. */
+export type SlotNotice =
+  | readonly ['read', slot: string, confirmed: string | null, options: readonly string[]]
+  | readonly ['change', slot: string, position: string, hexHead: string]
+  | readonly ['passed', slot: string, position: string]
+  | readonly ['confirms', slot: string, position: string, ticket: string]
+  | readonly ['confirmed', slot: string, position: string | null];
+
+const plpgsql = 'LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp';
+const isOfProxy = `coalesce(current_setting('${keySetting}', true), '') <> ''`;
+const tell = (...parts: string[]) => `PERFORM inbox_sim_tell(json_build_array(${parts.join(', ')}))`;
+
+/** The tickets lie far above the ids that transactions get on a new server. */
+const helpers = `CREATE FUNCTION pg_catalog.inbox_sim_slot(slot name) RETURNS name STRICT ${plpgsql} AS $$ BEGIN
+    IF length(slot) > ${longestSlotName} THEN RAISE name_too_long USING MESSAGE = '${tooLongName}'; END IF;
+    RETURN ${slotPrefixSql} || slot;
+  END $$;
+  CREATE FUNCTION pg_catalog.inbox_sim_tell(notice json) RETURNS void ${plpgsql} AS $$ BEGIN
+    IF ${isOfProxy} THEN
+      RAISE INFO USING ERRCODE = '${gateCodes.slot}', MESSAGE = encode(convert_to(notice::text, 'UTF8'), 'hex');
+    END IF;
+  END $$;
+  CREATE FUNCTION pg_catalog.inbox_sim_position(slot name) RETURNS pg_lsn ${plpgsql} AS $$ BEGIN
+    RETURN (SELECT confirmed_flush_lsn FROM pg_replication_slots WHERE slot_name = slot);
+  END $$;
+  CREATE FUNCTION pg_catalog.inbox_sim_confirms(slot name, upto pg_lsn) RETURNS void STRICT ${plpgsql} AS $$
+  DECLARE
+    key oid := nullif(current_setting('${keySetting}', true), '');
+    ticket oid := 1000000000 + hashtext(gen_random_uuid()::text)::bigint % 400000000;
+  BEGIN
+    IF key IS NULL THEN RETURN; END IF;
+    ${tell("'confirms'", 'slot', 'upto', '(ticket::bigint - 1)::text')};
+    ${awaitTicket};
+  END $$`;
+
+const tellConfirmed = (slot: string) => tell("'confirmed'", slot, `inbox_sim_position(${slot})`);
+
+/** A `get` confirms what it reads, so it first peeks at that. */
+function changesBody(verb: 'peek' | 'get', form: 'changes' | 'binary_changes'): string {
+  const call = (which: string) =>
+    `SELECT * FROM inbox_sim_pg_logical_slot_${which}_${form}(inbox_sim_slot(slot_name), upto, upto_nchanges, VARIADIC options)`;
+  const bytes = form === 'changes' ? `convert_to(left(data, ${headBytes}), 'UTF8')` : `substr(data, 1, ${headBytes})`;
+  const takes = `PERFORM inbox_sim_confirms(slot_name, lsn); RETURN QUERY ${call('get')}; ${tellConfirmed('slot_name')};`;
+  return `DECLARE upto pg_lsn := least(upto_lsn, pg_current_wal_flush_lsn()); BEGIN
+    ${tell("'read'", 'slot_name', 'inbox_sim_position(slot_name)', 'options')};
+    FOR lsn, xid, data IN ${call('peek')} LOOP
+      ${tell("'change'", 'slot_name', 'lsn', `encode(${bytes}, 'hex')`)};
+      ${verb === 'peek' ? 'RETURN NEXT;' : ''}
+    END LOOP;
+    IF upto_nchanges IS NULL OR lsn IS NULL THEN ${tell("'passed'", 'slot_name', 'upto')}; END IF;
+    ${verb === 'get' ? takes : ''}
+  END`;
+}
+
+const named = (call: string) => `SELECT substr(slot_name, ${prefixLength + 1})::name, lsn FROM inbox_sim_${call}`;
+
+/** `%1$s` stands for the arguments from the third on, which differ between versions of PostgreSQL. */
+const sqlBodies = {
+  pg_create_logical_replication_slot: named('pg_create_logical_replication_slot(inbox_sim_slot($1), $2%1$s)'),
+  pg_copy_logical_replication_slot: named(
+    'pg_copy_logical_replication_slot(inbox_sim_slot($1), inbox_sim_slot($2)%1$s)',
+  ),
+  pg_drop_replication_slot: 'SELECT inbox_sim_pg_drop_replication_slot(inbox_sim_slot($1))',
+  pg_replication_slot_advance: `SELECT inbox_sim_confirms($1, $2);
+    SELECT inbox_sim_tell(json_build_array('confirmed', $1, end_lsn))
+      FROM inbox_sim_pg_replication_slot_advance(inbox_sim_slot($1), $2);
+    SELECT $1, inbox_sim_position($1)`,
+};
+
+/** Each overload gets a new name, and a function with the old name and arguments takes its place. */
+function replaceFunction(name: string, language: string, body: string): string {
+  return `DO $do$ DECLARE old record; BEGIN
+    FOR old IN SELECT *, pg_get_function_arguments(oid) AS arguments FROM pg_proc WHERE proname = '${name}' LOOP
+      EXECUTE format('ALTER FUNCTION %s RENAME TO inbox_sim_${name}', old.oid::regprocedure);
+      EXECUTE format('CREATE FUNCTION pg_catalog.${name}(%s) RETURNS %s %s %s LANGUAGE ${language} AS %L',
+        old.arguments, CASE WHEN old.proretset THEN 'SETOF' END, old.prorettype::regtype,
+        CASE WHEN old.proisstrict THEN 'STRICT' END,
+        format($body$${body}$body$, (SELECT string_agg(', $' || n, '') FROM generate_series(3, old.pronargs) n)));
+    END LOOP;
+  END $do$`;
+}
+
+/** A client looks for its slot by the name under which it knows the database, unless it lets the server name it. */
+const shownDatabase = `CASE WHEN current_query() ~* 'current_(database|catalog)' THEN database
+  ELSE coalesce(current_setting('${askedDatabaseSetting}', true)::name, database) END AS database`;
+
+/** The row in `pg_init_privs` keeps the grant out of a dump. */
+function replaceView(name: string): string {
+  return `ALTER VIEW pg_catalog.${name} RENAME TO inbox_sim_${name};
+  DO $do$ BEGIN
+    EXECUTE format('CREATE VIEW pg_catalog.${name} AS SELECT %s FROM inbox_sim_${name}
+        WHERE starts_with(slot_name, ${slotPrefixSql})',
+      (SELECT string_agg(CASE attname
+          WHEN 'slot_name' THEN format('substr(slot_name, ${prefixLength + 1})::%s AS slot_name', atttypid::regtype)
+          WHEN 'database' THEN $column$${shownDatabase}$column$
+          ELSE quote_ident(attname) END, ', ' ORDER BY attnum)
+        FROM pg_attribute WHERE attrelid = 'inbox_sim_${name}'::regclass));
+  END $do$;
+  GRANT SELECT ON pg_catalog.${name} TO PUBLIC;
+  INSERT INTO pg_init_privs SELECT oid, tableoid, 0, 'i', relacl FROM pg_class WHERE oid = '${name}'::regclass`;
+}
+
+/** For a superuser, once in each new database. Its copies inherit all of it. */
+export const slotSql = [
+  'SET LOCAL allow_system_table_mods = on; SET LOCAL check_function_bodies = off',
+  ...['pg_replication_slots', 'pg_stat_replication_slots'].map(replaceView),
+  helpers,
+  ...Object.entries(sqlBodies).map(([name, body]) => replaceFunction(name, 'sql', body)),
+  ...(['peek', 'get'] as const).flatMap((verb) =>
+    (['changes', 'binary_changes'] as const).map((form) =>
+      replaceFunction(`pg_logical_slot_${verb}_${form}`, 'plpgsql', changesBody(verb, form)),
+    ),
+  ),
+].join(';\n');

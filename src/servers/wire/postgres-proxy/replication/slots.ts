@@ -1,0 +1,98 @@
+import type { RowChange } from '../../../../common/model/sql.js';
+import { tokensOf } from '../../../postgres/sql/lexer.js';
+import { literal } from '../../../postgres/sql/quote.js';
+import { ArmedFaults } from '../../armed-faults.js';
+import { tableNameSql } from '../gate-sql.js';
+import type { Gatekeeper } from '../gatekeeper.js';
+import type { ProxyEvent, SlotEvent } from '../proxy-event.js';
+import type { ConfirmFaults } from './confirm-rule.js';
+import { type Published, positionOf, Slot } from './slot.js';
+import { slotPrefix } from './slot-names.js';
+
+const kinds = ['insert', 'update', 'delete', 'truncate'] as const;
+
+/** The view `pg_publication_tables` would wait for a table's lock, whose holder may wait for the gatekeeper. */
+const publishedSql = (names: readonly string[]) => `SELECT ${tableNameSql('root')}, puballtables,
+    ${kinds.map((kind) => `pub${kind}`).join(', ')}
+  FROM pg_publication p
+    LEFT JOIN pg_class c ON c.relkind IN ('r', 'p') AND (
+      c.oid IN (SELECT prrelid FROM pg_publication_rel WHERE prpubid = p.oid)
+      OR c.relnamespace IN (SELECT pnnspid FROM pg_publication_namespace WHERE pnpubid = p.oid))
+    LEFT JOIN pg_class root ON root.oid = coalesce(pg_partition_root(c.oid), c.oid)
+  WHERE pubname IN (${names.map(literal).join(', ')})`;
+
+/** The slots of one database that a client has read. Every asynchronous method may throw `ServerUnavailable`. */
+export class Slots {
+  readonly faults: ConfirmFaults = new ArmedFaults(() => true);
+  readonly #slots = new Map<string, Slot>();
+
+  constructor(
+    private readonly database: string,
+    private readonly gatekeeper: Gatekeeper,
+    private readonly report: (event: ProxyEvent) => void,
+  ) {}
+
+  get(name: string): Slot | undefined {
+    return this.#slots.get(name);
+  }
+
+  /** A client begins to read. `options` are those of the output plugin. Undefined if there is no such slot. */
+  async open(name: string, options: readonly string[]): Promise<Slot | undefined> {
+    const publications = publicationsOf(options);
+    const published = await this.#publishedBy(publications);
+    const rows = await this.#ask('SELECT slot_name, plugin, confirmed_flush_lsn FROM pg_replication_slots');
+    const [, plugin, position] = rows.find(([each]) => each === name) ?? [];
+    // A temporary slot has gone with its session.
+    for (const gone of [...this.#slots.values()].filter((slot) => !rows.some(([each]) => each === slot.name))) {
+      this.#slots.delete(gone.name);
+      this.tell('gone', gone);
+    }
+    if (!plugin || !position) return undefined;
+    const source = publications.join(', ') || plugin;
+    const slot = this.#slots.get(name) ?? new Slot(slotPrefix(this.database) + name, name, source, published);
+    [slot.source, slot.published] = [source, published];
+    this.#slots.set(name, slot);
+    slot.confirmed(positionOf(position));
+    this.tell('read', slot);
+    return slot;
+  }
+
+  committed(rows: readonly RowChange[], before: string): void {
+    for (const slot of this.#slots.values()) {
+      slot.committed(rows, positionOf(before));
+      this.tell('lag', slot);
+    }
+  }
+
+  /** What the server has; null if the slot has gone. */
+  async confirmedPosition({ name }: Slot): Promise<bigint | null> {
+    const position = (await this.#ask(`SELECT inbox_sim_position(${literal(name)})`))[0]?.[0];
+    return position ? positionOf(position) : null;
+  }
+
+  tell(what: SlotEvent['what'], { state }: Slot): void {
+    this.report({ kind: 'slot', what, slot: state });
+  }
+
+  async #publishedBy(publications: readonly string[]): Promise<Published> {
+    if (publications.length === 0) return null;
+    const tables = new Map<string, RowChange['kind'][]>();
+    for (const [table, isOfAll, ...flags] of await this.#ask(publishedSql(publications))) {
+      if (isOfAll === 't') return null;
+      if (table) tables.set(table, [...(tables.get(table) ?? []), ...kinds.filter((_, at) => flags[at] === 't')]);
+    }
+    return tables;
+  }
+
+  async #ask(sql: string) {
+    return (await (await this.gatekeeper.connect()).runInternal(sql)).rows;
+  }
+}
+
+function publicationsOf(options: readonly string[]): string[] {
+  const list = options.find((_, at) => at % 2 === 1 && options[at - 1] === 'publication_names') ?? '';
+  // Unlike SQL, the list needs no quotes around a name with a hyphen.
+  return (list.match(/"(?:[^"]|"")+"|[^\s,"]+/g) ?? []).map((name) =>
+    name.startsWith('"') ? ([...tokensOf(name)][0]?.value ?? name) : name.toLowerCase(),
+  );
+}
