@@ -49,7 +49,8 @@ export class Supervisor {
   start(process: string): void {
     clearTimeout(this.#restarts.get(process));
     this.#restarts.delete(process);
-    this.copy.start(process);
+    // Two restarts may overlap, as when a kill fires while the service is being stopped.
+    if (!this.copy.isRunning(process)) this.copy.start(process);
   }
 
   /** SIGKILL is sent before this returns. */
