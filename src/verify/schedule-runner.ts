@@ -46,6 +46,15 @@ function targetOf(schedule: Schedule): string {
   return site ? `${triggerOf(schedule)} ${keyOf(site.change)}` : schedule.id;
 }
 
+/** For many seconds. A relay that locks its rows keeps its transaction open while a send is held, or fails again and again. */
+function mayKeepTransactionOpen({ faults }: Schedule): boolean {
+  return faults.some((fault) =>
+    fault.kind === 'outage'
+      ? fault.site.change.kind === 'produce' || fault.site.change.kind === 'call'
+      : ['hold', 'takeover', 'delay', 'join', 'leave'].includes(fault.kind),
+  );
+}
+
 /** Plays schedules side by side, and lets a difference count only when it has passed every doubt. */
 export class ScheduleRunner {
   /** By id: how a schedule that has differed once ends if the run ends before it is played again. */
@@ -70,15 +79,8 @@ export class ScheduleRunner {
    */
   async run(schedules: readonly Schedule[], further: () => readonly Schedule[] = () => []): Promise<void> {
     const { reference, turns } = this.plays;
-    // A held COMMIT holds back `pg_snapshot_xmin` in every database of the server, and so the relay of every schedule.
-    const isApart = ({ faults }: Schedule) =>
-      reference.plays[0].readsSnapshots &&
-      faults.some(
-        (fault) =>
-          'site' in fault &&
-          fault.site.change.kind === 'commit' &&
-          ['hold', 'takeover', 'delay', 'join'].includes(fault.kind),
-      );
+    // An open transaction holds back `pg_snapshot_xmin` in every database of the server, and so the relay of every schedule.
+    const isApart = (each: Schedule) => reference.plays[0].readsSnapshots && mayKeepTransactionOpen(each);
     // A record that blocks sits out the patience, so it begins early if others can run meanwhile, and else last.
     const kinds = new Set(schedules.map(({ kind }) => kind)).size;
     const placeOf = (each: Schedule) =>
@@ -89,11 +91,17 @@ export class ScheduleRunner {
           : schedules.length;
     const together = schedules.filter((each) => !isApart(each)).sort((one, other) => placeOf(one) - placeOf(other));
     const ends = new Map(together.map((schedule) => [schedule, this.#settle(schedule)]));
-    const recoveries = Promise.all(together.filter(mayRecover).map((each) => ends.get(each)))
-      .then(() => Promise.all(further().map((each) => this.#settle(each))))
+    const apart = schedules.filter(isApart);
+    const before = together.filter((each) => apart.length > 0 || mayRecover(each));
+    const recoveries = Promise.all(before.map((each) => ends.get(each)))
+      .then(async () => {
+        for (const each of apart) await this.#settle(each);
+        const found = further();
+        await Promise.all(found.filter((each) => !isApart(each)).map((each) => this.#settle(each)));
+        for (const each of found.filter(isApart)) await this.#settle(each);
+      })
       .catch(this.listener.fail);
     await Promise.all([...ends.values(), recoveries]);
-    for (const schedule of schedules.filter(isApart)) await this.#settle(schedule);
   }
 
   async #settle(schedule: Schedule): Promise<void> {

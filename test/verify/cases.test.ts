@@ -158,16 +158,25 @@ slow.describe('a service', () => {
     );
   });
 
-  // Any held COMMIT of another test would hold this relay back too.
+  // Any open transaction of another test would hold this relay back too.
   slow.test(
-    'whose relay waits for the oldest transaction has its COMMIT held only when all else has ended',
+    'whose relay waits for the oldest transaction has a COMMIT or a send held up only while nothing else plays',
     async () => {
-      const ended: string[] = [];
+      const spans = new Map<string, { from: number; to: number }>();
       const verification = await verified(await caseOf('xmin', { patience: 1500 }), databases, {
-        replay: ['5a', 'hold-1', 'outage-1'],
-        onPlayed: ({ schedule }) => ended.push(schedule.id),
+        replay: ['5a', 'hold-1', 'hold-3', 'outage-1', 'outage-3'],
+        onPlayed: ({ schedule, milliseconds }) =>
+          spans.set(schedule.id, { from: performance.now() - milliseconds, to: performance.now() }),
       });
-      expect([verdictsOf(verification), ended.at(-1)]).toEqual([{ same: '5a hold-1 outage-1' }, 'hold-1']);
+      expect(verdictsOf(verification)).toEqual({ same: '5a hold-1 hold-3 outage-1 outage-3' });
+      for (const id of ['hold-1', 'hold-3', 'outage-3']) {
+        expect(verification.played.find(({ schedule }) => schedule.id === id)?.schedule.faults).toMatchObject([
+          { site: { change: { kind: id === 'hold-1' ? 'commit' : 'produce' } } },
+        ]);
+        const own = spans.get(id)!;
+        const beside = [...spans].filter(([, { from, to }]) => from < own.to && to > own.from);
+        expect(beside.map(([other]) => other)).toEqual([id]);
+      }
     },
     timeout,
   );
