@@ -1,4 +1,5 @@
-import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -24,7 +25,20 @@ export function benchFor(checkout) {
     'test/support/programs',
     'examples/go',
     'examples/service-go',
+    'examples/service-spring',
   ])
     cpSync(join(root, name), join(copy, name), { recursive: true });
   return join(copy, relative(root, benchFolder));
+}
+
+/** By the `needs` of a measurement: why `checkout` cannot take it, or null if it can. */
+export function obstaclesIn(checkout) {
+  const sources = readdirSync(benchFolder).map((name) => readFileSync(join(benchFolder, name), 'utf8'));
+  const modules = sources.flatMap((text) => text.match(/(?<=from '[./]+)dist\/[^']+/g) ?? []);
+  const missing = modules.find((path) => !existsSync(join(checkout, path)));
+  const help = execFileSync(process.execPath, [join(checkout, 'bin/inbox-sim.js'), 'verify', '--help']);
+  return {
+    modules: missing ? `these figures import modules, and the other checkout has no ${missing}` : null,
+    quick: help.includes('--quick') ? null : 'the other checkout has an older verify, without --quick',
+  };
 }

@@ -8,16 +8,19 @@ const timeOf = async (args, options) => (await measureCommand(args, options)).mi
 const lesson = () => measureCommand(['run', 'duplicate-900']);
 const bareLesson = (start) => measure([pathOf('bare-lesson.mjs'), start]);
 
-export function run({ repeat }) {
+/** The floor imports modules, which another checkout may lack. A comparison does not show it anyway. */
+const lessonAndFloor = async (start, isCompared) => [await lesson(), ...(isCompared ? [] : [await bareLesson(start)])];
+
+export function run({ isCompared, repeat }) {
   return repeat(async () => {
-    const both = [await lesson(), await bareLesson('archive')];
+    const both = await lessonAndFloor('archive', isCompared);
     return { run: both.map((each) => each.milliseconds), 'run-memory': both.map((each) => each.mebibytes) };
   });
 }
 
-export function runAndInitdb({ repeat }) {
+export function runAndInitdb({ isCompared, repeat }) {
   return repeat(async () => ({
-    'run-initdb': [await lesson(), await bareLesson('initdb')].map((each) => each.milliseconds),
+    'run-initdb': (await lessonAndFloor('initdb', isCompared)).map((each) => each.milliseconds),
   }));
 }
 

@@ -1,4 +1,4 @@
-// The figures of docs/performance.md. One measurement can give several figures.
+// The figures of README.md. One measurement can give several figures.
 
 const time = (name, limit) => ({ name, unit: 'ms', limit });
 /** It is mostly the timers of a service, which no machine makes faster. So its limit is in seconds. */
@@ -9,6 +9,7 @@ const memory = (name, limit) => ({ name, unit: 'MiB', limit });
  * `file` exports the function `run`, which returns a list of pairs. Each pair maps the name of a figure to
  * `[measured, floor]`. A measurement starts no further pair that would take it beyond `seconds`.
  * `limit` is the highest acceptable ratio; a figure without one has no floor.
+ * `needs` says what another checkout must have for it; see `obstaclesIn`.
  */
 export const measurements = [
   { file: 'commands.mjs', run: 'run', seconds: 25, figures: [time('run', 1.25), memory('run-memory', 1.15)] },
@@ -22,20 +23,20 @@ export const measurements = [
   { file: 'keys.mjs', run: 'keys', seconds: 10, figures: [time('key', 0.1)] },
   {
     file: 'warm-lessons.mjs',
-    run: 'warmLessons',
+    run: 'warmLessons', needs: 'modules',
     seconds: 40,
     figures: [time('lessons', 1.5), time('lessons-initdb', 0.025)],
   },
   { file: 'commands.mjs', run: 'workers', seconds: 40, figures: [time('workers', 1)] },
   {
     file: 'sessions.mjs',
-    run: 'sessions',
+    run: 'sessions', needs: 'modules',
     seconds: 5,
     figures: [time('switch-read', 12), time('switch-write', 12)],
   },
   {
     file: 'growth.mjs',
-    run: 'manyScenarios',
+    run: 'manyScenarios', needs: 'modules',
     seconds: 60,
     figures: [time('scenarios', 1.1), memory('scenarios-memory', 1.1)],
   },
@@ -45,16 +46,16 @@ export const measurements = [
     seconds: 60,
     figures: [time('records', 2.2), memory('records-memory', 1.5)],
   },
-  { file: 'growth.mjs', run: 'manySteps', seconds: 15, figures: [time('steps', 2.3)] },
+  { file: 'growth.mjs', run: 'manySteps', needs: 'modules', seconds: 15, figures: [time('steps', 2.3)] },
   {
     file: 'explore.mjs',
-    run: 'explore',
+    run: 'explore', needs: 'modules',
     seconds: 35,
     figures: [time('explore-schedule', 0.005), time('explore-state', 2)],
   },
-  { file: 'explore.mjs', run: 'exploreLarge', seconds: 20, figures: [time('explore'), memory('explore-memory')] },
-  { file: 'own-programs.mjs', run: 'nodeProgram', seconds: 30, figures: [time('own-node', 1.5)] },
-  { file: 'own-programs.mjs', run: 'goProgram', seconds: 20, figures: [time('own-go', 2)] },
+  { file: 'explore.mjs', run: 'exploreLarge', needs: 'modules', seconds: 20, figures: [time('explore'), memory('explore-memory')] },
+  { file: 'own-programs.mjs', run: 'nodeProgram', needs: 'modules', seconds: 30, figures: [time('own-node', 1.5)] },
+  { file: 'own-programs.mjs', run: 'goProgram', needs: 'modules', seconds: 20, figures: [time('own-go', 2)] },
   { file: 'commands.mjs', run: 'check', seconds: 30, figures: [time('check')] },
   {
     file: 'serve.mjs',
@@ -65,17 +66,17 @@ export const measurements = [
   { file: 'serve.mjs', run: 'serveRecords', seconds: 15, figures: [time('serve-records', 2)] },
   {
     file: 'verify.mjs',
-    run: 'verifyGo',
+    run: 'verifyGo', needs: 'quick',
     seconds: 300,
     figures: [
       ...[wait('verify', 90), wait('verify-quick', 30), wait('verify-suspicion', 15), wait('verify-finding', 15)],
       time('verify-wrong', 1),
     ],
   },
-  { file: 'verify.mjs', run: 'verifyIsolated', seconds: 240, figures: [wait('verify-isolated', 240)] },
+  { file: 'verify.mjs', run: 'verifyIsolated', needs: 'quick', seconds: 240, figures: [wait('verify-isolated', 240)] },
   {
     file: 'verify.mjs',
-    run: 'verifySpring',
+    run: 'verifySpring', needs: 'quick',
     seconds: 300,
     figures: [time('spring-verify', 40), time('spring-quick', 10)],
   },

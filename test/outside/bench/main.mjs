@@ -1,10 +1,10 @@
-// Measures speed and memory, and prints them as a Markdown table. docs/performance.md explains the figures.
+// Measures speed and memory, and prints them as a Markdown table. README.md explains the figures.
 // A figure beyond its limit does not change the exit code, because machines are noisy. A failed measurement does.
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { availableParallelism, cpus, totalmem, type } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { benchFolder, benchFor } from './checkouts.mjs';
+import { benchFolder, benchFor, obstaclesIn, root } from './checkouts.mjs';
 import { figures, measurements, notInShort } from './figures.mjs';
 import { measure } from './process.mjs';
 import { comparedTable, ownTable } from './table.mjs';
@@ -14,6 +14,7 @@ const usage = `Usage: npm run bench -- [figures] [options]
 Without names it measures every figure.
 
   --against FOLDER  measure another built checkout too, and compare the two
+  --pairs N         take at least N pairs of each figure, however long that takes
   --short           measure few figures, once and small, to see that it runs
 
 Figures:
@@ -28,7 +29,7 @@ function refuse(problem) {
 }
 
 function readArguments() {
-  const options = { against: { type: 'string' }, short: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } };
+  const options = { against: { type: 'string' }, pairs: { type: 'string', default: '1' }, short: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } };
   try {
     return parseArgs({ options, allowPositionals: true });
   } catch (error) {
@@ -42,14 +43,16 @@ if (options.help) {
   process.exit(0);
 }
 for (const name of names) if (!figures.some((figure) => figure.name === name)) refuse(`Unknown figure "${name}".`);
+if (!/^[1-9]\d*$/.test(options.pairs)) refuse('--pairs needs a whole number from 1 on.');
 // npm runs a script in the root of the package, not where the user stands.
 const other = options.against === undefined ? null : resolve(process.env.INIT_CWD ?? '', options.against);
 if (other && !existsSync(join(other, 'dist'))) refuse(`${other} has no dist; run "npm install" there.`);
 
 /** The pairs of one measurement, from a process of its own. */
 async function pairsIn(folder, { run, figures }) {
+  const how = { isShort: options.short, isCompared: other !== null, fewestPairs: Number(options.pairs) };
   try {
-    const { printed } = await measure([join(folder, 'measurement.mjs'), run, ...(options.short ? ['--short'] : [])]);
+    const { printed } = await measure([join(folder, 'measurement.mjs'), run, JSON.stringify(how)]);
     return JSON.parse(printed);
   } catch (error) {
     console.error(`${figures.map(({ name }) => name).join(', ')}: ${error.message}`);
@@ -62,12 +65,23 @@ const folders = other ? [benchFolder, benchFor(other)] : [benchFolder];
 const table = other ? comparedTable : ownTable;
 const isWanted = ({ name }) => names.length === 0 || names.includes(name);
 const machine = `${availableParallelism()} cores of ${cpus()[0]?.model.trim()}, ${Math.round(totalmem() / 2 ** 30)} GiB`;
-console.log(`Node ${process.versions.node} on ${type()}, ${machine}.\n\n${table.head}`);
+const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+const lessons = readdirSync(join(root, 'scenarios')).filter((name) => name.endsWith('.yaml')).length;
+console.log(`Version ${version} with ${lessons} lessons; Node ${process.versions.node} on ${type()}, ${machine}.\n`);
+console.log(table.head);
+const obstacles = other ? obstaclesIn(other) : {};
+const leftOut = new Map();
 for (const measurement of measurements.filter(({ figures }) => figures.some(isWanted))) {
   if (options.short && names.length === 0 && notInShort.includes(measurement.run)) continue;
+  const why = obstacles[measurement.needs];
+  if (why) {
+    leftOut.set(why, [...(leftOut.get(why) ?? []), ...measurement.figures.filter(isWanted).map(({ name }) => name)]);
+    continue;
+  }
   const results = [];
   for (const folder of folders) results.push(await pairsIn(folder, measurement));
   for (const figure of measurement.figures.filter(isWanted))
     console.log(table.row(figure, ...results.map((pairs) => pairs.map((pair) => pair[figure.name]))));
 }
+for (const [why, left] of leftOut) console.log(`\nLeft out, because ${why}: ${left.join(', ')}.`);
 console.log(`\nThe bench took ${(performance.now() / 60_000).toFixed(1)} minutes.`);

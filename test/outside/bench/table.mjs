@@ -15,22 +15,32 @@ function tableOf(columns, cellsOf) {
 
 const digits = (number) => (number >= 100 ? number.toFixed(0) : number.toPrecision(3));
 
+/** In milliseconds. */
+const timeUnits = Object.entries({ s: 1000, ms: 1, µs: 1e-3, ns: 1e-6 });
+
 function amountOf(pairs, side, unit) {
   if (pairs.length === 0) return 'no result';
   const amount = median(pairs.map((pair) => pair[side]));
-  if (unit === 'ms' && amount >= 1000) return `${digits(amount / 1000)} s`;
-  return unit === 'ms' && amount < 0.1 ? `${digits(amount * 1000)} µs` : `${digits(amount)} ${unit}`;
+  if (unit !== 'ms') return `${digits(amount)} ${unit}`;
+  const [name, size] = timeUnits.find(([, size]) => amount >= size) ?? timeUnits.at(-1);
+  return `${digits(amount / size)} ${name}`;
+}
+
+/** A small ratio reads better as a fraction: 1/300. */
+function ratioOf(ratio) {
+  if (ratio >= 0.1) return `${ratio.toFixed(2)}×`;
+  return `1/${Number((1 / ratio).toPrecision(2)).toLocaleString('en')}`;
 }
 
 export const ownTable = tableOf(
-  { Figure: 18, Pairs: 5, Measured: 9, Floor: 9, Ratio: 8, Limit: 12 },
+  { Figure: 18, Pairs: 5, Measured: 9, Floor: 9, Ratio: 13, Limit: 13 },
   ({ unit, limit, seconds }, pairs) => {
     const cells = [String(pairs.length), amountOf(pairs, 0, unit)];
     if ((limit ?? seconds) === undefined || pairs.length === 0) return cells;
     const ratio = median(pairs.map(([measured, floor]) => measured / floor));
-    const shown = ratio < 0.001 ? ratio.toExponential(1) : digits(ratio);
     const isBeyond = seconds ? median(pairs.map(([measured]) => measured)) > 1000 * seconds : ratio > limit;
-    return [...cells, amountOf(pairs, 1, unit), shown, `${isBeyond ? 'BEYOND ' : ''}${limit ?? `${seconds} s`}`];
+    const highest = seconds ? `${seconds} s` : ratioOf(limit);
+    return [...cells, amountOf(pairs, 1, unit), ratioOf(ratio), `${isBeyond ? 'BEYOND ' : ''}${highest}`];
   },
 );
 

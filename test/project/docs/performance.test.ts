@@ -3,12 +3,27 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readText, root } from './pages.js';
 
-test('the page explains every figure of the bench', () => {
+const bench = 'test/outside/bench/README.md';
+
+/** The cells of the table in the section, without its head. */
+function rowsOf(path: string, heading: string): string[][] {
+  const sections = readText(path).split(/^## /m);
+  const lines = sections.find((text) => text.startsWith(`${heading}\n`))?.match(/^\|.*/gm) ?? [];
+  return lines.slice(2).map((line) => line.split('|').slice(1, -1).map((cell) => cell.trim()));
+}
+
+test.each(['Current figures', 'What is measured'])('"%s" has every figure of the bench', (heading) => {
   const help = execFileSync(process.execPath, [join(root, 'test/outside/bench/main.mjs'), '--help'], {
     encoding: 'utf8',
   });
   const figures = help.split('Figures:')[1]?.trim().split(/\s+/);
-  const [section = ''] = readText('docs/performance.md').match(/^## What is measured$.*?^## /ms) ?? [];
-  const firstCells = section.match(/^\| `.*?\|/gm)?.join('');
-  expect(firstCells?.match(/[a-z-]+/g)?.sort()).toEqual(figures?.sort());
+  const listed = rowsOf(bench, heading).flatMap(([names = '']) => names.match(/[a-z-]+/g));
+  expect(listed.sort()).toEqual(figures?.sort());
+});
+
+test('the manual gives the times that the bench has measured', () => {
+  const measured = Object.fromEntries(rowsOf(bench, 'Current figures').map(([figure, , time]) => [figure, time]));
+  const stated = rowsOf('docs/performance.md', 'How long you wait').map(([, time, figure = '']) => [figure, time]);
+  expect(stated).not.toEqual([]);
+  expect(stated).toEqual(stated.map(([figure = '']) => [figure, measured[figure]]));
 });
