@@ -147,7 +147,7 @@ export const serviceFile = mapping({
     oneOrMore(scalarOr(text, mapping(command))),
   ),
   topics: key(
-    'Topics by name. Any other topic is created on first use, with one partition.',
+    'Topics by name. Any other topic gets one partition, if the service turns out to need it.',
     entries(topicName, topic),
   ),
   env: key('Variables for every process and setup command.', variables),

@@ -1,7 +1,7 @@
 /** The keys of a service file, as `parent.key` or, for every other parent, as `key`. The grammar has the English texts. */
 export const serviceKeys: Readonly<Record<string, string>> = {
   setup: 'Что готовит базу, по порядку: файлы SQL, папки с миграциями и команды.',
-  topics: 'Топики по именам. Любой другой топик создаётся при первом обращении, с одной partition.',
+  topics: 'Топики по именам. Любой другой топик получит одну партицию, если понадобится сервису.',
   partitions: 'Число partitions. По умолчанию 1.',
   ordered: 'При "true" перестановка событий с одним ключом — ошибка, а не предупреждение.',
   env: 'Переменные окружения для всех процессов и команд из "setup".',
