@@ -9,7 +9,12 @@ const bench = 'test/outside/bench/README.md';
 function rowsOf(path: string, heading: string): string[][] {
   const sections = readText(path).split(/^## /m);
   const lines = sections.find((text) => text.startsWith(`${heading}\n`))?.match(/^\|.*/gm) ?? [];
-  return lines.slice(2).map((line) => line.split('|').slice(1, -1).map((cell) => cell.trim()));
+  return lines.slice(2).map((line) =>
+    line
+      .split('|')
+      .slice(1, -1)
+      .map((cell) => cell.trim()),
+  );
 }
 
 test.each(['Current figures', 'What is measured'])('"%s" has every figure of the bench', (heading) => {

@@ -1,0 +1,76 @@
+// Follows docs/verify.md as a reader does. To save time, each command plays only the schedule 1a.
+
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { cli, inFolder, program } from '../../support/cli.js';
+import { sharedServer } from '../../support/embedded-server.js';
+import { slow } from '../../support/slow.js';
+import { codeBlocks, proseOf, readText, root } from './pages.js';
+
+const pages = { en: readText('docs/verify.md'), ru: readText('docs/ru/verify.md') };
+
+const schema = `CREATE TABLE stock (product text PRIMARY KEY, reserved int NOT NULL);
+CREATE TABLE payments (id text PRIMARY KEY, amount int NOT NULL);
+CREATE TABLE orders (id uuid PRIMARY KEY, customer text NOT NULL);
+CREATE TABLE outbox (id uuid PRIMARY KEY, payload jsonb NOT NULL, sent_at timestamptz);
+INSERT INTO stock VALUES ('tea', 0);`;
+
+function commandsIn(page: string): string[] {
+  return codeBlocks(page, '').flatMap((code) => code.match(/^inbox-sim .*/gm) ?? []);
+}
+
+/** The records and the service file are those of the page. */
+function writeProject(folder: string, page: string): void {
+  const service = join(root, 'test/project/docs/verify-service.mjs');
+  const starter = (name: string) => `#!/bin/sh\nexec "${process.execPath}" "${service}" ${name}\n`;
+  const files = {
+    'events.jsonl': codeBlocks(page, 'json')[0] ?? '',
+    'service.yaml': codeBlocks(page, 'yaml')[0] ?? '',
+    'migrations/1.sql': schema,
+    'seed.sql': "INSERT INTO stock VALUES ('coffee', 0);",
+    stock: starter('stock'),
+    'bin/api': starter('api'),
+    'bin/relay': starter('relay'),
+  };
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text, { mode: 0o755 });
+  }
+}
+
+/** The report is without the flag that names the tests' server. */
+function follow(lang: keyof typeof pages, at: number) {
+  const [, ...args] = (commandsIn(pages[lang])[at] ?? '').replaceAll("'", '').split(' ');
+  return inFolder(async (cwd) => {
+    writeProject(cwd, pages[lang]);
+    const more = ['--replay', '1a', '--yes', '--lang', lang, '--postgres', (await sharedServer()).url];
+    const { code, out, err } = await program([...args, ...more], { cwd });
+    return { code, out: out.replaceAll(/ --postgres \S+/g, ''), err };
+  });
+}
+
+test.each(Object.entries(pages))('the page in %s has no command or flag that is left untried', async (_, page) => {
+  expect(commandsIn(page)).toHaveLength(2);
+  const known = (await cli(['verify', '--help'])).out.match(/--[a-z-]+/g) ?? [];
+  const flags = proseOf(page).match(/(?<=`)--[a-z-]+/g) ?? [];
+  expect(flags.filter((flag) => !known.includes(flag))).toEqual([]);
+});
+
+test('the command that writes an example works', () =>
+  inFolder(async (cwd) => {
+    const [command = ''] = pages.en.match(/(?<=`inbox-sim )new [^`]+/) ?? [];
+    expect(await cli(command.split(' '), { cwd })).toMatchObject({ code: 0, err: '' });
+  }));
+
+// The translation has the same service file, as structure.test.ts checks.
+slow.test(
+  'the first command prints the bug of the page in both languages, and the service file passes',
+  async () => {
+    const [en, ru, ofFile] = await Promise.all([follow('en', 0), follow('ru', 0), follow('en', 1)]);
+    expect.soft(en.out).toContain(codeBlocks(pages.en, 'console')[0]);
+    expect.soft(ru.out).toContain(codeBlocks(pages.ru, 'console')[0]);
+    expect([en.code, ru.code, ofFile.code], [en.err, ofFile.out, ofFile.err].join('\n')).toEqual([1, 1, 0]);
+  },
+  300_000,
+);
