@@ -1,4 +1,4 @@
-// Follows docs/verify.md as a reader does. To save time, each command plays only the schedule 1a.
+// Follows docs/verify.md as a reader does. To save time, each command plays only its first schedule.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -39,14 +39,14 @@ function writeProject(folder: string, page: string): void {
   }
 }
 
-/** The report is without the flag that names the tests' server. */
+/** The report is without the flags that name the language and the tests' server. */
 function follow(lang: keyof typeof pages, at: number) {
   const [, ...args] = (commandsIn(pages[lang])[at] ?? '').replaceAll("'", '').split(' ');
   return inFolder(async (cwd) => {
     writeProject(cwd, pages[lang]);
-    const more = ['--replay', '1a', '--yes', '--lang', lang, '--postgres', (await sharedServer()).url];
+    const more = ['--shard', '1/1000', '--yes', '--lang', lang, '--postgres', (await sharedServer()).url];
     const { code, out, err } = await program([...args, ...more], { cwd });
-    return { code, out: out.replaceAll(/ --postgres \S+/g, ''), err };
+    return { code, out: out.replaceAll(/ --(?:postgres|lang) \S+/g, ''), err };
   });
 }
 
