@@ -29,7 +29,12 @@ function refuse(problem) {
 }
 
 function readArguments() {
-  const options = { against: { type: 'string' }, pairs: { type: 'string', default: '1' }, short: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } };
+  const options = {
+    against: { type: 'string' },
+    pairs: { type: 'string', default: '1' },
+    short: { type: 'boolean' },
+    help: { type: 'boolean', short: 'h' },
+  };
   try {
     return parseArgs({ options, allowPositionals: true });
   } catch (error) {

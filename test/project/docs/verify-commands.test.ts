@@ -52,7 +52,7 @@ function follow(lang: keyof typeof pages, at: number) {
 
 test.each(Object.entries(pages))('the page in %s has no command or flag that is left untried', async (_, page) => {
   expect(commandsIn(page)).toHaveLength(2);
-  const known = (await cli(['verify', '--help'])).out.match(/--[a-z-]+/g) ?? [];
+  const known: readonly string[] = (await cli(['verify', '--help'])).out.match(/--[a-z-]+/g) ?? [];
   const flags = proseOf(page).match(/(?<=`)--[a-z-]+/g) ?? [];
   expect(flags.filter((flag) => !known.includes(flag))).toEqual([]);
 });
