@@ -1,7 +1,6 @@
 import type { RowChange } from '../common/model/sql.js';
 import { type Checkpoint, type CleanPlay, commitsOf, isSameReader } from './checkpoint.js';
 import { restlessness, unhandledRecord } from './clean-verdict.js';
-import { shiftSequences } from './database/shift-sequences.js';
 import { Harness, type Subscriptions } from './harness/harness.js';
 import type { Reader } from './harness/kafka-view.js';
 import type { SharedResources } from './harness/servers.js';
@@ -135,7 +134,7 @@ async function watchIdle(harness: Harness, { quietTime, watch, isSecond }: Clean
 export const quietTimeFor = (pause: number): number => Math.round(1.25 * pause) + 200;
 
 async function shiftOf({ servers: { database } }: Harness): Promise<Shift> {
-  return { offsets: shiftedOffset, sequences: database ? await shiftSequences(database.upstream.address) : [] };
+  return { offsets: shiftedOffset, sequences: (await database?.shiftSequences()) ?? [] };
 }
 
 /**

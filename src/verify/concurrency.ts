@@ -2,6 +2,7 @@
 
 import { availableParallelism, cpus, freemem } from 'node:os';
 import { performance } from 'node:perf_hooks';
+import { databaseCount } from './database-names.js';
 import type { Reference } from './reference.js';
 import type { Progress, VerifyOptions } from './result.js';
 import type { ScheduleRunner } from './schedule-runner.js';
@@ -21,7 +22,7 @@ export function limitsFor({ resources, plays }: Reference, workers: number | nul
   const { service, postgres } = resources;
   const cores = availableParallelism();
   // A pool may grow under faults, and a schedule may have two copies of the service.
-  const sessions = 2 * Math.max(...plays.map((play) => play.sessions)) + 4;
+  const sessions = 2 * Math.max(...plays.map((play) => play.sessions)) + 4 * databaseCount(service);
   const byConnections = (postgres?.databases.maxConnections ?? Number.POSITIVE_INFINITY) / sessions;
   const byMemory = freemem() / (processBytes * service.processes.length);
   const live = Math.max(1, Math.floor(Math.min(workers ?? Math.min(mostLive, byMemory), byConnections)));

@@ -2,6 +2,7 @@ import { present } from '../common/base/assert.js';
 import { type CleanPlay, commitsOf } from './checkpoint.js';
 import { type CleanOptions, playClean, quietTimeFor, Restless } from './clean-run.js';
 import { disagreement } from './clean-verdict.js';
+import { severalDatabases } from './database-names.js';
 import type { Subscriptions } from './harness/harness.js';
 import type { SharedResources } from './harness/servers.js';
 import { Judge, type JudgeOptions } from './judge/judge.js';
@@ -188,11 +189,14 @@ class CleanRuns {
 
   #judgeOf(plays: readonly CleanPlay[]): Judge {
     const { input, stubs, ignore, compare } = this.resources.service;
+    const changes = plays[0]?.checkpoints.slice(1).flatMap((each) => each.changes) ?? [];
+    const fetchedBefore = changes.flatMap(({ rows, fetched }) => (rows.length > 0 ? fetched : []));
     return new Judge({
       ...this.#seen,
       ...{ input, ignore, compare, answers: stubs.map(({ body }) => body), readTopics: this.#subscriptions.topics },
       runs: plays.map(({ checkpoints }) => checkpoints.map(({ state }) => state)),
-      commits: commitsOf(plays[0]?.checkpoints.slice(1).flatMap(({ changes }) => changes) ?? []),
+      commits: commitsOf(changes),
+      ...(severalDatabases(this.resources.service).length > 0 && { fetchedBefore }),
       shifted: plays.length > 0 ? this.#seen.shifted : null,
     });
   }

@@ -154,7 +154,9 @@ export type Obstacle =
   | { readonly kind: 'setup-failed'; readonly step: string; readonly detail: string }
   | { readonly kind: 'port-taken'; readonly port: number }
   | { readonly kind: 'exits'; readonly process: string; readonly status: string }
-  | { readonly kind: 'no-postgres' | 'no-kafka' }
+  /** `database` is the one of several that no process has logged in to. */
+  | { readonly kind: 'no-postgres'; readonly database?: string }
+  | { readonly kind: 'no-kafka' }
   /** The processes have kept the processor busy for all this time, and are not up yet. */
   | { readonly kind: 'still-starting'; readonly milliseconds: number }
   /** After a restart the service has read the catalog of triggers, where it finds ours, and has not come up. */

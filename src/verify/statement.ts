@@ -1,24 +1,40 @@
 // What the text and the parameters of a statement tell.
 
 import type { Statement } from '../servers/wire/postgres-proxy/statements.js';
+import { localName, splitStatement, statementIn } from './database-names.js';
+import { groupBy } from './judge/groups.js';
 
 const longestShape = 2000;
 
-/** Values in the text do not make it another statement. */
-export function shapeOf(text: string): string {
-  return text
+/** Values in the text do not make it another statement. Another database does. */
+export function shapeOf({ text, database }: Pick<Statement, 'text' | 'database'>): string {
+  const shape = text
     .slice(0, longestShape)
     .replace(/'[^']*'|(?<![$\w])\d+\b/g, '?')
     .replace(/\s+/g, ' ')
     .trim();
+  return statementIn(database, shape);
 }
+
+/** The whole text, with its database like a shape. */
+export const textOf = ({ text, database }: Statement): string => statementIn(database, text);
+
+export const verbOf = (shape: string): string => splitStatement(shape).sql.split(' ')[0] ?? '';
 
 const wordsOf = (text: string): string[] => text.toLowerCase().split(/[^\p{L}\d_]+/u);
 
-/** Those of the tables whose names stand in the text. */
-export function tablesNamed(text: string, tables: readonly string[]): string[] {
-  const words = new Set(wordsOf(text));
-  return tables.filter((name) => wordsOf(name.slice(name.indexOf('.') + 1)).every((word) => words.has(word)));
+/** Those of the tables whose names stand in the statements of their database. */
+export function tablesNamed(texts: string | readonly string[], tables: readonly string[]): string[] {
+  const named = [...groupBy([texts].flat().map(splitStatement), ({ database }) => database)].flatMap(
+    ([database, own]) => {
+      const words = new Set(wordsOf(own.map(({ sql }) => sql).join(' ')));
+      return tables.filter((name) => {
+        const local = localName(name, database);
+        return local !== null && wordsOf(local).every((word) => words.has(word));
+      });
+    },
+  );
+  return tables.filter((name) => named.includes(name));
 }
 
 /** Whether the value is a parameter, a part of one such as JSON or an array, or stands in the text. */

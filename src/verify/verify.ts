@@ -1,5 +1,6 @@
 import { realClock } from './clock.js';
 import { followLoad, limitsFor, reportProgress } from './concurrency.js';
+import { DatabaseGroup } from './database/database-group.js';
 import type { Databases } from './database/databases.js';
 import type { SharedResources } from './harness/servers.js';
 import { openLauncher } from './launch/launcher.js';
@@ -53,7 +54,7 @@ export async function verify(
   let reference: Reference | null = null;
   try {
     options.onProgress({ phase: 'setup' });
-    const postgres = databases && { databases, template: await templateFor(service, databases) };
+    const postgres = databases && { databases, template: await DatabaseGroup.templatesOf(service, databases) };
     const resources: SharedResources = {
       service,
       launcher,
@@ -139,17 +140,6 @@ async function playPlan(
   for (const timer of timers) clearInterval(timer);
   end(finished);
   await runner.plays.end();
-}
-
-/** The SQL files with which the setup begins run only once. */
-async function templateFor({ setup }: Service, databases: Databases) {
-  const template = await databases.create(null);
-  for (const step of setup) {
-    if (step.kind !== 'sql') break;
-    await template.runFiles(step.files);
-  }
-  await template.endSessions();
-  return template;
 }
 
 /** Two schedules cannot share a fixed port, or the topics of a real cluster. */

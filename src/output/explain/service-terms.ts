@@ -14,6 +14,7 @@ input:
 
 const parts = {
   postgres: POSTGRES_PARTS,
+  'databases.NAME': POSTGRES_PARTS,
   kafka: KAFKA_PARTS,
   'processes.NAME': PROCESS_PARTS,
   'stubs.NAME': STUB_PARTS,

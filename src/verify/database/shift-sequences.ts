@@ -7,18 +7,20 @@ import { OwnSession } from './own-session.js';
 const STEP = 1009;
 
 /** OFFSET 0 keeps `nextval` from running more than once for a sequence. */
-const shiftQuery = `SELECT name, next - increment, step, increment, setval(oid, next + step, false) FROM (
+const shiftQuery = (
+  above: number,
+) => `SELECT name, next - increment, step, increment, setval(oid, next + step, false) FROM (
   SELECT oid, name, increment, next, CASE WHEN next::numeric + 2 * step < most THEN step ELSE 0 END AS step FROM (
     SELECT c.oid, ${tableNameSql('c')} AS name, seqincrement AS increment, seqmax AS most, nextval(c.oid) AS next,
-      ${STEP} * row_number() OVER (ORDER BY c.oid) AS step
+      ${above} + ${STEP} * row_number() OVER (ORDER BY c.oid) AS step
     FROM pg_sequence JOIN pg_class c ON c.oid = seqrelid
     WHERE seqincrement > 0 AND seqmax > 2 * ${STEP} AND c.relpersistence <> 't' OFFSET 0) AS taken) AS planned`;
 
-/** Lets every sequence of the database go on from a higher value. One that has too little room stays. */
-export async function shiftSequences(address: ServerAddress): Promise<Shift['sequences']> {
+/** Lets every sequence of the database go on from a value that is more than `above` higher. One that has too little room stays. */
+export async function shiftSequences(address: ServerAddress, above = 0): Promise<Shift['sequences']> {
   const session = new OwnSession(address, 'inbox_sim');
   const { results, failure } = await session
-    .use((connection) => connection.script(shiftQuery))
+    .use((connection) => connection.script(shiftQuery(above)))
     .finally(() => session.close());
   return (failure ? [] : (results[0]?.rows ?? [])).flatMap(([name, last, step, increment]) => {
     if (step === '0') return [];

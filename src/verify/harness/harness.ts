@@ -10,7 +10,7 @@ import { acceptsConnections, type HttpResponse, sendRequest } from './http-input
 import { Journal } from './journal.js';
 import type { Reader } from './kafka-view.js';
 import { Servers, type SharedResources } from './servers.js';
-import { setUp } from './set-up.js';
+import { awaitedDatabase, setUp } from './set-up.js';
 import { type Exit, Supervisor } from './supervisor.js';
 
 const logLines = 12;
@@ -165,7 +165,8 @@ export class Harness {
   async notReady(): Promise<{ what: 'process' | 'login' | 'listener' | 'topic' | 'group'; name: string } | null> {
     const { service, journal, subscriptions } = this;
     if (!this.#copies.every(({ isRunning }) => isRunning)) return { what: 'process', name: '' };
-    if (service.postgres.connects === 'at-start' && journal.logins === 0) return { what: 'login', name: '' };
+    const database = awaitedDatabase(service, journal);
+    if (database !== null) return { what: 'login', name: database };
     const fetched = journal.kafka.fetchedTopics();
     const sent = service.input.flatMap((input) => (input.kind === 'send' ? [input.topic] : []));
     const topic = [...sent, ...subscriptions.topics].find((each) => !fetched.includes(each));

@@ -1,6 +1,7 @@
 import type { RowChange } from '../../common/model/sql.js';
 import type { Statement } from '../../servers/wire/postgres-proxy/statements.js';
 import type { Clock } from '../clock.js';
+import { localName, splitStatement } from '../database-names.js';
 import type { Happening } from '../result.js';
 import type { LastingChange } from '../schedule.js';
 import type { Call, State } from '../state.js';
@@ -27,6 +28,8 @@ export interface JournalChange {
   readonly followsFetch: boolean;
   /** Of a commit. */
   readonly rows: readonly RowChange[];
+  /** The last offset that the service had fetched by then, by topic and partition. */
+  readonly fetched: ReadonlyMap<string, number>;
 }
 
 /** The first run of a statement since an input. */
@@ -52,12 +55,15 @@ export class Journal {
   readonly #executed = new Map<string, JournalStatement>();
   #hasLoggedIn = false;
   #hasFetched = false;
+  #fetched: ReadonlyMap<string, number> = new Map();
   readonly exits: Exit[] = [];
   statements = new Map<string, StatementTimes>();
   /** Counts everything that may have changed the state. */
   version = 0;
   /** Since the service last started. */
   logins = 0;
+  /** The databases of those logins, if there are several. */
+  readonly reached = new Set<string>();
   sqlErrors = 0;
   kafkaRequests = 0;
   /** The last time at which the service has sent a statement for the first time. */
@@ -79,7 +85,10 @@ export class Journal {
     if (happening.kind === 'service' && happening.what === 'stopped') this.news.end();
     if (happening.kind === 'service' && happening.what === 'killed') this.news.restarts();
     if (happening.kind === 'service' && happening.what === 'terminated') this.news.restarts();
-    if (happening.kind === 'fetched') this.#hasFetched = true;
+    if (happening.kind === 'fetched') {
+      this.#hasFetched = true;
+      this.#fetched = new Map(this.#fetched).set(`${happening.topic} ${happening.partition}`, happening.offset);
+    }
     if (this.#firstInputAt === null || this.happenings.length >= most.happenings) return;
     this.happenings.push({ ...happening, at: Math.round(this.clock.now() - this.#firstInputAt) });
   }
@@ -87,7 +96,8 @@ export class Journal {
   changed(change: LastingChange, rows: readonly RowChange[] = []): void {
     this.version++;
     this.period.to = Date.now();
-    if (this.#changes.length < most.happenings) this.#changes.push({ change, followsFetch: this.#hasFetched, rows });
+    if (this.#changes.length < most.happenings)
+      this.#changes.push({ change, followsFetch: this.#hasFetched, rows, fetched: this.#fetched });
     for (const { table, kind, before } of this.#firstInputAt === null ? [] : rows)
       if (kind === 'delete' && before && this.deleted.length < most.happenings)
         this.deleted.push({ table, row: before });
@@ -99,14 +109,15 @@ export class Journal {
   }
 
   executes(statement: Statement): void {
-    const shape = shapeOf(statement.text);
+    const shape = shapeOf(statement);
     if (this.#executed.has(shape) || this.#executed.size >= most.statements) return;
     // A parameter is a view of all that has arrived with it.
     const parameters = statement.parameters.map((each) => Buffer.from(each.subarray(0, most.parameterBytes)));
     this.#executed.set(shape, { ...statement, parameters, shape, changesBefore: this.#changes.length });
   }
 
-  loggedIn(): void {
+  loggedIn(database?: string): void {
+    if (database !== undefined) this.reached.add(database);
     this.logins++;
     this.#hasLoggedIn = true;
   }
@@ -135,8 +146,8 @@ export class Journal {
     return this.watched - this.#watchedWhenActive;
   }
 
-  statement(text: string): void {
-    const shape = shapeOf(text);
+  statement(text: string, database?: string): void {
+    const shape = shapeOf({ text, database });
     const [now, known] = [this.clock.now(), this.statements.get(shape)];
     if (!known) this.newStatementAt = now;
     if (known || this.statements.size < most.statements)
@@ -148,19 +159,20 @@ export class Journal {
 
   /** The times of the statements that name one of the tables, unlike a pool's health check. */
   statementsAbout(tables: readonly { readonly name: string }[]): StatementTimes[] {
-    const names = tables.map(({ name }) => name.slice(name.indexOf('.') + 1).toLowerCase());
     const callsFunction = /^\s*(?:call\b|select\b.*\w\s*\()/s;
     return [...this.statements]
-      .filter(
-        ([text]) => callsFunction.test(text.toLowerCase()) || names.some((name) => text.toLowerCase().includes(name)),
-      )
+      .filter(([shape]) => {
+        const { database, sql } = splitStatement(shape);
+        const names = tables.flatMap(({ name }) => localName(name, database)?.toLowerCase() ?? []);
+        return callsFunction.test(sql.toLowerCase()) || names.some((name) => sql.toLowerCase().includes(name));
+      })
       .map(([, times]) => times);
   }
 
   /** The tables that a statement has named since the statements were last cleared. */
   tablesAsked(tables: readonly { readonly name: string }[]): string[] {
     return tablesNamed(
-      [...this.statements.keys()].join(' '),
+      [...this.statements.keys()],
       tables.map(({ name }) => name),
     );
   }
@@ -178,6 +190,7 @@ export class Journal {
   serviceStarts(): void {
     this.kafka.serviceStarts();
     this.logins = 0;
+    this.reached.clear();
     this.sqlErrors = 0;
     this.active();
   }

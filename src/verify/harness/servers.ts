@@ -12,7 +12,7 @@ import type { ProxyEvent, ProxyRefusal } from '../../servers/wire/postgres-proxy
 import type { StatementWatcher } from '../../servers/wire/postgres-proxy/statements.js';
 import { commitOf } from '../change.js';
 import type { Clock } from '../clock.js';
-import type { Database } from '../database/database.js';
+import type { DatabaseGroup } from '../database/database-group.js';
 import type { Databases } from '../database/databases.js';
 import type { Addresses } from '../launch/addresses.js';
 import type { Launcher } from '../launch/launcher.js';
@@ -29,7 +29,7 @@ export interface SharedResources {
   readonly service: Service;
   readonly launcher: Launcher;
   /** `template` has the SQL files with which the setup begins. Null for a service without a database. */
-  readonly postgres: { readonly databases: Databases; readonly template: Database } | null;
+  readonly postgres: { readonly databases: Databases; readonly template: DatabaseGroup } | null;
   readonly realKafka: Address | null;
   readonly signal: AbortSignal;
   readonly clock: Clock;
@@ -41,7 +41,7 @@ export interface SharedResources {
 
 /** After one of these the service cannot work, however long we wait. */
 const fatalRefusals: readonly Refusal['reason'][] = ['tls', 'sasl', 'consumer-protocol', 'share-groups', 'foreign'];
-const fatalPostgresRefusals: readonly ProxyRefusal['reason'][] = ['replication', 'physical-replication', 'slot-name'];
+const fatalPostgresRefusals: readonly ProxyRefusal['reason'][] = ['replication', 'physical-replication', 'slot-name', 'unknown-database'];
 
 const mostShiftedPartitions = 32;
 
@@ -50,7 +50,7 @@ const brokerSettings = { 'group.initial.rebalance.delay.ms': 0, 'group.min.sessi
 
 /** The database, the Kafka and the HTTP peers of one schedule. They write what they see into the journal. */
 export class Servers {
-  database: Database | null = null;
+  database: DatabaseGroup | null = null;
   proxy: PostgresProxy | null = null;
   port!: KafkaPort;
   client!: OwnClient;
@@ -81,12 +81,12 @@ export class Servers {
   async open(): Promise<void> {
     const { service, postgres } = this.resources;
     if (postgres) {
-      const database = await postgres.databases.create(postgres.template);
+      const database = await postgres.template.copy();
       this.database = database;
       this.#closers.push(() => database.drop());
       const onEvent = (event: ProxyEvent) => this.#fromPostgres(event);
       this.proxy = await this.#listen(service.postgres.port, (port) =>
-        openPostgresProxy({ port, upstream: database.upstream, onEvent, watcher: this.#watcher() }),
+        openPostgresProxy({ port, upstream: database.upstreams, onEvent, watcher: this.#watcher() }),
       );
     }
     await this.#openKafka();
@@ -230,7 +230,7 @@ export class Servers {
   #fromPostgres(event: ProxyEvent): void {
     const { journal } = this;
     if (event.kind === 'login') {
-      journal.loggedIn();
+      journal.loggedIn(event.database);
       this.#login.open();
     }
     if (event.kind === 'committed') {
@@ -241,7 +241,7 @@ export class Servers {
       journal.version++;
       this.hasNewTables = true;
     }
-    if (event.kind === 'statement') journal.statement(event.text);
+    if (event.kind === 'statement') journal.statement(event.text, event.database);
     if (event.kind === 'error') journal.sqlErrors++;
     if (event.kind === 'fault') this.onFired.get(event.rule)?.(event.code);
     if (event.kind === 'bug') this.fail(event.error);

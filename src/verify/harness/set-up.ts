@@ -1,16 +1,26 @@
+import { repeatedSetup } from '../database/database-group.js';
+import { severalDatabases } from '../database-names.js';
+import type { Service } from '../service-file/service.js';
+import type { Journal } from './journal.js';
 import type { Servers } from './servers.js';
 import type { Supervisor } from './supervisor.js';
 
-/** A command may prepare more than the database, so every run repeats the setup from the first command on. */
+/** Runs the steps of the setup that the templates do not have. */
 export async function setUp({ copy }: Supervisor, servers: Servers): Promise<void> {
   const { journal, resources } = servers;
-  const { setup, postgres } = resources.service;
-  const firstCommand = setup.findIndex(({ kind }) => kind === 'run');
-  for (const step of firstCommand < 0 ? [] : setup.slice(firstCommand)) {
+  const { postgres } = resources.service;
+  for (const step of repeatedSetup(resources.service)) {
     if (step.kind === 'run') await copy.runSetup(step, resources.signal);
-    else await servers.database?.runFiles(step.files);
+    else await servers.database?.runFiles(step);
   }
   journal.serviceStarts();
   journal.kafkaRequests = 0;
   if (postgres.connects === 'at-start') servers.awaitLogin();
+}
+
+/** A database to which the service has yet to log in; null if there is none. An only database has the empty name. */
+export function awaitedDatabase(service: Service, { logins, reached }: Journal): string | null {
+  if (service.postgres.connects !== 'at-start') return null;
+  const isAwaited = (name: string) => !reached.has(name) && service.processes.some(({ database }) => database === name);
+  return severalDatabases(service).find(isAwaited) ?? (logins === 0 ? '' : null);
 }

@@ -73,7 +73,7 @@ function obstacleOf(
 ): Obstacle {
   const exit = journal.exits.at(-1);
   if (what === 'process' && exit) return { kind: 'exits', process: exit.process, status: exit.status };
-  if (what === 'login') return { kind: 'no-postgres' };
+  if (what === 'login') return { kind: 'no-postgres', ...(name !== '' && { database: name }) };
   if (what === 'listener') return { kind: 'not-listening', process: name, port: first.copy.portOf(name) };
   if (what !== 'topic' || journal.kafkaRequests === 0) return { kind: 'no-kafka' };
   return { kind: 'topic-not-read', topic: name, reads: journal.kafka.fetchedTopics() };

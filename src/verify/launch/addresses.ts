@@ -1,5 +1,11 @@
 import type { Address } from '../../servers/wire/kafka/cluster.js';
-import type { KAFKA_PARTS, POSTGRES_PARTS, PROCESS_PARTS, STUB_PARTS } from '../service-file/template.js';
+import {
+  DATABASE_PARTS,
+  type KAFKA_PARTS,
+  type POSTGRES_PARTS,
+  type PROCESS_PARTS,
+  type STUB_PARTS,
+} from '../service-file/template.js';
 
 /** Where one copy of the service finds its servers. */
 export interface Addresses {
@@ -10,26 +16,26 @@ export interface Addresses {
 
 type Parts<Names extends readonly string[]> = Readonly<Record<Names[number], string>>;
 
-/** The user, the password and the database. The proxy accepts any, and the user's own server does not know these. */
+/** The user, the password and the name of an only database. The proxy accepts any, and the user's own server does not know these. */
 const login = 'inbox_sim';
 
 function hostAndPort({ host, port }: Address): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 
-function postgresParts(server: Address): Parts<typeof POSTGRES_PARTS> {
+function postgresParts(server: Address, database = login): Parts<typeof POSTGRES_PARTS> {
   const [address, host, port] = [hostAndPort(server), server.host, String(server.port)];
   return {
     // SQLAlchemy rejects the scheme `postgres` and, with asyncpg, the parameter `sslmode`. lib/pq reads PGSSLMODE.
-    url: `postgresql://${login}:${login}@${address}/${login}`,
-    jdbc: `jdbc:postgresql://${address}/${login}`,
-    dsn: `host=${host} port=${port} user=${login} password=${login} dbname=${login} sslmode=disable`,
+    url: `postgresql://${login}:${login}@${address}/${database}`,
+    jdbc: `jdbc:postgresql://${address}/${database}`,
+    dsn: `host=${host} port=${port} user=${login} password=${login} dbname=${database} sslmode=disable`,
     address,
     host,
     port,
     user: login,
     password: login,
-    database: login,
+    database,
   };
 }
 
@@ -45,13 +51,22 @@ function httpParts(peer: Address): Parts<typeof STUB_PARTS> & Parts<typeof PROCE
 export function addressValues(
   { postgres, kafka, stubs }: Addresses,
   ports: ReadonlyMap<string, number>,
+  databases: readonly string[] = [],
 ): Map<string, string> {
   const under = (prefix: string, parts: Readonly<Record<string, string>>) =>
     Object.entries(parts).map(([name, value]) => [`${prefix}.${name}`, value] as const);
   return new Map([
-    ...(postgres ? under('postgres', postgresParts(postgres)) : []),
+    ...(postgres ? under('postgres', postgresParts(postgres, databases[0])) : []),
+    ...databases.flatMap((name) => (postgres ? under(`databases.${name}`, postgresParts(postgres, name)) : [])),
     ...under('kafka', kafkaParts(kafka)),
     ...Object.entries(stubs).flatMap(([name, stub]) => under(`stubs.${name}`, httpParts(stub))),
     ...[...ports].flatMap(([name, port]) => under(`processes.${name}`, httpParts({ host: '127.0.0.1', port }))),
   ]);
+}
+
+/** The value of a template for a command with this `database`, which its `${postgres.url}` and the like stand for. */
+export function valueFor(name: string, database: string | null | undefined, values: ReadonlyMap<string, string>) {
+  const part = DATABASE_PARTS.find((each) => name === `postgres.${each}`);
+  if (part === undefined || database === undefined) return values.get(name);
+  return database === null ? undefined : values.get(`databases.${database}.${part}`);
 }

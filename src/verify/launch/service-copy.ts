@@ -4,8 +4,8 @@ import { dirname, join, resolve } from 'node:path';
 import { Bug, present } from '../../common/base/assert.js';
 import { CannotVerify } from '../result.js';
 import type { Command, Service } from '../service-file/service.js';
-import { fillCommand, fillTemplate, type Lookup } from '../service-file/template.js';
-import { type Addresses, addressValues } from './addresses.js';
+import { canFill, fillCommand, fillTemplate, type Lookup } from '../service-file/template.js';
+import { type Addresses, addressValues, valueFor } from './addresses.js';
 import { type Custody, removeFolder } from './custody.js';
 import { environmentOf } from './environment.js';
 import { Namespace } from './isolation/namespace.js';
@@ -63,14 +63,14 @@ export class ServiceCopy {
   }
 
   async #prepare(servers: Addresses): Promise<void> {
-    const { processes, files, folder, isolate } = this.#service;
+    const { processes, files, folder, isolate, databases } = this.#service;
     const addresses = isolate ? await this.#isolate(servers) : servers;
     for (const { name, port } of processes) {
       if (port !== null && !isolate) await requireFree(port);
       this.#ports.set(name, port ?? (await this.#reservePort()));
     }
     const filesFolder = join(this.#home.folder, 'files');
-    this.#values = addressValues(addresses, this.#ports).set('files', filesFolder).set('folder', folder);
+    this.#values = addressValues(addresses, this.#ports, databases).set('files', filesFolder).set('folder', folder);
     for (const path of [filesFolder, this.#temporaryFolder]) mkdirSync(path, { recursive: true });
     // The loader allows `${port}` in a file only if there is one process.
     const lookup = this.#lookup(this.portOf(present(processes[0], 'process').name));
@@ -181,16 +181,16 @@ export class ServiceCopy {
     return this.#closed;
   }
 
-  #run(name: string, { run, cwd, env }: Command, port: number): RunningCommand | null {
+  #run(name: string, { run, cwd, env, database }: Command, port: number): RunningCommand | null {
     if (this.#closed) return null;
     if (this.#running.has(name)) throw new Bug(`${name || 'a setup command'} is already running`);
     if (this.#service.isolate && !this.#namespace) throw new Bug('the copy has no namespace');
-    const lookup = this.#lookup(port);
+    const lookup = this.#lookup(port, database);
     const { command, variables } = fillCommand(run, lookup);
-    const own = Object.entries({ ...this.#service.env, ...env }).map(([key, value]) => [
-      key,
-      fillTemplate(value, lookup),
-    ]);
+    // A command without a database does not get the shared variables that name one.
+    const own = Object.entries({ ...this.#service.env, ...env })
+      .filter(([, value]) => database !== null || canFill(value, lookup))
+      .map(([key, value]) => [key, fillTemplate(value, lookup)]);
     const running = new RunningCommand(
       {
         command,
@@ -212,10 +212,11 @@ export class ServiceCopy {
     return running;
   }
 
-  #lookup(port: number): Lookup {
+  #lookup(port: number, database?: Command['database']): Lookup {
     return (name) => {
       if (name === 'port') return String(port);
-      return name.startsWith('env.') ? (this.#home.userEnv[name.slice('env.'.length)] ?? '') : this.#values.get(name);
+      if (name.startsWith('env.')) return this.#home.userEnv[name.slice('env.'.length)] ?? '';
+      return valueFor(name, database, this.#values);
     };
   }
 

@@ -1,4 +1,5 @@
 import { keyOf } from '../change.js';
+import { databaseCount } from '../database-names.js';
 import { ordersOf, sharePartition } from '../inputs.js';
 import type { ChangeFault, Overlap, Site } from '../schedule.js';
 import type { Service } from '../service-file/service.js';
@@ -62,7 +63,7 @@ export function backlogPlans(planning: Planning): Record<'backlog' | 'race' | 'd
 function queuedSites({ service, sites }: Planning, input: number): Site[] {
   const found = (sites.byInput[input] ?? []).filter(({ site }) => isWork(site.change));
   const own = service.input[input]?.kind === 'http' ? found.findIndex(({ site }) => site.change.kind === 'commit') : -1;
-  return distinct(sortedSites(found.slice(own + 1))).slice(0, most.changes);
+  return distinct(sortedSites(found.slice(own + 1))).slice(0, most.changes * databaseCount(service));
 }
 
 function countEarlier({ sites }: Planning, inputs: readonly number[], { input, change }: Site): number {

@@ -4,7 +4,7 @@ import { present } from '../../common/base/assert.js';
 import { valuesOf } from '../inputs.js';
 import type { Reference } from '../reference.js';
 import type { LastingChange } from '../schedule.js';
-import { tablesNamed } from '../statement.js';
+import { tablesNamed, textOf } from '../statement.js';
 
 /** One transaction of an input that writes to tables of the business. */
 export interface Step {
@@ -35,7 +35,7 @@ export function stepsOf({ plays: [{ checkpoints }], judge, idleWrites, resources
       return before || key.length > 0 ? JSON.stringify([table, key]) : [];
     });
     const asking = own.filter(({ verb, text }) => verb !== 'INSERT' || /\bselect\b/i.test(text));
-    const reads = tablesNamed(asking.map(({ text }) => text).join(' '), [...tables.keys()]);
+    const reads = tablesNamed(asking.map(textOf), [...tables.keys()]);
     return { change, writes: written.map(({ table }) => table), rows, reads };
   });
 }

@@ -1,4 +1,5 @@
 import { cleanWarningsOf } from '../clean-verdict.js';
+import { databaseCount } from '../database-names.js';
 import { mayRepeat } from '../inputs.js';
 import type { Reference } from '../reference.js';
 import type { CleanRun } from '../result.js';
@@ -15,7 +16,7 @@ import { statementPlans } from './statements.js';
 
 const singleFaults = { a: 'kill', b: 'lost-request', c: 'lost-reply', d: 'error' } as const;
 
-/** So many different changes get a deployment, or the death of each process. */
+/** For each database, so many different changes get a deployment, or the death of each process. */
 const mostSites = 4;
 
 /**
@@ -30,7 +31,10 @@ export function planOf(service: Service, reference: Reference): { clean: CleanRu
   const at = (kind: ChangeFault['kind'], fits: (found: FoundSite) => boolean) =>
     distinct(sites.chosen.filter(fits)).map((site) => alone({ kind, site }));
   const mayHandleRecord = ({ site, followsFetch }: FoundSite) => site.change.kind === 'commit' && followsFetch;
-  const ofWork = distinct(sites.chosen.filter(({ site }) => isWork(site.change))).slice(0, mostSites);
+  const ofWork = distinct(sites.chosen.filter(({ site }) => isWork(site.change))).slice(
+    0,
+    mostSites * databaseCount(service),
+  );
   const backlogs = backlogPlans(planning);
   const schedules: Schedule[] = [
     ...sites.chosen.flatMap(({ site }, index) =>

@@ -1,9 +1,11 @@
 import { compareStrings } from '../../common/base/compare.js';
+import { databaseCount } from '../database-names.js';
 import type { JournalStatement } from '../harness/journal.js';
 import { type StatementFault, serial } from '../schedule.js';
-import { tablesNamed } from '../statement.js';
+import { tablesNamed, textOf } from '../statement.js';
 import type { Plan, Planning } from './planning.js';
 
+/** For each database. */
 const mostFaults = 24;
 
 /** Each statement fails in the first input that sends it in both clean runs. A write outside a block is a commit. */
@@ -18,17 +20,18 @@ export function statementPlans({ service, reference: { plays, idleWrites } }: Pl
     };
     const statements = (one?.statements ?? [])
       .filter(({ shape }) => other?.statements.some((each) => each.shape === shape))
-      .filter(({ kind, text }) => kind === 'begin' || tablesNamed(text, tables).length > 0)
+      .filter((each) => each.kind === 'begin' || tablesNamed(textOf(each), tables).length > 0)
       .sort((first, second) => compareStrings(first.shape, second.shape));
-    const deepest = Math.max(
-      1,
-      ...statements.map(({ kind, writesBefore }) => (kind === 'write' ? (writesBefore ?? 0) : 0)),
-    );
+    const writes = statements.filter(({ kind }) => kind === 'write');
+    const deepestBeside = ({ database }: JournalStatement) =>
+      Math.max(1, ...writes.map((each) => (each.database === database ? (each.writesBefore ?? 0) : 0)));
     for (const statement of statements)
-      for (const trouble of troublesOf(statement, deepest)) add(statement.shape, trouble);
+      for (const trouble of troublesOf(statement, deepestBeside(statement))) add(statement.shape, trouble);
     if (one?.hasLoggedIn && other?.hasLoggedIn && input > 0) add(null, 'starting-up');
   }
-  return [...faults.values()].slice(0, mostFaults).map((fault) => ({ feed: serial, faults: [fault] }));
+  return [...faults.values()]
+    .slice(0, mostFaults * databaseCount(service))
+    .map((fault) => ({ feed: serial, faults: [fault] }));
 }
 
 /** A replica refuses the first write of a transaction, and only one that holds a lock can be in a deadlock. */

@@ -1,7 +1,7 @@
 import { Gate } from '../harness/gate.js';
 import type { Harness } from '../harness/harness.js';
 import type { Reference } from '../reference.js';
-import { tablesNamed } from '../statement.js';
+import { tablesNamed, textOf } from '../statement.js';
 import { timing } from '../timing.js';
 
 /** Keeps the service from fetching, and from reading its outbox, so that work piles up before both. */
@@ -17,9 +17,9 @@ export class Backlog {
     const outboxes = reference.judge.roles.tablesOf('outbox');
     this.#hasOutbox = outboxes.length > 0;
     harness.servers.watchers.push({
-      statement: async ({ text, verb, kind }) => {
-        const adds = verb === 'INSERT' || kind === 'other';
-        if (!adds && tablesNamed(text, outboxes).length > 0) await this.#outbox.pass();
+      statement: async (statement) => {
+        const adds = statement.verb === 'INSERT' || statement.kind === 'other';
+        if (!adds && tablesNamed(textOf(statement), outboxes).length > 0) await this.#outbox.pass();
         return null;
       },
     });

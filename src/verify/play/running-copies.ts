@@ -14,7 +14,7 @@ import { startLikeCleanRun } from './without-fault.js';
 interface Running {
   readonly harness: Harness;
   /** As they were before its first input. */
-  readonly rows: KeptRows;
+  readonly rows: readonly KeptRows[];
   readonly hadCommitted: (group: string, topic: string) => boolean;
 }
 

@@ -22,6 +22,7 @@ import {
   trueOrFalse,
 } from '../../common/yaml/rules.js';
 import { topicNamePattern } from '../../servers/kafka/protocol/topic-name.js';
+import { databaseProblems } from './database-texts.js';
 import { knownOutcomes, triggers } from './service.js';
 import { expected } from './texts.js';
 import { anyText, data, dataOrNull, json, payload, wait } from './values.js';
@@ -52,7 +53,18 @@ const command = {
   ),
   cwd: key('The working folder. The default is the folder of the service file.', text),
   env: key('Variables for this command only. They replace those of the top level.', variables),
+  database: key(
+    'Which of "databases" its DATABASE_URL leads to, or "none". A setup command has the one that it prepares.',
+    text,
+  ),
 };
+
+const setup = key(
+  'What prepares the database, in order: SQL files, folders of migrations and commands.',
+  oneOrMore(scalarOr(text, mapping(command))),
+);
+
+const databaseName = matching(/^\w[\w-]{0,62}$/, databaseProblems.name);
 
 const filePath = matching(/^(?!(?:.*\/)?\.{0,2}$)(?!\/)(?!(?:.*\/)?\.\.\/).{1,200}$/, expected.filePath);
 const file = scalarOr(
@@ -142,9 +154,10 @@ const knownBug = mapping({
 });
 
 export const serviceFile = mapping({
-  setup: key(
-    'What prepares the database, in order: SQL files, folders of migrations and commands.',
-    oneOrMore(scalarOr(text, mapping(command))),
+  setup,
+  databases: key(
+    'Several databases by name, each with its own "setup". It replaces the "setup" of the top level.',
+    located(entries(databaseName, orNothing(mapping({ setup })), databaseProblems.count)),
   ),
   topics: key(
     'Topics by name. Any other topic gets one partition, if the service turns out to need it.',

@@ -5,6 +5,8 @@ export const serviceLimits = {
   /** Each schedule starts all of them. */
   processes: 20,
   stubs: 20,
+  /** Each schedule gets a copy of each. */
+  databases: 10,
   /** All files that are read, together. */
   filesChars: 32 * 1024 * 1024,
   /** For `patience` and `start-timeout`. */

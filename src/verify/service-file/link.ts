@@ -1,6 +1,7 @@
 import type { Located, Reader } from '../../common/yaml/reader.js';
 import type { ReadCommand, ReadService, ReadStub, ReadVariables } from './grammar.js';
 import { serviceDefaults, serviceLimits } from './limits.js';
+import { DatabaseLinker } from './link-databases.js';
 import { contentTypes, linkInput } from './link-input.js';
 import type { Command, Service, SetupStep, Stub, Template } from './service.js';
 import { ServiceFiles, type Surroundings } from './service-files.js';
@@ -12,6 +13,8 @@ export class ServiceLinker {
   readonly #read: ReadService;
   readonly #reader: Reader;
   readonly #files: ServiceFiles;
+  readonly #databases: DatabaseLinker;
+  readonly #setupSteps: ReturnType<DatabaseLinker['setup']>;
   readonly #scope: TemplateScope;
   readonly #folder: string;
   readonly #ports = new Set<number>();
@@ -21,10 +24,13 @@ export class ServiceLinker {
     this.#reader = reader;
     this.#files = new ServiceFiles(surroundings, reader);
     this.#folder = surroundings.absolutePath('.');
+    this.#databases = new DatabaseLinker(read, reader);
+    this.#setupSteps = this.#databases.setup();
     this.#scope = {
+      databases: this.#databases.names,
       processes: read.processes.value.map(({ name }) => name.value),
       stubs: (read.stubs?.value ?? []).map(({ name }) => name.value),
-      hasPostgres: !(read.postgres && 'value' in read.postgres),
+      hasPostgres: read.databases !== undefined || !(read.postgres && 'value' in read.postgres),
       hasVariable: (name) => surroundings.hasVariable(name),
       isBroken: (name) => reader.isBroken(name),
     };
@@ -45,13 +51,14 @@ export class ServiceLinker {
     return {
       file,
       folder: this.#folder,
+      ...(read.databases && { databases: this.#databases.names }),
       setup: this.#setup(),
       topics,
       env: this.#variables(read.env),
       files: this.#configFiles(),
       processes: read.processes.value.map(({ name, value }) => ({
         name: name.value,
-        ...this.#command(value),
+        ...this.#command(value, this.#databases.ofProcess(name, value)),
         port: this.#port(value.port),
       })),
       stubs: (read.stubs?.value ?? []).map(({ name, value }) => this.#stub(name.value, value)),
@@ -82,32 +89,45 @@ export class ServiceLinker {
   }
 
   #setup(): SetupStep[] {
-    const steps = this.#read.setup ?? [];
-    const listed = steps.flatMap((step) => ('run' in step ? [] : step.value));
-    return steps.flatMap((step): SetupStep | [] => {
-      if ('run' in step) return { kind: 'run', ...this.#command(step) };
-      if (this.#scope.hasPostgres) return this.#files.sql(step, listed) ?? [];
-      return this.#reader.wrongValue(step.span, expected.database) ?? [];
+    const listed = this.#setupSteps.flatMap(({ step }) => ('run' in step ? [] : step.value));
+    return this.#setupSteps.flatMap(({ step, database }): SetupStep | [] => {
+      if ('run' in step)
+        return { kind: 'run', ...this.#command(step, this.#databases.ofCommand(step.database, database)) };
+      if (!this.#scope.hasPostgres) return this.#reader.wrongValue(step.span, expected.database) ?? [];
+      const sql = this.#files.sql(step, listed);
+      return sql ? { ...sql, ...(database !== undefined && { database }) } : [];
     });
   }
 
-  #command({ run, cwd, env }: ReadCommand): Command {
+  #command({ run, cwd, env }: ReadCommand, database: Command['database']): Command {
     if (run.value.trim() === '') this.#reader.wrongValue(run.span, expected.command);
     // A setup command may create the folder.
     const mustExist =
       cwd &&
       !cwd.value.includes('${') &&
-      !this.#read.setup?.some((step) => 'run' in step && step.span.end <= cwd.span.start);
+      !this.#setupSteps.some(({ step }) => 'run' in step && step.span.end <= cwd.span.start);
     if (mustExist) this.#files.requireFolder(cwd);
-    return { run: this.#template(run), cwd: cwd ? this.#template(cwd) : '.', env: this.#variables(env) };
+    const lacksDatabase = database === null;
+    return {
+      run: this.#template(run, 'command', lacksDatabase),
+      cwd: cwd ? this.#template(cwd, 'command', lacksDatabase) : '.',
+      env: this.#variables(env, lacksDatabase),
+      ...(database !== undefined && { database }),
+    };
   }
 
-  #variables(variables: ReadVariables = []): Record<string, Template> {
-    return Object.fromEntries(variables.map(({ name, value }) => [name.value, this.#template(value)]));
+  #variables(variables: ReadVariables = [], lacksDatabase = false): Record<string, Template> {
+    return Object.fromEntries(
+      variables.map(({ name, value }) => [name.value, this.#template(value, 'command', lacksDatabase)]),
+    );
   }
 
-  #template(text: Located<string>, place: 'command' | 'file' = 'command'): Template {
-    for (const { span, found, why } of problemsIn(text.value, this.#scope, place)) {
+  #template(
+    text: Located<string>,
+    place: 'command' | 'file',
+    lacksDatabase = this.#scope.databases.length > 1,
+  ): Template {
+    for (const { span, found, why } of problemsIn(text.value, { ...this.#scope, lacksDatabase }, place)) {
       if (this.#reader.isAtLimit('wrong-template')) break;
       this.#reader.report('wrong-template', this.#reader.spanWithin(text, span), { found, why });
     }

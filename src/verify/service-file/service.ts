@@ -11,6 +11,9 @@ export interface Service {
   readonly folder: string;
   /** The files that the loader has read for it, and the others in its folders of migrations. */
   readonly sources: readonly string[];
+  /** The names in `databases`, if the file has that key. */
+  readonly databases?: readonly string[];
+  /** Of all databases, one after another. */
   readonly setup: readonly SetupStep[];
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
   /** For the setup commands and every process. */
@@ -71,11 +74,17 @@ export interface Command {
   /** Absolute once it is filled in, or else relative to the service's folder. */
   readonly cwd: Template;
   readonly env: Readonly<Record<string, Template>>;
+  /** In a file with `databases`, the one that `${postgres.url}` stands for; null if the command has none. */
+  readonly database?: string | null;
 }
 
 export type SetupStep =
   /** SQL files in the order in which they run, without the down parts of migrations. */
-  | { readonly kind: 'sql'; readonly files: readonly { readonly path: string; readonly text: string }[] }
+  | {
+      readonly kind: 'sql';
+      readonly files: readonly { readonly path: string; readonly text: string }[];
+      readonly database?: string;
+    }
   | ({ readonly kind: 'run' } & Command);
 
 export interface ServiceProcess extends Command {

@@ -2,7 +2,8 @@ import type { Span } from '../../common/model/diagnostic.js';
 import type { LocalText } from '../../common/model/text.js';
 import { nearest } from '../../common/yaml/nearest.js';
 import { parseTemplate } from '../../common/yaml/template.js';
-import { KAFKA_PARTS, POSTGRES_PARTS, PROCESS_PARTS, STUB_PARTS } from './template.js';
+import { databaseTemplateProblems } from './database-texts.js';
+import { DATABASE_PARTS, KAFKA_PARTS, POSTGRES_PARTS, PROCESS_PARTS, STUB_PARTS } from './template.js';
 import { templateProblems } from './texts.js';
 
 /** What the templates of a service can name. */
@@ -10,6 +11,9 @@ export interface TemplateScope {
   readonly processes: readonly string[];
   readonly stubs: readonly string[];
   readonly hasPostgres: boolean;
+  readonly databases: readonly string[];
+  /** The text belongs to none of `databases`. */
+  readonly lacksDatabase?: boolean;
   hasVariable(name: string): boolean;
   /** Whether the definition of a process or a stub has an error of its own. */
   isBroken(name: string): boolean;
@@ -37,10 +41,11 @@ export function* problemsIn(text: string, scope: TemplateScope, place: 'command'
   }
 }
 
-function namesIn({ processes, stubs }: TemplateScope): string[] {
+function namesIn({ processes, stubs, databases }: TemplateScope): string[] {
   const under = (prefix: string, parts: readonly string[]) => parts.map((part) => `${prefix}.${part}`);
   return [
     ...under('postgres', POSTGRES_PARTS),
+    ...databases.flatMap((name) => under(`databases.${name}`, POSTGRES_PARTS)),
     ...under('kafka', KAFKA_PARTS),
     ...processes.flatMap((name) => under(`processes.${name}`, PROCESS_PARTS)),
     ...stubs.flatMap((name) => under(`stubs.${name}`, STUB_PARTS)),
@@ -61,10 +66,15 @@ function problemOf(
   if (root === 'env' && second !== '' && rest.length === 0)
     return scope.hasVariable(second) ? null : templateProblems.unset(second);
   if (root === 'postgres' && !scope.hasPostgres) return templateProblems.noPostgres;
+  if (root === 'postgres' && scope.lacksDatabase && DATABASE_PARTS.includes(second))
+    return databaseTemplateProblems.whose(scope.databases[0] ?? '', second);
   if (name === 'port' && place === 'file' && others.length > 0) return templateProblems.whosePort(first);
-  if (known.includes(name) || (['processes', 'stubs'].includes(root) && scope.isBroken(second))) return null;
+  if (known.includes(name) || (['processes', 'stubs', 'databases'].includes(root) && scope.isBroken(second)))
+    return null;
   if (/^[A-Z_][A-Z\d_]*$/.test(name)) return templateProblems.shellVariable(name);
   if (root === 'stubs' && scope.stubs.length === 0) return templateProblems.noStubs;
+  if (root === 'databases' && scope.databases.length === 0)
+    return databaseTemplateProblems.noDatabases(POSTGRES_PARTS.find((part) => part === rest[0]) ?? 'url');
   const listed = (names: readonly string[]) => names.map((each) => `\${${each}}`).join(', ');
   const siblings = known.filter((each) => each.startsWith(`${root}.`));
   // A shared prefix would make all siblings look alike.

@@ -16,6 +16,8 @@ export const POSTGRES_PARTS = [
   'password',
   'database',
 ] as const;
+/** The other parts are the same for all databases of a schedule. */
+export const DATABASE_PARTS: readonly string[] = ['url', 'jdbc', 'dsn', 'database'];
 export const KAFKA_PARTS = ['brokers', 'host', 'port'] as const;
 export const PROCESS_PARTS = ['url', 'port'] as const;
 export const STUB_PARTS = ['url', 'host', 'port'] as const;
@@ -30,6 +32,13 @@ function piecesOf(template: Template, lookup: Lookup): (string | { readonly valu
     if (value === undefined) throw new Bug(`${referenceText(part)} has no value`);
     return { value };
   });
+}
+
+/** Whether each name in the template has a value. */
+export function canFill(template: Template, lookup: Lookup): boolean {
+  const parsed = parseTemplate(template);
+  const parts = parsed.kind === 'wrong' ? [] : parsed.template;
+  return parts.every((part) => typeof part === 'string' || lookup([part.name, ...part.path].join('.')) !== undefined);
 }
 
 export function fillTemplate(template: Template, lookup: Lookup): string {

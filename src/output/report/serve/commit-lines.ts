@@ -48,6 +48,8 @@ function serverSide({ kind, rule, committed }: FaultEvent, words: ServeWording, 
 
 export function proxyRefusalText(refusal: ProxyRefusal, { postgres, refusals }: ServeWording): string {
   if ('detail' in refusal) return postgres.refusals[refusal.reason](nameText(refusal.detail));
+  if (refusal.reason === 'unknown-database')
+    return postgres.refusals[refusal.reason](nameText(refusal.name), refusal.known.join(', '));
   if (refusal.reason !== 'limit') return postgres.refusals[refusal.reason];
   if (refusal.limit === 'connections') return refusals.limits.connections(proxyLimits.connections);
   if (refusal.limit === 'messageBytes') return postgres.refusals.messageBytes(proxyLimits.messageBytes / 2 ** 20);

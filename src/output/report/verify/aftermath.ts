@@ -1,8 +1,10 @@
 import { recordText } from '../../../common/model/place-text.js';
 import { recordName } from '../../../common/model/record.js';
 import { changeOf, commitOf } from '../../../verify/change.js';
+import { splitStatement, statementIn } from '../../../verify/database-names.js';
 import type { Happening, Played } from '../../../verify/result.js';
 import { type Overlap, overlaps } from '../../../verify/schedule.js';
+import { verbOf } from '../../../verify/statement.js';
 import { aroundFault, changeText, inputText, isInputAt, ownerOf, serverNames } from './phrases.js';
 import type { View } from './view.js';
 
@@ -110,7 +112,11 @@ function linkOf(happening: Happening, read: Set<string>, view: View): string | n
     case 'fault':
       return happening.fault === 'error' ? brief.fails(changeText(happening.change, view)) : null;
     case 'statement-fault':
-      return brief.fails(happening.shape?.split(' ')[0] ?? view.words.story.login);
+      return brief.fails(
+        happening.shape === null
+          ? view.words.story.login
+          : statementIn(splitStatement(happening.shape).database, verbOf(happening.shape)),
+      );
     case 'server':
       return brief[happening.what](serverNames[happening.server]);
     case 'garbage':

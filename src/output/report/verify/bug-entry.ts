@@ -10,6 +10,7 @@ import type { FoundBug } from './bugs.js';
 import { lessonByCure } from './cure-lessons.js';
 import { differenceText } from './differences.js';
 import { knownOf, knownText } from './known.js';
+import { originOf } from './origin.js';
 import { meaningOf } from './outcome.js';
 import { aroundFault, scheduleText } from './phrases.js';
 import { findingIn, harmOf } from './symptoms.js';
@@ -38,7 +39,10 @@ export function entryOf(bug: FoundBug, clean: CleanRun, view: View): BugEntry {
   const { words, subject } = view;
   const { schedule, happenings, outcome } = clearest;
   const finding = findingIn(clearest);
-  const differences = clearestFirst(finding?.differences ?? [], clean);
+  const origin = finding && originOf(finding, clean, view.service);
+  const differences = [
+    ...new Set([origin?.differences, finding?.differences].flatMap((some) => clearestFirst(some ?? [], clean))),
+  ];
   const [place] = differences.map((each) => each.place.name);
   const harm = harmOf(clearest) as keyof typeof words.bug.harms;
   const when = scheduleText(schedule, view, happenings);
@@ -57,6 +61,7 @@ export function entryOf(bug: FoundBug, clean: CleanRun, view: View): BugEntry {
       .join(' '),
     facts: [
       ...fact('difference', 'data', differenceTexts(differences, view)),
+      ...fact('database', 'prose', [origin && words.bug.beginsIn(origin.database)]),
       ...fact('story', 'prose', [finding && shortStoryOf(clearest, finding.input, view)]),
       ...evidenceOf(clearest, clean, view),
       ...fact('cure', 'prose', [cure && words.cures[cure]]),

@@ -7,19 +7,20 @@ import { logRecordOf } from '../../../servers/kafka/protocol/record-text.js';
 import { changeOf, isInput } from '../../../verify/change.js';
 import type { Happening, Played } from '../../../verify/result.js';
 import type { LastingChange } from '../../../verify/schedule.js';
+import type { Service } from '../../../verify/service-file/service.js';
+import { verbOf } from '../../../verify/statement.js';
 import { brokerId, databaseId, outsideId } from '../../picture/cast.js';
 import type { Message, Moment, PictureChange } from '../../picture/picture.js';
 import { HappeningNarrator } from './happenings.js';
 import { changeText, isSameChange, statementText } from './phrases.js';
+import { databaseOfStatement, picturedTable } from './pictured-databases.js';
 import { cut, type View } from './view.js';
 
 export type Localize = <Text>(write: (view: View) => Text) => Record<Language, Text>;
 
 export const actors = { client: 'client', first: 'service', second: 'service-2' } as const;
-export const database = { id: databaseId('PostgreSQL'), name: 'PostgreSQL' };
 
 const most = { moments: 300, rows: 50, value: 200 };
-const servers: Partial<Record<LastingChange['kind'], string>> = { commit: database.id, call: outsideId };
 
 type Client = Exclude<Message['client'], 'not-sent'>;
 type Server = Exclude<Message['server'], 'blocked'>;
@@ -30,7 +31,7 @@ export const shownRow = (row: Row): Row => row.map((value) => value && cut(value
 const same = (text: string): LocalText => ({ en: text, ru: text });
 
 export function momentsOf(played: Played, views: Readonly<Record<Language, View>>): Moment[] {
-  const drawer = new Drawer(played, (write) => ({ en: write(views.en), ru: write(views.ru) }));
+  const drawer = new Drawer(played, views.en.service, (write) => ({ en: write(views.en), ru: write(views.ru) }));
   const narrators = {
     en: new HappeningNarrator(played.start, views.en),
     ru: new HappeningNarrator(played.start, views.ru),
@@ -74,6 +75,7 @@ class Drawer {
 
   constructor(
     readonly played: Played,
+    readonly verified: Service,
     readonly local: Localize,
   ) {}
 
@@ -135,10 +137,16 @@ class Drawer {
         const [client, server] =
           happening.code === null ? (['no-reply', 'nothing'] as const) : (['error', 'refused'] as const);
         const message = {
-          ...this.#message('sql', database.id, request, client, server),
+          ...this.#message(
+            'sql',
+            databaseId(databaseOfStatement(happening.shape, this.verified)),
+            request,
+            client,
+            server,
+          ),
           fault: happening.code === null ? 'lost-request' : 'error',
         };
-        return { actor: this.#service, label: same(request.split(' ')[0] ?? ''), message };
+        return { actor: this.#service, label: same(verbOf(request)), message };
       }
       case 'fetched': {
         const { topic, partition, offset } = happening;
@@ -168,7 +176,12 @@ class Drawer {
       if (happening.kind !== 'broker' || happening.event.kind !== 'batch-appended' || !isInput(happening.event))
         return null;
       const message = this.#message('produce', brokerId, `produce ${happening.event.topic}`);
-      return { actor: actors.client, label: same('produce'), message, changes: sceneChanges(happening, actors.client) };
+      return {
+        actor: actors.client,
+        label: same('produce'),
+        message,
+        changes: sceneChanges(happening, actors.client, this.verified),
+      };
     }
     const held = this.#held?.isReleased && isSameChange(this.#held.change, change) ? this.#held.message : null;
     if (held) this.#held = null;
@@ -179,7 +192,7 @@ class Drawer {
       actor: this.#service,
       label: same(message.operation),
       message,
-      changes: sceneChanges(happening, this.#service),
+      changes: sceneChanges(happening, this.#service, this.verified),
     };
   }
 
@@ -229,7 +242,7 @@ class Drawer {
   #messageOf(change: LastingChange, client: Client, server: Server): Message {
     const { en: request } = this.local((view) => changeText(change, view));
     const operation = change.kind === 'offset-commit' ? 'commit-offset' : change.kind;
-    return this.#message(operation, servers[change.kind] ?? brokerId, request, client, server);
+    return this.#message(operation, serverOf(change, this.verified), request, client, server);
   }
 
   #message(operation: string, to: string, request: string, client: Client = 'ok', server: Server = 'done'): Message {
@@ -247,14 +260,19 @@ class Drawer {
   }
 }
 
-function sceneChanges(happening: Of<'broker' | 'commit' | 'call'>, actor: string): PictureChange[] {
+function serverOf(change: LastingChange, service: Service): string {
+  if (change.kind === 'commit') return databaseId(picturedTable(change.writes[0]?.table ?? '', service).database);
+  return change.kind === 'call' ? outsideId : brokerId;
+}
+
+function sceneChanges(happening: Of<'broker' | 'commit' | 'call'>, actor: string, service: Service): PictureChange[] {
   if (happening.kind === 'call') {
     const { stub, method, path } = happening.call;
     return [{ kind: 'effect', effect: cut(`${stub}: ${method} ${path}`, most.value), event: null, actor }];
   }
   if (happening.kind === 'commit') {
     return happening.rows.slice(0, most.rows).map(({ table, kind, before, after }) => ({
-      ...{ kind: 'row', database: database.name, table, change: kind },
+      ...{ kind: 'row', ...picturedTable(table, service), change: kind },
       ...{ before: before && shownRow(before), after: after && shownRow(after) },
     }));
   }

@@ -114,7 +114,7 @@ function explainStart(obstacle: OfStart, log: readonly string[], tables: Advice[
     }
     case 'no-postgres':
       return {
-        what: words.noPostgres,
+        what: obstacle.database === undefined ? words.noPostgres : words.noDatabase(obstacle.database),
         advice: [
           [words.ownVariables, postgresVariable],
           [words.connectsLater, { lines: ['postgres: { connects: later }'] }],
@@ -246,6 +246,9 @@ function isNotFound(status: string): boolean {
 }
 
 function setupAddition(path: string, { service }: View): Addition {
+  const [database, second] = service.databases ?? [];
+  if (database !== undefined)
+    return { lines: ['databases:', `  ${second === undefined ? database : 'NAME'}: { setup: [${path}] }`] };
   return {
     lines: service.setup.length === 0 ? [`setup: [${path}]`] : ['setup:', '  # ...', `  - ${path}`],
     inCommand: (given) => ({ ...given, setup: [...given.setup, path] }),

@@ -4,15 +4,16 @@ import type { Language, LocalText } from '../../../common/model/text.js';
 import type { CleanRun, Played } from '../../../verify/result.js';
 import type { Table } from '../../../verify/state.js';
 import type { TraceDocument } from '../../json-trace/document.js';
-import { brokerId, outsideId } from '../../picture/cast.js';
+import { brokerId, databaseId, outsideId } from '../../picture/cast.js';
 import type { CastMember, Moment, Picture, PictureChange, PictureEnd } from '../../picture/picture.js';
 import { renderHtml } from '../html/page.js';
 import { cureOf, cureOfFate } from './cure.js';
 import { lessonByCure } from './cure-lessons.js';
 import { differencesByPlace } from './differences.js';
-import { actors, database, type Localize, momentsOf, shownRow } from './moments.js';
+import { actors, type Localize, momentsOf, shownRow } from './moments.js';
 import { fateText, meaningOf, outcomeSentence, weightOf } from './outcome.js';
 import { inputText, scheduleText } from './phrases.js';
+import { picturedDatabases, picturedTable } from './pictured-databases.js';
 import { type Subject, View } from './view.js';
 
 const seedRows = 20;
@@ -50,15 +51,14 @@ export function schedulePicture(played: Played, clean: CleanRun, subject: Subjec
     title: local((view) => view.words.replays(schedule.id, scheduleText(schedule, view, happenings))),
     branchTitle: null,
     variantSummary: local(({ words }) => words.story.page.summary),
-    cast: castOf(moments, tables, clean),
+    cast: castOf(moments, tables, clean, subject),
     initial: [
       ...[...topics].map((topic): PictureChange => ({ kind: 'partitions', topic, count: counts.get(topic) ?? 1 })),
       ...tables.flatMap(({ name: table, rows }) =>
         rows.map(
           (row): PictureChange => ({
             kind: 'row',
-            database: database.name,
-            table,
+            ...picturedTable(table, subject.service),
             change: 'insert',
             before: null,
             after: shownRow(row),
@@ -100,20 +100,32 @@ function tablesOf({ start, happenings }: Played, { sites }: CleanRun): Table[] {
   });
 }
 
-function castOf(moments: readonly Moment[], tables: readonly Table[], { groups }: CleanRun): CastMember[] {
+function castOf(
+  moments: readonly Moment[],
+  tables: readonly Table[],
+  { groups }: CleanRun,
+  { service }: Subject,
+): CastMember[] {
   const used = new Set(moments.flatMap(({ actor, message }) => [actor, message?.to]));
   const participant = (name: string, role: 'client' | 'service'): CastMember[] =>
     used.has(name) || name === actors.first
       ? [{ id: name, name, kind: 'participant', role, group: null, variant: null }]
       : [];
   const readers = groups.flatMap(({ group, topics }) => topics.map((topic) => ({ name: group, topic })));
-  const pictured = tables.map(({ name, columns }) => ({ name, columns: columns.map((each) => each.name), role: null }));
+  const databases = picturedDatabases(service).flatMap((name): CastMember | [] => {
+    const own = tables.flatMap(({ name: whole, columns }) => {
+      const { database, table } = picturedTable(whole, service);
+      return database === name ? { name: table, columns: columns.map((each) => each.name), role: null } : [];
+    });
+    const id = databaseId(name);
+    return own.length > 0 || used.has(id) ? { id, name, kind: 'database', replicaOf: null, tables: own } : [];
+  });
   return [
     ...participant(actors.client, 'client'),
     { id: brokerId, name: 'Kafka', kind: 'broker', groups: readers },
     ...participant(actors.first, 'service'),
     ...participant(actors.second, 'service'),
-    ...(tables.length > 0 ? [{ ...database, kind: 'database', replicaOf: null, tables: pictured } as const] : []),
+    ...databases,
     ...(used.has(outsideId) ? [{ id: outsideId, name: 'outside', kind: 'outside' } as const] : []),
   ];
 }

@@ -1,5 +1,6 @@
 // The warnings that belong to no schedule, and the questions.
 
+import { severalDatabases, tableIn } from '../../../verify/database-names.js';
 import type { Question } from '../../../verify/judge/difference.js';
 import { groupBy } from '../../../verify/judge/groups.js';
 import { copiesEntry } from '../../../verify/judge/roles/user-list.js';
@@ -46,12 +47,16 @@ export function cleanWarning(warning: CleanWarning, view: View): Warning {
 export function lateWarnings(ending: Ending, view: View): Warning[] {
   const { refused, unusedEntries } = ending;
   const { words } = view;
+  const [database] = severalDatabases(view.service);
+  const hintFor = (entry: string) =>
+    database === undefined || entry.includes('/') ? '' : ` ${words.tableOfDatabase(tableIn(database, 'outbox'))}`;
   return [
     ...refused.map(
       (each) => ({ code: 'refused', sentence: words.refused(each.server, refusedText(each, view)) }) as const,
     ),
     ...unusedEntries.map(
-      ({ list, entry }) => ({ code: 'unused-entry', sentence: words.unusedEntry(entry, list) }) as const,
+      ({ list, entry }) =>
+        ({ code: 'unused-entry', sentence: words.unusedEntry(entry, list) + hintFor(entry) }) as const,
     ),
     ...staleLinesOf(ending, view.subject).map(
       (line) => ({ code: 'unused-entry', sentence: words.bug.staleLine(knownText(line)) }) as const,

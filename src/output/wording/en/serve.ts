@@ -171,6 +171,8 @@ export const serve = {
         'it asks for physical replication, which would copy the whole server. For logical replication, connect with replication=database.',
       'slot-name': 'the name of its replication slot has more than 56 characters. Choose a shorter one.',
       'not-postgres': 'it speaks another protocol, such as HTTP or TLS. Give DATABASE_URL to a PostgreSQL driver.',
+      'unknown-database': (name: string, known: string) =>
+        `it asks for the database ${name}, and "databases" has only ${known}. Give a database there the name that the service uses, or pass the service \${postgres.database}.`,
       'broken-message': (detail: string) => `its message cannot be read (${detail}), so the connection is closed.`,
       server: (detail: string) => `the server does not let it in (${detail}).`,
       messageBytes: (size: number) => `a statement or a row is larger than ${size} MiB. Use smaller values.`,

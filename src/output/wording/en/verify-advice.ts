@@ -19,6 +19,7 @@ export const advice = {
   ownVariables:
     'The service gets DATABASE_URL, PG*, KAFKA_BROKERS and PORT, and hardly any of your own variables. If it reads others, set them under its names.',
   noPostgres: 'the service has not connected to the PostgreSQL of verify',
+  noDatabase: (name: string) => `no process has connected to the database ${name} of verify`,
   connectsLater:
     'Until it connects, it gets no record. If it connects only on first use, say so; without a database, write "postgres: none".',
   noKafka: 'no consumer of the service has connected to the Kafka of verify',

@@ -22,8 +22,10 @@ export const bug = {
     'not-confirmed': 'The service may end in another state',
   },
   sentence: (harm: string, when: string, isOverlap: boolean) => `${harm}${isOverlap ? ':' : ' when'} ${when}.`,
+  beginsIn: (database: string) => `The difference begins in ${database}.`,
   labels: {
     difference: 'Difference',
+    database: 'Database',
     story: 'Story',
     sql: 'SQL',
     request: 'Request',

@@ -142,6 +142,7 @@ export const verify = {
   } satisfies Record<SetAside['why'], string>,
   unusedEntry: (entry: string, list: string) =>
     `"${entry}" in "${list}" has matched nothing in this run. Check its spelling.`,
+  tableOfDatabase: (example: string) => `With several databases, a table is written as ${example}.`,
   refused: (server: 'kafka' | 'postgres', why: string) =>
     `${server === 'kafka' ? 'Kafka' : 'PostgreSQL'} has refused a request of the service: ${why}`,
   tried: (what: string) => `Tried: ${what}.`,

@@ -22,8 +22,10 @@ export const bug: typeof en = {
     'not-confirmed': 'Сервис может прийти в другое состояние',
   },
   sentence: (harm, when, isOverlap) => `${harm}${isOverlap ? ':' : ', когда'} ${when}.`,
+  beginsIn: (database) => `Расхождение начинается в ${database}.`,
   labels: {
     difference: 'Отличие',
+    database: 'База',
     story: 'История',
     sql: 'SQL',
     request: 'Запрос',

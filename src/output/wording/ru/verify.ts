@@ -147,6 +147,7 @@ export const verify = {
   },
   unusedEntry: (entry, list) =>
     `"${entry}" из "${list}" в этом прогоне ни с чем не совпало. Проверьте, нет ли опечатки.`,
+  tableOfDatabase: (example) => `Когда баз несколько, таблицу пишут так: ${example}.`,
   refused: (server, why) => `${server === 'kafka' ? 'Kafka отклонила' : 'PostgreSQL отклонил'} запрос сервиса: ${why}`,
   tried: (what) => `Проверено: ${what}.`,
   kinds: {

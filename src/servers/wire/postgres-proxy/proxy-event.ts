@@ -11,6 +11,8 @@ export type ProxyRefusal =
   | { readonly reason: 'not-postgres' }
   | { readonly reason: 'broken-message'; readonly detail: string }
   | { readonly reason: 'limit'; readonly limit: keyof ProxyLimits }
+  /** There are several databases, and none has this name. */
+  | { readonly reason: 'unknown-database'; readonly name: string; readonly known: readonly string[] }
   /** The server has not let the session in. */
   | { readonly reason: 'server'; readonly detail: string };
 
@@ -35,9 +37,10 @@ export interface SlotEvent {
 export type ProxyEvent =
   | SlotEvent
   | { readonly kind: 'confirm-fault'; readonly rule: ConfirmRule; readonly code?: string }
-  | { readonly kind: 'login' }
+  /** `database` is the `name` of the upstream, if it has one. */
+  | { readonly kind: 'login'; readonly database?: string }
   /** A prepared statement shows each time that it runs. A long text is cut. */
-  | { readonly kind: 'statement'; readonly text: string }
+  | { readonly kind: 'statement'; readonly text: string; readonly database?: string }
   /** The server's own error, not that of a fault. */
   | { readonly kind: 'error'; readonly code: string; readonly message: string }
   /** A commit that wrote. It comes before the reply goes on, and before a fault of that reply. */

@@ -4,16 +4,14 @@ import { ServerUnavailable } from '../../postgres/server/unavailable.js';
 import { ArmedFaults } from '../armed-faults.js';
 import { type CommitFaults, meetsRule } from './commit-rule.js';
 import { keySetting } from './gate-sql.js';
-import { Gatekeeper } from './gatekeeper.js';
 import { errorMessage, readerOf } from './messages.js';
-import { PreparedTransactions } from './prepared-transactions.js';
 import { noReplication, type ProxyEvent, pastLimit, Refused } from './proxy-event.js';
 import { type ProxyLimits, proxyLimits } from './proxy-limits.js';
 import { serverErrors } from './real-errors.js';
 import type { ConfirmFaults } from './replication/confirm-rule.js';
 import { askedDatabaseSetting } from './replication/slot-sql.js';
-import { Slots } from './replication/slots.js';
-import { Session, type SessionHost } from './session.js';
+import { Session } from './session.js';
+import { hostFor, hostOf } from './session-hosts.js';
 import { readStartup } from './startup.js';
 import type { StatementWatcher } from './statements.js';
 import { logIn, type Upstream } from './upstream.js';
@@ -24,7 +22,7 @@ const loopback = '127.0.0.1';
 export interface ProxyOptions {
   /** 0 for a free one. */
   readonly port: number;
-  readonly upstream: Upstream;
+  readonly upstream: Upstream | readonly Upstream[];
   onEvent(event: ProxyEvent): void;
   readonly watcher?: StatementWatcher;
   readonly limits?: Partial<ProxyLimits>;
@@ -44,19 +42,18 @@ export interface PostgresProxy {
 }
 
 /**
- * Leads every client to one database of a real server. Besides its clients' connections, it needs one of its own.
+ * Leads every client to one database of a real server, or to the one of several that it names. Besides its clients'
+ * connections, it needs one of its own for each.
  * @throws Node's error if it cannot listen.
  */
 export async function openPostgresProxy(options: ProxyOptions): Promise<PostgresProxy> {
   const { upstream, watcher, onEvent: report } = options;
   const limits = { ...proxyLimits, ...options.limits };
   const faults: CommitFaults = new ArmedFaults(meetsRule);
-  const gatekeeper = new Gatekeeper(upstream.address);
-  const prepared = new PreparedTransactions(gatekeeper, report);
-  const slots = new Slots(upstream.database, gatekeeper, report);
+  const confirmFaults: ConfirmFaults = new ArmedFaults(() => true);
   const fail = (client: Socket, error: unknown) =>
     endFor(client, error, (event) => (closing && event.kind === 'refused' ? undefined : report(event)));
-  const host: SessionHost = { upstream, watcher, faults, gatekeeper, prepared, slots, report, fail };
+  const hosts = [upstream].flat().map((each) => hostOf(each, { watcher, faults, report, fail }, confirmFaults));
   const clients = new Set<Socket>();
   const sessions = new Set<Session>();
   const serving = new Set<Promise<void>>();
@@ -74,18 +71,19 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
       return client.destroySoon();
     }
     if (isTooMany) throw pastLimit('connections', limits.connections);
-    if (startup.isReplication && !upstream.ownsServer) throw noReplication();
+    const host = hostFor(hosts, startup.parameters);
+    if (startup.isReplication && !host.upstream.ownsServer) throw noReplication();
     const refusal = isAway ? serverErrors.startingUp : watcher?.login();
     if (refusal) return void client.end(errorMessage('FATAL', refusal.code, refusal.message));
-    await gatekeeper.connect();
-    const parameters = startup.parameters.set(keySetting, String(gatekeeper.key));
+    await host.gatekeeper.connect();
+    const parameters = startup.parameters.set(keySetting, String(host.gatekeeper.key));
     parameters.set(askedDatabaseSetting, parameters.get('database') || (parameters.get('user') ?? ''));
-    const server = await logIn(upstream, parameters, limits.messageBytes);
+    const server = await logIn(host.upstream, parameters, limits.messageBytes);
     if (client.destroyed) return void server.socket.destroy();
     const session = new Session(client, reader, server, host, startup.isReplication);
     sessions.add(session);
     const ended = session.run().finally(() => sessions.delete(session));
-    report({ kind: 'login' });
+    host.report({ kind: 'login' });
     await ended;
   }
 
@@ -105,14 +103,14 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     listener.close();
     for (const session of sessions) session.cut();
     for (const client of clients) client.destroy();
-    await dropUntil(Promise.all(serving), [faults, slots.faults]);
-    await gatekeeper.close();
+    await dropUntil(Promise.all(serving), [faults, confirmFaults]);
+    await Promise.all(hosts.map(({ gatekeeper }) => gatekeeper.close()));
   }
 
   return {
     address: { host: loopback, port: (listener.address() as AddressInfo).port },
     faults,
-    confirmFaults: slots.faults,
+    confirmFaults,
     sessions: () => sessions.size,
     goAway() {
       isAway = true;

@@ -36,7 +36,7 @@ export class Session {
   readonly #client: ClientSide;
   readonly #commits: Commits;
   readonly #slots: SlotSession;
-  readonly #written = new WrittenRows();
+  readonly #written: WrittenRows;
   #key: Buffer | null = null;
   readonly #prepared = new PreparedTexts();
   readonly #statements = new Statements();
@@ -61,6 +61,7 @@ export class Session {
     isReplication: boolean,
   ) {
     this.#client = new ClientSide(client);
+    this.#written = new WrittenRows(host.upstream);
     const ends = { cut: () => this.cut(), endWith: (error: InjectedError) => this.endWith(error) };
     this.#commits = new Commits(host, { ...ends, clientWaits: () => this.#client.waits, place: () => this.#place() });
     this.#slots = new SlotSession(host, { ...ends, hasEnded: () => server.socket.destroyed }, isReplication);

@@ -13,6 +13,8 @@ export interface Statement {
   readonly writesBefore: number | null;
   /** In text or in binary form, without the NULLs. */
   readonly parameters: readonly Buffer[];
+  /** The `name` of the upstream, if it has one. */
+  readonly database?: string | undefined;
 }
 
 /** An error in place of the statement, the end of the connection without a word, or null to let it run. */

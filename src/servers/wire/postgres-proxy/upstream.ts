@@ -16,8 +16,10 @@ export interface RunRole {
   canLogIn: boolean;
 }
 
-/** The one database that all sessions of a proxy are led to. */
+/** A database that the sessions of a proxy are led to. */
 export interface Upstream {
+  /** Only if the proxy has several: the name by which clients choose it. Its tables are reported as `name/table`. */
+  readonly name?: string;
   /** Names the database too. */
   readonly address: ServerAddress;
   readonly database: string;
@@ -83,4 +85,9 @@ function asRole(address: ServerAddress, { name, password }: RunRole): ServerAddr
   parameters.set('user', name);
   parameters.set('password', password);
   return { ...address, connectionString: `${base}?${parameters}` };
+}
+
+/** How a table or a publication is reported. */
+export function reportedName({ name: database }: Pick<Upstream, 'name'>, name: string): string {
+  return database === undefined ? name : `${database}/${name}`;
 }

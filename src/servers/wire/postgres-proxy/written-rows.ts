@@ -1,3 +1,4 @@
+import { reportedName, type Upstream } from './upstream.js';
 import type { RowChange } from '../../../common/model/sql.js';
 import { parseRowText } from '../../postgres/changes/row-text.js';
 import { reportLimits } from './proxy-limits.js';
@@ -27,11 +28,14 @@ export class WrittenRows {
   #rows: RowChange[] = [];
   #bytes = 0;
 
+  constructor(private readonly upstream: Upstream) {}
+
   /** Returns the id of the row's transaction. */
   add(message: string): string {
-    const [transaction, number, table, kind, before, after]: RowMessage = JSON.parse(
+    const [transaction, number, own, kind, before, after]: RowMessage = JSON.parse(
       Buffer.from(message, 'hex').toString(),
     );
+    const table = reportedName(this.upstream, own);
     if (transaction !== this.#transaction) this.clear();
     this.#transaction = transaction;
     this.#bytes += message.length / 2;

@@ -46,11 +46,22 @@ export class Learnt {
     return this.rowKeys.has(link);
   }
 
-  /** The id of an input, or the generated ids that no row of work has. */
+  /** The id of an input, or the generated ids that no row of work has. The work of a consumer may note an event's id. */
   messageIdsIn(entry: Entry, leaf: Leaf): string[] {
-    const isWork = ({ table }: Entry) => table !== null && !this.messageTables.tables.get(table.name)?.isPure;
+    const isNoted = (table: string, link: string) =>
+      this.observed.newRows
+        .get(table)
+        ?.some(({ first }) => this.messages.linksOf(first).has(link) && this.messages.bringerOf(first, link));
+    const isWork =
+      (link: string) =>
+      ({ table }: Entry) =>
+        table !== null &&
+        !this.messageTables.tables.get(table.name)?.isPure &&
+        !(this.messages.arrivals.hasSeveralDatabases && isNoted(table.name, link));
     return this.messages
       .linksOfLeaf(entry, leaf)
-      .filter((link) => (isGivenLink(link) ? this.messages.isInputId(leaf) : !this.holders.get(link)?.some(isWork)));
+      .filter((link) =>
+        isGivenLink(link) ? this.messages.isInputId(leaf) : !this.holders.get(link)?.some(isWork(link)),
+      );
   }
 }

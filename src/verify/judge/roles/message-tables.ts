@@ -105,7 +105,7 @@ export class MessageTables {
         observed.seen.polled.includes(name) && observed.newRows.get(name)?.some((row) => row.isMarked);
       const isJoined = rows.some(({ insertedWith }) => insertedWith.some(isQueue));
       const isTailed = isPolled && !isMarked && !isJoined && isBesideWork && !observed.isUpdated(table);
-      const source = isTailed ? 'likeness' : isOutboxName(table.name) ? 'name' : null;
+      const source = isTailed ? 'likeness' : this.isNamedOutbox(table) ? 'name' : null;
       const isPointer = isRelayed && rows.every((row) => this.pointsToSent(row, taken));
       return (isSent || isPointer) && source ? ({ kind: 'outbox', source, isPure: false } as const) : null;
     }
@@ -128,7 +128,7 @@ export class MessageTables {
 
   private otherOf(table: Table, rows: readonly NewRow[]): Omit<MessageTable, 'rows'> | null {
     const { observed, messages } = this;
-    if (isOutboxName(table.name)) return { kind: 'unsent-outbox', source: 'name', isPure: false };
+    if (this.isNamedOutbox(table)) return { kind: 'unsent-outbox', source: 'name', isPure: false };
     const inbox = this.inboxSourceOf(table, rows);
     if (inbox === 'observation') return { kind: 'inbox', source: inbox, isPure: true };
     const isPolled = observed.seen.polled.includes(table.name);
@@ -165,14 +165,15 @@ export class MessageTables {
         (leaf.column?.isKey || rows.length > 1) &&
         this.generated.partsOf(row, leaf).some(({ kind }) => kind === 'offset');
       const isId = (leaf: Leaf) =>
-        messages.isInputId(leaf) || messages.linksOfLeaf(row, leaf).some((link) => messages.isReceivedId(link));
+        messages.isInputId(leaf) || messages.linksOfLeaf(row, leaf).some((link) => messages.isReceivedId(row, link));
       const ids = row.leaves.filter((leaf) => isOffset(leaf) || isId(leaf));
-      const others = row.leaves.filter(
-        (leaf) => !ids.includes(leaf) && messages.linksOfLeaf(row, leaf).some(isGivenLink),
-      );
+      const isGiven = (link: string) => isGivenLink(link) || messages.bringerOf(row, link) !== undefined;
+      const others = row.leaves.filter((leaf) => !ids.includes(leaf) && messages.linksOfLeaf(row, leaf).some(isGiven));
       // An id that other rows point to may be that of an order.
-      const isOfSubject = (leaf: Leaf) =>
-        messages.isInputId(leaf) && messages.hasBareId(leaf.text) && this.isInOtherTable(row, leaf);
+      const isBare = (leaf: Leaf) =>
+        (messages.isInputId(leaf) && messages.hasBareId(leaf.text)) ||
+        messages.linksOfLeaf(row, leaf).some((link) => messages.isBroughtAsBareId(row, link));
+      const isOfSubject = (leaf: Leaf) => isBare(leaf) && this.isInOtherTable(row, leaf);
       if (ids.length > 0 && others.length === 0) return ids.some(isOfSubject) ? 'likeness' : 'observation';
       // Without any other id, a key that each input brings and that serves nothing else is what tells a repeat.
       const [key, second] = others;
@@ -189,7 +190,12 @@ export class MessageTables {
   private isInOtherTable({ place }: Entry, { text }: Leaf): boolean {
     const has = ({ last }: NewRow) =>
       last.leaves.some((leaf) => leaf.text === text && leaf.field === leaf.column?.name);
-    return [...this.observed.newRows].some(([name, rows]) => name !== place.name && rows.some(has));
+    const isBeside = (name: string) => name !== place.name && this.messages.arrivals.areInOneDatabase(name, place.name);
+    return [...this.observed.newRows].some(([name, rows]) => isBeside(name) && rows.some(has));
+  }
+
+  private isNamedOutbox({ name }: Table): boolean {
+    return isOutboxName(this.observed.ownName({ kind: 'table', name }));
   }
 
   /** Whether a column of its own has a number of the input that is no key and no id. */

@@ -2,6 +2,7 @@ import { type Entry, type Leaf, placeKey } from '../entries.js';
 import { idsOfCell } from '../facts.js';
 import { isBlank, type Message } from '../given.js';
 import { addTo, groupBy } from '../groups.js';
+import { Arrivals } from './arrivals.js';
 import type { GeneratedValues } from './generated.js';
 import { isBareIdName, isEventIdName } from './names.js';
 import type { Observed } from './observed.js';
@@ -17,6 +18,7 @@ const MAX_CANDIDATES = 50;
 export class Messages {
   /** The records and calls of the service. */
   readonly sent: readonly Entry[];
+  readonly arrivals: Arrivals;
   /** The input, and the records that the service sends to itself. */
   private readonly received: readonly (readonly Leaf[])[];
   private readonly sentByValue = new Map<string, Entry[]>();
@@ -30,6 +32,7 @@ export class Messages {
   ) {
     const { given, entries, seen } = observed;
     this.sent = (entries[0] ?? []).filter(({ table }) => table === null);
+    this.arrivals = new Arrivals(observed, this.sent);
     const own = this.sent.filter(({ place }) => place.kind === 'topic' && seen.readTopics.includes(place.name));
     this.received = [...given.messages.map(({ content }) => content), ...own.map(contentOf)];
     for (const entry of this.sent) for (const value of this.linksOf(entry)) addTo(this.sentByValue, value, entry);
@@ -84,17 +87,37 @@ export class Messages {
     );
   }
 
-  /** The sent messages that share a value with the row. Those with the rarest values come first. */
+  /** The messages that share a value with the row, and may come from it. Those with the rarest values come first. */
   sentWith(row: Entry): Entry[] {
-    const groups = [...this.linksOf(row)].map((value) => this.sentByValue.get(value) ?? []);
+    const arrived = this.arrivals.before(row);
+    const later = (sent: readonly Entry[] = []) =>
+      arrived.size > 0 ? sent.filter((each) => !arrived.has(each)) : sent;
+    const groups = [...this.linksOf(row)].map((value) => later(this.sentByValue.get(value)));
     const rarest = groups
       .sort((one, other) => one.length - other.length)
       .flatMap((group) => group.slice(0, MAX_CANDIDATES));
-    return [...new Set(groups.length > 0 && rarest.length > 0 ? rarest : this.sent)].slice(0, MAX_CANDIDATES);
+    return [...new Set(groups.length > 0 && rarest.length > 0 ? rarest : later(this.sent))].slice(0, MAX_CANDIDATES);
   }
 
-  /** Whether the service reads a record of its own with this generated id. */
-  isReceivedId(link: string): boolean {
+  /** The record that has brought this generated id to the row, as an input brings a value. Only with several databases. */
+  bringerOf(row: Entry, link: string): Entry | undefined {
+    const arrived = this.arrivals.before(row);
+    return isGivenLink(link) ? undefined : this.sentByValue.get(link)?.find((each) => arrived.has(each));
+  }
+
+  /** Whether a record has brought the id, and calls it only `id`, which may as well be that of an order. */
+  isBroughtAsBareId(row: Entry, link: string): boolean {
+    const leaf = idLeafOfRecord(this.bringerOf(row, link));
+    return leaf !== undefined && !isEventIdName(leaf.name);
+  }
+
+  /** Whether the service reads a record of its own with this generated id. Among several databases, it must be the record's own. */
+  isReceivedId(row: Entry, link: string): boolean {
+    if (this.arrivals.hasSeveralDatabases) {
+      const record = this.bringerOf(row, link);
+      const leaf = idLeafOfRecord(record);
+      return record !== undefined && leaf !== undefined && this.linksOfLeaf(record, leaf).includes(link);
+    }
     const isRead = ({ place }: Entry) => place.kind === 'topic' && this.observed.seen.readTopics.includes(place.name);
     return !isGivenLink(link) && (this.sentByValue.get(link)?.some(isRead) ?? false);
   }
@@ -113,9 +136,17 @@ export class Messages {
     );
   }
 
-  /** The places that the input changes, apart from this one. */
-  hasWorkBeside(entry: Entry): boolean {
-    return [...this.observed.written].some((place) => place !== placeKey(entry.place));
+  /** Whether the input changes another place. What has led to the row, or is in another database, is not its work. */
+  hasWorkBeside(row: Entry): boolean {
+    const { arrivals, observed } = this;
+    const strangers = observed.tables.filter(({ name }) => !arrivals.areInOneDatabase(name, row.place.name));
+    const sources = [...this.linksOf(row)].flatMap((link) => this.bringerOf(row, link) ?? []);
+    const others = [
+      row.place,
+      ...sources.map(({ place }) => place),
+      ...strangers.map(({ name }) => ({ kind: 'table', name }) as const),
+    ].map(placeKey);
+    return [...observed.written].some((place) => !others.includes(place));
   }
 }
 
@@ -125,7 +156,20 @@ export const isGivenLink = (link: string): boolean => link.startsWith('=');
 const leavesOf = ({ content, envelope }: Message): Leaf[] =>
   [...envelope, ...content].filter(({ text, path }) => text !== null && !path.includes('['));
 
+/** `isOwn` tells a field of the message itself from one of an object inside it. */
+function idLeafOf(leaves: readonly Leaf[], isOwn: (path: string) => boolean): Leaf | undefined {
+  return (
+    leaves.find(({ name }) => isEventIdName(name)) ?? leaves.find(({ name, path }) => isBareIdName(name) && isOwn(path))
+  );
+}
+
 function idOf(message: Message): string | null {
-  const isOwn = ({ name, path }: Leaf) => isBareIdName(name) && path.lastIndexOf('.') <= 0;
-  return (leavesOf(message).find(({ name }) => isEventIdName(name)) ?? leavesOf(message).find(isOwn))?.text ?? null;
+  return idLeafOf(leavesOf(message), (path) => path.lastIndexOf('.') <= 0)?.text ?? null;
+}
+
+function idLeafOfRecord(record: Entry | undefined): Leaf | undefined {
+  if (!record) return undefined;
+  const content = contentOf(record);
+  const envelope = record.leaves.filter((leaf) => !content.includes(leaf));
+  return idLeafOf(leavesOf({ content, envelope, isRepeat: false }), (path) => path.split('.').length <= 2);
 }

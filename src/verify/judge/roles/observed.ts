@@ -1,5 +1,7 @@
 import type { RowChange } from '../../../common/model/sql.js';
+import { splitTable } from '../../database-names.js';
 import type { Shift, State, Table } from '../../state.js';
+import type { Place } from '../difference.js';
 import { type Entry, fieldKey, type Leaf, placeKey, type Row, rowEntry } from '../entries.js';
 import type { Given } from '../given.js';
 import { addTo, groupBy } from '../groups.js';
@@ -18,6 +20,8 @@ export interface Observations {
   readonly shifted: { readonly run: readonly State[]; readonly shift: Shift } | null;
   /** Of the first run, from its first input on. */
   readonly commits: readonly Commit[];
+  /** Only with several databases. For each of `commits`: the last offset fetched by then, by topic and partition. */
+  readonly fetchedBefore?: readonly ReadonlyMap<string, number>[];
   /** The tables that the service writes when it is idle or starts, and those of its commits that were seen. */
   readonly background: readonly string[];
   readonly idleCommits: readonly Commit[];
@@ -31,6 +35,8 @@ export interface NewRow {
   readonly first: Entry;
   /** Before its deletion, if it is deleted. */
   last: Entry;
+  /** The commit that has inserted it, if that was seen. */
+  readonly commit?: Commit;
   /** The other tables of the commit that has inserted it. */
   readonly insertedWith: readonly string[];
   /** Whether a later commit has changed or deleted it. */
@@ -69,6 +75,11 @@ export class Observed {
         for (const table of index > 0 ? state.tables : []) this.learnSteps(run[index - 1], table, index - 1);
     this.followCommits();
     for (const table of this.tables) this.addUnseenRows(table, first[0]);
+  }
+
+  /** The name of a database says nothing about its tables. */
+  ownName({ kind, name }: Place): string {
+    return kind === 'table' && this.seen.fetchedBefore ? splitTable(name).table : name;
   }
 
   /** At the checkpoints of all runs. */
@@ -113,7 +124,7 @@ export class Observed {
   }
 
   private followCommits(): void {
-    const current = new Map<string, { readonly row: NewRow; readonly commit: Commit }>();
+    const current = new Map<string, NewRow>();
     for (const commit of this.seen.commits) {
       const names = [...new Set(commit.map(({ table }) => table))];
       for (const { table: name, before, after } of commit) {
@@ -124,14 +135,14 @@ export class Observed {
         let known = before ? current.get(JSON.stringify([name, before])) : undefined;
         if (!before) {
           const insertedWith = names.filter((each) => each !== name);
-          known = { row: { first: last, last, insertedWith, isMarked: false, isDeleted: false }, commit };
-          addTo(this.newRows, name, known.row);
+          known = { first: last, last, commit, insertedWith, isMarked: false, isDeleted: false };
+          addTo(this.newRows, name, known);
         } else {
           const old = rowEntry(table, before);
           for (const leaf of old.leaves) this.passedValues.add(`${fieldKey(old, leaf)} ${leaf.text}`);
         }
         if (!known) continue;
-        Object.assign(known.row, { last, isMarked: known.commit !== commit, isDeleted: after === null });
+        Object.assign(known, { last, isMarked: known.commit !== commit, isDeleted: after === null });
         current.set(JSON.stringify([name, after]), known);
       }
     }

@@ -122,7 +122,7 @@ export class Roles {
     const failure = words.find(({ text }) => isFailureText(text ?? ''));
     const duplicate = words.find(({ text }) => isDuplicateText(text ?? ''));
     if (observed.written.has(placeKey(place))) {
-      if (!table || !isLogName(place.name))
+      if (!table || !isLogName(observed.ownName(place)))
         return table && duplicate ? role('note', 'name', valueEntry(place, duplicate)) : null;
       // A log of attempts tells a failed one by a column that is empty without faults, or by another status.
       const filled = words.find((leaf) => observed.valuesOf(entry, leaf).every(({ text }) => !text));
@@ -133,7 +133,7 @@ export class Roles {
     if (isSpringRetry(entry)) return role('retries', 'library');
     if (!table && observed.seen.readTopics.includes(place.name) && learnt.messages.isWhole(entry.leaves))
       return role('retries', 'observation');
-    return isLogName(place.name) || (table && (failure || duplicate)) ? role('note', 'name') : null;
+    return isLogName(observed.ownName(place)) || (table && (failure || duplicate)) ? role('note', 'name') : null;
   }
 
   /** Of a row that is the only one with its content, this says nothing. */
@@ -244,10 +244,11 @@ export class Roles {
     if (table && !isCompared && learnt.background.hasTable(table)) return ['background', 'observation'];
     const messageTable = table && learnt.messageTables.tables.get(table.name);
     if (messageTable) return [messageTable.kind, messageTable.source];
-    if (place.kind !== 'stub' && isDeadLetterName(place.name) && !observed.written.has(placeKey(place)))
+    if (place.kind !== 'stub' && isDeadLetterName(observed.ownName(place)) && !observed.written.has(placeKey(place)))
       return ['dead-letters', 'name'];
     if (table && !isCompared && this.isRequestLog(table)) return ['note', 'likeness'];
-    if (!table || isCompared || !isToolTableName(table.name)) return ['work', isCompared ? 'user' : 'observation'];
+    if (!table || isCompared || !isToolTableName(observed.ownName(place)))
+      return ['work', isCompared ? 'user' : 'observation'];
     const hasInput = (entry: Entry) =>
       entry.table?.name === table.name && entry.leaves.some((leaf) => observed.given.isFromInput(leaf));
     return observed.entries.flat().some(hasInput) ||

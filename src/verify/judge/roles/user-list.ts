@@ -66,5 +66,5 @@ export class UserList {
 }
 
 function namesOf({ kind, name }: Place): string[] {
-  return kind === 'table' ? [name, `public.${name}`] : [name];
+  return kind === 'table' ? [name, `public.${name}`, name.replace('/', '/public.')] : [name];
 }

@@ -24,7 +24,7 @@ export class StatementInjection extends Injection {
     servers.watchers.push({
       login: () => (shape === null && !this.hasFired ? hit(serverErrors.startingUp) : null),
       statement: (statement) => {
-        if (this.hasFired || shapeOf(statement.text) !== shape || !isDue(statement)) return null;
+        if (this.hasFired || shapeOf(statement) !== shape || !isDue(statement)) return null;
         if (trouble === 'read-only') return hit(serverErrors.readOnly(statement.verb));
         return hit(trouble === 'deadlock' || trouble === 'timeout' ? serverErrors[trouble] : 'cut');
       },
@@ -37,12 +37,12 @@ export class RefusalInjection extends Injection {
   constructor(stage: Stage, { shape, value }: Poison & { readonly kind: 'refusal' }) {
     super(stage);
     const { servers, journal } = stage.harness;
-    const targetOf = (text: string) => /^insert into [^\s(]+/i.exec(text)?.[0] ?? text;
+    const targetOf = (text: string) => /^(?:[\w-]+: )?insert into [^\s(]+/i.exec(text)?.[0] ?? text;
     const error = Number.isNaN(Number(value)) ? serverErrors.badText : serverErrors.badNumber;
     let told = 0;
     servers.watchers.push({
       statement: (statement) => {
-        if (targetOf(shapeOf(statement.text)) !== targetOf(shape) || !carries(statement, value)) return null;
+        if (targetOf(shapeOf(statement)) !== targetOf(shape) || !carries(statement, value)) return null;
         if (told++ < outageAttempts) journal.add({ kind: 'statement-fault', shape, code: error.code });
         this.fires();
         return error;

@@ -1,7 +1,7 @@
 import type { RowChange } from '../../../../common/model/sql.js';
 import { tokensOf } from '../../../postgres/sql/lexer.js';
 import { literal } from '../../../postgres/sql/quote.js';
-import { ArmedFaults } from '../../armed-faults.js';
+import { reportedName, type Upstream } from '../upstream.js';
 import { tableNameSql } from '../gate-sql.js';
 import type { Gatekeeper } from '../gatekeeper.js';
 import type { ProxyEvent, SlotEvent } from '../proxy-event.js';
@@ -23,13 +23,13 @@ const publishedSql = (names: readonly string[]) => `SELECT ${tableNameSql('root'
 
 /** The slots of one database that a client has read. Every asynchronous method may throw `ServerUnavailable`. */
 export class Slots {
-  readonly faults: ConfirmFaults = new ArmedFaults(() => true);
   readonly #slots = new Map<string, Slot>();
 
   constructor(
-    private readonly database: string,
+    private readonly upstream: Upstream,
     private readonly gatekeeper: Gatekeeper,
     private readonly report: (event: ProxyEvent) => void,
+    readonly faults: ConfirmFaults,
   ) {}
 
   get(name: string): Slot | undefined {
@@ -48,8 +48,8 @@ export class Slots {
       this.tell('gone', gone);
     }
     if (!plugin || !position) return undefined;
-    const source = publications.join(', ') || plugin;
-    const slot = this.#slots.get(name) ?? new Slot(slotPrefix(this.database) + name, name, source, published);
+    const source = reportedName(this.upstream, publications.join(', ') || plugin);
+    const slot = this.#slots.get(name) ?? new Slot(slotPrefix(this.upstream.database) + name, name, source, published);
     [slot.source, slot.published] = [source, published];
     this.#slots.set(name, slot);
     slot.confirmed(positionOf(position));
@@ -77,8 +77,9 @@ export class Slots {
   async #publishedBy(publications: readonly string[]): Promise<Published> {
     if (publications.length === 0) return null;
     const tables = new Map<string, RowChange['kind'][]>();
-    for (const [table, isOfAll, ...flags] of await this.#ask(publishedSql(publications))) {
+    for (const [name, isOfAll, ...flags] of await this.#ask(publishedSql(publications))) {
       if (isOfAll === 't') return null;
+      const table = name && reportedName(this.upstream, name);
       if (table) tables.set(table, [...(tables.get(table) ?? []), ...kinds.filter((_, at) => flags[at] === 't')]);
     }
     return tables;

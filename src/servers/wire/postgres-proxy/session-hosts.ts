@@ -1,0 +1,40 @@
+import type { ConfirmFaults } from './replication/confirm-rule.js';
+import { Slots } from './replication/slots.js';
+import { Gatekeeper } from './gatekeeper.js';
+import { PreparedTransactions } from './prepared-transactions.js';
+import { type ProxyEvent, Refused } from './proxy-event.js';
+import type { SessionHost } from './session.js';
+import type { StatementWatcher } from './statements.js';
+import type { Upstream } from './upstream.js';
+
+type Shared = Omit<SessionHost, 'upstream' | 'gatekeeper' | 'prepared' | 'slots'>;
+
+/** What the sessions of one database share. Their logins and statements carry its name, if it has one. */
+export function hostOf(upstream: Upstream, shared: Shared, confirmFaults: ConfirmFaults): SessionHost {
+  const gatekeeper = new Gatekeeper(upstream.address);
+  const prepared = new PreparedTransactions(gatekeeper, shared.report);
+  const slots = new Slots(upstream, gatekeeper, shared.report, confirmFaults);
+  const host = { ...shared, upstream, gatekeeper, prepared, slots };
+  const { name: database } = upstream;
+  if (database === undefined) return host;
+  const { watcher: inner } = shared;
+  const watcher: StatementWatcher | undefined = inner && {
+    statement: (statement) => inner.statement({ ...statement, database }),
+    login: () => inner.login(),
+    change: async () => inner.change?.(),
+  };
+  const report = (event: ProxyEvent) =>
+    shared.report(event.kind === 'login' || event.kind === 'statement' ? { ...event, database } : event);
+  return { ...host, watcher, report };
+}
+
+/** A database without a name takes every client. @throws Refused */
+export function hostFor(hosts: readonly SessionHost[], parameters: ReadonlyMap<string, string>): SessionHost {
+  // As in PostgreSQL, the name of the user stands in for that of the database.
+  const name = Buffer.from(parameters.get('database') || parameters.get('user') || '', 'latin1').toString();
+  const host = hosts.find(({ upstream }) => (upstream.name ?? name) === name);
+  if (host) return host;
+  const known = hosts.flatMap(({ upstream }) => upstream.name ?? []);
+  const message = `database "${name}" does not exist; inbox-sim has ${known.join(', ')}`;
+  throw new Refused({ reason: 'unknown-database', name, known }, '3D000', message);
+}

@@ -1,0 +1,131 @@
+import type { Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
+import { severalDatabases, splitStatement, tableIn } from '../database-names.js';
+import { CannotVerify } from '../result.js';
+import type { Service, SetupStep } from '../service-file/service.js';
+import type { Shift, Table } from '../state.js';
+import type { Database } from './database.js';
+import type { Databases } from './databases.js';
+import type { KeptRows } from './kept-rows.js';
+import { shiftSequences } from './shift-sequences.js';
+
+/** `name` is that of the service file; null if the service has only one database. */
+interface Member {
+  readonly name: string | null;
+  readonly database: Database;
+}
+
+/** All databases of a service, as templates or for one schedule. Every method may throw `ServerUnavailable`. */
+export class DatabaseGroup {
+  private constructor(
+    private readonly server: Databases,
+    private readonly members: readonly Member[],
+  ) {}
+
+  /** The SQL files with which the setup of a database begins run only once. @throws CannotVerify 'setup-failed' */
+  static async templatesOf(service: Service, server: Databases): Promise<DatabaseGroup> {
+    const names = severalDatabases(service);
+    const members: Member[] = [];
+    for (const name of names.length > 0 ? names : [null]) members.push({ name, database: await server.create(null) });
+    const group = new DatabaseGroup(server, members);
+    const repeated = repeatedSetup(service);
+    for (const step of service.setup) if (step.kind === 'sql' && !repeated.includes(step)) await group.runFiles(step);
+    await group.#each(({ database }) => database.endSessions());
+    return group;
+  }
+
+  /** If it fails, the copies that it has made are dropped at the end of the run. */
+  async copy(): Promise<DatabaseGroup> {
+    const members = await this.#each(async ({ name, database }) => ({
+      name,
+      database: await this.server.create(database),
+    }));
+    return new DatabaseGroup(this.server, members);
+  }
+
+  get upstreams(): Upstream[] {
+    return this.members.map(({ name, database }) => ({ ...database.upstream, ...(name !== null && { name }) }));
+  }
+
+  async runFiles(step: SetupStep & { readonly kind: 'sql' }): Promise<void> {
+    await this.#named(step.database)?.runFiles(step.files);
+  }
+
+  async watch(): Promise<void> {
+    await this.#each(({ database }) => database.watch());
+  }
+
+  /** One snapshot of each database. @throws CannotVerify 'too-many-rows' */
+  async tables(mayBeLocked?: () => boolean): Promise<Table[]> {
+    const tables = await this.#each(({ name, database }) =>
+      database.tables(mayBeLocked).then(
+        (own) => (name === null ? own : own.map((table) => withDatabase(name, table))),
+        (error: unknown) => {
+          if (!(error instanceof CannotVerify) || error.obstacle.kind !== 'too-many-rows') throw error;
+          throw new CannotVerify({ ...error.obstacle, table: tableIn(name, error.obstacle.table) });
+        },
+      ),
+    );
+    return tables.flat();
+  }
+
+  /** Null if a table was locked. */
+  async keepRows(): Promise<KeptRows[] | null> {
+    const kept = await this.#each(({ database }) => database.keepRows());
+    return kept.every((rows) => rows !== null) ? kept : null;
+  }
+
+  /** Returns whether it could. */
+  async restoreRows(kept: readonly KeptRows[]): Promise<boolean> {
+    return (await this.#each(({ database }, at) => database.restoreRows(kept[at] ?? []))).every(Boolean);
+  }
+
+  /** No two sequences get the same step, even in different databases. */
+  async shiftSequences(): Promise<Shift['sequences']> {
+    const all: Shift['sequences'][number][] = [];
+    for (const { name, database } of this.members) {
+      const highest = Math.max(0, ...all.map(({ steps: [step = 0] }) => step));
+      for (const each of await shiftSequences(database.upstream.address, highest))
+        all.push({ ...each, name: tableIn(name, each.name) });
+    }
+    return all;
+  }
+
+  async showsTriggersTo(shape: string): Promise<boolean> {
+    const { database, sql } = splitStatement(shape);
+    return (await this.#named(database)?.showsTriggersTo(sql)) ?? false;
+  }
+
+  async drop(): Promise<void> {
+    await this.#each(({ database }) => database.drop());
+  }
+
+  #named(name: string | null | undefined): Database | undefined {
+    return this.members.find((each) => each.name === null || each.name === name)?.database;
+  }
+
+  /** Side by side. When it rejects, nothing runs any more. */
+  async #each<Result>(job: (member: Member, at: number) => Promise<Result>): Promise<Result[]> {
+    const jobs = this.members.map(job);
+    await Promise.allSettled(jobs);
+    return Promise.all(jobs);
+  }
+}
+
+/** A command may prepare more than the database, so every run repeats a database's setup from its first command on. */
+export function repeatedSetup({ setup }: Service): SetupStep[] {
+  return setup.filter((step, at) =>
+    setup.slice(0, at + 1).some(({ kind, database }) => kind === 'run' && database === step.database),
+  );
+}
+
+function withDatabase(database: string, { name, columns, rows }: Table): Table {
+  return {
+    name: tableIn(database, name),
+    columns: columns.map(({ sequence, references, ...column }) => ({
+      ...column,
+      sequence: sequence && tableIn(database, sequence),
+      references: references && { ...references, table: tableIn(database, references.table) },
+    })),
+    rows,
+  };
+}

@@ -1,0 +1,50 @@
+// With several databases, the events of one service are the input of another. A row that stores such an event is in an
+// inbox, however much it looks like the row of the outbox from which the event has come.
+
+import type { LogRecord } from '../../../common/model/record.js';
+import { splitTable } from '../../database-names.js';
+import { type Entry, recordEntry } from '../entries.js';
+import type { Observed } from './observed.js';
+
+const keyOf = ({ place, item }: Entry): string => JSON.stringify([place.name, item]);
+
+/** Which of its own records the service had fetched when it inserted a row. With one database, it knows of none. */
+export class Arrivals {
+  private readonly byRow = new Map<Entry, ReadonlySet<Entry>>();
+
+  constructor(
+    private readonly observed: Observed,
+    sent: readonly Entry[],
+  ) {
+    const { commits, fetchedBefore, runs } = observed.seen;
+    if (!fetchedBefore) return;
+    const byKey = new Map(sent.map((entry) => [keyOf(entry), entry]));
+    const records = (runs[0]?.at(-1)?.records ?? []).map(
+      (each) => [each, byKey.get(keyOf(recordEntry(each)))] as const,
+    );
+    const byCommit = new Map(
+      commits.map((commit, at) => {
+        const isFetched = ({ topic, partition, offset }: LogRecord) =>
+          offset <= (fetchedBefore[at]?.get(`${topic} ${partition}`) ?? -1);
+        return [commit, new Set(records.flatMap(([record, entry]) => (entry && isFetched(record) ? entry : [])))];
+      }),
+    );
+    for (const { first, last, commit } of [...observed.newRows.values()].flat()) {
+      const arrived = commit && byCommit.get(commit);
+      if (arrived) this.byRow.set(first, arrived).set(last, arrived);
+    }
+  }
+
+  get hasSeveralDatabases(): boolean {
+    return this.observed.seen.fetchedBefore !== undefined;
+  }
+
+  /** For the first or the last version of a new row. */
+  before(row: Entry): ReadonlySet<Entry> {
+    return this.byRow.get(row) ?? new Set();
+  }
+
+  areInOneDatabase(table: string, other: string): boolean {
+    return !this.hasSeveralDatabases || splitTable(table).database === splitTable(other).database;
+  }
+}
