@@ -10,7 +10,7 @@ import type { View } from './view.js';
 
 /** What does not fail is told briefly. */
 const briefly: Partial<Record<FoundBug['weight'], readonly BugFact['key'][]>> = {
-  warning: ['difference', 'cure', 'lesson', 'shownBy', 'replay', 'harmless', 'meant', 'accept'],
+  warning: ['difference', 'database', 'cure', 'lesson', 'shownBy', 'replay', 'harmless', 'meant', 'accept'],
   known: ['shownBy'],
 };
 

@@ -35,8 +35,9 @@ const consumer = kafka.consumer({
   groupId: 'billing',
   heartbeatInterval: 200,
   maxWaitTimeInMs: 100,
-  retry: { ...retry, restartOnFailure: async () => true },
+  retry,
 });
+consumer.on(consumer.events.CRASH, ({ payload }) => payload.restart || process.exit(1));
 await retrying(() => consumer.subscribe({ topic: 'orders', fromBeginning: true }));
 await consumer.run({
   autoCommit: false,

@@ -1,0 +1,163 @@
+// A shop and its billing, with a database each: test/support/services/two-databases.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { beforeAll, describe, expect } from 'vitest';
+import { parseServiceFile } from '../../src/app/load-service.js';
+import { entryOf } from '../../src/output/report/verify/bug-entry.js';
+import { bugsOf } from '../../src/output/report/verify/bugs.js';
+import { obstacleSentence } from '../../src/output/report/verify/obstacle.js';
+import { schedulePicture } from '../../src/output/report/verify/page.js';
+import { scheduleText } from '../../src/output/report/verify/phrases.js';
+import { View } from '../../src/output/report/verify/view.js';
+import { DatabaseGroup } from '../../src/verify/database/database-group.js';
+import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
+import type { CannotVerify, VerifyOptions } from '../../src/verify/result.js';
+import type { Service } from '../../src/verify/service-file/service.js';
+import { ofFile } from '../output/report/verify/made.js';
+import { inFolder, program } from '../support/cli.js';
+import { type OwnServer, startServer } from '../support/embedded-server.js';
+import { slow } from '../support/slow.js';
+import { writeFiles } from '../support/write-files.js';
+import { verdictsOf, verified } from './shop.js';
+
+const folder = fileURLToPath(new URL('../support/services/two-databases', import.meta.url));
+const path = join(folder, 'service.yaml');
+const original = readFileSync(path, 'utf8').replaceAll('exec node', `exec "${process.execPath}"`);
+
+function pair(...edits: [from: string, to: string][]): Service {
+  const text = edits.reduce((edited, [from, to]) => edited.replace(from, () => to), original);
+  const loaded = parseServiceFile({ path, text }, 'run');
+  if (loaded.kind !== 'service') throw new Error(JSON.stringify(loaded.diagnostics));
+  return loaded.service;
+}
+
+const hurried: [string, string] = ['patience: 5s', 'patience: 2s'];
+
+slow.describe('with a database each', () => {
+  let server: OwnServer;
+  let databases: Databases;
+  beforeAll(async () => {
+    server = await startServer();
+    databases = await openDatabases(server.url);
+    return () => databases.close().finally(() => server.stop());
+  });
+
+  async function bugOf(service: Service, id: string) {
+    const { clean, played } = await verified(service, databases, { replay: [id] });
+    const subject = { ...ofFile, service };
+    const [bug] = bugsOf(played, clean, subject);
+    const { name, facts } = entryOf(bug!, clean!, new View(subject, 'en'));
+    const lines = Object.fromEntries(facts.map(({ key, lines }) => [key, lines[0]]));
+    return { name, cure: bug?.cure, ...lines, picture: schedulePicture(played[0]!, clean!, subject) };
+  }
+
+  describe('a shop and its billing', { timeout: 240_000 }, () => {
+    slow.test('pass on a copy that runs already, and each table has its own role', async () => {
+      const service = pair(['patience:', 'ignore: [billing/outbox.key, outbox.sent_at]\npatience:']);
+      let compared: Parameters<VerifyOptions['onCompared']>[0] | undefined;
+      let statements: string[] = [];
+      const verification = await verified(service, databases, {
+        ...{ replay: ['1c', '5a', 'statement-2'], workers: 1, reuse: true },
+        onCompared: (each) => (compared = each),
+        onCleanRun(_, __, all) {
+          const view = new View({ ...ofFile, service }, 'en');
+          statements = all.flatMap((each) => (each.kind === 'statement' ? scheduleText(each, view) : []));
+        },
+      });
+      expect(verdictsOf(verification)).toEqual({ same: '1c 5a statement-2' });
+      expect(verification.clean).toMatchObject({
+        inboxes: ['billing/inbox'],
+        outboxes: ['shop/outbox', 'billing/outbox'],
+        warnings: [],
+      });
+      expect(compared).toMatchObject({ reuses: 2, unusedEntries: [{ list: 'ignore', entry: 'outbox.sent_at' }] });
+      expect(statements.join().match(/\w+: BEGIN/g)).toEqual(['billing: BEGIN', 'shop: BEGIN']);
+    });
+
+    slow.test('show a billing that ignores its inbox', async () => {
+      const { picture, ...bug } = await bugOf(pair(['billing.mjs right', 'billing.mjs ignores-inbox'], hurried), '1a');
+      expect(bug).toMatchObject({
+        name: 'Doubled in billing/payments',
+        database: 'The difference begins in billing.',
+        sql: 'billing: INSERT INTO payments (order_id, amount) VALUES ($1, $2) RETURNING id',
+        accept: '- { is: doubled, in: [billing/payments, payments], after: kill }',
+      });
+      const servers = picture.cast.flatMap((each) =>
+        each.kind === 'database' ? `${each.name}: ${each.tables.map(({ name }) => name).sort()}` : [],
+      );
+      expect(servers).toEqual(['shop: orders,outbox', 'billing: inbox,outbox,payments']);
+      const commits = picture.moments.flatMap(({ message }) => (message?.operation === 'commit' ? message.to : []));
+      expect([...new Set(commits)]).toEqual(['db:shop', 'db:billing']);
+    });
+
+    slow.test('show a shop that marks its row first, although it is the payment that is missing', async () =>
+      expect(await bugOf(pair(['shop.mjs right', 'shop.mjs marks-first'], hurried), '4a')).toMatchObject({
+        name: 'Half done in orders',
+        database: 'The difference begins in shop.',
+        cure: 'marks-first',
+      }),
+    );
+
+    slow.test.each([
+      [
+        'database: billing, env: { DATABASE_URL: "postgres://${postgres.address}/invoices" }',
+        'it asks for the database invoices, and "databases" has only shop, billing',
+      ],
+      [
+        'database: billing, env: { DATABASE_URL: "${databases.shop.url}" }',
+        'no process has connected to the database billing',
+      ],
+    ])('are told of the mistake in %s', async (keys, sentence) => {
+      const service = pair(['database: billing', keys], ['patience: 5s', 'start-timeout: 5s']);
+      const error = await verified(service, databases, { replay: ['1a'] }).catch((each: unknown) => each);
+      expect(obstacleSentence(error as CannotVerify, new View({ ...ofFile, service }, 'en'))).toContain(sentence);
+    });
+
+    slow.test.runIf(process.platform === 'linux')(
+      'pass in isolation, with a fixed port, names in their configs and setup commands, and leave nothing behind',
+      () =>
+        inFolder(async (cwd) => {
+          const own = await startServer();
+          const node = `exec "${process.execPath}"`;
+          const migrate = `import { readFileSync } from 'node:fs';
+            import { pool } from '${folder}/../database.mjs';
+            await pool.query('CREATE ROLE accountant; CREATE DATABASE billing;' + readFileSync('${folder}/billing.sql'));
+            await pool.end();`;
+          writeFiles(cwd, {
+            'migrate.mjs': migrate,
+            'service.yaml': original
+              .replace('./shop.sql', `"${folder}/shop.sql"`)
+              .replace('./billing.sql', `{ run: '${node} migrate.mjs' }`)
+              .replace('processes:', 'postgres: { port: 23432 }\nprocesses:')
+              .replace(
+                /database: (\w+)/g,
+                `cwd: "${folder}", database: $1, env: { DATABASE_URL: "postgres://app@127.0.0.1:23432/$1" }`,
+              ),
+          });
+          const args = ['service.yaml', '--isolate', '--replay', '1a', '--postgres', own.url, '--reporter', 'json'];
+          const { code, out, err } = await program(['verify', ...args], { cwd });
+          const left = await own
+            .ask(
+              `SELECT datname FROM pg_database WHERE oid >= 16384 UNION SELECT rolname FROM pg_roles WHERE oid >= 16384`,
+            )
+            .finally(() => own.stop());
+          expect({ code, err, left, report: JSON.parse(out || '{}') }).toMatchObject({
+            code: 0,
+            left: [],
+            report: { totals: { passed: 1, skipped: 0 } },
+          });
+        }),
+    );
+  });
+
+  slow.test('no two sequences are shifted by the same step', async () => {
+    const sequences = await (await DatabaseGroup.templatesOf(pair(), databases)).shiftSequences();
+    expect(sequences.map(({ name, steps }) => `${name} ${steps[0]}`)).toEqual([
+      'shop/orders_id_seq 1009',
+      'shop/outbox_id_seq 2018',
+      'billing/payments_id_seq 3027',
+    ]);
+  });
+});
