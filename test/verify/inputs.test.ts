@@ -22,7 +22,7 @@ test('a backlog has records or requests in a row, and few enough orders to play 
 });
 
 test('values do not change the shape of a statement, and the numbers of parameters stay', () => {
-  expect(shapeOf("UPDATE t1\n  SET n = 30, note = 'a' WHERE id = $1")).toBe(
+  expect(shapeOf({ text: "UPDATE t1\n  SET n = 30, note = 'a' WHERE id = $1" })).toBe(
     'UPDATE t1 SET n = ?, note = ? WHERE id = $1',
   );
 });

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { beforeAll, describe, expect } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { parseServiceFile } from '../../src/app/load-service.js';
 import { entryOf } from '../../src/output/report/verify/bug-entry.js';
 import { bugsOf } from '../../src/output/report/verify/bugs.js';
@@ -33,6 +33,7 @@ function pair(...edits: [from: string, to: string][]): Service {
   return loaded.service;
 }
 
+const testOnLinux = process.platform === 'linux' ? slow.test : () => {};
 const hurried: [string, string] = ['patience: 5s', 'patience: 2s'];
 
 slow.describe('with a database each', () => {
@@ -100,7 +101,7 @@ slow.describe('with a database each', () => {
       }),
     );
 
-    slow.test.each([
+    test.each([
       [
         'database: billing, env: { DATABASE_URL: "postgres://${postgres.address}/invoices" }',
         'it asks for the database invoices, and "databases" has only shop, billing',
@@ -115,7 +116,7 @@ slow.describe('with a database each', () => {
       expect(obstacleSentence(error as CannotVerify, new View({ ...ofFile, service }, 'en'))).toContain(sentence);
     });
 
-    slow.test.runIf(process.platform === 'linux')(
+    testOnLinux(
       'pass in isolation, with a fixed port, names in their configs and setup commands, and leave nothing behind',
       () =>
         inFolder(async (cwd) => {

@@ -114,7 +114,9 @@ export class DatabaseGroup {
 /** A command may prepare more than the database, so every run repeats a database's setup from its first command on. */
 export function repeatedSetup({ setup }: Service): SetupStep[] {
   return setup.filter((step, at) =>
-    setup.slice(0, at + 1).some(({ kind, database }) => kind === 'run' && database === step.database),
+    setup
+      .slice(0, at + 1)
+      .some(({ kind, database }) => kind === 'run' && (database === null || database === step.database)),
   );
 }
 
