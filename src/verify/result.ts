@@ -117,6 +117,8 @@ export interface CleanRun {
   /** The tables with one row for each message. */
   readonly inboxes: readonly string[];
   readonly outboxes: readonly string[];
+  /** Only with several databases: the outbox of each topic and stub that has one. */
+  readonly senders?: readonly { readonly outbox: string; readonly to: string }[];
   readonly hints: readonly Hint[];
   readonly warnings: readonly CleanWarning[];
 }

@@ -51,7 +51,7 @@ slow.describe('with a database each', () => {
     const [bug] = bugsOf(played, clean, subject);
     const { name, facts } = entryOf(bug!, clean!, new View(subject, 'en'));
     const lines = Object.fromEntries(facts.map(({ key, lines }) => [key, lines[0]]));
-    return { name, cure: bug?.cure, ...lines, picture: schedulePicture(played[0]!, clean!, subject) };
+    return { name, ...lines, cure: bug?.cure, picture: schedulePicture(played[0]!, clean!, subject) };
   }
 
   describe('a shop and its billing', { timeout: 240_000 }, () => {
@@ -71,6 +71,8 @@ slow.describe('with a database each', () => {
       expect(verification.clean).toMatchObject({
         inboxes: ['billing/inbox'],
         outboxes: ['shop/outbox', 'billing/outbox'],
+        senders: [
+{ outbox: 'shop/outbox', to: 'orders' }, { outbox: 'billing/outbox', to: 'payments' }],
         warnings: [],
       });
       expect(compared).toMatchObject({ reuses: 2, unusedEntries: [{ list: 'ignore', entry: 'outbox.sent_at' }] });

@@ -114,6 +114,7 @@ function cleanRunOf(planning: Planning): CleanRun {
     })),
     inboxes: roles.tablesOf('inbox'),
     outboxes: roles.tablesOf('outbox', 'unsent-outbox'),
+    ...(databaseCount(service) > 1 && { senders: roles.senders() }),
     hints: [
       ...reference.plays[0].withoutAcks.map((topic) => ({ kind: 'no-acks', topic }) as const),
       ...hintsOf(service, reference),

@@ -4,7 +4,7 @@ import { changeOf } from '../../../verify/change.js';
 import type { CleanRun, Finding, Happening, Played } from '../../../verify/result.js';
 import { type Fault, type LastingChange, overlaps, type Schedule, siteOf } from '../../../verify/schedule.js';
 import type { Cure } from './cure-lessons.js';
-import { originOf, withinDatabase } from './origin.js';
+import { originOf } from './origin.js';
 import { aroundFault, commitsOffsetInHold, isSameChange, ownerOf } from './phrases.js';
 import type { Subject } from './view.js';
 
@@ -32,12 +32,14 @@ export function cureOf(
   { service }: Subject,
 ): Cure | null {
   const origin = originOf(finding, whole, service);
-  const clean = origin ? withinDatabase(whole, origin.database) : whole;
-  const { input, before, after } = aroundFault(schedule, happenings, finding.input);
+  const clean = origin?.clean ?? whole;
+  const isOwn = (change: LastingChange | null) => !change || !origin?.isForeign(change);
+  const { input, ...around } = aroundFault(schedule, happenings, finding.input);
+  const [before = [], after = []] = [around.before, around.after].map((some) => some.filter((each) => isOwn(changeOf(each))));
   // A difference that has come before the fault says nothing about it.
   if (before.length === 0 && after.length === 0) return null;
   if (outcome.kind === 'needs-restart') return ofStandstill(schedule);
-  const usual = clean.sites.flatMap((site) => (site.input === input ? site.change : []));
+  const usual = clean.sites.flatMap((site) => (site.input === input && isOwn(site.change) ? site.change : []));
   const isDownstream = origin?.isDownstream ?? differsDownstream(finding, usual, clean);
   const isRequest = service.input[input]?.kind === 'http' && !isDownstream;
   const first = schedule.faults[0]?.kind ?? schedule.feed.way;

@@ -16,6 +16,8 @@ export interface MessageTable {
   readonly rows: readonly NewRow[];
   /** Whether the table serves only its messages. An order that is marked as published is an outbox and work at once. */
   readonly isPure: boolean;
+  /** The topics and stubs whose messages its rows hold. */
+  readonly targets: readonly string[];
 }
 
 /** A column that holds a sent message. It has all its fields, or at least all that the input has given. */
@@ -48,7 +50,8 @@ export class MessageTables {
     for (const [index, { table, rows }] of candidates.entries()) {
       const payloads = stored[index]?.map((each) => each.find(({ message, size }) => size === largest.get(message)));
       const found = this.outboxOf(table, rows, payloads ?? [], largest) ?? this.otherOf(table, rows);
-      if (found) this.tables.set(table.name, { ...found, rows });
+      const targets = [...new Set(payloads?.flatMap((each) => each?.message.place.name ?? []))];
+      if (found) this.tables.set(table.name, { ...found, rows, targets });
     }
   }
 
@@ -126,7 +129,7 @@ export class MessageTables {
     return subject.some((row) => messages.sentWith(row.last).some((sent) => !taken.has(sent) && share(row.last, sent)));
   }
 
-  private otherOf(table: Table, rows: readonly NewRow[]): Omit<MessageTable, 'rows'> | null {
+  private otherOf(table: Table, rows: readonly NewRow[]): Omit<MessageTable, 'rows' | 'targets'> | null {
     const { observed, messages } = this;
     if (this.isNamedOutbox(table)) return { kind: 'unsent-outbox', source: 'name', isPure: false };
     const inbox = this.inboxSourceOf(table, rows);

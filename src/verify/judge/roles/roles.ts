@@ -69,6 +69,12 @@ export class Roles {
     );
   }
 
+  /** Each outbox, with each topic or stub that its rows go to. */
+  senders(): { outbox: string; to: string }[] {
+    const { tables } = this.learnt.messageTables;
+    return this.tablesOf('outbox').flatMap((outbox) => tables.get(outbox)?.targets.map((to) => ({ outbox, to })) ?? []);
+  }
+
   /** Whether the place is an inbox or an outbox that holds no work of its own. */
   servesMessages({ kind, name }: Place): boolean {
     return kind === 'table' && (this.learnt.messageTables.tables.get(name)?.isPure ?? false);
