@@ -72,7 +72,9 @@ slow.describe('with a database each', () => {
         inboxes: ['billing/inbox'],
         outboxes: ['shop/outbox', 'billing/outbox'],
         senders: [
-{ outbox: 'shop/outbox', to: 'orders' }, { outbox: 'billing/outbox', to: 'payments' }],
+          { outbox: 'shop/outbox', to: 'orders' },
+          { outbox: 'billing/outbox', to: 'payments' },
+        ],
         warnings: [],
       });
       expect(compared).toMatchObject({ reuses: 2, unusedEntries: [{ list: 'ignore', entry: 'outbox.sent_at' }] });

@@ -41,7 +41,12 @@ export interface SharedResources {
 
 /** After one of these the service cannot work, however long we wait. */
 const fatalRefusals: readonly Refusal['reason'][] = ['tls', 'sasl', 'consumer-protocol', 'share-groups', 'foreign'];
-const fatalPostgresRefusals: readonly ProxyRefusal['reason'][] = ['replication', 'physical-replication', 'slot-name', 'unknown-database'];
+const fatalPostgresRefusals: readonly ProxyRefusal['reason'][] = [
+  'replication',
+  'physical-replication',
+  'slot-name',
+  'unknown-database',
+];
 
 const mostShiftedPartitions = 32;
 

@@ -35,7 +35,9 @@ export function cureOf(
   const clean = origin?.clean ?? whole;
   const isOwn = (change: LastingChange | null) => !change || !origin?.isForeign(change);
   const { input, ...around } = aroundFault(schedule, happenings, finding.input);
-  const [before = [], after = []] = [around.before, around.after].map((some) => some.filter((each) => isOwn(changeOf(each))));
+  const [before = [], after = []] = [around.before, around.after].map((some) =>
+    some.filter((each) => isOwn(changeOf(each))),
+  );
   // A difference that has come before the fault says nothing about it.
   if (before.length === 0 && after.length === 0) return null;
   if (outcome.kind === 'needs-restart') return ofStandstill(schedule);

@@ -1,8 +1,8 @@
-import type { ConfirmFaults } from './replication/confirm-rule.js';
-import { Slots } from './replication/slots.js';
 import { Gatekeeper } from './gatekeeper.js';
 import { PreparedTransactions } from './prepared-transactions.js';
 import { type ProxyEvent, Refused } from './proxy-event.js';
+import type { ConfirmFaults } from './replication/confirm-rule.js';
+import { Slots } from './replication/slots.js';
 import type { SessionHost } from './session.js';
 import type { StatementWatcher } from './statements.js';
 import type { Upstream } from './upstream.js';

@@ -1,7 +1,7 @@
-import { reportedName, type Upstream } from './upstream.js';
 import type { RowChange } from '../../../common/model/sql.js';
 import { parseRowText } from '../../postgres/changes/row-text.js';
 import { reportLimits } from './proxy-limits.js';
+import { reportedName, type Upstream } from './upstream.js';
 
 type RowMessage = [
   transaction: string,

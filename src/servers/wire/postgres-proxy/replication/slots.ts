@@ -1,10 +1,10 @@
 import type { RowChange } from '../../../../common/model/sql.js';
 import { tokensOf } from '../../../postgres/sql/lexer.js';
 import { literal } from '../../../postgres/sql/quote.js';
-import { reportedName, type Upstream } from '../upstream.js';
 import { tableNameSql } from '../gate-sql.js';
 import type { Gatekeeper } from '../gatekeeper.js';
 import type { ProxyEvent, SlotEvent } from '../proxy-event.js';
+import { reportedName, type Upstream } from '../upstream.js';
 import type { ConfirmFaults } from './confirm-rule.js';
 import { type Published, positionOf, Slot } from './slot.js';
 import { slotPrefix } from './slot-names.js';
