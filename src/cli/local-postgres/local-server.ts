@@ -1,13 +1,10 @@
-import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { chmodSync, chownSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import type { Socket } from 'node:net';
+import { chmodSync, chownSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { createInterface } from 'node:readline';
-import { fileURLToPath } from 'node:url';
 import { UsageError } from '../../app/errors.js';
 import { fileErrorText, words } from '../../app/words.js';
+import { Keeper } from '../../common/processes/keeper.js';
 import { visible } from '../../common/text/visible.js';
 import { markKnown } from '../../servers/postgres/server/connect-time.js';
 import type { Installation } from './installation.js';
@@ -23,9 +20,6 @@ export interface ServerPlan {
   readonly user: ServerUser | null;
   readonly settings: Readonly<Record<string, string | number>>;
 }
-
-/** The one line that the keeper prints. */
-export type KeeperReport = { readonly port: number } | { readonly failure: string };
 
 /** A throw-away server on 127.0.0.1. It ends with this process at the latest. */
 export interface LocalServer {
@@ -62,9 +56,6 @@ const settings = {
 
 const replicationSettings = { wal_level: 'logical', max_replication_slots: 200, max_wal_senders: 100 };
 
-/** How long an exit waits for the keeper, from the first request to stop. The keeper finishes its work in any case. */
-const exitMilliseconds = 3000;
-
 /** @throws UsageError if the server does not start. */
 export async function startLocalServer(
   installation: Installation,
@@ -77,21 +68,22 @@ export async function startLocalServer(
   const limits = { max_connections: maxConnections, max_prepared_transactions: allowsPrepared ? maxConnections : 0 };
   const all = { ...settings, ...limits, ...(allowsReplication && replicationSettings) };
   const plan: ServerPlan = { ...files, installation, user, settings: all };
-  const { keeper, stop } = startKeeper(plan);
-  const giveUp = () => void keeper.stdin?.destroy();
+  const job = { module: new URL('./server-job.js', import.meta.url).href, argument: plan };
+  const keeper = new Keeper({ folder: plan.folder, job });
+  const stop = () => keeper.close();
+  const giveUp = () => void stop();
   signal?.addEventListener('abort', giveUp);
-  const report = await reportOf(keeper);
+  const report = await keeper.jobReport<{ readonly port: number }>();
   signal?.removeEventListener('abort', giveUp);
   if ('failure' in report || signal?.aborted) await stop();
   signal?.throwIfAborted();
   if ('failure' in report) {
     throw new UsageError(words().server.local.notStarted(visible(installation.bin), visible(report.failure)));
   }
-  // A server that was not stopped must not keep this process alive.
-  for (const handle of [keeper, keeper.stdin as Socket, keeper.stdout as Socket]) handle.unref();
-  markKnown({ place: `127.0.0.1:${report.port}/postgres` });
-  const url = `postgres://postgres:${password}@127.0.0.1:${report.port}/postgres`;
-  return { port: report.port, url, data: plan.data, stop };
+  const { port } = report.result;
+  markKnown({ place: `127.0.0.1:${port}/postgres` });
+  const url = `postgres://postgres:${password}@127.0.0.1:${port}/postgres`;
+  return { port, url, data: plan.data, stop };
 }
 
 function createFolder(password: string, user: ServerUser | null): Pick<ServerPlan, 'folder' | 'data' | 'passwordFile'> {
@@ -113,45 +105,4 @@ function createFolder(password: string, user: ServerUser | null): Pick<ServerPla
     if (folder !== null) rmSync(folder, { recursive: true, force: true });
     throw new UsageError(words().server.local.noFolder(visible(parent), fileErrorText(error)));
   }
-}
-
-function startKeeper(plan: ServerPlan): { keeper: ChildProcess; stop(): Promise<void> } {
-  // PGDATA, PGPORT and the like are meant for the user's own server.
-  const inherited = Object.entries(process.env).filter(([name]) => !/^(?:PG|LC_|LANG|NODE_OPTIONS$)/.test(name));
-  const script = fileURLToPath(new URL('./keeper.js', import.meta.url));
-  const keeper = spawn(process.execPath, [script, JSON.stringify(plan)], {
-    cwd: join(plan.folder, '..'),
-    env: { ...Object.fromEntries(inherited), LC_ALL: 'C' },
-    stdio: ['pipe', 'pipe', 'ignore'],
-    // Ctrl-C goes to the whole foreground process group.
-    detached: true,
-    windowsHide: true,
-  });
-  let deadline: number | null = null;
-  // This blocks, so that an interrupted run cannot go on to report that its server is gone.
-  const stopAtExit = () => {
-    keeper.stdin.destroy();
-    deadline ??= performance.now() + exitMilliseconds;
-    const never = new Int32Array(new SharedArrayBuffer(4));
-    while (existsSync(plan.folder) && performance.now() < deadline) Atomics.wait(never, 0, 0, 10);
-  };
-  process.on('exit', stopAtExit);
-  const closed = new Promise((done) => keeper.on('exit', done).on('error', done));
-  const stop = async () => {
-    deadline ??= performance.now() + exitMilliseconds;
-    keeper.ref();
-    keeper.stdin.destroy();
-    await closed;
-    process.off('exit', stopAtExit);
-    rmSync(plan.folder, { recursive: true, force: true, maxRetries: 5 });
-  };
-  return { keeper, stop };
-}
-
-function reportOf(keeper: ChildProcess): Promise<KeeperReport> {
-  return new Promise((done) => {
-    createInterface(keeper.stdout as Socket).once('line', (line) => done(JSON.parse(line)));
-    keeper.on('error', ({ message }) => done({ failure: message }));
-    keeper.on('close', (code, signal) => done({ failure: signal ?? `exit code ${code}` }));
-  });
 }

@@ -1,4 +1,7 @@
-import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process';
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import type { Writable } from 'node:stream';
+import { Keeper, removeFolder } from '../../common/processes/keeper.js';
+import { groupOf, ProcessTree } from '../../common/processes/process-tree.js';
 import { goBuildFolder } from './go-build-folder.js';
 
 export interface ProcessExit {
@@ -8,56 +11,58 @@ export interface ProcessExit {
 
 const isWindows = process.platform === 'win32';
 
-/**
- * Runs the command `$1` beside a guard, which kills the group once descriptor 3 closes. The system closes it however
- * inbox-sim ends, even by SIGKILL. The guard is not the command's child, so the command never waits for it.
- */
-const guardedCommand = '( (read line <&3; kill -s KILL -- -$$) & ) >/dev/null 2>&1; exec /bin/sh -c "$1" sh 3<&-';
+/** The command `$1` starts only after a line on descriptor 3, which comes when the keeper knows the group. */
+const gate = 'read -r line <&3 || exit; exec /bin/sh -c "$1" sh 3<&-';
 
 /** How long to wait for the pipes to close. A daemon that has left the group may hold them forever. */
 const closeMilliseconds = 500;
 
-const liveGroups = new Set<ProcessGroup>();
-process.on('exit', () => {
-  for (const group of liveGroups) group.kill();
-});
+/** A program starts again for every run, so all share one keeper. */
+let sharedKeeper: Keeper | undefined;
 
 /** A shell command with all the processes that it starts, such as the binary behind `go run`. */
 export class ProcessGroup {
   readonly child: ChildProcessWithoutNullStreams;
   /** Resolves once the command has ended and its output has been read. */
   readonly ended: Promise<ProcessExit>;
-  readonly #removeBuildFolder: () => void;
+  readonly #keeper: Keeper;
+  readonly #buildFolder: string | null;
+  /** Null once the group has been killed. */
+  #tree: ProcessTree | null = null;
 
   constructor(command: string, programEnv: NodeJS.ProcessEnv, cwd: string | undefined) {
-    const { env, remove } = goBuildFolder(command, programEnv);
-    this.#removeBuildFolder = remove;
+    sharedKeeper ??= new Keeper();
+    this.#keeper = sharedKeeper;
+    this.#buildFolder = goBuildFolder(command, programEnv);
+    const env = this.#buildFolder ? { ...programEnv, GOTMPDIR: this.#buildFolder } : programEnv;
     const child = isWindows
       ? spawn(command, { env, cwd, shell: true, windowsHide: true })
-      : spawn('/bin/sh', ['-c', guardedCommand, 'sh', command], {
+      : spawn('/bin/sh', ['-c', gate, 'sh', command], {
           env,
           cwd,
           detached: true,
           stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
         });
     this.child = child;
-    liveGroups.add(this);
     // A broken pipe shows as the program's exit or silence.
     for (const stream of child.stdio ?? []) stream?.on('error', () => {});
+    if (child.pid !== undefined) {
+      this.#tree = new ProcessTree(groupOf(child.pid, this.#keeper.newMark()));
+      this.#keeper.keep(this.#tree, () => (child.stdio[3] as Writable | undefined)?.end('\n'), this.#buildFolder);
+    }
     this.ended = new Promise((resolve) => {
       let timer: NodeJS.Timeout | undefined;
       const end = (code: number | null, signal: string | null) => {
         clearTimeout(timer);
-        liveGroups.delete(this);
         for (const stream of child.stdio ?? []) stream?.destroy();
-        remove();
+        this.#forget();
         resolve({ code, signal });
       };
       child.on('error', () => end(null, null));
       child.on('close', end);
       child.on('exit', (code, signal) => {
         // Windows may already have given the id to another process.
-        if (isWindows) liveGroups.delete(this);
+        if (isWindows) this.#forget();
         this.kill();
         timer = setTimeout(end, closeMilliseconds, code, signal);
       });
@@ -65,15 +70,14 @@ export class ProcessGroup {
   }
 
   kill(): void {
-    const { pid } = this.child;
-    if (!liveGroups.delete(this) || pid === undefined) return;
-    try {
-      if (isWindows) spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore', windowsHide: true });
-      else process.kill(-pid, 'SIGKILL');
-    } catch {
-      // The group has already ended.
-    }
+    this.#tree?.signal('SIGKILL');
     // The simulator may exit before it sees the group end.
-    this.#removeBuildFolder();
+    this.#forget();
+  }
+
+  #forget(): void {
+    removeFolder(this.#buildFolder);
+    if (this.#tree) this.#keeper.forget(this.#tree);
+    this.#tree = null;
   }
 }

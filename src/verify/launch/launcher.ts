@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { Bug } from '../../common/base/assert.js';
 import type { Service } from '../service-file/service.js';
 import type { Addresses } from './addresses.js';
-import { Custody } from './custody.js';
+import { openRunFolder } from './run-folder.js';
 import { PortPool, type PortRange, quietRange } from './ports.js';
 import { type CopyListener, ServiceCopy } from './service-copy.js';
 
@@ -25,7 +25,7 @@ export async function openLauncher({
   ports = quietRange(),
   env = process.env,
 }: LauncherOptions = {}): Promise<Launcher> {
-  const custody = new Custody();
+  const { folder: runFolder, keeper } = openRunFolder();
   const pool = new PortPool(ports);
   const copies = new Set<ServiceCopy>();
   let count = 0;
@@ -33,9 +33,9 @@ export async function openLauncher({
   return {
     async prepare(service, addresses, listener) {
       if (closed) throw new Bug('the launcher is closed');
-      const folder = join(custody.folder, String(++count));
+      const folder = join(runFolder, String(++count));
       const onClosed = () => void copies.delete(copy);
-      const copy: ServiceCopy = new ServiceCopy(service, listener, { folder, custody, pool, userEnv: env, onClosed });
+      const copy: ServiceCopy = new ServiceCopy(service, listener, { folder, keeper, pool, userEnv: env, onClosed });
       copies.add(copy);
       try {
         await copy.prepare(addresses);
@@ -46,7 +46,7 @@ export async function openLauncher({
       return copy;
     },
     close() {
-      closed ??= Promise.all([...copies].map((copy) => copy.close())).then(() => custody.close());
+      closed ??= Promise.all([...copies].map((copy) => copy.close())).then(() => keeper.close());
       return closed;
     },
   };

@@ -1,7 +1,7 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import type { Writable } from 'node:stream';
-import type { Custody } from './custody.js';
-import { markVariable, ProcessTree, rootOf } from './process-tree.js';
+import type { Keeper } from '../../common/processes/keeper.js';
+import { markVariable, ProcessTree, rootOf } from '../../common/processes/process-tree.js';
 
 export interface ShellCommand {
   readonly command: string;
@@ -23,17 +23,17 @@ export class RunningCommand {
   /** Resolves when all processes are gone: to `exit 1` or `SIGSEGV`, or to null after {@link kill} or {@link stop}. */
   readonly ended: Promise<string | null>;
   readonly #tree: ProcessTree | null = null;
-  readonly #custody: Custody;
+  readonly #keeper: Keeper;
   #state: 'running' | 'stopping' | 'ending' = 'running';
   #status: string | null = null;
   #onEnded: (status: string | null) => void = () => {};
 
-  constructor({ command, cwd, env, output, entry }: ShellCommand, custody: Custody) {
-    this.#custody = custody;
+  constructor({ command, cwd, env, output, entry }: ShellCommand, keeper: Keeper) {
+    this.#keeper = keeper;
     this.ended = new Promise((resolve) => {
       this.#onEnded = resolve;
     });
-    const mark = custody.newMark();
+    const mark = keeper.newMark();
     const onError = (error: NodeJS.ErrnoException) => this.#onExit(error.code ?? error.message);
     let child: ChildProcessByStdio<Writable, null, null>;
     try {
@@ -52,7 +52,7 @@ export class RunningCommand {
     if (child.pid === undefined) return;
     child.stdin.on('error', () => {});
     this.#tree = new ProcessTree(rootOf(child.pid, mark));
-    custody.keep(this.#tree, () => child.stdin.end('\n'));
+    keeper.keep(this.#tree, () => child.stdin.end('\n'));
   }
 
   signal(signal: 'SIGSTOP' | 'SIGCONT'): void {
@@ -93,7 +93,7 @@ export class RunningCommand {
     this.#state = 'ending';
     if (this.#tree) {
       await this.#tree.kill();
-      this.#custody.forget(this.#tree);
+      this.#keeper.forget(this.#tree);
     }
     this.#onEnded(this.#status);
     return this.ended;

@@ -2,11 +2,11 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
 import { Bug, present } from '../../common/base/assert.js';
+import { type Keeper, removeFolder } from '../../common/processes/keeper.js';
 import { CannotVerify } from '../result.js';
 import type { Command, Service } from '../service-file/service.js';
 import { canFill, fillCommand, fillTemplate, type Lookup } from '../service-file/template.js';
 import { type Addresses, addressValues, valueFor } from './addresses.js';
-import { type Custody, removeFolder } from './custody.js';
 import { environmentOf } from './environment.js';
 import { Namespace } from './isolation/namespace.js';
 import { CannotIsolate } from './isolation/programs.js';
@@ -25,7 +25,7 @@ export interface CopyListener {
 export interface CopyHome {
   /** Does not exist yet. */
   readonly folder: string;
-  readonly custody: Custody;
+  readonly keeper: Keeper;
   readonly pool: PortPool;
   readonly userEnv: NodeJS.ProcessEnv;
   onClosed(): void;
@@ -202,7 +202,7 @@ export class ServiceCopy {
         output: this.#pipeOf(name),
         entry: this.#namespace?.entry ?? [],
       },
-      this.#home.custody,
+      this.#home.keeper,
     );
     this.#running.set(name, running);
     void running.ended.then(() => {

@@ -164,4 +164,17 @@ describe('nothing outlives the run', () => {
     parent.kill(signal);
     await expectToEnd(String(pid).trim());
   });
+
+  test('SIGKILL to the simulator ends a frozen program, and removes the build folder of go run', async () => {
+    const module = new URL('../../../dist/cli/own-program/process-group.js', import.meta.url);
+    const script = `import { ProcessGroup } from '${module}';
+      new ProcessGroup('echo $$ $GOTMPDIR; sleep 600 # go run', process.env).child.stdout.pipe(process.stdout);`;
+    const parent = spawn(process.execPath, ['--input-type=module', '--eval', script]);
+    const [, pid, folder = ''] = /^(\d+) (.*)/.exec(String(await once(parent.stdout, 'data'))) ?? [];
+    process.kill(-Number(pid), 'SIGSTOP');
+    expect(existsSync(folder)).toBe(true);
+    parent.kill('SIGKILL');
+    await expectToEnd(pid);
+    await expect.poll(() => existsSync(folder), { timeout: 30_000 }).toBe(false);
+  });
 });

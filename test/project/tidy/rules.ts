@@ -9,6 +9,7 @@ export const ranks: Readonly<Record<string, number>> = {
   'common/base': 0,
   'common/model': 1,
   'common/platform': 1,
+  'common/processes': 2,
   'common/text': 2,
   'common/yaml': 2,
   'servers/kafka': 3,
@@ -102,7 +103,7 @@ const nondeterministic: readonly (readonly [pattern: RegExp, instead: string])[]
 /** The core uses neither the real date nor randomness. Biome bans Node's modules and globals there. */
 export const determinismRule: Rule = (sources) =>
   sources
-    .filter(({ path }) => !['cli', 'servers/wire', 'verify'].includes(folderOf(path)) && path !== 'build.ts')
+    .filter(({ path }) => !['cli', 'common/processes', 'servers/wire', 'verify'].includes(folderOf(path)) && path !== 'build.ts')
     .flatMap((source) =>
       nondeterministic.flatMap(([pattern, instead]) =>
         [...source.code.matchAll(pattern)].map(

@@ -2,7 +2,7 @@ import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import type { Server, Socket } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { Custody } from '../custody.js';
+import { openRunFolder } from '../run-folder.js';
 import { bridge } from './bridge.js';
 import type { HolderReply, HolderTask } from './holder.js';
 import { hostSockets, postgresFolders } from './host-sockets.js';
@@ -109,14 +109,14 @@ export class Namespace {
 
 /** Runs an empty command in a namespace, to learn whether this system allows all the steps. @throws CannotIsolate */
 export async function tryIsolation(): Promise<void> {
-  const custody = new Custody();
+  const { folder, keeper } = openRunFolder();
   try {
-    const namespace = await Namespace.open(custody.folder, new Map());
+    const namespace = await Namespace.open(folder, new Map());
     const [program, ...args] = namespace.entry;
     await promisify(execFile)(program, [...args, '/bin/sh', '-c', ':'])
       .catch(({ stderr, message }: Error & { stderr?: string }) => Promise.reject(refusal(stderr || message)))
       .finally(() => namespace.close());
   } finally {
-    await custody.close();
+    await keeper.close();
   }
 }

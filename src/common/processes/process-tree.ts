@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -9,7 +10,7 @@ export interface TreeRoot {
   /** The leader of the tree's session and process group. */
   readonly pid: number;
   readonly mark: string;
-  /** When the leader started, in the ticks of `/proc`; null on a system without it. */
+  /** When the leader started, in the ticks of `/proc`; null on a system without it, or if only the group counts. */
   readonly started: number | null;
 }
 
@@ -36,6 +37,11 @@ export function rootOf(pid: number, mark: string): TreeRoot {
   return { pid, mark, started: entryOf(pid)?.started ?? null };
 }
 
+/** Leaves out the processes that leave the group, such as a build daemon that the next start will use. */
+export function groupOf(pid: number, mark: string): TreeRoot {
+  return { pid, mark, started: null };
+}
+
 /**
  * A process with all that it has started. That is its process group and, on Linux, also the processes that have left the
  * group, as `timeout`, `setsid` and daemons do.
@@ -45,8 +51,12 @@ export class ProcessTree {
 
   constructor(readonly root: TreeRoot) {}
 
-  /** Each process gets the signal once. */
+  /** Each process gets the signal once. On Windows, any signal kills. */
   signal(signal: NodeJS.Signals): void {
+    if (process.platform === 'win32') {
+      spawnSync('taskkill', ['/pid', String(this.root.pid), '/t', '/f'], { stdio: 'ignore', windowsHide: true });
+      return;
+    }
     // Search first: a child cannot be traced to a parent that has died.
     let members = this.#search();
     send(-this.root.pid, signal);

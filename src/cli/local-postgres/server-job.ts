@@ -1,0 +1,125 @@
+// Creates, starts and stops the server of `--postgres local`. It runs in the process of a `Keeper`.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { closeSync, openSync, readFileSync, rmSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { join } from 'node:path';
+import type { KeeperJob } from '../../common/processes/keeper.js';
+import { copyPackage } from './embedded-package.js';
+import type { ServerPlan } from './local-server.js';
+
+/** A busy machine may take minutes for what an idle one does in a second. */
+const startSeconds = 300;
+const commandMilliseconds = (startSeconds + 10) * 1000;
+const portAttempts = 5;
+
+/** The embedded PostgreSQL has the first. Older versions of macOS and glibc lack it. */
+const characterLocales = ['C.UTF-8', 'en_US.UTF-8', 'C'];
+
+export function createJob(plan: ServerPlan): KeeperJob {
+  return new ServerJob(plan);
+}
+
+class ServerJob implements KeeperJob {
+  readonly #log: string;
+  #bin: string;
+
+  constructor(private readonly plan: ServerPlan) {
+    this.#log = join(plan.folder, 'log');
+    this.#bin = plan.installation.bin;
+  }
+
+  async start(ending: AbortSignal): Promise<{ readonly port: number }> {
+    const { installation, folder, settings, data } = this.plan;
+    if (installation.needsCopy) this.#bin = copyPackage(this.#bin, folder);
+    await this.#initialise(ending);
+    for (let attempt = 1; ; attempt++) {
+      ending.throwIfAborted();
+      const port = await freePort();
+      const options = Object.entries({ ...settings, port }).map(([name, value]) => `-c ${name}=${value}`);
+      const args = ['start', '--wait', `--timeout=${startSeconds}`, '--silent', '-D', data, '-o', options.join(' ')];
+      // Never cancelled: `pg_ctl stop` cannot find a server that has only begun to start.
+      if (await this.#run('pg_ctl', args)) return { port };
+      // Another process may have taken the port meanwhile.
+      if (attempt === portAttempts || !this.#logText().includes('could not bind')) throw this.#failureOf('pg_ctl');
+    }
+  }
+
+  /** Writes no file, because the disk may be full. */
+  async stop(): Promise<void> {
+    const args = ['stop', '--wait', '--mode=immediate', '-D', this.plan.data];
+    const child = spawn(join(this.#bin, 'pg_ctl'), args, { ...this.#spawnOptions(), stdio: 'ignore' });
+    await once(child, 'exit').catch(() => {});
+  }
+
+  async #initialise(ending: AbortSignal): Promise<void> {
+    const { passwordFile, installation, data } = this.plan;
+    const options = ['--username=postgres', `--pwfile=${passwordFile}`, '--auth=scram-sha-256', '--no-sync'];
+    // A random password of this length needs no slow hash, and a run opens many connections.
+    if (installation.majorVersion >= 16) options.push('--set=scram_iterations=1');
+    for (const locale of characterLocales) {
+      const format = ['--encoding=UTF8', '--locale=C', `--lc-ctype=${locale}`, '--wal-segsize=1'];
+      if (await this.#run('initdb', [`--pgdata=${data}`, ...options, ...format], ending)) return rmSync(passwordFile);
+      if (!this.#logText().includes('invalid locale')) break;
+    }
+    throw this.#failureOf('initdb');
+  }
+
+  /** Runs a program of PostgreSQL, with its output in the log. Returns whether it succeeded. */
+  async #run(name: string, args: readonly string[], cancel?: AbortSignal): Promise<boolean> {
+    cancel?.throwIfAborted();
+    const output = openSync(this.#log, 'w');
+    const child = spawn(join(this.#bin, name), args, {
+      ...this.#spawnOptions(),
+      cwd: this.plan.folder,
+      stdio: ['ignore', output, output],
+      detached: process.platform !== 'win32',
+    });
+    closeSync(output);
+    const kill = (signal: NodeJS.Signals) => {
+      try {
+        process.kill(-Number(child.pid), signal);
+      } catch {
+        child.kill(signal);
+      }
+    };
+    // Unlike SIGKILL, this lets a backend release its shared memory.
+    const terminate = () => kill('SIGTERM');
+    cancel?.addEventListener('abort', terminate);
+    const timer = setTimeout(kill, commandMilliseconds, 'SIGKILL');
+    try {
+      return (await once(child, 'exit'))[0] === 0;
+    } finally {
+      clearTimeout(timer);
+      cancel?.removeEventListener('abort', terminate);
+    }
+  }
+
+  #spawnOptions() {
+    const { user } = this.plan;
+    // PGDATA, PGPORT and the like are meant for the user's own server.
+    const inherited = Object.entries(process.env).filter(([name]) => !/^(?:PG|LC_|LANG)/.test(name));
+    const env = { ...Object.fromEntries(inherited), LC_ALL: 'C' };
+    return { env, windowsHide: true, ...(user && { uid: user.uid, gid: user.gid }) };
+  }
+
+  #logText(): string {
+    return readFileSync(this.#log, 'utf8');
+  }
+
+  /** The first complaint in the log, which names the cause; the later ones follow from it. */
+  #failureOf(name: string): Error {
+    const lines = this.#logText().trim().split('\n');
+    const line = lines.find((each) => /FATAL|PANIC|error:|could not/.test(each)) ?? lines.at(-1);
+    return new Error(line?.replace(/^.*(?=FATAL|PANIC)/, '') || `${name} failed`);
+  }
+}
+
+async function freePort(): Promise<number> {
+  const probe = createServer().listen(0, '127.0.0.1');
+  await once(probe, 'listening');
+  const { port } = probe.address() as AddressInfo;
+  await once(probe.close(), 'close');
+  return port;
+}

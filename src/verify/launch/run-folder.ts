@@ -1,0 +1,17 @@
+import { randomBytes } from 'node:crypto';
+import { mkdirSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { resolve } from 'node:path';
+import { Keeper } from '../../common/processes/keeper.js';
+import { CannotVerify } from '../result.js';
+
+/** A temporary folder, and the keeper that removes it. @throws CannotVerify if the folder cannot be made. */
+export function openRunFolder(): { readonly folder: string; readonly keeper: Keeper } {
+  const folder = resolve(tmpdir(), `inbox-sim-run-${randomBytes(4).toString('hex')}`);
+  try {
+    mkdirSync(folder, { mode: 0o700 });
+  } catch (error) {
+    throw new CannotVerify({ kind: 'setup-failed', step: `mkdir ${folder}`, detail: (error as Error).message });
+  }
+  return { folder, keeper: new Keeper({ folder }) };
+}
