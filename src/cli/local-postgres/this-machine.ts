@@ -10,14 +10,12 @@ export async function startOnThisMachine(
   prefersContrib = false,
   options: StartOptions = {},
 ): Promise<LocalServer> {
-  const status = new StatusLine();
-  const timer = setInterval(() => status.update(() => words().server.local.starting), 250);
+  const status = new StatusLine().follow(() => words().server.local.starting);
   try {
     const user = serverUser();
     const installation = findInstallation({ env: process.env, cwd: process.cwd(), root: '', user }, prefersContrib);
     return await startLocalServer(installation, user, maxConnections, options);
   } finally {
-    clearInterval(timer);
-    status.clear();
+    status.end();
   }
 }

@@ -1,32 +1,82 @@
+import { excerpt } from '../../common/text/excerpt.js';
+import { writeStderr } from '../stderr.js';
 import { clearLine } from './pager.js';
 
 const refreshMilliseconds = 200;
+const tickMilliseconds = 250;
 
 /** Whether stderr can erase a line. */
 export function hasStatusLine(): boolean {
   return process.stderr.isTTY && process.env.TERM !== 'dumb';
 }
 
-/** Shows progress on a terminal once a command has printed nothing for a while. */
-export class StatusLine {
-  #nextUpdateAt: number;
-  #isShown = false;
+export interface StatusOptions {
+  /** How long the command must have printed nothing. With 0 the progress shows at once, whatever else is printed. */
+  readonly silenceMilliseconds?: number;
+  /** Where stderr cannot erase a line, it gets a whole line this often. By default it gets none. */
+  readonly logMilliseconds?: number;
+}
 
-  constructor(readonly silenceMilliseconds = 2000) {
-    this.#nextUpdateAt = performance.now() + silenceMilliseconds;
+/** Null while there is nothing to say. */
+type StatusText = () => string | null;
+
+/** The progress of every command: one line on stderr, which is redrawn and finally erased. */
+export class StatusLine {
+  readonly #silence: number;
+  readonly #logInterval: number;
+  #nextDrawAt: number;
+  #nextLogAt: number;
+  #isShown = false;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor({ silenceMilliseconds = 2000, logMilliseconds = Number.POSITIVE_INFINITY }: StatusOptions = {}) {
+    this.#silence = silenceMilliseconds;
+    this.#logInterval = logMilliseconds;
+    this.#nextDrawAt = performance.now() + silenceMilliseconds;
+    this.#nextLogAt = performance.now() + logMilliseconds;
   }
 
-  update(text: () => string): void {
-    if (!hasStatusLine() || performance.now() < this.#nextUpdateAt) return;
-    process.stderr.write(clearLine + text());
-    this.#isShown = true;
-    this.#nextUpdateAt = performance.now() + refreshMilliseconds;
+  /** Calls `text` only if a line is due, so a loop may call this often. */
+  update(text: StatusText): void {
+    const now = performance.now();
+    if (now < (hasStatusLine() ? this.#nextDrawAt : this.#nextLogAt)) return;
+    const line = text();
+    if (line === null) return;
+    if (hasStatusLine()) {
+      process.stderr.write(clearLine + fitted(line, (process.stderr.columns || 80) - 1));
+      this.#isShown = true;
+    } else writeStderr(`${line}\n`);
+    this.#nextDrawAt = now + refreshMilliseconds;
+    this.#nextLogAt = now + this.#logInterval;
+  }
+
+  /** Replaces the line at once, for a phase that will not update it. */
+  show(line: string): void {
+    this.#nextDrawAt = 0;
+    this.update(() => line);
+  }
+
+  /** Updates the line by a timer, until {@link end}. */
+  follow(text: StatusText): this {
+    this.#timer = setInterval(() => this.update(text), tickMilliseconds).unref();
+    return this;
   }
 
   /** Call it before printing anything else. */
   clear(): void {
     if (this.#isShown) process.stderr.write(clearLine);
     this.#isShown = false;
-    this.#nextUpdateAt = performance.now() + this.silenceMilliseconds;
+    this.#nextDrawAt = performance.now() + this.#silence;
+    if (this.#silence > 0) this.#nextLogAt = performance.now() + this.#logInterval;
   }
+
+  end(): void {
+    clearInterval(this.#timer);
+    this.clear();
+  }
+}
+
+/** A line that wraps could not be erased. */
+function fitted(line: string, width: number): string {
+  return line.length <= width ? line : excerpt(line, width - 1, { furtherCharacters: () => '…' });
 }

@@ -93,7 +93,7 @@ export class MendGame implements Game {
   async #attack(): Promise<undefined> {
     const { screen, loaded, server } = this.context;
     const { begun, progress } = screen.texts.attack;
-    const status = screen.isPlain ? null : new StatusLine(0);
+    const status = screen.isPlain ? null : new StatusLine({ silenceMilliseconds: 0 });
     if (!status) screen.say(begun);
     await screen.flush();
     status?.update(() => begun);

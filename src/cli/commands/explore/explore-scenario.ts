@@ -33,12 +33,13 @@ import { applyProgramFlags, checkVariantNotReplaced } from '../../own-program/pr
 import { inputPathsOf } from '../../scenario-inputs.js';
 import { writeStderr } from '../../stderr.js';
 import { page, pagerPrompt } from '../../terminal/pager.js';
+import { StatusLine } from '../../terminal/status-line.js';
 import { displayOf } from '../../terminal/terminal.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
 import { defaultStatelessBudget, type ExploreFlags } from './explore-flags.js';
-import { createProgressLine } from './progress-line.js';
+import { progressText } from './progress-text.js';
 
 /** Explores one variant, or two with `--against`, and writes the report. Returns the exit code. */
 export async function exploreScenario(command: ScenarioCommand<ExploreFlags>): Promise<number> {
@@ -109,11 +110,11 @@ async function exploreVariant(
     sample === undefined
       ? (flags.budget ?? (isStateless ? defaultStatelessBudget : defaultBudget))
       : { schedules: sample };
-  const progress = createProgressLine(lang, budget);
+  const progress = new StatusLine({ silenceMilliseconds: 0 });
   onInterrupt(() => progress.end());
   const startedAt = nodeHost.milliseconds();
   const shouldStop = async (current: Progress) => {
-    progress.show(current, nodeHost.milliseconds() - startedAt);
+    progress.update(() => progressText(current, nodeHost.milliseconds() - startedAt, budget, lang));
     await yieldIfDue();
     if (signal.aborted) return true;
     return 'schedules' in budget
@@ -126,7 +127,8 @@ async function exploreVariant(
   const onEnd = ({ world: { recorder } }: FreeRun) => {
     for (const { kind } of ownMistakesOf({ trace: recorder.events, world: recorder.monitor.world })) mistakes.add(kind);
   };
-  const options = { bound, shouldStop, chooser, signal, programs, onEnd, onShorten: progress.showShortening };
+  const onShorten = () => progress.show(wordings[lang].exploration.stateless.shortening);
+  const options = { bound, shouldStop, chooser, signal, programs, onEnd, onShorten };
   const search = isStateless ? exploreStateless : explore;
   const exploration = await withAuthorsLines(search(base, server, options), base, server).finally(() => progress.end());
   const { counterexample } = exploration;

@@ -36,7 +36,7 @@ import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
 import { HeldEvents } from './held-events.js';
 import { asksForReport, type RunFlags } from './run-flags.js';
-import { RunProgress } from './run-progress.js';
+import { followSteps } from './run-progress.js';
 import type { Stepper } from './stepper.js';
 
 /** The inputs that all modes of `run` share. */
@@ -207,7 +207,9 @@ async function streamReport(context: RunContext): Promise<PlayedBranches & { rea
   const { loaded, server, flags, options, textOptions, output } = context;
   const { scenario, file, lang } = loaded;
   const story = new Story(scenario, options, textOptions);
-  const progress = new RunProgress(ownProgramsOf(scenario).size > 0);
+  let playing: { readonly step: number } | undefined;
+  const stepText = () => (playing ? story.format.words.pager.playing(playing.step) : null);
+  const progress = followSteps(stepText, ownProgramsOf(scenario).size > 0);
   const write = (text: string) => {
     progress.clear();
     output.write(text);
@@ -220,8 +222,6 @@ async function streamReport(context: RunContext): Promise<PlayedBranches & { rea
     if (flags.out === undefined) held.release();
   });
   let branch: BranchSpec | undefined;
-  // The heading waits for the first event, so that no report starts if PostgreSQL rejects the setup.
-  let hasBegun = false;
   const addEnding = (reason: string, othersGoOn: boolean) =>
     pager.add(
       (branch && !story.shows(branch) ? story.beginBranch(branch) : '') + story.abortedEnding(reason, othersGoOn),
@@ -234,9 +234,10 @@ async function streamReport(context: RunContext): Promise<PlayedBranches & { rea
         branch = next;
       },
       onEvent: (event, world) => {
-        if (!hasBegun) pager.add(story.header(world));
-        hasBegun = true;
-        progress.update(() => story.format.words.pager.playing(world.step));
+        // The heading waits for the first event, so that no report starts if PostgreSQL rejects the setup.
+        if (!playing) pager.add(story.header(world));
+        playing = world;
+        progress.update(stepText);
         if (!branch || !story.shows(branch)) return story.skipEvent(event);
         if (event.kind === 'world-began') pager.add(story.beginBranch(branch));
         held.add(event);
@@ -262,7 +263,7 @@ async function streamReport(context: RunContext): Promise<PlayedBranches & { rea
     progress.end();
     held.release();
     const reason = abortReasonOf(error, file.name, lang);
-    if (reason === null || !hasBegun) throw error;
+    if (reason === null || !playing) throw error;
     if (!(error instanceof UsageError && error.cause instanceof BranchesRefused)) addEnding(reason, false);
     await pager.finish();
     await output.finish();

@@ -18,9 +18,8 @@ export async function fillCluster(
   client: OwnClient,
   words: ServeWording,
 ): Promise<void> {
-  const status = new StatusLine();
   let sent = 0;
-  const progress = setInterval(() => status.update(() => words.loading(sent, records.length)), 100);
+  const status = new StatusLine().follow(() => words.loading(sent, records.length));
   try {
     for (const topic of topics) await client.createTopic(topic);
     for (const { topic, partition, batch } of batchesOf(records)) {
@@ -32,8 +31,7 @@ export async function fillCluster(
   } catch (error) {
     throw error instanceof NotStored ? new UsageError(words.notLoaded(error.topic, error.message)) : error;
   } finally {
-    clearInterval(progress);
-    status.clear();
+    status.end();
   }
 }
 

@@ -3,8 +3,8 @@ import type { Ending } from '../../../output/report/verify/verdict.js';
 import { type Compared, nothingCompared, type Played, type VerifyOptions } from '../../../verify/result.js';
 import type { Schedule } from '../../../verify/schedule.js';
 import { unplayed } from '../../../verify/schedule-runner.js';
-import type { ProgressDisplay } from './progress-display.js';
 import type { VerifyOutputs } from './verify-outputs.js';
+import type { VerifyProgress } from './verify-progress.js';
 
 /** Prints what a verification tells, and keeps it for a run that ends early. */
 export class RunListener {
@@ -17,7 +17,7 @@ export class RunListener {
 
   constructor(
     private readonly outputs: VerifyOutputs,
-    private readonly progress: ProgressDisplay,
+    private readonly progress: VerifyProgress,
     private readonly interrupt: AbortSignal,
     private readonly onlyLists: boolean,
   ) {}

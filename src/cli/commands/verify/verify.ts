@@ -17,7 +17,6 @@ import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import { diagnosticLayoutOf, displayOf, languageOf } from '../../terminal/terminal.js';
 import { guardRealData } from './confirm-dangers.js';
 import { LastFailures } from './last-failures.js';
-import { ProgressDisplay } from './progress-display.js';
 import { RunListener } from './run-listener.js';
 import { invocationOf, subjectOf, verifyCommand } from './subject.js';
 import { tellRewrites } from './tell-rewrites.js';
@@ -25,6 +24,7 @@ import { TimeLimit, within } from './time-limit.js';
 import { explainVerifyError } from './verify-errors.js';
 import type { VerifyFlags } from './verify-flags.js';
 import { openVerifyOutputs, type VerifyOutputs } from './verify-outputs.js';
+import { VerifyProgress } from './verify-progress.js';
 
 /** Such as `3c`, `race-1`, `3d+1a` or `race`. */
 const isId = (word: string) =>
@@ -96,7 +96,7 @@ async function playAll(
   const postgres = flags.postgres ?? localServer;
   const signal = interruptSignal();
   const limit = new TimeLimit(budget, signal);
-  const progress = new ProgressDisplay(onStderr);
+  const progress = new VerifyProgress(onStderr);
   const seen = new RunListener(outputs, progress, signal, flags.list === true);
   let databases: Databases | null = null;
   let closing: Promise<unknown> | null = null;

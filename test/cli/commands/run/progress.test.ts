@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { RunProgress } from '../../../../src/cli/commands/run/run-progress.js';
+import { followSteps } from '../../../../src/cli/commands/run/run-progress.js';
 import { bin, ended, inFolder } from '../../../support/cli.js';
 import { slow } from '../../../support/slow.js';
 
@@ -15,14 +15,16 @@ afterEach(() => {
 });
 
 /** What stderr has after a step that sends no event for this long. */
-function writtenDuring(milliseconds: number, { isTTY = false, hasOwnProgram = false } = {}): string[] {
+function writtenDuring(
+  milliseconds: number,
+  { isTTY = false, hasOwnProgram = false, term = 'xterm', columns = 80 } = {},
+): string[] {
   const written: string[] = [];
   const write = (text: string) => written.push(text);
-  Object.defineProperty(process, 'stderr', { value: { isTTY, write }, configurable: true });
-  vi.stubEnv('TERM', 'xterm');
+  Object.defineProperty(process, 'stderr', { value: { isTTY, write, columns }, configurable: true });
+  vi.stubEnv('TERM', term);
   vi.useFakeTimers();
-  const progress = new RunProgress(hasOwnProgram);
-  progress.update(() => 'step 3');
+  const progress = followSteps(() => 'step 3', hasOwnProgram);
   vi.advanceTimersByTime(milliseconds);
   progress.end();
   vi.advanceTimersByTime(60_000);
@@ -33,6 +35,11 @@ test('a long step shows a status line on a terminal, and erases it', () => {
   expect(writtenDuring(1900, { isTTY: true })).toEqual([]);
   expect(writtenDuring(2100, { isTTY: true })).toEqual(['\r\u001b[Kstep 3', '\r\u001b[K']);
   expect(writtenDuring(25_000, { isTTY: true, hasOwnProgram: true })).toEqual([]);
+});
+
+test('a status line is never wider than the terminal, and a dumb terminal counts as a log', () => {
+  expect(writtenDuring(2100, { isTTY: true, columns: 5 })[0]).toBe('\r\u001b[Kste…');
+  expect(writtenDuring(11_000, { isTTY: true, term: 'dumb' })).toEqual(['step 3\n']);
 });
 
 test('a long step writes a line to a log every ten seconds', () => {

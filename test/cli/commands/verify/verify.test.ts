@@ -5,9 +5,9 @@ import { fileURLToPath } from 'node:url';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { UsageError } from '../../../../src/app/errors.js';
 import { confirmDangers } from '../../../../src/cli/commands/verify/confirm-dangers.js';
-import { ProgressDisplay } from '../../../../src/cli/commands/verify/progress-display.js';
 import { verifyCommand } from '../../../../src/cli/commands/verify/subject.js';
 import { explainVerifyError } from '../../../../src/cli/commands/verify/verify-errors.js';
+import { VerifyProgress } from '../../../../src/cli/commands/verify/verify-progress.js';
 import { View } from '../../../../src/output/report/verify/view.js';
 import { ClusterUnavailable } from '../../../../src/servers/wire/kafka/forward/cluster-unavailable.js';
 import { NotStored } from '../../../../src/servers/wire/kafka/own-client.js';
@@ -130,7 +130,7 @@ test.each([
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
   vi.stubEnv('TERM', 'xterm');
   const stderr = replaceStream('stderr', isTTY);
-  const progress = new ProgressDisplay(view);
+  const progress = new VerifyProgress(view);
   for (const longestWait of [65_000, 64_000])
     progress.update({ phase: 'schedules', done: 3, total: 9, differing: 1, waiting: 2, longestWait, left: 110_000 });
   vi.advanceTimersByTime(milliseconds);

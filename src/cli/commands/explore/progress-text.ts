@@ -4,27 +4,7 @@ import { wordings } from '../../../output/wording/wordings.js';
 import type { Progress } from '../../../simulator/explore/explore.js';
 import type { Budget } from './explore-flags.js';
 
-/** The minimum interval between updates of the progress line. */
-const progressMilliseconds = 200;
-
-export function createProgressLine(lang: Language, budget: Budget) {
-  const { stderr } = process;
-  let shownAt = Number.NEGATIVE_INFINITY;
-  const replace = (text: string) => {
-    if (shownAt >= 0) stderr.write(`\r${text.slice(0, (stderr.columns || 80) - 1)}\u001b[K`);
-  };
-  return {
-    show: (progress: Progress, milliseconds: number) => {
-      if (!stderr.isTTY || milliseconds - shownAt < progressMilliseconds) return;
-      shownAt = milliseconds;
-      replace(progressText(progress, milliseconds, budget, lang));
-    },
-    showShortening: () => replace(wordings[lang].exploration.stateless.shortening),
-    end: () => replace(''),
-  };
-}
-
-function progressText(progress: Progress, milliseconds: number, budget: Budget, lang: Language): string {
+export function progressText(progress: Progress, milliseconds: number, budget: Budget, lang: Language): string {
   const { states, foundViolation, queued } = progress;
   const texts = wordings[lang].exploration;
   const format = (count: number) => formatCount(Math.round(count), lang);

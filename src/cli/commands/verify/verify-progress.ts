@@ -1,20 +1,16 @@
 import { durationText } from '../../../common/text/duration.js';
-import { cut, type View } from '../../../output/report/verify/view.js';
+import type { View } from '../../../output/report/verify/view.js';
 import type { Progress } from '../../../verify/result.js';
 import { writeStderr } from '../../stderr.js';
 import { StatusLine } from '../../terminal/status-line.js';
 
-/** A log gets a line this often, in place of the status line. */
-const logMilliseconds = 30_000;
 /** A shorter wait needs no explanation. */
 const longWaitMilliseconds = 15_000;
 
-/** Shows on stderr what a verification is doing. */
-export class ProgressDisplay {
-  readonly #status = new StatusLine(0);
+/** Words what a verification is doing, for the status line. */
+export class VerifyProgress {
+  readonly #status = new StatusLine({ silenceMilliseconds: 0, logMilliseconds: 30_000 }).follow(() => this.#line());
   readonly #begun = performance.now();
-  readonly #timer = setInterval(() => this.#show(), 250);
-  #loggedAt = this.#begun;
   #text: string | null = null;
   #hasExplainedWait = false;
 
@@ -41,20 +37,12 @@ export class ProgressDisplay {
   }
 
   end(): void {
-    clearInterval(this.#timer);
-    this.clear();
+    this.#status.end();
   }
 
-  #show(): void {
-    if (this.#text === null) return;
-    const now = performance.now();
-    const line = `[${this.view.words.progress.elapsed(Math.floor((now - this.#begun) / 1000))}] ${this.#text}`;
-    if (process.stderr.isTTY && process.env.TERM !== 'dumb') {
-      this.#status.update(() => cut(line, (process.stderr.columns || 80) - 1));
-    } else if (now - this.#loggedAt >= logMilliseconds) {
-      this.#loggedAt = now;
-      writeStderr(`${line}\n`);
-    }
+  #line(): string | null {
+    const seconds = Math.floor((performance.now() - this.#begun) / 1000);
+    return this.#text === null ? null : `[${this.view.words.progress.elapsed(seconds)}] ${this.#text}`;
   }
 }
 
