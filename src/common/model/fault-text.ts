@@ -3,19 +3,10 @@ import type { Arrival, Fault } from './fault.js';
 
 /** Formats a fault in the scenario language: `lost-reply`, `error: 53300`, `lost-request, noticed: later`. */
 export function faultText(fault: Fault): string {
-  switch (fault.kind) {
-    case 'error':
-      return `error: ${fault.code}`;
-    case 'delay':
-    case 'late-reply':
-      return `${fault.kind}: ${arrivalText(fault.until)}`;
-    case 'lost-request':
-    case 'lost-reply':
-      if (fault.connection) return `${fault.kind}, connection: kept`;
-      return fault.noticed ? `${fault.kind}, noticed: ${arrivalText(fault.noticed)}` : fault.kind;
-    default:
-      return fault.kind;
-  }
+  if ('code' in fault) return `${fault.kind}: ${fault.code}`;
+  if ('until' in fault) return `${fault.kind}: ${arrivalText(fault.until)}`;
+  if ('connection' in fault && fault.connection) return `${fault.kind}, connection: kept`;
+  return 'noticed' in fault && fault.noticed ? `${fault.kind}, noticed: ${arrivalText(fault.noticed)}` : fault.kind;
 }
 
 function arrivalText(arrival: Arrival): string {

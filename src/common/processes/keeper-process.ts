@@ -30,7 +30,8 @@ try {
   for await (const line of createInterface(process.stdin)) {
     // The last line may be cut short.
     const order = parseOrNull(line) as KeeperOrder | null;
-    if (order && 'keep' in order) kept.set(order.keep.mark, { tree: new ProcessTree(order.keep), folder: order.folder });
+    if (order && 'keep' in order)
+      kept.set(order.keep.mark, { tree: new ProcessTree(order.keep), folder: order.folder });
     else if (order) kept.delete(order.forget);
   }
 } finally {

@@ -1,4 +1,4 @@
-import { FAULT_KINDS } from '../../common/model/fault.js';
+import { DELAY_KINDS, FAULT_KINDS } from '../../common/model/fault.js';
 import { ACTOR_STEPS, INVARIANTS, OUTCOMES, RESET_POLICIES, WORLD_STEPS } from '../../common/model/names.js';
 import { allOperations, operationsOf } from '../../simulator/programs/operations.js';
 import { programs } from '../../simulator/programs/registry.js';
@@ -44,7 +44,7 @@ const knobNames = programs.flatMap(({ knobs }) => knobs.map(({ name }) => name))
  * because `termsIn` has their texts.
  */
 export function grammarTerms(wording: ExplainWording): Term[] {
-  const lasting = ['delay', 'late-reply', 'noticed'].map((key) => `steps.fault.<operation>.${key}: later`);
+  const lasting = [...DELAY_KINDS, 'noticed'].map((key) => `steps.fault.<operation>.${key}: later`);
   return [
     ...grammarKeys().flatMap((key) => termsOfKey(key, wording)),
     {

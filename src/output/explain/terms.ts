@@ -1,5 +1,6 @@
 import { DIAGNOSTIC_CODES, isWarning, SERVICE_CODES } from '../../common/model/diagnostic.js';
-import { FAULT_KINDS, faultTexts } from '../../common/model/fault.js';
+import { FAULT_KINDS } from '../../common/model/fault.js';
+import { faultTexts } from '../../common/model/fault-descriptions.js';
 import { INVARIANTS, OUTCOMES } from '../../common/model/names.js';
 import { REFUSAL_CODES } from '../../common/model/refusal.js';
 import { LANGUAGES, type Language } from '../../common/model/text.js';

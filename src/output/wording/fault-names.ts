@@ -22,3 +22,47 @@ export const faultNames: Record<Language, Record<FaultKind, string>> = {
     error: 'Ошибка сервера',
   },
 };
+
+/** The buttons under an operation on the page of a challenge. */
+export const faultButtons: Record<Language, Record<FaultKind, string>> = {
+  en: {
+    'crash-before': 'Crash just before it',
+    'crash-after': 'Crash right after it',
+    'lost-request': 'The request is lost',
+    'lost-reply': 'The reply is lost',
+    error: 'The server returns an error',
+    delay: 'The request is late',
+    'late-reply': 'The reply is late',
+  },
+  ru: {
+    'crash-before': 'Падение прямо перед ней',
+    'crash-after': 'Падение сразу после неё',
+    'lost-request': 'Запрос потерялся',
+    'lost-reply': 'Ответ потерялся',
+    error: 'Сервер вернул ошибку',
+    delay: 'Запрос задержался',
+    'late-reply': 'Ответ задержался',
+  },
+};
+
+/** The choices for an operation of the process `name` in a challenge on a terminal. */
+export const faultMoves: Record<Language, Record<FaultKind, (name: string) => string>> = {
+  en: {
+    'crash-before': (name) => `${name} crashes just before it`,
+    'crash-after': (name) => `it is done, and ${name} crashes just after it`,
+    'lost-request': () => 'the request is lost in the network, so it is not done',
+    'lost-reply': () => 'it is done, but the reply is lost in the network',
+    error: () => 'the server answers with an error',
+    delay: () => 'the request arrives late',
+    'late-reply': () => 'it is done, but the reply arrives late',
+  },
+  ru: {
+    'crash-before': (name) => `${name} упадёт прямо перед этим`,
+    'crash-after': (name) => `запрос выполнится, и сразу после этого ${name} упадёт`,
+    'lost-request': () => 'запрос потеряется в сети и не выполнится',
+    'lost-reply': () => 'запрос выполнится, но ответ потеряется в сети',
+    error: () => 'сервер вернёт ошибку',
+    delay: () => 'запрос дойдёт с опозданием',
+    'late-reply': () => 'запрос выполнится, но ответ опоздает',
+  },
+};

@@ -1,3 +1,4 @@
+import { requestUnder } from '../../common/model/fault.js';
 import { isLocalCall } from '../../output/picture/cast.js';
 import type { Message } from '../../output/picture/picture.js';
 import type { Labels } from './labels.js';
@@ -7,7 +8,7 @@ export type Leg = 'arrived' | 'lost' | 'hanging' | 'none';
 
 export function legsOf(message: Message): { request: Leg; reply: Leg } {
   const { client, server, fault, oneWay } = message;
-  if (client === 'not-sent' || fault === 'crash-before' || isLocalCall(message))
+  if (client === 'not-sent' || requestUnder(fault) === 'unsent' || isLocalCall(message))
     return { request: 'none', reply: 'none' };
   if (server === 'pending') return { request: 'hanging', reply: 'none' };
   if (client === 'ok' && (oneWay || server !== 'done'))

@@ -1,4 +1,5 @@
 import { type Instant, scenarioStart } from '../../common/base/time.js';
+import { requestUnder } from '../../common/model/fault.js';
 import type { LogRecord } from '../../common/model/record.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 import type { ConfigValues, TopicSpec } from '../scenario/setup.js';
@@ -64,7 +65,7 @@ async function playWithoutDatabase(step: Step, actors: ReadonlyMap<string, Actor
   if (
     !actor ||
     actor.spec.producer['transactional.id'] !== undefined ||
-    step.faults.some(({ fault }) => fault.kind === 'delay')
+    step.faults.some(({ fault }) => requestUnder(fault.kind) === 'delayed')
   )
     return false;
   try {

@@ -1,6 +1,6 @@
 // The schedules that `check` plays besides the branches of a lesson.
 
-import type { Fault } from '../../common/model/fault.js';
+import { type Fault, isCrash, requestUnder } from '../../common/model/fault.js';
 import { isSqlOperation, type Operation } from '../../common/model/names.js';
 import { ownVariantName } from '../../common/model/own-program.js';
 import { recordName } from '../../common/model/record.js';
@@ -135,7 +135,7 @@ export function lastStepVariations(
   const faultsAt = (operation: Operation): readonly Fault[] => {
     if (!isSqlOperation(operation) || (isDuplicate && operation === 'begin')) return [];
     const faults = faultsOf(operation).filter((fault) => !('until' in fault));
-    if (isDuplicate) return faults.filter(({ kind }) => kind === 'lost-request' || kind === 'error');
+    if (isDuplicate) return faults.filter(({ kind }) => !isCrash(kind) && requestUnder(kind) !== 'executed');
     return [...faults, ...(specialErrors[operation] ?? []).map((code): Fault => ({ kind: 'error', code }))];
   };
   return singleFaultVariations(branch, run, faultsAt).filter(({ added }) => added?.step === last);

@@ -1,6 +1,6 @@
 // A change to a run as plain data. People keep links that hold edits, so their meaning must never change.
 
-import type { FaultKind } from '../../common/model/fault.js';
+import { FAULT_KINDS, type FaultKind } from '../../common/model/fault.js';
 
 /** A place in the run that the earlier edits give. It names what happens there, so another run may not have it. */
 export interface Point {
@@ -33,17 +33,6 @@ export type Edit = FaultEdit | StepEdit;
 /** Each edit costs one run. */
 export const maxEdits = 30;
 
-/** Repeats `FAULT_KINDS`, so that a page can read a link without loading the texts of the faults. */
-const faultKinds = Object.keys({
-  'crash-before': 0,
-  'crash-after': 0,
-  'lost-request': 0,
-  'lost-reply': 0,
-  error: 0,
-  delay: 0,
-  'late-reply': 0,
-} satisfies Record<FaultKind, 0>) as FaultKind[];
-
 export function pointKey(at: Point | 'end'): string {
   return at === 'end' ? at : JSON.stringify([at.step, at.actor, at.operation, at.nth]);
 }
@@ -61,7 +50,7 @@ function readEdit(value: unknown): Edit | null {
   if (!at) return null;
   if (kind === 'wait') return { kind, at };
   if (kind === 'run' || kind === 'crash' || kind === 'restart') return isName(process) ? { kind, at, process } : null;
-  const fault = [...faultKinds, null].find((each) => each === name);
+  const fault = [...FAULT_KINDS, null].find((each) => each === name);
   return kind === 'fault' && fault !== undefined && at !== 'end' && at.actor && at.operation
     ? { kind, at, fault }
     : null;

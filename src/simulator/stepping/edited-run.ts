@@ -1,11 +1,11 @@
 // Applies edits one at a time. Each needs the run that the earlier ones give, to find its point.
 
 import { present } from '../../common/base/assert.js';
-import type { Fault } from '../../common/model/fault.js';
+import { type Fault, isDelay } from '../../common/model/fault.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { Run } from '../engine/run.js';
 import { isActorStep } from '../engine/steps/actor-steps.js';
-import { faultOf, isDelay } from '../explore/free-run/move.js';
+import { faultOf } from '../explore/free-run/move.js';
 import { branchOf } from '../explore/free-run/setup.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { BranchSpec } from '../scenario/scenario.js';

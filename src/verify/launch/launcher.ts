@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { Bug } from '../../common/base/assert.js';
 import type { Service } from '../service-file/service.js';
 import type { Addresses } from './addresses.js';
-import { openRunFolder } from './run-folder.js';
 import { PortPool, type PortRange, quietRange } from './ports.js';
+import { openRunFolder } from './run-folder.js';
 import { type CopyListener, ServiceCopy } from './service-copy.js';
 
 /** Starts the copies of a service. After {@link close}, or the death of this process, no process or file is left. */

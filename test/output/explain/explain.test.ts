@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { DIAGNOSTIC_CODES, type Diagnostic } from '../../../src/common/model/diagnostic.js';
-import { FAULT_KINDS, faultTexts } from '../../../src/common/model/fault.js';
+import { FAULT_KINDS } from '../../../src/common/model/fault.js';
+import { faultTexts } from '../../../src/common/model/fault-descriptions.js';
 import { INVARIANTS, OUTCOMES } from '../../../src/common/model/names.js';
 import { REFUSAL_CODES } from '../../../src/common/model/refusal.js';
 import { LANGUAGES } from '../../../src/common/model/text.js';

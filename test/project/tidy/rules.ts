@@ -103,7 +103,10 @@ const nondeterministic: readonly (readonly [pattern: RegExp, instead: string])[]
 /** The core uses neither the real date nor randomness. Biome bans Node's modules and globals there. */
 export const determinismRule: Rule = (sources) =>
   sources
-    .filter(({ path }) => !['cli', 'common/processes', 'servers/wire', 'verify'].includes(folderOf(path)) && path !== 'build.ts')
+    .filter(
+      ({ path }) =>
+        !['cli', 'common/processes', 'servers/wire', 'verify'].includes(folderOf(path)) && path !== 'build.ts',
+    )
     .flatMap((source) =>
       nondeterministic.flatMap(([pattern, instead]) =>
         [...source.code.matchAll(pattern)].map(

@@ -1,6 +1,7 @@
 // The words that fit a place: those of the JSON Schema, and the names that only the linker checks.
 
 import { limits } from '../../../common/base/limits.js';
+import { DELAY_KINDS } from '../../../common/model/fault.js';
 import { INVARIANTS, RESET_POLICIES } from '../../../common/model/names.js';
 import { brokerSettings, topicSettings } from '../../../servers/kafka/config/broker-config.js';
 import { consumerSettings, producerSettings } from '../../../servers/kafka/config/client-config.js';
@@ -156,7 +157,7 @@ const valueRules: readonly WordRule[] = [
   [/\/(copy-matches-source\/(copy|source)|once-per-fact\/table)$/, tables],
   [/\/do$/, declared('define')],
   [/\/each$/, declaredInSteps('as')],
-  [/\/(delay|late-reply|noticed)$/, declaredInSteps('label'), () => ['later']],
+  [new RegExp(`/(${DELAY_KINDS.join('|')}|noticed)$`), declaredInSteps('label'), () => ['later']],
   [/\/violates(\/\*)?$/, ownInvariants, () => INVARIANTS],
   [/\/program$/, () => programs.map(({ name }) => name)],
   [/\/variant$/, variants],

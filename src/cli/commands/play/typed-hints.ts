@@ -1,6 +1,7 @@
 import { whyNotPlayed } from '../../../app/error-texts.js';
 import { words } from '../../../app/words.js';
 import type { Diagnostic } from '../../../common/model/diagnostic.js';
+import { FAULT_KINDS, takesValue } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
 import { nearest } from '../../../common/yaml/nearest.js';
 import { maxSendsInUnit } from '../../../simulator/scenario/max-sends.js';
@@ -66,7 +67,7 @@ export function explainRefusal(
   // These messages already say what to do instead.
   if (failure.refused || failure.problems.some(({ code }) => code === 'refused-statement')) return reasons;
   const examples = examplesOf(scenario, line);
-  const kind = /\b(?:error|delay|late-reply)\b/.exec(line)?.[0];
+  const kind = new RegExp(`\\b(?:${FAULT_KINDS.filter(takesValue).join('|')})\\b`).exec(line)?.[0];
   const code = examples.fault?.includes('commit lost') ? '40001' : 'TOPIC_AUTHORIZATION_FAILED';
   if (kind) examples.fault = examples.fault?.replace('lost-reply', `${kind} ${kind === 'error' ? code : '5s'}`);
   const example = examples[mentionsFault ? 'fault' : /\buntil\b/.test(line) ? 'until' : (verb ?? 'run')];

@@ -1,4 +1,4 @@
-import { FAULT_KINDS } from '../../../common/model/fault.js';
+import { FAULT_KINDS, takesValue } from '../../../common/model/fault.js';
 import { STEP_MODIFIERS } from '../../../common/model/names.js';
 import { allOperations } from '../../../simulator/programs/operations.js';
 
@@ -58,7 +58,7 @@ function faultYaml(text: string): string {
     .filter((word) => !['on', 'at', 'in', ''].includes(word));
   const at = words.findIndex((word) => (FAULT_KINDS as readonly string[]).includes(word));
   if (at < 0) return words.length === 2 ? `{ ${words.join(': ')} }` : JSON.stringify(text);
-  const hasDetail = ['error', 'delay', 'late-reply'].includes(words[at] ?? '') && !findOperation(words[at + 1] ?? '');
+  const hasDetail = takesValue(words[at]) && !findOperation(words[at + 1] ?? '');
   const [kind, detail] = words.splice(at, hasDetail ? 2 : 1);
   const [operation, occurrence, ...rest] = words;
   if (rest.length > 0) return JSON.stringify(text);

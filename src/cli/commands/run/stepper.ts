@@ -1,7 +1,7 @@
 import { whyNotPlayed } from '../../../app/error-texts.js';
 import { words } from '../../../app/words.js';
 import { assert, present } from '../../../common/base/assert.js';
-import { faultTexts } from '../../../common/model/fault.js';
+import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import type { Language } from '../../../common/model/text.js';
 import { visible } from '../../../common/text/visible.js';
 import { stepText } from '../../../output/report/listing/step-text.js';

@@ -1,3 +1,4 @@
+import { isDelay } from '../../../common/model/fault.js';
 import type { KafkaOperation } from '../../../common/model/names.js';
 import { graphemesOf, widthOf } from '../../../common/text/layout.js';
 import type { Paint } from '../../../common/text/paint.js';
@@ -35,7 +36,7 @@ export function ruleOfKey(key: string): ServeRule | null {
 
 function faultOf<Code>(kind: (typeof LINK_FAULTS)[number], code: Code): WireFault<Code> {
   if (kind === 'error') return { kind, code };
-  return kind === 'delay' || kind === 'late-reply' ? { kind, milliseconds: null } : { kind };
+  return isDelay(kind) ? { kind, milliseconds: null } : { kind };
 }
 
 export interface LegendState {

@@ -1,7 +1,7 @@
 // A run in a few lines: the sentences of its picture, without what changes nothing.
 
 import { present } from '../../../common/base/assert.js';
-import { faultTexts } from '../../../common/model/fault.js';
+import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { rowCountOf } from '../../../common/model/sql.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';

@@ -1,6 +1,6 @@
 import { present } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
-import { faultTexts } from '../../../common/model/fault.js';
+import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { INVARIANTS } from '../../../common/model/names.js';
 import type { Language } from '../../../common/model/text.js';
 import { excerpt } from '../../../common/text/excerpt.js';

@@ -1,4 +1,5 @@
-import { faultTexts } from '../../../common/model/fault.js';
+import { isDelay, requestUnder } from '../../../common/model/fault.js';
+import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { isLocalCall, isSqlOperation, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
 import { statementFrame } from '../../../common/text/statement-frame.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
@@ -159,8 +160,10 @@ function failureSentence(request: Request, format: Formatter): string {
     return `${session}: ${words.refusedByClient(name, clientRefusalText(operation, format))}`;
   if (client === 'not-sent')
     return does.cannotSend(session, name, sql ? words.connectionGone : clientRefusalText(operation, format));
+  const fate = requestUnder(fault?.kind);
   if (arrived) {
-    const isReply = (request.wasExecuted || fault?.kind === 'late-reply') && (client === 'ok' || client === 'error');
+    const isLateReply = isDelay(fault?.kind) && fate === 'executed';
+    const isReply = (request.wasExecuted || isLateReply) && (client === 'ok' || client === 'error');
     const text = isReply
       ? does.getReply(session, name)
       : `${session}: ${(resumed === undefined ? words.endsLate : words.resumes)(name)}`;
@@ -169,10 +172,10 @@ function failureSentence(request: Request, format: Formatter): string {
       : causeOf(operation, format);
     return result === '' ? text : `${text} → ${result}`;
   }
-  if (fault?.kind === 'delay') return does.delay(session, name);
-  const isUnsent = fault?.kind === 'crash-before' || fault?.kind === 'lost-request';
+  if (fate === 'delayed') return does.delay(session, name);
+  const isUnsent = fate === 'unsent' || fate === 'lost';
   // The sentences of the other faults say that the server has executed the request.
-  if (fault && !('connection' in fault) && (isUnsent || (server === 'done' && fault.kind !== 'error')))
+  if (fault && !('connection' in fault) && (isUnsent || (server === 'done' && fate !== 'refused')))
     return faultTexts[fault.kind].sentence(session, name)[format.language];
   return `${does.send(session, name)}: ${causeOf(operation, format)}`;
 }

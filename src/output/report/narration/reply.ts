@@ -1,4 +1,5 @@
-import { faultTexts } from '../../../common/model/fault.js';
+import { requestUnder } from '../../../common/model/fault.js';
+import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { isLocalCall } from '../../../common/model/names.js';
 import { type Row, rowCountOf } from '../../../common/model/sql.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
@@ -151,7 +152,7 @@ export function causeOf(operation: OperationDone, { words, wording, language }: 
   const { fault, server, client, arrived } = operation;
   if (fault && 'connection' in fault) return words.timedOut;
   if (fault && isLocalCall(operation.name))
-    return fault.kind === 'crash-before' ? words.crashesBeforeCall : words.crashesAfterCall;
+    return requestUnder(fault.kind) === 'unsent' ? words.crashesBeforeCall : words.crashesAfterCall;
   const note = fault && faultTexts[fault.kind].note;
   if (note && !arrived) return note[language];
   if (client === 'error' && operation.error?.code === 'REQUEST_TIMED_OUT') return words.deliveryTimedOut;

@@ -1,5 +1,6 @@
 // What the client knows about an operation, and what the server has.
 
+import { requestUnder } from '../../../common/model/fault.js';
 import { isKafkaOperation, isLocalCall, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
 import { rowCountOf } from '../../../common/model/sql.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
@@ -61,7 +62,7 @@ export function viewsDiffer(operation: OperationDone): boolean {
   if (client === 'ok') return server !== 'done';
   if (client === 'error') return error?.exception === 'TimeoutException';
   if (client === 'waiting') return server === 'done' || server === 'refused';
-  return fault?.kind !== 'crash-before';
+  return requestUnder(fault?.kind) !== 'unsent';
 }
 
 export function clientKnows(facts: OperationFacts, format: Formatter): string {

@@ -1,3 +1,4 @@
+import { isLoss } from '../../../common/model/fault.js';
 import { OUTCOMES } from '../../../common/model/names.js';
 import type { PartitionPlace } from '../../../common/model/place-text.js';
 import { rowCountOf } from '../../../common/model/sql.js';
@@ -156,7 +157,7 @@ function sqlQuestions(
 
 /** After a lost request or reply, the client and the server see different things. */
 function faultQuestions(operations: readonly OperationDone[]): QuestionBody[] {
-  const faulted = operations.find(({ fault }) => fault?.kind === 'lost-request' || fault?.kind === 'lost-reply');
+  const faulted = operations.find(({ fault }) => isLoss(fault?.kind));
   if (!faulted?.fault) return [];
   const { name: subject, server, client } = faulted;
   const known = client === 'ok' ? 'done' : client === 'error' ? 'refused' : 'nothing';

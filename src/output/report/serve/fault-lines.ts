@@ -1,6 +1,6 @@
 // Both sides of a fault: what the client knows, and what the broker has.
 
-import { faultTexts } from '../../../common/model/fault.js';
+import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { builtInOperations } from '../../../common/model/operations.js';
 import type { Language } from '../../../common/model/text.js';
 import { durationText } from '../../../common/text/duration.js';

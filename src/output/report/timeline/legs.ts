@@ -1,3 +1,4 @@
+import { isCrash, requestUnder } from '../../../common/model/fault.js';
 import { isLocalCall } from '../../picture/cast.js';
 import type { Message } from '../../picture/picture.js';
 
@@ -10,8 +11,8 @@ export interface Legs {
 /** `earlier` is the same operation in its previous moment. */
 export function legsOf(message: Message, earlier: Message | undefined): Legs {
   const { client, server, fault } = message;
-  const crashedFirst =
-    client === 'crashed' && server === 'nothing' && (fault !== 'crash-after' || isLocalCall(message));
+  const wasSent = isCrash(fault) && requestUnder(fault) !== 'unsent' && !isLocalCall(message);
+  const crashedFirst = client === 'crashed' && server === 'nothing' && !wasSent;
   if (!earlier && (client === 'not-sent' || crashedFirst)) return { request: 'unsent', reply: null };
   const request = server === 'pending' ? 'delayed' : server === 'nothing' ? 'lost' : 'arrives';
   return { request: earlier && earlier.server !== 'pending' ? null : request, reply: replyOf(message) };

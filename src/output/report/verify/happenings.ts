@@ -1,6 +1,6 @@
 // The whole story of one schedule.
 
-import { faultTexts } from '../../../common/model/fault.js';
+import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { recordText } from '../../../common/model/place-text.js';
 import { recordName } from '../../../common/model/record.js';
 import type { RowChange } from '../../../common/model/sql.js';

@@ -1,4 +1,4 @@
-import type { FaultKind } from '../../../common/model/fault.js';
+import { faultMoves } from '../fault-names.js';
 import { pluralize } from './pluralize.js';
 
 /** A challenge in the terminal. */
@@ -49,15 +49,7 @@ export const challenge = {
       commit: (name: string) => `${name} commits the transaction: COMMIT`,
       other: (name: string, what: string) => `${name} runs ${what}`,
     },
-    faults: {
-      'crash-before': (name: string) => `${name} crashes just before it`,
-      'crash-after': (name: string) => `it is done, and ${name} crashes just after it`,
-      'lost-request': () => 'the request is lost in the network, so it is not done',
-      'lost-reply': () => 'it is done, but the reply is lost in the network',
-      error: () => 'the server answers with an error',
-      delay: () => 'the request arrives late',
-      'late-reply': () => 'it is done, but the reply arrives late',
-    } satisfies Record<FaultKind, unknown> as Record<FaultKind, (name: string) => string>,
+    faults: faultMoves.en,
     move: (operation: string, fault: string) => `Choose "${operation}". Then: ${fault}.`,
     won: (moves: number, fewest: number) =>
       `Goal reached in ${pluralize(moves, 'move')}; the fewest possible is ${fewest}.`,

@@ -1,4 +1,5 @@
 import type { ChallengeWording } from '../en/challenge.js';
+import { faultMoves } from '../fault-names.js';
 import { pluralize } from './pluralize.js';
 
 export const challenge: ChallengeWording = {
@@ -47,15 +48,7 @@ export const challenge: ChallengeWording = {
       commit: (name) => `${name} коммитит транзакцию: COMMIT`,
       other: (name, what) => `${name} выполняет ${what}`,
     },
-    faults: {
-      'crash-before': (name) => `${name} упадёт прямо перед этим`,
-      'crash-after': (name) => `запрос выполнится, и сразу после этого ${name} упадёт`,
-      'lost-request': () => 'запрос потеряется в сети и не выполнится',
-      'lost-reply': () => 'запрос выполнится, но ответ потеряется в сети',
-      error: () => 'сервер вернёт ошибку',
-      delay: () => 'запрос дойдёт с опозданием',
-      'late-reply': () => 'запрос выполнится, но ответ опоздает',
-    },
+    faults: faultMoves.ru,
     move: (operation, fault) => `Выберите «${operation}». Затем: ${fault}.`,
     won: (moves, fewest) =>
       `Цель достигнута за ${pluralize(moves, 'ход', 'хода', 'ходов')}; возможный минимум — ${fewest}.`,

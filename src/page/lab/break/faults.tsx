@@ -1,5 +1,5 @@
 import type { Choices, Target } from '../../../app/lab/choices.js';
-import type { FaultKind } from '../../../common/model/fault.js';
+import { type FaultKind, isDelay } from '../../../common/model/fault.js';
 import type { Editing } from './editing.js';
 import { targetOn } from './selection.js';
 
@@ -52,5 +52,5 @@ export function Faults({ lab, words, choices, picture, at, goTo, add }: Editing)
 }
 
 function isOwnDelay({ fault, moment }: Target, { changes }: Choices): boolean {
-  return (fault === 'delay' || fault === 'late-reply') && changes.some((change) => change.moment === moment);
+  return isDelay(fault) && changes.some((change) => change.moment === moment);
 }

@@ -1,4 +1,4 @@
-import type { FaultKind } from '../../../common/model/fault.js';
+import { faultButtons } from '../../../output/wording/fault-names.js';
 
 const en = {
   kinds: { break: 'Break it', mend: 'Mend it' },
@@ -14,15 +14,7 @@ const en = {
     'commit-offset': 'commit offset',
     produce: 'send to Kafka',
   } as Record<string, string>,
-  faults: {
-    'crash-before': 'Crash just before it',
-    'crash-after': 'Crash right after it',
-    'lost-request': 'The request is lost',
-    'lost-reply': 'The reply is lost',
-    error: 'The server returns an error',
-    delay: 'The request is late',
-    'late-reply': 'The reply is late',
-  } satisfies Record<FaultKind, string>,
+  faults: faultButtons.en,
   step: (number: number) => `step ${number}`,
   score: (moves: number, fewest: number) => `Your moves: ${moves}. Fewest possible: ${fewest}.`,
   undo: 'Undo the move',
@@ -101,15 +93,7 @@ const ru: typeof en = {
   handles: (actor, record) => `${actor} обрабатывает ${record}`,
   works: (actor) => `Работает ${actor}`,
   requests: { fetch: 'прочитать запись из Kafka', 'commit-offset': 'commit offset', produce: 'отправить в Kafka' },
-  faults: {
-    'crash-before': 'Падение прямо перед ней',
-    'crash-after': 'Падение сразу после неё',
-    'lost-request': 'Запрос потерялся',
-    'lost-reply': 'Ответ потерялся',
-    error: 'Сервер вернул ошибку',
-    delay: 'Запрос задержался',
-    'late-reply': 'Ответ задержался',
-  },
+  faults: faultButtons.ru,
   step: (number) => `шаг ${number}`,
   score: (moves, fewest) => `Ваших ходов: ${moves}. Минимум: ${fewest}.`,
   undo: 'Отменить ход',

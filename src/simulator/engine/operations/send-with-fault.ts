@@ -1,3 +1,4 @@
+import { isCrash, requestUnder } from '../../../common/model/fault.js';
 import type { ClientView } from '../../trace/event.js';
 import type { Recorder } from '../recorder.js';
 import type { InFlight } from '../world/in-flight.js';
@@ -49,10 +50,11 @@ export async function sendWithFault(
     return { kind: 'error', error: clientError };
   }
   if (isLocal) return receiveReply(operation, 'at-once', { ...(await call.apply()), isLocal });
-  // Two faults ignore an outage: crash-before sends nothing, and a delayed request may find the server up again.
-  if (call.isServerDown() && fault?.kind !== 'crash-before' && fault?.kind !== 'delay') {
+  // An outage does not matter to a request that is not sent, and a delayed one may find the server up again.
+  const request = requestUnder(fault?.kind);
+  if (call.isServerDown() && request !== 'unsent' && request !== 'delayed') {
     await call.loseConnection(undefined);
-    if (fault?.kind === 'crash-after') return crashSender(operation, null, errorOf(call.client.noReply()));
+    if (isCrash(fault?.kind)) return crashSender(operation, null, errorOf(call.client.noReply()));
     return receiveNothing(operation, 'at-once', null);
   }
   switch (fault?.kind) {
@@ -62,7 +64,7 @@ export async function sendWithFault(
       return crashSender(operation, await call.apply());
     case 'lost-request':
     case 'lost-reply': {
-      const result = fault.kind === 'lost-reply' ? await call.apply() : null;
+      const result = request === 'executed' ? await call.apply() : null;
       // A blocked statement may still finish before the server notices the loss. Only the trace shows its result.
       result?.blocked?.whenReleased((finalResult) => {
         record(operation, 'after-waiting', 'no-reply', finalResult);

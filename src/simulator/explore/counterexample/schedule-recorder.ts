@@ -1,10 +1,11 @@
 import { present } from '../../../common/base/assert.js';
+import { type DelayKind, isDelay } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
 import { allOperations } from '../../programs/operations.js';
 import type { Request } from '../../programs/ports.js';
 import type { ScheduledFault, ScheduledStep } from '../../scenario/generate/schedule.js';
 import type { FreeRun } from '../free-run/free-run.js';
-import { faultOf, isDelay, type Move } from '../free-run/move.js';
+import { faultOf, type Move } from '../free-run/move.js';
 
 /** Consecutive operations of one process within one unit of work. A turn becomes one `run` step. */
 interface Turn {
@@ -28,7 +29,7 @@ interface DelayedOperation {
   /** The faults of its step, and its place among them. */
   readonly faults: ScheduledFault[];
   readonly index: number;
-  readonly kind: 'delay' | 'late-reply';
+  readonly kind: DelayKind;
 }
 
 /** Records the moves of a free run as equivalent scenario steps. */

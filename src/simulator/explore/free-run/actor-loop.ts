@@ -1,4 +1,5 @@
 import { present } from '../../../common/base/assert.js';
+import { isDelay } from '../../../common/model/fault.js';
 import { FaultPlan } from '../../engine/operations/fault-plan.js';
 import type { Actor } from '../../engine/participants/actor.js';
 import { isActorStep } from '../../engine/steps/actor-steps.js';
@@ -9,7 +10,7 @@ import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { ActorPlan, ActorUnit } from './actor-plan.js';
 import { hasSuccessor, isLostConflict, isOldEpoch, isTimeout } from './failures.js';
-import { faultOf, isDelay, type Move } from './move.js';
+import { faultOf, type Move } from './move.js';
 import { hasPaused, type Position, positionsOf } from './positions.js';
 import type { RepliesSeen } from './replies-seen.js';
 import type { LocalState } from './run-state.js';

@@ -1,4 +1,4 @@
-import type { Fault, FaultKind } from '../../../common/model/fault.js';
+import { type Fault, type FaultKind, isDelay, isError } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
 
 /**
@@ -63,13 +63,9 @@ const statementErrorCode = '53200';
 
 /** The concrete fault that a free run injects. A delay lasts until an `arrival` move or the end of the run. */
 export function faultOf(kind: FaultKind, operation: Operation): Fault {
-  if (kind === 'error') return { kind, code: errorCodes[operation] ?? statementErrorCode };
+  if (isError(kind)) return { kind, code: errorCodes[operation] ?? statementErrorCode };
   if (isDelay(kind)) return { kind, until: { at: 'end' } };
   return { kind };
-}
-
-export function isDelay(kind: FaultKind | null): kind is 'delay' | 'late-reply' {
-  return kind === 'delay' || kind === 'late-reply';
 }
 
 export function moveText({ actor, action, fault, firstPartition, site, occurrence = 1 }: Move): string {

@@ -1,8 +1,8 @@
-import type { FaultKind } from '../../../common/model/fault.js';
+import { type FaultKind, isCrash, isDelay } from '../../../common/model/fault.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import { allOperations } from '../../programs/operations.js';
 import { whyImpossible } from '../../scenario/grammar/fault.js';
-import { faultOf, isDelay, type Move, type StepSite } from '../free-run/move.js';
+import { faultOf, type Move, type StepSite } from '../free-run/move.js';
 
 /** Limits the faults in a schedule. An exploration is exhaustive only within its bound. */
 export interface Bound {
@@ -18,10 +18,6 @@ export interface FaultsUsed {
 }
 
 export const noFaultsUsed: FaultsUsed = { faults: 0, crashes: 0 };
-
-function isCrash(kind: FaultKind | null): boolean {
-  return kind === 'crash-before' || kind === 'crash-after';
-}
 
 export function countFault({ faults, crashes }: FaultsUsed, { fault }: Move): FaultsUsed {
   return fault === null ? { faults, crashes } : { faults: faults + 1, crashes: crashes + (isCrash(fault) ? 1 : 0) };

@@ -1,4 +1,5 @@
 import { assert, present } from '../../../common/base/assert.js';
+import { isDelay } from '../../../common/model/fault.js';
 import type { EngineRefusal } from '../../../servers/postgres/database.js';
 import type { Interest } from '../../invariants/invariant.js';
 import { type Move, moveText } from '../free-run/move.js';
@@ -215,6 +216,6 @@ function localKeys(
 ): [string, string] {
   const move = `${locals[mover]?.id} ${action} ${fault ?? firstPartition} ${occurrence} ${shared.state.clock}`;
   // A request in flight belongs to its sender, so other participants cannot reuse the entry.
-  const needsName = shared.state.dependsOnNames || fault === 'delay' || fault === 'late-reply';
+  const needsName = shared.state.dependsOnNames || isDelay(fault);
   return [move, `${move} ${shared.id} ${needsName ? name : ''}`];
 }

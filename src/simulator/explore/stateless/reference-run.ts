@@ -2,7 +2,7 @@
 // The two send different statements, so the built-in handler follows the stages of the program's transaction.
 
 import { limits } from '../../../common/base/limits.js';
-import type { FaultKind } from '../../../common/model/fault.js';
+import { withoutExecution } from '../../../common/model/fault.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { ownProgramsOf, withBuiltInHandlers } from '../../scenario/own-programs.js';
@@ -43,13 +43,6 @@ export async function violatedByReference(
   }
 }
 
-/** A fault in a statement that only the own program sends hits the next operation, which must not be executed. */
-const beforeExecution: Readonly<Partial<Record<FaultKind, FaultKind>>> = {
-  'crash-after': 'crash-before',
-  'lost-reply': 'lost-request',
-  'late-reply': 'delay',
-};
-
 class ReferenceRun {
   /** The processes whose own program has an open transaction. */
   readonly #inTransaction = new Set<string>();
@@ -78,7 +71,8 @@ class ReferenceRun {
     const { next } = this.run.statusOf(actor);
     if (next === null) return;
     if (isInHandler(next) && stageOf(next) === stage) await this.takeIfEnabled({ actor, action: next, fault });
-    else if (fault) await this.takeIfEnabled({ actor, action: next, fault: beforeExecution[fault] ?? fault });
+    // A fault in a statement that only the own program sends hits the next operation, which must not be executed.
+    else if (fault) await this.takeIfEnabled({ actor, action: next, fault: withoutExecution(fault) });
   }
 
   async takeIfEnabled(wanted: Move): Promise<void> {

@@ -1,4 +1,5 @@
 import { isSeq, type Node, Pair } from 'yaml';
+import { isCrash } from '../../../common/model/fault.js';
 import { nearest } from '../../../common/yaml/nearest.js';
 import {
   type Located,
@@ -122,13 +123,13 @@ function applyFaults(all: readonly ExpandedStep[], pair: NodePair, use: UseConte
 /** A removed step sends no request that could fail, but its actor can still crash at that place. */
 function setFault(step: ExpandedStep, pair: NodePair): void {
   if (step.node) setModifier(step, pair);
-  else if (step.actor !== '' && isCrash(valueNode(pair))) {
+  else if (step.actor !== '' && namesCrash(valueNode(pair))) {
     step.crash = newMap([new Pair(newScalar('crash', pair.key), newScalar(step.actor, pair.key))], pair.key);
   }
 }
 
-function isCrash(fault: Node): boolean {
-  return textOf(childOf(fault, 'kind') ?? fault).startsWith('crash-');
+function namesCrash(fault: Node): boolean {
+  return isCrash(textOf(childOf(fault, 'kind') ?? fault));
 }
 
 /** A crashed actor does not finish the definition. A step with a fault stays, to be reported as never fired. */
@@ -140,7 +141,7 @@ function dropStepsAfterCrash(steps: readonly ExpandedStep[], hit: ReadonlySet<Ex
     crashed.delete(textOf(childOf(step.node, 'restart')));
     const fault = childOf(step.node, 'fault');
     if (fault && hit.has(step)) {
-      if (isCrash(fault)) crashed.add(step.actor);
+      if (namesCrash(fault)) crashed.add(step.actor);
     } else if (crashed.has(step.actor)) step.node = null;
   }
 }

@@ -82,8 +82,7 @@ function faultsNode(faults: readonly ScheduledFault[]): object {
 function faultForm({ fault, occurrence }: ScheduledFault): string | object {
   const occurrenceField = occurrence === 1 ? {} : { occurrence };
   if (fault.kind === 'error') return { error: fault.code, ...occurrenceField };
-  if (fault.kind === 'delay' || fault.kind === 'late-reply')
-    return { [fault.kind]: arrivalText(fault.until), ...occurrenceField };
+  if ('until' in fault) return { [fault.kind]: arrivalText(fault.until), ...occurrenceField };
   if ('connection' in fault) return { ...fault, ...occurrenceField };
   if ('noticed' in fault && fault.noticed)
     return { kind: fault.kind, noticed: arrivalText(fault.noticed), ...occurrenceField };

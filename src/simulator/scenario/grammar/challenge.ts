@@ -1,5 +1,5 @@
 import { limits } from '../../../common/base/limits.js';
-import { FAULT_KINDS } from '../../../common/model/fault.js';
+import { FAULT_KINDS, isDelay } from '../../../common/model/fault.js';
 import {
   entries,
   list,
@@ -18,7 +18,7 @@ const requiredKey = <T>(description: string, rule: Rule<T>) => required(describe
 /** A delay would need the student to say for how long. */
 const faultKind = oneOf(
   'fault',
-  FAULT_KINDS.filter((kind) => kind !== 'delay' && kind !== 'late-reply'),
+  FAULT_KINDS.filter((kind) => !isDelay(kind)),
 );
 
 const move = mapping({

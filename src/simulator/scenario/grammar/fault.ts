@@ -1,11 +1,23 @@
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
+import { present } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
 import { parseDuration } from '../../../common/base/time.js';
 import type { ImpossibleFault, Span } from '../../../common/model/diagnostic.js';
-import { type Arrival, FAULT_KINDS, type Fault, type FaultKind } from '../../../common/model/fault.js';
+import {
+  type Arrival,
+  DELAY_KINDS,
+  type DelayKind,
+  FAULT_KINDS,
+  type Fault,
+  isCrash,
+  isDelay,
+  isLoss,
+  requestUnder,
+  takesValue,
+} from '../../../common/model/fault.js';
 import { isKafkaOperation, type Operation, SLOT_OPERATIONS } from '../../../common/model/names.js';
 import { closesSession } from '../../../common/model/sql.js';
-import { mapping, optional } from '../../../common/yaml/collections.js';
+import { type Field, mapping, optional } from '../../../common/yaml/collections.js';
 import { nearest } from '../../../common/yaml/nearest.js';
 import {
   type Located,
@@ -21,8 +33,6 @@ import { injectableErrors } from '../../../servers/kafka/errors.js';
 import { allOperations } from '../../programs/operations.js';
 import type { PlannedFault } from '../scenario.js';
 
-/** These kinds are keys of the long form, such as `{delay: 5s}`. Every other kind is a plain word. */
-const takesValue = (kind: FaultKind) => kind === 'error' || kind === 'delay' || kind === 'late-reply';
 const plainKinds = FAULT_KINDS.filter((kind) => !takesValue(kind));
 
 const isFaultKind = (word: string) => FAULT_KINDS.some((kind) => kind === word);
@@ -38,12 +48,16 @@ const plainKind: Rule<Located<(typeof plainKinds)[number]>> = {
   },
 };
 
+const delayFields = Object.fromEntries(DELAY_KINDS.map((kind) => [kind, optional(text)])) as Record<
+  DelayKind,
+  Field<Located<string>, false>
+>;
+
 /** For example `{error: 53300, occurrence: 2}`, `{kind: lost-reply, noticed: later}` or `{delay: 5s}`. */
 export const longForm = mapping({
   kind: optional(plainKind),
   error: optional(text),
-  delay: optional(text),
-  'late-reply': optional(text),
+  ...delayFields,
   noticed: optional(text),
   connection: optional({ ...text, schema: { enum: ['kept'] } }),
   occurrence: optional(integer(1, limits.faultOccurrence)),
@@ -170,10 +184,8 @@ function readFault(node: Node, operation: Operation, context: FaultContext, read
   // An invalid `kind` has been reported, and is not also missing.
   if (!form || (Object.hasOwn(form, 'kind') && !form.kind)) return undefined;
   const { connection } = form;
-  if (
-    connection &&
-    (connection.value !== 'kept' || operation !== 'commit' || form.kind?.value !== 'lost-reply' || form.noticed)
-  ) {
+  const losesReply = isLoss(form.kind?.value) && requestUnder(form.kind.value) === 'executed';
+  if (connection && (connection.value !== 'kept' || operation !== 'commit' || !losesReply || form.noticed)) {
     return reader.wrongValue(connection.span, 'connection-kept');
   }
   const fault = readLongForm(form, context, reader);
@@ -183,23 +195,23 @@ function readFault(node: Node, operation: Operation, context: FaultContext, read
 type LongForm = Read<typeof longForm>;
 
 function readLongForm(form: LongForm, context: FaultContext, reader: Reader): Fault | undefined {
-  const given = [form.kind, form.error, form.delay, form['late-reply']].filter((part) => part !== undefined);
+  const given = [form.kind, form.error, ...DELAY_KINDS.map((kind) => form[kind])].filter((part) => part !== undefined);
   if (given.length !== 1) {
     return reader.wrongValue(form.span, 'one-kind-of-fault');
   }
   const noticed = form.noticed && readArrival(form.noticed, context, reader);
   if (form.noticed && !noticed) return undefined;
-  if (form.noticed && form.kind?.value !== 'lost-request' && form.kind?.value !== 'lost-reply') {
+  if (form.noticed && !isLoss(form.kind?.value)) {
     return reader.wrongValue(form.noticed.span, 'noticed-beside-lost');
   }
   if (form.error) return { kind: 'error', code: form.error.value };
-  const late = form.delay ?? form['late-reply'];
-  if (late) {
-    const until = readArrival(late, context, reader);
-    return until && { kind: form.delay ? 'delay' : 'late-reply', until };
+  for (const kind of DELAY_KINDS) {
+    const arrival = form[kind];
+    const until = arrival && readArrival(arrival, context, reader);
+    if (arrival) return until && { kind, until };
   }
-  const kind = form.kind?.value ?? 'crash-before';
-  if (kind !== 'lost-request' && kind !== 'lost-reply') return { kind };
+  const kind = present(form.kind, 'kind').value;
+  if (!isLoss(kind)) return { kind };
   if (form.connection) return { kind, connection: 'kept' };
   return noticed ? { kind, noticed } : { kind };
 }
@@ -227,8 +239,7 @@ function checkPossible(planned: PlannedFault, span: Span, reader: Reader): Plann
 /** Null if the fault can hit the operation. */
 export function whyImpossible(operation: Operation, fault: Fault): { why: ImpossibleFault; detail: string } | null {
   const kafka = isKafkaOperation(operation);
-  if (operation === 'begin-transaction')
-    return fault.kind === 'crash-before' || fault.kind === 'crash-after' ? null : { why: 'no-request', detail: '' };
+  if (operation === 'begin-transaction') return isCrash(fault.kind) ? null : { why: 'no-request', detail: '' };
   if (operation === 'effect') {
     if ('noticed' in fault && fault.noticed) return { why: 'noticed', detail: '' };
     return fault.kind === 'error' && !/^[A-Za-z0-9_]{1,60}$/.test(fault.code)
@@ -244,7 +255,7 @@ export function whyImpossible(operation: Operation, fault: Fault): { why: Imposs
     if (!/^[0-9A-Z]{5}$/.test(fault.code) || /^0[012]/.test(fault.code)) return { why: 'sqlstate', detail: fault.code };
     if (operation === 'rollback' && !closesSession(fault.code)) return { why: 'rollback-error', detail: fault.code };
   }
-  const late = fault.kind === 'delay' || fault.kind === 'late-reply';
+  const late = isDelay(fault.kind);
   if (late && operation === 'fetch') return { why: 'fetch-delay', detail: '' };
   if (late && (operation === 'join' || operation === 'leave')) return { why: 'member-delay', detail: '' };
   const slot = (SLOT_OPERATIONS as readonly string[]).includes(operation);

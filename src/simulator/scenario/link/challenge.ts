@@ -1,5 +1,5 @@
 import type { Span } from '../../../common/model/diagnostic.js';
-import type { FaultKind } from '../../../common/model/fault.js';
+import { FAULT_KINDS, type FaultKind, isDelay } from '../../../common/model/fault.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { toLocalText } from '../../../common/yaml/collections.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
@@ -8,7 +8,7 @@ import type { Challenge, Move, Part } from '../challenge.js';
 import type { ReadChallenge } from '../grammar/challenge.js';
 import type { Scenario } from '../scenario.js';
 
-const allFaults: readonly FaultKind[] = ['crash-before', 'crash-after', 'lost-request', 'lost-reply', 'error'];
+const allFaults: readonly FaultKind[] = FAULT_KINDS.filter((kind) => !isDelay(kind));
 /** `test` tries every shorter list. */
 const mostMoves = 3;
 

@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
 import type { DiagnosticArgs, Span } from '../../../common/model/diagnostic.js';
-import { FAULT_KINDS } from '../../../common/model/fault.js';
+import { FAULT_KINDS, isCrash } from '../../../common/model/fault.js';
 import { pairsOf, type Reader, sourceOf, spanOf, valueNode } from '../../../common/yaml/reader.js';
 import type { ReadStep } from '../grammar/step.js';
 import { findByName } from '../link/symbol-table.js';
@@ -87,9 +87,7 @@ function maxSendsInStep(step: Step): number | null {
 function alwaysCrashes(step: Step): boolean {
   if (step.action === 'crash') return true;
   if (step.action === 'run' || step.action === 'ack' || step.each !== null) return false;
-  return step.faults.some(
-    ({ fault, occurrence }) => occurrence === 1 && (fault.kind === 'crash-before' || fault.kind === 'crash-after'),
-  );
+  return step.faults.some(({ fault, occurrence }) => occurrence === 1 && isCrash(fault.kind));
 }
 
 /** Pairs each fault with its span. Relies on `step.faults` being in source order. */
