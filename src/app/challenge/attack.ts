@@ -14,16 +14,8 @@ import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js'
 import { eventsOf } from '../../simulator/trace/steps.js';
 import { boundOf } from '../explore.js';
 import type { LoadedScenario } from '../load.js';
-import {
-  type Mended,
-  Mistake,
-  mend,
-  mistakeInRun,
-  mistakeInSetup,
-  openTransactionIn,
-  type Texts,
-  whyStuck,
-} from './mended.js';
+import { type Mended, mend, type Texts } from './mended.js';
+import { Mistake, mistakeInRun, mistakeInSetup, openTransactionIn, whyStuck } from './mistakes.js';
 import { challengeTexts } from './texts.js';
 
 /** Plain data. */

@@ -4,7 +4,7 @@ import type { Picture } from '../../output/picture/picture.js';
 import type { Report } from '../../output/report/report.js';
 import { type Point, pointKey } from '../../simulator/stepping/edit.js';
 import { type EditedRun, uneditedRun } from '../../simulator/stepping/edited-run.js';
-import { fieldsOf } from '../challenge/mended.js';
+import { fieldsOf } from '../challenge/fields.js';
 import { type BreakChallenge, editOf, targetsOf } from '../challenge/moves.js';
 import type { LoadedScenario } from '../load.js';
 import { momentsOf } from './choices.js';

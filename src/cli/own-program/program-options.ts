@@ -1,6 +1,6 @@
 // Keep the imports of this file light: help loads it.
 
-import { type Command, InvalidArgumentError, Option } from 'commander';
+import { InvalidArgumentError, Option } from 'commander';
 import { words } from '../../app/words.js';
 import { limits } from '../../common/base/limits.js';
 import { formatDuration } from '../../common/base/time.js';
@@ -11,11 +11,6 @@ export interface ProgramFlags {
   readonly program?: readonly string[] | undefined;
   /** In milliseconds. */
   readonly programTimeout?: number | undefined;
-}
-
-/** `conflicts` names the options that make no sense with an own program. */
-export function addProgramOptions(command: Command, conflicts: string[] = []): Command {
-  return command.addOption(programOption().conflicts(conflicts)).addOption(programTimeoutOption());
 }
 
 export function programOption(): Option {

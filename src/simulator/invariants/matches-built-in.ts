@@ -4,7 +4,7 @@
 import { isApplied } from '../../common/model/names.js';
 import { type LogRecord, recordName } from '../../common/model/record.js';
 import type { Row, RowChange, SqlValue } from '../../common/model/sql.js';
-import type { Language, LocalText } from '../../common/model/text.js';
+import type { LocalText } from '../../common/model/text.js';
 import type { RecordConcluded, TraceEvent } from '../trace/event.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
 import type { WorldState } from '../trace/world-state.js';
@@ -47,13 +47,6 @@ export const matchEvidence = {
 } satisfies EvidenceTexts;
 
 export type MatchEvidenceCode = keyof typeof matchEvidence;
-
-export function matchSentences(language: Language): Record<MatchEvidenceCode, (args: EvidenceArgs) => string> {
-  const entries = Object.entries(matchEvidence);
-  return Object.fromEntries(
-    entries.map(([code, text]) => [code, (args: EvidenceArgs) => text(args)[language]]),
-  ) as never;
-}
 
 export interface ReferenceRow {
   readonly table: string;

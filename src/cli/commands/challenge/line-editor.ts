@@ -1,4 +1,5 @@
-import { asTyped, fieldsOf } from '../../../app/challenge/mended.js';
+import { fieldsOf } from '../../../app/challenge/fields.js';
+import { asTyped } from '../../../app/challenge/mended.js';
 import { meaningLines, reminderLines } from '../../../output/report/challenge/code-words.js';
 import { partLines, roleOf, splitLines } from '../../../output/report/challenge/parts.js';
 import type { Part } from '../../../simulator/scenario/challenge.js';

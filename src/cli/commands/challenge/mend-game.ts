@@ -1,5 +1,6 @@
 import { attack } from '../../../app/challenge/attack.js';
-import { fieldsOf, type Texts } from '../../../app/challenge/mended.js';
+import { fieldsOf } from '../../../app/challenge/fields.js';
+import type { Texts } from '../../../app/challenge/mended.js';
 import { solutionOf } from '../../../app/challenge/soundness.js';
 import { meaningLines } from '../../../output/report/challenge/code-words.js';
 import { goalLines, partLines, roleOf } from '../../../output/report/challenge/parts.js';

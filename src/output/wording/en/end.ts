@@ -37,6 +37,4 @@ export const end = {
   inBranch: (branch: string, problem: string) => `branch ${branch}: ${problem}`,
 };
 
-export type EndWording = typeof end;
-
 export type SubjectWording = typeof subjects;

@@ -8,7 +8,7 @@ import type { JoinGroupReply } from '../protocol/join-group.js';
 import type { SyncGroupReply } from '../protocol/sync-group.js';
 import { isCooperative } from './assignors/names.js';
 import { GroupRequests, type MembershipOptions } from './group-requests.js';
-import { HeartbeatTimer } from './heartbeat-timer.js';
+import { HeartbeatThread } from './heartbeat-thread.js';
 import { checkCanCommit, type MembershipState } from './membership-state.js';
 import { PendingReply } from './pending-reply.js';
 import type { RebalanceListener } from './rebalance-listener.js';
@@ -23,22 +23,19 @@ export class Membership {
   #rejoinNeeded = true;
   /** The next poll throws this error, once. */
   #failure: KafkaRefusal | null = null;
-  #frozen = false;
   #closed = false;
   /** While the client waits in poll, `max.poll.interval.ms` does not apply. */
   #waitingInPoll = false;
   /** The application has left poll with records in the middle of a rebalance. */
   #isBusy = false;
   /** An assignment that has arrived meanwhile. */
-  #untaken: Uint8Array | null = null;
+  #pendingAssignment: Uint8Array | null = null;
   #lastPoll: Instant = 0;
-  /** The background thread has run up to this time. */
-  #ranUntil: Instant = 0;
   readonly #requests: GroupRequests;
-  readonly #heartbeats: HeartbeatTimer;
+  readonly #heartbeats: HeartbeatThread;
   readonly #metadata: SubscribedTopics;
   /** The JoinGroup or SyncGroup in flight. */
-  readonly #reply = new PendingReply(() => this.#frozen || this.#isDeaf);
+  readonly #reply = new PendingReply(() => this.#heartbeats.isFrozen || this.#cannotReadReply);
 
   constructor(
     readonly link: BrokerLink,
@@ -46,7 +43,7 @@ export class Membership {
     readonly listener: RebalanceListener,
   ) {
     this.#requests = new GroupRequests(link, options);
-    this.#heartbeats = new HeartbeatTimer(options.config['heartbeat.interval.ms']);
+    this.#heartbeats = new HeartbeatThread(this.#requests, options.config['heartbeat.interval.ms']);
     this.#metadata = new SubscribedTopics(link, options.topics, options.config['metadata.max.age.ms']);
   }
 
@@ -70,7 +67,9 @@ export class Membership {
   get fingerprint(): unknown[] {
     const { assignors, lastAssignment } = this.#requests;
     if (assignors.includes('sticky')) return [lastAssignment];
-    return isCooperative(assignors) ? [this.#state, this.#isBusy, this.#untaken && [...this.#untaken]] : [];
+    return isCooperative(assignors)
+      ? [this.#state, this.#isBusy, this.#pendingAssignment && [...this.#pendingAssignment]]
+      : [];
   }
 
   /** The identity to commit with. Throws like `checkCanCommit`. */
@@ -103,7 +102,7 @@ export class Membership {
 
   leavePoll(): void {
     this.#isBusy ||= this.#reply.isPending;
-    if (this.#isDeaf) this.#requests.implyHeartbeats(null, this.link.network.now);
+    if (this.#cannotReadReply) this.#heartbeats.pause(this.link.network.now);
   }
 
   /** @throws KafkaRefusal FENCED_INSTANCE_ID, INVALID_SESSION_TIMEOUT: once per such reply from the broker. */
@@ -126,18 +125,18 @@ export class Membership {
 
   /** When the client next needs a tick. Heartbeats that would succeed need no tick. */
   nextInstant(): Instant | null {
-    if (this.#frozen || this.#closed || this.#failure) return null;
+    if (this.#heartbeats.isFrozen || this.#closed || this.#failure) return null;
     if (this.#waitingInPoll && this.#rejoinNeeded && !this.#reply.isPending) return this.link.network.now;
     if (this.#state !== 'stable') return null;
     const instants = this.#waitingInPoll ? [] : [this.#lastPoll + this.options.config['max.poll.interval.ms']];
     if (!this.#rejoinNeeded && this.#requests.heartbeatError() !== null) instants.push(this.#nextHeartbeat());
     if (this.#waitingInPoll && this.#isLeader && this.#metadata.isOutdated())
-      instants.push(this.#metadata.nextRefresh(this.#ranUntil));
+      instants.push(this.#metadata.nextRefresh(this.#heartbeats.ranUntil));
     return earliest(instants);
   }
 
   tick(now: Instant): void {
-    if (this.#frozen || this.#closed || this.#failure) return;
+    if (this.#heartbeats.isFrozen || this.#closed || this.#failure) return;
     if (this.#state !== 'stable') {
       if (this.#waitingInPoll) this.#maintain(now);
       return;
@@ -149,7 +148,7 @@ export class Membership {
       return;
     }
     if (!this.#rejoinNeeded && now >= this.#nextHeartbeat()) this.#heartbeat(now);
-    this.#ranUntil = now;
+    this.#heartbeats.runUntil(now);
     if (this.#waitingInPoll) this.#maintain(now);
   }
 
@@ -162,39 +161,31 @@ export class Membership {
   crash(now: Instant): void {
     this.#closed = true;
     this.#reply.cancel();
-    this.#requests.implyHeartbeats(null, now);
+    this.#heartbeats.pause(now);
   }
 
   /** Freezes the background thread too. */
   freeze(now: Instant): void {
-    this.#frozen = true;
     this.#heartbeats.freeze(now);
-    this.#requests.implyHeartbeats(null, now);
   }
 
   thaw(now: Instant): void {
-    this.#frozen = false;
     this.#heartbeats.thaw(now);
-    this.#ranUntil = now;
-    this.#implyHeartbeats(this.#heartbeats.since, now);
+    if (!this.#cannotReadReply) this.#heartbeats.resume(now);
     this.#reply.release(now);
   }
 
   /** The background thread rests during a JoinGroup, so only poll can read the reply. */
-  get #isDeaf(): boolean {
+  get #cannotReadReply(): boolean {
     return this.#isBusy && this.#state === 'joining';
-  }
-
-  #implyHeartbeats(since: Instant, now: Instant): void {
-    if (!this.#isDeaf) this.#requests.implyHeartbeats({ since, interval: this.#heartbeats.interval }, now);
   }
 
   #enterPoll(now: Instant): void {
     if (!this.#isBusy) return;
     this.#isBusy = false;
-    if (this.#state === 'joining') this.#implyHeartbeats(now, now);
+    if (this.#state === 'joining') this.#heartbeats.resume(now, now);
     this.#reply.release(now);
-    if (this.#untaken) this.#take(this.#untaken, now);
+    if (this.#pendingAssignment) this.#take(this.#pendingAssignment, now);
   }
 
   #maintain(now: Instant): void {
@@ -209,9 +200,7 @@ export class Membership {
   }
 
   #heartbeat(now: Instant): void {
-    this.#heartbeats.markSent();
-    this.#ranUntil = now;
-    const error = this.#requests.heartbeat(now);
+    const error = this.#heartbeats.send(now);
     // Another instance replaced this one. The next poll throws, and the one after it rejoins (rule G7).
     if (error === 'FENCED_INSTANCE_ID') this.#fail(error);
     if (error === 'REBALANCE_IN_PROGRESS') this.#rejoinNeeded = true;
@@ -232,7 +221,7 @@ export class Membership {
       ({ errorCode, memberId }, since) => {
         // A static member learns its id only now, even if another instance has fenced it.
         this.#requests.memberId ||= memberId;
-        if (!errorCode && !this.#frozen) this.#implyHeartbeats(since, since);
+        if (!errorCode && !this.#heartbeats.isFrozen && !this.#cannotReadReply) this.#heartbeats.resume(since, since);
       },
     );
     this.#requests.join(this.listener.owned, now, onReply);
@@ -243,7 +232,6 @@ export class Membership {
     this.#requests.generationId = reply.generationId;
     this.#isLeader = reply.leader === reply.memberId;
     this.#heartbeats.restart(now);
-    this.#ranUntil = now;
     const onReply = this.#reply.expect<SyncGroupReply>((sync, at) =>
       sync.errorCode ? this.#onError(sync.errorCode, at) : this.#onSync(sync, at),
     );
@@ -252,7 +240,7 @@ export class Membership {
 
   #onSync({ assignment }: SyncGroupReply, now: Instant): void {
     this.#state = 'stable';
-    if (this.#isBusy) this.#untaken = assignment;
+    if (this.#isBusy) this.#pendingAssignment = assignment;
     else this.#take(assignment, now);
   }
 
@@ -262,7 +250,7 @@ export class Membership {
     const partitions = [...decodeAssignment(assignment)].flatMap(([topic, numbers]) =>
       numbers.map((partition) => ({ topic, partition })),
     );
-    this.#untaken = null;
+    this.#pendingAssignment = null;
     this.#lastPoll = now;
     this.#requests.lastAssignment = { partitions, generation };
     const cooperative = isCooperative(this.#requests.assignors);
@@ -295,11 +283,11 @@ export class Membership {
     this.#isLeader = false;
     this.#rejoinNeeded = true;
     this.#reply.cancel();
-    this.#untaken = null;
+    this.#pendingAssignment = null;
     if (cause !== 'ILLEGAL_GENERATION') this.#requests.memberId = '';
   }
 
   #nextHeartbeat(): Instant {
-    return this.#heartbeats.nextAfter(Math.max(this.#ranUntil, this.link.network.now));
+    return this.#heartbeats.nextDue(this.link.network.now);
   }
 }

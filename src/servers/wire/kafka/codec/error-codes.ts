@@ -6,10 +6,6 @@ const names = new Map<number, ErrorName>(
   Object.entries(errorNumbers).map(([name, number]) => [number, name as ErrorName]),
 );
 
-export function isErrorName(name: string): name is ErrorName {
-  return Object.hasOwn(errorNumbers, name);
-}
-
 /** 0 for null. */
 export function errorNumber(name: ErrorName | null): number {
   return name === null ? 0 : errorNumbers[name];

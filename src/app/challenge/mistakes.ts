@@ -1,0 +1,125 @@
+// Finds the line of a student's code or schema that a run has failed on, and says why.
+
+import { textOffset } from '../../common/model/sql.js';
+import type { LocalText } from '../../common/model/text.js';
+import { problemText } from '../../output/report/errors/failures.js';
+import { wordings } from '../../output/wording/wordings.js';
+import { tokensOf } from '../../servers/postgres/sql/lexer.js';
+import type { Run } from '../../simulator/engine/run.js';
+import type { ScenarioFailed } from '../../simulator/engine/scenario-failed.js';
+import {
+  type Code,
+  type CodeRole,
+  leavesTransactionOpen,
+  parseCode,
+  statementsOf,
+} from '../../simulator/programs/written/code.js';
+import { sectionFor } from '../../simulator/programs/written/pass.js';
+import type { Scenario } from '../../simulator/scenario/scenario.js';
+import type { OperationDone } from '../../simulator/trace/event.js';
+import { eventsOf } from '../../simulator/trace/steps.js';
+import { fieldsOf } from './fields.js';
+import { challengeTexts } from './texts.js';
+
+/** The code cannot run at all. `line` counts within the part, from 1. */
+export class Mistake extends Error {
+  constructor(
+    readonly part: string | null,
+    readonly line: number | null,
+    readonly why: LocalText,
+  ) {
+    super(why.en);
+  }
+}
+
+export const lineAt = (text: string, offset: number) => text.slice(0, offset).split('\n').length;
+
+/** Such code wins only because the end of the code rolls back. */
+export function openTransactionIn({ processes }: Scenario): LocalText | null {
+  const open = processes.find(
+    ({ knobs: { code }, program }) => code !== undefined && leavesTransactionOpen(parseCode(code, program as CodeRole)),
+  );
+  return open ? challengeTexts.openTransaction(open.name) : null;
+}
+
+export function aboutTables({ en, ru }: LocalText): LocalText {
+  return { en: challengeTexts.needed(en, false), ru: challengeTexts.needed(ru, true) };
+}
+
+/** PostgreSQL has refused the schema, or an invariant has not found its table. */
+export function mistakeInSetup({ subject, problem, statement }: ScenarioFailed, { databases }: Scenario): Mistake {
+  const why = { en: problemText(problem, wordings.en), ru: problemText(problem, wordings.ru) };
+  const database = databases.find(({ name }) => subject === `databases: ${name}`);
+  if (database?.schema.kind !== 'custom' || problem.kind.startsWith('no-'))
+    return new Mistake(null, null, aboutTables(why));
+  const { sql } = database.schema;
+  const start = statement ? sql.indexOf(statement.text) : -1;
+  const offset = statement && start >= 0 ? start + textOffset(statement.text, statement.position ?? 1) : null;
+  const last = sql.replace(/\s*;\s*--\s*$/, '').length;
+  return new Mistake(`schema:${database.name}`, offset === null ? null : lineAt(sql, Math.min(offset, last)), why);
+}
+
+/** An error of these classes is in the statement itself, so no retry helps. */
+const wrongStatement = /^(?:42|0A|3F)/;
+const shapeOf = (text: string) => text.replace(/\$\d+(?:::text(?=\s+is\s))?|(?<!:):\w+/gi, '?');
+
+/** PostgreSQL's own, by the id of the operation. */
+type Messages = ReadonlyMap<number, string>;
+
+/** The first statement that PostgreSQL has not understood. */
+export function mistakeInRun({ trace }: Run, messages: Messages, scenario: Scenario): Mistake | null {
+  const failed = eventsOf(trace, 'operation').find(
+    ({ error, fault }) => !fault && wrongStatement.test(error?.code ?? ''),
+  );
+  return failed ? mistakeAt(failed, messages, scenario) : null;
+}
+
+/** Why work is left at the end: a statement that fails at every try, or a way through the code without `commit offset`. */
+export function whyStuck({ trace, invariants }: Run, messages: Messages, scenario: Scenario): LocalText | null {
+  if (!invariants.some(({ name, verdict }) => name === 'drained' && verdict === 'violated')) return null;
+  const operations = eventsOf(trace, 'operation');
+  const statements = operations.filter(({ name }) => name === 'sql');
+  const failed = statements.findLast(({ error, fault }) => error && !fault);
+  const tries = statements.filter(({ actor, sql }) => actor === failed?.actor && sql?.text === failed.sql?.text);
+  const code = failed && codeOf(failed.actor, scenario)?.code;
+  const isLasting = failed && tries.at(-1) === failed && tries.at(-2)?.error;
+  // An `on` section takes no error of its own lines.
+  const isTaken = code && sectionFor(failed.error?.code ?? '', code) && statementAt(failed, { ...code, catches: [] });
+  const mistake = isLasting && !isTaken ? mistakeAt(failed, messages, scenario) : null;
+  if (failed && mistake?.line) return challengeTexts.failsAgain(mistake.line, failed.actor, mistake.why);
+  const last = statements.findLast(({ actor }) => codeOf(actor, scenario)?.role === 'handler');
+  const hasCommitted = operations.some(({ name, id }) => name === 'commit-offset' && id > (last?.id ?? 0));
+  return last && !hasCommitted ? challengeTexts.noOffsetCommit(last.actor) : null;
+}
+
+function codeOf(actor: string, { processes }: Scenario) {
+  // A copy has the name of its process, and a number.
+  const process = processes.findLast(({ name }) => actor === name || actor.startsWith(`${name}-`));
+  if (process?.knobs.code === undefined) return null;
+  const role = process.program as CodeRole;
+  return { name: process.name, role, code: parseCode(process.knobs.code, role) };
+}
+
+function statementAt({ sql }: OperationDone, code: Code) {
+  return statementsOf(code).find(({ text }) => shapeOf(text) === shapeOf(sql?.text ?? ''));
+}
+
+function mistakeAt(failed: OperationDone, messages: Messages, scenario: Scenario): Mistake | null {
+  const process = codeOf(failed.actor, scenario);
+  if (!failed.sql || !process) return null;
+  const { text } = failed.sql;
+  const statement = statementAt(failed, process.code);
+  const offset = textOffset(text, failed.error?.position ?? 1);
+  const line = statement ? statement.line + lineAt(text, offset) - 1 : null;
+  const [colon, name] = tokensOf(text.slice(offset));
+  const why =
+    colon?.text === ':' && name
+      ? noValue(name.text, process.name, scenario)
+      : challengeTexts.postgres(messages.get(failed.id) ?? failed.error?.code ?? '');
+  return new Mistake(`code:${process.name}`, line, why);
+}
+
+function noValue(name: string, process: string, scenario: Scenario): LocalText {
+  const known = fieldsOf(process, scenario).map((each) => `:${each}`);
+  return known.length > 0 ? challengeTexts.noValue(name, known.join(', ')) : challengeTexts.noField(name);
+}

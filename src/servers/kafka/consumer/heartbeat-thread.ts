@@ -1,0 +1,78 @@
+import type { Instant } from '../../../common/base/time.js';
+import type { GroupRequests } from './group-requests.js';
+
+/** A member's background thread: when its heartbeats are due, and whether it runs at all. */
+export class HeartbeatThread {
+  /** Heartbeats are due at multiples of the interval from this time. */
+  #since: Instant = 0;
+  #ranUntil: Instant = 0;
+  #isFrozen = false;
+  #frozenSince: Instant = 0;
+  /** A heartbeat fell due while the client was frozen and has not been sent yet. */
+  #overdue = false;
+
+  constructor(
+    private readonly requests: GroupRequests,
+    /** `heartbeat.interval.ms`. */
+    private readonly interval: number,
+  ) {}
+
+  get ranUntil(): Instant {
+    return this.#ranUntil;
+  }
+
+  get isFrozen(): boolean {
+    return this.#isFrozen;
+  }
+
+  runUntil(now: Instant): void {
+    this.#ranUntil = now;
+  }
+
+  restart(now: Instant): void {
+    this.#since = now;
+    this.#ranUntil = now;
+    this.#overdue = false;
+  }
+
+  /** Returns the broker's error. */
+  send(now: Instant): ReturnType<GroupRequests['heartbeat']> {
+    this.#overdue = false;
+    this.#ranUntil = now;
+    return this.requests.heartbeat(now);
+  }
+
+  /** Lets the broker assume regular heartbeats from `since` on, so that they need no ticks. */
+  resume(now: Instant, since = this.#since): void {
+    this.requests.implyHeartbeats({ since, interval: this.interval }, now);
+  }
+
+  pause(now: Instant): void {
+    this.requests.implyHeartbeats(null, now);
+  }
+
+  freeze(now: Instant): void {
+    this.#isFrozen = true;
+    this.#frozenSince = now;
+    this.pause(now);
+  }
+
+  /** If a heartbeat was missed, it is due now and the timer restarts. The caller decides whether to {@link resume}. */
+  thaw(now: Instant): void {
+    if (now >= this.#beatAfter(this.#frozenSince)) {
+      this.#since = now;
+      this.#overdue = true;
+    }
+    this.#isFrozen = false;
+    this.#ranUntil = now;
+  }
+
+  nextDue(now: Instant): Instant {
+    const from = Math.max(this.#ranUntil, now);
+    return this.#overdue ? from : this.#beatAfter(from);
+  }
+
+  #beatAfter(instant: Instant): Instant {
+    return this.#since + (Math.floor((instant - this.#since) / this.interval) + 1) * this.interval;
+  }
+}
