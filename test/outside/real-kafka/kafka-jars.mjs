@@ -7,13 +7,13 @@ export const here = fileURLToPath(new URL('.', import.meta.url));
 export const root = join(here, '../../..');
 export const smallJvm = ['-Xmx512m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'];
 
-/** Lets Maven fetch Kafka, and returns its class path. */
+/** Lets Maven fetch the Kafka release of the recordings, and returns its class path. */
 export function kafkaClassPath() {
   const folder = join(root, 'node_modules/.cache/real-kafka');
   const file = join(folder, 'classpath.txt');
   mkdirSync(folder, { recursive: true });
   const goal = ['dependency:build-classpath', `-Dmdep.outputFile=${file}`];
-  execFileSync('mvn', ['-q', '-f', join(here, 'pom.xml'), ...goal], { stdio: 'inherit' });
+  execFileSync('mvn', ['-q', '-f', join(root, 'test/servers/kafka/recorded/pom.xml'), ...goal], { stdio: 'inherit' });
   return readFileSync(file, 'utf8').trim();
 }
 

@@ -1,4 +1,7 @@
-<!-- The programs behind "npm run kafka-record" and "npm run kafka-judge": Kafka's Java client plays the schedules. -->
+<!--
+  The programs behind "npm run kafka-record" and "npm run kafka-judge": Kafka's Java client plays the schedules.
+  test/outside/real-kafka takes its Kafka from this file too.
+-->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>inbox-sim</groupId>
