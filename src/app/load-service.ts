@@ -1,4 +1,5 @@
 import { platform } from '#platform';
+import { limits } from '../common/base/limits.js';
 import { type Diagnostic, isWarning } from '../common/model/diagnostic.js';
 import { visible } from '../common/text/visible.js';
 import { normalizeSource } from '../common/yaml/normalize-source.js';
@@ -42,9 +43,21 @@ function surroundingsOf(folder: string): Surroundings {
   const absolutePath = (name: string) => files.resolve(folder, name);
   return {
     readFile: filesThrough(absolutePath),
+    readBytes: (name) => bytesAt(absolutePath(name)),
     absolutePath,
     hasVariable: (name) => platform.variable(name) !== undefined,
   };
+}
+
+function bytesAt(path: string): ReturnType<Surroundings['readBytes']> {
+  try {
+    if (!files.exists(path)) return { problem: 'missing' };
+    const stats = files.stat(path);
+    if (stats.kind !== 'file') return { problem: 'unreadable' };
+    return stats.bytes > limits.scenarioBytes ? { problem: 'too-large' } : { bytes: files.read(path) };
+  } catch {
+    return { problem: 'unreadable' };
+  }
 }
 
 /** Checks a service file and the files that it names. Only a run needs the variables of `${env.NAME}`. */

@@ -1,3 +1,4 @@
+import { present } from '../common/base/assert.js';
 import type { RowChange } from '../common/model/sql.js';
 import { type Checkpoint, type CleanPlay, commitsOf, isSameReader } from './checkpoint.js';
 import { restlessness, unhandledRecord } from './clean-verdict.js';
@@ -26,7 +27,7 @@ export interface CleanOptions {
   readonly subscriptions: Subscriptions;
   /** The silence after which an input counts as handled, unless the idle service shows a slower poll. */
   readonly quietTime: number;
-  /** The least one for the first input. */
+  /** The least one for the first input, and for the second if the first changes nothing. */
   readonly coldQuietTime: number;
   /** How long to watch the idle service before the first input. */
   readonly watch: number;
@@ -83,12 +84,11 @@ async function playInputs(harness: Harness, options: CleanOptions, checkpoints: 
   journal.kafka.fetchedLately.clear();
   for (const index of resources.service.input.keys()) {
     onInput(index);
-    const response = await harness.feed(index);
-    if (response && (response.status === null || response.status >= 500))
-      throw new CannotVerify({ kind: 'request-failed', input: index, ...response });
-    const silence = index === 0 ? Math.max(quietTime, coldQuietTime) : quietTime;
+    const status = await feedOrFail(harness, index);
+    const isCold = index === 0 || (index === 1 && checkpoints[1]?.changes.length === 0);
+    const silence = isCold ? Math.max(quietTime, coldQuietTime) : quietTime;
     const checkpoint = await comeToRest(harness, index, silence, checkpoints.at(-1)?.lagging ?? []);
-    checkpoints.push({ ...checkpoint, status: response?.status ?? null });
+    checkpoints.push({ ...checkpoint, status });
   }
   onInput(resources.service.input.length);
   const readsSnapshots = [...journal.statements.keys()].some((text) => /snapshot_xmin/i.test(text));
@@ -116,6 +116,17 @@ async function playInputs(harness: Harness, options: CleanOptions, checkpoints: 
     wholeLog: harness.first.copy.log(Number.POSITIVE_INFINITY),
   };
   return { ...play, startWrites: isSecond ? await tablesOfStart(harness, checkpoints, quietTime) : [] };
+}
+
+/** Returns the status of a request's response. @throws CannotVerify */
+async function feedOrFail(harness: Harness, index: number): Promise<number | null> {
+  const reply = await harness.feed(index);
+  if (!reply) return null;
+  if (reply.isCommand ? reply.status !== 0 : reply.status === null || reply.status >= 500)
+    throw new CannotVerify({ kind: reply.isCommand ? 'command-failed' : 'request-failed', input: index, ...reply });
+  const part = harness.client.unsaved(present(harness.service.input[index], 'input'));
+  if (part) throw new CannotVerify({ kind: 'not-saved', input: index, from: part.from, ...reply });
+  return reply.isCommand ? null : reply.status;
 }
 
 /** Adds the first checkpoint. Returns the quiet time, which a poll that has shown meanwhile makes longer. */

@@ -24,7 +24,7 @@ export function limitsFor({ resources, plays }: Reference, workers: number | nul
   // A pool may grow under faults, and a schedule may have two copies of the service.
   const sessions = 2 * Math.max(...plays.map((play) => play.sessions)) + 4 * databaseCount(service);
   const byConnections = (postgres?.databases.maxConnections ?? Number.POSITIVE_INFINITY) / sessions;
-  const byMemory = freemem() / (processBytes * service.processes.length);
+  const byMemory = freemem() / (processBytes * (service.processes.length + service.helpers.length));
   const live = Math.max(1, Math.floor(Math.min(workers ?? Math.min(mostLive, byMemory), byConnections)));
   return { live, working: workers ?? (reuses ? 2 : 6) * cores, starting: cores };
 }

@@ -193,7 +193,13 @@ class CleanRuns {
     const fetchedBefore = changes.flatMap(({ rows, fetched }) => (rows.length > 0 ? fetched : []));
     return new Judge({
       ...this.#seen,
-      ...{ input, ignore, compare, answers: stubs.map(({ body }) => body), readTopics: this.#subscriptions.topics },
+      ...{
+        input,
+        ignore,
+        compare,
+        answers: stubs.flatMap(({ routes }) => routes.map(({ body }) => body)),
+        readTopics: this.#subscriptions.topics,
+      },
       runs: plays.map(({ checkpoints }) => checkpoints.map(({ state }) => state)),
       commits: commitsOf(changes),
       ...(severalDatabases(this.resources.service).length > 0 && { fetchedBefore }),

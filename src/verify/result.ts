@@ -3,6 +3,7 @@ import type { BrokerEvent } from '../servers/kafka/broker/broker-event.js';
 import type { Refusal } from '../servers/wire/kafka/port-event.js';
 import type { ProxyRefusal } from '../servers/wire/postgres-proxy/proxy-event.js';
 import type { Clock } from './clock.js';
+import type { Reply } from './harness/reply.js';
 import type { Diagnosis, Difference, Place, Question, SetAside } from './judge/difference.js';
 import type { LastingChange, Schedule, ServerRestart, Site } from './schedule.js';
 import type { Call, State } from './state.js';
@@ -12,8 +13,7 @@ export type Happening = { readonly at: number } & (
   | { readonly kind: 'input'; readonly index: number; readonly isRepeat: boolean; readonly toSecond?: true }
   | { readonly kind: 'garbage'; readonly topic: string }
   | { readonly kind: 'backlog'; readonly what: 'grows' | 'is-free' }
-  /** `status` is null if no reply has come, and `body` then says why. */
-  | { readonly kind: 'response'; readonly index: number; readonly status: number | null; readonly body: string }
+  | ({ readonly kind: 'response'; readonly index: number } & Reply)
   | { readonly kind: 'broker'; readonly event: BrokerEvent }
   /** The service has got records, up to `offset`. */
   | { readonly kind: 'fetched'; readonly topic: string; readonly partition: number; readonly offset: number }
@@ -119,6 +119,8 @@ export interface CleanRun {
   readonly outboxes: readonly string[];
   /** Only with several databases: the outbox of each topic and stub that has one. */
   readonly senders?: readonly { readonly outbox: string; readonly to: string }[];
+  /** The service may keep state in a helper, which no change shows. */
+  readonly hasHelpers?: true;
   readonly hints: readonly Hint[];
   readonly warnings: readonly CleanWarning[];
 }
@@ -133,7 +135,11 @@ export type CleanWarning =
 
 export type Refused =
   | { readonly server: 'kafka'; readonly refusal: Refusal }
-  | { readonly server: 'postgres'; readonly refusal: ProxyRefusal };
+  | { readonly server: 'postgres'; readonly refusal: ProxyRefusal }
+  | {
+      readonly server: 'stub';
+      readonly refusal: { readonly reason: 'no-route'; readonly stub: string; readonly request: string };
+    };
 
 /** Something that limits what the verdict is worth. */
 export type Hint =
@@ -148,6 +154,8 @@ export type Hint =
   | { readonly kind: 'no-acks'; readonly topic: string }
   /** The relay of this outbox marks no row, and no two inputs can add to it at once. */
   | { readonly kind: 'no-free-pair'; readonly table: string }
+  /** Its records are binary, and the judge cannot tell their fields apart. */
+  | { readonly kind: 'opaque-records'; readonly topic: string; readonly varies: boolean }
   /** The input changes this table in a commit that no schedule can single out. */
   | { readonly kind: 'commit-without-fault'; readonly table: string };
 
@@ -166,7 +174,12 @@ export type Obstacle =
   | { readonly kind: 'not-listening'; readonly process: string; readonly port: number }
   /** No consumer reads the input's topic. `reads` are the topics that the service does read. */
   | { readonly kind: 'topic-not-read'; readonly topic: string; readonly reads: readonly string[] }
-  | { readonly kind: 'request-failed'; readonly input: number; readonly status: number | null; readonly body: string }
+  /** A helper has exited, or with a null `status` does not listen on its port. */
+  | { readonly kind: 'helper-failed'; readonly process: string; readonly status: string | null; readonly port: number }
+  | ({ readonly kind: 'request-failed'; readonly input: number } & Reply)
+  | ({ readonly kind: 'command-failed'; readonly input: number } & Reply)
+  /** The reply has no part `from`. */
+  | ({ readonly kind: 'not-saved'; readonly input: number; readonly from: string } & Reply)
   /** No input has changed a table, a topic or a stub. `statuses` are those of the requests. */
   | { readonly kind: 'nothing-changed'; readonly statuses: readonly number[] }
   | {

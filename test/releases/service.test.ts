@@ -15,7 +15,12 @@ test.each(['service', 'defaults'])('%s.yaml loads as the same service', (name) =
   const then = JSON.parse(stored(`5ca1a44/service/${name}.json`), (_, value) =>
     typeof value === 'string' ? value.replace(/^FOLDER/, () => pathOf('5ca1a44/service')) : value,
   );
-  expect(loaded).toMatchObject({ kind: 'service', service: { ...then, file: pathOf(file) } });
+  // The one answer of a stub is now its route for every call.
+  const stubs = then.stubs.map(({ name, port, ...answer }: Record<string, unknown>) => ({
+    ...{ name, port },
+    routes: [{ method: null, path: '**', ...answer }],
+  }));
+  expect(loaded).toMatchObject({ kind: 'service', service: { ...then, stubs, file: pathOf(file) } });
 });
 
 describe.concurrent('the JSON of verify', () => {

@@ -2,6 +2,7 @@ import { readAttached } from '../../src/app/attached-files.js';
 import { type Diagnostic, SERVICE_CODES } from '../../src/common/model/diagnostic.js';
 import { loadScenario } from '../../src/simulator/scenario/load.js';
 import { loadService } from '../../src/verify/service-file/load.js';
+import type { Surroundings } from '../../src/verify/service-file/service-files.js';
 
 /** The files that the examples refer to. */
 export const exampleFiles = readAttached({
@@ -40,8 +41,13 @@ export function diagnoseExample(
   const isService = code !== undefined && SERVICE_CODES.includes(code);
   const input = example.startsWith('input:') ? '' : 'input: [{http: {get: /}}]\n';
   const text = isService ? `${example}\nprocesses: {api: ./api}\n${input}` : scenarioAround(example);
-  const loaded = isService
-    ? loadService('x.yaml', text, { readFile: exampleFiles, absolutePath: (name) => name, hasVariable: () => true })
-    : loadScenario(text, exampleFiles);
+  const loaded = isService ? loadService('x.yaml', text, exampleSurroundings) : loadScenario(text, exampleFiles);
   return { text, diagnostics: loaded.kind === 'diagnostics' ? loaded.diagnostics : loaded.warnings };
 }
+
+export const exampleSurroundings: Surroundings = {
+  readFile: exampleFiles,
+  readBytes: () => ({ problem: 'missing' }),
+  absolutePath: (name) => name,
+  hasVariable: () => true,
+};

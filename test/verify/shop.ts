@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import type { Databases } from '../../src/verify/database/databases.js';
 import type { Verification, VerifyOptions } from '../../src/verify/result.js';
-import type { Input, Service } from '../../src/verify/service-file/service.js';
+import type { Input, Route, Service } from '../../src/verify/service-file/service.js';
 import { verify } from '../../src/verify/verify.js';
 
 const folder = fileURLToPath(new URL('../support/services', import.meta.url));
@@ -24,6 +24,15 @@ export const request = (customer: string, path = '/orders'): Input => {
   };
 };
 
+export const anyCall: Route = {
+  method: null,
+  path: '**',
+  status: 200,
+  contentType: 'application/json',
+  body: '{}',
+  isBinary: false,
+};
+
 const apiModes = ['outbox', 'cold-outbox', 'db-first', 'marks-first', 'kafka-first', 'new-id'];
 
 /** test/support/services/shop.mjs in one of its modes. */
@@ -37,7 +46,8 @@ export function shop(mode: string, changed: Partial<Service> = {}): Service {
     env: calls ? { PAYMENTS_URL: '${stubs.payments.url}' } : {},
     files: [],
     processes: [{ name: 'shop', run: `exec "${process.execPath}" shop.mjs ${mode}`, cwd: folder, env: {}, port: null }],
-    stubs: calls ? [{ name: 'payments', port: null, status: 200, contentType: 'application/json', body: '{}' }] : [],
+    helpers: [],
+    stubs: calls ? [{ name: 'payments', port: null, routes: [anyCall] }] : [],
     input: apiModes.includes(mode.split(' ')[0]!)
       ? [request('anna'), request('boris')]
       : [record('e1', 2), record('e2', 3)],

@@ -159,6 +159,8 @@ export interface WarningArgs {
   readonly 'skipped-migration': { readonly file: string; readonly why: SkipReason; readonly advice?: LocalText };
   /** It occurs only in a service file. */
   readonly 'array-as-record': { readonly file: string };
+  /** A record's value is a mapping that looks like an attempt to give bytes. */
+  readonly 'bytes-as-json': NoArgs;
   readonly 'unused-label': { readonly label: string };
   /** YAML reads part of a text as a comment or an anchor. */
   readonly 'lost-words': { readonly sign: '#' | '&'; readonly lost: string };
@@ -253,6 +255,7 @@ const warnings: Readonly<Record<keyof WarningArgs, true>> = {
   'keyless-outbox': true,
   'skipped-migration': true,
   'array-as-record': true,
+  'bytes-as-json': true,
   'unused-label': true,
   'lost-words': true,
   'missing-translation': true,
@@ -276,7 +279,12 @@ export const ERROR_CODES = Object.keys(errors) as readonly (keyof ErrorArgs)[];
 export const WARNING_CODES = Object.keys(warnings) as readonly (keyof WarningArgs)[];
 export const DIAGNOSTIC_CODES: readonly DiagnosticCode[] = [...ERROR_CODES, ...WARNING_CODES];
 
-export const SERVICE_CODES: readonly DiagnosticCode[] = ['wrong-template', 'unusable-file', 'array-as-record'];
+export const SERVICE_CODES: readonly DiagnosticCode[] = [
+  'wrong-template',
+  'unusable-file',
+  'array-as-record',
+  'bytes-as-json',
+];
 
 export function isWarning(code: DiagnosticCode): boolean {
   return Object.hasOwn(warnings, code);

@@ -270,6 +270,10 @@ steps:
     wrong: 'input:\n  # The file has [{"id": "e1"}, {"id": "e2"}].\n  - send: {topic: orders, file: events.json}',
     right: 'input:\n  # The file has one object on each line.\n  - send: {topic: orders, file: events.jsonl}',
   },
+  'bytes-as-json': {
+    wrong: 'input:\n  - send: {topic: orders, value: {base64: CgJlMQ==}}',
+    right: 'input:\n  - send: {topic: orders, bytes: {base64: CgJlMQ==}}',
+  },
   'dead-actor': {
     wrong: 'steps:\n  - crash: history\n  - run: history',
     right: 'steps:\n  - crash: history\n  - restart: history\n  - run: history',

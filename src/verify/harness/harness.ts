@@ -1,14 +1,16 @@
 import { present } from '../../common/base/assert.js';
-import { batchOf } from '../../servers/kafka/protocol/record-text.js';
-import { partitionOf } from '../inputs.js';
+import { receiversOf } from '../inputs.js';
 import type { Judge } from '../judge/judge.js';
 import { CannotVerify } from '../result.js';
-import type { SendInput, Service } from '../service-file/service.js';
+import type { Service } from '../service-file/service.js';
 import type { State } from '../state.js';
 import { crashLoopExits, timing } from '../timing.js';
-import { acceptsConnections, type HttpResponse, sendRequest } from './http-input.js';
+import { Client } from './client.js';
+import { shareHelpers, startHelpers } from './helpers.js';
+import { acceptsConnections } from './http-input.js';
 import { Journal } from './journal.js';
 import type { Reader } from './kafka-view.js';
+import type { Reply } from './reply.js';
 import { Servers, type SharedResources } from './servers.js';
 import { awaitedDatabase, setUp } from './set-up.js';
 import { type Exit, Supervisor } from './supervisor.js';
@@ -26,6 +28,7 @@ export interface Subscriptions {
 export class Harness {
   readonly journal: Journal;
   readonly servers: Servers;
+  readonly client: Client;
   /** Whether it has served an earlier schedule. */
   isReused = false;
   /** The first takes the requests. */
@@ -44,6 +47,7 @@ export class Harness {
   ) {
     this.journal = new Journal(resources.clock);
     this.servers = new Servers(resources, this.journal, (error) => this.fail(error));
+    this.client = new Client(this.servers);
   }
 
   /** Opens the servers, runs the setup, and ends everything after `use`. */
@@ -60,7 +64,9 @@ export class Harness {
   async open(): Promise<void> {
     this.resources.signal.throwIfAborted();
     await this.servers.open();
-    await setUp(await this.#addCopy(), this.servers);
+    const first = await this.#addCopy();
+    await startHelpers(first.copy, this.servers, () => this.pause());
+    await setUp(first, this.servers);
   }
 
   /** Gives an obstacle the end of the log. */
@@ -173,8 +179,7 @@ export class Harness {
     if (topic !== undefined) return { what: 'topic', name: topic };
     const reader = subscriptions.readers.find(({ group }) => !journal.kafka.isStable(group));
     if (reader) return { what: 'group', name: reader.group };
-    for (const input of service.input)
-      if (input.kind === 'http' && !(await this.isListening(input.to))) return { what: 'listener', name: input.to };
+    for (const name of receiversOf(service)) if (!(await this.isListening(name))) return { what: 'listener', name };
     return null;
   }
 
@@ -187,30 +192,17 @@ export class Harness {
     );
   }
 
-  /** Null for a record. */
-  async feed(index: number, isRepeat = false, to = this.first): Promise<HttpResponse | null> {
+  /** Null for a record. An input that needs a lost reply is not sent, and fails. */
+  async feed(index: number, isRepeat = false, to = this.first): Promise<Reply | null> {
     const input = present(this.service.input[index], 'input');
-    this.journal.add({
-      kind: 'input',
-      index,
-      isRepeat,
-      ...(input.kind === 'http' && to !== this.first && { toSecond: true }),
-    });
-    let response: HttpResponse | null = null;
-    if (input.kind === 'send') await this.produce(input);
-    else response = await sendRequest(input, to.copy, this.resources.signal);
-    if (response) this.journal.add({ kind: 'response', index, ...response });
+    if (!this.client.canSend(input)) return { status: null, body: '' };
+    const toSecond = input.kind !== 'send' && to !== this.first;
+    this.journal.add({ kind: 'input', index, isRepeat, ...(toSecond && { toSecond }) });
+    const reply = await this.client.send(input, to.copy);
+    if (reply) this.journal.add({ kind: 'response', index, ...reply });
     this.journal.active();
     await this.pause(0);
-    return response;
-  }
-
-  async produce(record: SendInput): Promise<void> {
-    await this.servers.client.produce(record.topic, this.partitionOf(record), batchOf(record, Date.now()));
-  }
-
-  partitionOf(record: SendInput): number {
-    return partitionOf(record, this.journal.kafka.partitionsOf(record.topic));
+    return reply;
   }
 
   /** With `killed`, SIGKILL is sent before this returns its promise. A second copy does not come back. */
@@ -282,7 +274,8 @@ export class Harness {
 
   async #addCopy(): Promise<Supervisor> {
     const { launcher, service } = this.resources;
-    const added = await Supervisor.prepare(launcher, service, this.servers.addresses, (exit) => {
+    const helpers = this.#copies[0] ? await shareHelpers(this.first.copy, this.servers) : {};
+    const added = await Supervisor.prepare(launcher, service, { ...this.servers.addresses, helpers }, (exit) => {
       this.journal.exits.push({ ...exit, at: this.now });
       this.journal.add({ kind: 'exited', process: exit.process, status: exit.status });
       this.#listening.delete(exit.process);

@@ -1,16 +1,9 @@
 import { request } from 'node:http';
 import type { ServiceCopy } from '../launch/service-copy.js';
+import { bytesOfContent } from '../service-file/bytes.js';
 import type { HttpInput } from '../service-file/service.js';
 import { timing } from '../timing.js';
-
-export interface HttpResponse {
-  /** Null if no reply has come. */
-  readonly status: number | null;
-  /** Its start, or the reason why there is no reply. */
-  readonly body: string;
-}
-
-const shownCharacters = 400;
+import { replyBytes, shownCharacters, type WholeReply } from './reply.js';
 
 /** Whether the process accepts connections. */
 export async function acceptsConnections(copy: ServiceCopy, process: string): Promise<boolean> {
@@ -19,26 +12,34 @@ export async function acceptsConnections(copy: ServiceCopy, process: string): Pr
   return socket !== null;
 }
 
+const noReply = (why: string): WholeReply => ({ reply: { status: null, body: why }, text: '', headers: {} });
+
 /** Sends the request once, on a connection of its own. */
-export async function sendRequest(input: HttpInput, copy: ServiceCopy, signal: AbortSignal): Promise<HttpResponse> {
-  const { method, path, headers, body } = input;
+export async function sendRequest(input: HttpInput, copy: ServiceCopy, signal: AbortSignal): Promise<WholeReply> {
+  const { method, path, headers, body, binary } = input;
+  // Only a saved value can put such a character there.
+  const [broken] = Object.entries(headers).find(([, value]) => /[^\t -~]/.test(value)) ?? [];
+  if (broken !== undefined) return noReply(`ERR_INVALID_CHAR in the header ${broken}`);
   const port = copy.portOf(input.to);
   const socket = await copy.connect(input.to);
-  if (!socket) return { status: null, body: `connect ECONNREFUSED 127.0.0.1:${port}` };
+  if (!socket) return noReply(`connect ECONNREFUSED 127.0.0.1:${port}`);
   const target = { host: socket.remoteAddress, port, createConnection: () => socket };
   return new Promise((resolve) => {
     const sent = request({ ...target, method, path, headers, signal }, (response) => {
       let text = '';
       response.setEncoding('utf8');
       response.on('data', (chunk: string) => {
-        text = (text + chunk).slice(0, shownCharacters);
+        if (text.length < replyBytes) text += chunk;
       });
       response.on('error', () => {});
-      response.on('close', () => resolve({ status: response.statusCode ?? null, body: text }));
+      response.on('close', () => {
+        const reply = { status: response.statusCode ?? null, body: text.slice(0, shownCharacters) };
+        resolve({ reply, text: response.complete ? text : '', headers: response.headers });
+      });
     });
     const deadline = setTimeout(() => sent.destroy(new Error('timeout')), timing.request);
     sent.on('close', () => clearTimeout(deadline));
-    sent.on('error', ({ message }) => resolve({ status: null, body: message }));
-    sent.end(body ?? undefined);
+    sent.on('error', ({ message }) => resolve(noReply(message)));
+    sent.end(body === null ? undefined : bytesOfContent(body, binary?.includes('content')));
   });
 }

@@ -85,6 +85,7 @@ export class KafkaView {
       case 'group-changed':
         this.#stableGroups[event.state === 'Stable' ? 'add' : 'delete'](event.group);
         if (event.state !== 'Stable' || event.protocolType !== consumerProtocolType) break;
+        if (event.members.every(({ clientId }) => clientId === ownClientId)) break;
         for (const topic of event.members.flatMap(({ assignment }) => [...decodeAssignment(assignment).keys()]))
           this.#readers.set(JSON.stringify([event.group, topic]), { group: event.group, topic });
         break;

@@ -3,7 +3,7 @@ import { Broker } from '../../servers/kafka/broker/broker.js';
 import { ArmedFaults } from '../../servers/wire/armed-faults.js';
 import type { Address, Cluster } from '../../servers/wire/kafka/cluster.js';
 import { forwardedCluster } from '../../servers/wire/kafka/forward/forwarded-cluster.js';
-import { OwnClient } from '../../servers/wire/kafka/own-client.js';
+import { OwnClient, ownClientId } from '../../servers/wire/kafka/own-client.js';
 import { type KafkaPort, openKafkaPort } from '../../servers/wire/kafka/port.js';
 import type { PortEvent, Refusal } from '../../servers/wire/kafka/port-event.js';
 import { simulatedCluster } from '../../servers/wire/kafka/simulated/simulated-cluster.js';
@@ -15,10 +15,13 @@ import type { Clock } from '../clock.js';
 import type { DatabaseGroup } from '../database/database-group.js';
 import type { Databases } from '../database/databases.js';
 import type { Addresses } from '../launch/addresses.js';
+import { addressValues } from '../launch/addresses.js';
+import { routesOf } from '../launch/isolation/routes.js';
 import type { Launcher } from '../launch/launcher.js';
 import { CannotVerify, type Refused } from '../result.js';
 import type { Service } from '../service-file/service.js';
 import type { Call } from '../state.js';
+import { openClientPort } from './client-port.js';
 import { Gate } from './gate.js';
 import type { Journal } from './journal.js';
 import { type CallRule, openStub, type StubOwner } from './stub-server.js';
@@ -49,6 +52,8 @@ const fatalPostgresRefusals: readonly ProxyRefusal['reason'][] = [
 ];
 
 const mostShiftedPartitions = 32;
+
+const isOfService = ({ clientId }: { readonly clientId: string }): boolean => clientId !== ownClientId;
 
 /** A group starts at once, and a test may use short sessions. */
 const brokerSettings = { 'group.initial.rebalance.delay.ms': 0, 'group.min.session.timeout.ms': 1 };
@@ -101,10 +106,24 @@ export class Servers {
         faults: this.callFaults,
         executed: (call) => this.#called(call),
         fired: (rule) => this.onFired.get(rule)?.(),
+        unrouted: (request) =>
+          this.#refused({ server: 'stub', refusal: { reason: 'no-route', stub: stub.name, request } }, false),
+        lookup: (name) =>
+          addressValues(service.isolate ? routesOf(service, this.addresses).inside : this.addresses, new Map()).get(
+            name,
+          ),
       };
       stubs[stub.name] = (await this.#listen(stub.port, () => openStub(stub, owner))).address;
     }
     this.addresses = { postgres: this.proxy?.address ?? null, kafka: this.port.address, stubs };
+    if (service.helpers.length === 0 && service.input.every(({ kind }) => kind !== 'run')) return;
+    const onEvent = (event: PortEvent) => this.#fromKafka(event);
+    const clientPort = await this.#listen(null, () => openClientPort(this.#cluster, this.port.address, onEvent));
+    this.addresses = { ...this.addresses, clientKafka: clientPort.address };
+  }
+
+  onClose(close: () => unknown): void {
+    this.#closers.push(close);
   }
 
   /** A service that has not reached our PostgreSQL may be working on a real one, so Kafka waits for its next login. */
@@ -127,17 +146,27 @@ export class Servers {
   }
 
   get members(): number {
-    return this.#cluster.members().length;
+    return this.#cluster.members().filter(isOfService).length;
   }
 
   /** A dead member would otherwise hold its partitions until its session ends. */
   async expireMembers(): Promise<void> {
-    await Promise.all(this.#cluster.members().map((member) => this.#cluster.expire(member)));
+    await Promise.all(
+      this.#cluster
+        .members()
+        .filter(isOfService)
+        .map((member) => this.#cluster.expire(member)),
+    );
   }
 
   /** A dead producer's transaction would otherwise hold readers back until its timeout. */
   async timeOutTransactions(): Promise<void> {
-    await Promise.all(this.#cluster.transactions().map((each) => this.#cluster.timeOut(each)));
+    await Promise.all(
+      this.#cluster
+        .transactions()
+        .filter(isOfService)
+        .map((each) => this.#cluster.timeOut(each)),
+    );
   }
 
   async close(): Promise<void> {
@@ -224,7 +253,8 @@ export class Servers {
       journal.version++;
       if (journal.kafka.apply(event.event)) journal.active();
       const isRepeat = event.event.kind === 'offset-committed' && event.event.previous === event.event.offset;
-      if (!isRepeat) journal.add({ kind: 'broker', event: event.event });
+      const isOfClient = event.event.kind === 'offset-committed' && !isOfService(event.event);
+      if (!isRepeat && !isOfClient) journal.add({ kind: 'broker', event: event.event });
     }
     if (event.kind === 'fault') this.onFired.get(event.rule)?.();
     if (event.kind === 'bug') this.fail(event.error);

@@ -4,8 +4,12 @@ import type { AddressInfo } from 'node:net';
 import { textOf } from '../../servers/kafka/protocol/record-text.js';
 import type { ArmedFaults, WireFault, WireRule } from '../../servers/wire/armed-faults.js';
 import type { Address } from '../../servers/wire/kafka/cluster.js';
+import { pathPattern } from '../judge/roles/call-roles.js';
+import { bytesOfContent } from '../service-file/bytes.js';
 import type { Stub } from '../service-file/service.js';
+import { fillTemplate, type Lookup } from '../service-file/template.js';
 import type { Call } from '../state.js';
+import { routeFor } from './stub-routes.js';
 
 /** A longer body is compared by its start. */
 const bodyBytes = 1024 * 1024;
@@ -21,6 +25,10 @@ export interface StubOwner {
   executed(call: Call): void;
   /** After `executed`, if the fault spoils only the reply. */
   fired(rule: CallRule): void;
+  /** `request` is the method and the path of a call that gets 404. */
+  unrouted(request: string): void;
+  /** The addresses of the stubs, as the service knows them. */
+  readonly lookup: Lookup;
 }
 
 export interface StubServer {
@@ -28,15 +36,20 @@ export interface StubServer {
   close(): void;
 }
 
-/** An HTTP peer that gives every call the same answer. @throws Node's error if it cannot listen. */
+/** An HTTP peer that answers by its routes. @throws Node's error if it cannot listen. */
 export async function openStub(stub: Stub, owner: StubOwner): Promise<StubServer> {
   const server = createServer(async (request, response) => {
     const call = await callOf(stub.name, request).catch(() => null);
     if (!call) return;
-    const status = await answer(call, owner, stub.status);
-    if (status === null) request.socket.destroy();
-    else if (status === stub.status) response.writeHead(status, { 'content-type': stub.contentType }).end(stub.body);
-    else response.writeHead(status).end();
+    const end = await execute(call, owner);
+    const route = routeFor(stub.routes, call);
+    if (!route) owner.unrouted(`${call.method} ${pathPattern(call.path)}`);
+    if (end === 'broken') request.socket.destroy();
+    else if (end === 'error' || !route) response.writeHead(end === 'error' ? stubErrorStatus : 404).end();
+    else {
+      response.writeHead(route.status, { 'content-type': route.contentType });
+      response.end(bytesOfContent(fillTemplate(route.body, owner.lookup), route.isBinary));
+    }
   });
   await once(server.listen(stub.port ?? 0, '127.0.0.1'), 'listening');
   return {
@@ -45,19 +58,18 @@ export async function openStub(stub: Stub, owner: StubOwner): Promise<StubServer
   };
 }
 
-/** Null if the connection breaks. */
-async function answer(call: Call, { faults, executed, fired }: StubOwner, status: number): Promise<number | null> {
+async function execute(call: Call, { faults, executed, fired }: StubOwner): Promise<'done' | 'error' | 'broken'> {
   const rule = faults.take(() => call)?.rule;
   const fault = rule?.fault;
   if (!fault || fault.kind === 'lost-reply' || fault.kind === 'late-reply') executed(call);
-  if (!fault) return status;
+  if (!fault) return 'done';
   // The hold begins first, so that a listener can release it.
   const goesOn = 'milliseconds' in fault && faults.hold(fault.milliseconds);
   fired(rule);
-  if (fault.kind === 'error') return stubErrorStatus;
-  if (!(await goesOn)) return null;
+  if (fault.kind === 'error') return 'error';
+  if (!(await goesOn)) return 'broken';
   if (fault.kind === 'delay') executed(call);
-  return status;
+  return 'done';
 }
 
 async function callOf(stub: string, request: IncomingMessage): Promise<Call> {

@@ -50,6 +50,8 @@ export interface Question {
   readonly isByName: boolean;
   /** It has come in a backlog, and may only show that several inputs were handled in one go. */
   readonly isOfGrouping?: boolean;
+  /** The index of a command that has failed between its changes. Its key `atomic` settles the question. */
+  readonly command?: number;
   readonly differences: readonly Difference[];
 }
 

@@ -1,8 +1,8 @@
 import { compareStrings } from '../../common/base/compare.js';
 import type { LogRecord } from '../../common/model/record.js';
 import type { Call, Column, Table } from '../state.js';
+import { isBinary, readBytes } from './binary.js';
 import type { Item, Place } from './difference.js';
-import { protobufFields } from './protobuf.js';
 
 /** One plain value of an entry: a column, or a value somewhere inside its JSON. */
 export interface Leaf {
@@ -82,10 +82,10 @@ export function rowEntry(table: Table, row: Row): Entry {
 
 export function recordEntry(record: LogRecord): Entry {
   const leaves: Leaf[] = [];
-  addText(leaves, root('key'), withNumbers(record.key), 0);
+  addValue(leaves, root('key'), withNumbers(record.key));
   addValue(leaves, root('value'), record.value);
   const headers = record.headers.toSorted(([one], [other]) => compareStrings(one, other));
-  for (const [name, value] of headers) addText(leaves, child(root('headers'), name), withNumbers(value), 0);
+  for (const [name, value] of headers) addValue(leaves, child(root('headers'), name), withNumbers(value));
   const item: Item = [
     ['key', record.key],
     ['value', record.value],
@@ -127,42 +127,35 @@ export function leavesOfText(name: string, text: string | null): Leaf[] {
   return leaves;
 }
 
+/** Of a text that may stand for bytes. */
+export function leavesOfValue(name: string, text: string | null): Leaf[] {
+  const leaves: Leaf[] = [];
+  addValue(leaves, root(name), text);
+  return leaves;
+}
+
 function addForm(leaves: Leaf[], at: Position, text: string): void {
   const form = new URLSearchParams(text);
   form.sort();
   for (const [name, value] of form) addText(leaves, child(at, name), value, 0);
 }
 
-/** The value of a record or the body of a call, in which bytes that are not UTF-8 are hexadecimal. */
+/** A part of a record or the body of a call, in which bytes that are not UTF-8 are hexadecimal. */
 function addValue(leaves: Leaf[], at: Position, text: string | null): void {
   if (text !== null && /^\\x(?:[\da-f]{2})+$/.test(text)) addBytes(leaves, at, Buffer.from(text.slice(2), 'hex'), 0);
-  else if (text !== null && isBinary(text)) addBytes(leaves, at, Buffer.from(text), 0);
+  else if (text !== null && (isBinary(text) || text.startsWith('\n'))) addBytes(leaves, at, Buffer.from(text), 0);
   else addText(leaves, at, text, 0);
 }
 
 function addBytes(leaves: Leaf[], at: Position, bytes: Buffer, depth: number): void {
-  const text = bytes.toString('utf8');
-  if (!isBinary(text)) {
-    addText(leaves, at, text, depth);
-    return;
-  }
-  // A UUID or a digest stays hexadecimal, and so looks like the id that it is.
-  const hasIdLength = [16, 20, 32].includes(bytes.length);
-  const fields = depth > MAX_DEPTH ? null : protobufFields(bytes);
-  const hasText = fields?.some(
-    ({ value }) => typeof value !== 'string' && value.length > 2 && !isBinary(String(value)),
-  );
-  if (fields === null || (hasIdLength && !hasText)) {
-    leaves.push(leafAt(at, bytes.toString(hasIdLength ? 'hex' : 'latin1'), 'text'));
-    return;
-  }
-  for (const { number, value } of fields) {
-    if (typeof value === 'string') leaves.push(leafAt(child(at, String(number)), value, 'number'));
-    else addBytes(leaves, child(at, String(number)), value, depth + 1);
+  const read = readBytes(bytes, depth);
+  if (read.kind === 'text') addText(leaves, at, read.text, depth);
+  else if (read.kind !== 'message') leaves.push(leafAt(at, read.text, read.kind === 'time' ? 'time' : 'text'));
+  for (const { name, value } of read.kind === 'message' ? read.fields : []) {
+    if (typeof value === 'string') leaves.push(leafAt(child(at, name), value, 'number'));
+    else addBytes(leaves, child(at, name), value, depth + 1);
   }
 }
-
-export const isBinary = (text: string): boolean => /[^\P{Cc}\t\n\r]|\ufffd/u.test(text);
 
 function addText(leaves: Leaf[], at: Position, text: string | null, depth: number): void {
   const json = text === null || depth > MAX_DEPTH ? undefined : parseJson(text);

@@ -1,11 +1,11 @@
 import type { Input } from '../service-file/service.js';
-import { type Leaf, leavesOfText, wordsOf } from './entries.js';
+import { type Leaf, leavesOfText, leavesOfValue, wordsOf } from './entries.js';
 import { epochOf, scan } from './scan.js';
 import type { Seed } from './seed.js';
 
 export const DAY = 86_400_000;
 
-/** One record or request of the input. */
+/** One record, request or command of the input. */
 export interface Message {
   /** Of the value or the body. */
   readonly content: readonly Leaf[];
@@ -19,16 +19,21 @@ export interface Message {
 export const isBlank = (text: string | null): boolean =>
   text === null || /^(?:[01]|0\.0+|[tf]|true|false|\{\}|\[\]|)$/.test(text);
 
+/** Of a command, only the words that the file gives it are known. */
+function textsOf(input: Input): [content: string | null, envelope: (readonly [string, string | null])[]] {
+  if (input.kind === 'send') return [input.value, [['key', input.key], ...input.headers]];
+  if (input.kind === 'http') return [input.body, [['', input.path], ...Object.entries(input.headers)]];
+  const words = input.run.replace(/\$\{[^}]*\}/g, ' ').match(/[\p{L}\d][\p{L}\d_.:@-]*/gu) ?? [];
+  return [JSON.stringify(words.slice(1)), Object.entries(input.env)];
+}
+
 function messagesOf(input: readonly Input[]): Message[] {
   const texts = input.map((each) => JSON.stringify(each));
   return input.map((each, index) => {
-    const [content, envelope] =
-      each.kind === 'send'
-        ? [each.value, [['key', each.key] as const, ...each.headers]]
-        : [each.body, [['', each.path] as const, ...Object.entries(each.headers)]];
+    const [content, envelope] = textsOf(each);
     return {
-      content: leavesOfText('', content),
-      envelope: envelope.flatMap(([name, text]) => leavesOfText(name, text)),
+      content: leavesOfValue('', content),
+      envelope: envelope.flatMap(([name, text]) => leavesOfValue(name, text)),
       isRepeat: texts.indexOf(texts[index] ?? '') < index,
     };
   });
@@ -50,7 +55,9 @@ export class Given {
 
   constructor(input: readonly Input[], answers: readonly string[], seed: Seed, now: number) {
     this.messages = messagesOf(input);
-    this.routes = new Set(input.map((each) => (each.kind === 'send' ? each.topic : each.path)));
+    this.routes = new Set(
+      input.flatMap((each) => (each.kind === 'run' ? [] : each.kind === 'send' ? each.topic : each.path)),
+    );
     const leaves = this.messages.flatMap(({ content, envelope }) => [...content, ...envelope]);
     const answered = answers.flatMap((answer) => leavesOfText('', answer));
     for (const { text } of answered) this.answers.add(text);

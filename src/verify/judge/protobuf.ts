@@ -6,12 +6,13 @@ export interface ProtobufField {
   readonly value: string | Buffer;
 }
 
-/** Other bytes rarely pass for a message if its numbers must be small and in order, as encoders write them. */
+/** Other bytes rarely pass for a message if its numbers must be small. */
 const MAX_FIELD = 2047;
 
 /** Null if the bytes are no message. */
 export function protobufFields(bytes: Buffer): ProtobufField[] | null {
   const fields: ProtobufField[] = [];
+  const tags = new Map<number, number>();
   let at = 0;
   const varint = (): bigint => {
     let value = 0n;
@@ -37,7 +38,10 @@ export function protobufFields(bytes: Buffer): ProtobufField[] | null {
     while (at < bytes.length) {
       const tag = Number(varint());
       const [number, read] = [Math.floor(tag / 8), readers[tag % 8]];
-      if (!read || number < (fields.at(-1)?.number ?? 1) || number > MAX_FIELD) return null;
+      if (!read || number < 1 || number > MAX_FIELD) return null;
+      // An encoder writes the items of a repeated field in a row, and all in one way.
+      if (number === fields.at(-1)?.number ? tag !== tags.get(number) : tags.has(number)) return null;
+      tags.set(number, tag);
       fields.push({ number, value: read() });
     }
   } catch (error) {

@@ -11,7 +11,11 @@ import {
 export interface Addresses {
   readonly postgres: Address | null;
   readonly kafka: Address;
+  /** The same Kafka for helpers and the commands of the input, where no fault reaches them. */
+  readonly clientKafka?: Address;
   readonly stubs: Readonly<Record<string, Address>>;
+  /** For a second copy: the port of each helper of the first, and with isolation the address that leads there. */
+  readonly helpers?: Readonly<Record<string, { readonly port: number; readonly outside: Address | null }>>;
 }
 
 type Parts<Names extends readonly string[]> = Readonly<Record<Names[number], string>>;
@@ -49,7 +53,7 @@ function httpParts(peer: Address): Parts<typeof STUB_PARTS> & Parts<typeof PROCE
 
 /** The values of the templates that name an address, such as `postgres.url`. `ports` are those of the processes. */
 export function addressValues(
-  { postgres, kafka, stubs }: Addresses,
+  { postgres, kafka, clientKafka = kafka, stubs }: Addresses,
   ports: ReadonlyMap<string, number>,
   databases: readonly string[] = [],
 ): Map<string, string> {
@@ -59,6 +63,7 @@ export function addressValues(
     ...(postgres ? under('postgres', postgresParts(postgres, databases[0])) : []),
     ...databases.flatMap((name) => (postgres ? under(`databases.${name}`, postgresParts(postgres, name)) : [])),
     ...under('kafka', kafkaParts(kafka)),
+    ...under('client.kafka', kafkaParts(clientKafka)),
     ...Object.entries(stubs).flatMap(([name, stub]) => under(`stubs.${name}`, httpParts(stub))),
     ...[...ports].flatMap(([name, port]) => under(`processes.${name}`, httpParts({ host: '127.0.0.1', port }))),
   ]);

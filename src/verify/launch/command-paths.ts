@@ -15,13 +15,14 @@ const bare = /[^\s"'`;&|()<>=,]+/g;
  * it is an existing path, so no list of forms such as `cd api` or `make -C api` is needed.
  */
 export function pathsOfCommands(service: Service): { folders: string[]; files: string[] } {
-  const { folder, setup, processes } = service;
+  const { folder, setup, processes, helpers, input } = service;
+  const steps = [...setup, ...input].filter((step) => step.kind === 'run');
   const lookup = (name: string) => {
     if (name === 'folder') return folder;
     return name.startsWith('env.') ? (process.env[name.slice('env.'.length)] ?? '') : unknown;
   };
   const [folders, files] = [new Set([folder]), new Set<string>()];
-  for (const { run, cwd, env } of [...setup.filter((step) => step.kind === 'run'), ...processes]) {
+  for (const { run, cwd, env } of [...steps, ...processes, ...helpers]) {
     const start = resolve(folder, fillTemplate(cwd, lookup));
     const bases = new Set([kindOf(start) === 'folder' ? start : folder]);
     // The words are found before the templates are filled in, because a value stays one word.

@@ -5,7 +5,7 @@ import { Bug, present } from '../../common/base/assert.js';
 import { type Keeper, removeFolder } from '../../common/processes/keeper.js';
 import { CannotVerify } from '../result.js';
 import type { Command, Service } from '../service-file/service.js';
-import { canFill, fillCommand, fillTemplate, type Lookup } from '../service-file/template.js';
+import { asTemplate, canFill, fillCommand, fillTemplate, type Lookup } from '../service-file/template.js';
 import { type Addresses, addressValues, valueFor } from './addresses.js';
 import { environmentOf } from './environment.js';
 import { Namespace } from './isolation/namespace.js';
@@ -43,8 +43,11 @@ export class ServiceCopy {
   readonly #ports = new Map<string, number>();
   readonly #reserved: ReservedPort[] = [];
   readonly #running = new Map<string, RunningCommand>();
+  /** Helpers and commands of the input. */
+  readonly #beside = new Set<RunningCommand>();
   readonly #log = new ServiceLog();
   #values = new Map<string, string>();
+  #besides = 0;
   #namespace: Namespace | null = null;
   #prepared: Promise<unknown> = Promise.resolve();
   #closed: Promise<void> | null = null;
@@ -63,11 +66,12 @@ export class ServiceCopy {
   }
 
   async #prepare(servers: Addresses): Promise<void> {
-    const { processes, files, folder, isolate, databases } = this.#service;
+    const { processes, helpers, files, folder, isolate, databases } = this.#service;
     const addresses = isolate ? await this.#isolate(servers) : servers;
-    for (const { name, port } of processes) {
-      if (port !== null && !isolate) await requireFree(port);
-      this.#ports.set(name, port ?? (await this.#reservePort()));
+    for (const { name, port } of [...processes, ...helpers]) {
+      const shared = servers.helpers?.[name]?.port;
+      if (shared === undefined && port !== null && !isolate) await requireFree(port);
+      this.#ports.set(name, shared ?? port ?? (await this.#reservePort()));
     }
     const filesFolder = join(this.#home.folder, 'files');
     this.#values = addressValues(addresses, this.#ports, databases).set('files', filesFolder).set('folder', folder);
@@ -81,7 +85,10 @@ export class ServiceCopy {
     }
     const prefixOf = (name: string) => (name === setup || processes.length === 1 ? '' : `${name}: `);
     await this.#log.open(
-      [setup, ...this.#ports.keys()].map((name) => ({ path: this.#pipeOf(name), prefix: prefixOf(name) })),
+      [setup, ...processes.map(({ name }) => name)].map((name) => ({
+        path: this.#pipeOf(name),
+        prefix: prefixOf(name),
+      })),
     );
   }
 
@@ -119,6 +126,23 @@ export class ServiceCopy {
     void this.#run(name, process, this.portOf(name))?.ended.then((status) => {
       if (status !== null) this.#listener.onExit(name, status);
     });
+  }
+
+  /**
+   * Starts a helper or a command of the input, which only {@link close} ends for it. `values` add to the templates.
+   * Its output goes to the file `output`, and with `isApart` its standard output to that name plus `.out`.
+   */
+  runBeside(step: Command, port: number, values: Lookup, isApart = false) {
+    if (this.#closed) return null;
+    const output = join(this.#home.folder, `beside-${++this.#besides}`);
+    const own = this.#lookup(port, step.database);
+    const lookup: Lookup = (name) => values(name) ?? own(name.startsWith('kafka.') ? `client.${name}` : name);
+    const run = isApart ? `exec >"$INBOX_SIM_OUTPUT"; ${step.run}` : step.run;
+    const env = { ...step.env, ...(isApart && { INBOX_SIM_OUTPUT: asTemplate(`${output}.out`) }) };
+    const running = this.#spawn({ ...step, run, env }, lookup, output);
+    this.#beside.add(running);
+    void running.ended.then(() => this.#beside.delete(running));
+    return { running, output };
   }
 
   /** True until `onExit` is called, or until {@link kill} or {@link stop} has finished. */
@@ -171,27 +195,38 @@ export class ServiceCopy {
   }
 
   close(): Promise<void> {
-    this.#closed ??= Promise.all([this.kill(), this.#prepared]).then(async () => {
-      await this.#namespace?.close();
-      this.#log.close();
-      for (const reserved of this.#reserved.splice(0)) reserved.release();
-      removeFolder(this.#home.folder);
-      this.#home.onClosed();
-    });
+    this.#closed ??= Promise.all([this.kill(), ...[...this.#beside].map((each) => each.kill()), this.#prepared]).then(
+      async () => {
+        await this.#namespace?.close();
+        this.#log.close();
+        for (const reserved of this.#reserved.splice(0)) reserved.release();
+        removeFolder(this.#home.folder);
+        this.#home.onClosed();
+      },
+    );
     return this.#closed;
   }
 
-  #run(name: string, { run, cwd, env, database }: Command, port: number): RunningCommand | null {
+  #run(name: string, step: Command, port: number): RunningCommand | null {
     if (this.#closed) return null;
     if (this.#running.has(name)) throw new Bug(`${name || 'a setup command'} is already running`);
+    const running = this.#spawn(step, this.#lookup(port, step.database), this.#pipeOf(name));
+    this.#running.set(name, running);
+    void running.ended.then(() => {
+      this.#running.delete(name);
+      this.#log.endLine(this.#pipeOf(name));
+    });
+    return running;
+  }
+
+  #spawn({ run, cwd, env, database }: Command, lookup: Lookup, output: string): RunningCommand {
     if (this.#service.isolate && !this.#namespace) throw new Bug('the copy has no namespace');
-    const lookup = this.#lookup(port, database);
     const { command, variables } = fillCommand(run, lookup);
     // A command without a database does not get the shared variables that name one.
     const own = Object.entries({ ...this.#service.env, ...env })
       .filter(([, value]) => database !== null || canFill(value, lookup))
       .map(([key, value]) => [key, fillTemplate(value, lookup)]);
-    const running = new RunningCommand(
+    return new RunningCommand(
       {
         command,
         cwd: resolve(this.#service.folder, fillTemplate(cwd, lookup)),
@@ -199,17 +234,11 @@ export class ServiceCopy {
           ...environmentOf(this.#home.userEnv, Object.fromEntries(own), lookup, this.#temporaryFolder),
           ...variables,
         },
-        output: this.#pipeOf(name),
+        output,
         entry: this.#namespace?.entry ?? [],
       },
       this.#home.keeper,
     );
-    this.#running.set(name, running);
-    void running.ended.then(() => {
-      this.#running.delete(name);
-      this.#log.endLine(this.#pipeOf(name));
-    });
-    return running;
   }
 
   #lookup(port: number, database?: Command['database']): Lookup {

@@ -1,6 +1,6 @@
 import { keyOf } from '../change.js';
 import { databaseCount } from '../database-names.js';
-import { ordersOf, sharePartition } from '../inputs.js';
+import { isRequest, ordersOf, sharePartition } from '../inputs.js';
 import type { ChangeFault, Overlap, Site } from '../schedule.js';
 import type { Service } from '../service-file/service.js';
 import { interleaves } from './footprint.js';
@@ -62,7 +62,7 @@ export function backlogPlans(planning: Planning): Record<'backlog' | 'race' | 'd
 /** The work that an input of a backlog causes after its wait. A request makes its own COMMIT before that. */
 function queuedSites({ service, sites }: Planning, input: number): Site[] {
   const found = (sites.byInput[input] ?? []).filter(({ site }) => isWork(site.change));
-  const own = service.input[input]?.kind === 'http' ? found.findIndex(({ site }) => site.change.kind === 'commit') : -1;
+  const own = isRequest(service.input[input]) ? found.findIndex(({ site }) => site.change.kind === 'commit') : -1;
   return distinct(sortedSites(found.slice(own + 1))).slice(0, most.changes * databaseCount(service));
 }
 

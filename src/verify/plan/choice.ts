@@ -1,6 +1,7 @@
 // Which schedules of the plan are played, and in which order.
 
 import { keyOf } from '../change.js';
+import { isRequest } from '../inputs.js';
 import { type CleanRun, UnknownSchedule, type VerifyOptions } from '../result.js';
 import { overlaps, type Schedule, type Site, siteOf } from '../schedule.js';
 import type { Service } from '../service-file/service.js';
@@ -28,7 +29,7 @@ export function mostTellingFirst(schedules: readonly Schedule[], { sites }: Clea
   };
   const costsOf = (each: Schedule) => {
     const [site, [kind, change]] = [siteOf(each), keysOf(each)];
-    const isFavourite = site && favourites[kind]?.(site, input[site.input]?.kind === 'http', each);
+    const isFavourite = site && favourites[kind]?.(site, isRequest(input[site.input]), each);
     const isFirst = !counts.has(kind);
     return [
       counts.get(kind) ?? 0,

@@ -1,6 +1,10 @@
 // What limits the worth of a verdict.
 
+import type { LogRecord } from '../../common/model/record.js';
 import { changedTables } from '../clean-run.js';
+import { isBinary } from '../judge/binary.js';
+import type { SetAside } from '../judge/difference.js';
+import { recordEntry } from '../judge/entries.js';
 import type { Reference } from '../reference.js';
 import { CannotVerify, type Hint } from '../result.js';
 import type { Site } from '../schedule.js';
@@ -33,5 +37,19 @@ export function hintsOf({ input }: Service, { plays: [{ checkpoints, recordCount
     const most = Math.max(0, ...counts);
     return most > 1 ? [] : [{ kind: most === 0 ? 'topic-without-input' : 'no-second-record', topic }];
   });
-  return [...idle, ...topics];
+  // A login changes nothing, and is there for its reply.
+  const saves = (hint: Hint) => 'input' in hint && 'saves' in (input[hint.input] ?? {});
+  return [...idle.filter((hint) => !saves(hint)), ...topics];
+}
+
+/** The topics whose values the judge cannot take apart. */
+export function opaqueTopics({ plays, judge }: Reference): Hint[] {
+  const isOpaque = (record: LogRecord) =>
+    recordEntry(record).leaves.some(({ field, text }) => field === 'value' && text !== null && isBinary(text));
+  const topics = new Set(plays[0].end.records.flatMap((record) => (isOpaque(record) ? record.topic : [])));
+  return [...topics].map((topic) => {
+    const isLeftOut = ({ place, field, why }: SetAside) =>
+      place.name === topic && field === 'value' && why === 'varies';
+    return { kind: 'opaque-records', topic, varies: judge.setAside().some(isLeftOut) };
+  });
 }

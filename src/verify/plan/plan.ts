@@ -7,7 +7,7 @@ import { type ChangeFault, type Schedule, type Site, serial } from '../schedule.
 import { copiesSharePort } from '../service-file/fixed-ports.js';
 import type { Service } from '../service-file/service.js';
 import { backlogPlans } from './backlogs.js';
-import { hintsOf, unbroken } from './hints.js';
+import { hintsOf, opaqueTopics, unbroken } from './hints.js';
 import type { Plan, Planning } from './planning.js';
 import { poisonPlans } from './poisons.js';
 import { racePlans, unracedOutboxes } from './races.js';
@@ -115,8 +115,10 @@ function cleanRunOf(planning: Planning): CleanRun {
     inboxes: roles.tablesOf('inbox'),
     outboxes: roles.tablesOf('outbox', 'unsent-outbox'),
     ...(databaseCount(service) > 1 && { senders: roles.senders() }),
+    ...(service.helpers.length > 0 && { hasHelpers: true }),
     hints: [
       ...reference.plays[0].withoutAcks.map((topic) => ({ kind: 'no-acks', topic }) as const),
+      ...opaqueTopics(reference),
       ...hintsOf(service, reference),
       ...created.map(({ name }) => ({ kind: 'topic-created', topic: name }) as const),
       ...unbroken(sites, reference),

@@ -1,7 +1,7 @@
 // Picks the pairs of inputs that race, by what they read and write in the clean run.
 
 import { keyOf } from '../change.js';
-import { kindOf, sharePartition } from '../inputs.js';
+import { isRequest, keepOrder, kindOf } from '../inputs.js';
 import type { Site } from '../schedule.js';
 import { interleaves, type Step, stepsOf } from './footprint.js';
 import type { Plan, Planning } from './planning.js';
@@ -36,13 +36,13 @@ export function racePlans(planning: Planning): Plan[] {
   });
   const kinds = service.input.map(kindOf);
   const ofRepeats = service.input.flatMap((input, index) => {
-    const isFirst = input.kind === 'http' && input.idempotent && kinds.indexOf(kindOf(input)) === index;
+    const isFirst = isRequest(input) && input.idempotent && kinds.indexOf(kindOf(input)) === index;
     const [held] = isFirst ? commitsOf(planning, index) : [];
     return held ? planOf({ held, other: index }, widest) : [];
   });
   // A worker that is busy with the end of one input may miss the signal of the next.
   const last = service.input.length > 1 ? planning.sites.byInput[0]?.at(-1)?.site : undefined;
-  const isNews = last && (planning.sites.byInput[0]?.length ?? 0) > 1;
+  const isNews = last && !service.input[1]?.uses && (planning.sites.byInput[0]?.length ?? 0) > 1;
   return [...ofPairs, ...ofRepeats.slice(0, most.pairs), ...(isNews ? [planOf({ held: last, other: 1 }, 1)] : [])];
 }
 
@@ -67,11 +67,11 @@ function pairsOf(planning: Planning): Pair[] {
   const inputs = [...service.input.keys()].slice(0, most.inputs);
   const steps = inputs.map((input) => stepsOf(reference, input));
   const isPair = (one: number, other: number) =>
-    !sharePartition(service, one, other) &&
+    !keepOrder(service, one, other) &&
     (one < other || kindOf(service.input[one]) !== kindOf(service.input[other])) &&
-    // A record cannot come before an earlier one of its partition.
+    // The inputs between the two come first, so they must not have to follow either.
     [one, other].every(
-      (each) => !inputs.slice(each + 1, Math.max(one, other)).some((later) => sharePartition(service, each, later)),
+      (each) => !inputs.slice(each + 1, Math.max(one, other)).some((later) => keepOrder(service, each, later)),
     );
   const all = inputs.flatMap((one) =>
     inputs.flatMap((other) => (isPair(one, other) ? conflictsOf(planning, one, other, steps) : [])),

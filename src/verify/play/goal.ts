@@ -1,8 +1,8 @@
 import { present } from '../../common/base/assert.js';
 import { type Checkpoint, isSameReader } from '../checkpoint.js';
 import type { Harness } from '../harness/harness.js';
-import type { HttpResponse } from '../harness/http-input.js';
 import type { Lag } from '../harness/kafka-view.js';
+import { isSuccess, type Reply } from '../harness/reply.js';
 import type { Reference } from '../reference.js';
 import type { State } from '../state.js';
 import { timing } from '../timing.js';
@@ -90,7 +90,7 @@ export class Goal {
 }
 
 /** Any 2xx is as good as another: a repeated request often gets 200 in place of 201. */
-export function succeeded(response: HttpResponse | null, { after }: Goal): boolean {
-  const classOf = (status: number | null) => (status !== null && status >= 200 && status < 300 ? 200 : status);
-  return response === null || classOf(response.status) === classOf(after.status);
+export function succeeded(reply: Reply | null, { after: { status } }: Goal): boolean {
+  if (reply === null) return true;
+  return status === null || isSuccess({ status, body: '' }) ? isSuccess(reply) : reply.status === status;
 }

@@ -1,5 +1,6 @@
 import type { Difference } from '../judge/difference.js';
 import type { Finding, Stuck } from '../result.js';
+import { hasOnlyOurState } from '../service-file/outside-state.js';
 import type { State } from '../state.js';
 import { repeatedErrors } from '../timing.js';
 import type { Order } from './control-run.js';
@@ -102,11 +103,11 @@ export async function lastChance(
 
 /**
  * After a restart, with every record committed, only the tables can hold work. If they are as in a clean run at rest,
- * they hold none. A service that must run alone may keep work elsewhere, as in Redis.
+ * they hold none. But the service may keep work or a lease elsewhere, as in Redis.
  */
 function holdsNoWork({ harness, reference, after }: Goal, before: State, state: State): boolean {
   const equals = (clean: State) => reference.judge.hasSameRows(clean, state);
-  return harness.service.parallel && (equals(after.state) || equals(before));
+  return hasOnlyOurState(harness.service) && (equals(after.state) || equals(before));
 }
 
 export function findingOf(goal: Goal, before: State, found: State, isDown: boolean): Finding {

@@ -1,7 +1,7 @@
 import { present } from '../../common/base/assert.js';
 import { commitsOf } from '../checkpoint.js';
 import type { Harness } from '../harness/harness.js';
-import { ordersOf, sharePartition, valuesOf } from '../inputs.js';
+import { isRequest, ordersOf, sharePartition, valuesOf } from '../inputs.js';
 import type { Question } from '../judge/difference.js';
 import { groupingQuestions } from '../judge/grouping.js';
 import { isPoison, type Overlap, type Schedule } from '../schedule.js';
@@ -85,7 +85,7 @@ export class OverlapPlayer extends Player {
       const finding = findingOf(goal, before, state, (await harness.notReady()) !== null);
       return { finding, state, hasWaited: false, mayBeUndone: false, asksFor: orders };
     }
-    const end = arrival === 'stalled' ? await this.lastChance(goal, before) : arrival;
+    const end = arrival === 'stalled' ? await this.lastChance(goal, before, [...this.#failed]) : arrival;
     if (typeof end === 'object') return end;
     await this.lookCloser(goal, goal.after.state, feed.way === 'backlog' && this.#keepsOrder());
     this.ask(this.#groupingOf(await harness.state()) ?? []);
@@ -181,7 +181,7 @@ export class OverlapPlayer extends Player {
     const { plays, subscriptions } = this.context.reference;
     const [first = 0] = feed.inputs;
     const isQueue =
-      harness.service.input[first]?.kind === 'http' ||
+      isRequest(harness.service.input[first]) ||
       feed.inputs.every((each) => sharePartition(harness.service, first, each));
     const hasStages = feed.inputs.some((input) => {
       const topics = (plays[0].checkpoints[input + 1]?.changes ?? []).flatMap(({ change }) =>

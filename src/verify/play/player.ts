@@ -9,6 +9,7 @@ import { outageAttempts, timing } from '../timing.js';
 import type { Order } from './control-run.js';
 import { Faults } from './faults/faults.js';
 import { type Arrival, type Goal, succeeded } from './goal.js';
+import { halfWayQuestions } from './half-way.js';
 import { doubledWork, findingOf, lastChance, outwait, type UnconfirmedFinding, type Waiting } from './last-chance.js';
 import { reachPatiently } from './without-fault.js';
 
@@ -21,6 +22,8 @@ export interface PlayContext {
   /** Undefined until a control run has played that order. */
   endOf(order: Order): State | undefined;
 }
+
+type End = Exclude<Arrival, 'stalled'> | UnconfirmedFinding;
 
 /** What the ways to feed the input have in common. */
 export abstract class Player {
@@ -67,7 +70,23 @@ export abstract class Player {
     return this.context.restartsLate || this.schedule.kind === 'restart' || this.schedule.kind === 'process';
   }
 
-  protected async lastChance(goal: Goal, before: State): Promise<Exclude<Arrival, 'stalled'> | UnconfirmedFinding> {
+  /** `failed` are the inputs without a success. A command among them that has stopped half-way ends as `undone`. */
+  protected async lastChance(goal: Goal, before: State, failed: readonly number[]): Promise<End> {
+    const excuse = (finding: Finding) => {
+      const questions = this.hasFired ? halfWayQuestions(this.harness, goal.reference, failed, finding) : null;
+      this.ask(questions ?? []);
+      return questions !== null;
+    };
+    if (
+      failed.length > 0 &&
+      excuse(findingOf(goal, before, await this.harness.state(), (await this.harness.notReady()) !== null))
+    )
+      return 'undone';
+    const end = await this.#restartAndWait(goal, before);
+    return typeof end === 'object' && excuse(end.finding) ? 'undone' : end;
+  }
+
+  async #restartAndWait(goal: Goal, before: State): Promise<End> {
     const { harness, context } = this;
     const waiting = context.waitingAt(goal.input);
     const doubled = this.hasFired ? await doubledWork(goal, before) : null;
@@ -118,7 +137,11 @@ export abstract class Player {
   /** A client sends an idempotent request until it succeeds, and any other only once. Returns whether it has. */
   protected async repeatIfMay(goal: Goal): Promise<boolean> {
     const input = this.harness.service.input[goal.input];
-    for (let left = outageAttempts; left > 0 && input && mayRepeat(input); left--) {
+    for (
+      let left = outageAttempts;
+      left > 0 && input && mayRepeat(input) && this.harness.client.canSend(input);
+      left--
+    ) {
       await this.awaitService();
       if (succeeded(await this.harness.feed(goal.input, true), goal)) return true;
     }

@@ -5,6 +5,7 @@ import { Harness } from '../harness/harness.js';
 import type { SharedResources } from '../harness/servers.js';
 import type { Reference } from '../reference.js';
 import type { VerifyOptions } from '../result.js';
+import { hasOnlyOurState } from '../service-file/outside-state.js';
 import type { State } from '../state.js';
 import { timing } from '../timing.js';
 import type { Turn } from '../turns.js';
@@ -30,12 +31,12 @@ const mostMisses = 6;
 
 /**
  * Sequences and offsets go on in a running copy, so the clean run that began with higher ones must have agreed. A
- * service that runs alone may have state that we cannot put back.
+ * service with other state than ours cannot be put back.
  */
 export function mayReuse({ resources, plays, mayShift }: Reference, reuse: VerifyOptions['reuse']): boolean {
   const isSlow = plays.every(({ startMilliseconds }) => startMilliseconds >= timing.slowStart);
   const isWanted = reuse === undefined ? isSlow : reuse;
-  return isWanted && mayShift && resources.service.parallel && resources.realKafka === null;
+  return isWanted && mayShift && hasOnlyOurState(resources.service) && resources.realKafka === null;
 }
 
 /** Hands out copies of the service: one that runs already if there is one, and else a fresh one. */
@@ -131,6 +132,7 @@ export class RunningCopies {
     if (isPending || (await servers.database?.restoreRows(rows)) === false) throw new NeedsFreshStart();
     servers.forget(hadCommitted);
     journal.clear();
+    harness.client.forget();
     await start.reach(0);
     return harness.state();
   }

@@ -1,5 +1,6 @@
 import type { Harness } from '../harness/harness.js';
 import { acceptsConnections } from '../harness/http-input.js';
+import { receiversOf } from '../inputs.js';
 import type { Reference } from '../reference.js';
 
 /**
@@ -21,9 +22,8 @@ export async function addSecondCopy(
       ? servers.members > members
       : servers.members >= 2 * members && subscriptions.readers.every(({ group }) => journal.kafka.isStable(group));
   const listens = async () => {
-    for (const input of until === 'is-in' ? service.input : [])
-      if (input.kind === 'http' && harness.second && !(await acceptsConnections(harness.second.copy, input.to)))
-        return false;
+    for (const name of until === 'is-in' ? receiversOf(service) : [])
+      if (harness.second && !(await acceptsConnections(harness.second.copy, name))) return false;
     return true;
   };
   const longestStart = 2 * Math.max(...plays.map(({ startMilliseconds }) => startMilliseconds));

@@ -26,6 +26,8 @@ export class SerialPlayer extends Player {
     for (let index = 0; index < harness.service.input.length; index++) {
       let goal = new Goal(harness, reference, index);
       const input = harness.service.input[index];
+      // A request may have been carried out although its reply, which this input needs, was lost.
+      if (input && !harness.client.canSend(input)) break;
       const repeats = schedule.feed.way === 'twice' && input !== undefined && mayRepeat(input);
       const isFaulted = fault !== undefined && inputOf(fault) === index;
       if (isFaulted) await this.arm(goal);
@@ -49,7 +51,8 @@ export class SerialPlayer extends Player {
         if (!succeeded(await harness.feed(index), goal)) throw new FedTooEarly();
         arrival = await this.reach(goal, true);
       }
-      const end = arrival === 'stalled' ? await this.lastChance(goal, before.state) : arrival;
+      const end =
+        arrival === 'stalled' ? await this.lastChance(goal, before.state, goal.mayBeUndone ? [index] : []) : arrival;
       if (typeof end === 'object') return end;
       if (this.hasFired && (isFaulted || repeats || index === harness.service.input.length - 1))
         await this.lookCloser(goal, (end === 'handled' ? goal.after : goal.before).state);
@@ -101,7 +104,11 @@ export class SerialPlayer extends Player {
     const lags = goal.lags();
     if (!this.feedsAhead || goal.mayBeUndone || lags.length === 0 || !input || !next || kindOf(input) !== kindOf(next))
       return false;
-    if (input.kind === 'send' && next.kind === 'send' && harness.partitionOf(input) !== harness.partitionOf(next))
+    if (
+      input.kind === 'send' &&
+      next.kind === 'send' &&
+      harness.client.partitionOf(input) !== harness.client.partitionOf(next)
+    )
       return false;
     const isInputTopic = (topic: string) => input.kind === 'send' && input.topic === topic;
     return lags.every(({ topic }) => isInputTopic(topic) || harness.journal.kafka.partitionsOf(topic) === 1);

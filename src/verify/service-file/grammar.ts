@@ -1,50 +1,21 @@
 import { limits } from '../../common/base/limits.js';
-import {
-  entries,
-  list,
-  located,
-  mapping,
-  oneOrMore,
-  optional,
-  required,
-  scalarOr,
-  shorthand,
-} from '../../common/yaml/collections.js';
-import {
-  described,
-  integer,
-  matching,
-  oneOf,
-  orNothing,
-  type Read,
-  type Rule,
-  text,
-  trueOrFalse,
-} from '../../common/yaml/rules.js';
-import { topicNamePattern } from '../../servers/kafka/protocol/topic-name.js';
+import { entries, list, located, mapping, oneOrMore, scalarOr, shorthand } from '../../common/yaml/collections.js';
+import { integer, matching, oneOf, orNothing, type Read, text, trueOrFalse } from '../../common/yaml/rules.js';
 import { databaseProblems } from './database-texts.js';
+import { http, save, send, topicName } from './grammar-input.js';
+import { fixedPort, key, requiredKey } from './grammar-keys.js';
+import { stub } from './grammar-stub.js';
 import { knownOutcomes, triggers } from './service.js';
 import { expected } from './texts.js';
-import { anyText, data, dataOrNull, json, payload, wait } from './values.js';
+import { anyText, wait } from './values.js';
 
 // The grammar checks only the shape of a service file. `link.ts` checks the names and reads the files afterwards.
-
-const topicName = matching(topicNamePattern, 'topic-name');
-const partition = integer(0, limits.partitions - 1);
-
-const key = <T>(description: string, rule: Rule<T>) => optional(described(description, rule));
-const requiredKey = <T>(description: string, rule: Rule<T>) => required(described(description, rule));
 
 /** No dots, because a template names a part as `processes.api.port`. */
 const name = matching(/^[\p{L}\p{N}][\p{L}\p{N}_-]{0,99}$/u, 'actor-name');
 
 /** A shell drops a variable with any other name. */
 const variables = entries(matching(/^[A-Za-z_]\w*$/, expected.variable), anyText, expected.variables);
-
-const fixedPort = key(
-  'Only for a port that is written into the code of the service. Without isolation it must be free, and schedules run one at a time.',
-  integer(1, 65_535),
-);
 
 const command = {
   run: requiredKey(
@@ -66,22 +37,16 @@ const setup = key(
 
 const databaseName = matching(/^\w[\w-]{0,62}$/, databaseProblems.name);
 
+const helper = key(
+  'With "true", it is not under test, like Redis or a mock: it starts before the service, anew for each schedule, and no fault reaches it.',
+  trueOrFalse,
+);
+
 const filePath = matching(/^(?!(?:.*\/)?\.{0,2}$)(?!\/)(?!(?:.*\/)?\.\.\/).{1,200}$/, expected.filePath);
 const file = scalarOr(
   anyText,
   mapping({ from: requiredKey('A file of yours that has the text, with its templates.', text) }),
 );
-
-const stub = mapping({
-  status: key('The status of every answer. The default is 200.', integer(200, 599)),
-  json: key('The body of every answer, as JSON. The default is an empty object.', json),
-  body: key('The body of every answer, as text.', data),
-  'content-type': key(
-    'The type of the answer, if it is not JSON or plain text.',
-    matching(/^[ -~]+$/, expected.headerValue),
-  ),
-  port: fixedPort,
-});
 
 const postgres = scalarOr(
   oneOf('knob-value', ['none']),
@@ -94,44 +59,19 @@ const postgres = scalarOr(
   }),
 );
 
-const send = mapping({
-  topic: requiredKey('The topic that gets the record.', topicName),
-  key: key('The key of the record. By default it has none.', dataOrNull),
-  value: key('A mapping or a list becomes JSON, a string stays as it is, and null is a tombstone.', payload),
-  file: key('A JSONL file instead of "value": each line is one record.', text),
-  headers: key(
-    'The headers of the record. To repeat a name, write a list of mappings.',
-    oneOrMore(entries(data, dataOrNull)),
-  ),
-  partition: key(
-    'By default the key chooses it, as in the Java client, and a record without a key goes to 0.',
-    partition,
-  ),
-});
-
-export const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
-const method = (verb: string) => key(`Sends a ${verb} request to this path.`, data);
-
-const http = mapping({
-  to: key('The process that gets the request. Needed only if there are several.', text),
-  get: method('GET'),
-  post: method('POST'),
-  put: method('PUT'),
-  patch: method('PATCH'),
-  delete: method('DELETE'),
-  json: key('The body of the request, as JSON.', json),
-  form: key('The body of the request, as the fields of a form.', located(entries(data, data))),
-  body: key('The body of the request, as text.', data),
-  headers: key('The headers of the request.', entries(matching(/^[\w!#$%&'*+.^`|~-]+$/, expected.headerName), data)),
-  idempotent: key(
-    'With "true", the service promises that the same request twice does no harm, and that is tried.',
-    trueOrFalse,
-  ),
-});
-
 const input = mapping({
   send: key('Puts a record, or the records of a file, into a topic.', send),
   http: key('Sends an HTTP request to a process.', http),
+  run: key('Runs a command for /bin/sh as a client of the service. It has succeeded if it exits with 0.', text),
+  cwd: command.cwd,
+  env: command.env,
+  database: command.database,
+  save: key('Parts of what the command prints, for later inputs: output, or json.PATH.', save('output')),
+  idempotent: key('With "true", running the command twice does no harm, and that is tried.', trueOrFalse),
+  atomic: key(
+    'Whether a command that fails must have made all of its changes or none. Without it, a part of them is a question.',
+    trueOrFalse,
+  ),
 });
 
 const topic = mapping({
@@ -170,7 +110,7 @@ export const serviceFile = mapping({
   ),
   processes: requiredKey(
     'The processes of the service by name, in the order in which they start.',
-    located(entries(name, shorthand('run', mapping({ ...command, port: fixedPort })), expected.processes)),
+    located(entries(name, shorthand('run', mapping({ ...command, port: fixedPort, helper })), expected.processes)),
   ),
   stubs: key(
     'The HTTP peers of the service by name. A stub answers every call and counts it.',
@@ -178,7 +118,10 @@ export const serviceFile = mapping({
   ),
   postgres: key('How the service uses PostgreSQL. Write "none" if it has no database.', postgres),
   kafka: key('How the service finds Kafka.', mapping({ port: fixedPort })),
-  input: requiredKey('The records and requests that the service gets, one after another.', located(list(input))),
+  input: requiredKey(
+    'The records, requests and commands that the service gets, one after another.',
+    located(list(input)),
+  ),
   ignore: key('Tables, columns, topics and fields that are not compared, such as outbox.note.', oneOrMore(text)),
   compare: key(
     'Tables, columns, topics and fields that are compared, whatever their names suggest, such as contracts.version.',
@@ -208,15 +151,12 @@ export const serviceFile = mapping({
   ),
   'start-timeout': key('How long the service may take to start. The default is 60s.', wait),
   parallel: key(
-    'With "false", schedules run one at a time. Use it if the copies of the service would share something, such as Redis.',
+    'With "false", schedules run one at a time. Use it if the copies of the service would share something, such as a file.',
     trueOrFalse,
   ),
 });
 
 export type ReadService = Read<typeof serviceFile>;
 export type ReadInput = Read<typeof input>;
-export type ReadSend = Read<typeof send>;
-export type ReadHttp = Read<typeof http>;
-export type ReadStub = Read<typeof stub>;
 export type ReadCommand = Read<ReturnType<typeof mapping<typeof command>>>;
 export type ReadVariables = Read<typeof variables>;

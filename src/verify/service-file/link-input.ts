@@ -1,33 +1,41 @@
-import type { Span } from '../../common/model/diagnostic.js';
 import type { Located, Reader } from '../../common/yaml/reader.js';
-import { METHODS, type ReadHttp, type ReadInput, type ReadSend } from './grammar.js';
+import { parseTemplate, referenceText } from '../../common/yaml/template.js';
+import type { Content } from './bytes.js';
+import type { ReadCommand, ReadInput } from './grammar.js';
+import { METHODS, type ReadBytes, type ReadHttp, type ReadSave, type ReadSend } from './grammar-input.js';
 import { serviceDefaults, serviceLimits } from './limits.js';
+import { contentTypes, hasOneOf, linkBytes, reportTemplate } from './link-parts.js';
 import { isArray, type RecordLine, recordLines } from './record-lines.js';
-import type { HttpInput, Input, SendInput, Service } from './service.js';
+import { withSaved } from './saved.js';
+import type { Command, HttpInput, Input, RunInput, SendInput, Service, Template } from './service.js';
 import type { ServiceFiles } from './service-files.js';
-import { expected } from './texts.js';
+import { asTemplate, namesOf } from './template.js';
+import { expected, templateProblems } from './texts.js';
 
-export interface InputScope {
-  readonly topics: Service['topics'];
-  readonly processes: readonly string[];
+export interface InputScope extends Pick<Service, 'topics' | 'processes' | 'helpers' | 'env'> {
   readonly files: ServiceFiles;
   readonly reader: Reader;
+  /** Checks its templates, apart from those of saved values. */
+  command(read: ReadCommand): Command;
 }
 
-export const contentTypes = {
-  json: 'application/json',
-  form: 'application/x-www-form-urlencoded',
-  body: 'text/plain; charset=utf-8',
-} as const;
+/** With the names that the inputs so far have saved. */
+type Scope = InputScope & { readonly saved: Set<string> };
 
-export function linkInput(items: Located<readonly ReadInput[]>, scope: InputScope): Input[] {
+const commandKeys = ['cwd', 'env', 'database', 'save', 'idempotent', 'atomic'] as const;
+
+export function linkInput(items: Located<readonly ReadInput[]>, given: InputScope): Input[] {
+  const scope = { ...given, saved: new Set<string>() };
   const { reader } = scope;
   const all: Input[] = [];
   if (items.value.length === 0 && !reader.hasReportedIn(items.span)) reader.wrongValue(items.span, expected.someInput);
   for (const item of items.value) {
-    if (!hasOneOf(item, ['send', 'http'], reader)) continue;
+    if (!hasOneOf(item, ['send', 'http', 'run'], reader)) continue;
+    const misplaced = item.run ? undefined : commandKeys.find((key) => item[key] !== undefined);
+    if (misplaced) reader.wrongValue(item.span, expected.besideRun(misplaced));
     if (item.send) all.push(...linkSend(item.send, scope));
     if (item.http) all.push(...linkHttp(item.http, scope));
+    if (item.run) all.push(linkRun({ ...item, run: item.run }, scope));
     if (all.length <= serviceLimits.inputs) continue;
     reader.wrongValue(item.send?.file?.span ?? item.span, expected.fewerInputs);
     break;
@@ -35,30 +43,65 @@ export function linkInput(items: Located<readonly ReadInput[]>, scope: InputScop
   return all;
 }
 
-/** A key with a wrong name or value reads as missing, and already has its error. */
-function hasOneOf<T extends { readonly span: Span }>(
-  read: T,
-  keys: readonly (keyof T & string)[],
-  reader: Reader,
-): boolean {
-  const count = keys.filter((key) => read[key] !== undefined).length;
-  if (count > 1 || (count === 0 && !reader.hasReportedIn(read.span)))
-    reader.wrongValue(read.span, expected.oneOf(keys));
-  return count === 1;
+/** The saved values that the texts name. */
+function usesOf(
+  texts: readonly (Template | null)[],
+  read: Pick<ReadInput, 'span'>,
+  { saved, reader }: Scope,
+): string[] {
+  const names = new Set(texts.flatMap((text) => namesOf(text ?? '')).filter((name) => /^saved(?:\.|$)/.test(name)));
+  return [...names].map((name) => {
+    const used = name.slice('saved.'.length);
+    if (!saved.has(used)) reportTemplate(name, templateProblems.notSaved([...saved]), read.span, reader);
+    return used;
+  });
 }
 
-function linkSend(send: ReadSend, { topics, files, reader }: InputScope): SendInput[] {
-  if (!hasOneOf(send, ['value', 'file'], reader)) return [];
+function savesOf(save: ReadSave | undefined, { saved, reader }: Scope): Pick<HttpInput, 'saves'> {
+  const saves = (save?.value ?? []).map(({ name, value }) => {
+    if (saved.has(name.value)) reader.wrongValue(name.span, expected.otherSavedName);
+    saved.add(name.value);
+    return { name: name.value, from: value.value };
+  });
+  return saves.length > 0 ? { saves } : {};
+}
+
+/** An input that needs no saved value gets its final texts now. */
+function settled<Linked extends SendInput | HttpInput>(input: Linked, uses: string[], syntax?: 'json' | 'form') {
+  return uses.length === 0 ? withSaved(input, new Map()) : { ...input, uses, ...(syntax && { syntax }) };
+}
+
+function textOrBytes(read: Located<string | null> | ReadBytes | undefined, scope: Scope): Content | null {
+  if (!read || 'value' in read) return typeof read?.value === 'string' ? { text: read.value, isBinary: false } : null;
+  return linkBytes(read, scope.files, scope.reader);
+}
+
+function linkSend(send: ReadSend, scope: Scope): SendInput[] {
+  const { topics, files, reader } = scope;
+  if (!hasOneOf(send, ['value', 'bytes', 'file'], reader)) return [];
+  if (send.value?.isJson && /^\{"(?:\$?base64|\$file)":"[^"]*"\}$/.test(send.value.value ?? ''))
+    reader.report('bytes-as-json', send.value.span, {});
   const topic = send.topic.value;
+  const [key, value] = [textOrBytes(send.key, scope), textOrBytes(send.bytes ?? send.value, scope)];
+  const headers = (send.headers ?? []).flat().map((each) => [each.name.value, textOrBytes(each.value, scope)] as const);
   const shared = {
     kind: 'send',
     topic,
     partition: send.partition?.value ?? null,
-    key: send.key?.value ?? null,
-    headers: (send.headers ?? []).flat().map(({ name, value }) => [name.value, value.value] as const),
+    key: key?.text ?? null,
+    headers: headers.map(([name, content]) => [name, content?.text ?? null] as const),
   } as const;
-  const lines = send.file ? linesOf(send.file, files, reader) : [{ value: send.value?.value ?? null }];
-  const records = lines.map((line) => ({ ...shared, ...line }));
+  const lines: readonly RecordLine[] = send.file ? linesOf(send.file, files, reader) : [{ value: value?.text ?? null }];
+  const uses = usesOf([shared.key, value?.text ?? null, ...shared.headers.flat()], send, scope);
+  const records = lines.map((line) => {
+    const binary = [
+      ...(key?.isBinary && line.key === undefined ? (['key'] as const) : []),
+      ...(value?.isBinary ? (['content'] as const) : []),
+      ...(line.headers ? [] : headers.flatMap(([, content], at) => (content?.isBinary ? at : []))),
+    ];
+    const record: SendInput = { ...shared, ...line, ...(binary.length > 0 && { binary }) };
+    return settled(record, uses, send.value?.isJson && 'json');
+  });
   const count = topics.find(({ name }) => name === topic)?.partitions ?? serviceDefaults.partitions;
   const beyond = records.find(({ partition }) => partition !== null && partition >= count);
   if (beyond && !reader.isBroken(topic)) {
@@ -68,23 +111,28 @@ function linkSend(send: ReadSend, { topics, files, reader }: InputScope): SendIn
   return records;
 }
 
+/** A line of a file has no templates, so its texts are escaped. */
 function linesOf(path: Located<string>, files: ServiceFiles, reader: Reader): readonly RecordLine[] {
   const text = files.text(path);
   const lines = text === undefined ? [] : recordLines(text, serviceLimits.inputs);
   if (!Array.isArray(lines)) return files.refuse(path, lines) ?? [];
   if (text !== undefined && isArray(text)) reader.report('array-as-record', path.span, { file: path.value });
-  return lines;
+  const escaped = (each: string | null) => each && asTemplate(each);
+  return lines.map(({ key, value, headers, ...rest }) => ({
+    ...rest,
+    value: escaped(value),
+    ...(key !== undefined && { key: escaped(key) }),
+    ...(headers && { headers: headers.map(([name, each]) => [asTemplate(name), escaped(each)] as const) }),
+  }));
 }
 
-function linkHttp(http: ReadHttp, { processes, reader }: InputScope): HttpInput[] {
+function linkHttp(http: ReadHttp, scope: Scope): HttpInput[] {
+  const { reader } = scope;
   const method = hasOneOf(http, METHODS, reader) ? METHODS.find((each) => http[each]) : undefined;
   const path = method && http[method];
-  if (path && !path.value.startsWith('/')) reader.wrongValue(path.span, expected.requestPath, path.value);
-  if (http.to && processes.length > 0 && !processes.includes(http.to.value))
-    reader.unknownName('process', http.to, processes);
-  if (!http.to && processes.length > 1 && !reader.hasReportedIn(http.span))
-    reader.report('missing-key', http.span, { keys: ['to'] });
-  const kinds = ['json', 'form', 'body'] as const;
+  if (path && !/^(?:\/|\$\{saved\.)/.test(path.value)) reader.wrongValue(path.span, expected.requestPath, path.value);
+  const to = receiverOf(http, scope);
+  const kinds = ['json', 'form', 'body', 'bytes'] as const;
   const [kind, second] = kinds.filter((each) => http[each]);
   if (second) reader.wrongValue((http[second] ?? http).span, expected.atMostOneOf(kinds));
   const headers = (http.headers ?? []).map(({ name, value }) => {
@@ -93,17 +141,50 @@ function linkHttp(http: ReadHttp, { processes, reader }: InputScope): HttpInput[
   });
   if (kind && !headers.some(([name]) => /^content-type$/i.test(name)))
     headers.push(['content-type', contentTypes[kind]]);
-  const form = http.form?.value.map(({ name, value }) => [name.value, value.value].map(encodeURIComponent).join('='));
+  const form = http.form?.value.map(({ name, value }) => [name.value, value.value].map(formText).join('='));
+  const content = textOrBytes(http.json ?? http.body ?? http.bytes, scope);
+  const body = content?.text ?? form?.join('&') ?? null;
+  const uses = usesOf([path?.value ?? null, body, ...headers.map(([, value]) => value)], http, scope);
+  const saves = savesOf(http.save, scope);
   if (!path) return [];
-  return [
-    {
-      kind: 'http',
-      to: http.to?.value ?? processes[0] ?? '',
-      method: method.toUpperCase(),
-      path: path.value.replace(/[^!-~]+/g, encodeURIComponent),
-      headers: Object.fromEntries(headers),
-      body: http.json?.value ?? http.body?.value ?? form?.join('&') ?? null,
-      idempotent: http.idempotent?.value ?? false,
-    },
-  ];
+  const request: HttpInput = {
+    ...{ kind: 'http', to, method: method.toUpperCase(), path: path.value, headers: Object.fromEntries(headers), body },
+    idempotent: http.idempotent?.value ?? false,
+    ...(content?.isBinary && { binary: ['content'] }),
+    ...saves,
+  };
+  return [settled(request, uses, kind === 'json' || kind === 'form' ? kind : undefined)];
+}
+
+/** A helper gets a request only by its name, as a token issuer does for a login. */
+function receiverOf({ to, span }: ReadHttp, { processes, helpers, reader }: Scope): string {
+  const names = [...processes, ...helpers].map(({ name }) => name);
+  if (to && names.length > 0 && !names.includes(to.value)) reader.unknownName('process', to, names);
+  if (!to && processes.length > 1 && !reader.hasReportedIn(span)) reader.report('missing-key', span, { keys: ['to'] });
+  return to?.value ?? names[0] ?? '';
+}
+
+function formText(template: Template): Template {
+  const parsed = parseTemplate(template);
+  const parts = parsed.kind === 'wrong' ? [template] : parsed.template;
+  return parts.map((part) => (typeof part === 'string' ? encodeURIComponent(part) : referenceText(part))).join('');
+}
+
+function linkRun(read: ReadInput & ReadCommand, scope: Scope): RunInput {
+  const { processes } = scope;
+  const command = scope.command(read);
+  const texts = [command.run, command.cwd, ...Object.values(command.env)];
+  const [own, shared] = [texts.flatMap(namesOf), Object.values(scope.env).flatMap(namesOf)];
+  const isNamedIn = (names: readonly string[]) => (process: { readonly name: string }) =>
+    names.some((name) => name.startsWith(`processes.${process.name}.`) || (name === 'port' && processes.length === 1));
+  const named = processes.filter(isNamedIn(own));
+  const to = named.length > 0 ? named : processes.filter((each) => each.port !== null || isNamedIn(shared)(each));
+  const uses = usesOf(texts, read, scope);
+  return {
+    ...{ kind: 'run', ...command, to: to.map(({ name }) => name) },
+    idempotent: read.idempotent?.value ?? false,
+    atomic: read.atomic?.value ?? null,
+    ...(uses.length > 0 && { uses }),
+    ...savesOf(read.save, scope),
+  };
 }

@@ -1,11 +1,13 @@
 import type { Located, Reader } from '../../common/yaml/reader.js';
-import type { ReadCommand, ReadService, ReadStub, ReadVariables } from './grammar.js';
+import type { ReadCommand, ReadService, ReadVariables } from './grammar.js';
 import { serviceDefaults, serviceLimits } from './limits.js';
 import { DatabaseLinker } from './link-databases.js';
-import { contentTypes, linkInput } from './link-input.js';
-import type { Command, Service, SetupStep, Stub, Template } from './service.js';
+import { linkInput } from './link-input.js';
+import { linkRoutes } from './link-stub.js';
+import type { Command, Service, ServiceProcess, SetupStep, Template } from './service.js';
 import { ServiceFiles, type Surroundings } from './service-files.js';
-import { problemsIn, type TemplateScope } from './template-check.js';
+import { namesOf } from './template.js';
+import { problemsIn, type TemplatePlace, type TemplateScope } from './template-check.js';
 import { expected } from './texts.js';
 
 /** Checks the names and the templates of a service, and reads its files. The result counts only without errors. */
@@ -18,6 +20,8 @@ export class ServiceLinker {
   readonly #scope: TemplateScope;
   readonly #folder: string;
   readonly #ports = new Set<number>();
+  /** The names in all templates so far. */
+  readonly #named = new Set<string>();
 
   constructor(read: ReadService, reader: Reader, surroundings: Surroundings) {
     this.#read = read;
@@ -29,6 +33,7 @@ export class ServiceLinker {
     this.#scope = {
       databases: this.#databases.names,
       processes: read.processes.value.map(({ name }) => name.value),
+      helpers: read.processes.value.flatMap(({ name, value }) => (value.helper?.value ? name.value : [])),
       stubs: (read.stubs?.value ?? []).map(({ name }) => name.value),
       hasPostgres: read.databases !== undefined || !(read.postgres && 'value' in read.postgres),
       hasVariable: (name) => surroundings.hasVariable(name),
@@ -43,6 +48,12 @@ export class ServiceLinker {
     if (read.stubs && stubs.length > serviceLimits.stubs) return reader.wrongValue(read.stubs.span, expected.stubs);
     if (processes.length === 0 && !reader.hasReportedIn(read.processes.span))
       reader.wrongValue(read.processes.span, expected.processes);
+    if (
+      processes.length > 0 &&
+      this.#scope.helpers.length === processes.length &&
+      !reader.hasReportedIn(read.processes.span)
+    )
+      reader.wrongValue(read.processes.span, expected.underTest);
     const topics = (read.topics ?? []).map(({ name, value }) => ({
       name: name.value,
       partitions: value.partitions?.value ?? serviceDefaults.partitions,
@@ -52,17 +63,8 @@ export class ServiceLinker {
       file,
       folder: this.#folder,
       ...(read.databases && { databases: this.#databases.names }),
-      setup: this.#setup(),
       topics,
-      env: this.#variables(read.env),
-      files: this.#configFiles(),
-      processes: read.processes.value.map(({ name, value }) => ({
-        name: name.value,
-        ...this.#command(value, this.#databases.ofProcess(name, value)),
-        port: this.#port(value.port),
-      })),
-      stubs: (read.stubs?.value ?? []).map(({ name, value }) => this.#stub(name.value, value)),
-      input: linkInput(read.input, { topics, processes, files: this.#files, reader }),
+      ...this.#parts(topics),
       ignore: (read.ignore ?? []).map(({ value }) => value),
       compare: (read.compare ?? []).map(({ value }) => value),
       ordered: (read.topics ?? []).flatMap(({ name, value }) => (value.ordered?.value ? name.value : [])),
@@ -88,6 +90,38 @@ export class ServiceLinker {
     };
   }
 
+  /** The parts that may name each other's addresses. */
+  #parts(topics: Service['topics']) {
+    const [read, scope] = [this.#read, { files: this.#files, reader: this.#reader }];
+    const [setup, env, files] = [this.#setup(), this.#variables(read.env), this.#configFiles()];
+    const all = read.processes.value.map(
+      ({ name, value }): ServiceProcess => ({
+        name: name.value,
+        ...this.#command(
+          value,
+          value.helper?.value ? this.#databases.ofCommand(value.database) : this.#databases.ofProcess(name, value),
+        ),
+        port: this.#port(value.port),
+      }),
+    );
+    const stubs = (read.stubs?.value ?? []).map(({ name, value }) => ({
+      name: name.value,
+      port: this.#port(value?.port),
+      routes: linkRoutes(value, { ...scope, templates: this.#scope }),
+    }));
+    const processes = all.filter(({ name }) => !this.#scope.helpers.includes(name));
+    const others = all.filter((each) => !processes.includes(each)).map((each) => ({ ...each, listens: false }));
+    const command = (each: ReadCommand) => this.#command(each, this.#databases.ofCommand(each.database), 'input');
+    const input = linkInput(read.input, { ...scope, topics, processes, helpers: others, env, command });
+    const listens = ({ name, port, run, env: own }: ServiceProcess) =>
+      port !== null ||
+      [run, ...Object.values(own)].flatMap(namesOf).includes('port') ||
+      [...this.#named].some((each) => each.startsWith(`processes.${name}.`)) ||
+      input.some((each) => each.kind === 'http' && each.to === name);
+    const helpers = others.map((each) => ({ ...each, listens: listens(each) }));
+    return { setup, env, files, processes, helpers, stubs, input };
+  }
+
   #setup(): SetupStep[] {
     const listed = this.#setupSteps.flatMap(({ step }) => ('run' in step ? [] : step.value));
     return this.#setupSteps.flatMap(({ step, database }): SetupStep | [] => {
@@ -99,7 +133,7 @@ export class ServiceLinker {
     });
   }
 
-  #command({ run, cwd, env }: ReadCommand, database: Command['database']): Command {
+  #command({ run, cwd, env }: ReadCommand, database: Command['database'], place: TemplatePlace = 'command'): Command {
     if (run.value.trim() === '') this.#reader.wrongValue(run.span, expected.command);
     // A setup command may create the folder.
     const mustExist =
@@ -109,24 +143,25 @@ export class ServiceLinker {
     if (mustExist) this.#files.requireFolder(cwd);
     const lacksDatabase = database === null;
     return {
-      run: this.#template(run, 'command', lacksDatabase),
-      cwd: cwd ? this.#template(cwd, 'command', lacksDatabase) : '.',
-      env: this.#variables(env, lacksDatabase),
+      run: this.#template(run, place, lacksDatabase),
+      cwd: cwd ? this.#template(cwd, place, lacksDatabase) : '.',
+      env: this.#variables(env, lacksDatabase, place),
       ...(database !== undefined && { database }),
     };
   }
 
-  #variables(variables: ReadVariables = [], lacksDatabase = false): Record<string, Template> {
+  #variables(
+    variables: ReadVariables = [],
+    lacksDatabase = false,
+    place: TemplatePlace = 'command',
+  ): Record<string, Template> {
     return Object.fromEntries(
-      variables.map(({ name, value }) => [name.value, this.#template(value, 'command', lacksDatabase)]),
+      variables.map(({ name, value }) => [name.value, this.#template(value, place, lacksDatabase)]),
     );
   }
 
-  #template(
-    text: Located<string>,
-    place: 'command' | 'file',
-    lacksDatabase = this.#scope.databases.length > 1,
-  ): Template {
+  #template(text: Located<string>, place: TemplatePlace, lacksDatabase = this.#scope.databases.length > 1): Template {
+    for (const name of namesOf(text.value)) this.#named.add(name);
     for (const { span, found, why } of problemsIn(text.value, { ...this.#scope, lacksDatabase }, place)) {
       if (this.#reader.isAtLimit('wrong-template')) break;
       this.#reader.report('wrong-template', this.#reader.spanWithin(text, span), { found, why });
@@ -154,17 +189,6 @@ export class ServiceLinker {
     const text = this.#files.text(path) ?? '';
     const file = this.#reader.append(path, text);
     return this.#template({ value: text, span: { start: file.offset, end: file.offset + text.length } }, 'file');
-  }
-
-  #stub(name: string, stub: ReadStub | null): Stub {
-    if (stub?.json && stub.body) this.#reader.wrongValue(stub.body.span, expected.atMostOneOf(['json', 'body']));
-    return {
-      name,
-      port: this.#port(stub?.port),
-      status: stub?.status?.value ?? 200,
-      contentType: stub?.['content-type']?.value ?? contentTypes[stub?.body ? 'body' : 'json'],
-      body: (stub?.json ?? stub?.body)?.value ?? '{}',
-    };
   }
 
   #port(port: Located<number> | undefined): number | null {

@@ -11,6 +11,7 @@ import { fileProblems, otherFileProblems, skipAdvice } from './texts.js';
 /** What the loader needs from the machine. Names are relative to the service's folder, or absolute. */
 export interface Surroundings {
   readonly readFile: ReadFile;
+  readBytes(name: string): { readonly bytes: Uint8Array } | { readonly problem: FileProblem };
   absolutePath(name: string): string;
   /** Whether the user has this environment variable. */
   hasVariable(name: string): boolean;
@@ -40,13 +41,25 @@ export class ServiceFiles {
 
   /** `ifMissing` replaces the usual reason. */
   text(path: Located<string>, ifMissing?: LocalText): string | undefined {
+    return this.#read(path, (name) => this.#surroundings.readFile(name), ifMissing)?.text;
+  }
+
+  bytes(path: Located<string>): Uint8Array | undefined {
+    return this.#read(path, (name) => this.#surroundings.readBytes(name))?.bytes;
+  }
+
+  #read<File extends { readonly text: string } | { readonly bytes: Uint8Array }>(
+    path: Located<string>,
+    read: (name: string) => File | { readonly problem: FileProblem },
+    ifMissing?: LocalText,
+  ): File | undefined {
     // The file that exceeded the limit has the error.
     if (this.#chars > serviceLimits.filesChars) return undefined;
-    const file = this.#surroundings.readFile(path.value);
+    const file = read(path.value);
     if ('problem' in file) return this.refuse(path, (file.problem === 'missing' && ifMissing) || file.problem);
     this.#sources.add(path.value);
-    this.#chars += file.text.length;
-    return this.#chars > serviceLimits.filesChars ? this.refuse(path, otherFileProblems.tooMuch) : file.text;
+    this.#chars += 'text' in file ? file.text.length : file.bytes.length;
+    return this.#chars > serviceLimits.filesChars ? this.refuse(path, otherFileProblems.tooMuch) : file;
   }
 
   /** A file, or a folder of migrations. `listed` are all paths of the setup. */

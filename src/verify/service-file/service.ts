@@ -22,6 +22,8 @@ export interface Service {
   readonly files: readonly { readonly path: string; readonly text: Template }[];
   /** In the order in which they start. */
   readonly processes: readonly ServiceProcess[];
+  /** The processes that are not under test, such as Redis. They start first, and no fault reaches them. */
+  readonly helpers: readonly Helper[];
   /** HTTP peers that answer every call and count it. */
   readonly stubs: readonly Stub[];
   readonly input: readonly Input[];
@@ -93,17 +95,50 @@ export interface ServiceProcess extends Command {
   readonly port: number | null;
 }
 
+export interface Helper extends ServiceProcess {
+  /** Whether the file names its port, so that the service must wait until it listens. */
+  readonly listens: boolean;
+}
+
 export interface Stub {
   readonly name: string;
   readonly port: number | null;
-  readonly status: number;
-  readonly contentType: string;
-  readonly body: string;
+  /** The first that fits a call answers it. A call that fits none gets 404. */
+  readonly routes: readonly Route[];
 }
 
-export type Input = SendInput | HttpInput;
+export interface Route {
+  /** Null for any. */
+  readonly method: string | null;
+  /** `*` stands for any text within one part of the path, and `**` for any text. */
+  readonly path: string;
+  readonly status: number;
+  readonly contentType: string;
+  /** It may name the addresses of stubs. */
+  readonly body: Template;
+  /** The body is `\x` and the hexadecimal digits of bytes that are not UTF-8. */
+  readonly isBinary: boolean;
+}
 
-export interface SendInput {
+export type Input = SendInput | HttpInput | RunInput;
+
+interface Message {
+  /** The saved values that it needs. If there are any, its texts are templates. */
+  readonly uses?: readonly string[];
+  /** How a saved value is written into the value or the body; as it is, unless given. */
+  readonly syntax?: 'json' | 'form';
+  /** The texts that are `\x` and the hexadecimal digits of bytes that are not UTF-8. A number is a header's index. */
+  readonly binary?: readonly ('key' | 'content' | number)[];
+}
+
+/** A part of a reply that later inputs name as `${saved.NAME}`. */
+export interface SavedPart {
+  readonly name: string;
+  /** As written: `body`, `output`, `json.order.id` or `header.Location`. */
+  readonly from: string;
+}
+
+export interface SendInput extends Message {
   readonly kind: 'send';
   readonly topic: string;
   /** Null leaves it to the key, as in the Java client; a record without a key goes to partition 0. */
@@ -113,7 +148,7 @@ export interface SendInput {
   readonly headers: Headers;
 }
 
-export interface HttpInput {
+export interface HttpInput extends Message {
   readonly kind: 'http';
   /** The name of a process. */
   readonly to: string;
@@ -124,4 +159,17 @@ export interface HttpInput {
   readonly body: string | null;
   /** The service promises that sending it again does no harm. */
   readonly idempotent: boolean;
+  readonly saves?: readonly SavedPart[];
+}
+
+/** A client of the service. It has succeeded if it exits with 0. */
+export interface RunInput extends Command {
+  readonly kind: 'run';
+  /** The processes whose ports it is given. */
+  readonly to: readonly string[];
+  readonly idempotent: boolean;
+  /** Whether it must happen wholly or not at all. Null if the file does not say. */
+  readonly atomic: boolean | null;
+  readonly uses?: readonly string[];
+  readonly saves?: readonly SavedPart[];
 }

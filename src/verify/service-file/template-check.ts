@@ -9,6 +9,8 @@ import { templateProblems } from './texts.js';
 /** What the templates of a service can name. */
 export interface TemplateScope {
   readonly processes: readonly string[];
+  /** Those of the processes that are not under test. */
+  readonly helpers: readonly string[];
   readonly stubs: readonly string[];
   readonly hasPostgres: boolean;
   readonly databases: readonly string[];
@@ -18,6 +20,9 @@ export interface TemplateScope {
   /** Whether the definition of a process or a stub has an error of its own. */
   isBroken(name: string): boolean;
 }
+
+/** A config file and a command of the input belong to no process. */
+export type TemplatePlace = 'command' | 'file' | 'input';
 
 export interface TemplateProblem {
   /** Within the text. */
@@ -30,8 +35,8 @@ const shownChars = 60;
 const roots =
   '${postgres.url}, ${kafka.brokers}, ${port}, ${processes.NAME.url}, ${stubs.NAME.url}, ${files}, ${folder}, ${env.NAME}';
 
-/** The templates in a text that cannot be filled in. A config file belongs to no process. */
-export function* problemsIn(text: string, scope: TemplateScope, place: 'command' | 'file'): Generator<TemplateProblem> {
+/** The templates in a text that cannot be filled in. */
+export function* problemsIn(text: string, scope: TemplateScope, place: TemplatePlace): Generator<TemplateProblem> {
   const known = namesIn(scope);
   for (const { 0: written, index } of text.matchAll(/(?<!\$)\$\{(?:(?!\$\{)[^}\n])*\}?/g)) {
     const isName = parseTemplate(written).kind === 'template';
@@ -59,16 +64,17 @@ function problemOf(
   name: string,
   known: readonly string[],
   scope: TemplateScope,
-  place: 'command' | 'file',
+  place: TemplatePlace,
 ): LocalText | null {
   const [root = '', second = '', ...rest] = name.split('.');
-  const [first = '', ...others] = scope.processes;
+  const [first = '', ...others] = scope.processes.filter((each) => !scope.helpers.includes(each));
+  if (root === 'saved') return place === 'input' ? null : templateProblems.savedElsewhere;
   if (root === 'env' && second !== '' && rest.length === 0)
     return scope.hasVariable(second) ? null : templateProblems.unset(second);
   if (root === 'postgres' && !scope.hasPostgres) return templateProblems.noPostgres;
   if (root === 'postgres' && scope.lacksDatabase && DATABASE_PARTS.includes(second))
     return databaseTemplateProblems.whose(scope.databases[0] ?? '', second);
-  if (name === 'port' && place === 'file' && others.length > 0) return templateProblems.whosePort(first);
+  if (name === 'port' && place !== 'command' && others.length > 0) return templateProblems.whosePort(first);
   if (known.includes(name) || (['processes', 'stubs', 'databases'].includes(root) && scope.isBroken(second)))
     return null;
   if (/^[A-Z_][A-Z\d_]*$/.test(name)) return templateProblems.shellVariable(name);

@@ -1,5 +1,5 @@
 import { Bug } from '../../common/base/assert.js';
-import { parseTemplate, referenceText } from '../../common/yaml/template.js';
+import { parseTemplate, referencesOf, referenceText } from '../../common/yaml/template.js';
 import type { Template } from './service.js';
 
 /** The value of a name such as `postgres.url`; undefined if there is none. */
@@ -21,6 +21,19 @@ export const DATABASE_PARTS: readonly string[] = ['url', 'jdbc', 'dsn', 'databas
 export const KAFKA_PARTS = ['brokers', 'host', 'port'] as const;
 export const PROCESS_PARTS = ['url', 'port'] as const;
 export const STUB_PARTS = ['url', 'host', 'port'] as const;
+
+/** The template that gives exactly this text. */
+export function asTemplate(text: string): Template {
+  return text.replaceAll('${', () => '$${');
+}
+
+/** The names in a template, such as `postgres.url`. */
+export function namesOf(template: Template): string[] {
+  const parsed = parseTemplate(template);
+  return parsed.kind === 'wrong'
+    ? []
+    : referencesOf(parsed.template).map(({ name, path }) => [name, ...path].join('.'));
+}
 
 /** Literal texts and filled-in values, in order. The loader has checked the template. */
 function piecesOf(template: Template, lookup: Lookup): (string | { readonly value: string })[] {

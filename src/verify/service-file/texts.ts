@@ -42,6 +42,37 @@ export const expected = {
     `1 to ${serviceLimits.processes} processes by name, such as {api: {run: ./bin/api}}`,
     `от 1 до ${serviceLimits.processes} процессов с именами, например {api: {run: ./bin/api}}`,
   ),
+  underTest: expect(
+    'at least one process without "helper: true": the service itself',
+    'хотя бы один процесс без "helper: true": сам сервис',
+  ),
+  route: expect(
+    'a path with or without a method, such as "GET /users/*"; write * for an id, and leave out the query',
+    'путь с методом или без него, например "GET /users/*"; вместо id пишите *, а query не указывайте',
+  ),
+  routes: expect(
+    'a mapping from routes to answers, such as {GET /keys: {file: ./jwks.json}}',
+    'словарь «маршрут: ответ», например {GET /keys: {file: ./jwks.json}}',
+  ),
+  base64: expect('bytes in Base64, such as CgJlMQ==', 'байты в Base64, например CgJlMQ=='),
+  saved: expect(
+    'a mapping from names to parts of the reply, such as {order: json.id}',
+    'словарь «имя: часть ответа», например {order: json.id}',
+  ),
+  savedName: expect('a name of Latin letters, digits, "_" and "-"', 'имя из латинских букв, цифр, "_" и "-"'),
+  otherSavedName: expect('another name: an earlier input saves this one', 'другое имя: это уже сохраняет вход выше'),
+  partOfResponse: expect(
+    'body, or a part such as json.id, json.items.0.id or header.Location',
+    'body или часть ответа, например json.id, json.items.0.id или header.Location',
+  ),
+  partOfOutput: expect(
+    'output, or a part of it such as json.id or json.items.0.id',
+    'output или часть вывода, например json.id или json.items.0.id',
+  ),
+  besideRun: (key: string) =>
+    ['save', 'idempotent'].includes(key)
+      ? expect(`"${key}" inside "http", or beside "run"`, `"${key}" внутри "http" или рядом с "run"`)
+      : expect(`"${key}" only beside "run"`, `"${key}" только рядом с "run"`),
   stubs: expect(`at most ${serviceLimits.stubs} stubs`, `не больше ${serviceLimits.stubs} заглушек`),
   someInput: expect(
     'at least one input, such as {send: {topic: orders, value: {id: e1}}}',
@@ -95,9 +126,26 @@ export const templateProblems = {
     ),
   unset: (name: string) =>
     text(`the variable ${name} is not set; export it first`, `переменная ${name} не задана; сначала экспортируйте её`),
-  inData: text(
-    `input and the answers of stubs are the same in every schedule, so they have no templates; ${literal.en}`,
-    `входные данные и ответы заглушек одинаковы во всех прогонах, поэтому шаблонов в них нет; ${literal.ru}`,
+  inData: {
+    saved: text(
+      `a record or a request can name only \${saved.NAME}, a part of an earlier reply; a command in "run" can name addresses too; ${literal.en}`,
+      `в записи или запросе доступен только \${saved.NAME} — часть одного из прошлых ответов; адреса доступны команде в "run"; ${literal.ru}`,
+    ),
+    stubs: text(
+      `the answer of a stub can name only the address of a stub, as in \${stubs.NAME.url}; ${literal.en}`,
+      `в ответе заглушки доступен только адрес заглушки, например \${stubs.NAME.url}; ${literal.ru}`,
+    ),
+  },
+  notSaved: (names: readonly string[]) =>
+    names.length === 0
+      ? text(
+          'no earlier input saves anything; add "save: {id: json.id}" to the request whose response has it',
+          'ни один вход до этого ничего не сохраняет; добавьте "save: {id: json.id}" в запрос, в ответе на который это есть',
+        )
+      : text(`earlier inputs save only ${names.join(', ')}`, `входы до этого сохраняют только ${names.join(', ')}`),
+  savedElsewhere: text(
+    'only a later item of "input" can name a saved value',
+    'сохранённое значение доступно только следующим элементам "input"',
   ),
 };
 

@@ -23,61 +23,66 @@ export const anyText: Rule<Located<string>> = {
     isScalar(node) ? { value: sourceOf(node), span: spanOf(node) } : reader.wrongType(node, text.expects),
 };
 
-/** A text of the input or of a stub's answer. */
-export const data: Rule<Located<string>> = {
-  ...anyText,
-  read: (node, reader) => {
-    const read = anyText.read(node, reader);
-    if (!read) return undefined;
-    const parsed = parseTemplate(read.value);
-    const found = parsed.kind === 'wrong' ? parsed.text : referencesOf(parsed.template).map(referenceText)[0];
-    if (found === undefined) return { ...read, value: read.value.replaceAll('$${', () => '${') };
-    return reader.report('wrong-template', read.span, { found, why: templateProblems.inData });
-  },
-};
+type Text = Rule<Located<string>>;
+type TextOrNull = Rule<Located<string | null>>;
 
-/** A record's key or header; YAML's null stays null. */
-export const dataOrNull: Rule<Located<string | null>> = {
-  expects: sqlValue.expects,
-  schema: sqlValue.schema,
-  read: (node, reader) =>
-    isScalar(node) && node.value === null ? { value: null, span: spanOf(node) } : data.read(node, reader),
-};
-
-/** A record's value: a mapping or a list becomes JSON, text stays as it is, and null is a tombstone. */
-export const payload: Rule<Located<string | null>> = {
-  expects: 'payload',
-  schema: { type: ['object', 'array', 'string', 'number', 'boolean', 'null'] },
-  read: (node, reader) =>
-    isScalar(node) ? dataOrNull.read(node, reader) : { value: jsonOf(node, reader), span: spanOf(node) },
-};
-
-/** A mapping or a list as JSON, or a string that is JSON already. */
-export const json: Rule<Located<string>> = {
-  expects: expected.json,
-  schema: payload.schema,
-  read: (node, reader) => {
-    if (!isScalar(node)) return { value: jsonOf(node, reader), span: spanOf(node) };
-    const read = data.read(node, reader);
-    return read && parseExactly(read.value) === undefined ? reader.wrongType(node, expected.json) : read;
-  },
-};
+/** The rules for texts that may have only templates that begin with `root`. They return the templates unfilled. */
+export function dataRules(root: 'saved' | 'stubs') {
+  const data: Text = {
+    ...anyText,
+    read: (node, reader) => {
+      const read = anyText.read(node, reader);
+      if (!read) return undefined;
+      const parsed = parseTemplate(read.value);
+      const others = parsed.kind === 'wrong' ? [] : referencesOf(parsed.template).filter(({ name }) => name !== root);
+      const found = parsed.kind === 'wrong' ? parsed.text : others.map(referenceText)[0];
+      if (found === undefined) return read;
+      return reader.report('wrong-template', read.span, { found, why: templateProblems.inData[root] });
+    },
+  };
+  /** A record's key or header; YAML's null stays null. */
+  const dataOrNull: TextOrNull = {
+    expects: sqlValue.expects,
+    schema: sqlValue.schema,
+    read: (node, reader) =>
+      isScalar(node) && node.value === null ? { value: null, span: spanOf(node) } : data.read(node, reader),
+  };
+  const asJson = (node: Node, reader: Reader) => ({ value: jsonOf(node, reader, data), span: spanOf(node) });
+  /** A record's value: a mapping or a list becomes JSON, text stays as it is, and null is a tombstone. */
+  const payload: Rule<Located<string | null> & { readonly isJson?: true }> = {
+    expects: 'payload',
+    schema: { type: ['object', 'array', 'string', 'number', 'boolean', 'null'] },
+    read: (node, reader) =>
+      isScalar(node) ? dataOrNull.read(node, reader) : { ...asJson(node, reader), isJson: true },
+  };
+  /** A mapping or a list as JSON, or a string that is JSON already. */
+  const json: Text = {
+    expects: expected.json,
+    schema: payload.schema,
+    read: (node, reader) => {
+      if (!isScalar(node)) return asJson(node, reader);
+      const read = data.read(node, reader);
+      return read && parseExactly(read.value) === undefined ? reader.wrongType(node, expected.json) : read;
+    },
+  };
+  return { data, dataOrNull, payload, json };
+}
 
 const jsonLiteral = /^(?:true|false|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?)$/;
 
 /** A number keeps its digits, however many. One that JSON cannot spell, such as 0900, becomes a string. */
-function jsonOf(node: Node, reader: Reader): string {
-  if (isSeq(node)) return `[${node.items.map((item) => jsonOf(item as Node, reader)).join(',')}]`;
+function jsonOf(node: Node, reader: Reader, data: Text): string {
+  if (isSeq(node)) return `[${node.items.map((item) => jsonOf(item as Node, reader, data)).join(',')}]`;
   if (isMap(node)) {
     const members = pairsOf(node).map((pair) => {
       const key = data.read(pair.key, reader);
       if (key && isRestOfText(pair, node)) reader.report('unquoted-text', key.span, { rest: key.value });
-      return `${JSON.stringify(key?.value ?? '')}:${jsonOf(valueNode(pair), reader)}`;
+      return `${JSON.stringify(key?.value ?? '')}:${jsonOf(valueNode(pair), reader, data)}`;
     });
     return `{${members.join(',')}}`;
   }
   if (isScalar(node) && node.type === 'PLAIN' && jsonLiteral.test(sourceOf(node))) return sourceOf(node);
-  return JSON.stringify(dataOrNull.read(node, reader)?.value ?? null);
+  return isScalar(node) && node.value === null ? 'null' : JSON.stringify(data.read(node, reader)?.value ?? null);
 }
 
 /** `patience` or `start-timeout` in milliseconds; null if it is not a duration within the limit. */

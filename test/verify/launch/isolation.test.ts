@@ -170,7 +170,7 @@ describeOnLinux('in a namespace', () => {
     } as const;
     const started = async () => {
       const copy = await prepared({ processes });
-      const ask = () => sendRequest(get, copy, new AbortController().signal);
+      const ask = () => sendRequest(get, copy, new AbortController().signal).then(({ reply }) => reply);
       expect((await ask()).status).toBe(null);
       copy.start('one');
       await expect.poll(async () => (await ask()).status, { timeout: 30_000 }).toBe(200);

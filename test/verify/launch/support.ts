@@ -25,6 +25,7 @@ export function serviceWith(parts: Partial<Service>): Service {
     env: {},
     files: [],
     processes: [processOf('one', 'true')],
+    helpers: [],
     stubs: [],
     input: [],
     ignore: [],

@@ -58,6 +58,7 @@ test('a command line describes a service of one process', async () => {
     env: {},
     files: [],
     processes: [{ name: 'service', run: target, cwd: '.', env: {}, port: null }],
+    helpers: [],
     stubs: [],
     input: [{ kind: 'send', topic: 'orders', partition: null, key: null, value: '{"id": 1}', headers: [] }],
     ignore: [],

@@ -69,6 +69,20 @@ const mistakes = [
   'input: [{http: {get: /a, post: /a}}]',
   'input: [{http: {post: orders, json: hello}}]',
   'input: [{http: {post: /, json: {}, body: a, headers: {X-Name: Анна}}}]',
+  'processes: {redis: {run: redis-server, helper: true}}',
+  'stubs: {auth: {routes: {"GET /users/{id}": {}, get /keys: {}, /a?b=1: {}}}}',
+  'stubs: {auth: {routes: [/keys]}}',
+  'stubs: {auth: {file: jwks.json, routes: {/a: {json: {u: "${stubs.aut.url}"}}, /b: {body: "${kafka.host}"}}}}',
+  'input: [{send: {topic: t, value: {base64: CgJlMQ==}}}]',
+  'input: [{send: {topic: t, key: {base64: "e1!"}, bytes: {file: missing.bin}}}]',
+  'input: [{send: {topic: t, bytes: CgJlMQ==}}]',
+  'input: [{http: {post: /, save: {id: $.id}}}]',
+  'input: [{http: {post: /}, save: {id: json.id}}]',
+  'input: [{http: {get: "/orders/${saved.id}"}}]',
+  'input: [{run: ./login, save: {token: output}}, {run: "./pay ${saved.tokn}", save: {token: header.X}}]',
+  'input: [{run: ./login, save: {id: output}}, {http: {get: /, save: {id: body}}}]',
+  'env: {A: "${saved.id}"}',
+  `input: [{run: "curl localhost:\${port}"}]\n${two}`,
 ];
 
 test.each(LANGUAGES)('what is said of mistakes in %s', async (language) => {

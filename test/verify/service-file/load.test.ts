@@ -6,7 +6,8 @@ import { loadService } from '../../../src/verify/service-file/load.js';
 import { serviceSchema } from '../../../src/verify/service-file/schema.js';
 import { fillCommand, fillTemplate } from '../../../src/verify/service-file/template.js';
 import { codeBlocks, readText } from '../../project/docs/pages.js';
-import { exampleFiles } from '../../support/example.js';
+import { exampleSurroundings } from '../../support/example.js';
+import { anyCall } from '../shop.js';
 import { loadAmong, serviceAround } from './support.js';
 
 const everyKey = `setup: [../migrations, seed.sql, {run: ./api migrate, cwd: .., env: {A: 1}}]
@@ -96,10 +97,11 @@ test('a file with every key, as Windows saves it', async () => {
         { name: 'api', run: './api', cwd: '${files}', env: { ADDR: ':${port}' }, port: 8080 },
         { name: 'relay', run: './relay ${processes.api.url}', cwd: '.', env: {}, port: null },
       ],
+      helpers: [],
       stubs: [
-        { name: 'pay', port: 8081, status: 201, contentType: 'application/json', body: '{"ok":true}' },
-        { name: 'mail', port: null, status: 200, contentType: 'text/xml', body: '<ok/>' },
-        { name: 'plain', port: null, status: 200, contentType: 'application/json', body: '{}' },
+        { name: 'pay', port: 8081, routes: [{ ...anyCall, status: 201, body: '{"ok":true}' }] },
+        { name: 'mail', port: null, routes: [{ ...anyCall, contentType: 'text/xml', body: '<ok/>' }] },
+        { name: 'plain', port: null, routes: [anyCall] },
       ],
       input: [
         {
@@ -202,13 +204,16 @@ test.each([...codeBlocks(page, 'yaml'), 'input: [{send: {topic: t, file: e.jsonl
   'the example %# of the reference is valid',
   async (part) => {
     const text = serviceAround(part);
-    const beside = { 'shop/migrations/1.sql': '', 'shop/e.jsonl': codeBlocks(page, 'json').join('') };
+    const beside = {
+      'shop/migrations/1.sql': '',
+      'shop/jwks.json': '{}',
+      'shop/order.bin': '',
+      'shop/e.jsonl': codeBlocks(page, 'json').join(''),
+    };
     expect(await loadAmong(text, beside)).toMatchObject({ kind: 'service', warnings: [] });
     expect(isValid(parse(text))).toBe(true);
   },
 );
-
-const inMemory = { readFile: exampleFiles, absolutePath: (name: string) => name, hasVariable: () => true };
 
 test('any value at any place gives a service or a diagnostic inside the text', () => {
   const base = parse(
@@ -221,7 +226,7 @@ test('any value at any place gives a service or a diagnostic inside the text', (
   const property = fc.property(fc.nat(110), junk, (place, value) => {
     let at = 0;
     const text = stringify(JSON.parse(JSON.stringify(base, (_, each) => (at++ === place ? value : each)) ?? 'null'));
-    const loaded = loadService('x.yaml', text, inMemory);
+    const loaded = loadService('x.yaml', text, exampleSurroundings);
     if (loaded.kind === 'service') return loaded.service.processes.length > 0 && loaded.service.input.length > 0;
     return (
       loaded.diagnostics.length > 0 &&
@@ -235,7 +240,7 @@ test('the loader accepts exactly the templates that can be filled in', () => {
   const pieces = fc.array(fc.constantFrom('$', '${', '}', '{', 'port', '${port}', '$${', '\n', ' '), { maxLength: 7 });
   const property = fc.property(pieces, (parts) => {
     const template = parts.join('');
-    const loaded = loadService('x.yaml', serviceAround(`env: {A: ${JSON.stringify(template)}}`), inMemory);
+    const loaded = loadService('x.yaml', serviceAround(`env: {A: ${JSON.stringify(template)}}`), exampleSurroundings);
     const fills = [fillTemplate, fillCommand].every((fill) => {
       try {
         return fill(template, (name) => (name === 'port' ? '1' : undefined)) !== undefined;

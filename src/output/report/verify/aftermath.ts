@@ -102,7 +102,7 @@ function linkOf(happening: Happening, read: Set<string>, view: View): string | n
     case 'input':
       return brief.input(happening.index + 1, happening.isRepeat);
     case 'response':
-      return brief.response(happening.status);
+      return happening.isCommand ? brief.exit(happening.status) : brief.response(happening.status);
     case 'fetched': {
       const record = recordName(happening);
       const link = brief.fetched(recordText(happening, view.lang), read.has(record));

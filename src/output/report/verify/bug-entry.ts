@@ -156,13 +156,18 @@ function statementOf({ schedule }: Played, finding: Finding, clean: CleanRun): s
 function requestTexts({ schedule, happenings }: Played, finding: Finding, clean: CleanRun, view: View): string[] {
   const { input: index, before, after } = aroundFault(schedule, happenings, finding.input);
   const input = view.service.input[index];
-  if (input?.kind !== 'http') return [];
+  if (!input || input.kind === 'send') return [];
   const own = (some: typeof after) =>
     some.flatMap((each) => (each.kind === 'response' && each.index === index ? each : []));
   const response = own(after)[0] ?? own(before).at(-1);
-  const request = `${input.method} ${cut(input.path, shown.body)} ${cut(input.body ?? '', shown.body)}`.trim();
+  const parts = input.kind === 'run' ? [input.run.replace(/\s+/g, ' ')] : [input.method, input.path, input.body ?? ''];
+  const request = parts
+    .map((part) => cut(part, shown.body))
+    .join(' ')
+    .trim();
   if (!response) return [request];
   const usual = clean.inputs[index]?.status ?? null;
   const body = cut(response.body.replace(/\s+/g, ' ').trim(), shown.body);
+  if (response.isCommand) return [request, view.words.bug.exit(response.status, body)];
   return [request, view.words.bug.answer(response.status, body, usual === response.status ? null : usual)];
 }

@@ -111,10 +111,11 @@ export function triedLines({ played, reuses }: Ending, view: View): string[] {
   });
   const suspected = new Set(played.flatMap((each) => (nameOf(each) === 'suspected' ? each.schedule.kind : [])));
   const untried = scheduleKinds.flatMap((kind) => (fired.has(kind) || suspected.has(kind) ? [] : words.kinds[kind]));
-  const hasPlainRequest = service.input.some((input) => input.kind === 'http' && !input.idempotent);
+  const hasPlainRequest = service.input.some((input) => input.kind !== 'send' && !input.idempotent);
   return [
     words.tried(kinds.join(', ')),
     words.notTried(untried.join(', ')) + (hasPlainRequest ? ` ${words.notRepeated}` : ''),
+    ...(service.helpers.length > 0 ? [words.helpers(service.helpers.map(({ name }) => name).join(', '))] : []),
     ...(reuses > 0 ? [words.reused(reuses)] : []),
     subject.hasRealKafka ? words.realBroker : words.simulatedBroker,
   ].flatMap((text) => view.item(text, 0));

@@ -16,6 +16,8 @@ export const lessonByCure: Readonly<Record<Cure, string>> = {
   'auto-commit': 'offset-before-commit',
   'offset-first': 'offset-before-commit',
   'marker-first': 'split-transaction-bug',
+  'marker-outside': 'split-transaction-bug',
+  'command-ignores-error': 'commit-never-arrived',
   'gives-up': 'storage-unavailable',
   skipped: 'unknown-holds-checkpoint',
   'false-success': 'commit-never-arrived',

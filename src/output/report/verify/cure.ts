@@ -1,6 +1,7 @@
 // Guesses the usual mistake behind a finding. Each guess needs its signs in the timeline: no cure is better than a wrong one.
 
 import { changeOf } from '../../../verify/change.js';
+import { isSuccess } from '../../../verify/harness/reply.js';
 import type { CleanRun, Finding, Happening, Played } from '../../../verify/result.js';
 import { type Fault, type LastingChange, overlaps, type Schedule, siteOf } from '../../../verify/schedule.js';
 import type { Cure } from './cure-lessons.js';
@@ -43,7 +44,7 @@ export function cureOf(
   if (outcome.kind === 'needs-restart') return ofStandstill(schedule);
   const usual = clean.sites.flatMap((site) => (site.input === input && isOwn(site.change) ? site.change : []));
   const isDownstream = origin?.isDownstream ?? differsDownstream(finding, usual, clean);
-  const isRequest = service.input[input]?.kind === 'http' && !isDownstream;
+  const isRequest = (service.input[input]?.kind ?? 'send') !== 'send' && !isDownstream;
   const first = schedule.faults[0]?.kind ?? schedule.feed.way;
   const how = first === 'statement' || first === 'server-restart' ? 'error' : first === 'kill-process' ? 'kill' : first;
   const lasted = overlaps(schedule.feed) ? lastedInBacklog(schedule, usual, before) : changesIn(before);
@@ -214,9 +215,11 @@ function ofLost(found: Case): Cure | null {
     if (rest.some(isCommit) && offset < 0) return isMarkedAfter && how !== 'kill' ? null : 'marker-first';
     return rest.length > 0 && !rest.some(isCommit) && !usesOutbox(found) ? 'dual-write' : null;
   }
-  const isSuccess = (each: Happening) => each.kind === 'response' && each.status !== null && each.status < 300;
-  if (isRequest) return [...before, ...after].some(isSuccess) ? 'false-success' : null;
+  const [success] = [...before, ...after].flatMap((each) => (each.kind === 'response' && isSuccess(each) ? each : []));
+  if (isRequest) return success ? (success.isCommand ? 'command-ignores-error' : 'false-success') : null;
   if (!goesOn) return null;
+  // The record has come again, and the service has passed it over without a COMMIT.
+  if (found.clean.hasHelpers && after.some(({ kind }) => kind === 'fetched')) return 'marker-outside';
   return ['error', 'outage', 'lost-request', 'lost-reply'].includes(how) ? 'skipped' : 'in-memory';
 }
 

@@ -62,7 +62,13 @@ export class HappeningNarrator {
           ],
         ];
       case 'response':
-        return [['<', story.responds(happening.status, happening.index + 1), 'plain']];
+        return [
+          [
+            '<',
+            story[happening.isCommand ? 'commandEnds' : 'responds'](happening.status, happening.index + 1),
+            'plain',
+          ],
+        ];
       case 'broker': {
         const { event } = happening;
         // verify removes a dead member at once, so its session has not really ended.

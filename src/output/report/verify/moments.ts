@@ -119,11 +119,12 @@ class Drawer {
       case 'input': {
         // The diagram draws arrows only to servers, so a request and its response are marks on the service's lane.
         const { en: input } = this.local((view) => view.service.input[happening.index]);
-        if (input?.kind !== 'http') return null;
-        const notes = input.body ? [same(cut(input.body, most.value))] : [];
+        if (!input || input.kind === 'send') return null;
+        const [label, text] = input.kind === 'run' ? ['run', input.run] : [input.method, input.body];
+        const notes = text ? [same(cut(text, most.value))] : [];
         this.#service = happening.toSecond ? actors.second : actors.first;
         this.#asked.set(happening.index, this.#service);
-        return { actor: this.#service, label: same(input.method), notes };
+        return { actor: this.#service, label: same(label), notes };
       }
       case 'response':
         return { actor: this.#asked.get(happening.index) ?? actors.first, label: labelOf('response') };

@@ -5,6 +5,7 @@ import type { Difference } from '../../../verify/judge/difference.js';
 import { ignoreEntriesFor } from '../../../verify/judge/roles/user-list.js';
 import type { CannotVerify, Obstacle } from '../../../verify/result.js';
 import { type Addition, additionLines, ignoreAddition, splitSend, variableAddition, yamlText } from './addition.js';
+import { explainClient, isOfClient, type OfClient } from './client-obstacle.js';
 import { differenceLines } from './differences.js';
 import { inputText, refusedText } from './phrases.js';
 import { cut, type View } from './view.js';
@@ -61,6 +62,7 @@ export function obstacleDetails({ obstacle, log }: CannotVerify, view: View): st
 function explain(obstacle: Obstacle, log: readonly string[], view: View): Explanation {
   const lacksTables = log.some((line) => missingTable.test(line));
   const tables: Advice[] = lacksTables ? [[view.words.advice.needsTables, setupAddition('./migrations', view)]] : [];
+  if (isOfClient(obstacle)) return explainClient(obstacle, view);
   return isOfStart(obstacle) ? explainStart(obstacle, log, tables, view) : explainRun(obstacle, log, tables, view);
 }
 
@@ -152,7 +154,7 @@ function explainStart(obstacle: OfStart, log: readonly string[], tables: Advice[
 }
 
 function explainRun(
-  obstacle: Exclude<Obstacle, OfStart>,
+  obstacle: Exclude<Obstacle, OfStart | OfClient>,
   log: readonly string[],
   tables: Advice[],
   view: View,
@@ -215,7 +217,10 @@ function explainRun(
       };
     case 'refused': {
       const [why = '', ...cure] = refusedText(obstacle, view).split(/\. (?=\p{Lu})/u);
-      return { what: words.refused(obstacle.server, why), advice: cure.length > 0 ? [[cure.join('. ')]] : [] };
+      return {
+        what: obstacle.server === 'stub' ? why : words.refused(obstacle.server, why),
+        advice: cure.length > 0 ? [[cure.join('. ')]] : [],
+      };
     }
     case 'too-many-rows':
       return { what: words.tooManyRows(obstacle.table, obstacle.limit), advice: [[words.fewerRows]], hasNoLog: true };

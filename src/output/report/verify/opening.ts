@@ -100,6 +100,8 @@ export function hintText(hint: Hint, view: View): string {
       return advice.noSecondRecord(hint.topic);
     case 'topic-created':
       return advice.topicCreated(hint.topic);
+    case 'opaque-records':
+      return advice.opaqueRecords(hint.topic, hint.varies);
     case 'no-acks':
       return advice.noAcks(hint.topic);
     case 'no-free-pair':
@@ -111,7 +113,7 @@ export function hintText(hint: Hint, view: View): string {
 
 function hintCure(hint: Hint, view: View): string[] {
   const { words, service, subject } = view;
-  if (!('topic' in hint) || hint.kind === 'topic-created' || hint.kind === 'no-acks') return [];
+  if (!('topic' in hint) || (hint.kind !== 'topic-without-input' && hint.kind !== 'no-second-record')) return [];
   const { topic } = hint;
   const record = (key: string | null, id: string) => [
     'input:',

@@ -15,6 +15,7 @@ import { fateText, meaningOf, outcomeSentence, weightOf } from './outcome.js';
 import { inputText, scheduleText } from './phrases.js';
 import { picturedDatabases, picturedTable } from './pictured-databases.js';
 import { type Subject, View } from './view.js';
+import { settlingText } from './warnings.js';
 
 const seedRows = 20;
 
@@ -157,7 +158,7 @@ function endOf(played: Played, clean: CleanRun, subject: Subject, local: Localiz
   }));
   const cure = finding ? cureOf(played, finding, clean, subject) : cureOfFate(played);
   const meaning = local((view) => (finding && meaningOf(finding, view)) ?? '');
-  const asked = finding ? [] : played.questions.map(({ entry }) => local(({ words }) => words.question.onPage(entry)));
+  const asked = finding ? [] : played.questions.map((each) => local((view) => settlingText(each, view)));
   const problems = [...warnings, ...(meaning.en === '' ? [] : [meaning]), ...asked];
   if (!cure) return { summary, invariants, problems, teaches: null, next: [again] };
   const lesson = lessonByCure[cure];

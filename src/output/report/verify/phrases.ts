@@ -40,6 +40,7 @@ export function siteText({ change, occurrence }: Pick<Site, 'change' | 'occurren
 /** Without its key, a record stands for all of its topic. */
 export function inputContent(index: number, view: View, withKey = true): string {
   const input = present(view.service.input[index], 'input');
+  if (input.kind === 'run') return cut(input.run.replace(/\s+/g, ' ').trim(), shown.name);
   if (input.kind === 'http') return `${input.method} ${cut(input.path, shown.name)}`;
   return view.words.story.record(input.topic, withKey && input.key !== null ? cut(input.key, shown.key) : null);
 }
@@ -162,7 +163,8 @@ function faultText(fault: Fault, schedule: Schedule, view: View, happenings: rea
   }
 }
 
-export function refusedText(refused: Refused, { lang }: View): string {
+export function refusedText(refused: Refused, { lang, words: own }: View): string {
+  if (refused.server === 'stub') return own.noRoute(refused.refusal.stub, cut(refused.refusal.request, shown.name));
   const words = serveWordings[lang];
   return refused.server === 'kafka' ? refusalText(refused.refusal, words) : proxyRefusalText(refused.refusal, words);
 }

@@ -8,7 +8,7 @@ import type { CleanWarning, Played } from '../../../verify/result.js';
 import { additionLines, listLine } from './addition.js';
 import { differenceLines } from './differences.js';
 import { knownText } from './known.js';
-import { refusedText } from './phrases.js';
+import { inputText, refusedText } from './phrases.js';
 import { type Ending, staleLinesOf } from './verdict.js';
 import type { View } from './view.js';
 
@@ -51,9 +51,10 @@ export function lateWarnings(ending: Ending, view: View): Warning[] {
   const hintFor = (entry: string) =>
     database === undefined || entry.includes('/') ? '' : ` ${words.tableOfDatabase(tableIn(database, 'outbox'))}`;
   return [
-    ...refused.map(
-      (each) => ({ code: 'refused', sentence: words.refused(each.server, refusedText(each, view)) }) as const,
-    ),
+    ...refused.map((each) => {
+      const text = refusedText(each, view);
+      return { code: 'refused', sentence: each.server === 'stub' ? text : words.refused(each.server, text) } as const;
+    }),
     ...unusedEntries.map(
       ({ list, entry }) =>
         ({ code: 'unused-entry', sentence: words.unusedEntry(entry, list) + hintFor(entry) }) as const,
@@ -82,17 +83,29 @@ export function questionLines(played: readonly Played[], view: View): string[][]
 }
 
 /** Both values, and the two lines that settle the question. */
-export function questionDetails({ entry, isByName, isOfGrouping, differences }: Question, view: View): string[] {
+export function questionDetails(asked: Question, view: View): string[] {
+  const { entry, isByName, isOfGrouping, command, differences } = asked;
   const { question } = view.words;
-  const { file } = view.service;
+  const why = isOfGrouping ? question.byGrouping : isByName ? question.byName : question.byLikeness;
+  const [text, harmless, work] =
+    command === undefined
+      ? [
+          `${why} ${question.settle(view.service.file)}`,
+          listLine('ignore', [entry], view),
+          listLine('compare', [entry], view),
+        ]
+      : [question.halfWay(inputText(command, view)), 'atomic: false', 'atomic: true'];
   return [
     ...differenceLines(differences, view),
-    ...view.prose(
-      `${isOfGrouping ? question.byGrouping : isByName ? question.byName : question.byLikeness} ${question.settle(file)}`,
-    ),
+    ...view.prose(text),
     ...view.prose(question.harmless),
-    ...view.code([listLine('ignore', [entry], view)]),
+    ...view.code([harmless]),
     ...view.prose(question.work),
-    ...view.code([listLine('compare', [entry], view)]),
+    ...view.code([work]),
   ];
+}
+
+/** How to settle the question, in one sentence. */
+export function settlingText({ entry, command }: Question, { words: { question } }: Pick<View, 'words'>): string {
+  return command === undefined ? question.onPage(entry) : question.atomicOnPage(command + 1);
 }

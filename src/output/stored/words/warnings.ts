@@ -47,6 +47,8 @@ export const warnings: { readonly [C in keyof WarningArgs]: (args: WarningArgs[C
       : `no step is taken by "${name}"; leave it out`,
   'keyless-outbox': ({ process, database }) =>
     `${process} sends records without a key, because ${database}.outbox has no column aggregate_id or ticket_id; add one`,
+  'bytes-as-json': () =>
+    'this value is sent as JSON; to send bytes, write "bytes: {base64: ...}" or "bytes: {file: ...}" in place of "value"',
   'array-as-record': ({ file }) =>
     `${file} is one JSON array, and is sent as one record; for a record of each item, write each on a line of its own, as jq -c '.[]' does; if the array is the record, write {"$value": [...]}`,
   'skipped-migration': ({ file, why }) =>

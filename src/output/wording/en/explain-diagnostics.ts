@@ -192,6 +192,10 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     means: 'The file of records of a service has only one line, which is a JSON array.',
     why: 'Each line is one record, so the service gets the whole array at once. Most services expect its items, and skip such a record.',
   },
+  'bytes-as-json': {
+    means: 'The value of a record is a mapping with the one key "base64".',
+    why: 'A mapping in "value" is sent as JSON, so the service gets this very text and not the bytes.',
+  },
   'unused-label': {
     means: 'The step has a label that no fault refers to.',
     why: 'A label marks the step at which a delayed request or reply arrives. An unused label may mean that a fault refers to the wrong step.',

@@ -73,7 +73,7 @@ export const en = {
     file: 'A YAML file that tells "inbox-sim verify" how to start your service and what to send it.',
     template:
       'In a service file, a name that stands for an address or a path of the schedule. It works in "run", "cwd", "env" and "files".',
-    otherTemplates: `\${port} is the port on which this process should listen, \${files} the folder with the config files, \${folder} that of the service file, and \${env.NAME} a variable of your environment. Write $\${ for a literal \${.`,
+    otherTemplates: `\${port} is the port on which this process should listen, \${files} the folder with the config files, \${folder} that of the service file, and \${env.NAME} a variable of your environment. In the input, \${saved.NAME} is a part of an earlier reply. Write $\${ for a literal \${.`,
     restLeftOut: '(The rest of the service file is left out.)',
     /** The grammar has the English texts. */
     keys: {} as Readonly<Record<string, string>>,

@@ -37,6 +37,19 @@ export const advice = {
   requestFailed: (input: string, status: number | null) =>
     `even without faults, ${input} ${status === null ? 'gets no response' : `gets status ${status}`}`,
   response: (body: string) => `The response: ${body}`,
+  reply: 'The reply:',
+  commandFailed: (input: string, how: string) => `even without faults, ${input} fails (${how})`,
+  commandMustEnd: 'A command of the input must end by itself, within start-timeout. A server belongs in "processes".',
+  installProgram: 'The shell cannot find or execute the command. Install it, and check the path.',
+  nameProcess: (process: string) =>
+    `Give the command the address of its process, \${processes.${process}.url}. Then verify also waits until that one listens.`,
+  checkCommand: 'The command must exit with 0 when nothing fails. Check what it sends, and the rows that it needs.',
+  notSaved: (input: string, from: string) => `the reply to ${input} has no ${from} to save`,
+  checkSave: 'A saved part must be a text, a number or a boolean. Correct its path in "save".',
+  helperExits: (process: string, status: string) => `the helper ${process} has exited (${status})`,
+  helperStays: 'A helper must run in the foreground until it is stopped. A command that ends belongs in the setup.',
+  helperNotListening: (process: string, port: number) => `the helper ${process} does not listen on port ${port}`,
+  helperPort: `Each schedule has its own helper, with its own port. Pass that to the command, as in --port \${port}.`,
   needsPeer: 'If the service calls another one, put a stub in its place.',
   checkStub: 'If the service needs something from the answer of a stub, put that into its "json".',
   nothingChanged: 'the input has changed no table, topic or stub',
@@ -54,7 +67,7 @@ export const advice = {
   secondRun: 'The second, compared with the first:',
   ignoreRandom: 'If the service chooses this at random, leave it out of the comparison.',
   sharedState:
-    'If the runs share something, such as Redis or a file, play them one at a time, and clear it in the setup.',
+    'If the runs share a server, such as Redis, start it in "processes" with "helper: true". If they share a file, play them one at a time, and clear it in the setup.',
   workVaries: 'Work is lost or doubled without any fault: of two runs with the same input, one lacks work of the other',
   workRepeats: (input: string) =>
     `Work is doubled without any fault: the service does that of ${input} again and again`,
@@ -97,6 +110,12 @@ export const advice = {
     `No record of ${topic} has another behind it in its partition, so a consumer that skips a failed record would pass.`,
   commitWithoutFault: (table: string) =>
     `A COMMIT that writes only ${table} gets no fault: the service makes it without input too, or not in every run.`,
+  opaqueRecords: (topic: string, varies: boolean) =>
+    `The values in ${topic} are binary and not Protobuf, so verify cannot tell their fields apart. ${
+      varies
+        ? 'They differ even between runs without faults, so little is compared: the number of events, their keys and headers, and the UUIDs in them. A wrong amount would pass.'
+        : 'They are compared whole, apart from the UUIDs in them.'
+    }`,
   noAcks: (topic: string) => `The service produces to ${topic} with acks=0, so it never learns that a record was lost.`,
   noFreePair: (table: string) =>
     `The relay marks no row of ${table}, so it may pass one that commits late. No two inputs can show that: they wait for the same row, or share a partition. Add one about another order or customer, and for records give the topic two partitions.`,

@@ -44,6 +44,8 @@ export const bug = {
   also: (places: string) => `also in ${places}`,
   answer: (status: number | null, body: string, usual: number | null) =>
     `${status === null ? `no response (${body})` : `answered ${status} with ${body === '' ? 'an empty body' : body}`}${usual === null ? '' : `; without faults ${usual}`}`,
+  exit: (code: number | null, output: string) =>
+    code === null ? `was ended (${output})` : `exited with ${code}${output === '' ? '' : `: ${output}`}`,
   howToAccept: (file: string | null) =>
     `To live with a bug, put its "To accept" line under "known:" in ${file ?? 'a service file'}.`,
   staleLine: (line: string) =>

@@ -32,6 +32,10 @@ export const cures = {
     'Usually the error is swallowed, or the consumer goes on to the next record, whose offset commit covers this one. After an error, handle the same record again.',
   'false-success':
     'Usually the error is swallowed, or the work goes on in memory after the response. Respond with success only after COMMIT has succeeded.',
+  'marker-outside':
+    'Usually the handler marks the event as seen outside the database, as with a key in Redis, before its COMMIT. The mark outlasts the failure, so the event is skipped when it comes again. Keep the mark in an inbox table, in the transaction that does the work.',
+  'command-ignores-error':
+    'The command has exited with 0, and its work is missing. If it overlooks errors, mend the command: curl needs --fail, and a script set -e. Otherwise the service answers with a success before its COMMIT has succeeded.',
   'in-memory':
     'Usually the work waits in memory after its input is acknowledged. Acknowledge the input only after COMMIT.',
   'marks-first':

@@ -51,6 +51,7 @@ export const story = {
     input: (number: number, isRepeat: boolean) => `input ${number}${isRepeat ? ' again' : ''}`,
     response: (status: number | null) => (status === null ? 'no response' : `response ${status}`),
     fetched: (record: string, isRepeat: boolean) => `reads ${record}${isRepeat ? ' again' : ''}`,
+    exit: (code: number | null) => (code === null ? 'the command is ended' : `exit code ${code}`),
     offset: (offset: number) => `commits offset ${offset}`,
     fails: (change: string) => `${change} fails`,
     exits: (process: string) => `${process} exits`,
@@ -89,6 +90,8 @@ export const story = {
   responds: (status: number | null, input: number) =>
     status === null ? `input ${input} gets no response` : `the service responds to input ${input} with ${status}`,
   fetched: (record: string, isRepeat: boolean) => `the service reads up to ${record}${isRepeat ? ' again' : ''}`,
+  commandEnds: (code: number | null, input: number) =>
+    `the command of input ${input} ${code === null ? 'is ended' : `exits with ${code}`}`,
   commits: (change: string) => `the service does ${change}`,
   calls: (stub: string, request: string) => `the service calls ${stub}: ${request}`,
   injected: (code: string) => `the reply is error ${code}`,

@@ -102,6 +102,10 @@ export const verify = {
     byLikeness: 'The runs cannot tell: it looks like a harmless repeat or like bookkeeping, but it may be work.',
     byGrouping: 'It may only show that the service has handled several inputs in one go.',
     settle: (file: string | null) => `One line in ${file ?? 'a service file'} settles it.`,
+    halfWay: (input: string) =>
+      `The command of ${input} makes several changes, and has failed between them. That is harmless if they are separate requests. One line beside its "run" settles it.`,
+    atomicOnPage: (input: number) =>
+      `The command of input ${input} has failed between its changes. To settle it, add "atomic: false" or "atomic: true" beside its "run".`,
     harmless: 'If it is harmless:',
     work: 'If it is a bug:',
     onPage: (entry: string) => `To settle it, add "${entry}" to "ignore" or to "compare" in the service file.`,
@@ -167,6 +171,9 @@ export const verify = {
   },
   notTried: (kinds: string) =>
     `Not tried: ${kinds === '' ? '' : `${kinds}; `}two faults that have nothing to do with each other; three inputs in a race; faults in more than two inputs of a kind, or in more than three equal changes of an input.`,
+  noRoute: (stub: string, request: string) =>
+    `The stub ${stub} has no route for ${request}, and has answered 404. Add that to its "routes".`,
+  helpers: (names: string) => `Helpers (${names}) have met no fault, and what they hold is not compared.`,
   notRepeated: 'A request without "idempotent: true" was sent only once.',
   reused: (count: number) =>
     `The service starts slowly, so ${schedules(count)} ran on a copy that had served another. --fresh starts it for each.`,

@@ -113,6 +113,8 @@ export const ru = {
       `нельзя использовать ${file}: ${typeof why === 'string' ? parts.fileProblem[why] : why.ru}`,
     'array-as-record': ({ file }) =>
       `в ${file} один массив JSON, и он уйдёт одной записью; чтобы отправить каждый элемент, запишите их по одному на строке, как это делает jq -c '.[]'; если запись и есть массив, напишите {"$value": [...]}`,
+    'bytes-as-json': () =>
+      'это значение уйдёт как JSON; чтобы отправить байты, напишите вместо "value" "bytes: {base64: ...}" или "bytes: {file: ...}"',
     'skipped-migration': ({ file, why, advice }) =>
       `файл ${file} пропущен: ${
         advice?.ru ??

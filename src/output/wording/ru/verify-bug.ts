@@ -44,6 +44,8 @@ export const bug: typeof en = {
   also: (places) => `а также в ${places}`,
   answer: (status, body, usual) =>
     `${status === null ? `ответа нет (${body})` : `ответ ${status}${body === '' ? ' с пустым телом' : `: ${body}`}`}${usual === null ? '' : `; без сбоев — ${usual}`}`,
+  exit: (code, output) =>
+    code === null ? `прервана (${output})` : `код выхода ${code}${output === '' ? '' : `: ${output}`}`,
   howToAccept: (file) =>
     `Чтобы пока жить с багом, добавьте его строку «Принять» в список «known:» в ${file ?? 'файле сервиса'}.`,
   staleLine: (line) =>

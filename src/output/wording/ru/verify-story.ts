@@ -50,6 +50,7 @@ export const story = {
     input: (number, isRepeat) => `${isRepeat ? 'снова ' : ''}вход ${number}`,
     response: (status) => (status === null ? 'ответа нет' : `ответ ${status}`),
     fetched: (record, isRepeat) => `${isRepeat ? 'снова ' : ''}читает ${record}`,
+    exit: (code) => (code === null ? 'команда прервана' : `код выхода ${code}`),
     offset: (offset) => `коммитит offset ${offset}`,
     fails: (change) => `ошибка на ${change}`,
     aborted: 'транзакция Kafka отменена',
@@ -87,6 +88,7 @@ export const story = {
   responds: (status, input) =>
     status === null ? `вход ${input} остаётся без ответа` : `сервис отвечает ${status} на вход ${input}`,
   fetched: (record, isRepeat) => `сервис ${isRepeat ? 'снова ' : ''}читает записи по ${record}`,
+  commandEnds: (code, input) => `команда входа ${input} ${code === null ? 'прервана' : `завершается с кодом ${code}`}`,
   commits: (change) => `сервис делает ${change}`,
   calls: (stub, request) => `сервис вызывает ${stub}: ${request}`,
   injected: (code) => `в ответ приходит ошибка ${code}`,

@@ -4,10 +4,15 @@ import { isIdempotencyKey, isTokenRequest } from './libraries.js';
 import { isKeyName, isLoginPath } from './names.js';
 import type { CopiesRole } from './role.js';
 
-/** `bank POST /orders/*`: the parts of the path that have a digit may be ids. */
+/** `/orders/*`: the parts of the path that have a digit may be ids. */
+export function pathPattern(pathWithQuery: string): string {
+  const [path = ''] = pathWithQuery.split('?');
+  return path.replace(/\/(?!v\d+\b|oauth2\b)[^/]*\d[^/]*/g, '/*');
+}
+
+/** `bank POST /orders/*` */
 export function callKindOf({ place, call }: Entry): string {
-  const [path = ''] = call?.path.split('?') ?? [];
-  return `${place.name} ${call?.method.toUpperCase()} ${path.replace(/\/(?!v\d+\b|oauth2\b)[^/]*\d[^/]*/g, '/*')}`;
+  return `${place.name} ${call?.method.toUpperCase()} ${pathPattern(call?.path ?? '')}`;
 }
 
 export function callRoleOf(entry: Entry, learnt: Learnt): readonly [CopiesRole['kind'], CopiesRole['source']] {

@@ -1,4 +1,5 @@
-import { type Entry, fieldKey, isBinary, type Leaf } from '../entries.js';
+import { isBinary } from '../binary.js';
+import { type Entry, fieldKey, type Leaf } from '../entries.js';
 import { anyTime, idsOfCell, literal, type Part, renamed, shapeOfCell, varying } from '../facts.js';
 import { DAY } from '../given.js';
 import { addTo, groupBy, isSameBag } from '../groups.js';

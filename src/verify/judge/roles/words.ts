@@ -1,4 +1,5 @@
-import { type Entry, fieldKey, isBinary, type Leaf } from '../entries.js';
+import { isBinary } from '../binary.js';
+import { type Entry, fieldKey, type Leaf } from '../entries.js';
 import { scan, type Token } from '../scan.js';
 
 /** What varies is learnt word by word, so that a random word does not hide the amount next to it. */

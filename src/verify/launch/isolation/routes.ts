@@ -18,7 +18,9 @@ export function routesOf(service: Service, outside: Addresses): { routes: Routes
     name,
     route(stub, service.stubs.find((each) => each.name === name)?.port),
   ]);
+  for (const helper of Object.values(outside.helpers ?? {})) if (helper.outside) route(helper.outside, helper.port);
   const inside = {
+    ...(outside.clientKafka && { clientKafka: route(outside.clientKafka) }),
     postgres: outside.postgres && route(outside.postgres, service.postgres.port),
     kafka: route(outside.kafka, service.kafka.port),
     stubs: Object.fromEntries(stubs),

@@ -1,5 +1,6 @@
 import { serverErrors } from '../../../servers/wire/postgres-proxy/real-errors.js';
 import type { StatementFault as Answer, Statement } from '../../../servers/wire/postgres-proxy/statements.js';
+import { isRequest } from '../../inputs.js';
 import type { Poison, StatementFault } from '../../schedule.js';
 import { carries, shapeOf } from '../../statement.js';
 import { outageAttempts } from '../../timing.js';
@@ -14,7 +15,7 @@ export class StatementInjection extends Injection {
     // A relay says BEGIN all the time, so the one that follows the fetch is most likely the consumer's.
     const isDue = ({ kind }: Statement) =>
       kind !== 'begin' ||
-      service.input[input]?.kind === 'http' ||
+      isRequest(service.input[input]) ||
       journal.happenings.slice(since).some((each) => each.kind === 'fetched');
     const hit = <Given extends Answer>(answer: Given): Given => {
       journal.add({ kind: 'statement-fault', shape, code: answer === 'cut' ? null : (answer?.code ?? null) });

@@ -1,3 +1,4 @@
+import { isRequest } from '../../inputs.js';
 import type { Fault, Poison, ServerRestart } from '../../schedule.js';
 import type { SendInput } from '../../service-file/service.js';
 import { timing } from '../../timing.js';
@@ -88,7 +89,7 @@ class RestartInjection extends Injection {
       harness.journal.add({ kind: 'server', server, what: 'back' });
     });
     this.goOn(absence);
-    if (server === 'kafka' || harness.service.input[input]?.kind === 'http') await absence;
+    if (server === 'kafka' || isRequest(harness.service.input[input])) await absence;
   }
 }
 
@@ -105,7 +106,7 @@ class GarbageInjection extends Injection {
     const { harness } = this.stage;
     const next = harness.service.input[this.fault.input] as SendInput;
     harness.journal.add({ kind: 'garbage', topic: next.topic });
-    await harness.produce({ ...next, ...garbage, partition: harness.partitionOf(next), headers: [] });
+    await harness.client.produce({ ...next, ...garbage, partition: harness.client.partitionOf(next), headers: [] });
     this.fires();
   }
 }

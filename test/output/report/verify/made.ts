@@ -28,6 +28,7 @@ export const service: Service = {
   env: {},
   files: [],
   processes: [{ name: 'api', run: './bin/api', cwd: '.', env: {}, port: null }],
+  helpers: [],
   stubs: [],
   input: [
     record('{"id":"e1"}'),
@@ -204,6 +205,7 @@ export interface Sketch {
   /** Unless given, they follow from the kind. */
   readonly feed?: Feed;
   readonly hints?: CleanRun['hints'];
+  readonly hasHelpers?: true;
   readonly faults?: (site: Site) => Fault[];
 }
 
@@ -248,6 +250,7 @@ export function made(sketch: Sketch) {
     inboxes: ['inbox'],
     outboxes: ['outbox'],
     hints: sketch.hints ?? [],
+    ...(sketch.hasHelpers && { hasHelpers: true }),
     warnings: [],
   };
   return { played, finding, clean };

@@ -316,7 +316,7 @@ test.each<[string, Partial<(typeof sketches)['parked']>, string | null]>([
 });
 
 test('a service with a stub is not told to get one', () => {
-  const stubs = [{ name: 'bank', port: null, status: 200, contentType: '', body: '{}' }];
+  const stubs = [{ name: 'bank', port: null, routes: [] }];
   const report = new TextReport(new View({ ...ofFile, service: { ...ofFile.service, stubs } }, 'en'));
   expect(
     report

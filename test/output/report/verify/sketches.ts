@@ -307,4 +307,22 @@ export const sketches: Readonly<Record<Cure, Sketch>> = {
     ],
   },
   ...overlapSketches,
+  'command-ignores-error': {
+    ...lost,
+    id: '1b',
+    kind: 'lost-request',
+    usual: [order],
+    differences: [differs.missing('table', 'orders')],
+    steps: [
+      does.request,
+      does.fault(order, 'lost-request'),
+      { kind: 'response', index: 2, status: 0, body: '', isCommand: true },
+    ],
+  },
+  'marker-outside': {
+    ...consumer,
+    ...lost,
+    ...{ id: '1b', kind: 'lost-request', hasHelpers: true },
+    steps: [does.record(), does.fault(work, 'lost-request'), does.exit, does.fetch(), does.offset()],
+  },
 };

@@ -6,6 +6,7 @@ import { type Content, html, type Markup } from '../../html/template.js';
 import { type FoundBug, weightAmong } from '../bugs.js';
 import { fateText, nameOf, type Weight } from '../outcome.js';
 import { inputText, scheduleText, siteText } from '../phrases.js';
+import { settlingText } from '../warnings.js';
 import { bugHeading, numberOf } from './bug-cards.js';
 import { type MapRow, mapRowsOf } from './map-rows.js';
 import type { PageView } from './page-view.js';
@@ -110,5 +111,5 @@ function remarkOf({ outcome, questions }: Played, view: PageView): string | null
   if (outcome.kind === 'finding' || outcome.kind === 'out-of-time') return null;
   if (outcome.kind !== 'same') return warnings[outcome.kind];
   if (questions.length === 0) return story.page.same;
-  return [question.heading, ...questions.map(({ entry }) => question.onPage(entry))].join(' ');
+  return [question.heading, ...questions.map((each) => settlingText(each, view))].join(' ');
 }

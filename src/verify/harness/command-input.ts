@@ -1,0 +1,32 @@
+import { readOutput } from '../launch/output-file.js';
+import type { ServiceCopy } from '../launch/service-copy.js';
+import type { SavedValues } from '../service-file/saved.js';
+import type { RunInput, Service } from '../service-file/service.js';
+import { timing } from '../timing.js';
+import { replyBytes, shownCharacters, type WholeReply } from './reply.js';
+
+/** Runs the command once, beside this copy of the service. */
+export async function runCommand(
+  input: RunInput,
+  saved: SavedValues,
+  copy: ServiceCopy,
+  { service, signal }: { readonly service: Service; readonly signal: AbortSignal },
+): Promise<WholeReply> {
+  signal.throwIfAborted();
+  const lookup = (name: string) =>
+    name.startsWith('saved.') ? saved.get(name.slice('saved.'.length))?.text : undefined;
+  const started = copy.runBeside(input, copy.portOf(service.processes[0]?.name ?? ''), lookup, true);
+  const kill = () => void started?.running.kill();
+  const deadline = setTimeout(kill, Math.max(timing.request, service.startTimeout));
+  signal.addEventListener('abort', kill);
+  const end = (await started?.running.ended) ?? 'timeout';
+  clearTimeout(deadline);
+  signal.removeEventListener('abort', kill);
+  const { output = '' } = started ?? {};
+  const status = /^exit \d+$/.test(end) ? Number(end.slice('exit '.length)) : null;
+  const text = readOutput(`${output}.out`, 'start', replyBytes);
+  // A command says last why it fails.
+  const said = readOutput(output, 'end', shownCharacters).trim() || readOutput(`${output}.out`, 'end', shownCharacters);
+  const body = status === null ? end : status === 0 ? text.slice(0, shownCharacters) : said;
+  return { reply: { status, body, isCommand: true }, text, headers: {} };
+}

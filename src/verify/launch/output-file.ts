@@ -1,0 +1,16 @@
+import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+
+/** At most so many bytes from the start or the end of what a command has printed. Empty if there is no such file. */
+export function readOutput(path: string, part: 'start' | 'end', bytes: number): string {
+  let file: number;
+  try {
+    file = openSync(path, 'r');
+  } catch {
+    return '';
+  }
+  const { size } = fstatSync(file);
+  const buffer = Buffer.alloc(Math.min(size, bytes));
+  const length = readSync(file, buffer, 0, buffer.length, part === 'start' ? 0 : size - buffer.length);
+  closeSync(file);
+  return buffer.toString('utf8', 0, length);
+}

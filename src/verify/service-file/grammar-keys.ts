@@ -1,0 +1,10 @@
+import { optional, required } from '../../common/yaml/collections.js';
+import { described, integer, type Rule } from '../../common/yaml/rules.js';
+
+export const key = <T>(description: string, rule: Rule<T>) => optional(described(description, rule));
+export const requiredKey = <T>(description: string, rule: Rule<T>) => required(described(description, rule));
+
+export const fixedPort = key(
+  'Only for a port that is written into the code of the service. Without isolation it must be free, and schedules run one at a time.',
+  integer(1, 65_535),
+);

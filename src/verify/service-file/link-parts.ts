@@ -1,0 +1,44 @@
+// What the input and the stubs have in common.
+
+import type { Span } from '../../common/model/diagnostic.js';
+import type { LocalText } from '../../common/model/text.js';
+import type { Reader } from '../../common/yaml/reader.js';
+import { type Content, contentOf, fromBase64 } from './bytes.js';
+import type { ReadBytes } from './grammar-input.js';
+import type { ServiceFiles } from './service-files.js';
+import { expected } from './texts.js';
+
+export const contentTypes = {
+  json: 'application/json',
+  form: 'application/x-www-form-urlencoded',
+  body: 'text/plain; charset=utf-8',
+  bytes: 'application/octet-stream',
+} as const;
+
+/** A key with a wrong name or value reads as missing, and already has its error. */
+export function hasOneOf<T extends { readonly span: Span }>(
+  read: T,
+  keys: readonly (keyof T & string)[],
+  reader: Reader,
+): boolean {
+  const count = keys.filter((key) => read[key] !== undefined).length;
+  if (count > 1 || (count === 0 && !reader.hasReportedIn(read.span)))
+    reader.wrongValue(read.span, expected.oneOf(keys));
+  return count === 1;
+}
+
+/** Null after an error. */
+export function linkBytes(read: ReadBytes, files: ServiceFiles, reader: Reader): Content | null {
+  if (!hasOneOf(read, ['base64', 'file'], reader)) return null;
+  const bytes = read.file ? files.bytes(read.file) : fromBase64(read.base64?.value ?? '');
+  if (!bytes && read.base64) reader.wrongValue(read.base64.span, expected.base64);
+  return bytes ? contentOf(bytes) : null;
+}
+
+/** Points at the template with this name inside `span`, which may be a whole mapping. */
+export function reportTemplate(name: string, why: LocalText, span: Span, reader: Reader): void {
+  const found = `\${${name}}`;
+  const at = reader.text.slice(span.start, span.end).indexOf(found);
+  const place = at < 0 ? span : { start: span.start + at, end: span.start + at + found.length };
+  reader.report('wrong-template', place, { found, why });
+}

@@ -1,0 +1,45 @@
+import type { Reader } from '../../common/yaml/reader.js';
+import { contentOf } from './bytes.js';
+import type { ReadAnswer, ReadStub } from './grammar-stub.js';
+import { contentTypes, reportTemplate } from './link-parts.js';
+import type { Route } from './service.js';
+import type { ServiceFiles } from './service-files.js';
+import { namesOf } from './template.js';
+import { problemsIn, type TemplateScope } from './template-check.js';
+import { expected } from './texts.js';
+
+interface StubScope {
+  readonly templates: TemplateScope;
+  readonly files: ServiceFiles;
+  readonly reader: Reader;
+}
+
+const bodyKeys = ['json', 'body', 'file'] as const;
+
+/** The answer of the stub itself is its last route. A stub without routes has one even if the file gives none. */
+export function linkRoutes(stub: ReadStub | null, scope: StubScope): Route[] {
+  const routes = (stub?.routes ?? []).map(({ name, value }) => {
+    const [path = '', method = null] = name.value.split(' ').reverse();
+    return { method, path, ...answerOf(value, scope) };
+  });
+  const hasOwn = routes.length === 0 || (['status', 'content-type', ...bodyKeys] as const).some((key) => stub?.[key]);
+  return hasOwn ? [...routes, { method: null, path: '**', ...answerOf(stub, scope) }] : routes;
+}
+
+function answerOf(read: ReadAnswer | null, { templates, files, reader }: StubScope): Omit<Route, 'method' | 'path'> {
+  const [, second] = bodyKeys.flatMap((key) => read?.[key] ?? []);
+  if (second) reader.wrongValue(second.span, expected.atMostOneOf(bodyKeys));
+  const written = read?.json ?? read?.body;
+  for (const name of new Set(namesOf(written?.value ?? '')))
+    for (const { why } of problemsIn(`\${${name}}`, templates, 'file'))
+      if (written) reportTemplate(name, why, written.span, reader);
+  const bytes = read?.file && files.bytes(read.file);
+  const { text, isBinary } = bytes ? contentOf(bytes) : { text: written?.value ?? '{}', isBinary: false };
+  const isJson = read?.file ? /\.json$/i.test(read.file.value) : !read?.body;
+  return {
+    status: read?.status?.value ?? 200,
+    contentType: read?.['content-type']?.value ?? contentTypes[isJson ? 'json' : isBinary ? 'bytes' : 'body'],
+    body: text,
+    isBinary,
+  };
+}

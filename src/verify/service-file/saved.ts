@@ -1,0 +1,82 @@
+// A part of a reply that a later input uses.
+
+import { present } from '../../common/base/assert.js';
+import { parseTemplate } from '../../common/yaml/template.js';
+import type { HttpInput, SavedPart, SendInput, Template } from './service.js';
+
+export interface SavedValue {
+  readonly text: string;
+  /** False for a number or a boolean of JSON. */
+  readonly isString: boolean;
+}
+
+export type SavedValues = ReadonlyMap<string, SavedValue>;
+
+/** Marks a number that is parsed as a string, because a double would round a 64-bit id. */
+const numberMark = '\u0000#';
+
+/** Null if the reply has no such part, or has an object, a list, null or an empty text there. */
+export function partOf(
+  { from }: SavedPart,
+  body: string,
+  headers: Readonly<Record<string, string | string[] | undefined>>,
+): SavedValue | null {
+  const [source, ...path] = from.split('.');
+  let value: unknown = body.trim();
+  if (source === 'header') value = [headers[path.join('.').toLowerCase()]].flat()[0];
+  if (source === 'json') value = path.reduce(memberOf, parseKeepingNumbers(body));
+  if (typeof value === 'boolean') return { text: String(value), isString: false };
+  if (typeof value !== 'string' || value === '') return null;
+  const isNumber = source === 'json' && value.startsWith(numberMark);
+  return { text: isNumber ? value.slice(numberMark.length) : value, isString: !isNumber };
+}
+
+function memberOf(value: unknown, name: string): unknown {
+  return typeof value === 'object' && value !== null && Object.hasOwn(value, name) ? Reflect.get(value, name) : null;
+}
+
+function parseKeepingNumbers(text: string): unknown {
+  try {
+    JSON.parse(text);
+    const mark = (token: string) => (token.startsWith('"') ? token : JSON.stringify(numberMark + token));
+    return JSON.parse(text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, mark));
+  } catch {
+    return null;
+  }
+}
+
+/** Fills in the templates of a record or a request. A value stays one value, whatever characters it has. */
+export function withSaved<Filled extends SendInput | HttpInput>(input: Filled, values: SavedValues): Filled;
+export function withSaved(input: SendInput | HttpInput, values: SavedValues): SendInput | HttpInput {
+  const text = (template: Template) => fill(template, values, 'text');
+  const content = (template: Template | null) => template && fill(template, values, input.syntax ?? 'text');
+  if (input.kind === 'send') {
+    const headers = input.headers.map(([name, value]) => [text(name), value && text(value)] as const);
+    return { ...input, key: input.key && text(input.key), value: content(input.value), headers };
+  }
+  const headers = Object.entries(input.headers).map(([name, value]) => [name, text(value)]);
+  const path = fill(input.path, values, 'path').replace(/[^!-~]+/g, encodeText);
+  return { ...input, path, headers: Object.fromEntries(headers), body: content(input.body) };
+}
+
+/** Half of a surrogate pair would make `encodeURIComponent` throw. */
+const encodeText = (text: string): string => encodeURIComponent(Buffer.from(text).toString());
+
+function fill(template: Template, values: SavedValues, syntax: 'text' | 'json' | 'form' | 'path'): string {
+  const parsed = parseTemplate(template);
+  const parts = parsed.kind === 'wrong' ? [template] : parsed.template;
+  const texts = parts.map((part) => (typeof part === 'string' ? part : ''));
+  for (const [at, part] of parts.entries()) {
+    if (typeof part === 'string') continue;
+    const { text, isString } = present(values.get(part.path.join('.')), 'saved value');
+    const [before = '', after = ''] = [texts[at - 1], texts[at + 1]];
+    if (syntax === 'text') texts[at] = text;
+    // At the start of a path it is a whole address, as in the header Location.
+    else if (syntax === 'path' && at === 0) texts[at] = text.replace(/^(?:https?:\/\/[^/]*)?\/?/, '/');
+    else if (syntax !== 'json') texts[at] = encodeText(text);
+    else if (isString || !/(?<!\\)"$/.test(before) || !/^"(?!\s*:)/.test(after))
+      texts[at] = JSON.stringify(text).slice(1, -1);
+    else texts.splice(at - 1, 3, before.slice(0, -1), text, after.slice(1));
+  }
+  return texts.join('');
+}

@@ -1,0 +1,144 @@
+// The verdicts on the services of test/support/services/company: commands, saved replies, bytes, helpers and routes.
+
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { beforeAll, describe, expect } from 'vitest';
+import { loadServiceOrFail } from '../../src/app/load-service.js';
+import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
+import { CannotVerify, type Refused, type VerifyOptions } from '../../src/verify/result.js';
+import { inFolder } from '../support/cli.js';
+import { startServer } from '../support/embedded-server.js';
+import { slow } from '../support/slow.js';
+import { verdictsOf, verified } from './shop.js';
+
+const company = fileURLToPath(new URL('../support/services/company', import.meta.url));
+const node = (command: string) => `node ${company}/${command}`;
+const manual = readFileSync(new URL('../../docs/reference/service-file.md', import.meta.url), 'utf8');
+const blockAfter = (heading: string, language: string) =>
+  manual.split(`${heading}\n`)[1]!.split(`\`\`\`${language}\n`)[1]!.split('```')[0]!;
+
+const api = (mode: string) => `processes: { api: ${node(`api.mjs ${mode}`)} }\n`;
+const client = (rest: string, more = '') =>
+  `input: [{ run: "${node(`client.mjs \${processes.api.url} ${rest}`)}", ${more} }]`;
+const withCache = (mode: string) => `processes:
+  billing: { run: ${node(`billing.mjs ${mode}`)}, env: { CACHE_URL: "\${processes.cache.url}" } }
+  cache: { run: sleep 1; ${node('cache.mjs')}, helper: true }
+`;
+/** The events e1 and e2, with the amounts 300 and 500. */
+const records =
+  'input: [{ send: { topic: in, bytes: { base64: CgJlMRCsAg== } } }, { send: { topic: in, bytes: { base64: CgJlMhD0Aw== } } }]';
+
+slow.describe('a service as companies build it', () => {
+  let databases: Databases;
+  beforeAll(async () => {
+    const server = await startServer();
+    databases = await openDatabases(server.url, { ownsServer: true });
+    return () => databases.close().finally(() => server.stop());
+  });
+  const run = (text: string, ids: string, options: Partial<VerifyOptions> = {}) =>
+    inFolder(async (folder) => {
+      writeFileSync(join(folder, 'token.mjs'), blockAfter('### A service behind JWT', 'js'));
+      if (text.includes('token.mjs')) execFileSync(process.execPath, ['token.mjs'], { cwd: folder });
+      writeFileSync(join(folder, 'service.yaml'), `setup: ${company}/schema.sql\npatience: 3s\n${text}`);
+      const service = loadServiceOrFail({ target: join(folder, 'service.yaml') });
+      return verified(service, databases, { replay: ids.split(' '), ...options });
+    });
+  const verdicts = async (text: string, ids: string) => verdictsOf(await run(text, ids));
+  const obstacle = (text: string, options: Partial<VerifyOptions> = {}) =>
+    run(text, '1a', options).catch((error: unknown) => (error instanceof CannotVerify ? error.obstacle : error));
+
+  describe.concurrent('is verified', { timeout: 240_000 }, () => {
+    slow.test("behind the JWT of the manual's recipe", async () =>
+      expect(await verdicts(api('outbox') + blockAfter('### A service behind JWT', 'yaml'), '1a 3c')).toEqual({
+        same: '1a 3c',
+      }),
+    );
+
+    slow.test('with an id from a reply, also when a fault costs that reply', async () => {
+      const { played } = await run(
+        api('outbox') + blockAfter('### Saved replies', 'yaml'),
+        '1a 4a 6c backlog-1 backlog-3',
+      );
+      const fed = played.map(({ schedule, outcome, happenings }) => {
+        const inputs = happenings.flatMap((each) => (each.kind === 'input' ? each.index : []));
+        return `${schedule.id} ${outcome.kind} ${inputs.join('')}`;
+      });
+      expect(fed).toEqual(['1a same 0', '4a same 01', '6c same 01', 'backlog-1 same 01', 'backlog-3 same 01']);
+    });
+
+    slow.test('with a command that fails wholly', async () =>
+      expect(await verdicts(api('outbox') + client('anna'), '1a 1b 3a')).toEqual({ same: '1a 1b 3a' }),
+    );
+
+    for (const [atomic, verdict] of [
+      ['', 'question input 1'],
+      ['atomic: false', 'same'],
+    ] as const)
+      slow.test(`with a command that fails between two requests, and "${atomic}"`, async () =>
+        expect(await verdicts(api('outbox') + client('anna pay', atomic), '1a')).toEqual({ [verdict]: '1a' }),
+      );
+
+    slow.test('with a dual write behind a command that is one request', async () =>
+      expect(await verdicts(api('dual-write') + client('anna', 'atomic: true'), '1a')).toEqual({
+        'half-done lost': '1a',
+      }),
+    );
+
+    slow.test('with a key in a helper that is set before the COMMIT', async () =>
+      expect(await verdicts(withCache('key-first') + records, '1a 1b hold-1')).toEqual({
+        same: '1a',
+        lost: '1b hold-1',
+      }),
+    );
+
+    slow.test('with a key that is set after it, and two copies that share the helper', async () =>
+      expect(await verdicts(withCache('key-last') + records, '1b hold-1 two-copies-1')).toEqual({
+        same: '1b hold-1 two-copies-1',
+      }),
+    );
+
+    slow.test("with a command whose records are input, and whose group is not the service's", async () => {
+      const { clean, played } = await run(`${withCache('key-first')}input: [{ run: ${node('tester.mjs e1')} }]`, '1b');
+      expect(clean?.sites.map(({ change }) => change.kind)).toEqual(['commit', 'offset-commit']);
+      expect(clean?.groups).toEqual([{ group: 'billing', topics: ['in'] }]);
+      expect(verdictsOf({ clean, played })).toEqual({ lost: '1b' });
+    });
+  });
+
+  describe.concurrent('cannot be verified', { timeout: 120_000 }, () => {
+    slow.test('if a command fails without faults', async () =>
+      expect(await obstacle(`${api('outbox')}input: [{ run: "echo out; echo no such user >&2; exit 3" }]`)).toEqual({
+        ...{ kind: 'command-failed', input: 0 },
+        ...{ status: 3, body: 'no such user', isCommand: true },
+      }),
+    );
+
+    slow.test('if a reply lacks what is saved', async () =>
+      expect(await obstacle(`${api('outbox')}input: [{ run: "echo {}", save: { order: json.id } }]`)).toEqual({
+        ...{ kind: 'not-saved', input: 0, from: 'json.id' },
+        ...{ status: 0, body: '{}\n', isCommand: true },
+      }),
+    );
+
+    slow.test('if a helper exits', async () =>
+      expect(await obstacle(withCache('key-last').replace('sleep 1', 'exit 4') + records)).toEqual({
+        kind: 'helper-failed',
+        process: 'cache',
+        status: 'exit 4',
+        port: expect.any(Number),
+      }),
+    );
+
+    slow.test('if its stub has no route for the keys, which a warning says', async () => {
+      const refused: Refused[] = [];
+      const text = api('outbox') + blockAfter('### A service behind JWT', 'yaml').replace('GET /keys', 'GET /certs');
+      const onCompared: VerifyOptions['onCompared'] = (compared) => refused.push(...compared.refused);
+      expect(await obstacle(text, { onCompared })).toEqual({ kind: 'exits', process: 'api', status: 'exit 1' });
+      expect(refused).toEqual([
+        { server: 'stub', refusal: { reason: 'no-route', stub: 'auth', request: 'GET /keys' } },
+      ]);
+    });
+  });
+});
