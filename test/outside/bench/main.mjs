@@ -72,8 +72,7 @@ const isWanted = ({ name }) => names.length === 0 || names.includes(name);
 const machine = `${availableParallelism()} cores of ${cpus()[0]?.model.trim()}, ${Math.round(totalmem() / 2 ** 30)} GiB`;
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 const lessons = readdirSync(join(root, 'scenarios')).filter((name) => name.endsWith('.yaml')).length;
-console.log(`Version ${version} with ${lessons} lessons; Node ${process.versions.node} on ${type()}, ${machine}.\n`);
-console.log(table.head);
+const rows = [];
 const obstacles = other ? obstaclesIn(other) : {};
 const leftOut = new Map();
 for (const measurement of measurements.filter(({ figures }) => figures.some(isWanted))) {
@@ -85,8 +84,12 @@ for (const measurement of measurements.filter(({ figures }) => figures.some(isWa
   }
   const results = [];
   for (const folder of folders) results.push(await pairsIn(folder, measurement));
-  for (const figure of measurement.figures.filter(isWanted))
-    console.log(table.row(figure, ...results.map((pairs) => pairs.map((pair) => pair[figure.name]))));
+  for (const figure of measurement.figures.filter(isWanted)) {
+    rows.push(table.row(figure, ...results.map((pairs) => pairs.map((pair) => pair[figure.name]))));
+    console.error(rows.at(-1).join('  '));
+  }
 }
+console.log(`Version ${version} with ${lessons} lessons; Node ${process.versions.node} on ${type()}, ${machine}.\n`);
+console.log(table.text(rows));
 for (const [why, left] of leftOut) console.log(`\nLeft out, because ${why}: ${left.join(', ')}.`);
 console.log(`\nThe bench took ${(performance.now() / 60_000).toFixed(1)} minutes.`);

@@ -1,16 +1,17 @@
 // The two tables that the bench prints. A row takes a figure and its pairs of `[measured, floor]`.
 import { median } from './process.mjs';
 
-/** Rows appear one by one, so the widths are fixed. */
-function tableOf(columns, cellsOf) {
-  const widths = Object.values(columns);
-  const line = (cells) =>
-    `| ${widths.map((width, at) => (at === 0 ? cells[0].padEnd(width) : (cells[at] ?? '').padStart(width))).join(' | ')} |`;
-  const rule = widths.map((width, at) => (at === 0 ? '-' : ':').padStart(width, '-'));
-  return {
-    head: `${line(Object.keys(columns))}\n${line(rule)}`,
-    row: (figure, ...results) => line([`\`${figure.name}\``, ...cellsOf(figure, ...results)]),
+/** `text` aligns the columns as the formatter does, so that the table can go into README.md as it is. */
+function tableOf(head, cellsOf) {
+  const text = (rows) => {
+    const widths = head.map((_, at) => Math.max(...[head, ...rows].map((cells) => cells[at]?.length ?? 0)));
+    const padded = (cell = '', at) => (at === 0 ? cell.padEnd(widths[at]) : cell.padStart(widths[at]));
+    const rule = widths.map((width, at) => (at === 0 ? '-' : ':').padStart(width, '-'));
+    return [head, rule, ...rows]
+      .map((cells) => `| ${head.map((_, at) => padded(cells[at], at)).join(' | ')} |`)
+      .join('\n');
   };
+  return { text, row: (figure, ...results) => [`\`${figure.name}\``, ...cellsOf(figure, ...results)] };
 }
 
 const digits = (number) => (number >= 100 ? number.toFixed(0) : number.toPrecision(3));
@@ -28,12 +29,12 @@ function amountOf(pairs, side, unit) {
 
 /** A small ratio reads better as a fraction: 1/300. */
 function ratioOf(ratio) {
-  if (ratio >= 0.1) return `${ratio.toFixed(2)}×`;
+  if (ratio >= 0.1) return `${Number(ratio.toPrecision(3))}×`;
   return `1/${Number((1 / ratio).toPrecision(2)).toLocaleString('en')}`;
 }
 
 export const ownTable = tableOf(
-  { Figure: 18, Pairs: 5, Measured: 9, Floor: 9, Ratio: 13, Limit: 13 },
+  ['Figure', 'Pairs', 'Measured', 'Floor', 'Ratio', 'Limit'],
   ({ unit, limit, seconds }, pairs) => {
     const cells = [String(pairs.length), amountOf(pairs, 0, unit)];
     if ((limit ?? seconds) === undefined || pairs.length === 0) return cells;
@@ -46,7 +47,7 @@ export const ownTable = tableOf(
 
 /** The spread shows how much of a change may be noise. */
 export const comparedTable = tableOf(
-  { Figure: 18, Here: 9, Spread: 6, There: 9, 'Its spread': 10, Change: 7 },
+  ['Figure', 'Here', 'Spread', 'There', 'Its spread', 'Change'],
   ({ unit }, ...results) => {
     const sorted = results.map((pairs) => pairs.map(([measured]) => measured).sort((a, b) => a - b));
     const spreads = sorted.map((each) =>
