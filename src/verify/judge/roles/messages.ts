@@ -140,7 +140,10 @@ export class Messages {
   hasWorkBeside(row: Entry): boolean {
     const { arrivals, observed } = this;
     const strangers = observed.tables.filter(({ name }) => !arrivals.areInOneDatabase(name, row.place.name));
-    const sources = [...this.linksOf(row)].flatMap((link) => this.bringerOf(row, link) ?? []);
+    // A later row may share a value with what the table's own service has sent before it.
+    const first = observed.newRows.get(row.place.name)?.[0]?.first ?? row;
+    const links = [...this.linksOf(first)];
+    const sources = [...arrivals.before(first)].filter((each) => links.some((link) => this.linksOf(each).has(link)));
     const others = [
       row.place,
       ...sources.map(({ place }) => place),
