@@ -115,7 +115,13 @@ slow.describe('with a database each', () => {
         'no process has connected to the database billing',
       ],
     ])('are told of the mistake in %s', async (keys, sentence) => {
-      const service = pair(['database: billing', keys], ['patience: 5s', 'start-timeout: 5s']);
+      // A relay that polls could pass for a start that is still busy.
+      const service = pair(
+        ['database: billing', keys],
+        ['patience: 5s', 'start-timeout: 5s'],
+        ['shop.mjs right', 'logs-in.mjs'],
+        ['billing.mjs right', 'logs-in.mjs'],
+      );
       const error = await verified(service, databases, { replay: ['1a'] }).catch((each: unknown) => each);
       expect(obstacleSentence(error as CannotVerify, new View({ ...ofFile, service }, 'en'))).toContain(sentence);
     });
