@@ -18,7 +18,7 @@ export interface Comparison {
   readonly mismatches: readonly Mismatch[];
 }
 
-/** A row by its primary key; any other entry only equals itself. */
+/** Identifies a row by its primary key. An entry without one is its own identity. */
 function rowKey(entry: Entry): string | Entry {
   const key = entry.leaves.filter(({ column }) => column?.isKey && column.sequence === null).map(({ text }) => text);
   return key.length > 0 ? JSON.stringify([entry.place.name, key]) : entry;
@@ -30,7 +30,7 @@ export class Comparer {
     private readonly roles: Roles,
     private readonly seed: Seed,
     private readonly trusts: Trust,
-    /** Gets what evidence has renamed or left out. */
+    /** Is called for each place or field that is renamed or left out on evidence. */
     private readonly note: (setAside: SetAside) => void = () => {},
   ) {}
 
@@ -90,7 +90,7 @@ export class Comparer {
     });
   }
 
-  /** To delete an outbox row that is marked as sent is no change: the row counts as still there. */
+  /** Puts back the outbox rows that the service has cleaned up after sending, so that a clean-up is no difference. */
   withCleanedRows(state: State): State {
     if (state.deleted.length === 0) return state;
     const tables = state.tables.map((table) => {
@@ -102,7 +102,7 @@ export class Comparer {
     return { ...state, tables };
   }
 
-  /** By shape, because the matching may have paired a failed row and left its good twin. */
+  /** Groups the rows by shape, because the matching may have paired a failed row in place of the equal successful one. */
   private failedRowsOf(facts: readonly Fact[]): Map<string, Role[]> {
     const rows = new Map<string, Role[]>();
     for (const fact of facts) {
@@ -118,7 +118,7 @@ export class Comparer {
     if (isLeftOut(role) && this.follows(role, place, leaf.field, role.kind)) return null;
     const mark = isLeftOut(role) ? null : this.roles.ofMark(entry, leaf);
     if (mark && this.trusts(mark)) return this.cellOf(entry, mark.clean);
-    // A null is the same as no field, so that a field that is left out takes its object with it.
+    // A null counts as a missing field. So an object whose fields are all left out equals a null or an empty object.
     if (leaf.text === null || leaf.text === '{}') return null;
     if (role.kind === 'stamp' && this.follows(role, place, leaf.field, 'time'))
       return { leaf, parts: [varying(leaf.text)] };
@@ -126,7 +126,7 @@ export class Comparer {
     if (role.kind === 'number-id' && parts.every(({ kind }) => kind === 'text') && this.trusts(role))
       return { leaf, parts: [renamed('sequence', leaf.text, `${fieldKey(entry, leaf)} ${leaf.text}`)] };
     for (const { kind } of parts) if (kind !== 'text') this.note({ place, field: leaf.field, why: kind });
-    // An offset in a row says only which delivery has written it. In an event it may be the id.
+    // In a row, an offset only tells which delivery wrote it, so any value is right. In an event it may be the id.
     return {
       leaf,
       parts: entry.table ? parts.map((part) => (part.kind === 'offset' ? varying(part.text) : part)) : parts,

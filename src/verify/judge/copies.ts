@@ -9,7 +9,7 @@ const masked = (cell: Cell): Cell => ({
   parts: cell.parts.map((part) => (part.id === null ? part : varying(part.text))),
 });
 
-/** The content with its real ids, and with its real times if `keepsTimes`. */
+/** A key for the content of a fact. It keeps the real ids, and the real times if `keepsTimes`. */
 const contentOf = (fact: Fact, keepsTimes = false): string =>
   JSON.stringify([
     shapeOf(fact),
@@ -18,29 +18,29 @@ const contentOf = (fact: Fact, keepsTimes = false): string =>
     ),
   ]);
 
-const lasts = (facts: readonly Fact[], keyOf: (fact: Fact) => string) => [
+const lastOfEach = (facts: readonly Fact[], keyOf: (fact: Fact) => string) => [
   ...new Map(facts.map((fact) => [keyOf(fact), fact])).values(),
 ];
 
 export interface Merged {
   /** Events keep the order of their first copies. */
   readonly facts: Fact[];
-  /** The calls among them that change nothing. */
+  /** The reads and logins among `facts`, which change nothing. */
   readonly harmless: ReadonlySet<Fact>;
 }
 
-/** Merges the legal copies of rows, events and calls. */
+/** Merges the duplicates of rows, events and calls that their roles allow. */
 export function mergeCopies(all: readonly Fact[], roles: Roles, trusts: Trust): Merged {
   const kinds = groupBy(all, (fact): CopiesRole['kind'] => {
     const role = roles.ofCopies(fact);
     return role.kind === 'each' || trusts(role) ? role.kind : 'each';
   });
   const of = (...names: CopiesRole['kind'][]) => names.flatMap((name) => kinds.get(name) ?? []);
-  const harmless = lasts(
+  const harmless = lastOfEach(
     of('read', 'login').map((fact) => ({ ...fact, cells: fact.cells.map(masked) })),
     (fact) => JSON.stringify([placeKey(fact.entry.place), fact.cells.map(shapeOfCell)]),
   );
-  const keyed = lasts(of('keyed'), (fact) => JSON.stringify([roles.keysOfCall(fact.entry), shapeOf(fact)]));
+  const keyed = lastOfEach(of('keyed'), (fact) => JSON.stringify([roles.keysOfCall(fact.entry), shapeOf(fact)]));
   const positions = new Map(all.map(({ entry }, at) => [entry, at]));
   const facts = [
     ...of('each'),
@@ -57,15 +57,15 @@ function mergeEqual(facts: readonly Fact[], roles: Roles): Fact[] {
   const hasRole = ({ entry, cells }: Fact, ...kinds: string[]) =>
     cells.some(({ leaf }) => kinds.includes(roles.ofField(entry, leaf).kind));
   const groups = groupBy(facts, (fact) => {
-    // The second row has a generated key of its own.
+    // A duplicate row gets a new generated key, so the key is not compared.
     const isOwnKey = (cell: Cell) =>
       (cell.leaf.column?.isKey || cell.leaf.column?.sequence) && idsOfCell(cell).length > 0;
     if (fact.entry.table) return contentOf({ ...fact, cells: fact.cells.filter((cell) => !isOwnKey(cell)) });
-    // Without any id, only its time tells a second event from a copy.
+    // If an event has no id, only its time shows whether it is a new event or a duplicate.
     const hasId = hasRole(fact, 'message-id', 'row-key') || fact.cells.some((cell) => idsOfCell(cell).length > 0);
     return contentOf(fact, !hasId && fact.entry.call === null);
   });
-  // Two equal events without an id of their own may both be due.
+  // Two equal events without a message id may be two real events, so their number is kept.
   return [...groups.values()].flatMap(([first, ...copies]) =>
     first === undefined ? [] : [{ ...first, copies: hasRole(first, 'message-id') ? 1 : copies.length + 1 }],
   );
@@ -76,9 +76,9 @@ function mergeReplacing(calls: readonly Fact[], roles: Roles): Fact[] {
   return [...resources.values()].flatMap((facts) => {
     const keyOf = (fact: Fact) =>
       JSON.stringify([shapeOf(fact), roles.keysOfCall(fact.entry).length > 0 ? [] : fact.cells.map(idsOfCell)]);
-    const distinct = lasts(facts, keyOf);
+    const distinct = lastOfEach(facts, keyOf);
     const last = facts.at(-1);
-    // An old PUT that comes again after a newer one undoes it.
+    // If an old PUT is repeated after a newer one, it overwrites the newer one.
     return last === undefined || last === distinct.at(-1) ? distinct : [...distinct, last];
   });
 }

@@ -21,7 +21,7 @@ export interface Evidence {
   readonly touched: readonly Place[];
 }
 
-/** A diagnosis looks up each changed row in two states, so it reads only so many. */
+/** The limit on changed rows, because a diagnosis looks up each of them in two states. */
 const MAX_CHANGED = 200;
 
 const placeOf = ({ fact }: Mismatch): string => placeKey(fact.entry.place);
@@ -30,7 +30,7 @@ const isOutbox = (place: Place, { roles }: Evidence): boolean => roles.kindOf(pl
 const holdsMessages = (place: Place, evidence: Evidence): boolean =>
   isOutbox(place, evidence) || evidence.roles.kindOf(place) === 'inbox';
 
-/** Names the difference. A double effect comes first, so that no warning hides it. */
+/** Names the difference. It checks for a double effect first, so that no warning can hide one. */
 export function diagnose(evidence: Evidence): Diagnosis {
   const { mismatches, touched } = evidence;
   const moves = mismatches
@@ -85,7 +85,10 @@ export function diagnose(evidence: Evidence): Diagnosis {
   return { name: 'different' };
 }
 
-/** An event that names a row which is not there, while the events of the clean run name rows that are. */
+/**
+ * Recognises a phantom: an event with the id of a missing row, in a field that has the ids of stored rows in the clean
+ * run.
+ */
 function isPhantomIn(evidence: Evidence): (mismatch: Mismatch) => boolean {
   const { expected, found } = evidence;
   const stored = (facts: readonly Fact[]) =>
@@ -112,13 +115,13 @@ function isPhantomIn(evidence: Evidence): (mismatch: Mismatch) => boolean {
     );
 }
 
-/** A copy of a message in a place that only a fault writes is a dead letter if its work is missing. */
+/** The place where the service has parked a message. A stored copy counts as a dead letter if its work is missing. */
 function parkingOf({ mismatches, entries, roles }: Evidence, lacksWork: boolean): Place | undefined {
   const waiting = new Set(
     mismatches.flatMap(({ kind, fact }) => (kind === 'missing' ? [] : JSON.stringify(fact.entry.item))),
   );
   const isNamed = ({ place }: Entry) => roles.kindOf(place) === 'dead-letters';
-  // A row that says "failed" in an event which has gone out is an answer, and no work that waits.
+  // If the service has published the failure, the outbox row that says "failed" is its answer and not parked work.
   const hasAnswered = mismatches.some(({ kind, fact }) => kind === 'changed' && fact.entry.place.kind === 'topic');
   const isParked = (entry: Entry) => {
     if (hasAnswered && roles.kindOf(entry.place) === 'outbox') return false;
@@ -128,7 +131,7 @@ function parkingOf({ mismatches, entries, roles }: Evidence, lacksWork: boolean)
   return entries.find(isParked)?.place;
 }
 
-/** The service has answered a passing error with another final status: the work is neither forgotten nor kept. */
+/** Whether the service has turned a temporary error into another final status, such as "rejected". */
 function isRefusal(mismatch: Mismatch, evidence: Evidence): boolean {
   const { entry } = mismatch.fact;
   const areWords = ({ expected, found }: ChangedField) =>
@@ -146,7 +149,7 @@ function isRefusal(mismatch: Mismatch, evidence: Evidence): boolean {
   );
 }
 
-/** How a value has moved, compared with the clean run. It is sure if the row was there before the input. */
+/** Whether a value has changed more or less than in the clean run. `isSure`: the row existed before the input. */
 interface Move {
   readonly way: 'further' | 'short';
   readonly isSure: boolean;
@@ -186,7 +189,7 @@ function wayOf(
   return grown.startsWith(full) ? 'further' : full.startsWith(grown) ? 'short' : null;
 }
 
-/** A number, or a time as one; NaN for anything else. */
+/** The value of a number, or the instant of a time; NaN for anything else. */
 function sizeOf(text: string): number {
   const [token, ...rest] = scan(text);
   if (token?.kind === 'time' && rest.length === 0) return token.instant;

@@ -7,16 +7,16 @@ export interface Place {
 /** A row, a record or a call, as its fields: columns, or `key`, `value` and headers, or `request` and `body`. */
 export type Item = readonly (readonly [field: string, value: string | null])[];
 
-/** One way in which a state differs from the one without faults. Values are the real ones; an expected id is the found state's. */
+/** One way in which a state differs from the state without faults. An expected id is written as in the found state. */
 export type Difference = { readonly place: Place } & (
   | { readonly kind: 'missing'; readonly item: Item }
   /** `isCopy`: the run without faults has such an item too, but fewer of them. */
   | { readonly kind: 'extra'; readonly item: Item; readonly isCopy: boolean }
-  /** An event has come before one with the same key that it follows without faults. */
+  /** An event has overtaken another event with the same key. */
   | { readonly kind: 'early'; readonly item: Item; readonly before: Item }
   | {
       readonly kind: 'changed';
-      /** The fields that tell which item it is. */
+      /** The fields that identify the item. */
       readonly item: Item;
       readonly fields: readonly {
         readonly field: string;
@@ -25,7 +25,7 @@ export type Difference = { readonly place: Place } & (
       }[];
     }
 ) & {
-    /** How many items the place has, without the copies that count once. */
+    /** How many items the place has. Allowed duplicates count once. */
     readonly count: { readonly found: number; readonly expected: number };
   };
 
@@ -42,20 +42,23 @@ export type Diagnosis =
   | { readonly name: 'reordered'; readonly isForbidden: boolean }
   | { readonly name: 'parked'; readonly place: Place };
 
-/** A difference that observation cannot judge, and that only advice speaks for leaving out. */
+/**
+ * A difference that the clean runs cannot decide. Only a name or a shape suggests that it is harmless, so the user is
+ * asked.
+ */
 export interface Question {
-  /** It settles the question in `ignore` or in `compare`. */
+  /** The entry that the user adds to `ignore` or `compare` to answer the question. */
   readonly entry: string;
-  /** Otherwise only the shape of the table or of the event speaks for it. */
+  /** Whether a name suggests that the difference is harmless. If false, the shape of the table or event does. */
   readonly isByName: boolean;
-  /** It has come in a backlog, and may only show that several inputs were handled in one go. */
+  /** The difference has appeared in a backlog, and may only mean that the service handled several inputs as one batch. */
   readonly isOfGrouping?: boolean;
   /** The index of a command that has failed between its changes. Its key `atomic` settles the question. */
   readonly command?: number;
   readonly differences: readonly Difference[];
 }
 
-/** Something that is not compared as it stands, on evidence. `field` is null for the whole place. */
+/** A place or a field that the judge renames or leaves out on evidence. `field` is null for the whole place. */
 export interface SetAside {
   readonly place: Place;
   readonly field: string | null;

@@ -1,12 +1,12 @@
 import { type Entry, type Leaf, placeKey } from './entries.js';
 
-/** A piece of a value. Two pieces are alike if their `shape` is; an `id` must also be renamed consistently. */
+/** A piece of a value. Two pieces match if their shapes are equal and their ids map to each other in the whole state. */
 export interface Part {
   readonly kind: 'text' | 'id' | 'sequence' | 'offset' | 'time' | 'varies';
   readonly text: string;
   readonly shape: string;
   readonly id: string | null;
-  /** Of a time that is compared by its distance. */
+  /** Set for a time that is compared relative to its own run. */
   readonly instant?: number;
 }
 
@@ -19,11 +19,11 @@ export interface Cell {
 export interface Fact {
   readonly entry: Entry;
   readonly cells: readonly Cell[];
-  /** How many equal events, or deliveries of one, it stands for. */
+  /** How many equal events, or deliveries of one event, were merged into this fact. */
   readonly copies: number;
 }
 
-/** Starts each shape that is not the value itself. */
+/** Starts the shape of a generated value, so that it cannot equal a literal text. */
 const MARK = '\u0000';
 
 export const literal = (text: string): Part => ({ kind: 'text', text, shape: text, id: null });

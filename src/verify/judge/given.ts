@@ -7,15 +7,15 @@ export const DAY = 86_400_000;
 
 /** One record, request or command of the input. */
 export interface Message {
-  /** Of the value or the body. */
+  /** The leaves of the record's value or the request's body. */
   readonly content: readonly Leaf[];
   /** The key, the path and the headers. */
   readonly envelope: readonly Leaf[];
-  /** An earlier input is the same. */
+  /** Whether an earlier input is identical. */
   readonly isRepeat: boolean;
 }
 
-/** Such values are equal by chance all the time. */
+/** Values such as 0, 1 and true are often equal by chance, so they do not show where a value comes from. */
 export const isBlank = (text: string | null): boolean =>
   text === null || /^(?:[01]|0\.0+|[tf]|true|false|\{\}|\[\]|)$/.test(text);
 
@@ -39,7 +39,7 @@ function messagesOf(input: readonly Input[]): Message[] {
   });
 }
 
-/** `30.00` in a column is the input's `30`. */
+/** Drops the zeros of a fraction, so that `30.00` in a column equals the input's `30`. */
 const plain = (text: string): string => (/^-?\d+\.\d+$/.test(text) ? text.replace(/\.?0+$/, '') : text);
 
 /** The values that the input, the stubs' answers and the seed rows have given to the service. */
@@ -94,12 +94,12 @@ export class Given {
     return this.input.has(plain(text));
   }
 
-  /** Whether the text only tells where an input has arrived: its topic, or its path, also after the method. */
+  /** Whether the text is the topic or the path of an input. A path may follow its method. */
   isRoute(text: string | null): boolean {
     return text !== null && this.routes.has(text.replace(/^[A-Z]+ (?=\/)/, ''));
   }
 
-  /** An answer of a stub counts as input too. */
+  /** Whether the value is in an answer of a stub. `isInput` is true for such a value too. */
   isAnswer(text: string): boolean {
     return this.answers.has(text);
   }
@@ -109,7 +109,7 @@ export class Given {
     return this.inputByName.has(`${wordsOf(name).join('')} ${plain(text)}`);
   }
 
-  /** Whether the value comes from the input, and does not only equal one of its zeros and ones. */
+  /** Whether the value comes from the input. A value such as 0 or 1 must also have the name of the input's field. */
   isFromInput({ name, text }: Leaf): boolean {
     return text !== null && (isBlank(text) ? this.isInputAs(name, text) : this.isInput(text));
   }

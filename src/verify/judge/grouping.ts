@@ -13,8 +13,8 @@ export interface Batching {
 }
 
 /**
- * The questions for a backlog whose differences may all come from doing several inputs in one go: one summary row for each
- * fetch, one call for a whole batch, a counter of batches. Null if any of them cannot.
+ * The questions for a backlog whose differences may all come from batching: one summary row for each fetch, one call
+ * for a whole batch, a counter of batches. Null if batching cannot explain one of the differences.
  */
 export function groupingQuestions(differences: readonly Difference[], batching: Batching): Question[] | null {
   const places = [...groupBy(differences, ({ place }) => placeKey(place)).values()];
@@ -31,11 +31,11 @@ const wordsOf = (texts: readonly string[]): string[] =>
   texts.flatMap((text) => [text, ...text.split(/[\s"',:=&[\]{}]+/)]);
 const sum = (texts: readonly string[]): number => texts.reduce((total, text) => total + Number(text), 0);
 
-/** There are fewer items, and each value of an input that has gone from a field is in the new items, or in their sum. */
+/** Whether several items have become fewer ones that still hold every value of the inputs, or the sum of those values. */
 function isMerged(group: readonly Difference[], { values, inputs }: Batching): boolean {
   const [{ count } = { count: { found: 0, expected: 0 } }] = group;
   if (count.found === 0 || count.found >= count.expected) return false;
-  // An event or a call that is simply gone may be told from the others only by an id or by bytes.
+  // If events or calls are only missing, they may be lost: an id or binary data may be all that made them different.
   if (group.every(({ kind, place }) => kind === 'missing' && place.kind !== 'table')) return false;
   const sideOf = (side: 'expected' | 'found', kind: Difference['kind']): Item =>
     group.flatMap((each) =>
@@ -58,7 +58,10 @@ function isMerged(group: readonly Difference[], { values, inputs }: Batching): b
   });
 }
 
-/** A generated id that several items now share, or a small number in a table that fewer commits have written. */
+/**
+ * Whether the difference is an id or a count of batches, in a table that fewer commits have written than in the clean
+ * run.
+ */
 function countsBatches(difference: Difference, { inputs, rarelyWritten }: Batching): boolean {
   const isId = (text: string | null) => scan(text ?? '').some(({ kind }) => kind === 'id');
   const isNear = (one: string | null, other: string | null) =>

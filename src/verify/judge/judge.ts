@@ -27,7 +27,7 @@ export interface JudgeOptions extends Observations {
   readonly clock?: () => number;
 }
 
-/** A service that loads so many rows at its start would make each fingerprint slow, so they become the origin. */
+/** If a service loads more rows than this at its start, fingerprints use that state as their origin, to stay fast. */
 const LARGE_TABLE = 1000;
 const KINDS: readonly Place['kind'][] = ['table', 'topic', 'stub'];
 const comparePlaces = (one: Place, other: Place): number =>
@@ -45,7 +45,10 @@ export class Judge {
   private readonly noted = new Map<string, SetAside>();
   /** The topics on which the clean runs themselves disagree about the order. */
   private unordered: ReadonlySet<string> | null = null;
-  /** What a fingerprint is relative to: the seed, or without clean runs the first state that got one. */
+  /**
+   * The state that fingerprints are relative to: the seed or, before the clean runs, the first state that got a
+   * fingerprint.
+   */
   private origin: Seed | null;
   private origins = 0;
 
@@ -58,12 +61,15 @@ export class Judge {
     this.roles = new Roles(new Observed(options, this.seed, given), options, clock);
   }
 
-  /** Empty if the states are the same, or differ only in what {@link questions} asks about. */
+  /** Empty if the states are the same, or differ only in what {@link questions} returns. */
   compare(expected: State, found: State): Difference[] {
     return differencesOf(this.lenient(expected, found), expected);
   }
 
-  /** For two states that {@link compare} finds the same: the differences that only advice has set aside. */
+  /**
+   * For two states that {@link compare} finds the same: the differences that it left out only because of a name or a
+   * shape.
+   */
   questions(expected: State, found: State): Question[] {
     const { comparison, advice } = this.strict(expected, found);
     if (comparison.mismatches.length === 0) return [];
@@ -76,7 +82,7 @@ export class Judge {
     });
     const needed = questions.filter(({ differences }) => differences.length > 0);
     if (needed.length > 0) return needed;
-    // Either of two roles would set the difference aside, so the question is about the place itself.
+    // Two roles each hide the difference, so neither is the cause. The question then names the place itself.
     const differences = differencesOf(comparison, expected);
     return [...new Set(differences.flatMap(ignoreEntriesFor))].map((entry) => ({ entry, isByName: true, differences }));
   }
@@ -99,7 +105,7 @@ export class Judge {
     return comparer.compare(tablesOf(one), tablesOf(other)).mismatches.length === 0;
   }
 
-  /** Equal as long as only things that are set aside change. */
+  /** A hash of the state that does not change with the values that the judge leaves out. */
   fingerprint(whole: State): string {
     const comparer = new Comparer(this.roles, this.seed, () => true);
     const state = comparer.withCleanedRows(whole);
@@ -131,7 +137,8 @@ export class Judge {
     const after = next !== undefined && changesUpTo(next).length > 0 ? next : expected;
     const touched = [...new Map(changesUpTo(after).map((place) => [placeKey(place), place])).values()];
     const entries = this.seed.entries(found, [], this.comparer(() => true).isCompared);
-    // Half of a request that should have left nothing is named by what it lacks.
+    // A failed request should have left nothing. If it has left a part, compare with its full result to name what is
+    // missing.
     const whole = before === expected ? after : expected;
     return diagnose({ ...this.lenient(whole, found), roles: this.roles, entries, before, after, touched });
   }
@@ -143,7 +150,7 @@ export class Judge {
     return changes.some(({ fact }) => placeKey(fact.entry.place) === placeKey(place));
   }
 
-  /** The entries of `ignore` for a difference that is only in fields to which no input gives a value; else empty. */
+  /** The entries of `ignore` to suggest, if the states differ only in fields that no input fills. Otherwise empty. */
   mayIgnore(expected: State, found: State): string[] {
     const comparison = this.lenient(expected, found);
     const isUnset = comparison.mismatches.every(
@@ -156,14 +163,14 @@ export class Judge {
     return isUnset ? [...new Set(differencesOf(comparison, expected).flatMap(ignoreEntriesFor))] : [];
   }
 
-  /** All that evidence has renamed or left out in any comparison so far. */
+  /** The places and fields that any comparison so far has renamed or left out on evidence. */
   setAside(): SetAside[] {
     return [...this.noted.values()].sort(
       (one, other) => comparePlaces(one.place, other.place) || compareStrings(one.field ?? '', other.field ?? ''),
     );
   }
 
-  /** Also returns the advice that it has not followed, by entry. */
+  /** Compares by evidence alone. Also returns the roles of advice that it has not applied, by their entries. */
   private strict(expected: State, found: State) {
     const advice = new Map<string, Role>();
     const comparer = this.comparer((role) => {

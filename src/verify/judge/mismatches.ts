@@ -21,10 +21,10 @@ export type Mismatch =
       readonly changes: readonly ChangedField[];
     };
 
-/** How many unpaired facts are weighed as the counterpart of one. */
+/** The most candidates that are tried as the counterpart of one unpaired fact. */
 const MAX_TRIES = 50;
 
-/** Pairs what the matching has left over, by key or by likeness. */
+/** Pairs the facts that the matching has left over, first by primary key and then by similarity. */
 export function mismatchesOf({ pairs, missing, extra, renames }: Matching, expected: readonly Fact[]): Mismatch[] {
   const mismatches: Mismatch[] = pairs.flatMap(([ours, theirs]) =>
     Array.from({ length: ours.copies - theirs.copies }, () => ({ kind: 'missing', fact: ours }) as const),
@@ -43,7 +43,7 @@ export function mismatchesOf({ pairs, missing, extra, renames }: Matching, expec
   const pairUp = (ours: Fact, theirs: Fact | undefined): boolean => {
     if (theirs === undefined || !unpaired.delete(theirs)) return false;
     const changes = changesOf(ours, theirs, isSameCell);
-    // Equal cells that could not be paired share their ids in another way.
+    // If all cells look equal, the facts differ in which ids they share with other facts, so report the cells with ids.
     const all = changes.length > 0 ? changes : changesOf(ours, theirs, (cell) => idsOfCell(cell).length === 0);
     mismatches.push({ kind: 'changed', fact: theirs, expected: ours, changes: all });
     return true;
@@ -69,7 +69,10 @@ export function mismatchesOf({ pairs, missing, extra, renames }: Matching, expec
   return mismatches;
 }
 
-/** A copy of an event that only `field` tells from the first one, as a change of that field. */
+/**
+ * If an extra event is a duplicate that differs in the field that `isField` picks, returns a change of that field
+ * instead.
+ */
 export function asChangedCopy(mismatch: Mismatch, found: readonly Fact[], isField: (cell: Cell) => boolean): Mismatch {
   const { fact } = mismatch;
   if (mismatch.kind !== 'extra' || fact.entry.table !== null) return mismatch;
@@ -111,7 +114,7 @@ function changesOf(ours: Fact, theirs: Fact, isSame: (ours: Cell, theirs: Cell) 
   });
 }
 
-/** How the found state writes each id of the expected one. Two runs may both have an order 1, and mean different ones. */
+/** Maps each id of the expected state to its text in the found state. Order 1 of one run may be order 2 of the other. */
 export function counterpartsOf({ pairs }: Matching): Map<string, string> {
   const idsOf = ({ cells }: Fact) => cells.flatMap(({ parts }) => parts.filter(({ id }) => id !== null));
   return new Map(

@@ -4,8 +4,8 @@ import { groupBy } from './groups.js';
 import type { Matching } from './matching.js';
 
 /**
- * The keys whose events have come in another order. Kafka promises none between keys, or without a key. `expected` and
- * `found` are in the order of the first copies.
+ * Finds the keys whose events have come in another order. Kafka promises no order between keys, or without a key.
+ * `expected` and `found` list each event at its first delivery.
  */
 export function reorderingsOf(expected: readonly Fact[], found: readonly Fact[], { pairs }: Matching): Difference[] {
   const partners = new Map(pairs);

@@ -1,4 +1,4 @@
-/** A piece of a text. `id` is in one spelling, whatever its case and dashes were. */
+/** A piece of a text. `id` is in lower case and has no dashes. */
 export type Token =
   | { readonly kind: 'text' | 'digits'; readonly text: string }
   | { readonly kind: 'id'; readonly text: string; readonly id: string }
@@ -9,7 +9,7 @@ const MONTHS = 'Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec';
 const MONTH = `(?:${MONTHS})[a-z]{0,6}`;
 const WEEKDAY = '(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun)[a-z]{0,6},? )?';
 const CLOCK = String.raw`\d\d?:\d\d(?::\d\d(?:[.,]\d{1,9})?)?(?:\s[AP]M)?`;
-/** With what Java and Go add: `[Europe/Moscow]`, and ` MSK m=+0.01`. */
+/** Includes the suffixes of Java and Go: `[Europe/Moscow]` and ` MSK m=+0.01`. */
 const ZONE = String.raw`(?:Z| ?[+-]\d\d(?::?\d\d)?(?!\d))?(?:\[[\w/+-]{1,40}\]| (?:UTC|GMT|MSK|[A-Z]{1,3}T)\b(?:[+-]\d{4})?)?(?: m=[+-][\d.]+)?`;
 const alone = (pattern: string) => `(?<![A-Za-z\\d])(?:${pattern})(?![A-Za-z\\d])`;
 
@@ -21,7 +21,8 @@ const FORMS = {
   compact: String.raw`(?<![\da-fA-F])20\d\d[01]\d[0-3]\d[T_-][0-2]\d[0-5]\d[0-5]\d(?![\da-fA-F])`,
   clock: String.raw`(?<![\d:])\d\d:\d\d:\d\d(?:\.\d{1,9})?(?![\d:])`,
   hex: alone('(?:0x)?(?=\\d*[a-fA-F])[\\da-fA-F]{16,}'),
-  // A ULID in either case, a cuid and a KSUID. Ids without a sure form are known by varying between the clean runs.
+  // A ULID in either case, a cuid or a KSUID. An id of another form is recognised because it differs between the clean
+  // runs.
   token: alone(
     '0[\\dA-HJKMNP-TV-Z]{25}|0[\\da-hjkmnp-tv-z]{25}|c(?=[a-z]*\\d)[a-z\\d]{24}|[1-4](?=\\d*[A-Za-z])[A-Za-z\\d]{26}',
   ),

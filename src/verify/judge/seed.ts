@@ -12,7 +12,7 @@ const textOf = (row: Row): string => JSON.stringify(row);
 const isSameRow = (one: Row, other: Row | undefined): boolean =>
   one.length === other?.length && one.every((value, index) => value === other[index]);
 
-/** The rows that every run starts with. Those that stay as they are cost one comparison each, and are never parsed. */
+/** The rows that every run starts with. An unchanged row costs one comparison, and is never parsed. */
 export class Seed {
   readonly tables = new Map<string, Table>();
   private readonly deltas = new WeakMap<Table, Delta>();
@@ -83,7 +83,7 @@ export class Seed {
   }
 }
 
-/** Both lists are usually in the same order, so most rows cancel while we walk along them. */
+/** The difference between two lists of rows. They are usually in the same order, so one pass matches most rows. */
 export function subtract(old: readonly Row[], rows: readonly Row[]): Delta {
   const gone = new Map<string, number>();
   const lose = (row: Row) => gone.set(textOf(row), (gone.get(textOf(row)) ?? 0) + 1);

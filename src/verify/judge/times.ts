@@ -1,4 +1,5 @@
-// Two times match if they are equal, or equally far from some moment of their own runs: in 2 hours is not in 4 hours.
+// Two times match if they are equal, or equally far from some moment of their own runs. So "in 2 hours" matches "in 2
+// hours" of a later run, but not "in 4 hours".
 
 import type { Period } from '../state.js';
 import type { Part } from './facts.js';

@@ -9,9 +9,9 @@ function changedColumns({ before, after }: RowChange): number[] {
   return before && after ? after.flatMap((value, at) => (value === before[at] ? [] : at)) : [];
 }
 
-/** Tells what the idle service writes from the work of the input, which may be in the same table. */
+/** Separates the writes that the service also makes when idle from the work of the input. One table may have both. */
 export class Background {
-  /** The changes of the commits that are unlike any of the idle service. */
+  /** The changes of the commits that look like no commit of the idle service. */
   private readonly work: readonly RowChange[];
   private readonly idle: readonly RowChange[];
 
@@ -53,7 +53,7 @@ export class Background {
     return this.idle.some(isLike) && !this.work.some(isLike);
   }
 
-  /** A counter passes through the numbers of the input, so only a text shows it. */
+  /** Checks only texts, because a counter may equal a number of the input by chance. */
   private holdsInput({ leaves }: Entry): boolean {
     return leaves.some(
       (leaf) => leaf.type === 'text' && /\D/.test(leaf.text ?? '') && this.observed.given.isFromInput(leaf),

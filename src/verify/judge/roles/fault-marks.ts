@@ -1,4 +1,5 @@
-// Finds what a service seems to note about a fault, by the shape of the value.
+// Recognises by their shape the values that a service writes after a fault, such as a count of attempts or an error
+// text.
 
 import { type Entry, fieldKey, type Leaf } from '../entries.js';
 import type { Observed } from './observed.js';
@@ -7,8 +8,9 @@ import type { Observed } from './observed.js';
 const MAX_COUNT = 30;
 
 /**
- * For a column that is 0 or empty in every clean row, and now has a small count or a sentence that no input has given, or a
- * time beside one of these: the value that it has without faults.
+ * If the value looks like a note of a fault, returns the value that the column has without faults. The column must be 0
+ * or empty in every clean row. The note is a small count, a sentence that no input has, or a time in a row with one of
+ * these.
  */
 export function unmarked(entry: Entry, leaf: Leaf, observed: Observed): Leaf | null {
   const { text, column, field } = leaf;

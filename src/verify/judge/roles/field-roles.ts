@@ -1,4 +1,4 @@
-// Gives a field its role. The rules that rest on evidence come first, and a name speaks only where they are silent.
+// Gives a field its role. The rules that use evidence come first. The field's name counts only if none of them applies.
 
 import type { Entry, Leaf } from '../entries.js';
 import { fieldKey } from '../entries.js';
@@ -49,7 +49,7 @@ export function fieldRoleOf(entry: Entry, leaf: Leaf, learnt: Learnt): Found {
     : work;
 }
 
-/** A version that another row or a message names is an edition, and no mere lock. */
+/** If another row or a message refers to the version, it is business data and not just an optimistic lock. */
 function isCitedElsewhere({ place }: Entry, values: readonly Leaf[], { observed }: Learnt): boolean {
   const texts = new Set(values.map(({ text }) => text));
   const cites = ({ name, text }: Leaf) => isVersionName(name) && !isBlank(text) && texts.has(text);
@@ -69,7 +69,10 @@ function columnRoleOf(entry: Entry, leaf: Leaf, learnt: Learnt): Found | null {
   return messageColumnRoleOf(entry, leaf, messageTable, learnt);
 }
 
-/** In a table of messages, what neither comes from the input nor leaves in a message is bookkeeping. */
+/**
+ * In an inbox or an outbox, a column is bookkeeping if its value neither comes from the input nor goes out in a
+ * message.
+ */
 function messageColumnRoleOf(entry: Entry, leaf: Leaf, table: MessageTable, learnt: Learnt): Found | null {
   const { messages, generated, observed } = learnt;
   const versions = table.rows.map(({ first, last }) => ({
@@ -85,20 +88,20 @@ function messageColumnRoleOf(entry: Entry, leaf: Leaf, table: MessageTable, lear
   if (table.kind === 'outbox' && !leaf.column?.sequence && hasOwnId) return ['message-id', 'observation'];
   const isChanged = versions.some(({ first, last }) => first?.text !== last?.text);
   const isContent = leaf.field !== leaf.column?.name && lasts.length > 0 && !isChanged;
-  const leaves = links.some((link) => isGivenLink(link) || learnt.isShared(link, entry));
+  const isPassedOn = links.some((link) => isGivenLink(link) || learnt.isShared(link, entry));
   if (
     leaf.column?.isKey ||
     isContent ||
     (!isChanged && lasts.some((each) => observed.given.isFromInput(each))) ||
-    (leaves && !isChanged)
+    (isPassedOn && !isChanged)
   )
     return null;
-  // Of a table that is also work, only what its relay writes is surely bookkeeping.
+  // If the table also holds business data, only the columns that its relay changes are certainly bookkeeping.
   const source = table.source === 'observation' && (table.isPure || isChanged) ? 'observation' : 'likeness';
   const parts = versions.flatMap(({ row, last }) => (last ? generated.partsOf(row, last) : []));
   if (/^time/.test(leaf.column?.type ?? '') || parts.some(({ kind }) => kind === 'time'))
     return [isChanged || parts.length > 0 ? 'stamp' : 'bookkeeping', source];
-  // A status says whether the work is still to come, so the wait and the verdict need it.
+  // A status shows whether the work is still pending, so it stays compared.
   if (isChanged && lasts.every(({ type, text }) => type !== 'number' && /^\D+$/.test(text ?? ''))) return work;
   if (parts.some(({ kind }) => kind !== 'text') || lasts.every(({ text }) => isBlank(text)))
     return ['bookkeeping', source];
@@ -111,7 +114,7 @@ function messageColumnRoleOf(entry: Entry, leaf: Leaf, table: MessageTable, lear
 function messageFieldRoleOf(entry: Entry, leaf: Leaf, learnt: Learnt): Found | null {
   const { messages, generated } = learnt;
   if (entry.place.kind !== 'topic') return null;
-  // The tables of another run have other ids, so a record of the first run stands for all.
+  // Ids differ from run to run and links are known only for the first run, so use a record of that run as the sample.
   const sample = messages.sent.find(
     ({ place, leaves }) =>
       place.name === entry.place.name && leaves.some(({ field, text }) => field === leaf.field && text !== null),
@@ -120,7 +123,7 @@ function messageFieldRoleOf(entry: Entry, leaf: Leaf, learnt: Learnt): Found | n
   if (!sample || !own) return null;
   const links = messages.linksOfLeaf(sample, own);
   const others = sample.leaves.filter((other) => other !== own && !other.path.includes('['));
-  const isLasting = (each: Leaf) =>
+  const isStoredId = (each: Leaf) =>
     learnt.messageIdsIn(sample, each).some((link) => isGivenLink(link) || learnt.isStored(link));
   const isFresh =
     links.length > 0 &&
@@ -130,8 +133,9 @@ function messageFieldRoleOf(entry: Entry, leaf: Leaf, learnt: Learnt): Found | n
     const isOutside = !leaf.field.startsWith('value');
     const isNamedId = isEventIdName(leaf.name) || isBareIdName(leaf.name);
     const hasNamedId = others.some(({ name }) => isEventIdName(name));
-    // A consumer knows a copy by the id that lasts, unless the new one claims to be the event's.
-    if (isOutside && !isNamedId && others.some(isLasting)) return ['transport', 'observation'];
+    // A consumer recognises a duplicate by the stored id. So a new id in the key or a header is harmless, unless it is
+    // named as the event's id.
+    if (isOutside && !isNamedId && others.some(isStoredId)) return ['transport', 'observation'];
     if (isOutside && hasNamedId) return ['transport', 'name'];
     return isHandlingName(leaf.name) ? ['transport', 'name'] : ['message-id', 'observation'];
   }

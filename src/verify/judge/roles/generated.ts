@@ -18,9 +18,12 @@ const isEnumWord = (word: string): boolean =>
 /** Finds the generated ids and the times in a value, by their form and by what varies between the clean runs. */
 export class GeneratedValues {
   readonly sequences: Sequences;
-  /** What stands at a word of a field, if its form does not tell. */
+  /** The kind of each word of a field, by slot, where its form alone does not show it. */
   private readonly learnt = new Map<string, 'id' | 'varies'>();
-  /** The lengths of the ids that fill a word, since a random hexadecimal id may have digits only. */
+  /**
+   * The lengths of the ids in each slot. A random hexadecimal id may have only digits, and is then recognised by its
+   * length.
+   */
   private readonly idLengths = new Set<string>();
   /** The fields whose times, or numbers that look like times, are the same in every run. */
   private readonly fixedTimes = new Set<string>();
@@ -61,7 +64,10 @@ export class GeneratedValues {
     });
   }
 
-  /** A time, or the clock inside an id such as `order_1790000000000`. A snowflake is learnt by varying. */
+  /**
+   * Reads a long number as a time, or as an id like `order_1790000000000`. Snowflake ids are learnt from the clean runs
+   * instead.
+   */
   private longNumberPart(word: Word, at: number): Part {
     const { text = '' } = word.tokens[at] ?? {};
     const instant = compactInstant(text) ?? epochOf(text);
@@ -75,7 +81,8 @@ export class GeneratedValues {
       const isUnique = text.length > 13 || (prefix !== '' && text.length === 13);
       return { ...renamed('id', text, prefix + text), ...(!isUnique && { id: null }) };
     }
-    // As microseconds or nanoseconds, a snowflake would be a time too, but hardly whole days from now.
+    // A snowflake id also reads as micro- or nanoseconds. Such a number is a time only if it is recent, or whole days
+    // from now.
     const isTime = isRecent || !/^\d{15,}$/.test(text) || (distance + 60_000) % DAY < 120_000;
     return isTime ? this.timePart(word, text, instant, false) : literal(text);
   }
@@ -89,13 +96,16 @@ export class GeneratedValues {
     return { ...anyTime(text), instant };
   }
 
-  /** In UTC or here, since the clean runs. */
+  /** Whether the date has changed since the clean runs, in UTC or in the local time zone. */
   private hasMidnightPassed(): boolean {
     const [from, to] = [new Date(this.startedAt - 3_600_000), new Date(this.clock())];
     return from.getUTCDate() !== to.getUTCDate() || from.getDate() !== to.getDate();
   }
 
-  /** A time that is computed from a given one, such as the end of a subscription, is the same in every run. So is an amount. */
+  /**
+   * Finds the fields whose times are the same in every run: those computed from a time of the input, such as the end of
+   * a subscription, and amounts that only look like times.
+   */
   private learnFixedTimes(runs: readonly (readonly Word[])[]): void {
     const { given, steps } = this.observed;
     const [first, ...others] = runs.map((words) => {
@@ -139,7 +149,7 @@ export class GeneratedValues {
       const all = bySlot.map((each) => each.get(slot) ?? []);
       const differ = (of: (word: ReadWord) => string) => all.some((each) => !isSameBag(each.map(of), first.map(of)));
       if (all.some(({ length }) => length !== first.length) || !differ(textOfWord)) continue;
-      // One value for a whole run that is no row's key names the process, and changes with a restart.
+      // A value that is constant within a run and is no row's key identifies the process, so it changes with a restart.
       const isOfProcess =
         all.every((each) => new Set(each.map(textOfWord)).size === 1) &&
         this.spansInputs(first) &&
@@ -155,7 +165,7 @@ export class GeneratedValues {
     }
   }
 
-  /** Whether the words stand in several entries, which are not just versions of one row. */
+  /** Whether the words occur in several entries that are not just versions of one row. */
   private spansInputs(words: readonly Word[]): boolean {
     const identityOf = ({ entry }: Word) => {
       const keys = entry.leaves.filter(({ column }) => column?.isKey).map(({ text }) => text);
@@ -164,7 +174,10 @@ export class GeneratedValues {
     return new Set(words.map(identityOf)).size > 1;
   }
 
-  /** Null for what must not vary: an enumerated word such as a status, or a number that the input gives or adds to. */
+  /**
+   * Classifies a word that differs between the clean runs. Null if it must not differ: a status, or a number that the
+   * input gives or adds to.
+   */
   private kindOfVarying(runs: readonly (readonly ReadWord[])[]): 'id' | 'varies' | null {
     const { given, steps } = this.observed;
     const words = runs.flat();

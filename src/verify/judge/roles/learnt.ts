@@ -12,7 +12,7 @@ export class Learnt {
   readonly messages: Messages;
   readonly messageTables: MessageTables;
   readonly background: Background;
-  /** By link: the entries of the first run that have it, also rows that are gone. */
+  /** For each link, the entries of the first run that contain it, including deleted rows. */
   private readonly holders = new Map<string, Entry[]>();
   private readonly rowKeys = new Set<string>();
 
@@ -41,12 +41,12 @@ export class Learnt {
     return this.holders.get(link)?.some(({ place }) => placeKey(place) !== placeKey(entry.place)) ?? false;
   }
 
-  /** Whether it is the key of a row that an input has created. */
+  /** Whether the link is the key of a row that an input has created. */
   isRowKey(link: string): boolean {
     return this.rowKeys.has(link);
   }
 
-  /** The id of an input, or the generated ids that no row of work has. The work of a consumer may note an event's id. */
+  /** The message ids in a leaf: the id of an input, or generated ids that no business row has. */
   messageIdsIn(entry: Entry, leaf: Leaf): string[] {
     const isNoted = (table: string, link: string) =>
       this.observed.newRows

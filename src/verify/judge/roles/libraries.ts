@@ -1,10 +1,10 @@
-// Exact signatures of libraries and standards. They count as evidence, so each must fit nothing else.
+// Exact signatures of libraries and standards. They count as evidence, so none may match anything else.
 
 import type { Table } from '../../state.js';
 import { type Entry, type Leaf, wordsOf } from '../entries.js';
 import { isKeyName } from './names.js';
 
-/** The tables of tools, by columns that they all have. Most tools let the user rename the table. */
+/** Recognises the tables of tools by their columns, because most tools let the user rename the table. */
 const toolTables: Readonly<Record<string, readonly string[]>> = {
   Flyway: ['installed_rank', 'script', 'checksum', 'execution_time'],
   Liquibase: ['author', 'filename', 'dateexecuted', 'md5sum'],
@@ -40,12 +40,12 @@ export function isSpringRetry({ leaves }: Entry): boolean {
   return leaves.some(({ field }) => field === 'headers.retry_topic-attempts');
 }
 
-/** The IETF's header and YooKassa's, also as a field; PayPal's; and that of OASIS. */
+/** The idempotency keys of the IETF draft, YooKassa, PayPal and OASIS, as a header or as a field. */
 export function isIdempotencyKey(name: string): boolean {
   return /^(?:x?idempoten(?:cy|ce)key|paypalrequestid|repeatabilityrequestid)$/.test(wordsOf(name).join(''));
 }
 
-/** Also a field that is only named like such a key. */
+/** Also accepts a field whose name only resembles an idempotency key. */
 export const isKeyOfCall = (name: string): boolean => isIdempotencyKey(name) || isKeyName(name);
 
 /** A request for a token in OAuth 2.0, RFC 6749. */

@@ -14,13 +14,19 @@ export interface MessageTable {
   readonly kind: 'inbox' | 'outbox' | 'queue' | 'unsent-outbox';
   readonly source: Source;
   readonly rows: readonly NewRow[];
-  /** Whether the table serves only its messages. An order that is marked as published is an outbox and work at once. */
+  /**
+   * Whether the table holds only messages. A table of orders with a `published` flag is both an outbox and business
+   * data.
+   */
   readonly isPure: boolean;
   /** The topics and stubs whose messages its rows hold. */
   readonly targets: readonly string[];
 }
 
-/** A column that holds a sent message. It has all its fields, or at least all that the input has given. */
+/**
+ * A column that holds a sent message. `isAll`: it has all the message's fields. `isEnough`: it has all those from the
+ * input.
+ */
 interface Payload {
   readonly message: Entry;
   readonly size: number;
@@ -44,7 +50,8 @@ export class MessageTables {
       return rows.length > 0 ? [{ table, rows }] : [];
     });
     const stored = candidates.map(({ rows }) => rows.map(({ last }) => this.payloadsIn(last)));
-    // An order may keep the list of items that its event repeats. The outbox keeps more of the event.
+    // An order may store the same list of items as its event. So the column with the largest part of the event is the
+    // payload.
     const largest = new Map<Entry, number>();
     for (const { message, size } of stored.flat(2)) largest.set(message, Math.max(size, largest.get(message) ?? 0));
     for (const [index, { table, rows }] of candidates.entries()) {
@@ -79,7 +86,7 @@ export class MessageTables {
     });
   }
 
-  /** `taken` has the messages that any row stores. */
+  /** `taken` has the messages that some row already stores as its payload. */
   private outboxOf(
     table: Table,
     rows: readonly NewRow[],
@@ -88,8 +95,9 @@ export class MessageTables {
   ) {
     const { observed, messages } = this;
     const [isPolled, isMarked] = [observed.seen.polled.includes(table.name), rows.some((row) => row.isMarked)];
-    // A row that spells its message out in columns, or only points to it, has no other value of the input.
-    const leaves = ({ last }: NewRow) =>
+    // A row may have its message in separate columns, or only refer to it. All its values from the input are then in
+    // the message.
+    const isInMessage = ({ last }: NewRow) =>
       messages.sentWith(last).some((message) => {
         const [own, sent] = [[...messages.linksOf(last)], messages.linksOf(message)];
         return (
@@ -100,10 +108,10 @@ export class MessageTables {
       });
     const holdsAll = payloads.some((payload) => payload?.isAll || (payload?.isEnough && (isPolled || isMarked)));
     const isRelayed = isPolled && isMarked && !observed.isUpdated(table);
-    const isSent = rows.every((row, at) => payloads[at] || leaves(row));
+    const isSent = rows.every((row, at) => payloads[at] || isInMessage(row));
     const isBesideWork = rows.every(({ insertedWith }) => insertedWith.some((name) => !this.looksLikeInbox(name)));
-    if (!holdsAll && !(isRelayed && rows.some((row, at) => payloads[at] || leaves(row)))) {
-      // A relay that keeps its position elsewhere marks no row, neither here nor in a table that it joins to this one.
+    if (!holdsAll && !(isRelayed && rows.some((row, at) => payloads[at] || isInMessage(row)))) {
+      // A relay that stores its position elsewhere marks no rows, neither in this table nor in one that it joins to it.
       const isQueue = (name: string) =>
         observed.seen.polled.includes(name) && observed.newRows.get(name)?.some((row) => row.isMarked);
       const isJoined = rows.some(({ insertedWith }) => insertedWith.some(isQueue));
@@ -118,7 +126,7 @@ export class MessageTables {
     return { kind: isSent ? 'outbox' : 'unsent-outbox', source: 'observation', isPure } as const;
   }
 
-  /** Whether the row shares a value with one that was inserted with it, and that one with a sent message. */
+  /** Whether the row refers to another row of the same commit, and that row shares a value with a sent message. */
   private pointsToSent({ last, insertedWith }: NewRow, taken: ReadonlyMap<Entry, number>): boolean {
     const { messages, observed } = this;
     const share = (one: Entry, other: Entry) =>
@@ -143,7 +151,7 @@ export class MessageTables {
     return isPolled && isMarked ? { kind: 'queue', source: 'likeness', isPure: false } : null;
   }
 
-  /** Whether another table is written after a row of this one, as by the worker of a queue. */
+  /** Whether a separate commit writes another table, as the worker of a queue does. */
   private isFollowedByWork({ name }: Table): boolean {
     const inserts = (commit: Observed['seen']['commits'][number]) =>
       commit.some(({ table, kind }) => table === name && kind === 'insert');
@@ -156,14 +164,17 @@ export class MessageTables {
     return table !== undefined && rows !== undefined && this.inboxSourceOf(table, rows) === 'observation';
   }
 
-  /** An inbox holds the id of a message, its offset or all of it, and the work is elsewhere. */
+  /**
+   * Null unless the table is an inbox: it holds a message's id, offset or whole content, and the work goes to another
+   * place.
+   */
   private inboxSourceOf(table: Table, rows: readonly NewRow[]): Source | null {
     const { messages, observed } = this;
     if (observed.isUpdated(table) || !rows.every(({ last }) => messages.hasWorkBeside(last))) return null;
     const sources = rows.map(({ first: row }): Source | null => {
       const isWhole = columnsOf(row).some((column) => isDocument(column) && messages.isWhole(column));
       if (isWhole) return this.hasAmountBesideDocument(row) ? null : 'observation';
-      // One row may as well be the position of a partition.
+      // An offset in a single row may be the stored position of a partition instead.
       const isOffset = (leaf: Leaf) =>
         (leaf.column?.isKey || rows.length > 1) &&
         this.generated.partsOf(row, leaf).some(({ kind }) => kind === 'offset');
@@ -172,13 +183,14 @@ export class MessageTables {
       const ids = row.leaves.filter((leaf) => isOffset(leaf) || isId(leaf));
       const isGiven = (link: string) => isGivenLink(link) || messages.bringerOf(row, link) !== undefined;
       const others = row.leaves.filter((leaf) => !ids.includes(leaf) && messages.linksOfLeaf(row, leaf).some(isGiven));
-      // An id that other rows point to may be that of an order.
+      // If another table has the id too, it may be the id of an order and not of the message.
       const isBare = (leaf: Leaf) =>
         (messages.isInputId(leaf) && messages.hasBareId(leaf.text)) ||
         messages.linksOfLeaf(row, leaf).some((link) => messages.isBroughtAsBareId(row, link));
       const isOfSubject = (leaf: Leaf) => isBare(leaf) && this.isInOtherTable(row, leaf);
       if (ids.length > 0 && others.length === 0) return ids.some(isOfSubject) ? 'likeness' : 'observation';
-      // Without any other id, a key that each input brings and that serves nothing else is what tells a repeat.
+      // If the input has no id, a key that is unique to each input and is used nowhere else serves to detect
+      // duplicates.
       const [key, second] = others;
       if (ids.length === 0 && !second && key?.column?.isKey && messages.isOnlyId(key) && !this.isInOtherTable(row, key))
         return 'observation';
@@ -201,7 +213,7 @@ export class MessageTables {
     return isOutboxName(this.observed.ownName({ kind: 'table', name }));
   }
 
-  /** Whether a column of its own has a number of the input that is no key and no id. */
+  /** Whether the row has a number of the input in a separate column that is neither a key nor an id. */
   private hasAmountBesideDocument(row: Entry): boolean {
     return row.leaves.some(
       (leaf) =>

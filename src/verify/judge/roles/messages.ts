@@ -11,10 +11,10 @@ import type { Observed } from './observed.js';
 export const contentOf = ({ leaves }: Entry): Leaf[] =>
   leaves.filter(({ field }) => /^(value|body|query)\b/.test(field));
 
-/** Of a large clean run, only so many messages are weighed for one row. */
+/** The most messages that are compared with one row, which keeps a large clean run fast. */
 const MAX_CANDIDATES = 50;
 
-/** The messages of the first clean run, and the values by which rows and messages belong together. */
+/** The messages of the first clean run, and the values that link them to rows. */
 export class Messages {
   /** The records and calls of the service. */
   readonly sent: readonly Entry[];
@@ -56,7 +56,7 @@ export class Messages {
     return new Set(leaves.flatMap((leaf) => this.linksOfLeaf(entry, leaf)));
   }
 
-  /** A small number may be an amount that only equals an id, so its place must be that of an id too. */
+  /** Whether the value is the id of an input. A small number may be an amount, so its field must also look like an id. */
   isInputId({ text, name, column }: Leaf): boolean {
     if (text === null || !this.inputIds.has(text)) return false;
     return (
@@ -64,7 +64,10 @@ export class Messages {
     );
   }
 
-  /** Whether one input alone has the value, names no id of its own, and causes no message with it. */
+  /**
+   * Whether the value can serve as an input's id: only that input has it, the input has no other id, and no sent
+   * message has it.
+   */
   isOnlyId({ text }: Leaf): boolean {
     const owners = this.observed.given.messages.filter(
       (each) => !each.isRepeat && leavesOf(each).some((leaf) => leaf.text === text),
@@ -80,7 +83,7 @@ export class Messages {
     );
   }
 
-  /** Whether the input only calls its id `id`, which may as well be that of an order. */
+  /** Whether no input names this value as an event id. A field called just `id` may be the id of an order. */
   hasBareId(text: string | null): boolean {
     return !this.observed.given.messages.some((message) =>
       leavesOf(message).some((leaf) => leaf.text === text && isEventIdName(leaf.name)),

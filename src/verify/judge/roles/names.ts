@@ -1,5 +1,5 @@
-// All that the judge knows about names. A name may make a comparison stricter, name a finding, or turn a failure into a
-// question. It never makes a pass, so a missing word costs little: do not add one for each new service.
+// All the judge's rules about names. A name may make a comparison stricter, name a finding, or turn a failure into a
+// question. A name never causes a pass, so a missing word does little harm: do not add one for each new service.
 
 import { wordsOf } from '../entries.js';
 

@@ -9,7 +9,7 @@ import { type Seed, subtract } from '../seed.js';
 
 type Commit = readonly RowChange[];
 
-/** Two measured durations below this are often equal. */
+/** Below this, two measured durations are often equal by chance. */
 const LARGE_NUMBER = 30;
 
 /** What the servers have seen in the runs without faults. */
@@ -18,14 +18,14 @@ export interface Observations {
   readonly runs: readonly (readonly State[])[];
   /** A clean run with other sequence values and offsets than the first. It may be the second. */
   readonly shifted: { readonly run: readonly State[]; readonly shift: Shift } | null;
-  /** Of the first run, from its first input on. */
+  /** The commits of the first run, from its first input on. */
   readonly commits: readonly Commit[];
   /** Only with several databases. For each of `commits`: the last offset fetched by then, by topic and partition. */
   readonly fetchedBefore?: readonly ReadonlyMap<string, number>[];
-  /** The tables that the service writes when it is idle or starts, and those of its commits that were seen. */
+  /** The tables that the service writes at its start or when idle, and the commits that it made while idle. */
   readonly background: readonly string[];
   readonly idleCommits: readonly Commit[];
-  /** The tables that the idle service keeps asking, and the topics that it reads. */
+  /** The tables that the idle service polls, and the topics that it reads. */
   readonly polled: readonly string[];
   readonly readTopics: readonly string[];
 }
@@ -33,7 +33,7 @@ export interface Observations {
 /** A row that an input of the first run has inserted. */
 export interface NewRow {
   readonly first: Entry;
-  /** Before its deletion, if it is deleted. */
+  /** The latest version of the row. For a deleted row, the one before the deletion. */
   last: Entry;
   /** The commit that has inserted it, if that was seen. */
   readonly commit?: Commit;
@@ -48,12 +48,12 @@ export interface NewRow {
 export class Observed {
   /** For each run, every version of each row that is not in the seed, and the records and calls. */
   readonly entries: readonly (readonly Entry[])[];
-  /** Of the first run, at its end. */
+  /** The tables at the end of the first run. */
   readonly tables: readonly Table[];
   readonly newRows = new Map<string, NewRow[]>();
   /** The places that the input changes. */
   readonly written = new Set<string>();
-  /** By field: the steps by which inputs have changed it in rows that were there before them. NaN if it is no number. */
+  /** For each field, the amounts by which inputs have changed it in existing rows. NaN if the value is not a number. */
   readonly steps = new Map<string, number[]>();
   private readonly values = new Map<string, Leaf[]>();
   private readonly passedValues = new Set<string>();
@@ -82,7 +82,7 @@ export class Observed {
     return kind === 'table' && this.seen.fetchedBefore ? splitTable(name).table : name;
   }
 
-  /** At the checkpoints of all runs. */
+  /** The values of this field at the checkpoints of all runs. */
   valuesOf(entry: Entry, leaf: Leaf): readonly Leaf[] {
     return this.values.get(fieldKey(entry, leaf)) ?? [];
   }
@@ -94,7 +94,7 @@ export class Observed {
     return isSteady && counts.size > 1 && [...counts.keys()].some((number) => Math.abs(number) >= LARGE_NUMBER);
   }
 
-  /** Whether a row has had this value on its way, as an order is `new` before it is `paid`. */
+  /** Whether a row has had this value before an update, as an order is `new` before it is `paid`. */
   hasPassedThrough(entry: Entry, leaf: Leaf): boolean {
     return this.passedValues.has(`${fieldKey(entry, leaf)} ${leaf.text}`);
   }
@@ -107,7 +107,7 @@ export class Observed {
   private learnSteps(before: State | undefined, table: Table, input: number): void {
     const { added, gone } = subtract(before?.tables.find(({ name }) => name === table.name)?.rows ?? [], table.rows);
     if (added.length > 0 || gone.size > 0) this.written.add(`table ${table.name}`);
-    // An inbox may count the repeat of a record.
+    // Skip a repeated input: an inbox may count its deliveries.
     if (this.given.messages[input]?.isRepeat) return;
     const olds = groupBy(
       [...gone.keys()].map((text): Row => JSON.parse(text)),
@@ -148,7 +148,7 @@ export class Observed {
     }
   }
 
-  /** The commits miss a table that a function has created, and a very long row. */
+  /** Adds the rows that the captured commits lack: those of a table that a function has created, and very long ones. */
   private addUnseenRows(table: Table, start: State | undefined): void {
     if (this.newRows.has(table.name)) return;
     const old = start?.tables.find(({ name }) => name === table.name)?.rows ?? [];
@@ -170,7 +170,10 @@ function onlyOf(olds: ReadonlyMap<string, Row[]>, { columns }: Table): Row | und
   return olds.size === 1 && !columns.some(({ isKey }) => isKey) ? [...olds.values()][0]?.[0] : undefined;
 }
 
-/** A relay may send an event twice in one clean run only, which must not keep its fields from being learnt. */
+/**
+ * The entries of a run without duplicates. A relay may send an event twice in only one clean run, and the runs must
+ * still compare.
+ */
 export function distinctEntries(run: readonly State[], seed: Seed): Entry[] {
   const entries = new Map<unknown, Entry>();
   for (const state of run) {

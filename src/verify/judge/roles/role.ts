@@ -1,6 +1,6 @@
 /**
- * What a role rests on. The first four are evidence. `name` and `likeness` are advice: the thing is only called, or only
- * shaped, like one that may differ. A difference that needs advice to go away is a question, and never a pass.
+ * Where a role comes from. The first four are evidence. `name` and `likeness` are advice: only the name or the shape
+ * suggests that the value may differ. A difference that only advice explains becomes a question, never a pass.
  */
 export type Source = 'schema' | 'observation' | 'library' | 'user' | 'name' | 'likeness';
 
@@ -13,7 +13,7 @@ export interface Role<Kind extends string = string> {
 
 export const isAdvice = ({ source }: Role): boolean => source === 'name' || source === 'likeness';
 
-/** Says whether a comparison follows a role. */
+/** Says whether a comparison applies a role. */
 export type Trust = (role: Role) => boolean;
 
 const LEFT_OUT = ['ignored', 'tooling', 'background', 'bookkeeping', 'transport', 'retries', 'note'] as const;

@@ -29,8 +29,8 @@ const cached = <Value>(known: Map<string, Value>, key: string, decide: () => Val
   known.get(key) ?? (known.set(key, decide()).get(key) as Value);
 
 /**
- * The one table of roles: of each place, field and kind of call. The clean runs decide them, and so does the first sight
- * of something that only a fault brings. The comparison reads this table, and no names.
+ * The roles of all places, fields and kinds of call. They come from the clean runs; a place or field that appears only
+ * after a fault gets its role when it is first seen. The comparison uses these roles and never reads names.
  */
 export class Roles {
   private readonly learnt: Learnt;
@@ -100,7 +100,10 @@ export class Roles {
     return { kind: 'bookkeeping', source: 'likeness', entry: `${place.name}.${leaf.field}`, clean };
   }
 
-  /** For a row with an error. It counts only if it is one too many, since it may be the row of the work itself. */
+  /**
+   * The role of a row with an error text. Apply it only to an extra row, because the row may be the business row
+   * itself.
+   */
   ofFailedRow(entry: Entry): Role<'note'> | null {
     const error = entry.leaves.find((leaf) => isSentence(leaf) && this.ofMark(entry, leaf));
     if (!error || this.compare.hasPlace(entry.place)) return null;
@@ -112,7 +115,7 @@ export class Roles {
     return this.learnt.generated.partsOf(entry, leaf);
   }
 
-  /** For a single row or record that is no work, such as the note of a failed attempt. */
+  /** The role of a single row or record that is not business data, such as the note of a failed attempt. Otherwise null. */
   ofEntry(entry: Entry): Role<LeftOut> | null {
     const { place, table } = entry;
     const { observed, learnt } = this;
@@ -130,7 +133,7 @@ export class Roles {
     if (observed.written.has(placeKey(place))) {
       if (!table || !isLogName(observed.ownName(place)))
         return table && duplicate ? role('note', 'name', valueEntry(place, duplicate)) : null;
-      // A log of attempts tells a failed one by a column that is empty without faults, or by another status.
+      // In a log of attempts, a failed one has another status, or fills a column that is empty without faults.
       const filled = words.find((leaf) => observed.valuesOf(entry, leaf).every(({ text }) => !text));
       const status = duplicate ?? failure ?? words.find(({ type }) => type === 'word');
       if (filled) return role('note', 'name', valueEntry(place, { ...filled, text: anyValue }));
@@ -142,7 +145,7 @@ export class Roles {
     return isLogName(observed.ownName(place)) || (table && (failure || duplicate)) ? role('note', 'name') : null;
   }
 
-  /** Of a row that is the only one with its content, this says nothing. */
+  /** How duplicates of this entry count. The role has no effect on an entry without duplicates. */
   ofCopies({ entry, cells }: Fact): CopiesRole {
     const { place, table } = entry;
     const name = entry.call ? callKindOf(entry) : place.name;
@@ -165,11 +168,12 @@ export class Roles {
       );
     }
     const { kind, source } = this.ofPlace(place, table);
-    // An inbox with a row for each offset gets a second one from a legal copy. The work shows whether it was done twice.
+    // An inbox with a row for each offset gets a second row from an allowed duplicate. The other tables show any double
+    // effect.
     const hasOffset = () =>
       entry.leaves.some((leaf) => this.partsOf(entry, leaf).some((part) => part.kind === 'offset'));
     if (kind === 'inbox' && hasOffset()) return role('once', source);
-    // Without a unique key it is a log of deliveries, unless the row is the work.
+    // An inbox without a unique key is a log of deliveries, unless its rows are also the business data.
     if (kind === 'inbox' && this.servesMessages(place)) return role('once', 'likeness');
     // A service may answer a duplicate by putting the same event, with the same id, into its outbox again.
     const isEventId = ({ leaf }: Fact['cells'][number]) => !leaf.column?.isKey && isEventIdName(leaf.name);
@@ -180,7 +184,7 @@ export class Roles {
     return cells.some(isEventId) ? role('once', 'name') : role('each', 'observation');
   }
 
-  /** The values by which the peer knows a repeated call. */
+  /** The idempotency keys by which the called service recognises a repeated call. */
   keysOfCall({ leaves }: Entry): string[] {
     return leaves.flatMap(({ name, text }) => (text && isKeyOfCall(name) ? text : []));
   }
@@ -219,7 +223,7 @@ export class Roles {
     return columns.some((leaf) => isNew(leaf) && (saysFailed(leaf) || (isWaiting && isExhausted(leaf))));
   }
 
-  /** Whether the clean run goes through this value before it comes to its last one. */
+  /** Whether the value is an intermediate one in the clean run. */
   isUnfinished(entry: Entry, leaf: Leaf): boolean {
     return this.observed.hasPassedThrough(entry, leaf);
   }
@@ -234,7 +238,7 @@ export class Roles {
         for (const column of columns) list.hasField({ kind: 'table', name }, column.name);
       }
       for (const entry of entries[0] ?? []) list.hasPlace(entry.place);
-      // Only a fault brings such rows, and this run may not have had it.
+      // Such rows appear only after a fault, which this run may not have played.
       const namesRows = (entry: string) =>
         tables.some(({ name, columns }) => columns.some((column) => entry.startsWith(`${name}.${column.name}=`)));
       return list.unused().filter((entry) => !namesRows(entry));
@@ -264,7 +268,10 @@ export class Roles {
       : ['tooling', 'name'];
   }
 
-  /** Such a table only grows. Its rows tell the route, and point to nothing that the input has given or made. */
+  /**
+   * A log of requests only grows. Its rows hold the topic or the path, and no other value that comes from the input or
+   * its work.
+   */
   private isRequestLog(table: Table): boolean {
     const { observed, learnt } = this;
     const isRoute = ({ text }: Leaf) => observed.given.isRoute(text);

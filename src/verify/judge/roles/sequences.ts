@@ -12,7 +12,7 @@ import { allWords, type Word } from './words.js';
 /** `last` is the highest value that was there before the input. */
 type Origin = { readonly kind: 'sequence'; readonly name: string; readonly last: bigint } | { readonly kind: 'offset' };
 
-/** One integer of the shifted run. Its origin is null if it is the same as in the first run. */
+/** One integer of the shifted run. Its origin is null if it has the same value as in the first run. */
 interface Example {
   readonly origin: Origin | null;
   readonly entry: Entry;
@@ -24,7 +24,7 @@ interface Integer {
   readonly entry: Entry;
 }
 
-/** Of the examples in a field that points to several tables, only so many are weighed for each value. */
+/** The most examples that are compared with a value, in a field that refers to several tables. */
 const MAX_EXAMPLES = 40;
 /** A word with more tokens keeps its integers as they are, because each slot is named by the whole word. */
 const MAX_TOKENS = 64;
@@ -48,7 +48,7 @@ function integersOf(entries: readonly Entry[]): Integer[] {
 
 /** Finds the integers that come from sequences and offsets. */
 export class Sequences {
-  /** Whether some key is a number that the service makes up, and that the shift has not moved. */
+  /** Whether the service generates a numeric key that the shift of the sequences has not moved. */
   readonly hasUnshiftedKeys: boolean;
   private readonly examples = new Map<string, Example[]>();
   /** By table and column: the sequence of a key, or a name for its unknown source. */
@@ -80,7 +80,7 @@ export class Sequences {
     return isColumn ? this.declaredPart(word.entry.place.name, column, text) : null;
   }
 
-  /** By the schema: a column with a sequence, a made-up key, or a reference to one of them. */
+  /** Uses the schema: the column has a sequence, is a key that the service generates, or refers to such a column. */
   private declaredPart(table: string, column: Column, text: string): Part | null {
     const { observed } = this;
     const target = column.references ?? { table, column: column.name };
@@ -130,7 +130,10 @@ export class Sequences {
     }
   }
 
-  /** An integer key without a default, which neither the input nor a shifted sequence gives: Hibernate may have a block. */
+  /**
+   * Finds an integer key that comes from neither a default, the input nor a shifted sequence. Hibernate may have
+   * reserved a block.
+   */
   private unshiftedKeyOf(table: Table): string | null {
     const { observed } = this;
     const [column, second] = table.columns.filter(({ isKey }) => isKey);

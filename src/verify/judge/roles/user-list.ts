@@ -16,7 +16,7 @@ export function ignoreEntriesFor(difference: Difference): string[] {
   return [...new Set(difference.fields.map(({ field }) => `${name}.${withoutIndexes(field)}`))];
 }
 
-/** The user's `ignore` or `compare`. Names of topics and schemas have dots too, so an entry is matched and never split. */
+/** The user's `ignore` or `compare`. Names of topics and schemas may have dots, so an entry is never split at its dots. */
 export class UserList {
   private readonly used = new Set<string>();
   private readonly hasValues: boolean;

@@ -2,7 +2,10 @@ import { isBinary } from '../binary.js';
 import { type Entry, fieldKey, type Leaf } from '../entries.js';
 import { scan, type Token } from '../scan.js';
 
-/** What varies is learnt word by word, so that a random word does not hide the amount next to it. */
+/**
+ * One word of a value. The judge learns word by word what varies, so that a random word does not hide the amount next
+ * to it.
+ */
 export interface Word {
   readonly entry: Entry;
   readonly leaf: Leaf;
