@@ -7,10 +7,10 @@ import { interleaves } from './footprint.js';
 import type { Plan, Planning } from './planning.js';
 import { distinct, isWork, sortedSites } from './sites.js';
 
-/** A difference is held against every order of a backlog, so there must be few. */
+/** The limits are small, because a difference is compared with every order of the backlog's inputs. */
 const most = { backlogs: 2, inputs: 20, orders: 24, changes: 4 };
 
-/** The inputs that can wait together: records in a row, or requests in a row. */
+/** Splits the input into possible backlogs: consecutive records, or consecutive requests. */
 export function runsOf(service: Service): number[][] {
   const runs: number[][] = [];
   for (const [index, { kind }] of service.input.entries()) {
@@ -26,7 +26,7 @@ export function backlogOf({ reference }: Planning, inputs: readonly number[]): O
   return { way: 'backlog', inputs, copies: 1, interleaves: interleaves(reference, inputs) };
 }
 
-/** By the kind of schedule that they become. */
+/** The plans that use a backlog, by the kind of schedule that they become. */
 export function backlogPlans(planning: Planning): Record<'backlog' | 'race' | 'deploy' | 'rebalance', Plan[]> {
   const { service, reference, mayCopy } = planning;
   const { judge, subscriptions } = reference;
@@ -59,7 +59,7 @@ export function backlogPlans(planning: Planning): Record<'backlog' | 'race' | 'd
   return plans;
 }
 
-/** The work that an input of a backlog causes after its wait. A request makes its own COMMIT before that. */
+/** The changes that an input causes once the backlog is released. A request's own COMMIT comes earlier, and is left out. */
 function queuedSites({ service, sites }: Planning, input: number): Site[] {
   const found = (sites.byInput[input] ?? []).filter(({ site }) => isWork(site.change));
   const own = isRequest(service.input[input]) ? found.findIndex(({ site }) => site.change.kind === 'commit') : -1;

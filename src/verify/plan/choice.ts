@@ -10,7 +10,7 @@ import { isWork } from './sites.js';
 
 export type Choice = Pick<VerifyOptions, 'replay' | 'shard' | 'isQuick' | 'picks'>;
 
-/** Where each kind of fault most often shows a mistake. */
+/** For each kind of fault, the sites where it most often reveals a mistake. */
 const favourites: Partial<Record<Schedule['kind'], (site: Site, isRequest: boolean, schedule: Schedule) => boolean>> = {
   kill: ({ change, next }) => change.kind === 'commit' && next !== null,
   'lost-request': ({ change }) => change.kind === 'produce' || change.kind === 'call',
@@ -20,7 +20,10 @@ const favourites: Partial<Record<Schedule['kind'], (site: Site, isRequest: boole
   backlog: ({ change, input }, _, { feed }) => isWork(change) && overlaps(feed) && input === feed.inputs[0],
 };
 
-/** One schedule of each kind, then another of each. Within a kind, a change that has had the fewest faults goes first. */
+/**
+ * Orders the schedules in rounds, with one of each kind in a round. Within a kind, the change with the fewest faults so
+ * far goes first.
+ */
 export function mostTellingFirst(schedules: readonly Schedule[], { sites }: CleanRun, { input }: Service): Schedule[] {
   const [rest, ordered, counts] = [new Set(schedules), [] as Schedule[], new Map<string, number>()];
   const keysOf = (each: Schedule) => {
@@ -52,12 +55,12 @@ export function mostTellingFirst(schedules: readonly Schedule[], { sites }: Clea
   return ordered;
 }
 
-/** A replay may also need a schedule that it does not name: the one in which its recovery is found. */
+/** Whether the user has asked for the schedule. A replay of a recovery also plays its parent schedule, unasked. */
 export function isAsked({ id, kind }: Schedule, { replay }: Choice): boolean {
   return replay === null || replay.includes(id) || replay.includes(kind);
 }
 
-/** In the order of the plan. @throws UnknownSchedule */
+/** The schedules to play, in the order of the plan. @throws UnknownSchedule */
 export function chosen(plan: readonly Schedule[], telling: readonly Schedule[], choice: Choice): Schedule[] {
   const { replay, shard, isQuick, picks } = choice;
   if (replay === null) {
@@ -71,7 +74,7 @@ export function chosen(plan: readonly Schedule[], telling: readonly Schedule[], 
   return plan.filter((each) => replay.some((name) => names(each).includes(parentOf(name))));
 }
 
-/** The same for the recoveries that the played schedules have shown. @throws UnknownSchedule */
+/** The recoveries to play, among those that the played schedules have revealed. @throws UnknownSchedule */
 export function chosenRecoveries(found: readonly Schedule[], plan: readonly Schedule[], choice: Choice): Schedule[] {
   const { replay, isQuick, picks } = choice;
   const unknown = replay?.find((name) => parentOf(name) !== name && !found.some(({ id }) => id === name));

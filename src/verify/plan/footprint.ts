@@ -6,13 +6,13 @@ import type { Reference } from '../reference.js';
 import type { LastingChange } from '../schedule.js';
 import { tablesNamed, textOf } from '../statement.js';
 
-/** One transaction of an input that writes to tables of the business. */
+/** One transaction of an input that writes business tables. */
 export interface Step {
   readonly change: LastingChange;
   readonly writes: readonly string[];
   /** The rows that it writes, each as its table and key. */
   readonly rows: readonly string[];
-  /** The tables that it, or a statement since the step before, names other than to insert. */
+  /** The tables that the statements since the previous step name. A plain INSERT does not count. */
   readonly reads: readonly string[];
 }
 
@@ -34,13 +34,13 @@ export function stepsOf({ plays: [{ checkpoints }], judge, idleWrites, resources
       const key = (before ?? after ?? []).filter((_, index) => tables.get(table)?.columns[index]?.isKey);
       return before || key.length > 0 ? JSON.stringify([table, key]) : [];
     });
-    const asking = own.filter(({ verb, text }) => verb !== 'INSERT' || /\bselect\b/i.test(text));
-    const reads = tablesNamed(asking.map(textOf), [...tables.keys()]);
+    const reading = own.filter(({ verb, text }) => verb !== 'INSERT' || /\bselect\b/i.test(text));
+    const reads = tablesNamed(reading.map(textOf), [...tables.keys()]);
     return { change, writes: written.map(({ table }) => table), rows, reads };
   });
 }
 
-/** Whether an early step of one input looks at a table that a later step of another has yet to write. */
+/** Whether an early step of one input reads a table that a later step of another input writes. */
 export function interleaves(reference: Reference, inputs: readonly number[]): boolean {
   const all = inputs.map((input) => stepsOf(reference, input));
   const seesTooEarly = (reader: readonly Step[], writer: readonly Step[]) =>

@@ -1,4 +1,4 @@
-// What limits the worth of a verdict.
+// The hints that tell the user what a verdict does not cover.
 
 import type { LogRecord } from '../../common/model/record.js';
 import { changedTables } from '../clean-run.js';
@@ -10,7 +10,10 @@ import { CannotVerify, type Hint } from '../result.js';
 import type { Site } from '../schedule.js';
 import type { Service } from '../service-file/service.js';
 
-/** The tables whose changes the plan misses: the idle service writes them too, or the two clean runs commit differently. */
+/**
+ * The tables whose commits get no fault, because the idle service writes them too or the two clean runs commit
+ * differently.
+ */
 export function unbroken(sites: readonly Site[], { plays: [{ checkpoints }], judge, idleWrites }: Reference): Hint[] {
   const states = checkpoints.map(({ state }) => state);
   const changed = new Set(states.slice(1).flatMap((state, at) => changedTables(judge, states[at] ?? state, state)));

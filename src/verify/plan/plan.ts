@@ -16,7 +16,7 @@ import { statementPlans } from './statements.js';
 
 const singleFaults = { a: 'kill', b: 'lost-request', c: 'lost-reply', d: 'error' } as const;
 
-/** For each database, so many different changes get a deployment, or the death of each process. */
+/** For each database, the most changes at which a deployment, or the kill of each process, is tried. */
 const mostSites = 4;
 
 /**
@@ -73,12 +73,12 @@ function numbered(kind: Schedule['kind'], plans: readonly Plan[]): Schedule[] {
   return plans.map((plan, at) => ({ id: `${kind}-${at + 1}`, kind, ...plan }));
 }
 
-/** Nothing tells which process makes a change, so each dies at each. */
+/** It is not known which process makes a change, so each process is killed at each change. */
 function deathsAt(site: Site, { processes }: Service): Plan[] {
   return processes.map(({ name }) => alone({ kind: 'kill-process', site, process: name }));
 }
 
-/** After the first input, when the service has opened the connections that it keeps. */
+/** A server restarts after the first input, when the service has opened its long-lived connections. */
 function restartsOf({ service, reference, sites }: Planning): Schedule[] {
   const changes = sites.byInput.flat().map(({ site }) => site.change.kind);
   const uses = {

@@ -3,7 +3,7 @@ import type { Schedule } from '../schedule.js';
 import type { Service } from '../service-file/service.js';
 import type { Sites } from './sites.js';
 
-/** What each part of the plan is made from. */
+/** The data from which all parts of the plan are made. */
 export interface Planning {
   readonly service: Service;
   readonly reference: Reference;

@@ -7,7 +7,7 @@ import type { Plan, Planning } from './planning.js';
 /** A smaller number may be the id or the offset of another record. */
 const leastNumber = 20;
 
-/** For each topic of the input, in a backlog: a record that does not parse, and one that PostgreSQL refuses. */
+/** Two backlogs for each topic of the input: with a record that does not parse, and with one that PostgreSQL refuses. */
 export function poisonPlans(planning: Planning): Plan[] {
   const { service } = planning;
   const topics = service.input.map((input) => (input.kind === 'send' ? input.topic : null));
@@ -15,7 +15,8 @@ export function poisonPlans(planning: Planning): Plan[] {
     inputs.flatMap((first) => {
       if (topics[first] === null || topics.indexOf(topics[first] ?? null) !== first) return [];
       const partition = inputs.filter((input) => sharePartition(service, first, input));
-      // Only the offset of a later record tells a record that is skipped from one that blocks.
+      // Not the last record: only the offset of a later one shows whether the consumer has skipped the record or is
+      // blocked by it.
       const refusals = partition.slice(0, -1).flatMap((input) => refusalOf(planning, input) ?? []);
       const faults: Poison[] = [{ kind: 'garbage', input: partition[1] ?? first }, ...refusals.slice(0, 2).slice(-1)];
       return faults.map((fault) => ({ feed: backlogOf(planning, inputs), faults: [fault] }));
@@ -23,7 +24,7 @@ export function poisonPlans(planning: Planning): Plan[] {
   );
 }
 
-/** A write of the input, with a value that the same write has for no other input. The inbox is the last choice. */
+/** Picks a write to refuse, by a value that only this input writes. A write to the inbox is the last choice. */
 function refusalOf({ service, reference: { plays, judge } }: Planning, input: number): Poison | null {
   const byInput = plays[0].checkpoints.slice(1).map(({ statements }) => statements);
   const values = ownValuesOf(service, input).filter((value) => !(Math.abs(Number(value)) < leastNumber));

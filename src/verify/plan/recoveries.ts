@@ -1,4 +1,4 @@
-// A second fault goes where only the first has led the service.
+// Plans second faults, at the changes that the service makes only after a first fault.
 
 import { changeOf, keyOf } from '../change.js';
 import type { Reference } from '../reference.js';
@@ -14,7 +14,10 @@ export const parentOf = (id: string): string => id.replace(/\+\d+[a-z]$/, '');
 
 export const mayRecover = ({ kind }: Schedule): boolean => ['error', 'outage', 'statement', 'poison'].includes(kind);
 
-/** `3d+1a` is `3d` with a kill at the first change of its recovery. Unless `inEach`, a change gets its faults only in the first schedule that has it. */
+/**
+ * `3d+1a` is `3d` with a kill at the first change of its recovery. Unless `inEach` is set, a change gets second faults
+ * only in the first schedule that has it.
+ */
 export function recoveriesOf(
   played: readonly Played[],
   clean: CleanRun,

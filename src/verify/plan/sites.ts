@@ -7,7 +7,7 @@ import type { Reference } from '../reference.js';
 import type { LastingChange, Site } from '../schedule.js';
 import type { Service } from '../service-file/service.js';
 
-/** Of the inputs that cause the same changes, and of the equal changes of one input, only so many get faults. */
+/** Faults go to at most this many inputs with the same changes, and to this many equal changes of one input. */
 const alike = { inputs: 2, changes: 3 };
 
 export interface FoundSite {
@@ -18,7 +18,7 @@ export interface FoundSite {
 export interface Sites {
   /** In the order of the first clean run. */
   readonly byInput: readonly (readonly FoundSite[])[];
-  /** Those that get a number. Their order does not depend on how a relay and a consumer happened to take turns. */
+  /** The sites that get a number. Their order does not depend on the timing of a relay and a consumer. */
   readonly chosen: readonly FoundSite[];
 }
 
@@ -48,7 +48,7 @@ export function distinct(found: readonly FoundSite[]): Site[] {
   return found.flatMap(({ site }, at) => (keys.indexOf(keyOf(site.change)) === at ? site : []));
 }
 
-/** Unlike the commit of an offset or of a Kafka transaction, it is the work itself. */
+/** Whether the change is the work itself, unlike the commit of an offset or of a Kafka transaction. */
 export const isWork = ({ kind }: LastingChange): boolean => kind === 'commit' || kind === 'produce' || kind === 'call';
 
 export function isBackground(change: LastingChange, { idleWrites }: Pick<Reference, 'idleWrites'>): boolean {

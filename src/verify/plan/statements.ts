@@ -8,7 +8,10 @@ import type { Plan, Planning } from './planning.js';
 /** For each database. */
 const mostFaults = 24;
 
-/** Each statement fails in the first input that sends it in both clean runs. A write outside a block is a commit. */
+/**
+ * Each statement fails in the first input that sends it in both clean runs. A write outside a transaction block counts
+ * as a commit instead.
+ */
 export function statementPlans({ service, reference: { plays, idleWrites } }: Planning): Plan[] {
   const tables = plays[0].end.tables.flatMap(({ name }) => (idleWrites.includes(name) ? [] : name));
   const faults = new Map<string, StatementFault>();
@@ -34,7 +37,10 @@ export function statementPlans({ service, reference: { plays, idleWrites } }: Pl
     .map((fault) => ({ feed: serial, faults: [fault] }));
 }
 
-/** A replica refuses the first write of a transaction, and only one that holds a lock can be in a deadlock. */
+/**
+ * The errors that fit a statement. A replica refuses the first write of a transaction, and only a later write can
+ * deadlock.
+ */
 function troublesOf({ kind, writesBefore }: JournalStatement, deepest: number): StatementFault['trouble'][] {
   if (kind === 'begin') return ['dead-connection'];
   if (kind === 'read') return ['timeout'];
