@@ -4,7 +4,7 @@ import type { Reference } from '../reference.js';
 import { tablesNamed, textOf } from '../statement.js';
 import { timing } from '../timing.js';
 
-/** Keeps the service from fetching, and from reading its outbox, so that work piles up before both. */
+/** Blocks the service's fetches and its reads of the outbox, so that records and outbox rows pile up. */
 export class Backlog {
   readonly #outbox = new Gate();
   readonly #hasOutbox: boolean;
@@ -26,20 +26,21 @@ export class Backlog {
     harness.servers.gates.push(this.#outbox);
   }
 
-  /** Feeds the inputs through `feed`, and lets the service at them. */
+  /** Feeds the inputs through `feed`, and then releases the backlog. */
   async build(inputs: readonly number[], feed: (input: number) => Promise<unknown>): Promise<void> {
     const { harness } = this;
     const { journal, servers, service } = harness;
     for (const gate of [servers.fetches, this.#outbox]) gate.close();
     journal.add({ kind: 'backlog', what: 'grows' });
-    // The fetches that have passed already come back empty.
+    // Wait until the fetches that are already past the gate have returned empty.
     await harness.pause(2 * timing.fetchWait);
     for (const input of inputs) {
-      let isIn = false;
-      const fed = feed(input).finally(() => (isIn = true));
-      // A request may need the outbox or the consumer itself, or the connection of the relay that waits.
-      const impatience = harness.waitWhile(() => !isIn, timing.gate).then(() => isIn || this.free());
-      await Promise.all([fed, impatience]);
+      let isFed = false;
+      const fed = feed(input).finally(() => (isFed = true));
+      // Release the backlog if a request hangs: it may need the outbox, the consumer, or the connection of the blocked
+      // relay.
+      const watchdog = harness.waitWhile(() => !isFed, timing.gate).then(() => isFed || this.free());
+      await Promise.all([fed, watchdog]);
     }
     const areRecords = service.input[inputs[0] ?? 0]?.kind === 'send';
     if (!this.#isFree) journal.add({ kind: 'backlog', what: 'is-free' });
@@ -55,7 +56,7 @@ export class Backlog {
     journal.active();
   }
 
-  /** A service that starts again must not meet a gate. */
+  /** Opens all gates. Call it before a restart, so that no gate blocks the start. */
   free(): void {
     if (!this.#isFree) this.harness.journal.add({ kind: 'backlog', what: 'is-free' });
     this.#isFree = true;

@@ -8,8 +8,8 @@ import { comeToRest, feedInOrder } from './without-fault.js';
 const mostStates = 200;
 
 /**
- * The states that the service goes through without any fault, if it is left alone after an input. A schedule that has
- * waited may be in one of them: a clean-up has run, or an order has expired.
+ * The states that the service goes through after an input, without any fault. A schedule that has waited may end in one
+ * of them, because a clean-up has run or an order has expired.
  */
 export function playControl(copies: RunningCopies, turn: Turn, input: number, milliseconds: number) {
   const { reference } = copies;
@@ -32,7 +32,7 @@ export interface Order {
   readonly backlog?: readonly number[];
 }
 
-/** Where the service ends without any fault if its inputs come in another order, or some not at all. */
+/** The end state without faults when the inputs come in another order, or when some are left out. */
 export function playOrder(copies: RunningCopies, turn: Turn, { inputs, backlog }: Order) {
   const { reference } = copies;
   return copies.useOnce(turn, async (harness): Promise<State> => {

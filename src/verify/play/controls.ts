@@ -5,7 +5,7 @@ import type { Priority, Turns } from '../turns.js';
 import { type Order, playControl, playOrder } from './control-run.js';
 import type { RunningCopies } from './running-copies.js';
 
-/** The runs without faults that a difference is held against. Each is played once, when a difference first asks for it. */
+/** The control runs: runs without faults, with which a difference is compared. Each is played once, on first use. */
 export class Controls {
   readonly #runs = new Map<string, Promise<unknown>>();
   readonly #ends = new Map<string, State>();
@@ -16,7 +16,10 @@ export class Controls {
     readonly copies: RunningCopies,
   ) {}
 
-  /** The states that the service goes through if it is left alone after the input, for a whole patience if `isLong`. */
+  /**
+   * The states that the service goes through when it is idle after the input. With `isLong`, the run waits the whole
+   * patience.
+   */
   after(input: number, isLong: boolean): Promise<State[]> {
     const { reference, copies } = this;
     const { patience } = reference.resources.service;

@@ -23,16 +23,16 @@ function earlierOf({ inputs }: Overlap): number[] {
   return [...Array(Math.max(...inputs)).keys()].filter((input) => !inputs.includes(input));
 }
 
-/** What a play with a refused record is held against: the same inputs without it. */
+/** The control run for a play with a refused record: the same inputs without that record. */
 export function orderWithout(feed: Overlap, refused: number): Order {
   return { inputs: [...earlierOf(feed), ...feed.inputs.filter((input) => input !== refused)] };
 }
 
-/** Feeds a backlog or a race. The service must end where some order of these inputs ends without faults. */
+/** Feeds a backlog or a race. The service must end in the state that some order of these inputs gives without faults. */
 export class OverlapPlayer extends Player {
   readonly #goal: Goal;
   readonly #before: State;
-  /** The requests without a success. */
+  /** The requests that have failed. */
   readonly #failed = new Set<number>();
 
   constructor(
@@ -50,7 +50,7 @@ export class OverlapPlayer extends Player {
     const { harness, feed, context } = this;
     const { reference } = context;
     const goal = this.#goal;
-    // An input that waits for one of the race cannot come before it.
+    // `isReady` is false if an earlier input stays unhandled, as when it waits for an input of the race.
     const isReady = await feedInOrder(harness, reference, earlierOf(feed));
     if (isReady && feed.copies === 2) await addSecondCopy(harness, reference, goal.stall, 'is-in');
     harness.journal.news.begin(harness.first.copy);
@@ -77,7 +77,7 @@ export class OverlapPlayer extends Player {
     const [goal, before, orders] = [this.#goal, this.#before, this.#otherOrders()];
     goal.otherEnds = orders.flatMap((order) => context.endOf(order) ?? []);
     let arrival = await this.reach(goal, true);
-    // Work that is under way may look like a batch, so only a service at rest gets that benefit.
+    // Unfinished work may look like a batch, so accept batching only after the service has become idle.
     goal.alsoAccept((state) => this.#groupingOf(state) !== null);
     if (arrival === 'stalled' && (await goal.match()) === 'handled') arrival = await this.reach(goal, true);
     if (arrival === 'stalled' && goal.otherEnds.length < orders.length) {
@@ -92,7 +92,7 @@ export class OverlapPlayer extends Player {
     return this.reordered ?? 'same';
   }
 
-  /** Each of these returns whether the inputs have overlapped. */
+  /** Returns whether the inputs have overlapped, as `#race` does. */
   async #backlog(): Promise<boolean> {
     const { harness, feed } = this;
     const [fault] = this.schedule.faults;
@@ -138,7 +138,10 @@ export class OverlapPlayer extends Player {
     return new Goal(this.harness, this.context.reference, input);
   }
 
-  /** All but the clean run's. A request without a success has happened wholly or not at all. */
+  /**
+   * The orders of the inputs other than the clean run's. A failed request may have taken effect or not, so both cases
+   * count.
+   */
   #otherOrders(): Order[] {
     const { feed, harness } = this;
     const [earlier, inputs] = [earlierOf(feed), [...new Set(feed.inputs)].sort((one, other) => one - other)];
@@ -151,17 +154,20 @@ export class OverlapPlayer extends Player {
       .sort(([one], [other]) => one - other)
       .map(([, order]) => ({ inputs: [...earlier, ...order] }))
       .filter((order) => order.inputs.join() !== [...Array(this.#goal.input + 1).keys()].join());
-    // What the backlog does by itself is told by its own schedule.
+    // The backlog without a fault is a correct end too: its own schedule reports what that does.
     const plain = feed.interleaves && !this.#isPlain ? [{ inputs: earlier, backlog: feed.inputs }] : [];
     return [...plain, ...orders].slice(0, mostOrders);
   }
 
-  /** Nothing but the overlap has happened to the service. */
+  /** Whether the schedule only makes inputs overlap, and breaks nothing. */
   get #isPlain(): boolean {
     return this.schedule.faults.every(({ kind }) => kind === 'delay');
   }
 
-  /** No order of whole inputs need explain steps that have interleaved. But they never keep an event from being sent. */
+  /**
+   * If the transactions of several inputs interleave, the end may match no order of whole inputs, and is named
+   * `interleaved`. That does not excuse an event that was never sent.
+   */
   protected override named(candidate: UnconfirmedFinding): UnconfirmedFinding {
     const { finding } = candidate;
     const { diagnosis, differences } = finding;
@@ -175,7 +181,10 @@ export class OverlapPlayer extends Player {
     return { ...candidate, finding: { ...finding, diagnosis: { name: 'interleaved' }, mayIgnore: [] } };
   }
 
-  /** Events may change places if their inputs may, or if an input's own event causes another. */
+  /**
+   * Whether the order of events must be kept. It need not be if the inputs have no order, or if one of their events
+   * causes another.
+   */
   #keepsOrder(): boolean {
     const { harness, feed } = this;
     const { plays, subscriptions } = this.context.reference;
@@ -192,7 +201,7 @@ export class OverlapPlayer extends Player {
     return isQueue && !hasStages;
   }
 
-  /** Null unless the state differs from the clean run's, and only as batches do. */
+  /** The questions for a state that differs from the clean run's only as batching would. Otherwise null. */
   #groupingOf(state: State): Question[] | null {
     const { harness, feed } = this;
     const { judge, plays } = this.context.reference;

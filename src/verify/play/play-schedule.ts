@@ -17,9 +17,9 @@ export interface ScheduleContext extends PlayContext {
   readonly turn: Turn;
   /** Set if the play needs a fresh start. */
   readonly fresh: SharedResources | null;
-  /** The entries of the questions that fresh starts have raised. */
+  /** The entries of the questions that plays on a fresh copy have raised. */
   readonly asked: ReadonlySet<string>;
-  /** The service still differs after its restart, and the patience begins. */
+  /** Is called when the state still differs after the restart, and the patience begins. */
   onUnconfirmed(play: Play): void;
 }
 
@@ -29,7 +29,7 @@ export interface Play {
   readonly hasFired: boolean;
   /** How many faults of the schedule have fired. */
   readonly faults: number;
-  /** A difference that has gone after we restarted the service. */
+  /** A difference that went away only when we restarted the service. */
   readonly revived: Finding | null;
   readonly fate: Fate | null;
   readonly questions: readonly Question[];
@@ -54,7 +54,7 @@ export async function playSchedule(schedule: Schedule, context: ScheduleContext,
     !revived &&
     fate?.name !== 'blocks' &&
     questions.every(({ entry }) => context.asked.has(entry));
-  // A record that cannot be handled never leads straight to a goal.
+  // A play with a poison record never reaches its goal directly, so it always needs a fresh copy.
   const own = fresh ?? (isPoison(schedule.faults[0]) ? reference.resources : null);
   try {
     return await copies.use(turn, { play, isPlainPass }, own);
@@ -68,7 +68,7 @@ export async function playSchedule(schedule: Schedule, context: ScheduleContext,
 function playOf(player: Player, start: State, end: Play['end']): Play {
   const { harness, context, hasFired, revived, fate } = player;
   const { reference } = context;
-  // What differs before the first input differs without any fault.
+  // A difference that exists before the first input has nothing to do with the faults.
   const early = reference.judge
     .questions(new Goal(harness, reference, -1).after.state, start)
     .map(({ entry }) => entry);

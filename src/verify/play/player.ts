@@ -15,7 +15,7 @@ import { reachPatiently } from './without-fault.js';
 
 export interface PlayContext {
   readonly reference: Reference;
-  /** Whether a service that differs gets the patience before its restart too. */
+  /** Whether a service that misses its goal also gets the patience before it is restarted. */
   readonly restartsLate: boolean;
   /** Gets the index of the input whose goal the service has missed. */
   waitingAt(input: number): Waiting;
@@ -33,7 +33,7 @@ export abstract class Player {
   faults: Faults | null = null;
   onUnconfirmed: (candidate: UnconfirmedFinding) => void = () => {};
   protected reordered: UnconfirmedFinding | null = null;
-  /** Set once the feed itself has done what the clean run does not. */
+  /** Set once the input has been fed in another way than in the clean run. */
   protected hasFedOtherwise = false;
   protected isFeeding = false;
 
@@ -65,7 +65,10 @@ export abstract class Player {
     return reachPatiently(goal, reach, () => this.hasFired);
   }
 
-  /** A client reconnects after a back-off of its own, so a restart of a server is followed by the patience at once. */
+  /**
+   * After a server's restart, a client reconnects with its own back-off. So the service gets the patience before we
+   * restart it.
+   */
   protected get restartsLate(): boolean {
     return this.context.restartsLate || this.schedule.kind === 'restart' || this.schedule.kind === 'process';
   }
@@ -107,12 +110,12 @@ export abstract class Player {
     return typeof end === 'object' ? this.named(end) : end;
   }
 
-  /** A way to feed may know a better name for a difference. */
+  /** A subclass may give a difference a better diagnosis. */
   protected named(candidate: UnconfirmedFinding): UnconfirmedFinding {
     return candidate;
   }
 
-  /** A state that is right may still raise a question, or have its events in another order. */
+  /** Checks a correct state for questions, and for events in another order. */
   protected async lookCloser(goal: Goal, expected: State, mindsOrder = true): Promise<void> {
     const { harness } = this;
     const { judge } = goal.reference;
@@ -134,7 +137,10 @@ export abstract class Player {
       if (!this.questions.has(question.entry)) this.questions.set(question.entry, question);
   }
 
-  /** A client sends an idempotent request until it succeeds, and any other only once. Returns whether it has. */
+  /**
+   * Repeats an idempotent request until it succeeds, as a client would, and no other request. Returns whether it has
+   * succeeded.
+   */
   protected async repeatIfMay(goal: Goal): Promise<boolean> {
     const input = this.harness.service.input[goal.input];
     for (
@@ -148,7 +154,7 @@ export abstract class Player {
     return false;
   }
 
-  /** An outage lasts only as long as the attempts come, so they do not wait for its end. */
+  /** Waits until the service is up. It does not wait for an outage to end, because only further attempts end one. */
   protected async awaitService(): Promise<void> {
     const { harness } = this;
     const isOutage = this.schedule.faults[0]?.kind === 'outage';

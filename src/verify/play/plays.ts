@@ -1,4 +1,4 @@
-// One play of a schedule, with the runs without faults that its difference must be held against.
+// Plays a schedule once, and compares a difference with the control runs.
 
 import type { Reference } from '../reference.js';
 import { overlaps, type Schedule } from '../schedule.js';
@@ -15,11 +15,14 @@ export type TimedPlay = Play & { readonly milliseconds: number };
 export interface How extends Wish {
   readonly priority: Priority;
   readonly restartsLate?: boolean;
-  /** Comes as soon as the play differs, before the patience and the control runs. */
+  /** Is called as soon as the play differs, before the patience and the control runs. */
   onUnconfirmed?(play: TimedPlay): void;
 }
 
-/** So often a play may end early to ask for other orders. Which ones it needs depends on the requests that fail in it. */
+/**
+ * How often a play may end early to ask for control runs. The orders that it needs depend on which of its requests
+ * fail.
+ */
 const mostAsks = 4;
 
 export class Plays {
@@ -38,7 +41,7 @@ export class Plays {
     this.#controls = new Controls(reference, turns, copies);
   }
 
-  /** Call it after the signal is aborted. A control run may still be waiting for a schedule that has come right. */
+  /** Call it after the signal is aborted. A control run may still be running for a schedule that has passed meanwhile. */
   async end(): Promise<void> {
     await Promise.all([this.#controls.end(), ...this.#begun]);
     await this.copies.close();
@@ -104,7 +107,7 @@ export class Plays {
     return play;
   }
 
-  /** Whether a run without faults that waits as long comes to this state. A failed request may count as never sent. */
+  /** Whether a run without faults reaches this state if it waits as long. A failed request may count as never sent. */
   async #needsNoFault({ finding: { input }, state, hasWaited, mayBeUndone }: UnconfirmedFinding): Promise<boolean> {
     const controls = [
       this.#controls.after(input, hasWaited),

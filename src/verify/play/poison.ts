@@ -1,4 +1,4 @@
-// What becomes of a record that cannot be handled, and of the records beside it.
+// Judges what the service does with a record that it cannot handle, and with the other records of the backlog.
 
 import { ownValuesOf } from '../inputs.js';
 import type { Diagnosis, Difference } from '../judge/difference.js';
@@ -16,7 +16,7 @@ export interface Poisoned {
   readonly goal: Goal;
   readonly feed: Overlap;
   readonly poison: Poison;
-  /** Where the other records lead without it. */
+  /** The end state of the other records without the poison record. */
   readonly expected: State;
   readonly before: State;
   isBusy(): boolean;
@@ -24,26 +24,26 @@ export interface Poisoned {
   lastHitAt(): number;
 }
 
-/** Only a service that has gone on, and has done the other records, needs no patience. */
+/** Waits the patience, unless the service has moved past the record and has handled all the others. */
 export async function fateOf(poisoned: Poisoned, waiting: Waiting): Promise<Fate | UnconfirmedFinding> {
   const { goal, isBusy } = poisoned;
   const { harness } = goal;
   const { journal, service } = harness;
   const latest = harness.now + service.startTimeout + mostPatiences * service.patience;
   const end = () => Math.min(journal.activeAt, latest) + goal.stall + Math.max(timing.stall, service.patience);
-  let rests = false;
-  for (; ; await harness.pause(rests ? 250 : undefined)) {
+  let isWaitingLong = false;
+  for (; ; await harness.pause(isWaitingLong ? 250 : undefined)) {
     const state = await harness.state();
     if (isBusy() || (journal.idleFor < goal.stall && harness.now < latest)) continue;
     const fate = judged(poisoned, state);
     const hasGoneOn = 'name' in fate && fate.name !== 'blocks';
     if (hasGoneOn || harness.now >= end()) return fate;
-    if (!rests) waiting.rests(end);
-    rests = true;
+    if (!isWaitingLong) waiting.rests(end);
+    isWaitingLong = true;
   }
 }
 
-/** Beside a dead letter, any work that is missing would count as parked. */
+/** Removes the dead letters from the state. With them, the diagnosis would call any missing work parked. */
 function withoutParked(judge: Judge, state: State, expected: State): State {
   const topics = [...new Set(state.records.map(({ topic }) => topic))];
   const usual = topics.filter((name) => judge.isTouched({ kind: 'topic', name }));
@@ -66,7 +66,8 @@ function judged(
   const differences = judge.compare(expected, state);
   const inboxes = judge.roles.tablesOf('inbox');
   const isInInbox = ({ place }: Difference) => place.kind === 'table' && inboxes.includes(place.name);
-  // The record may have done a part of its work before the write that is refused, so only that table tells of the others.
+  // The refused record may have written other tables first. So only the refused table shows what happened to the other
+  // records.
   const isOfOthers = (each: Difference) =>
     !isInInbox(each) && (poison.kind === 'garbage' || tablesNamed(poison.shape, [each.place.name]).length > 0);
   const changed = differences.filter((each) => each.kind === 'changed' && isOfOthers(each));

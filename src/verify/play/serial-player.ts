@@ -5,7 +5,7 @@ import { type Arrival, Goal, succeeded } from './goal.js';
 import { findingOf, type UnconfirmedFinding } from './last-chance.js';
 import { type PlayContext, Player } from './player.js';
 
-/** An input that came early has got another answer, so the order of the inputs matters to this service. */
+/** An input that was fed early has got another response, so the order of the inputs matters to this service. */
 export class FedTooEarly extends Error {}
 
 /** Feeds one input at a time. The service must reach each checkpoint of the clean run. */
@@ -44,7 +44,7 @@ export class SerialPlayer extends Player {
         arrival = await this.reach(goal, true);
       }
       if (arrival === 'undone' && (schedule.kind === 'statement' || schedule.kind === 'restart'))
-        arrival = await this.#insist(goal);
+        arrival = await this.#repeatUntilHandled(goal);
       const { before } = goal;
       if (arrival === 'stalled' && this.hasFired && this.#mayFeedAhead(goal)) {
         goal = new Goal(harness, reference, ++index);
@@ -57,13 +57,13 @@ export class SerialPlayer extends Player {
       if (this.hasFired && (isFaulted || repeats || index === harness.service.input.length - 1))
         await this.lookCloser(goal, (end === 'handled' ? goal.after : goal.before).state);
       if (this.faults && !this.hasFired) break;
-      // The later inputs may build on a request that has not happened.
+      // Stop here, because the later inputs may depend on the request that had no effect.
       if (end === 'undone') break;
     }
     return this.reordered ?? 'same';
   }
 
-  /** A process may have exited with its connections. */
+  /** Waits until the service listens again, because a process may exit when it loses its connections. */
   #awaitListener(): Promise<void> {
     const { harness } = this;
     return harness.waitWhile(
@@ -73,10 +73,10 @@ export class SerialPlayer extends Player {
   }
 
   /**
-   * A request that has left nothing is sent again, which shows whether the service has got over the fault. If only our
-   * restart helps, that is noted.
+   * Repeats a request that had no effect, to see whether the service has recovered from the fault. If it recovers only
+   * after we restart it, `revived` records that.
    */
-  async #insist(goal: Goal): Promise<Arrival> {
+  async #repeatUntilHandled(goal: Goal): Promise<Arrival> {
     const { harness } = this;
     const end = harness.now + (this.restartsLate ? harness.service.patience : goal.stall);
     const again = async () => {
@@ -95,8 +95,8 @@ export class SerialPlayer extends Player {
   }
 
   /**
-   * A consumer that has skipped a record loses it only when it commits the next one, so that one must come before a
-   * restart brings the first again. It may come early only where Kafka keeps the two in order.
+   * Whether to feed the next input early. A skipped record is lost only when the consumer commits the next one, so the
+   * next one must arrive before a restart redelivers the first. This is allowed only if Kafka keeps the two in order.
    */
   #mayFeedAhead(goal: Goal): boolean {
     const { harness } = this;

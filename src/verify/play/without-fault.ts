@@ -1,4 +1,4 @@
-// How a play goes until its fault.
+// The part of a play before its fault.
 
 import { disagreement } from '../clean-verdict.js';
 import type { Harness } from '../harness/harness.js';
@@ -9,7 +9,7 @@ import { timing } from '../timing.js';
 import type { Turn } from '../turns.js';
 import { type Arrival, Goal } from './goal.js';
 
-/** Starts the service, and waits until it is where the clean run began. */
+/** Starts the service, and waits until it is in the start state of the clean run. */
 export async function startLikeCleanRun(harness: Harness, reference: Reference, turn: Turn): Promise<State> {
   await turn.starting(() => startService(harness));
   await reachWithoutFault(new Goal(harness, reference, -1));
@@ -28,7 +28,7 @@ async function reachWithoutFault(goal: Goal): Promise<void> {
   throw disagreement(reference.judge, { before, expected: after.state, found: await harness.state() });
 }
 
-/** Until a fault has fired, a service that stalls is only slow, as on a busy machine. So it gets the patience at once. */
+/** Before any fault, a stalled service is only slow, as on a busy machine. So it gets the patience without a restart. */
 export async function reachPatiently(
   goal: Goal,
   reach: () => Promise<Arrival>,
@@ -44,7 +44,7 @@ export async function reachPatiently(
   }
 }
 
-/** One at a time. Returns whether the service has committed all records. @throws CannotVerify */
+/** Feeds the inputs one at a time. Returns whether the service has committed all records. @throws CannotVerify */
 export async function feedInOrder(harness: Harness, reference: Reference, inputs: readonly number[]): Promise<boolean> {
   for (const [at, input] of inputs.entries()) {
     await harness.feed(input);
@@ -55,7 +55,10 @@ export async function feedInOrder(harness: Harness, reference: Reference, inputs
   return new Goal(harness, reference, inputs.at(-1) ?? -1).lags().length === 0;
 }
 
-/** In an order that the clean run has not played, only silence tells that an input is handled. */
+/**
+ * Waits until the service is idle. In an order that the clean run has not played, nothing else shows that an input is
+ * handled.
+ */
 export async function comeToRest(harness: Harness, reference: Reference, input: number, how: 'for-now' | 'for-good') {
   const goal = new Goal(harness, reference, input);
   const quiet =

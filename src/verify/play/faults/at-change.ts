@@ -9,7 +9,7 @@ import { outageAttempts, timing } from '../../timing.js';
 import { Injection, type Stage } from './injection.js';
 import { whileHeld } from './while-held.js';
 
-/** It reaches the application. A client would retry a passing error by itself. */
+/** This error reaches the application. The client library would retry a temporary one by itself. */
 const kafkaError = 'UNKNOWN_SERVER_ERROR';
 
 /** What each fault does to the request or the reply of its change. */
@@ -41,14 +41,14 @@ export class ChangeInjection extends Injection {
     const isOutage = fault.kind === 'outage';
     const times = isOutage ? Number.POSITIVE_INFINITY : 1;
     this.#picked = change;
-    const heard = <const Rule extends object>(rule: Rule): Rule => {
+    const reported = <const Rule extends object>(rule: Rule): Rule => {
       servers.onFired.set(rule, (sqlState) => this.#fired(sqlState));
       return rule;
     };
     switch (change.kind) {
       case 'commit':
         servers.proxy?.faults.arm(
-          heard({
+          reported({
             ...{ operation: 'commit', times, fault: this.#wireFault(isOutage ? troubles.lasting : troubles.passing) },
             picks: ({ rows }) => this.#picks(commitOf(rows)),
           }),
@@ -56,7 +56,7 @@ export class ChangeInjection extends Injection {
         break;
       case 'call':
         servers.callFaults.arm(
-          heard({
+          reported({
             ...{ times, fault: this.#wireFault(String(stubErrorStatus)) },
             picks: ({ stub, method }) => this.#picks({ kind: 'call', stub, method }),
           }),
@@ -64,7 +64,7 @@ export class ChangeInjection extends Injection {
         break;
       default:
         servers.port.faults.arm(
-          heard({
+          reported({
             operation: change.kind === 'offset-commit' ? 'commit-offset' : change.kind,
             ...{ times, fault: this.#wireFault(kafkaError) },
             picks: (request) => changesOf(request, journal.kafka).some((each) => this.#picks(each)),
@@ -114,14 +114,17 @@ export class ChangeInjection extends Injection {
     else if (fault === 'delay') this.goOn(whileHeld(this.fault, this.stage));
   }
 
-  /** The others keep the service looking alive, so only time tells that the process is up again. */
+  /** The other processes make the service look ready, so wait as long as a start takes. */
   async #killAlone(process: string): Promise<void> {
     const { harness, reference } = this.stage;
     await harness.restartProcess(process);
     await harness.waitWhile(() => true, reference.plays[0].startMilliseconds);
   }
 
-  /** A service that backs off ever further, or that has given up, would never make its dozen attempts. */
+  /**
+   * Ends the outage after a time too: a service that backs off ever longer, or gives up, would never use up its
+   * attempts.
+   */
   async #outlastAttempts(): Promise<void> {
     const { harness, stall } = this.stage;
     const begun = harness.now;

@@ -12,7 +12,7 @@ export class StatementInjection extends Injection {
     super(stage);
     const { servers, journal, service } = stage.harness;
     const since = journal.happenings.length;
-    // A relay says BEGIN all the time, so the one that follows the fetch is most likely the consumer's.
+    // A relay sends BEGIN all the time. The first BEGIN after the fetch is most likely the consumer's.
     const isDue = ({ kind }: Statement) =>
       kind !== 'begin' ||
       isRequest(service.input[input]) ||
@@ -33,18 +33,18 @@ export class StatementInjection extends Injection {
   }
 }
 
-/** The write fails whenever it has the value. An INSERT may have the rows of several records, and so another shape. */
+/** Refuses every write that has the value. An INSERT is matched by its table, because a batch of rows changes its shape. */
 export class RefusalInjection extends Injection {
   constructor(stage: Stage, { shape, value }: Poison & { readonly kind: 'refusal' }) {
     super(stage);
     const { servers, journal } = stage.harness;
     const targetOf = (text: string) => /^(?:[\w-]+: )?insert into [^\s(]+/i.exec(text)?.[0] ?? text;
     const error = Number.isNaN(Number(value)) ? serverErrors.badText : serverErrors.badNumber;
-    let told = 0;
+    let logged = 0;
     servers.watchers.push({
       statement: (statement) => {
         if (targetOf(shapeOf(statement)) !== targetOf(shape) || !carries(statement, value)) return null;
-        if (told++ < outageAttempts) journal.add({ kind: 'statement-fault', shape, code: error.code });
+        if (logged++ < outageAttempts) journal.add({ kind: 'statement-fault', shape, code: error.code });
         this.fires();
         return error;
       },

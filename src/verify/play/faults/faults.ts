@@ -6,7 +6,7 @@ import { ChangeInjection } from './at-change.js';
 import { RefusalInjection, StatementInjection } from './at-statement.js';
 import { Injection, type Stage } from './injection.js';
 
-/** It is no JSON, and by its first byte neither Protobuf nor a record of a schema registry. */
+/** The value is not JSON, and its first byte rules out Protobuf and the format of a schema registry. */
 export const garbage = { key: 'inbox-sim', value: '?not a message' };
 
 /** The faults of one play. Each is armed when the one before it has fired. */
@@ -35,7 +35,7 @@ export class Faults {
     return this.#armed.some(({ isBusy }) => isBusy);
   }
 
-  /** Resolves when the input of the first fault may come. */
+  /** Resolves when the input of the first fault may be fed. */
   async arm(): Promise<void> {
     const injection = this.#armNext();
     if (injection instanceof RestartInjection || injection instanceof GarbageInjection) await injection.happen();
@@ -77,7 +77,10 @@ class RestartInjection extends Injection {
     super(stage);
   }
 
-  /** A record comes while PostgreSQL is away. Any other input would only be turned away, so it waits. */
+  /**
+   * A record is fed while PostgreSQL is down. Any other input would just be refused, so it waits until the server is
+   * back.
+   */
   async happen(): Promise<void> {
     const { harness } = this.stage;
     const { server, input } = this.fault;
@@ -101,7 +104,7 @@ class GarbageInjection extends Injection {
     super(stage);
   }
 
-  /** With the key or the headers of the input, an inbox could take the input for a copy of it. */
+  /** The garbage has its own key and no headers. Otherwise an inbox could treat the real input as a duplicate of it. */
   async happen(): Promise<void> {
     const { harness } = this.stage;
     const next = harness.service.input[this.fault.input] as SendInput;

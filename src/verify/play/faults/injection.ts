@@ -16,7 +16,7 @@ export interface Stage {
 export abstract class Injection {
   hasFired = false;
   lastHitAt = 0;
-  /** While this is set the fault is still at work, and nothing may be judged. */
+  /** While this is set, the fault is still in progress and the state must not be judged. */
   isBusy = false;
 
   constructor(readonly stage: Stage) {}
