@@ -5,7 +5,7 @@ import type { Invocation, View } from './view.js';
 export interface Addition {
   /** Lines of the service file, from the top level. */
   readonly lines: readonly string[];
-  /** The same for a service that is a command. Without it, the service needs a file. */
+  /** The same addition as a change of the command line. If it is absent, the user needs a service file. */
   readonly inCommand?: (given: Invocation) => Invocation;
 }
 

@@ -27,7 +27,7 @@ export function storyOf(played: Played, lastInput: number, view: View): string {
 function overlapChainOf({ schedule, happenings }: Played, feed: Overlap, view: View): string[] {
   const told = happenings.slice(Math.max(0, happenings.findIndex(isInputAt(feed.inputs[0] ?? 0, false))));
   const links = told.flatMap((each) => overlapLinkOf(each, feed, view) ?? []);
-  // The heading has named the only COMMIT in full.
+  // If there is only one COMMIT, the heading has already named it in full.
   const commits = new Set(
     told.flatMap((each) => (each.kind === 'commit' ? changeText(commitOf(each.rows), view) : [])),
   );
@@ -50,7 +50,7 @@ export function shortStoryOf(played: Played, lastInput: number, view: View): str
   const linksOf = (some: readonly Happening[]) =>
     some.flatMap((each) => faultLinkOf(each, view) ?? linkOf(each, read, view) ?? []);
   const begin = linksOf([...before, ...(fault ? [fault] : [])]);
-  // The first read of a record is no news.
+  // The first fetch of a record is not worth mentioning.
   const first = before.find((each) => each.kind === 'fetched');
   const known = first && view.words.story.brief.fetched(recordText(first, view.lang), false);
   const lead = begin.filter((link) => link !== known);
@@ -79,7 +79,7 @@ function overlapLinkOf(happening: Happening, feed: Overlap, view: View): string 
 }
 
 function chainOf(links: string[], most: number, view: View): string[] {
-  // The restart before a difference counts is news only if the service then does something.
+  // Our final restart is mentioned only if the service does something after it.
   if (links.at(-1) === view.words.story.brief.restarted && links.length > 1) links.pop();
   const chain = withoutRepeats(links);
   if (chain.length === 0) return [view.words.story.brief.nothing];

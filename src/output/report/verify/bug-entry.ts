@@ -30,7 +30,7 @@ export interface BugFact {
   readonly lines: readonly string[];
 }
 
-/** Any other is about the service as a whole. */
+/** These outcomes are about one place. The others are about the service as a whole. */
 const harmsOfPlace = ['lost', 'doubled', 'half-done', 'different', 'reordered'];
 const shown = { places: 4, ids: 14, statement: 200, body: 80, log: 200, lastLines: 3 };
 
@@ -75,7 +75,7 @@ export function entryOf(bug: FoundBug, clean: CleanRun, view: View): BugEntry {
   };
 }
 
-/** The statement or the request at fault, and what the service has answered and logged then. */
+/** The statement or request that the fault has hit, and the service's response and log at that time. */
 export function evidenceOf(played: Played, clean: CleanRun, view: View): BugFact[] {
   const finding = findingIn(played);
   if (!finding) return [];
@@ -90,7 +90,7 @@ export function evidenceOf(played: Played, clean: CleanRun, view: View): BugFact
   return facts.filter(({ lines }) => lines.length > 0);
 }
 
-/** What the name and the sentence do not say. */
+/** A remark for what the bug's name and sentence leave out. */
 function remarkOf(played: Played, view: View): string | null {
   const { outcome } = played;
   if (outcome.kind === 'finding')
@@ -98,13 +98,16 @@ function remarkOf(played: Played, view: View): string | null {
   return outcome.kind === 'same' || outcome.kind === 'poison' ? null : view.words.warnings[outcome.kind];
 }
 
-/** A warning needs no line unless it fails. */
+/** The `known` line that would accept the bug. A warning gets one only if warnings fail the run. */
 function offerOf({ weight, shown: schedules }: FoundBug, { subject }: View): string | null {
   const known = weight === 'failed' || (weight === 'warning' && subject.isStrict) ? knownOf(schedules) : null;
   return known && `- ${knownText(known)}`;
 }
 
-/** An amount says more than a row, and a row of the work more than an event, or a row of an inbox or outbox. */
+/**
+ * Sorts the differences by how much they tell: changed amounts, other changed values, business rows, events and calls,
+ * and last the rows of an inbox or outbox.
+ */
 function clearestFirst(differences: readonly Difference[], { inboxes, outboxes }: CleanRun): Difference[] {
   const rankOf = (each: Difference) => {
     if ([...inboxes, ...outboxes].includes(each.place.name)) return 5;
@@ -118,7 +121,7 @@ function clearestFirst(differences: readonly Difference[], { inboxes, outboxes }
 const isOpaque = (value: string | null): boolean =>
   /^(?:[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$|\d{4}-\d\d-\d\d[ T]\d\d:)/i.test(value ?? '');
 
-/** UUIDs and times tell a reader nothing, so they stay only where nothing else is left. */
+/** Drops UUIDs and times, which tell the reader nothing, unless nothing else would be left. */
 function withoutOpaque(difference: Difference): Difference {
   const plain = (item: Item) => item.filter(([, value]) => value !== null && !isOpaque(value));
   const item = plain(difference.item);
@@ -134,7 +137,7 @@ function differenceTexts([first, ...rest]: readonly Difference[], view: View): s
   return [differenceText(withoutOpaque(first), view), ...also];
 }
 
-/** The one that has failed, or else the write of the faulted COMMIT, or of the table that differs. */
+/** The statement to show: the one that has failed, or else a write of the faulted COMMIT or of the table that differs. */
 function statementOf({ schedule }: Played, finding: Finding, clean: CleanRun): string | undefined {
   const [fault] = schedule.faults;
   if (fault && 'shape' in fault && fault.shape !== null) return fault.shape;

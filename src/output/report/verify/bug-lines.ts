@@ -8,7 +8,7 @@ import type { FoundBug } from './bugs.js';
 import { styleOf } from './outcome.js';
 import type { View } from './view.js';
 
-/** What does not fail is told briefly. */
+/** The few facts that are shown for an entry that is not a failure. */
 const briefly: Partial<Record<FoundBug['weight'], readonly BugFact['key'][]>> = {
   warning: ['difference', 'database', 'cure', 'lesson', 'shownBy', 'replay', 'harmless', 'meant', 'accept'],
   known: ['shownBy'],

@@ -1,4 +1,4 @@
-// Many schedules show one mistake. This puts them together.
+// Groups the schedules that show the same mistake into one bug.
 
 import { present } from '../../../common/base/assert.js';
 import { groupBy } from '../../../verify/judge/groups.js';
@@ -15,9 +15,9 @@ import type { Subject } from './view.js';
 
 /** One entry of the report: a failure, a warning about a difference, a suspicion, or a bug that is known. */
 export interface FoundBug {
-  /** In the order of the plan. */
+  /** The schedules that show the bug, in the order of the plan. */
   readonly shown: readonly Played[];
-  /** The one with the shortest story. */
+  /** The schedule with the shortest story. */
   readonly clearest: Played;
   readonly cure: Cure | null;
   readonly weight: Exclude<Weight, 'passed'>;
@@ -30,7 +30,7 @@ interface Symptom {
   readonly harm: string;
   readonly cure: Cure | null;
   readonly trigger: ReturnType<typeof triggerOf>;
-  /** The places that differ, and those that the fault has met. */
+  /** `places` are those that differ, and `met` those that the fault has hit. */
   readonly places: readonly string[];
   readonly met: readonly string[];
 }
@@ -41,7 +41,7 @@ const order: readonly FoundBug['weight'][] = ['failed', 'inconclusive', 'warning
 export function bugsOf(played: readonly Played[], clean: CleanRun | null, subject: Subject): FoundBug[] {
   if (!clean) return [];
   const symptoms = played.flatMap((each) => symptomOf(each, clean, subject) ?? []);
-  // A warning never joins a failure.
+  // A warning and a failure are never one bug.
   const groups = [
     ...groupBy(symptoms, ({ played: each, harm }) => (wouldFail(each) ? 'failed' : harm)).values(),
   ].flatMap(groupsOf);
@@ -55,7 +55,7 @@ export function bugsOf(played: readonly Played[], clean: CleanRun | null, subjec
   return order.flatMap((weight) => bugs.filter((bug) => bug.weight === weight));
 }
 
-/** That of the schedule, unless its bug is known. */
+/** The weight of the schedule, or `known` if the service file accepts its bug. */
 export function weightAmong(bugs: readonly FoundBug[], played: Played): Weight {
   const isKnown = bugs.some(({ known, shown }) => known && shown.includes(played));
   return isKnown && weightOf(played) !== 'inconclusive' ? 'known' : weightOf(played);
@@ -66,7 +66,7 @@ function worstOf(shown: readonly Played[]): FoundBug['weight'] {
   return weights.includes('failed') ? 'failed' : weights.includes('warning') ? 'warning' : 'inconclusive';
 }
 
-/** Whether it fails, or is a suspicion of a failure. */
+/** Whether the schedule fails, or would fail if its difference were confirmed. */
 export function wouldFail(played: Played): boolean {
   const { outcome } = played;
   const finding = outcome.kind === 'out-of-time' ? outcome.unconfirmed : null;
@@ -102,7 +102,10 @@ const shared = (one: readonly string[], other: readonly string[]) => one.filter(
 const differAlike = (one: Symptom, other: Symptom): boolean =>
   shared(one.places, other.places) > 0 || one.places.length === 0 || other.places.length === 0;
 
-/** They have one cure, or the same harm comes from one kind of fault at one place. What a mere repeat doubles, any fault may. */
+/**
+ * Two findings are one mistake if they have the same cure, or the same outcome from one kind of fault at one place.
+ * Work that a plain repeat doubles is the same mistake under any fault.
+ */
 function isOneMistake(one: Symptom, other: Symptom): boolean {
   if (!differAlike(one, other)) return false;
   if (one.cure !== null && one.cure === other.cure) return true;
@@ -120,7 +123,7 @@ function groupsOf(symptoms: readonly Symptom[]): Symptom[][] {
     groups =
       joined.length > 0 ? groups.filter((group) => group === first || !joined.includes(group)) : [...groups, first];
   }
-  // Without a cure, a finding goes where it looks most alike, and never makes one bug of two.
+  // A finding without a cure joins the most similar group, and never merges two groups.
   for (const symptom of symptoms.filter(({ cure }) => cure === null)) {
     const likenesses = groups.map((group) => Math.max(...group.map((other) => likenessOf(symptom, other))));
     const best = Math.max(0, ...likenesses);
@@ -130,7 +133,10 @@ function groupsOf(symptoms: readonly Symptom[]): Symptom[][] {
   return groups;
 }
 
-/** 0 if they cannot be one bug. What goes wrong without any failure has a cause of its own. */
+/**
+ * How similar two findings are; 0 if they cannot be one bug. A finding from a plain overlap has another cause than one
+ * from a fault.
+ */
 function likenessOf(one: Symptom, other: Symptom): number {
   const isPlain = ({ trigger, played }: Symptom) =>
     trigger === 'overlap' && played.schedule.faults.every(({ kind }) => kind === 'delay');
@@ -141,7 +147,10 @@ function likenessOf(one: Symptom, other: Symptom): number {
   return ofPlaces + Number(isOneMistake(one, other)) + Number(one.trigger === other.trigger) / 10;
 }
 
-/** A confirmed one that needs no overlap, with the most common cure, and with one input and one fault if possible. */
+/**
+ * Picks the schedule to show. It prefers a confirmed one, without an overlap, with the most common cure, and with one
+ * input and one fault.
+ */
 function clearestOf(group: readonly Symptom[]): Symptom {
   const costsOf = ({ played, cure, trigger }: Symptom) => [
     Number(played.outcome.kind === 'out-of-time'),

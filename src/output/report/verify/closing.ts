@@ -22,7 +22,7 @@ export function closingLines(ending: Ending, view: View): string[] {
   const shortfall = shortfallOf(ending, view);
   const isReplay = subject.replay !== null;
   const hasTotal = schedules.length > (isReplay ? 1 : 0);
-  // What was tried and compared tells what a pass is worth. A failure needs the room.
+  // A pass needs the lists of what was tried and compared. After a failure they would push the bugs off the screen.
   const tellsAll = subject.isVerbose || !bugs.some(({ weight }) => weight === 'failed');
   const told = isReplay ? bugs.filter(({ known }) => known) : bugs;
   const hasOffer = clean && told.some((bug) => entryOf(bug, clean, view).facts.some(({ key }) => key === 'accept'));
@@ -84,7 +84,7 @@ export function totalOf(ending: Ending, bugs: readonly FoundBug[], view: View): 
   };
 }
 
-/** Lists all, because any of them could hide a mistake. The fields of one place stand together. */
+/** Lists everything that was set aside, because any of it could hide a mistake. The fields of one place are grouped. */
 export function setAsideLines(setAside: readonly SetAside[], view: View): string[] {
   const { words } = view;
   const section = (heading: string, isRenamed: boolean) => {
@@ -121,7 +121,7 @@ export function triedLines({ played, reuses }: Ending, view: View): string[] {
   ].flatMap((text) => view.item(text, 0));
 }
 
-/** Unless the report is verbose, only the outcomes that no entry below tells. */
+/** Lists the schedules by outcome. Unless the report is verbose, it skips those that a bug or a question below covers. */
 function namedLines(played: readonly Played[], bugs: readonly FoundBug[], view: View): string[] {
   const { words, subject } = view;
   const tellsAll = subject.isVerbose || subject.replay !== null;

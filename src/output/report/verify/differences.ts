@@ -69,7 +69,7 @@ export function itemText(item: Item): string {
   return cut(fields.map(([field, value]) => `${field}=${valueText(value)}`).join(', '), shown.item);
 }
 
-/** Two long values that begin alike are shown from shortly before their difference. */
+/** Where to start showing two long values with a common prefix: shortly before they differ. */
 function firstShown(one: string, other: string): number {
   let same = 0;
   while (same < one.length && one[same] === other[same]) same++;

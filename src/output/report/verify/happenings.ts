@@ -18,7 +18,7 @@ import { cut, type View } from './view.js';
 
 const shown = { lines: 400, rows: 6, call: 160 };
 
-/** Words the happenings of one schedule, which it must get in order. */
+/** Describes the happenings of one schedule. It must get them in order. */
 export class HappeningNarrator {
   readonly #names = new MemberNames();
   readonly #read = new Set<string>();
@@ -28,7 +28,7 @@ export class HappeningNarrator {
     readonly view: View,
   ) {}
 
-  /** The first line is the happening, and the others add to it. There is none if it is no news. */
+  /** The first line describes the happening, and the others add details. Empty if the happening is not worth a line. */
   tell(happening: Happening): Told[] {
     const { view } = this;
     const { story } = view.words;

@@ -19,7 +19,7 @@ export function knownText(known: KnownBug): string {
   return `{ ${[`is: ${listed(known.is)}`, ...places, `after: ${listed(known.after)}`].join(', ')} }`;
 }
 
-/** 0 unless the line has all that the schedules show. Otherwise, how much of the line they use. */
+/** 0 unless the line covers everything that the schedules show. Otherwise, the share of the line that they need. */
 export function fitOf(line: KnownBug, shown: readonly Played[]): number {
   const needed = knownOf(shown);
   const keys = ['is', 'in', 'after'] as const;

@@ -59,11 +59,11 @@ class Drawer {
   readonly moments: Moment[] = [];
   /** The change that each moment shows. */
   readonly #changes: (LastingChange | null)[] = [];
-  /** Since the service last started. */
+  /** The consumer's positions since the service last started. */
   readonly #positions: Extract<PictureChange, { kind: 'position' }>[] = [];
   #step = 1;
   #service: string = actors.first;
-  /** The copy that has got each request. */
+  /** For each request, the copy that has received it. */
   readonly #asked = new Map<number, string>();
   #messages = 0;
   #held: {
@@ -103,7 +103,7 @@ class Drawer {
     if (moment) this.moments[at] = { ...moment, notes: [...(moment.notes ?? []), note] };
   }
 
-  /** The change has its moment already, so its reply is redrawn there. Returns that moment's index. */
+  /** Redraws the reply in the moment that already shows the change. Returns the index of that moment. */
   #spoilReply(change: LastingChange, client: Client, fault: string): number {
     const at = this.#changes.findLastIndex((each) => isSameChange(each, change));
     const moment = this.moments[at];

@@ -1,4 +1,4 @@
-// Says why the run without faults has given nothing to compare with, and what to add.
+// Explains why the run without faults has failed, and what the user can add to the service file.
 
 import { durationText } from '../../../common/text/duration.js';
 import type { Difference } from '../../../verify/judge/difference.js';
@@ -14,7 +14,7 @@ type Advice = readonly [text: string, addition?: Addition];
 
 interface Explanation {
   readonly what: string;
-  /** Finished lines. */
+  /** Lines that are ready to print. */
   readonly evidence?: readonly string[];
   /** The likeliest cause comes first. */
   readonly advice: readonly Advice[];
@@ -38,7 +38,7 @@ function variablesFor(log: readonly string[]) {
   };
 }
 
-/** Whether the service is at fault, and not the way in which it is verified. */
+/** Whether the obstacle is a bug of the service, and not a problem of the verification's setup. */
 export const isFinding = ({ kind }: Obstacle): boolean => ['unhandled', 'work-varies', 'work-repeats'].includes(kind);
 
 export function obstacleSentence({ obstacle, log }: CannotVerify, view: View): string {
@@ -227,7 +227,7 @@ function explainRun(
   }
 }
 
-/** `ignore` is no cure for a row, an event or a call that is missing or extra. */
+/** Does not suggest `ignore` for a row, an event or a call that is missing or extra. */
 function explainDisagreement(
   { kind, differences }: Extract<Obstacle, { kind: 'clean-runs-differ' | 'work-varies' }>,
   log: readonly string[],

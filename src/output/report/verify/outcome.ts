@@ -7,7 +7,10 @@ import type { View } from './view.js';
 
 export type OutcomeName = keyof VerifyWording['names'] | 'same';
 
-/** A `warning` has neither passed nor failed. Nor has a schedule whose bug is `known`, which only the whole run tells. */
+/**
+ * A `warning` has neither passed nor failed, and nor has a schedule of a `known` bug. Only the whole run shows which
+ * bugs are known.
+ */
 export type Weight = 'passed' | 'failed' | 'warning' | 'inconclusive' | 'known';
 
 const fateNames = { blocks: 'blocked', drops: 'dropped', parks: 'kept' } as const;
@@ -73,7 +76,7 @@ export function fateText(fate: Fate, { words }: View): string {
   return fate.name === 'parks' ? words.fates.parks(words.place(fate.place)) : words.fates[fate.name];
 }
 
-/** What the name alone does not say. */
+/** Explains a diagnosis whose name alone is not enough. */
 export function meaningOf({ diagnosis, hasReadAborted }: Finding, { words }: View): string | null {
   const { meanings } = words;
   if (diagnosis.name === 'half-done')

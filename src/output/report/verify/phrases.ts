@@ -37,7 +37,7 @@ export function siteText({ change, occurrence }: Pick<Site, 'change' | 'occurren
   return changeText(change, view) + (occurrence > 1 ? ` #${occurrence}` : '');
 }
 
-/** Without its key, a record stands for all of its topic. */
+/** Without `withKey`, the text fits any record of the topic. */
 export function inputContent(index: number, view: View, withKey = true): string {
   const input = present(view.service.input[index], 'input');
   if (input.kind === 'run') return cut(input.run.replace(/\s+/g, ' ').trim(), shown.name);
@@ -65,7 +65,10 @@ function isFault(each: Happening): boolean {
 export const isInputAt = (index: number, isRepeat: boolean) => (each: Happening) =>
   each.kind === 'input' && each.index === index && each.isRepeat === isRepeat;
 
-/** The happenings from the faulted input up to the first fault, and those after it. Without a fault, the feed is one. */
+/**
+ * The happenings from the faulted input up to the first fault, and those after it. In a schedule without faults, the
+ * repeat or the release of the backlog counts as the fault.
+ */
 export function aroundFault(
   { feed, faults: [fault] }: Schedule,
   happenings: readonly Happening[],
@@ -84,7 +87,7 @@ export function aroundFault(
   };
 }
 
-/** The only input whose own values a commit has written. */
+/** The input whose unique values the commit has written; null unless there is exactly one. */
 export function ownerOf(happening: Happening, { inputs }: Overlap, service: Service): number | null {
   if (happening.kind !== 'commit') return null;
   const written = new Set(happening.rows.flatMap(({ after }) => after ?? []));
@@ -101,7 +104,7 @@ export function commitsOffsetInHold(after: readonly Happening[]): boolean {
   return first?.kind === 'broker';
 }
 
-/** Without happenings, it is the same in every run. */
+/** Describes a schedule. Without `happenings`, the text is the same in every run. */
 export function scheduleText(schedule: Schedule, view: View, happenings: readonly Happening[] = []): string {
   const { story } = view.words;
   const { feed } = schedule;
@@ -147,7 +150,7 @@ function faultText(fault: Fault, schedule: Schedule, view: View, happenings: rea
   );
   switch (fault.kind) {
     case 'kill': {
-      // A relay and a consumer change places from run to run.
+      // The order of a relay and a consumer varies between runs, so the next change may have happened already.
       const isAhead = before.length > 0 && !before.some((each) => isSameChange(changeOf(each), site.next));
       return story.kill(change, site.next && isAhead && !isOfItem ? changeText(site.next, view) : null);
     }

@@ -3,7 +3,7 @@
 import type { Finding, Played } from '../../../verify/result.js';
 import { nameOf, type OutcomeName } from './outcome.js';
 
-/** Confirmed or not. */
+/** The finding of the schedule, confirmed or not. */
 export function findingIn({ outcome }: Played): Finding | null {
   return 'finding' in outcome ? outcome.finding : outcome.kind === 'out-of-time' ? (outcome.unconfirmed ?? null) : null;
 }

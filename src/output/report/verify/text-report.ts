@@ -16,7 +16,7 @@ import { cleanWarning, lateWarnings, questionDetails, warningLines } from './war
 /** The report for people, piece by piece. Each method returns the next text to print. */
 export class TextReport {
   #wasShort = false;
-  /** All that have differed so far, by id. */
+  /** The schedules that have differed so far, by id. */
   readonly #seen = new Map<string, Played>();
   /** The ids that have been printed as suspected, and as found. */
   readonly #suspects = new Set<string>();
@@ -46,7 +46,7 @@ export class TextReport {
     return replay === null && isVerbose ? textOf(['', ...view.prose(view.words.followUps(schedules.length), 0)]) : '';
   }
 
-  /** It has differed once, and may yet come right. Only the first sign of a bug is news. */
+  /** Announces a schedule that has differed but is not confirmed yet. Only the first schedule of each bug is announced. */
   suspected(played: Played, clean: CleanRun): string {
     const { view } = this;
     const bug = this.#bugOf(played, clean);
@@ -78,7 +78,7 @@ export class TextReport {
     return bugsOf([...this.#seen.values()], clean, this.view.subject).find(({ shown }) => shown.includes(played));
   }
 
-  /** Short pieces stand together. */
+  /** An empty line between two pieces of the report, unless both are short. */
   #gap(isShort: boolean): string[] {
     const gap = isShort && this.#wasShort ? [] : [''];
     this.#wasShort = isShort;

@@ -27,7 +27,7 @@ export function otherWarningsOf(ending: Ending, subject: Subject): number {
   return (clean?.warnings.length ?? 0) + refused.length + unusedEntries.length + staleLinesOf(ending, subject).length;
 }
 
-/** The lines of `known` that accept no bug. Only a run of all schedules can tell. */
+/** The lines of `known` that match no bug. This is known only after a run of all schedules. */
 export function staleLinesOf({ clean, played, stoppedBy }: Ending, subject: Subject): KnownBug[] {
   const isPart = subject.replay !== null || subject.part !== null || (subject.shard?.count ?? 1) > 1;
   if (isPart || !clean || stoppedBy !== null || played.some(({ outcome }) => outcome.kind === 'out-of-time')) return [];
@@ -35,7 +35,7 @@ export function staleLinesOf({ clean, played, stoppedBy }: Ending, subject: Subj
   return subject.service.known.filter((line) => !bugs.some(({ known }) => known === line));
 }
 
-/** A finding beats the end of the budget, and a run in which no fault has fired is no pass. */
+/** A finding fails the run even if the budget has run out. A run in which no fault has fired does not pass. */
 export function statusOf(ending: Ending, subject: Subject): CaseStatus {
   const { clean, played, stoppedBy } = ending;
   if (stoppedBy !== null && stoppedBy !== 'interrupt') return isFinding(stoppedBy.obstacle) ? 'failed' : 'invalid';

@@ -23,9 +23,9 @@ export interface Invocation {
 export interface Subject {
   readonly service: Service;
   readonly given: Invocation;
-  /** Ids and kinds. */
+  /** The ids and kinds of the schedules to replay. */
   readonly replay: readonly string[] | null;
-  /** Set if only such a part of the schedules is played. */
+  /** Set if only this part of the schedules is played. */
   readonly part: 'quick' | 'failed' | null;
   readonly isVerbose: boolean;
   readonly shard: { readonly index: number; readonly count: number } | null;
@@ -39,7 +39,7 @@ export interface Subject {
   lessonCommand(lesson: string): string;
 }
 
-/** So that the heading and the advice stay on the screen. */
+/** Limits the log, so that the heading and the advice stay on the screen. */
 const mostLogRows = 16;
 const longestLogLine = 300;
 

@@ -8,14 +8,14 @@ import { isSameChange } from '../phrases.js';
 export interface MapRow {
   /** Null for the schedules that have no fault. */
   readonly input: number | null;
-  /** Null for the faults that meet no change. */
+  /** Null for a fault that hits no change. */
   readonly site: Site | null;
   /** Null unless the clean run has numbered the change. */
   readonly number: number | null;
   readonly schedules: Schedule[];
 }
 
-/** By input, in the order of the map. A backlog or a race may put its fault at a change that has no number. */
+/** The rows of each input, in the order of the map. A backlog or a race may have its fault at a change without a number. */
 export function mapRowsOf({ numbered }: CleanRun, schedules: readonly Schedule[]): Map<number | null, MapRow[]> {
   const rows = numbered.map((site, at): MapRow => ({ input: site.input, site, number: at + 1, schedules: [] }));
   for (const schedule of schedules) {

@@ -1,4 +1,4 @@
-// The changes of the clean run against the kinds of fault.
+// The map: a row for each change of the clean run, and a column for each kind of fault.
 
 import type { CleanRun, Played } from '../../../../verify/result.js';
 import { type Schedule, scheduleKinds } from '../../../../verify/schedule.js';

@@ -4,13 +4,13 @@ import { type Content, html, type Markup } from '../../html/template.js';
 import { styleOf, type Weight } from '../outcome.js';
 import type { PageView } from './page-view.js';
 
-/** A word must stand beside it. `number` is that of a bug. */
+/** The sign of an outcome. The caller must put a word beside it. `number` is the number of a bug. */
 export function signMarkup(weight: Weight, view: PageView, number?: number): Markup {
   const { sign } = styleOf(weight, view);
   return html`<span class="report-sign" data-weight="${weight}" aria-hidden="true">${sign}${number}</span>`;
 }
 
-/** Nothing if the file lacks the story. */
+/** A link to the story of a schedule; empty if the file does not have that story. */
 export function storyLink(id: string, view: PageView, form: 'button' | 'link'): Content {
   if (!view.results.stories.pictures.has(id)) return null;
   const { stepThrough, story, storyOf } = view.page;

@@ -1,4 +1,4 @@
-// The sections that say what the verdict is worth. They have the texts of the terminal.
+// The sections that say what the verdict covers. They use the texts of the terminal report.
 
 import { type Content, html, type Markup } from '../../html/template.js';
 import { setAsideLines, triedLines } from '../closing.js';

@@ -14,7 +14,7 @@ export const mostStorySize = 2_000_000;
 export interface Stories {
   /** By the id of the schedule. */
   readonly pictures: ReadonlyMap<string, Picture>;
-  /** How many have not fitted. */
+  /** How many stories did not fit into the file. */
   readonly leftOut: number;
 }
 
