@@ -18,18 +18,24 @@ import { type Mended, mend, type Texts } from './mended.js';
 import { Mistake, mistakeInRun, mistakeInSetup, openTransactionIn, whyStuck } from './mistakes.js';
 import { challengeTexts } from './texts.js';
 
-/** Plain data. */
+/** The result of an attack. It is plain data, so that a worker can send it to the page. */
 export type Attack =
-  /** The search was complete. `schedules` is a whole number of any size. `remark` tells of a weakness. */
+  /**
+   * The search was complete. `schedules` is a count as text, because it may be huge. `remark` names a weakness of the
+   * code.
+   */
   | { readonly kind: 'won'; readonly schedules: string; readonly remark?: LocalText }
-  /** The branch of `source` plays the shortest attack. With `isOtherInput`, the first branch has held. */
+  /**
+   * The branch of `source` plays the shortest attack. With `isOtherInput`, the code has passed the first branch and
+   * failed a later one.
+   */
   | {
       readonly kind: 'lost';
       readonly source: string;
       readonly branch: string | null;
       readonly faults: number;
       readonly isOtherInput: boolean;
-      /** What keeps the code from going on, if anything does. */
+      /** Why the code is stuck, if it is. */
       readonly why?: LocalText;
     }
   /** The code cannot run. `line` counts within the part, from 1. */
@@ -39,15 +45,15 @@ export type Attack =
 
 export interface AttackOptions {
   readonly signal?: AbortSignal;
-  /** With the number of schedules played so far. */
+  /** Gets the number of schedules played so far. */
   onProgress?(played: number): void;
 }
 
-/** In schedules played. Once an attack has succeeded, the search only looks for a shorter one. */
+/** Limits on the schedules played. Once an attack has succeeded, the search only looks for a shorter one. */
 const most = { played: 30_000, afterViolation: 150 };
 const progressMilliseconds = 80;
 
-/** Every branch is played without faults, and then searched. The later ones hold other input. */
+/** Plays every branch without faults, and then explores it. The later branches have other input. */
 export async function attack(
   loaded: LoadedScenario,
   texts: Texts,
@@ -100,7 +106,7 @@ class Attacker {
     return open ?? { kind: 'won', schedules: String(this.#schedules), ...(remark && { remark }) };
   }
 
-  /** Null if the branch holds. */
+  /** Null if no attack succeeds in this branch. */
   async #one(branch: BranchSpec): Promise<Attack | null> {
     const { source, scenario } = this.mended;
     const { faults, maxFaults, copies } = this.#challenge;
@@ -108,11 +114,11 @@ class Attacker {
       ...{ kind: 'lost', source: this.#shown(text), branch: name, faults: count },
       ...{ isOtherInput: branch !== scenario.branches[0], ...(why && { why }) },
     });
-    // `violates` describes the start.
-    const [calm, stuck] = await this.#play(scenario, { ...branch, end: { ...branch.end, violates: null } });
-    if (eventsOf(calm.trace, 'run-stopped').length > 0) return cannotPlay('limit');
-    const lacksWork = eventsOf(calm.trace, 'expectation').some(({ met }) => !met);
-    if (lacksWork || calm.invariants.some(({ verdict }) => verdict === 'violated'))
+    // `violates` describes the author's starting code, not the student's.
+    const [withoutFaults, stuck] = await this.#play(scenario, { ...branch, end: { ...branch.end, violates: null } });
+    if (eventsOf(withoutFaults.trace, 'run-stopped').length > 0) return cannotPlay('limit');
+    const lacksWork = eventsOf(withoutFaults.trace, 'expectation').some(({ met }) => !met);
+    if (lacksWork || withoutFaults.invariants.some(({ verdict }) => verdict === 'violated'))
       return lost(source, branch.name, 0, stuck);
     const base = { source, scenario, branch: branch.name, variant: null, processes: copies };
     const { signal } = this.options;
@@ -131,7 +137,7 @@ class Attacker {
     if (signal?.aborted) return { kind: 'undecided', why: challengeTexts.stopped };
     if (refusal || search.ends.some(({ violated }) => violated.length > 0)) return cannotPlay(refusal ?? 'other');
     if (!search.complete) return { kind: 'undecided', why: challengeTexts.tooLarge };
-    const idle = calm.invariants.find(({ verdict, applies }) => applies && verdict === 'not-exercised');
+    const idle = withoutFaults.invariants.find(({ verdict, applies }) => applies && verdict === 'not-exercised');
     return idle ? { kind: 'undecided', why: challengeTexts.unchecked(idle.name) } : null;
   }
 
@@ -161,7 +167,10 @@ class Attacker {
     };
   }
 
-  /** As an ordinary scenario with the title of the challenge. The author's texts are about the start. */
+  /**
+   * The source as an ordinary scenario with the challenge's title. It drops `teaches`, which describes the starting
+   * code.
+   */
   #shown(source: string): string {
     return withKeys(source, { challenge: null, teaches: null, title: this.mended.scenario.title });
   }

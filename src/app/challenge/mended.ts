@@ -11,7 +11,7 @@ import { type LoadedScenario, parseFile } from '../load.js';
 import { aboutTables, lineAt, Mistake } from './mistakes.js';
 import { challengeTexts } from './texts.js';
 
-/** By the id of a part. One that is missing stays as at the start. */
+/** The student's texts, by the id of the part. A missing part keeps its starting text. */
 export type Texts = Readonly<Record<string, string>>;
 
 export interface Mended {
@@ -22,7 +22,7 @@ export interface Mended {
 const mostCharacters = 4000;
 const pathOf = ({ kind, of }: Part) => [kind === 'code' ? 'processes' : 'databases', of, kind];
 
-/** A phone and a word processor put in quotes and spaces of their own. */
+/** Undoes the typographic quotes, dashes and spaces that phones and word processors insert. */
 export function asTyped(text: string): string {
   return text
     .replace(/\r\n?/g, '\n')
@@ -39,7 +39,7 @@ export function mend({ file, scenario }: LoadedScenario, texts: Texts): Mended {
   const blocks = parts.map((part) => {
     const text = asTyped(texts[part.id] ?? part.start);
     check(part, text, scenario);
-    // With these ends, no text is empty, or is taken for a path or for the name of a built-in schema.
+    // This suffix keeps a text from being empty, or from being read as a path or the name of a built-in schema.
     return [pathOf(part), `${text}\n;\n--\n`] as const;
   });
   const source = withBlocks(file.text, blocks);

@@ -34,7 +34,7 @@ export class Mistake extends Error {
 
 export const lineAt = (text: string, offset: number) => text.slice(0, offset).split('\n').length;
 
-/** Such code wins only because the end of the code rolls back. */
+/** A remark for code that leaves a transaction open. Such code wins only because the program rolls back after it. */
 export function openTransactionIn({ processes }: Scenario): LocalText | null {
   const open = processes.find(
     ({ knobs: { code }, program }) => code !== undefined && leavesTransactionOpen(parseCode(code, program as CodeRole)),
@@ -59,11 +59,11 @@ export function mistakeInSetup({ subject, problem, statement }: ScenarioFailed, 
   return new Mistake(`schema:${database.name}`, offset === null ? null : lineAt(sql, Math.min(offset, last)), why);
 }
 
-/** An error of these classes is in the statement itself, so no retry helps. */
+/** These classes of SQLSTATE mean that the statement itself is wrong, so no retry helps. */
 const wrongStatement = /^(?:42|0A|3F)/;
 const shapeOf = (text: string) => text.replace(/\$\d+(?:::text(?=\s+is\s))?|(?<!:):\w+/gi, '?');
 
-/** PostgreSQL's own, by the id of the operation. */
+/** PostgreSQL's error messages, by the id of the operation. */
 type Messages = ReadonlyMap<number, string>;
 
 /** The first statement that PostgreSQL has not understood. */
@@ -74,7 +74,7 @@ export function mistakeInRun({ trace }: Run, messages: Messages, scenario: Scena
   return failed ? mistakeAt(failed, messages, scenario) : null;
 }
 
-/** Why work is left at the end: a statement that fails at every try, or a way through the code without `commit offset`. */
+/** Why work is left at the end: a statement fails at every try, or a path through the code has no `commit offset`. */
 export function whyStuck({ trace, invariants }: Run, messages: Messages, scenario: Scenario): LocalText | null {
   if (!invariants.some(({ name, verdict }) => name === 'drained' && verdict === 'violated')) return null;
   const operations = eventsOf(trace, 'operation');
@@ -82,10 +82,10 @@ export function whyStuck({ trace, invariants }: Run, messages: Messages, scenari
   const failed = statements.findLast(({ error, fault }) => error && !fault);
   const tries = statements.filter(({ actor, sql }) => actor === failed?.actor && sql?.text === failed.sql?.text);
   const code = failed && codeOf(failed.actor, scenario)?.code;
-  const isLasting = failed && tries.at(-1) === failed && tries.at(-2)?.error;
-  // An `on` section takes no error of its own lines.
-  const isTaken = code && sectionFor(failed.error?.code ?? '', code) && statementAt(failed, { ...code, catches: [] });
-  const mistake = isLasting && !isTaken ? mistakeAt(failed, messages, scenario) : null;
+  const failsAgain = failed && tries.at(-1) === failed && tries.at(-2)?.error;
+  // An `on` section does not catch the errors of its own lines.
+  const isCaught = code && sectionFor(failed.error?.code ?? '', code) && statementAt(failed, { ...code, catches: [] });
+  const mistake = failsAgain && !isCaught ? mistakeAt(failed, messages, scenario) : null;
   if (failed && mistake?.line) return challengeTexts.failsAgain(mistake.line, failed.actor, mistake.why);
   const last = statements.findLast(({ actor }) => codeOf(actor, scenario)?.role === 'handler');
   const hasCommitted = operations.some(({ name, id }) => name === 'commit-offset' && id > (last?.id ?? 0));

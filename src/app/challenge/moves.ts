@@ -19,14 +19,14 @@ export interface MoveTarget {
   readonly faults: readonly FaultKind[];
 }
 
-/** The first branch, before any move. */
+/** Plays the first branch without any move. */
 export async function startOf({ scenario, file }: LoadedScenario, server: DatabaseServer): Promise<EditedRun> {
   const branch = present(scenario.branches[0], 'branch');
   const base = { source: file.text, scenario, branch: branch.name, variant: null, processes: 1 };
   return uneditedRun(base, await runBranch(scenario, branch, server, { withPicture: true }));
 }
 
-/** The operations of processes that have no fault yet. An actor only brings the input. */
+/** The operations that a student may break: those of processes that have no fault yet. Actors only supply the input. */
 export function targetsOf({ points, scenario }: EditedRun, { faults }: Pick<Challenge, 'faults'>): MoveTarget[] {
   return points.flatMap(({ at, operation }) => {
     if (at === 'end' || !operation || operation.fault) return [];
@@ -45,7 +45,7 @@ export function violatesGoal({ invariants }: Run, { invariant }: BreakChallenge)
   return invariants.some(({ name, verdict }) => name === invariant && verdict === 'violated');
 }
 
-/** Edits may come from a link, so one that the challenge does not allow spoils the win. */
+/** Edits may come from a link, so the score checks them: an edit that the challenge does not allow prevents the win. */
 export function scoreOf(
   edited: EditedRun,
   challenge: BreakChallenge,

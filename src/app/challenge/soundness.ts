@@ -1,4 +1,4 @@
-// What `test` demands of a challenge: its start does not win, and its author's solution does.
+// What `test` checks in a challenge: the starting state does not win, and the author's solution does.
 
 import { present } from '../../common/base/assert.js';
 import type { LocalText } from '../../common/model/text.js';
