@@ -18,6 +18,8 @@ export function keyOf(change: LastingChange): string {
       return '[4]';
     case 'commit-transaction':
       return '[5]';
+    case 'confirm':
+      return JSON.stringify([6, change.source]);
   }
 }
 
@@ -33,6 +35,7 @@ export function commitOf(rows: readonly RowChange[]): LastingChange & { readonly
 export function changeOf(happening: Happening): LastingChange | null {
   if (happening.kind === 'commit') return commitOf(happening.rows);
   if (happening.kind === 'call') return { kind: 'call', stub: happening.call.stub, method: happening.call.method };
+  if (happening.kind === 'confirm') return { kind: 'confirm', source: happening.source };
   if (happening.kind !== 'broker') return null;
   const { event } = happening;
   if (event.kind === 'offset-committed') return { kind: 'offset-commit', group: event.group, topic: event.topic };

@@ -1,7 +1,7 @@
 import type { RowChange } from '../common/model/sql.js';
-import type { Subscriptions } from './harness/harness.js';
 import type { JournalChange, JournalStatement } from './harness/journal.js';
 import type { Lag, Reader } from './harness/kafka-view.js';
+import type { Subscriptions } from './harness/subscriptions.js';
 import type { Shift, State } from './state.js';
 
 /** The service at rest: before the first input, or after one. */
@@ -38,12 +38,14 @@ export interface CleanPlay {
   /** The tables that the idle service keeps writing, and its commits. */
   readonly idleWrites: readonly string[];
   readonly idleCommits: readonly (readonly RowChange[])[];
-  /** The tables that the idle service keeps asking. */
+  /** The tables that the idle service keeps asking, or reads through a publication. */
   readonly polled: readonly string[];
   /** The tables that each start of the service writes, and no input does. */
   readonly startWrites: readonly string[];
   /** Whether it waits for the oldest transaction of the whole server, as some relays do. */
   readonly readsSnapshots: boolean;
+  /** Whether it keeps a replication connection, and does not only call the functions of a slot. */
+  readonly streamsSlot: boolean;
   /** Names that may be those of topics. Empty unless a client has asked for the list of all topics. */
   readonly topicGuesses: readonly string[];
   /** By topic and partition. */
@@ -58,6 +60,12 @@ export interface CleanPlay {
 
 export function isSameReader(one: Reader, other: Reader): boolean {
   return one.group === other.group && one.topic === other.topic;
+}
+
+/** Whether the service leaves such a lag without any fault. A relay may confirm each transaction only with the next. */
+export function isUsualLag(lag: Lag, usual: readonly Lag[]): boolean {
+  const covers = (other: Lag) => isSameReader(lag, other) && (!lag.isOfSlot || lag.records <= other.records);
+  return lag.isFetched && usual.some(covers);
 }
 
 export const commitsOf = (changes: readonly JournalChange[]): (readonly RowChange[])[] =>

@@ -1,11 +1,12 @@
 import { present } from '../common/base/assert.js';
 import type { RowChange } from '../common/model/sql.js';
-import { type Checkpoint, type CleanPlay, commitsOf, isSameReader } from './checkpoint.js';
+import { type Checkpoint, type CleanPlay, commitsOf, isSameReader, isUsualLag } from './checkpoint.js';
 import { restlessness, unhandledRecord } from './clean-verdict.js';
-import { Harness, type Subscriptions } from './harness/harness.js';
-import type { Reader } from './harness/kafka-view.js';
+import { Harness } from './harness/harness.js';
+import type { Lag } from './harness/kafka-view.js';
 import type { SharedResources } from './harness/servers.js';
-import { startService } from './harness/start-service.js';
+import { awaitRelay, startService } from './harness/start-service.js';
+import type { Subscriptions } from './harness/subscriptions.js';
 import type { Judge } from './judge/judge.js';
 import { guessTopics, MissingTopics, tellsOfUnknownTopic, UnnamedTopic } from './missing-topics.js';
 import { CannotVerify } from './result.js';
@@ -72,9 +73,7 @@ async function topicGuesses(harness: Harness, [first]: readonly Checkpoint[]): P
 async function playInputs(harness: Harness, options: CleanOptions, checkpoints: Checkpoint[]): Promise<CleanPlay> {
   const { coldQuietTime, tail, isSecond, onInput } = options;
   const { journal, resources } = harness;
-  const begun = harness.now;
-  await startService(harness);
-  const startMilliseconds = harness.now - begun;
+  const startMilliseconds = await startWithRelay(harness);
   await harness.watchTables();
   journal.active();
   const quietTime = await watchIdle(harness, options, checkpoints);
@@ -96,22 +95,27 @@ async function playInputs(harness: Harness, options: CleanOptions, checkpoints: 
     isSecond ? 0 : await awaitLastRecords(harness, checkpoints),
     await watchTail(harness, tail),
   );
+  if (resources.service.processes.length > 1 && journal.kafka.records.length === 0 && tail > 0)
+    await awaitRelay(harness);
   const exit = journal.exits[exitsAtStart];
   if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
   const [late, end, idle] = [subscriptionsOf(harness), await harness.state(), journal.takeChanges()];
   const play = {
     ...{ checkpoints, end, shift, startMilliseconds, quietTime, longestPause, readsSnapshots },
-    lags: journal.kafka.lags(),
+    lags: journal.lags(),
     subscriptions: late,
     hasLateReader:
-      late.topics.some((topic) => !early.topics.includes(topic)) || late.readers.length > early.readers.length,
+      late.topics.some((topic) => !early.topics.includes(topic)) ||
+      late.readers.length > early.readers.length ||
+      late.slots.length > early.slots.length,
     idleWrites: tablesWritten(idle, 2),
     idleCommits: commitsOf(idle),
-    polled: journal.tablesAsked(end.tables),
+    polled: [...journal.tablesAsked(end.tables), ...journal.slots.tables()],
     topicGuesses: await topicGuesses(harness, checkpoints),
     recordCounts: new Map(late.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
     withoutAcks: [...journal.kafka.withoutAcks].sort(),
     sessions: harness.servers.proxy?.sessions() ?? 0,
+    streamsSlot: (harness.servers.proxy?.streams().length ?? 0) > 0,
     log: harness.log(),
     wholeLog: harness.first.copy.log(Number.POSITIVE_INFINITY),
   };
@@ -127,6 +131,17 @@ async function feedOrFail(harness: Harness, index: number): Promise<number | nul
   const part = harness.client.unsaved(present(harness.service.input[index], 'input'));
   if (part) throw new CannotVerify({ kind: 'not-saved', input: index, from: part.from, ...reply });
   return reply.isCommand ? null : reply.status;
+}
+
+/** Returns how long it has taken. If the setup creates a publication, a relay may be yet to come. */
+async function startWithRelay(harness: Harness): Promise<number> {
+  const { setup, elsewhere } = harness.service;
+  const begun = harness.now;
+  await startService(harness);
+  const started = harness.now;
+  const files = setup.flatMap((step) => (step.kind === 'sql' && !elsewhere.relay ? step.files : []));
+  if (files.some(({ text }) => /\bcreate\s+publication\b/i.test(text))) await awaitRelay(harness);
+  return (harness.journal.slots.sources().length > 0 ? harness.now : started) - begun;
 }
 
 /** Adds the first checkpoint. Returns the quiet time, which a poll that has shown meanwhile makes longer. */
@@ -181,7 +196,7 @@ async function tablesOfStart(
     1,
   );
   const candidates = (first?.state.tables ?? []).filter(({ name, rows }) => rows.length > 0 && !ofInput.includes(name));
-  if (candidates.length === 0 || journal.kafka.lags().length > 0) return [];
+  if (candidates.length === 0 || journal.lags().length > 0) return [];
   const before = await harness.state();
   await harness.restart('stopped');
   await harness.waitWhile(
@@ -197,9 +212,9 @@ export function changedTables(judge: Judge, before: State, after: State): string
   return [...new Set(judge.compare(before, after).flatMap(({ place }) => (place.kind === 'table' ? place.name : [])))];
 }
 
-function subscriptionsOf({ journal: { kafka } }: Harness): Subscriptions {
+function subscriptionsOf({ journal: { kafka, slots } }: Harness): Subscriptions {
   const topics = kafka.fetchedTopics().filter((topic) => kafka.fetchedLately.has(topic));
-  return { readers: kafka.readers().filter(({ group }) => kafka.isStable(group)), topics };
+  return { readers: kafka.readers().filter(({ group }) => kafka.isStable(group)), topics, slots: slots.sources() };
 }
 
 /** Waits for silence. A consumer that has not committed gets longer, unless it did not commit before either. */
@@ -207,7 +222,7 @@ async function comeToRest(
   harness: Harness,
   input: number,
   quietTime: number,
-  lagging: readonly Reader[],
+  lagging: readonly Lag[],
 ): Promise<Checkpoint> {
   const { journal, service } = harness;
   const begun = harness.now;
@@ -215,10 +230,8 @@ async function comeToRest(
   let previous = await harness.state();
   let [silence, longestPause] = [0, 0];
   for (let state = previous; ; state = await harness.state()) {
-    const lags = journal.kafka.lags();
-    const awaitsCommit =
-      journal.kafka.hasOpenTransaction ||
-      lags.some((lag) => !lag.isFetched || !lagging.some((other) => isSameReader(lag, other)));
+    const lags = journal.lags();
+    const awaitsCommit = journal.kafka.hasOpenTransaction || lags.some((lag) => !isUsualLag(lag, lagging));
     const exit = harness.crashLoop();
     if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
     if (journal.idleFor < silence) longestPause = Math.max(longestPause, silence);

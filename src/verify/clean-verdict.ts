@@ -33,7 +33,7 @@ export function unhandledRecord(
   service: Service,
 ): { lag: Lag; input: number } | null {
   const isHandled = (input: number) => checkpoints[input + 1]?.changes.some(({ followsFetch }) => followsFetch);
-  for (const lag of checkpoints.at(-1)?.lagging ?? []) {
+  for (const lag of checkpoints.at(-1)?.lagging.filter(({ isOfSlot }) => !isOfSlot) ?? []) {
     const inputs = inputsBehind(lag, checkpoints, service);
     const input = inputs[inputs.findLastIndex(isHandled) + 1];
     if (input !== undefined) return { lag, input };
@@ -45,13 +45,15 @@ export function cleanWarningsOf(service: Service, { checkpoints, lags, end }: Cl
   const outboxes = service.elsewhere.relay ? [] : judge.roles.tablesOf('unsent-outbox');
   const behind = service.elsewhere.offsets
     ? []
-    : lags.filter((lag) => inputsBehind(lag, checkpoints, service).length > 0);
+    : // A relay may confirm each transaction only with the next, as Debezium does.
+      lags.filter((lag) => inputsBehind(lag, checkpoints, service).length > (lag.isOfSlot ? 1 : 0));
   const readers = new Map(behind.map((lag) => [JSON.stringify([lag.group, lag.topic]), lag]));
   return [
     ...outboxes.map((table) => ({ kind: 'unsent-outbox', table }) as const),
     ...repeatsOf(service, checkpoints[0]?.state ?? end, end),
     ...[...readers.values()].map(
-      ({ group, topic, hasCommitted }) => ({ kind: 'uncommitted', group, topic, hasCommitted }) as const,
+      ({ group, topic, hasCommitted, isOfSlot }): CleanWarning =>
+        isOfSlot ? { kind: 'slot-lag', source: topic } : { kind: 'uncommitted', group, topic, hasCommitted },
     ),
   ];
 }

@@ -3,8 +3,8 @@ import { type CleanPlay, commitsOf } from './checkpoint.js';
 import { type CleanOptions, playClean, quietTimeFor, Restless } from './clean-run.js';
 import { disagreement } from './clean-verdict.js';
 import { severalDatabases } from './database-names.js';
-import type { Subscriptions } from './harness/harness.js';
 import type { SharedResources } from './harness/servers.js';
+import type { Subscriptions } from './harness/subscriptions.js';
 import { Judge, type JudgeOptions } from './judge/judge.js';
 import { MissingTopics, tellsOfUnknownTopic, UnnamedTopic } from './missing-topics.js';
 import { CannotVerify, type Progress } from './result.js';
@@ -52,7 +52,7 @@ export async function learnReference(
 
 /** What one attempt at the clean runs hands on to the next. */
 class CleanRuns {
-  #subscriptions: Subscriptions = { readers: [], topics: [] };
+  #subscriptions: Subscriptions = { readers: [], topics: [], slots: [] };
   #quietTimes: readonly number[] = timing.firstQuietTimes;
   readonly #fullTail: number;
   #tails: readonly [first: number, second: number];
@@ -180,10 +180,9 @@ class CleanRuns {
       polled: union(seen.polled, first.polled),
       shifted: second.shift ? { run, shift: second.shift } : seen.shifted,
     };
-    this.#subscriptions =
-      second.subscriptions.topics.length > first.subscriptions.topics.length
-        ? second.subscriptions
-        : first.subscriptions;
+    const [one, other] = [first.subscriptions, second.subscriptions];
+    const { slots } = other.slots.length > one.slots.length ? other : one;
+    this.#subscriptions = { ...(other.topics.length > one.topics.length ? other : one), slots };
     this.#idleWrites = union(this.#idleWrites, background, first.idleWrites);
   }
 

@@ -19,6 +19,9 @@ export type Happening = { readonly at: number } & (
   | { readonly kind: 'fetched'; readonly topic: string; readonly partition: number; readonly offset: number }
   | { readonly kind: 'commit'; readonly rows: readonly RowChange[] }
   | { readonly kind: 'call'; readonly call: Call }
+  /** The relay has got a transaction from the slot with this source, or has confirmed a position to it. */
+  | { readonly kind: 'decoded'; readonly source: string }
+  | { readonly kind: 'confirm'; readonly source: string }
   /** If the change has lasted, it has its own happening just before. */
   | {
       readonly kind: 'fault';
@@ -28,7 +31,7 @@ export type Happening = { readonly at: number } & (
   | { readonly kind: 'fault'; readonly change: LastingChange; readonly fault: 'error'; readonly code: string }
   /** `shape` is null for a login, and `code` for a connection that dies. */
   | { readonly kind: 'statement-fault'; readonly shape: string | null; readonly code: string | null }
-  | { readonly kind: 'server'; readonly server: ServerRestart['server']; readonly what: 'away' | 'back' }
+  | { readonly kind: 'server'; readonly server: ServerRestart['server']; readonly what: 'away' | 'back' | 'silent' }
   /** `stopped` is the SIGTERM of the restart before a difference counts, and `terminated` that of a deployment. */
   | {
       readonly kind: 'service';
@@ -47,6 +50,7 @@ export type Stuck =
   | { readonly name: 'stuck'; readonly how: 'crash-loop'; readonly process: string }
   /** It runs, but has not come up again. */
   | { readonly name: 'stuck'; readonly how: 'no-start' }
+  | { readonly name: 'stuck'; readonly how: 'slot'; readonly source: string; readonly transactions: number }
   | {
       readonly name: 'stuck';
       readonly how: 'lag';
@@ -130,6 +134,8 @@ export type CleanWarning =
   | { readonly kind: 'unsent-outbox'; readonly table: string }
   /** One event has gone out more often than there are inputs. */
   | { readonly kind: 'sent-again'; readonly topic: string; readonly copies: number }
+  /** The relay leaves more than the last input unconfirmed in its replication slot. */
+  | { readonly kind: 'slot-lag'; readonly source: string }
   /** The group has handled records of the topic, and has not committed them. */
   | { readonly kind: 'uncommitted'; readonly group: string; readonly topic: string; readonly hasCommitted: boolean };
 
@@ -152,6 +158,8 @@ export type Hint =
   | { readonly kind: 'topic-created'; readonly topic: string }
   /** The service produces with acks=0, so it never learns of a lost record. */
   | { readonly kind: 'no-acks'; readonly topic: string }
+  /** A slot has one reader, so no schedule starts a second copy. */
+  | { readonly kind: 'one-copy' }
   /** The relay of this outbox marks no row, and no two inputs can add to it at once. */
   | { readonly kind: 'no-free-pair'; readonly table: string }
   /** Its records are binary, and the judge cannot tell their fields apart. */
@@ -174,6 +182,8 @@ export type Obstacle =
   | { readonly kind: 'not-listening'; readonly process: string; readonly port: number }
   /** No consumer reads the input's topic. `reads` are the topics that the service does read. */
   | { readonly kind: 'topic-not-read'; readonly topic: string; readonly reads: readonly string[] }
+  /** The service has read this slot in an earlier run, but now does not before its input. */
+  | { readonly kind: 'slot-not-read'; readonly source: string }
   /** A helper has exited, or with a null `status` does not listen on its port. */
   | { readonly kind: 'helper-failed'; readonly process: string; readonly status: string | null; readonly port: number }
   | ({ readonly kind: 'request-failed'; readonly input: number } & Reply)

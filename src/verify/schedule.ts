@@ -8,6 +8,8 @@ export type LastingChange =
   | { readonly kind: 'commit'; readonly writes: readonly Write[] }
   | { readonly kind: 'produce'; readonly topic: string }
   | { readonly kind: 'offset-commit'; readonly group: string; readonly topic: string }
+  /** A relay confirms a position to a replication slot, which is known by its publications or else by its plugin. */
+  | { readonly kind: 'confirm'; readonly source: string }
   /** A step of a Kafka transaction. What the transaction has produced lasts only once it commits. */
   | { readonly kind: 'send-offsets' }
   | { readonly kind: 'commit-transaction' }
@@ -79,6 +81,8 @@ export interface ServerRestart {
   readonly kind: 'server-restart';
   readonly input: number;
   readonly server: 'postgres' | 'kafka';
+  /** Only the streams of replication slots end, and their clients are not told. */
+  readonly isSilent?: true;
 }
 
 /** `garbage` is a record before the input. With `refusal`, PostgreSQL never runs this write with this value of the input. */

@@ -17,6 +17,6 @@ test('a kill in the middle of a restart leaves one running service', { timeout: 
     await Promise.all([harness.restart('stopped'), harness.restart('killed')]);
     return harness.first.isRunning;
   };
-  const isRunning = Harness.with(resources, {} as Judge, { readers: [], topics: [] }, restartTwice);
+  const isRunning = Harness.with(resources, {} as Judge, { readers: [], topics: [], slots: [] }, restartTwice);
   expect(await isRunning.finally(() => launcher.close())).toBe(true);
 });

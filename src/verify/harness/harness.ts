@@ -9,20 +9,13 @@ import { Client } from './client.js';
 import { shareHelpers, startHelpers } from './helpers.js';
 import { acceptsConnections } from './http-input.js';
 import { Journal } from './journal.js';
-import type { Reader } from './kafka-view.js';
 import type { Reply } from './reply.js';
 import { Servers, type SharedResources } from './servers.js';
 import { awaitedDatabase, setUp } from './set-up.js';
+import { missingSubscription, type Subscriptions } from './subscriptions.js';
 import { type Exit, Supervisor } from './supervisor.js';
 
 const logLines = 12;
-
-/** What a service does once it is up, beyond what its input demands. The clean run learns it. */
-export interface Subscriptions {
-  readonly readers: readonly Reader[];
-  /** Also the topics that it reads without a group. */
-  readonly topics: readonly string[];
-}
 
 /** The service with servers of its own, for one run, or for one after another. */
 export class Harness {
@@ -168,17 +161,17 @@ export class Harness {
   }
 
   /** What the service has yet to do before it can take input; null if nothing. */
-  async notReady(): Promise<{ what: 'process' | 'login' | 'listener' | 'topic' | 'group'; name: string } | null> {
+  async notReady(): Promise<{
+    what: 'process' | 'login' | 'listener' | 'topic' | 'group' | 'slot';
+    name: string;
+  } | null> {
     const { service, journal, subscriptions } = this;
     if (!this.#copies.every(({ isRunning }) => isRunning)) return { what: 'process', name: '' };
     const database = awaitedDatabase(service, journal);
     if (database !== null) return { what: 'login', name: database };
-    const fetched = journal.kafka.fetchedTopics();
     const sent = service.input.flatMap((input) => (input.kind === 'send' ? [input.topic] : []));
-    const topic = [...sent, ...subscriptions.topics].find((each) => !fetched.includes(each));
-    if (topic !== undefined) return { what: 'topic', name: topic };
-    const reader = subscriptions.readers.find(({ group }) => !journal.kafka.isStable(group));
-    if (reader) return { what: 'group', name: reader.group };
+    const missing = missingSubscription(subscriptions, sent, journal);
+    if (missing) return missing;
     for (const name of receiversOf(service)) if (!(await this.isListening(name))) return { what: 'listener', name };
     return null;
   }

@@ -1,4 +1,5 @@
 import type { RowChange } from '../../common/model/sql.js';
+import type { SlotEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
 import type { Statement } from '../../servers/wire/postgres-proxy/statements.js';
 import type { Clock } from '../clock.js';
 import { localName, splitStatement } from '../database-names.js';
@@ -7,8 +8,9 @@ import type { LastingChange } from '../schedule.js';
 import type { Call, State } from '../state.js';
 import { shapeOf, tablesNamed } from '../statement.js';
 import { timing } from '../timing.js';
-import { KafkaView } from './kafka-view.js';
+import { KafkaView, type Lag } from './kafka-view.js';
 import { LogNews } from './log-news.js';
+import { SlotView } from './slot-view.js';
 import type { Exit } from './supervisor.js';
 
 type Untimed<Each> = Each extends unknown ? Omit<Each, 'at'> : never;
@@ -42,6 +44,7 @@ export interface JournalStatement extends Statement {
 /** All that the servers have seen of the service in one schedule. Times are those of the clock. */
 export class Journal {
   readonly kafka = new KafkaView();
+  readonly slots = new SlotView();
   readonly news = new LogNews();
   readonly calls: Call[] = [];
   /** From the first input on. */
@@ -101,6 +104,21 @@ export class Journal {
     for (const { table, kind, before } of this.#firstInputAt === null ? [] : rows)
       if (kind === 'delete' && before && this.deleted.length < most.happenings)
         this.deleted.push({ table, row: before });
+  }
+
+  slot(event: SlotEvent): void {
+    const { source } = event.slot;
+    this.slots.apply(event);
+    if (event.what === 'sent') this.add({ kind: 'decoded', source });
+    if (event.what !== 'confirmed') return;
+    this.changed({ kind: 'confirm', source });
+    this.add({ kind: 'confirm', source });
+    this.active();
+  }
+
+  /** Of groups and of replication slots. */
+  lags(): Lag[] {
+    return [...this.kafka.lags(), ...this.slots.lags()];
   }
 
   takeChanges() {
@@ -189,6 +207,7 @@ export class Journal {
 
   serviceStarts(): void {
     this.kafka.serviceStarts();
+    this.slots.serviceStarts();
     this.logins = 0;
     this.reached.clear();
     this.sqlErrors = 0;

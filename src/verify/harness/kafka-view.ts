@@ -12,6 +12,8 @@ export interface Reader {
 }
 
 export interface Lag extends Reader {
+  /** A replication slot has no group. Its `topic` is its source, and its `records` are transactions. */
+  readonly isOfSlot?: true;
   readonly partition: number;
   readonly records: number;
   /** Whether the consumer has at least fetched them. */

@@ -5,10 +5,10 @@ import type { Address, Cluster } from '../../servers/wire/kafka/cluster.js';
 import { forwardedCluster } from '../../servers/wire/kafka/forward/forwarded-cluster.js';
 import { OwnClient, ownClientId } from '../../servers/wire/kafka/own-client.js';
 import { type KafkaPort, openKafkaPort } from '../../servers/wire/kafka/port.js';
-import type { PortEvent, Refusal } from '../../servers/wire/kafka/port-event.js';
+import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
 import { simulatedCluster } from '../../servers/wire/kafka/simulated/simulated-cluster.js';
 import { openPostgresProxy, type PostgresProxy } from '../../servers/wire/postgres-proxy/proxy.js';
-import type { ProxyEvent, ProxyRefusal } from '../../servers/wire/postgres-proxy/proxy-event.js';
+import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
 import type { StatementWatcher } from '../../servers/wire/postgres-proxy/statements.js';
 import { commitOf } from '../change.js';
 import type { Clock } from '../clock.js';
@@ -22,6 +22,7 @@ import { CannotVerify, type Refused } from '../result.js';
 import type { Service } from '../service-file/service.js';
 import type { Call } from '../state.js';
 import { openClientPort } from './client-port.js';
+import { fatalPostgresRefusals, fatalRefusals } from './fatal-refusals.js';
 import { Gate } from './gate.js';
 import type { Journal } from './journal.js';
 import { type CallRule, openStub, type StubOwner } from './stub-server.js';
@@ -41,15 +42,6 @@ export interface SharedResources {
   /** Gets each request that a server of ours has turned away. */
   onRefused(refused: Refused): void;
 }
-
-/** After one of these the service cannot work, however long we wait. */
-const fatalRefusals: readonly Refusal['reason'][] = ['tls', 'sasl', 'consumer-protocol', 'share-groups', 'foreign'];
-const fatalPostgresRefusals: readonly ProxyRefusal['reason'][] = [
-  'replication',
-  'physical-replication',
-  'slot-name',
-  'unknown-database',
-];
 
 const mostShiftedPartitions = 32;
 
@@ -133,7 +125,8 @@ export class Servers {
 
   /** Lets all that faults hold go on, or ends it without an effect. */
   endHolds(how: 'release' | 'drop'): void {
-    for (const faults of [this.port.faults, this.proxy?.faults, this.callFaults]) faults?.[how]();
+    for (const faults of [this.port.faults, this.proxy?.faults, this.proxy?.confirmFaults, this.callFaults])
+      faults?.[how]();
   }
 
   /** Removes all faults, gates and records, and the committed offsets that `keeps` does not pick. */
@@ -190,6 +183,9 @@ export class Servers {
           if (fault) return fault;
         }
         return null;
+      },
+      async change() {
+        for (const watcher of watchers) await watcher.change?.();
       },
       login: () => watchers.map((watcher) => watcher.login?.()).find(Boolean) ?? null,
     };
@@ -278,7 +274,8 @@ export class Servers {
     }
     if (event.kind === 'statement') journal.statement(event.text, event.database);
     if (event.kind === 'error') journal.sqlErrors++;
-    if (event.kind === 'fault') this.onFired.get(event.rule)?.(event.code);
+    if (event.kind === 'slot') journal.slot(event);
+    if (event.kind === 'fault' || event.kind === 'confirm-fault') this.onFired.get(event.rule)?.(event.code);
     if (event.kind === 'bug') this.fail(event.error);
     if (event.kind === 'refused')
       this.#refused(

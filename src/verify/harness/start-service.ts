@@ -40,11 +40,18 @@ export async function startService(harness: Harness): Promise<void> {
   }
 }
 
+/** Nothing tells the first clean run that a relay is yet to read its slot, apart from a process that is still busy. */
+export async function awaitRelay(harness: Harness): Promise<void> {
+  const end = harness.now + harness.service.startTimeout;
+  const isMissing = async () => harness.journal.slots.sources().length === 0;
+  while (harness.now < end && (await isBusy(harness, isMissing)) && (await isMissing()));
+}
+
 /** A JVM that loads its classes uses the processor, and one that waits for a wrong address hardly does. */
-async function isBusy(harness: Harness): Promise<boolean> {
+async function isBusy(harness: Harness, waits = async () => (await harness.notReady()) !== null): Promise<boolean> {
   const { copy } = harness.first;
   const before = copy.processorTime();
-  await harness.waitWhile(async () => (await harness.notReady()) !== null, busy.window);
+  await harness.waitWhile(waits, busy.window);
   return copy.processorTime() - before > busy.share * busy.window;
 }
 
@@ -74,6 +81,7 @@ function obstacleOf(
   const exit = journal.exits.at(-1);
   if (what === 'process' && exit) return { kind: 'exits', process: exit.process, status: exit.status };
   if (what === 'login') return { kind: 'no-postgres', ...(name !== '' && { database: name }) };
+  if (what === 'slot') return { kind: 'slot-not-read', source: name };
   if (what === 'listener') return { kind: 'not-listening', process: name, port: first.copy.portOf(name) };
   if (what !== 'topic' || journal.kafkaRequests === 0) return { kind: 'no-kafka' };
   return { kind: 'topic-not-read', topic: name, reads: journal.kafka.fetchedTopics() };

@@ -30,7 +30,8 @@ export function backlogOf({ reference }: Planning, inputs: readonly number[]): O
 export function backlogPlans(planning: Planning): Record<'backlog' | 'race' | 'deploy' | 'rebalance', Plan[]> {
   const { service, reference, mayCopy } = planning;
   const { judge, subscriptions } = reference;
-  const hasQueue = subscriptions.topics.length > 0 || judge.roles.tablesOf('outbox').length > 0;
+  const hasQueue =
+    subscriptions.topics.length + subscriptions.slots.length > 0 || judge.roles.tablesOf('outbox').length > 0;
   const plans: ReturnType<typeof backlogPlans> = { backlog: [], race: [], deploy: [], rebalance: [] };
   for (const inputs of runsOf(service)
     .filter(({ length }) => length > 1 && hasQueue)

@@ -26,7 +26,8 @@ const mostSites = 4;
  */
 export function planOf(service: Service, reference: Reference): { clean: CleanRun; schedules: Schedule[] } {
   const sites = sitesOf(service, reference);
-  const planning: Planning = { service, reference, sites, mayCopy: service.hasCopies && !copiesSharePort(service) };
+  const hasCopies = service.hasCopies && reference.subscriptions.slots.length === 0;
+  const planning: Planning = { service, reference, sites, mayCopy: hasCopies && !copiesSharePort(service) };
   const clean = cleanRunOf(planning);
   const at = (kind: ChangeFault['kind'], fits: (found: FoundSite) => boolean) =>
     distinct(sites.chosen.filter(fits)).map((site) => alone({ kind, site }));
@@ -52,9 +53,9 @@ export function planOf(service: Service, reference: Reference): { clean: CleanRu
     ]),
     ...numbered(
       'outage',
-      at('outage', ({ site }) => site.change.kind !== 'offset-commit' && site.change.kind !== 'send-offsets'),
+      at('outage', ({ site }) => !['offset-commit', 'send-offsets', 'confirm'].includes(site.change.kind)),
     ),
-    ...numbered('two-copies', service.hasCopies ? at('takeover', mayHandleRecord) : []),
+    ...numbered('two-copies', hasCopies ? at('takeover', mayHandleRecord) : []),
     ...numbered('backlog', backlogs.backlog),
     ...numbered('race', [...backlogs.race, ...racePlans(planning)]),
     ...numbered('statement', statementPlans(planning)),
@@ -86,11 +87,15 @@ function restartsOf({ service, reference, sites }: Planning): Schedule[] {
     kafka: changes.includes('produce') || reference.subscriptions.topics.length > 0,
   };
   const input = Math.min(1, service.input.length - 1);
-  return (['postgres', 'kafka'] as const).flatMap((server) =>
+  const restarts = (['postgres', 'kafka'] as const).flatMap((server): Schedule | [] =>
     uses[server]
       ? { id: `restart-${server}`, kind: 'restart', ...alone({ kind: 'server-restart', server, input }) }
       : [],
   );
+  const silence = alone({ kind: 'server-restart', server: 'postgres', input, isSilent: true });
+  return reference.plays[0].streamsSlot
+    ? [...restarts, { id: 'restart-silent', kind: 'restart', ...silence }]
+    : restarts;
 }
 
 function cleanRunOf(planning: Planning): CleanRun {
@@ -122,6 +127,7 @@ function cleanRunOf(planning: Planning): CleanRun {
       ...hintsOf(service, reference),
       ...created.map(({ name }) => ({ kind: 'topic-created', topic: name }) as const),
       ...unbroken(sites, reference),
+      ...(service.hasCopies && reference.subscriptions.slots.length > 0 ? [{ kind: 'one-copy' } as const] : []),
       ...unracedOutboxes(planning).map((table) => ({ kind: 'no-free-pair', table }) as const),
     ],
     warnings: cleanWarningsOf(service, reference.plays[0], reference.judge),

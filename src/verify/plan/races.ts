@@ -54,7 +54,10 @@ export function unracedOutboxes(planning: Planning): string[] {
     .flatMap(({ site: { change } }) => (change.kind === 'commit' ? change.writes : []));
   const isTailed = (name: string) => writes.every(({ table, kind }) => table !== name || kind === 'insert');
   const isRaced = pairsOf(planning).some(({ conflict }) => conflict !== 'row');
-  return isRaced ? [] : reference.judge.roles.tablesOf('outbox').filter(isTailed);
+  // A slot sends rows in the order of their commits.
+  return isRaced || reference.subscriptions.slots.length > 0
+    ? []
+    : reference.judge.roles.tablesOf('outbox').filter(isTailed);
 }
 
 function commitsOf({ sites }: Planning, input: number): Site[] {

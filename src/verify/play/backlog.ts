@@ -15,13 +15,18 @@ export class Backlog {
     readonly reference: Reference,
   ) {
     const outboxes = reference.judge.roles.tablesOf('outbox');
-    this.#hasOutbox = outboxes.length > 0;
+    const hasSlot = reference.subscriptions.slots.length > 0;
+    this.#hasOutbox = outboxes.length > 0 || hasSlot;
     harness.servers.watchers.push({
       statement: async (statement) => {
-        const adds = statement.verb === 'INSERT' || statement.kind === 'other';
-        if (!adds && tablesNamed(textOf(statement), outboxes).length > 0) await this.#outbox.pass();
+        const { text, verb, kind } = statement;
+        // With a slot, a request may delete the row that it has just inserted.
+        const adds = verb === 'INSERT' || kind === 'other' || (hasSlot && verb === 'DELETE');
+        const reads = !adds && tablesNamed(textOf(statement), outboxes).length > 0;
+        if (reads || /\bpg_logical_slot_/i.test(text)) await this.#outbox.pass();
         return null;
       },
+      change: () => this.#outbox.pass(),
     });
     harness.servers.gates.push(this.#outbox);
   }

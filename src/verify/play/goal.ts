@@ -1,5 +1,5 @@
 import { present } from '../../common/base/assert.js';
-import { type Checkpoint, isSameReader } from '../checkpoint.js';
+import { type Checkpoint, isUsualLag } from '../checkpoint.js';
 import type { Harness } from '../harness/harness.js';
 import type { Lag } from '../harness/kafka-view.js';
 import { isSuccess, type Reply } from '../harness/reply.js';
@@ -58,8 +58,7 @@ export class Goal {
 
   /** The records that may still be handled, or handled again. */
   lags(): Lag[] {
-    const lagsAnyway = (lag: Lag) => lag.isFetched && this.after.lagging.some((other) => isSameReader(lag, other));
-    return this.harness.journal.kafka.lags().filter((lag) => !lagsAnyway(lag));
+    return this.harness.journal.lags().filter((lag) => !isUsualLag(lag, this.after.lagging));
   }
 
   /**
@@ -77,7 +76,7 @@ export class Goal {
       const idle = Math.min(journal.idleFor, now - upSince);
       const isCommitted = this.lags().length === 0 && !journal.kafka.hasOpenTransaction;
       // Without a commit, only time shows that a record has been handled.
-      const needed = journal.kafka.lags().length > 0 ? Math.max(quiet, this.reference.quietTime) : quiet;
+      const needed = journal.lags().length > 0 ? Math.max(quiet, this.reference.quietTime) : quiet;
       if (isBusy()) continue;
       if (match !== 'stalled' && isCommitted && !notReady && idle >= needed) return match;
       const isRestless = now - begun > service.startTimeout + service.patience;

@@ -107,7 +107,8 @@ export async function lastChance(
  */
 function holdsNoWork({ harness, reference, after }: Goal, before: State, state: State): boolean {
   const equals = (clean: State) => reference.judge.hasSameRows(clean, state);
-  return hasOnlyOurState(harness.service) && (equals(after.state) || equals(before));
+  const isInTables = hasOnlyOurState(harness.service) && harness.journal.slots.lags().length === 0;
+  return isInTables && (equals(after.state) || equals(before));
 }
 
 export function findingOf(goal: Goal, before: State, found: State, isDown: boolean): Finding {
@@ -120,6 +121,7 @@ export function findingOf(goal: Goal, before: State, found: State, isDown: boole
   let stuck: Stuck | null = null;
   if (exit) stuck = { name: 'stuck', how: 'crash-loop', process: exit.process };
   else if (isDown) stuck = { name: 'stuck', how: 'no-start' };
+  else if (lag?.isOfSlot) stuck = { name: 'stuck', how: 'slot', source: lag.topic, transactions: lag.records };
   else if (lag) stuck = { name: 'stuck', how: 'lag', group: lag.group, topic: lag.topic, records: lag.records };
   // What is missing may be missing because the service is stuck. What is doubled stays doubled.
   const plain = (named?.name === 'doubled' ? named : (stuck ?? named)) ?? { name: 'different' };

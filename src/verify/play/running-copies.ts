@@ -31,12 +31,16 @@ const mostMisses = 6;
 
 /**
  * Sequences and offsets go on in a running copy, so the clean run that began with higher ones must have agreed. A
- * service with other state than ours cannot be put back.
+ * service with other state than ours cannot be put back, and a replication slot would publish what we put back.
  */
-export function mayReuse({ resources, plays, mayShift }: Reference, reuse: VerifyOptions['reuse']): boolean {
+export function mayReuse(
+  { resources, plays, mayShift, subscriptions }: Reference,
+  reuse: VerifyOptions['reuse'],
+): boolean {
   const isSlow = plays.every(({ startMilliseconds }) => startMilliseconds >= timing.slowStart);
   const isWanted = reuse === undefined ? isSlow : reuse;
-  return isWanted && mayShift && hasOnlyOurState(resources.service) && resources.realKafka === null;
+  const canRewind = hasOnlyOurState(resources.service) && subscriptions.slots.length === 0;
+  return isWanted && mayShift && canRewind && resources.realKafka === null;
 }
 
 /** Hands out copies of the service: one that runs already if there is one, and else a fresh one. */

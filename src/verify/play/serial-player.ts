@@ -111,6 +111,8 @@ export class SerialPlayer extends Player {
     )
       return false;
     const isInputTopic = (topic: string) => input.kind === 'send' && input.topic === topic;
-    return lags.every(({ topic }) => isInputTopic(topic) || harness.journal.kafka.partitionsOf(topic) === 1);
+    return lags.every(
+      ({ topic, isOfSlot }) => isOfSlot || isInputTopic(topic) || harness.journal.kafka.partitionsOf(topic) === 1,
+    );
   }
 }

@@ -6,8 +6,9 @@ import { fileURLToPath } from 'node:url';
 
 const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'inbox-sim-services');
 const usage = `Usage: npm run services -- [name...] [option...] [flag of verify...]
-  names       go, spring, default-error-handler, auto-commit, read-message
-              (default: these five); labelled or reported, or a part such
+  names       go, spring, default-error-handler, auto-commit, read-message,
+              debezium
+              (default: all these); labelled or reported, or a part such
               as labelled/2/right or reported/07
   --repeat N  verify each service N times
   --build     only build

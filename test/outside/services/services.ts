@@ -48,6 +48,15 @@ export const services: Readonly<Record<string, TestedService>> = {
     build: 'go build -o bin/stock',
     findings: ['Lost'],
   },
+  debezium: {
+    source: 'test/outside/services/debezium',
+    files: [
+      ...['pom.xml', 'package.json', 'service.yaml', 'database.mjs'],
+      ...['shop', 'billing'].flatMap((name) => [`${name}.mjs`, `${name}.sql`]),
+    ],
+    build: 'npm install --silent && mvn -q -B dependency:copy-dependencies -DoutputDirectory=lib',
+    findings: [],
+  },
 };
 
 /** The service's files after its edits. */

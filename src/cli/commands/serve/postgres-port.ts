@@ -1,7 +1,12 @@
 import { UsageError } from '../../../app/errors.js';
 import { words as cliWords, currentLanguage, fileErrorText, serverErrorText } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
-import { proxyRefusalText, tellCommit, tellCommitFault } from '../../../output/report/serve/commit-lines.js';
+import {
+  proxyRefusalText,
+  tellCommit,
+  tellCommitFault,
+  tellConfirm,
+} from '../../../output/report/serve/commit-lines.js';
 import type { PortNarrator } from '../../../output/report/serve/port-narrator.js';
 import type { ServeWording } from '../../../output/wording/en/serve.js';
 import { safetyWordings } from '../../../output/wording/safety-wordings.js';
@@ -92,6 +97,8 @@ function tell(event: ProxyEvent, { narrator, feed, reportBug }: PortOptions): vo
     feed.add(() => narrator.lines(tellCommit(event.rows, words)), { kind: 'transactions', count: 1 });
   } else if (event.kind === 'fault' || event.kind === 'released') {
     feed.add(() => narrator.lines(tellCommitFault(event, words, currentLanguage())));
+  } else if (event.kind === 'slot' && event.what === 'confirmed') {
+    feed.add(() => narrator.lines(tellConfirm(event.slot, words)));
   } else if (event.kind === 'refused') {
     const told = narrator.complain(words.postgres.refused(proxyRefusalText(event.refusal, words)));
     if (told) feed.add(() => narrator.lines(told()));

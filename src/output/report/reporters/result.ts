@@ -53,6 +53,7 @@ export type FindingCode =
   | 'without-fault'
   | 'unsent-outbox'
   | 'uncommitted'
+  | 'slot-lag'
   | 'sent-again'
   | 'unused-entry'
   | 'cannot-verify'

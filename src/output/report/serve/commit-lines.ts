@@ -5,6 +5,7 @@ import type { RowChange } from '../../../common/model/sql.js';
 import type { Language } from '../../../common/model/text.js';
 import type { ProxyEvent, ProxyRefusal } from '../../../servers/wire/postgres-proxy/proxy-event.js';
 import { proxyLimits, reportLimits } from '../../../servers/wire/postgres-proxy/proxy-limits.js';
+import type { SlotState } from '../../../servers/wire/postgres-proxy/replication/slot.js';
 import type { ServeWording } from '../../wording/en/serve.js';
 import type { Told } from './broker-lines.js';
 import { tellSides } from './fault-lines.js';
@@ -26,6 +27,10 @@ export function tellCommit(rows: readonly RowChange[], { postgres }: ServeWordin
     .map(([write, { first, count }]) => write + (count > 1 ? ` (${postgres.rows(count)})` : valuesText(first)));
   if (groups.size > shownWrites || rows.length >= reportLimits.rows) writes.push('…');
   return [['✓', `COMMIT: ${writes.join('; ')}`, 'plain']];
+}
+
+export function tellConfirm({ name, unconfirmed }: SlotState, { postgres }: ServeWording): Told[] {
+  return [['✓', postgres.confirmed(nameText(name), unconfirmed), 'plain']];
 }
 
 function valuesText({ before, after }: RowChange): string {

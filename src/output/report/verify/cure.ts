@@ -65,6 +65,7 @@ export function cureOf(
   if (how === 'delay' || how === 'backlog' || (overlaps(schedule.feed) && diagnosis.name === 'lost' && isAllHandled))
     return ofOverlap(found);
   const isMissing = diagnosis.name === 'lost' || diagnosis.name === 'half-done';
+  if (isMissing && losesInSlot(found)) return ofSlot(found);
   if (isMissing && !finding.startsAtLatest && (how === 'sigterm' || how === 'join' || how === 'leave')) {
     const isAcknowledged = changesIn(after).some(isOffset) && !lasted.some(isOffset) && !isRequest;
     if (isAcknowledged && diagnosis.name === 'lost') return how === 'sigterm' ? 'shutdown' : 'revoked';
@@ -100,6 +101,24 @@ function losesWithoutAcks({ schedule, finding, clean }: Case): boolean {
   return meetsKafka && finding.differences.length > 0 && isLost;
 }
 
+/** The service has a relay on a slot, and its transaction has lasted, but the event is missing. */
+function losesInSlot({ finding: { differences }, usual, clean }: Case): boolean {
+  const written = usual.find(isCommit)?.writes.map(({ table }) => table) ?? [];
+  return (
+    clean.sites.some(({ change }) => change.kind === 'confirm') &&
+    differences.some(({ kind, place }) => kind === 'missing' && place.kind !== 'table') &&
+    !differences.some(({ place }) => place.kind === 'table' && written.includes(place.name))
+  );
+}
+
+/** After a restart, a relay that has begun too far ahead confirms what it has never got. */
+function ofSlot({ lasted, after }: Case): Cure | null {
+  const restart = after.findIndex((each) => each.kind === 'service' && each.what === 'restarted');
+  const early = [...lasted, ...changesIn(restart < 0 ? after : after.slice(0, restart))];
+  if (early.some(({ kind }) => kind === 'confirm')) return 'confirms-first';
+  return restart >= 0 && !after.slice(restart).some(({ kind }) => kind === 'decoded') ? 'starts-ahead' : null;
+}
+
 /** Two copies run, and the COMMIT that is held marks a row of the inbox, which an earlier one has inserted. */
 function holdsWorker({ schedule, how, clean }: Case): boolean {
   const change = siteOf(schedule)?.change;
@@ -109,6 +128,7 @@ function holdsWorker({ schedule, how, clean }: Case): boolean {
 }
 
 function ofStandstill({ kind, faults: [first] }: Schedule): Cure | null {
+  if (first?.kind === 'server-restart' && first.isSilent) return 'silent-stream';
   if (kind === 'restart') return 'no-reconnect';
   if (kind === 'race' || (kind === 'backlog' && !first)) return 'missed-wake-up';
   return kind === 'rebalance' || kind === 'process' ? null : 'stops-trying';

@@ -33,26 +33,18 @@ export class HappeningNarrator {
     const { view } = this;
     const { story } = view.words;
     switch (happening.kind) {
-      case 'input':
-        return [
-          [
-            '>',
-            story.comes(inputText(happening.index, view), happening.isRepeat, happening.toSecond === true),
-            'heading',
-          ],
-        ];
+      case 'input': {
+        const text = story.comes(inputText(happening.index, view), happening.isRepeat, happening.toSecond === true);
+        return [['>', text, 'heading']];
+      }
       case 'garbage':
         return [['>', story.garbageComes(happening.topic), 'heading']];
       case 'backlog':
         return [['…', story.gates[happening.what], 'warning']];
-      case 'server':
-        return [
-          [
-            happening.what === 'away' ? '✗' : '·',
-            story.server[happening.what](serverNames[happening.server]),
-            happening.what === 'away' ? 'bad' : 'warning',
-          ],
-        ];
+      case 'server': {
+        const text = story.server[happening.what](serverNames[happening.server]);
+        return [happening.what === 'back' ? ['·', text, 'warning'] : ['✗', text, 'bad']];
+      }
       case 'statement-fault':
         return [
           [
@@ -96,6 +88,10 @@ export class HappeningNarrator {
         const { stub, method, path, body } = happening.call;
         return [['+', story.calls(stub, cut(`${method} ${path} ${body}`.trim(), shown.call)), 'added']];
       }
+      case 'decoded':
+        return [['·', story.decoded(happening.source), 'plain']];
+      case 'confirm':
+        return [['✓', story.confirms(happening.source), 'added']];
       case 'fault':
         return [this.#fault(happening)];
       case 'service': {

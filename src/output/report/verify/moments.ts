@@ -1,33 +1,28 @@
 // The happenings of a schedule as the moments of a picture.
 
-import { eventIdOf, guessEventIdPlace } from '../../../common/model/event-id.js';
-import type { Row } from '../../../common/model/sql.js';
 import type { Language, LocalText } from '../../../common/model/text.js';
-import { logRecordOf } from '../../../servers/kafka/protocol/record-text.js';
 import { changeOf, isInput } from '../../../verify/change.js';
 import type { Happening, Played } from '../../../verify/result.js';
 import type { LastingChange } from '../../../verify/schedule.js';
 import type { Service } from '../../../verify/service-file/service.js';
 import { verbOf } from '../../../verify/statement.js';
-import { brokerId, databaseId, outsideId } from '../../picture/cast.js';
+import { brokerId, databaseId } from '../../picture/cast.js';
 import type { Message, Moment, PictureChange } from '../../picture/picture.js';
 import { HappeningNarrator } from './happenings.js';
 import { changeText, isSameChange, statementText } from './phrases.js';
-import { databaseOfStatement, picturedTable } from './pictured-databases.js';
+import { databaseOfStatement } from './pictured-databases.js';
+import { type Lasting, most, sceneChanges, serverOf } from './scene-changes.js';
 import { cut, type View } from './view.js';
 
 export type Localize = <Text>(write: (view: View) => Text) => Record<Language, Text>;
 
 export const actors = { client: 'client', first: 'service', second: 'service-2' } as const;
 
-const most = { moments: 300, rows: 50, value: 200 };
-
 type Client = Exclude<Message['client'], 'not-sent'>;
 type Server = Exclude<Message['server'], 'blocked'>;
 type Drawn = Pick<Moment, 'actor' | 'label'> & Partial<Pick<Moment, 'message' | 'changes' | 'notes'>>;
 type Of<Kind> = Extract<Happening, { kind: Kind }>;
 
-export const shownRow = (row: Row): Row => row.map((value) => value && cut(value, most.value));
 const same = (text: string): LocalText => ({ en: text, ru: text });
 
 export function momentsOf(played: Played, views: Readonly<Record<Language, View>>): Moment[] {
@@ -160,6 +155,11 @@ class Drawer {
           changes,
         };
       }
+      case 'decoded': {
+        const from = serverOf({ kind: 'confirm', source: happening.source }, this.verified);
+        const message = this.#message('read-changes', from, `read-changes ${happening.source}`);
+        return { actor: this.#service, label: same(message.operation), message };
+      }
       case 'fault':
         return this.#fault(happening);
       case 'service':
@@ -171,7 +171,7 @@ class Drawer {
     }
   }
 
-  #lasting(happening: Of<'broker' | 'commit' | 'call'>): Drawn | null {
+  #lasting(happening: Lasting): Drawn | null {
     const change = changeOf(happening);
     if (!change) {
       if (happening.kind !== 'broker' || happening.event.kind !== 'batch-appended' || !isInput(happening.event))
@@ -259,35 +259,4 @@ class Drawer {
       differs: client === 'no-reply' || (client === 'crashed' && server === 'done'),
     };
   }
-}
-
-function serverOf(change: LastingChange, service: Service): string {
-  if (change.kind === 'commit') return databaseId(picturedTable(change.writes[0]?.table ?? '', service).database);
-  return change.kind === 'call' ? outsideId : brokerId;
-}
-
-function sceneChanges(happening: Of<'broker' | 'commit' | 'call'>, actor: string, service: Service): PictureChange[] {
-  if (happening.kind === 'call') {
-    const { stub, method, path } = happening.call;
-    return [{ kind: 'effect', effect: cut(`${stub}: ${method} ${path}`, most.value), event: null, actor }];
-  }
-  if (happening.kind === 'commit') {
-    return happening.rows.slice(0, most.rows).map(({ table, kind, before, after }) => ({
-      ...{ kind: 'row', ...picturedTable(table, service), change: kind },
-      ...{ before: before && shownRow(before), after: after && shownRow(after) },
-    }));
-  }
-  const { event } = happening;
-  if (event.kind === 'offset-committed')
-    return [
-      { kind: 'committed', group: event.group, topic: event.topic, partition: event.partition, offset: event.offset },
-    ];
-  if (event.kind !== 'batch-appended') return [];
-  const { topic, partition, batch } = event;
-  return batch.records.slice(0, most.rows).map((each) => {
-    const record = logRecordOf(topic, partition, batch, each);
-    const place = guessEventIdPlace(record);
-    const [key = null, id = null] = shownRow([record.key, place && eventIdOf(record, [place])]);
-    return { kind: 'record', topic, partition, offset: record.offset, key, event: id };
-  });
 }

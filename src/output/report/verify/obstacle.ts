@@ -222,6 +222,8 @@ function explainRun(
         advice: cure.length > 0 ? [[cure.join('. ')]] : [],
       };
     }
+    case 'slot-not-read':
+      return { what: words.slotNotRead(obstacle.source), advice: [[words.readSlotAtStart]] };
     case 'too-many-rows':
       return { what: words.tooManyRows(obstacle.table, obstacle.limit), advice: [[words.fewerRows]], hasNoLog: true };
   }

@@ -104,6 +104,8 @@ export function hintText(hint: Hint, view: View): string {
       return advice.opaqueRecords(hint.topic, hint.varies);
     case 'no-acks':
       return advice.noAcks(hint.topic);
+    case 'one-copy':
+      return advice.oneCopy;
     case 'no-free-pair':
       return advice.noFreePair(hint.table);
     case 'commit-without-fault':

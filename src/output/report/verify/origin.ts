@@ -46,7 +46,8 @@ function ownersOf(changes: readonly LastingChange[], { senders = [] }: CleanRun)
     lastInsert = writes.find(({ kind }) => kind === 'insert')?.table ?? lastInsert;
     const target = change.kind === 'produce' ? change.topic : change.kind === 'call' ? change.stub : null;
     const sender = target === null ? undefined : (senders.find(({ to }) => to === target)?.outbox ?? lastInsert);
-    const table = writes[0]?.table ?? sender;
+    // The source of a slot is named like a table.
+    const table = change.kind === 'confirm' ? change.source : (writes[0]?.table ?? sender);
     if (table !== undefined && !owners.has(keyOf(change))) owners.set(keyOf(change), splitTable(table).database);
   }
   return owners;

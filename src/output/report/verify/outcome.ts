@@ -86,5 +86,6 @@ export function meaningOf({ diagnosis, hasReadAborted }: Finding, { words }: Vie
   if (diagnosis.name === 'interleaved') return meanings.interleaved;
   if (diagnosis.name !== 'stuck') return null;
   if (diagnosis.how === 'crash-loop') return meanings.crashLoop(diagnosis.process);
+  if (diagnosis.how === 'slot') return meanings.slotLag(diagnosis.source, diagnosis.transactions);
   return diagnosis.how === 'lag' ? meanings.lag(diagnosis.group, diagnosis.topic, diagnosis.records) : meanings.noStart;
 }

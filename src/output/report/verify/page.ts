@@ -10,10 +10,11 @@ import { renderHtml } from '../html/page.js';
 import { cureOf, cureOfFate } from './cure.js';
 import { lessonByCure } from './cure-lessons.js';
 import { differencesByPlace } from './differences.js';
-import { actors, type Localize, momentsOf, shownRow } from './moments.js';
+import { actors, type Localize, momentsOf } from './moments.js';
 import { fateText, meaningOf, outcomeSentence, weightOf } from './outcome.js';
 import { inputText, scheduleText } from './phrases.js';
 import { picturedDatabases, picturedTable } from './pictured-databases.js';
+import { shownRow } from './scene-changes.js';
 import { type Subject, View } from './view.js';
 import { settlingText } from './warnings.js';
 

@@ -25,6 +25,7 @@ export function changeText(change: LastingChange, view: View): string {
   if (change.kind === 'produce') return story.produce(change.topic);
   if (change.kind === 'offset-commit') return story.offsetCommit(change.topic);
   if (change.kind === 'send-offsets' || change.kind === 'commit-transaction') return story[change.kind];
+  if (change.kind === 'confirm') return story.confirm(cut(change.source, shown.name));
   if (change.kind === 'call') return story.call(cut(change.method, shown.key), change.stub);
   const writes = (['insert', 'update', 'delete', 'truncate'] as const).flatMap((kind) => {
     const tables = change.writes.flatMap((write) => (write.kind === kind ? write.table : []));
@@ -135,6 +136,7 @@ function faultText(fault: Fault, schedule: Schedule, view: View, happenings: rea
     case 'statement':
       return story.statement(statementText(fault.shape, view), story.troubles[fault.trouble]);
     case 'server-restart':
+      if (fault.isSilent) return story.silentStream(fault.input + 1);
       return story.serverRestart(serverNames[fault.server], fault.input + 1);
     case 'garbage':
       return story.garbage(fault.input + 1);

@@ -35,11 +35,13 @@ export function cleanWarning(warning: CleanWarning, view: View): Warning {
   const [sentence, text, line] =
     warning.kind === 'unsent-outbox'
       ? [advice.unsentOutbox(warning.table), advice.relayElsewhere, 'relay: elsewhere']
-      : [
-          advice.uncommitted(warning.group, warning.topic, warning.hasCommitted),
-          advice.offsetsElsewhere,
-          'offsets: elsewhere',
-        ];
+      : warning.kind === 'slot-lag'
+        ? [advice.unconfirmed(warning.source), advice.confirmsRarely, 'offsets: elsewhere']
+        : [
+            advice.uncommitted(warning.group, warning.topic, warning.hasCommitted),
+            advice.offsetsElsewhere,
+            'offsets: elsewhere',
+          ];
   return { code: warning.kind, sentence, details: [...view.prose(text), ...additionLines({ lines: [line] }, view)] };
 }
 

@@ -162,6 +162,7 @@ export const serve = {
     inSchema: (database: string, schema: string) => `those of ${database} are in the schema ${schema}`,
     noTables: (database: string, detail: string) => `cannot create the tables of ${database}: ${detail}`,
     rows: (count: number) => pluralize(count, 'row'),
+    confirmed: (slot: string, left: number) => `slot ${slot}: position confirmed; unconfirmed transactions: ${left}`,
     keepsLocks: 'PostgreSQL has not committed yet, and keeps the locks',
     refused: (why: string) => `a client of PostgreSQL is refused: ${why}`,
     refusals: {

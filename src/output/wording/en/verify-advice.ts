@@ -84,6 +84,10 @@ export const advice = {
     'Its client looks for the topic in the list of all topics, so verify cannot see the name. Declare the topics that the service writes to.',
   refused: (server: 'kafka' | 'postgres', why: string) =>
     `the ${server === 'kafka' ? 'Kafka' : 'PostgreSQL'} client of the service is refused: ${why}`,
+  slotNotRead: (source: string) =>
+    `The service reads a replication slot (${source}), but this time has not begun to within its start timeout.`,
+  readSlotAtStart:
+    'The input waits until the slot is read, so the relay must read it from its start. If it is only slow, raise "start-timeout".',
   tooManyRows: (table: string, limit: number) => `the table ${table} has more than ${limit} rows`,
   fewerRows: 'verify compares all rows many times. Let the setup add only the rows that the input needs.',
 
@@ -98,6 +102,12 @@ export const advice = {
     hasCommitted
       ? `Without faults, group ${group} leaves records of ${topic} uncommitted, so each start reads them again.`
       : `Without faults, group ${group} never commits an offset of ${topic}, so a lost record would come again with each start.`,
+  unconfirmed: (source: string) =>
+    `Without faults, the relay leaves transactions unconfirmed in its slot (${source}), so a lost event would come again with each start.`,
+  confirmsRarely:
+    'Let it confirm more often; Kafka Connect has offset.flush.interval.ms for that. If it keeps its position elsewhere, say so.',
+  oneCopy:
+    'A replication slot has only one reader, so no schedule starts a second copy. To test a consumer with two copies, verify it without the relay.',
   offsetsElsewhere: 'If the consumer keeps its offsets elsewhere, as in a table, say so.',
 
   topicCreated: (topic: string) =>

@@ -42,6 +42,10 @@ export const cures = {
     'Usually the relay marks or deletes the outbox row before it sends. Send first, and mark the row after the ack.',
   'no-ack':
     "Usually the relay marks the outbox row without waiting for the broker's ack, or ignores its error. Mark the row only after the ack.",
+  'confirms-first':
+    "Usually the relay confirms a position to its slot before the broker's ack, and PostgreSQL never sends that transaction again. Confirm only after the ack. pg_logical_slot_get_changes confirms as it reads, so peek, send, and then advance.",
+  'starts-ahead':
+    'Usually the relay starts at the end of the WAL and not where its slot stands: the slot is temporary or new, or the relay takes a snapshot, which lacks a deleted row. Keep one slot, and go on from it. In Debezium, set snapshot.mode=no_data.',
   'acks-0':
     'With acks=0 the broker sends no reply, so a record that meets an error or a closed connection looks sent. Set acks=all.',
   'unlocked-worker':
@@ -64,6 +68,8 @@ export const cures = {
     'Usually the relay goes on to the next row while a failed one waits for its retry. Send no row while an earlier row with the same key is unsent.',
   'stops-trying':
     'Usually the work is not tried again after an error: a loop has ended, or waits for ever. Retry it, or let the process exit.',
+  'silent-stream':
+    'Usually the relay only reads its replication connection, so it never learns that the server has gone. Send a status update every few seconds, or connect again when no keepalive has come for a while.',
   'no-reconnect':
     'Usually a connection is opened once and never again, as one for LISTEN or a lock. Open it again when it closes, and then look for the work that has come meanwhile.',
   'missed-wake-up':

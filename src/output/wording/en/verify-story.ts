@@ -2,6 +2,7 @@
 export const story = {
   produce: (topic: string) => `produce to ${topic}`,
   offsetCommit: (topic: string) => `offset commit (${topic})`,
+  confirm: (source: string) => `slot confirmation (${source})`,
   'send-offsets': 'send offsets to the Kafka transaction',
   'commit-transaction': 'commit of the Kafka transaction',
   call: (method: string, stub: string) => `${method} to ${stub}`,
@@ -42,6 +43,7 @@ export const story = {
     'starting-up': 'a server that is starting up',
   },
   serverRestart: (server: string, input: number) => `${server} restarts just before input ${input}`,
+  silentStream: (input: number) => `the replication connection goes silent just before input ${input}`,
   garbage: (input: number) => `a record that does not parse stands before input ${input}`,
   refusal: (input: number, statement: string) => `PostgreSQL refuses input ${input} for ever at ${statement}`,
   twice: 'each input comes twice',
@@ -62,6 +64,7 @@ export const story = {
     lostRequest: (change: string) => `${change} is lost`,
     lostReply: 'the reply is lost',
     away: (server: string) => `${server} is away`,
+    silent: () => 'the stream goes silent',
     back: (server: string) => `${server} is back`,
     garbage: 'the bad record',
     killed: 'kill',
@@ -81,6 +84,7 @@ export const story = {
     'is-free': 'the backlog is complete, and the service may go on',
   },
   server: {
+    silent: (server: string) => `${server} drops the replication connection without closing it, as in a failover`,
     away: (server: string) => `${server} closes all connections and takes no new ones`,
     back: (server: string) => `${server} takes connections again`,
   },
@@ -93,6 +97,8 @@ export const story = {
   commandEnds: (code: number | null, input: number) =>
     `the command of input ${input} ${code === null ? 'is ended' : `exits with ${code}`}`,
   commits: (change: string) => `the service does ${change}`,
+  decoded: (source: string) => `the relay gets a transaction from its slot (${source})`,
+  confirms: (source: string) => `the relay confirms its position to the slot (${source})`,
   calls: (stub: string, request: string) => `the service calls ${stub}: ${request}`,
   injected: (code: string) => `the reply is error ${code}`,
   released: 'the held request goes on',
@@ -128,6 +134,7 @@ export const story = {
       grows: 'wait',
       'is-free': 'go on',
       away: 'cut off',
+      silent: 'silence',
       back: 'back',
       frozen: 'freeze',
       'second-copy': 'start',

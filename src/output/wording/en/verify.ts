@@ -82,6 +82,8 @@ export const verify = {
       'Each input takes several transactions, and one has seen another between them. No order of whole inputs ends like this. Only you can tell whether this end is allowed, so this is a warning.',
     crashLoop: (process: string) => `The process ${process} exits again and again.`,
     noStart: 'The service does not come up again.',
+    slotLag: (source: string, transactions: number) =>
+      `Even after a restart, the relay leaves ${pluralize(transactions, 'transaction')} unconfirmed in its slot (${source}).`,
     lag: (group: string, topic: string, records: number) =>
       `Even after a restart, group ${group} leaves ${pluralize(records, 'record')} of ${topic} uncommitted.`,
   },

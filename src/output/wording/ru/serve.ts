@@ -147,6 +147,7 @@ export const serve = {
     inSchema: (database, schema) => `из базы ${database} — в схеме ${schema}`,
     noTables: (database, detail) => `не удалось создать таблицы базы ${database}: ${detail}`,
     rows: (count) => pluralize(count, 'строка', 'строки', 'строк'),
+    confirmed: (slot, left) => `слот ${slot}: позиция подтверждена; неподтверждённых транзакций: ${left}`,
     keepsLocks: 'PostgreSQL ещё не закоммитил и держит блокировки',
     refused: (why) => `отказ клиенту PostgreSQL: ${why}`,
     refusals: {

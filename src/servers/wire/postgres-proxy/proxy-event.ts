@@ -28,7 +28,7 @@ export interface SlotEvent {
    * - `read`: a client has begun to stream the slot, or calls a function that reads it;
    * - `sent`: the client gets a transaction;
    * - `confirmed`: it has confirmed one or more;
-   * - `lag`: the counts may have changed for another reason.
+   * - `lag`: its state may have changed for another reason.
    */
   readonly what: 'read' | 'sent' | 'confirmed' | 'lag' | 'gone';
   readonly slot: SlotState;

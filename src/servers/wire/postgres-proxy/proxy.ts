@@ -37,6 +37,8 @@ export interface PostgresProxy {
   sessions(): number;
   /** As a server that restarts, it ends all sessions and refuses logins, until the returned function is called. */
   goAway(): () => void;
+  /** The sessions that stream a replication slot. */
+  streams(): Pick<Session, 'goSilent'>[];
   /** Frees the port at once, and resolves when all sessions have ended. */
   close(): Promise<void>;
 }
@@ -112,6 +114,7 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     faults,
     confirmFaults,
     sessions: () => sessions.size,
+    streams: () => [...sessions].filter(({ isStreaming }) => isStreaming),
     goAway() {
       isAway = true;
       for (const session of sessions) void session.endWith(serverErrors.shutdown);

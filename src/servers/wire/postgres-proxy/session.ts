@@ -43,6 +43,8 @@ export class Session {
   #saidGoodbye = false;
   /** The backend is being ended, so no further commit passes the gate. */
   #isCut = false;
+  /** The backend has gone, and the client is not to learn that before it writes. */
+  #isSilent = false;
   #mayHaveNewTables = false;
   /** A transaction block has begun since the session was last idle. */
   #hasBegun = false;
@@ -76,6 +78,7 @@ export class Session {
       .then(() => this.#clientLeft());
     try {
       await this.#passReplies();
+      if (this.#isSilent) return;
       await this.#commits.end(false);
       await this.host.prepared.settle();
       await this.#client.flush();
@@ -85,6 +88,7 @@ export class Session {
       this.#terminate();
     } finally {
       this.server.socket.destroy();
+      this.#slots.endCommand();
       clearTimeout(this.#timer);
     }
   }
@@ -96,6 +100,16 @@ export class Session {
 
   cut(): void {
     this.#client.socket.destroy();
+    this.#terminate();
+  }
+
+  get isStreaming(): boolean {
+    return this.#slots.isStreaming;
+  }
+
+  /** As when the server's host dies, the client gets nothing more, and a reset only when it sends something. */
+  goSilent(): void {
+    this.#isSilent = true;
     this.#terminate();
   }
 
@@ -144,6 +158,7 @@ export class Session {
 
   async #passRequests(): Promise<void> {
     for (let batch = await this.requests.messages(); batch; batch = await this.requests.messages()) {
+      if (this.#isSilent) return void this.#client.socket.resetAndDestroy();
       const messages: Buffer[] = [];
       for (const sent of batch) {
         if (this.#slots.confirms(sent)) {
@@ -194,6 +209,7 @@ export class Session {
   async #passReplies(): Promise<void> {
     const { reader } = this.server;
     for (let batch = await reader.messages(); batch; batch = await reader.messages()) {
+      if (this.#isSilent) continue;
       for (const message of batch) {
         // Rows need no attention, and there may be millions.
         if (typeOf(message) === 'D' && this.#commits.transaction === null && !this.#slots.readsRows)

@@ -54,6 +54,14 @@ export class ChangeInjection extends Injection {
           }),
         );
         break;
+      case 'confirm':
+        servers.proxy?.confirmFaults.arm(
+          reported({
+            ...{ times, fault: this.#wireFault('') },
+            picks: ({ source }) => this.#picks({ kind: 'confirm', source }),
+          }),
+        );
+        break;
       case 'call':
         servers.callFaults.arm(
           reported({

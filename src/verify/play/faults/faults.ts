@@ -83,7 +83,12 @@ class RestartInjection extends Injection {
    */
   async happen(): Promise<void> {
     const { harness } = this.stage;
-    const { server, input } = this.fault;
+    const { server, input, isSilent } = this.fault;
+    if (isSilent) {
+      for (const stream of harness.servers.proxy?.streams() ?? []) stream.goSilent();
+      harness.journal.add({ kind: 'server', server, what: 'silent' });
+      return void this.fires();
+    }
     const comeBack = (server === 'kafka' ? harness.servers.port : harness.servers.proxy)?.goAway();
     harness.journal.add({ kind: 'server', server, what: 'away' });
     this.fires();

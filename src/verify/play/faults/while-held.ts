@@ -26,7 +26,7 @@ export async function whileHeld({ kind, site: { change } }: ChangeFault, stage: 
   release();
 }
 
-/** Until the offset is committed, and for a produce or a call until its row is marked too, if the service does so. */
+/** Until the offset is committed or the position confirmed, and for a produce or a call until its row is marked too, if the service does so. */
 async function awaitAcknowledgement(isCommit: boolean, { harness, reference, stall }: Stage): Promise<void> {
   const { journal } = harness;
   const since = journal.happenings.length;
@@ -36,7 +36,7 @@ async function awaitAcknowledgement(isCommit: boolean, { harness, reference, sta
       return change?.kind === 'commit' && !isBackground(change, reference);
     });
   const mayMark = () => !isCommit && !hasMarked() && journal.idleFor < stall;
-  await harness.waitWhile(() => journal.kafka.lags().length > 0 || mayMark(), timing.hold);
+  await harness.waitWhile(() => journal.lags().length > 0 || mayMark(), timing.hold);
 }
 
 /** The other input ends, or waits for a lock of the held one. Then a relay gets the time for two polls. */

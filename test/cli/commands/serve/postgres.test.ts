@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { ruleOfKey } from '../../../../src/cli/commands/serve/legend.js';
 import { ruleText } from '../../../../src/output/report/serve/rule-text.js';
 import { sharedServer } from '../../../support/embedded-server.js';
+import { slow } from '../../../support/slow.js';
 import { linesOf, served } from './served.js';
 
 test('serve --postgres has the tables of a scenario, tells commits and their faults, and drops its database', async () => {
@@ -93,4 +94,19 @@ test('the keys from 6 to 0 break a commit', () => {
   expect([...'67890'].map((key) => ruleText(ruleOfKey(key)!))).toEqual(
     ['lost-request', 'lost-reply', 'error 40001', 'delay', 'late-reply'].map((fault) => `commit: ${fault}`),
   );
+});
+
+slow.test('serve --postgres local has replication slots, and tells a confirmed position', async () => {
+  const { opening, shown, stop } = await served(['--postgres', 'local']);
+  const config = { connectionString: /^DATABASE_URL=(.*)/m.exec(opening)?.[1], replication: 'database' };
+  const client = new pg.Client(config).on('error', () => {});
+  await client.connect();
+  await client.query('CREATE TABLE outbox (id int)');
+  await client.query('CREATE_REPLICATION_SLOT relay LOGICAL test_decoding NOEXPORT_SNAPSHOT');
+  await client.query('INSERT INTO outbox VALUES (1)');
+  const { rows } = await client.query("SELECT data FROM pg_logical_slot_get_changes('relay', NULL, NULL)");
+  expect(rows).toContainEqual({ data: 'table public.outbox: INSERT: id[integer]:1' });
+  await shown(/slot relay: position confirmed; unconfirmed transactions: 0\n/);
+  await client.end();
+  await stop();
 });

@@ -65,6 +65,7 @@ const warnings: CleanRun['warnings'] = [
   ...[false, true].map(
     (hasCommitted) => ({ kind: 'uncommitted', group: 'stock', topic: 'orders', hasCommitted }) as const,
   ),
+  { kind: 'slot-lag', source: 'events' },
 ];
 const hints: CleanRun['hints'] = [
   { kind: 'input-changed-nothing', input: 2, status: 404 },
@@ -157,6 +158,7 @@ const obstacles: readonly (readonly [Obstacle, string[]?])[] = [
   [{ kind: 'unknown-topic' }, ['[3] Unknown Topic Or Partition']],
   [{ kind: 'refused', server: 'kafka', refusal: { reason: 'share-groups' } }],
   [{ kind: 'refused', server: 'postgres', refusal: { reason: 'replication' } }],
+  [{ kind: 'slot-not-read', source: 'events' }],
   [{ kind: 'too-many-rows', table: 'cities', limit: 50_000 }],
 ];
 const stoppedBy = (obstacle: Obstacle, log?: string[]) =>
@@ -246,7 +248,7 @@ test('with --strict, each kind of warning fails, in the exit code and in the rep
     'passed passed',
     'passed failed question',
     'passed failed parked',
-    'passed failed unsent-outbox sent-again uncommitted uncommitted',
+    'passed failed unsent-outbox sent-again uncommitted uncommitted slot-lag',
     'passed failed refused',
   ]);
 });

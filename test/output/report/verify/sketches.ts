@@ -1,4 +1,5 @@
 import type { Cure } from '../../../../src/output/report/verify/cure-lessons.js';
+import { cdcSketches } from './cdc-sketches.js';
 import { changes, differs, does, rows, type Sketch } from './made.js';
 import { overlapSketches } from './overlap-sketches.js';
 
@@ -325,4 +326,5 @@ export const sketches: Readonly<Record<Cure, Sketch>> = {
     ...{ id: '1b', kind: 'lost-request', hasHelpers: true },
     steps: [does.record(), does.fault(work, 'lost-request'), does.exit, does.fetch(), does.offset()],
   },
+  ...cdcSketches,
 };

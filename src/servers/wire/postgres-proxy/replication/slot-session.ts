@@ -78,6 +78,10 @@ export class SlotSession {
     return true;
   }
 
+  get isStreaming(): boolean {
+    return this.#streamed !== undefined;
+  }
+
   /** Whether a row of the server may have the name of a slot. */
   get readsRows(): boolean {
     return this.#command !== null;
@@ -86,13 +90,21 @@ export class SlotSession {
   /** What the client gets in place of the reply. */
   async reply(message: Buffer): Promise<Buffer> {
     const type = typeOf(message);
-    if (type === 'W' && this.#command?.options)
+    if (type === 'W' && this.#command?.options) {
       this.#streamed = await this.host.slots.open(this.#command.slot, this.#command.options);
+      this.#countStream(1);
+    }
     if (type === 'd' && this.#streamed) await this.#streams(this.#streamed, message);
-    if (type === 'Z') [this.#command, this.#streamed] = [null, undefined];
+    if (type === 'Z') this.endCommand();
     if (type === 'E') this.#endCall();
     const mayName = type === 'E' ? this.host.upstream.ownsServer : type === 'D' && this.readsRows;
     return mayName ? withoutPrefix(message, this.#prefix) : message;
+  }
+
+  /** Also call it when the backend has gone. */
+  endCommand(): void {
+    this.#countStream(-1);
+    [this.#command, this.#streamed] = [null, undefined];
   }
 
   async notice(hex: string): Promise<void> {
@@ -126,6 +138,12 @@ export class SlotSession {
     await this.host.watcher?.change?.();
     if (slot.sends(position, message.subarray(at.change))) this.host.slots.tell('sent', slot);
     else this.host.slots.tell('lag', slot);
+  }
+
+  #countStream(step: 1 | -1): void {
+    if (!this.#streamed) return;
+    this.#streamed.streams += step;
+    this.host.slots.tell('lag', this.#streamed);
   }
 
   #moves(slot: Slot, move: () => void): void {

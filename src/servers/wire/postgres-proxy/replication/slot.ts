@@ -12,6 +12,7 @@ export interface SlotState {
   /** The transactions with changes for it that are not confirmed, and how many of them the relay has not got. */
   readonly unconfirmed: number;
   readonly unsent: number;
+  readonly isStreamed: boolean;
 }
 
 /** Each table with the kinds of change that are published. Null if the slot gets everything. */
@@ -25,6 +26,8 @@ export function positionOf(text: string): bigint {
 
 /** Follows the transactions of one slot. Each is known by the lowest position that confirms it. */
 export class Slot {
+  /** The next stream may begin before the proxy has seen the end of the last. */
+  streams = 0;
   #unsent: bigint[] = [];
   readonly #sent = new Set<bigint>();
   /** The server has decoded the WAL up to here. */
@@ -43,7 +46,7 @@ export class Slot {
   get state(): SlotState {
     const { id, name, source } = this;
     const [unsent, tables] = [this.#unsent.length, [...(this.published?.keys() ?? [])]];
-    return { id, name, source, tables, unconfirmed: unsent + this.#sent.size, unsent };
+    return { id, name, source, tables, unconfirmed: unsent + this.#sent.size, unsent, isStreamed: this.streams > 0 };
   }
 
   /** `before` is a position between the rows of the transaction and its commit record. */

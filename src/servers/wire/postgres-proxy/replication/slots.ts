@@ -70,8 +70,8 @@ export class Slots {
     return position ? positionOf(position) : null;
   }
 
-  tell(what: SlotEvent['what'], { state }: Slot): void {
-    this.report({ kind: 'slot', what, slot: state });
+  tell(what: SlotEvent['what'], slot: Slot): void {
+    if (what === 'gone' || this.#slots.get(slot.name) === slot) this.report({ kind: 'slot', what, slot: slot.state });
   }
 
   async #publishedBy(publications: readonly string[]): Promise<Published> {

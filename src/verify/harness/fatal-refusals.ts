@@ -1,0 +1,17 @@
+import type { Refusal } from '../../servers/wire/kafka/port-event.js';
+import type { ProxyRefusal } from '../../servers/wire/postgres-proxy/proxy-event.js';
+
+/** After one of these the service cannot work, however long we wait. */
+export const fatalRefusals: readonly Refusal['reason'][] = [
+  'tls',
+  'sasl',
+  'consumer-protocol',
+  'share-groups',
+  'foreign',
+];
+export const fatalPostgresRefusals: readonly ProxyRefusal['reason'][] = [
+  'replication',
+  'physical-replication',
+  'slot-name',
+  'unknown-database',
+];
