@@ -34,7 +34,7 @@ export function readBytes(bytes: Buffer, depth: number): ReadBytes {
   const message = depth > MAX_DEPTH ? null : messageOf(bytes);
   if (message) return message;
   if (looksLikeText) return { kind: 'text', text };
-  // A UUID or a digest stays hexadecimal, and so looks like the id that it is.
+  // A UUID or a digest stays hexadecimal, so that the scanner recognises it as an id.
   return hasIdLength(bytes)
     ? { kind: 'id', text: bytes.toString('hex') }
     : { kind: 'opaque', text: bytes.toString('latin1') };

@@ -6,7 +6,7 @@ export interface ProtobufField {
   readonly value: string | Buffer;
 }
 
-/** Other bytes rarely pass for a message if its numbers must be small. */
+/** Real field numbers are small. Requiring that keeps most other bytes from being read as a message. */
 const MAX_FIELD = 2047;
 
 /** Null if the bytes are no message. */

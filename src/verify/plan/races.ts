@@ -8,7 +8,10 @@ import type { Plan, Planning } from './planning.js';
 
 const most = { inputs: 20, pairs: 4 };
 
-/** From the most promising: both change one row, one writes a table that the other reads, both add to one outbox. */
+/**
+ * The most promising comes first: both inputs change one row, one writes a table that the other reads, both add to one
+ * outbox.
+ */
 const conflicts = ['row', 'table', 'outbox'] as const;
 
 interface Pair {
@@ -29,7 +32,8 @@ export function racePlans(planning: Planning): Plan[] {
   };
   const widest = mayCopy ? 2 : 1;
   const ofPairs = pairsOf(planning).flatMap((pair, at) => {
-    // One consumer takes its records in turn. For requests, one copy may share too much and two copies too little.
+    // One consumer handles records in turn, so they race only in two copies. Requests are tried in one copy, where they
+    // share memory, and in two, where a lock in memory does not help.
     const areRecords = [pair.held.input, pair.other].every((input) => service.input[input]?.kind === 'send');
     if (areRecords || !mayCopy) return planOf(pair, widest);
     return at === 0 || pair.conflict === 'row' ? [planOf(pair, 1), planOf(pair, 2)] : planOf(pair, 1);
@@ -42,11 +46,11 @@ export function racePlans(planning: Planning): Plan[] {
   });
   // A worker that is busy with the end of one input may miss the signal of the next.
   const last = service.input.length > 1 ? planning.sites.byInput[0]?.at(-1)?.site : undefined;
-  const isNews = last && !service.input[1]?.uses && (planning.sites.byInput[0]?.length ?? 0) > 1;
-  return [...ofPairs, ...ofRepeats.slice(0, most.pairs), ...(isNews ? [planOf({ held: last, other: 1 }, 1)] : [])];
+  const hasFollowUp = last && !service.input[1]?.uses && (planning.sites.byInput[0]?.length ?? 0) > 1;
+  return [...ofPairs, ...ofRepeats.slice(0, most.pairs), ...(hasFollowUp ? [planOf({ held: last, other: 1 }, 1)] : [])];
 }
 
-/** The outboxes whose relay marks no row, if no two inputs can add to them at once. Such a relay may pass a late row. */
+/** The outboxes whose relay marks no rows, if no race adds to them. Such a relay may skip a row that commits late. */
 export function unracedOutboxes(planning: Planning): string[] {
   const { reference, sites } = planning;
   const writes = sites.byInput
@@ -64,7 +68,7 @@ function commitsOf({ sites }: Planning, input: number): Site[] {
   return (sites.byInput[input] ?? []).flatMap(({ site }) => (site.change.kind === 'commit' ? site : []));
 }
 
-/** One for each conflict between two kinds of input. */
+/** One pair for each kind of conflict between two kinds of input. */
 function pairsOf(planning: Planning): Pair[] {
   const { service, reference } = planning;
   const inputs = [...service.input.keys()].slice(0, most.inputs);

@@ -7,21 +7,21 @@ import type { Reference } from '../reference.js';
 import type { State } from '../state.js';
 import { timing } from '../timing.js';
 
-/** `handled` and `undone` are right ends. `stalled` is none yet. */
+/** `handled` and `undone` are correct ends. `stalled` means that the service has reached neither so far. */
 export type Arrival = 'handled' | 'undone' | 'stalled';
 
-/** A copy that has served an earlier schedule has not gone straight to its goal, so only a fresh one can tell why. */
+/** A reused copy has missed its goal. The reuse may be the cause, so the schedule must be played on a fresh copy. */
 export class NeedsFreshStart extends Error {}
 
-/** Where the service must be after an input. */
+/** The state that the service must reach after an input. */
 export class Goal {
   readonly after: Checkpoint;
   readonly before: Checkpoint;
-  /** How long the service may be idle, away from this goal, before we do something about it. */
+  /** How long the service may be idle without reaching this goal before it counts as stalled. */
   readonly stall: number;
-  /** Set for a request without a success, which may also have done nothing at all. */
+  /** Set if the input is a request that has failed. The state before it is then correct too. */
   mayBeUndone = false;
-  /** For inputs that overlap: where their other orders end. */
+  /** For inputs that overlap: the end states of their other orders. */
   otherEnds: readonly State[] = [];
   #accepts: (state: State) => boolean = () => false;
   #judged: { readonly state: State; readonly match: Arrival } | null = null;
@@ -43,7 +43,7 @@ export class Goal {
     [this.#accepts, this.#judged] = [isRight, null];
   }
 
-  /** By the state alone. */
+  /** Compares only the state. Unlike {@link reach}, it checks neither offsets nor readiness. */
   async match(): Promise<Arrival> {
     const state = await this.harness.state();
     if (this.#judged?.state !== state) {
@@ -75,7 +75,7 @@ export class Goal {
       if (notReady || isBusy()) upSince = now;
       const idle = Math.min(journal.idleFor, now - upSince);
       const isCommitted = this.lags().length === 0 && !journal.kafka.hasOpenTransaction;
-      // Without a commit, only time shows that a record has been handled.
+      // If the consumer commits no offset, only a quiet period shows that it has handled the record.
       const needed = journal.lags().length > 0 ? Math.max(quiet, this.reference.quietTime) : quiet;
       if (isBusy()) continue;
       if (match !== 'stalled' && isCommitted && !notReady && idle >= needed) return match;

@@ -6,26 +6,29 @@ import { repeatedErrors } from '../timing.js';
 import type { Order } from './control-run.js';
 import type { Arrival, Goal } from './goal.js';
 
-/** A difference that has lasted. It counts once it has shown again. */
+/** A difference that has not gone away. It becomes a finding when a second play shows it too. */
 export interface UnconfirmedFinding {
   readonly finding: Finding;
   readonly state: State;
   /** Whether the whole patience has passed. Otherwise the service has shown that nothing is pending. */
   readonly hasWaited: boolean;
-  /** The input is a request without a success. */
+  /** The input is a request that has failed. */
   readonly mayBeUndone: boolean;
-  /** The play has ended at once, because it is not yet known where these other orders of its inputs end. */
+  /** Set if the play has ended early, because control runs must first play these other orders of its inputs. */
   readonly asksFor?: readonly Order[];
 }
 
 export interface Waiting {
-  /** The signatures of the differences beside which the service has once sent no SQL for a whole patience. */
+  /**
+   * The signatures of the differences after which the service has sent no SQL for a whole patience. They need no second
+   * wait.
+   */
   readonly silent: Set<string>;
-  /** The long wait begins, and will last until `end()`. */
+  /** Call it when the long wait begins. `end()` gives the time at which the wait will end. */
   rests(end: () => number): void;
 }
 
-/** A service that keeps changing things gets this many times the patience. */
+/** A service that never stops writing is given this many times the patience. */
 export const mostPatiences = 3;
 
 /** Equal for findings that look alike. */
@@ -36,7 +39,7 @@ export function signatureOf({ diagnosis, differences }: Finding): string {
   return JSON.stringify([name, [...new Set(differences.map(shapeOf))].sort()]);
 }
 
-/** Gives a stalled service the patience as it is, to see whether it comes right without a restart. */
+/** Waits the patience, to see whether a stalled service recovers without a restart. */
 export async function outwait(goal: Goal, waiting: Waiting): Promise<Arrival> {
   const { harness, reference } = goal;
   const { patience } = harness.service;
@@ -48,7 +51,7 @@ export async function outwait(goal: Goal, waiting: Waiting): Promise<Arrival> {
   return 'stalled';
 }
 
-/** No lease or back-off takes back work that is done twice. A second row in an inbox or outbox may still go. */
+/** Reports doubled work at once, because no wait can undo it. A second row in an inbox or outbox may still be deleted. */
 export async function doubledWork(goal: Goal, before: State): Promise<UnconfirmedFinding | null> {
   const { harness, reference, mayBeUndone } = goal;
   const state = await harness.state();
@@ -62,7 +65,7 @@ export async function doubledWork(goal: Goal, before: State): Promise<Unconfirme
   return isFinal && (await goal.match()) === 'stalled' ? { finding, state, hasWaited: false, mayBeUndone } : null;
 }
 
-/** Silence is not the end: a stalled service is restarted, and then gets the patience for its leases and back-offs. */
+/** Restarts a stalled service, and then waits the patience so that its leases and back-offs can expire. */
 export async function lastChance(
   goal: Goal,
   before: State,
@@ -82,14 +85,14 @@ export async function lastChance(
       restingSince !== null && (await goal.match()) === 'stalled' ? 'stalled' : await goal.reach(reference.quietTime);
     if (arrival !== 'stalled') return arrival;
     const [state, match, notReady] = [await harness.state(), await goal.match(), await harness.notReady()];
-    const isCalm = !notReady && !harness.crashLoop() && journal.idleFor >= goal.stall;
+    const isIdle = !notReady && !harness.crashLoop() && journal.idleFor >= goal.stall;
     const isOver =
       harness.now >= end() && (!notReady || harness.crashLoop() !== null || journal.idleFor > service.startTimeout);
     // A consumer may skip a duplicate without a commit. The next record's commit covers it.
-    if (match !== 'stalled' && isCalm && journal.sqlErrors < (isOver ? repeatedErrors : 1)) return match;
+    if (match !== 'stalled' && isIdle && journal.sqlErrors < (isOver ? repeatedErrors : 1)) return match;
     const finding = findingOf(goal, before, state, notReady !== null);
     const isKnown = () => waiting.silent.has(signatureOf(finding)) || holdsNoWork(goal, before, state);
-    if (isCalm && goal.lags().length === 0 && isKnown()) return { finding, state, hasWaited: false, mayBeUndone };
+    if (isIdle && goal.lags().length === 0 && isKnown()) return { finding, state, hasWaited: false, mayBeUndone };
     if (isOver) {
       const isSilent = journal.statementsAbout(state.tables).every(({ last }) => last < (restingSince ?? 0));
       if (isSilent) waiting.silent.add(signatureOf(finding));
@@ -102,8 +105,8 @@ export async function lastChance(
 }
 
 /**
- * After a restart, with every record committed, only the tables can hold work. If they are as in a clean run at rest,
- * they hold none. But the service may keep work or a lease elsewhere, as in Redis.
+ * After a restart, with every record committed, pending work can only be in the tables. If they equal those of the idle
+ * clean run, there is none. That does not hold for a service that may keep work or a lease elsewhere, as in Redis.
  */
 function holdsNoWork({ harness, reference, after }: Goal, before: State, state: State): boolean {
   const equals = (clean: State) => reference.judge.hasSameRows(clean, state);
@@ -123,7 +126,7 @@ export function findingOf(goal: Goal, before: State, found: State, isDown: boole
   else if (isDown) stuck = { name: 'stuck', how: 'no-start' };
   else if (lag?.isOfSlot) stuck = { name: 'stuck', how: 'slot', source: lag.topic, transactions: lag.records };
   else if (lag) stuck = { name: 'stuck', how: 'lag', group: lag.group, topic: lag.topic, records: lag.records };
-  // What is missing may be missing because the service is stuck. What is doubled stays doubled.
+  // Missing work may only be a result of being stuck, so `stuck` wins. Doubled work is final, so it wins over `stuck`.
   const plain = (named?.name === 'doubled' ? named : (stuck ?? named)) ?? { name: 'different' };
   const { startsAtLatest, hasReadAborted } = harness.journal.kafka;
   const isPhantom = hasReadAborted && (plain.name === 'doubled' || plain.name === 'different');

@@ -1,4 +1,4 @@
-// A start of a JVM costs more than a whole schedule. So a copy that has passed one serves the next.
+// Starting a JVM takes longer than a whole schedule, so a copy that has passed one schedule is reused for the next.
 
 import type { KeptRows } from '../database/kept-rows.js';
 import { Harness } from '../harness/harness.js';
@@ -14,24 +14,24 @@ import { startLikeCleanRun } from './without-fault.js';
 
 interface Running {
   readonly harness: Harness;
-  /** As they were before its first input. */
+  /** The rows of the tables before the copy's first input. */
   readonly rows: readonly KeptRows[];
   readonly hadCommitted: (group: string, topic: string) => boolean;
 }
 
-/** How a schedule uses a copy that is where the clean run began. */
+/** How a schedule uses a copy that is in the start state of the clean run. */
 export interface Use<Result> {
   play(harness: Harness, start: State): Promise<Result>;
-  /** Only such a result counts from a copy that was not fresh, and only its copy is kept. */
+  /** Only a plain pass counts from a reused copy, and a copy is kept only after a plain pass. */
   isPlainPass(result: Result): boolean;
 }
 
-/** When so many more plays have needed a fresh start than have not, a running copy only costs time. */
+/** Reuse stops when the failed reuses exceed the successful ones by more than this. */
 const mostMisses = 6;
 
 /**
- * Sequences and offsets go on in a running copy, so the clean run that began with higher ones must have agreed. A
- * service with other state than ours cannot be put back, and a replication slot would publish what we put back.
+ * A reused copy has higher sequence values and offsets, so the shifted clean run must have matched the first one. A
+ * service with state outside our servers cannot be reset, and a replication slot would publish the restored rows.
  */
 export function mayReuse(
   { resources, plays, mayShift, subscriptions }: Reference,
@@ -45,11 +45,14 @@ export function mayReuse(
 
 /** Hands out copies of the service: one that runs already if there is one, and else a fresh one. */
 export class RunningCopies {
-  /** How many plays have counted without a fresh start. */
+  /** How many plays have passed on a reused copy. */
   reuses = 0;
   #misses = 0;
   readonly #idle: Running[] = [];
-  /** Whether a running copy has once played all inputs like the clean run. One that remembers them would skip them. */
+  /**
+   * Whether a reused copy handles all inputs again as in the clean run. A service that remembers them in memory would
+   * skip them.
+   */
   #forgets: Promise<boolean> | null = null;
 
   constructor(
@@ -57,7 +60,10 @@ export class RunningCopies {
     private keeps: boolean,
   ) {}
 
-  /** With `fresh`, the copy is a new one. If those resources are not the run's, it can be ended alone, and is not kept. */
+  /**
+   * With `fresh`, starts a new copy. If `fresh` is not the run's own resources, the copy can be aborted separately, and
+   * is not kept.
+   */
   async use<Result>(turn: Turn, use: Use<Result>, fresh: SharedResources | null): Promise<Result> {
     const running = fresh ? undefined : this.#idle.shift();
     const result = running && (await this.#again(running, turn, use));
@@ -81,7 +87,7 @@ export class RunningCopies {
     }
   }
 
-  /** For a run that others are held against. */
+  /** For a control run: it starts a fresh copy, and does not keep it. */
   useOnce<Result>(turn: Turn, play: Use<Result>['play']): Promise<Result> {
     return this.use(turn, { play, isPlainPass: () => false }, this.reference.resources);
   }
@@ -95,7 +101,7 @@ export class RunningCopies {
     else await running.harness.close();
   }
 
-  /** Null if it does not count. Whatever has gone wrong, a fresh copy will meet it again if it is real. */
+  /** Plays on a reused copy. Null unless that gives a plain pass: a real problem will show again on a fresh copy. */
   async #again<Result>(running: Running, turn: Turn, use: Use<Result>): Promise<{ value: Result } | null> {
     await turn.starting(async () => {});
     this.#forgets ??= this.#rehearse(running).catch(() => false);
@@ -123,7 +129,8 @@ export class RunningCopies {
   }
 
   /**
-   * A group that began without a committed offset has none again, so a kill still shows where it would begin.
+   * Resets the copy to its start state. A group that began without a committed offset loses its offsets, so that a kill
+   * still shows where it starts reading.
    * @throws NeedsFreshStart
    */
   async #rewind({ harness, rows, hadCommitted }: Running): Promise<State> {

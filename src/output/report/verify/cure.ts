@@ -1,4 +1,5 @@
-// Guesses the usual mistake behind a finding. Each guess needs its signs in the timeline: no cure is better than a wrong one.
+// Guesses the usual mistake behind a finding. Each guess needs evidence in the timeline, because a wrong cure is worse
+// than none.
 
 import { changeOf } from '../../../verify/change.js';
 import { isSuccess } from '../../../verify/harness/reply.js';
@@ -12,14 +13,14 @@ import type { Subject } from './view.js';
 interface Case {
   readonly finding: Finding;
   readonly schedule: Schedule;
-  /** The first fault, by what it means to the service. */
+  /** The kind of the first fault. Faults that look the same to the service count as one kind. */
   readonly how: Fault['kind'] | Schedule['feed']['way'];
   readonly clean: CleanRun;
-  /** Whether a request has met the fault, and not the consumer of the event that it has caused. */
+  /** Whether the fault has hit the handling of a request, and not the consumer of that request's event. */
   readonly isRequest: boolean;
   /** The changes of the faulted input in the run without faults. */
   readonly usual: readonly LastingChange[];
-  /** Those that had lasted when the fault came. */
+  /** The changes that had taken effect before the fault. */
   readonly lasted: readonly LastingChange[];
   readonly before: readonly Happening[];
   readonly after: readonly Happening[];
@@ -39,9 +40,9 @@ export function cureOf(
   const [before = [], after = []] = [around.before, around.after].map((some) =>
     some.filter((each) => isOwn(changeOf(each))),
   );
-  // A difference that has come before the fault says nothing about it.
+  // The difference has appeared before the fault, so the timeline says nothing about its cause.
   if (before.length === 0 && after.length === 0) return null;
-  if (outcome.kind === 'needs-restart') return ofStandstill(schedule);
+  if (outcome.kind === 'needs-restart') return ofNeededRestart(schedule);
   const usual = clean.sites.flatMap((site) => (site.input === input && isOwn(site.change) ? site.change : []));
   const isDownstream = origin?.isDownstream ?? differsDownstream(finding, usual, clean);
   const isRequest = (service.input[input]?.kind ?? 'send') !== 'send' && !isDownstream;
@@ -60,7 +61,7 @@ export function cureOf(
     overlaps(feed) && feed.way === 'backlog' ? happenings.flatMap((each) => ownerOf(each, feed, service) ?? []) : [];
   const firsts = [...new Set(owners)];
   if (diagnosis.name === 'different' && firsts.some((owner, at) => owner < (firsts[at - 1] ?? 0))) return 'unordered';
-  // The inbox has every record, so all were handled, and no fault has cost one.
+  // The inbox has every record, so the fault has lost none of them.
   const isAllHandled = clean.inboxes.length > 0 && finding.differences.every(({ kind }) => kind === 'changed');
   if (how === 'delay' || how === 'backlog' || (overlaps(schedule.feed) && diagnosis.name === 'lost' && isAllHandled))
     return ofOverlap(found);
@@ -119,7 +120,7 @@ function ofSlot({ lasted, after }: Case): Cure | null {
   return restart >= 0 && !after.slice(restart).some(({ kind }) => kind === 'decoded') ? 'starts-ahead' : null;
 }
 
-/** Two copies run, and the COMMIT that is held marks a row of the inbox, which an earlier one has inserted. */
+/** Whether two copies run, and the held COMMIT marks an inbox row that an earlier commit has inserted. */
 function holdsWorker({ schedule, how, clean }: Case): boolean {
   const change = siteOf(schedule)?.change;
   const hasCopies = how === 'takeover' || how === 'join' || (overlaps(schedule.feed) && schedule.feed.copies === 2);
@@ -127,21 +128,21 @@ function holdsWorker({ schedule, how, clean }: Case): boolean {
   return hasCopies && writes.some(({ table, kind }) => kind !== 'insert' && clean.inboxes.includes(table));
 }
 
-function ofStandstill({ kind, faults: [first] }: Schedule): Cure | null {
+function ofNeededRestart({ kind, faults: [first] }: Schedule): Cure | null {
   if (first?.kind === 'server-restart' && first.isSilent) return 'silent-stream';
   if (kind === 'restart') return 'no-reconnect';
   if (kind === 'race' || (kind === 'backlog' && !first)) return 'missed-wake-up';
   return kind === 'rebalance' || kind === 'process' ? null : 'stops-trying';
 }
 
-/** Null if the service does what it is meant to do. */
+/** The cure for the fate of a poison record; null if the service file expects that fate. */
 export function cureOfFate({ schedule, outcome }: Played): Cure | null {
   if (outcome.kind !== 'poison' || outcome.isMeant) return null;
   if (outcome.fate.name === 'blocks') return 'poison-blocks';
   return schedule.kind === 'recovery' ? 'dead-letter-write' : 'poison-drops';
 }
 
-/** In a backlog the changes of several inputs mingle, so the clean run tells which are the faulted input's. */
+/** In a backlog the changes of several inputs are mixed, so the clean run shows which belong to the faulted input. */
 function lastedInBacklog(
   schedule: Schedule,
   usual: readonly LastingChange[],
@@ -152,7 +153,7 @@ function lastedInBacklog(
   return own.filter((change) => changesIn(before).some((each) => isSameChange(each, change)));
 }
 
-/** Nothing has failed: the inputs have only come together. */
+/** The cure for a finding that comes from overlapping inputs alone, without a failure. */
 function ofOverlap(found: Case): Cure | null {
   const { finding, clean, how } = found;
   const { diagnosis, differences } = finding;
@@ -190,13 +191,16 @@ function tablesOfWork({ finding, clean }: Case): string[] {
   );
 }
 
-/** Whether the change makes something that differs. */
+/** Whether the change writes to a place that differs. */
 function makesDifference(change: LastingChange, found: Case): boolean {
   const name = change.kind === 'call' ? change.stub : change.kind === 'produce' ? change.topic : null;
   return writesAny(change, tablesOfWork(found)) || found.finding.differences.some(({ place }) => place.name === name);
 }
 
-/** The service reads its own event, and the tables of the input's first commit are as they should be. */
+/**
+ * Whether the difference arises in the service's consumer of its own event: the tables of the input's first commit are
+ * right.
+ */
 function differsDownstream({ differences }: Finding, usual: readonly LastingChange[], { groups }: CleanRun): boolean {
   const isRead = (change: LastingChange) =>
     change.kind === 'produce' && groups.some(({ topics }) => topics.includes(change.topic));
@@ -230,7 +234,7 @@ function ofLost(found: Case): Cure | null {
   if (!isRequest && goesOn && hasRetried) return 'gives-up';
   if (lasted.some(isCommit)) {
     const rest = usual.slice(lasted.length).filter((change) => makesDifference(change, found));
-    // A relay that has marked its row after the failure has not taken anything for done: it has not noticed.
+    // If the relay marks its row after the failure, it has not marked too early: it has missed the failure.
     const isMarkedAfter = changesIn(after).some((change) => writesAny(change, found.clean.outboxes));
     if (rest.some(isCommit) && offset < 0) return isMarkedAfter && how !== 'kill' ? null : 'marker-first';
     return rest.length > 0 && !rest.some(isCommit) && !usesOutbox(found) ? 'dual-write' : null;

@@ -15,7 +15,7 @@ import type { View } from './view.js';
 export interface Warning {
   readonly code: CleanWarning['kind'] | 'refused' | 'unused-entry';
   readonly sentence: string;
-  /** Finished lines. */
+  /** Lines that are ready to print. */
   readonly details: readonly string[];
 }
 
@@ -45,7 +45,7 @@ export function cleanWarning(warning: CleanWarning, view: View): Warning {
   return { code: warning.kind, sentence, details: [...view.prose(text), ...additionLines({ lines: [line] }, view)] };
 }
 
-/** They are known only at the end. */
+/** The warnings that are known only at the end of the run. */
 export function lateWarnings(ending: Ending, view: View): Warning[] {
   const { refused, unusedEntries } = ending;
   const { words } = view;
@@ -84,7 +84,7 @@ export function questionLines(played: readonly Played[], view: View): string[][]
   });
 }
 
-/** Both values, and the two lines that settle the question. */
+/** The two values, and the `ignore` and `compare` lines that would answer the question. */
 export function questionDetails(asked: Question, view: View): string[] {
   const { entry, isByName, isOfGrouping, command, differences } = asked;
   const { question } = view.words;

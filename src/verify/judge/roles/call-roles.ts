@@ -10,7 +10,7 @@ export function pathPattern(pathWithQuery: string): string {
   return path.replace(/\/(?!v\d+\b|oauth2\b)[^/]*\d[^/]*/g, '/*');
 }
 
-/** `bank POST /orders/*` */
+/** The kind of a call, such as `bank POST /orders/*`. A part of the path with a digit may be an id, and becomes `*`. */
 export function callKindOf({ place, call }: Entry): string {
   return `${place.name} ${call?.method.toUpperCase()} ${pathPattern(call?.path ?? '')}`;
 }
@@ -32,7 +32,10 @@ export function callRoleOf(entry: Entry, learnt: Learnt): readonly [CopiesRole['
   return names.some(isKeyName) ? ['keyed', 'name'] : ['each', 'observation'];
 }
 
-/** Nothing of the inputs or of the tables. The path names the operation, so only its ids count. */
+/**
+ * Whether the call has no value of the inputs or the tables. The words of the path name the operation, so only its ids
+ * count.
+ */
 function carriesNothing(call: Entry, learnt: Learnt): boolean {
   const { messages, observed } = learnt;
   const isOfInput = (text: string) => observed.given.isInput(text) && !observed.given.isAnswer(text);
@@ -45,7 +48,7 @@ function carriesNothing(call: Entry, learnt: Learnt): boolean {
   });
 }
 
-/** The call goes without the stub's answer, and the call after it has that answer in a header. */
+/** Whether these calls fetch a token: they have no answer of a stub in their headers, but the next call has one. */
 function givesToken(calls: readonly Entry[], { observed, messages }: Learnt): boolean {
   const all = messages.sent.filter(({ call }) => call !== null);
   const hasToken = (each: Entry | undefined) =>
@@ -55,7 +58,7 @@ function givesToken(calls: readonly Entry[], { observed, messages }: Learnt): bo
   return calls.every((each) => !hasToken(each) && hasToken(all[all.indexOf(each) + 1]));
 }
 
-/** The call comes before any input, or only with the first of several inputs that make the same other call. */
+/** Whether the call comes before any input, or only with the first of several inputs that otherwise make the same call. */
 function isOncePerProcess(entry: Entry, { observed }: Learnt): boolean {
   const [run = []] = observed.seen.runs;
   const kinds = run.map(({ calls }, at) =>

@@ -46,7 +46,10 @@ export class Learnt {
     return this.rowKeys.has(link);
   }
 
-  /** The message ids in a leaf: the id of an input, or generated ids that no business row has. */
+  /**
+   * The message ids in a leaf: the id of an input, or generated ids that no business row has. A row that a consumer
+   * writes may still record an event's id.
+   */
   messageIdsIn(entry: Entry, leaf: Leaf): string[] {
     const isNoted = (table: string, link: string) =>
       this.observed.newRows

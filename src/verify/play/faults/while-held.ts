@@ -26,7 +26,10 @@ export async function whileHeld({ kind, site: { change } }: ChangeFault, stage: 
   release();
 }
 
-/** Until the offset is committed or the position confirmed, and for a produce or a call until its row is marked too, if the service does so. */
+/**
+ * Waits until the service commits the offset or confirms the position and, for a produce or a call, marks its row. It
+ * may do neither, so the wait has a limit.
+ */
 async function awaitAcknowledgement(isCommit: boolean, { harness, reference, stall }: Stage): Promise<void> {
   const { journal } = harness;
   const since = journal.happenings.length;
@@ -39,7 +42,7 @@ async function awaitAcknowledgement(isCommit: boolean, { harness, reference, sta
   await harness.waitWhile(() => journal.lags().length > 0 || mayMark(), timing.hold);
 }
 
-/** The other input ends, or waits for a lock of the held one. Then a relay gets the time for two polls. */
+/** Waits until the other input is handled, or blocks on a lock of the held one. Then a relay gets time for two polls. */
 async function awaitOthers({ harness, reference, stall, isFeeding }: Stage): Promise<void> {
   const { journal } = harness;
   const since = journal.happenings.length;
@@ -48,7 +51,10 @@ async function awaitOthers({ harness, reference, stall, isFeeding }: Stage): Pro
   await harness.waitWhile(() => journal.idleFor < 2 * reference.quietTime, 2 * reference.quietTime + timing.tail);
 }
 
-/** The second copy handles the record, or waits for a lock of the first. Then the first commits after all. */
+/**
+ * Freezes the first copy until the second has handled the record or blocks on its lock. The first copy then commits
+ * late.
+ */
 async function takeOver({ harness, reference, stall }: Stage): Promise<void> {
   const { journal } = harness;
   harness.freeze();
@@ -57,7 +63,8 @@ async function takeOver({ harness, reference, stall }: Stage): Promise<void> {
   const mayStart = () => journal.idleFor < (journal.logins === 0 ? harness.service.startTimeout : 3 * stall);
   await harness.waitWhile(async () => (await harness.notReady()) !== null && mayStart(), harness.service.startTimeout);
   journal.active();
-  // The goal reads the tables meanwhile, which shows progress. The second copy may never rest while the first holds its lock.
+  // The goal reads the tables meanwhile, which detects progress. The wait has a limit, because the second copy may stay
+  // busy while the first holds its lock.
   const quiet = 2 * reference.quietTime;
   await harness.waitWhile(() => journal.idleFor < quiet, quiet + stall + timing.tail);
   harness.thaw();
