@@ -7,7 +7,8 @@ import { fileURLToPath } from 'node:url';
 const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'inbox-sim-services');
 const usage = `Usage: npm run services -- [name...] [option...] [flag of verify...]
   names       go, spring, default-error-handler, auto-commit, read-message,
-              debezium
+              debezium, watermill, modulith, modulith-on-restart,
+              modulith-defaults
               (default: all these); labelled or reported, or a part such
               as labelled/2/right or reported/07
   --repeat N  verify each service N times

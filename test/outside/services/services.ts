@@ -13,6 +13,10 @@ export interface TestedService {
   readonly build: string;
   /** The names of the findings in the report; none for a pass. */
   readonly findings: readonly string[];
+  /** The same for warnings, if they are a part of the verdict. */
+  readonly warnings?: readonly string[];
+  /** Of `verify`. */
+  readonly flags?: readonly string[];
 }
 
 export const springFiles = [
@@ -24,6 +28,20 @@ export const springFiles = [
 ];
 
 const spring = { source: 'examples/service-spring', files: springFiles, build: 'mvn -q -B package' };
+
+const modulith = {
+  source: 'test/outside/services/modulith',
+  files: [
+    ...['pom.xml', 'service.yaml', 'schema.sql', 'src/main/resources/application.yaml'],
+    ...['Shop', 'Orders'].map((name) => `src/main/java/shop/${name}.java`),
+  ],
+  build: 'mvn -q -B package',
+};
+const noResubmission = { file: 'src/main/java/shop/Shop.java', from: '    @Scheduled(fixedDelay = 500)\n', to: '' };
+const staleness = {
+  file: 'src/main/resources/application.yaml',
+  from: 'staleness: { published: 3s, processing: 3s, resubmission: 3s, check-intervall: 1s }',
+};
 
 export const services: Readonly<Record<string, TestedService>> = {
   go: { source: 'examples/service-go', files: serviceFiles, build: 'go build -o bin/shop', findings: [] },
@@ -56,6 +74,29 @@ export const services: Readonly<Record<string, TestedService>> = {
     ],
     build: 'npm install --silent && mvn -q -B dependency:copy-dependencies -DoutputDirectory=lib',
     findings: [],
+  },
+  watermill: {
+    source: 'test/outside/services/watermill',
+    files: ['go.mod', 'go.sum', 'main.go', 'schema.sql', 'service.yaml'],
+    build: 'go build -o bin/shop',
+    findings: [],
+    warnings: [],
+  },
+  modulith: { ...modulith, findings: [], warnings: [] },
+  // A kill is made up for, but a send that has failed waits for the next start.
+  'modulith-on-restart': {
+    ...modulith,
+    edits: [noResubmission, { ...staleness, to: 'republish-outstanding-events-on-restart: true' }],
+    flags: ['--replay', '1a,4a,4d'],
+    findings: [],
+    warnings: ['Needs a restart'],
+  },
+  // Nothing ever sends a publication again.
+  'modulith-defaults': {
+    ...modulith,
+    edits: [noResubmission, { ...staleness, to: '' }],
+    flags: ['--replay', '1a,4d'],
+    findings: ['Half done'],
   },
 };
 

@@ -33,13 +33,17 @@ async function build(name: string): Promise<string> {
   return cwd;
 }
 
+/** A replay has a heading for each schedule, and any other report one for each bug. */
+const namesIn = (report: string, heading: RegExp) => [...new Set(report.match(heading))];
+
 async function expectVerdict(name: string, round: number): Promise<void> {
   const cwd = await build(name);
-  const { findings } = services[name]!;
-  const { code, out, err } = await inboxSim(cwd, 'verify', 'service.yaml', '--yes', ...flags);
+  const { findings, warnings, flags: own = [] } = services[name]!;
+  const { code, out, err } = await inboxSim(cwd, 'verify', 'service.yaml', '--yes', ...own, ...flags);
   writeFileSync(join(cwd, `report-${round}.txt`), out + err);
-  const named = [...new Set(out.match(/(?<=^✗ Bug(?: \d+)?: ).+?(?= in |$)/gm))];
+  const named = namesIn(out, /(?<=^✗ Bug(?: \d+)?: ).+?(?= in |$)|(?<=^✗ )[A-Z][\w ]+(?= \(\S+\): )/gm);
   expect({ code, named }, out + err).toEqual({ code: findings.length > 0 ? 1 : 0, named: findings });
+  if (warnings) expect(namesIn(out, /(?<=^! )[A-Z].*?(?= \(\S+\): | in |$)/gm), out + err).toEqual(warnings);
 }
 
 for (const name of names.length > 0
