@@ -12,6 +12,8 @@ export interface Checkpoint {
   readonly hasLoggedIn: boolean;
   /** Of the response, if the input is a request. */
   readonly status: number | null;
+  /** Its body reports an error even without a fault, so only the status tells a failure. */
+  readonly hasError?: true;
   /** From the input to its last progress. */
   readonly milliseconds: number;
   /** The longest silence that further progress has followed, apart from a wait for an offset commit. */

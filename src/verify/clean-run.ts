@@ -83,11 +83,11 @@ async function playInputs(harness: Harness, options: CleanOptions, checkpoints: 
   journal.kafka.fetchedLately.clear();
   for (const index of resources.service.input.keys()) {
     onInput(index);
-    const status = await feedOrFail(harness, index);
+    const response = await feedOrFail(harness, index);
     const isCold = index === 0 || (index === 1 && checkpoints[1]?.changes.length === 0);
     const silence = isCold ? Math.max(quietTime, coldQuietTime) : quietTime;
     const checkpoint = await comeToRest(harness, index, silence, checkpoints.at(-1)?.lagging ?? []);
-    checkpoints.push({ ...checkpoint, status });
+    checkpoints.push({ ...checkpoint, ...response });
   }
   onInput(resources.service.input.length);
   const readsSnapshots = [...journal.statements.keys()].some((text) => /snapshot_xmin/i.test(text));
@@ -122,15 +122,15 @@ async function playInputs(harness: Harness, options: CleanOptions, checkpoints: 
   return { ...play, startWrites: isSecond ? await tablesOfStart(harness, checkpoints, quietTime) : [] };
 }
 
-/** Returns the status of a request's response. @throws CannotVerify */
-async function feedOrFail(harness: Harness, index: number): Promise<number | null> {
+/** Returns how a request was answered. @throws CannotVerify */
+async function feedOrFail(harness: Harness, index: number): Promise<Pick<Checkpoint, 'status' | 'hasError'>> {
   const reply = await harness.feed(index);
-  if (!reply) return null;
+  if (!reply) return { status: null };
   if (reply.isCommand ? reply.status !== 0 : reply.status === null || reply.status >= 500)
     throw new CannotVerify({ kind: reply.isCommand ? 'command-failed' : 'request-failed', input: index, ...reply });
   const part = harness.client.unsaved(present(harness.service.input[index], 'input'));
   if (part) throw new CannotVerify({ kind: 'not-saved', input: index, from: part.from, ...reply });
-  return reply.isCommand ? null : reply.status;
+  return { status: reply.isCommand ? null : reply.status, ...(reply.hasError && { hasError: true }) };
 }
 
 /** Returns how long it has taken. If the setup creates a publication, a relay may be yet to come. */

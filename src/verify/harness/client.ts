@@ -7,7 +7,7 @@ import { partOf, type SavedValue, withSaved } from '../service-file/saved.js';
 import type { Input, SavedPart, SendInput } from '../service-file/service.js';
 import { runCommand } from './command-input.js';
 import { sendRequest } from './http-input.js';
-import { isSuccess, type Reply } from './reply.js';
+import { hasGoodStatus, type Reply } from './reply.js';
 import type { Servers } from './servers.js';
 
 /** Gives the service its records, requests and commands, and keeps the parts of their replies that later ones use. */
@@ -39,7 +39,7 @@ export class Client {
         ? await runCommand(input, this.#saved, copy, resources)
         : await sendRequest(input.uses ? withSaved(input, this.#saved) : input, copy, resources.signal);
     const isRedirect = !reply.isCommand && Math.floor((reply.status ?? 0) / 100) === 3;
-    for (const part of isSuccess(reply) || isRedirect ? (input.saves ?? []) : []) {
+    for (const part of hasGoodStatus(reply) || isRedirect ? (input.saves ?? []) : []) {
       // A client goes on with its first answer, whatever a repeat answers.
       const value = this.#saved.get(part.name) ?? partOf(part, text, headers);
       if (value) this.#saved.set(part.name, value);

@@ -3,7 +3,7 @@ import type { ServiceCopy } from '../launch/service-copy.js';
 import { bytesOfContent } from '../service-file/bytes.js';
 import type { HttpInput } from '../service-file/service.js';
 import { timing } from '../timing.js';
-import { replyBytes, shownCharacters, type WholeReply } from './reply.js';
+import { type Reply, replyBytes, reportsError, shownCharacters, type WholeReply } from './reply.js';
 
 /** Whether the process accepts connections. */
 export async function acceptsConnections(copy: ServiceCopy, process: string): Promise<boolean> {
@@ -33,7 +33,9 @@ export async function sendRequest(input: HttpInput, copy: ServiceCopy, signal: A
       });
       response.on('error', () => {});
       response.on('close', () => {
-        const reply = { status: response.statusCode ?? null, body: text.slice(0, shownCharacters) };
+        const status = response.statusCode ?? null;
+        const body = text.slice(0, shownCharacters);
+        const reply: Reply = { status, body, ...(reportsError(status, text) && { hasError: true }) };
         resolve({ reply, text: response.complete ? text : '', headers: response.headers });
       });
     });

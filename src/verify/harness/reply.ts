@@ -7,6 +7,8 @@ export interface Reply {
   /** A short part of it, or the reason why there is none. */
   readonly body: string;
   readonly isCommand?: true;
+  /** The status is 2xx, and the body reports a failure. */
+  readonly hasError?: true;
 }
 
 /** With all that `save` may read. */
@@ -20,6 +22,22 @@ export const shownCharacters = 400;
 /** `save` reads only so much of a reply. */
 export const replyBytes = 1024 * 1024;
 
-export function isSuccess({ status, isCommand }: Reply): boolean {
+export function isSuccess(reply: Reply): boolean {
+  return hasGoodStatus(reply) && !reply.hasError;
+}
+
+export function hasGoodStatus({ status, isCommand }: Omit<Reply, 'body'>): boolean {
   return isCommand ? status === 0 : status !== null && status >= 200 && status < 300;
+}
+
+/** Three standards report a failure under a good status: Multi-Status (RFC 4918), GraphQL and JSON-RPC 2.0. */
+export function reportsError(status: number | null, body: string): boolean {
+  if (!hasGoodStatus({ status })) return false;
+  if (status === 207) return /:\s*"?[45]\d\d"?\s*[,}]|HTTP\/[\d.]+ [45]\d\d/.test(body);
+  try {
+    const { errors, jsonrpc, error } = JSON.parse(body);
+    return (Array.isArray(errors) && typeof errors[0]?.message === 'string') || (jsonrpc === '2.0' && Boolean(error));
+  } catch {
+    return false;
+  }
 }

@@ -2,7 +2,7 @@ import { present } from '../../common/base/assert.js';
 import { type Checkpoint, isUsualLag } from '../checkpoint.js';
 import type { Harness } from '../harness/harness.js';
 import type { Lag } from '../harness/kafka-view.js';
-import { isSuccess, type Reply } from '../harness/reply.js';
+import { hasGoodStatus, isSuccess, type Reply } from '../harness/reply.js';
 import type { Reference } from '../reference.js';
 import type { State } from '../state.js';
 import { timing } from '../timing.js';
@@ -89,7 +89,8 @@ export class Goal {
 }
 
 /** Any 2xx is as good as another: a repeated request often gets 200 in place of 201. */
-export function succeeded(reply: Reply | null, { after: { status } }: Goal): boolean {
+export function succeeded(reply: Reply | null, { after: { status, hasError } }: Goal): boolean {
   if (reply === null) return true;
-  return status === null || isSuccess({ status, body: '' }) ? isSuccess(reply) : reply.status === status;
+  if (hasError) return hasGoodStatus(reply);
+  return status === null || hasGoodStatus({ status }) ? isSuccess(reply) : reply.status === status;
 }
