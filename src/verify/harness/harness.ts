@@ -91,8 +91,10 @@ export class Harness {
     return present(this.#copies[0], 'copy of the service');
   }
 
+  /** A line that is printed again and again, as by a poller, would push all others out. So it counts once. */
   log(): string[] {
-    return this.#copies[0]?.copy.log(logLines) ?? [];
+    const lines = this.#copies[0]?.copy.log(Number.POSITIVE_INFINITY) ?? [];
+    return lines.filter((line, at) => line !== lines[at - 1]).slice(-logLines);
   }
 
   /** Makes the next `pause` throw. */

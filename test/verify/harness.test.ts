@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { realClock } from '../../src/verify/clock.js';
+import { Harness } from '../../src/verify/harness/harness.js';
+import type { Judge } from '../../src/verify/judge/judge.js';
+import { openLauncher } from '../../src/verify/launch/launcher.js';
+import { shop } from './shop.js';
+
+const timeout = 30_000;
+
+async function withStarted(run: string, use: (harness: Harness) => Promise<void>): Promise<void> {
+  const plain = shop('');
+  const service = { ...plain, processes: plain.processes.map((each) => ({ ...each, run })) };
+  const launcher = await openLauncher();
+  const { signal } = new AbortController();
+  const resources = { service, launcher, postgres: null, realKafka: null, signal, onRefused() {}, clock: realClock };
+  await Harness.with(resources, {} as Judge, { readers: [], topics: [], slots: [] }, (harness) => {
+    harness.first.startAll();
+    return use(harness);
+  }).finally(() => launcher.close());
+}
+
+// A service may make the change of an armed kill only while it shuts down.
+test('a kill in the middle of a restart leaves one running service', { timeout }, () =>
+  withStarted('exec sleep 60', async (harness) => {
+    await Promise.all([harness.restart('stopped'), harness.restart('killed')]);
+    expect(harness.first.isRunning).toBe(true);
+  }),
+);
+
+test('a line that repeats does not push the cause out of the log', { timeout }, () =>
+  withStarted('echo cause; yes polling | head -n 50; echo end; exec sleep 60', async (harness) => {
+    await harness.waitWhile(() => !harness.log().includes('end'), timeout);
+    expect(harness.log()).toEqual(['cause', 'polling', 'end']);
+  }),
+);
