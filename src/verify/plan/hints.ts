@@ -50,6 +50,8 @@ export function opaqueTopics({ plays, judge }: Reference): Hint[] {
   const isOpaque = (record: LogRecord) =>
     recordEntry(record).leaves.some(({ field, text }) => field === 'value' && text !== null && isBinary(text));
   const topics = new Set(plays[0].end.records.flatMap((record) => (isOpaque(record) ? record.topic : [])));
+  // The judge notes what it leaves out while it compares.
+  if (topics.size > 0) judge.compare(plays[0].end, plays[1].end);
   return [...topics].map((topic) => {
     const isLeftOut = ({ place, field, why }: SetAside) =>
       place.name === topic && field === 'value' && why === 'varies';

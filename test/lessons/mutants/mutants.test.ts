@@ -58,6 +58,8 @@ slow.describe('every variant on every lesson', () => {
   });
 
   test('VARIANTS.md lists the scenarios that catch each variant', async () => {
-    await expect(pageOf(matrix)).toMatchFileSnapshot('../../../scenarios/VARIANTS.md');
+    // The programs of challenges run a student's code, and have no wrong variant.
+    const listed = matrix.filter(({ program }) => program.variants.some(({ correct }) => !correct));
+    await expect(pageOf(listed)).toMatchFileSnapshot('../../../scenarios/VARIANTS.md');
   });
 });

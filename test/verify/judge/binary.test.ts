@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { textOf } from '../../../src/servers/kafka/protocol/record-text.js';
 import { readBytes } from '../../../src/verify/judge/binary.js';
+import { opaqueTopics } from '../../../src/verify/plan/hints.js';
+import type { Reference } from '../../../src/verify/reference.js';
 import { event, hex, judgeOf, NOW, state, uuid } from './states.js';
 
 const varint = (number: number): number[] =>
@@ -58,6 +60,22 @@ describe.each<[string, (run: number, amount: number) => Buffer, string]>([
 
 describe('Avro', () => {
   const sent = (...values: Buffer[]) => state(...values.map((each) => event('orders', 'anna', textOf(each))));
+
+  const hintsOf = ({ judge, expected }: ReturnType<typeof judgeOf>) =>
+    opaqueTopics({ judge, plays: [{ end: expected }, { end: expected }] } as unknown as Reference);
+
+  it('gets a note that says how much is compared, which Protobuf does not', () => {
+    const ends = [
+      (run: number) => sent(framed(1, avro(uuid(run), 'tea', 300))),
+      (run: number) => sent(framed(1, avro(uuid(run), 'tea', 300, NOW + run * 1111))),
+      (run: number) => sent(message([1, uuid(run)], [2, 300])),
+    ];
+    expect(ends.map((end) => hintsOf(judgeOf(end)))).toEqual([
+      [{ kind: 'opaque-records', topic: 'orders', varies: false }],
+      [{ kind: 'opaque-records', topic: 'orders', varies: true }],
+      [],
+    ]);
+  });
 
   it('is compared whole, apart from its UUIDs', () => {
     const of = (run: number, amount = 300) => framed(1, avro(uuid(run), 'tea', amount));

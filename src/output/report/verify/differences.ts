@@ -1,4 +1,5 @@
 import type { Difference, Item } from '../../../verify/judge/difference.js';
+import { leavesOfValue } from '../../../verify/judge/entries.js';
 import { groupBy } from '../../../verify/judge/groups.js';
 import { cut, type View } from './view.js';
 
@@ -66,7 +67,18 @@ function itemOf(difference: Difference, view: View): PlaceDifferences['items'][n
 
 export function itemText(item: Item): string {
   const fields = item.filter(([, value]) => value !== null).slice(0, shown.item);
-  return cut(fields.map(([field, value]) => `${field}=${valueText(value)}`).join(', '), shown.item);
+  return cut(
+    fields.map(([field, value]) => `${field}=${valueText(value && withFields(value))}`).join(', '),
+    shown.item,
+  );
+}
+
+/** Protobuf becomes `{1: 5f0c2d1e…, 2: paid, 3.1: 70}`, with UUIDs cut short to leave room for the rest. */
+function withFields(value: string): string {
+  const leaves = /^\s*[[{"]/.test(value) ? [] : leavesOfValue('', value);
+  if (!/^\.\d/.test(leaves[0]?.path ?? '')) return value;
+  const fields = leaves.slice(0, shown.item).map(({ path, text }) => `${path.slice(1)}: ${text}`);
+  return `{${fields.join(', ').replace(/\b([\da-f]{8})(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g, '$1…')}}`;
 }
 
 /** Where to start showing two long values with a common prefix: shortly before they differ. */

@@ -62,7 +62,7 @@ export function obstacleDetails({ obstacle, log }: CannotVerify, view: View): st
 function explain(obstacle: Obstacle, log: readonly string[], view: View): Explanation {
   const lacksTables = log.some((line) => missingTable.test(line));
   const tables: Advice[] = lacksTables ? [[view.words.advice.needsTables, setupAddition('./migrations', view)]] : [];
-  if (isOfClient(obstacle)) return explainClient(obstacle, view);
+  if (isOfClient(obstacle)) return { ...explainClient(obstacle, view), hasNoLog: log.length === 0 };
   return isOfStart(obstacle) ? explainStart(obstacle, log, tables, view) : explainRun(obstacle, log, tables, view);
 }
 

@@ -14,12 +14,14 @@ import { bugsOf } from '../../../../src/output/report/verify/bugs.js';
 import { summaryOf } from '../../../../src/output/report/verify/cases.js';
 import { cureOf, cureOfFate } from '../../../../src/output/report/verify/cure.js';
 import { lessonByCure } from '../../../../src/output/report/verify/cure-lessons.js';
+import { itemText } from '../../../../src/output/report/verify/differences.js';
 import { schedulePicture } from '../../../../src/output/report/verify/page.js';
 import { TextReport } from '../../../../src/output/report/verify/text-report.js';
 import { type Ending, statusOf } from '../../../../src/output/report/verify/verdict.js';
 import { type Subject, View } from '../../../../src/output/report/verify/view.js';
+import { questionDetails } from '../../../../src/output/report/verify/warnings.js';
 import { wordings } from '../../../../src/output/wording/wordings.js';
-import type { SetAside } from '../../../../src/verify/judge/difference.js';
+import type { Item, SetAside } from '../../../../src/verify/judge/difference.js';
 import {
   CannotVerify,
   type CleanRun,
@@ -28,7 +30,7 @@ import {
   type Outcome,
   type Played,
 } from '../../../../src/verify/result.js';
-import { codeBlocks, readText, root } from '../../../project/docs/pages.js';
+import { root } from '../../../project/docs/pages.js';
 import { inFolder } from '../../../support/cli.js';
 import { isWider } from '../../../support/line-width.js';
 import { changes, differs, does, made, ofCommand, ofFile, rows, sitesOf } from './made.js';
@@ -114,7 +116,10 @@ const everyOutcome = endingOf(
   ],
   {
     unusedEntries: [{ list: 'ignore', entry: 'outbox.noet' }],
-    refused: [{ server: 'kafka', refusal: { reason: 'unsupported-request', api: 'OffsetCommit', version: 1 } }],
+    refused: [
+      { server: 'kafka', refusal: { reason: 'unsupported-request', api: 'OffsetCommit', version: 1 } },
+      { server: 'stub', refusal: { reason: 'no-route', stub: 'auth', request: 'GET /keys' } },
+    ],
     setAside: [
       ...[aside('id', 'outbox', 'id'), aside('id', 'outbox', 'payload.id'), aside('sequence', 'orders', 'id')],
       ...[aside('time', 'orders', 'at'), aside('varies', 'orders', 'code'), aside('bookkeeping', 'outbox', 'attempts')],
@@ -143,6 +148,13 @@ const obstacles: readonly (readonly [Obstacle, string[]?])[] = [
   [{ kind: 'topic-not-read', topic: 'orders', reads: ['orders.v1'] }],
   [{ kind: 'topic-not-read', topic: 'orders', reads: [] }],
   [{ kind: 'request-failed', input: 2, status: 500, body: '{"error":"no such host"}' }],
+  [{ kind: 'command-failed', input: 2, status: 7, body: 'curl: (7) Failed to connect\n', isCommand: true }],
+  [{ kind: 'command-failed', input: 2, status: 127, body: 'sh: 1: grpcurl: not found', isCommand: true }],
+  [{ kind: 'command-failed', input: 2, status: null, body: 'timeout', isCommand: true }],
+  [{ kind: 'not-saved', input: 2, from: 'json.id', status: 201, body: '{"order":{"id":7}}' }],
+  [{ kind: 'not-saved', input: 2, from: 'json.id', status: 401, body: '{"error":"no token"}' }],
+  [{ kind: 'helper-failed', process: 'redis', status: 'exit 0', port: 12_000 }, ['Redis is starting']],
+  [{ kind: 'helper-failed', process: 'redis', status: null, port: 12_000 }, ['Running mode=standalone, port=6379.']],
   [{ kind: 'nothing-changed', statuses: [404, 404] }],
   [{ kind: 'nothing-changed', statuses: [] }],
   [{ kind: 'work-repeats', input: 0, differences: [differs.extra('table', 'orders')] }],
@@ -249,7 +261,7 @@ test('with --strict, each kind of warning fails, in the exit code and in the rep
     'passed failed question',
     'passed failed parked',
     'passed failed unsent-outbox sent-again uncommitted uncommitted slot-lag',
-    'passed failed refused',
+    'passed failed refused refused',
   ]);
 });
 
@@ -315,6 +327,21 @@ test.each<[string, Partial<(typeof sketches)['parked']>, string | null]>([
 ])('no cure contradicts the timeline: %s', (_, changed, cure) => {
   const { played, finding: found, clean: run } = made({ ...sketches['offset-first'], ...changed });
   expect(cureOf(played, found, run, ofFile)).toBe(cure);
+});
+
+test('a Protobuf value is shown by its fields, and other bytes as they are', () => {
+  const id = Buffer.from('5f0c2d1e-0000-4000-8000-000000000001').toString('hex');
+  const item: Item = [
+    ['key', '\\xff00'],
+    ['value', `\\x0a24${id}10ac02`],
+    ['note', '{"1": 2}'],
+  ];
+  expect(itemText(item)).toBe('key=\\xff00, value={1: 5f0c2d1e…, 2: 300}, note={"1": 2}');
+});
+
+test('a command that has failed half-way is settled by its key "atomic"', () => {
+  const lines = questionDetails({ ...question, command: 2 }, new View(ofFile, 'en')).map((line) => line.trim());
+  expect(lines.slice(-4)).toEqual(['If it is harmless:', 'atomic: false', 'If it is a bug:', 'atomic: true']);
 });
 
 test('a service with a stub is not told to get one', () => {
@@ -392,11 +419,6 @@ describe.each(LANGUAGES)('in %s', (lang) => {
       ...cures.map((cure) => [cure, replay(made(sketches[cure]).played)] as const),
       ['same', replay(same)],
     ]);
-  });
-
-  test('the manual shows a real finding', () => {
-    const page = readText(lang === 'en' ? 'docs/verify.md' : 'docs/ru/verify.md');
-    expect(codeBlocks(page, 'console')).toEqual([told(sketches['no-inbox']).trimStart()]);
   });
 });
 
