@@ -82,7 +82,7 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     parameters.set(askedDatabaseSetting, parameters.get('database') || (parameters.get('user') ?? ''));
     const server = await logIn(host.upstream, parameters, limits.messageBytes);
     if (client.destroyed) return void server.socket.destroy();
-    const session = new Session(client, reader, server, host, startup.isReplication);
+    const session = new Session(client, reader, server, host, startup);
     sessions.add(session);
     const ended = session.run().finally(() => sessions.delete(session));
     host.report({ kind: 'login' });

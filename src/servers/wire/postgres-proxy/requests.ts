@@ -2,6 +2,7 @@ import { headerBytes, typeOf } from '../../postgres/framing.js';
 import { messageOf } from '../postgres-framing/messages.js';
 import { confine } from './confine.js';
 import { brokenMessage, noReplication } from './proxy-event.js';
+import { withDatabaseName } from './replication/database-name.js';
 import { createsSlot } from './replication/slot-names.js';
 import type { Upstream } from './upstream.js';
 
@@ -16,7 +17,7 @@ export interface Request {
 }
 
 /** @throws Refused */
-export function readRequest(message: Buffer, upstream: Upstream): Request {
+export function readRequest(message: Buffer, upstream: Upstream, shownDatabase: string | null): Request {
   const type = typeOf(message);
   if (!clientTypes.includes(type)) throw brokenMessage(`invalid frontend message type ${message.readUInt8()}`);
   if (type !== 'Q' && type !== 'P') return { message, text: null };
@@ -27,8 +28,10 @@ export function readRequest(message: Buffer, upstream: Upstream): Request {
   // Latin-1 keeps the bytes of any client encoding.
   const sent = message.toString('latin1', start, end);
   if (!upstream.ownsServer && createsSlot(sent)) throw noReplication();
-  const confined = confine(sent, upstream, ({ kind, statement }) =>
-    upstream.rewrites.add({ kind, statement: Buffer.from(statement, 'latin1').toString() }),
+  const confined = confine(
+    shownDatabase === null ? sent : withDatabaseName(sent, shownDatabase),
+    upstream,
+    ({ kind, statement }) => upstream.rewrites.add({ kind, statement: Buffer.from(statement, 'latin1').toString() }),
   );
   if (confined === sent) return { message, text };
   const parts = [message.subarray(headerBytes, start), Buffer.from(confined, 'latin1'), message.subarray(end)];

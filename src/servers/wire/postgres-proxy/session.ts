@@ -8,8 +8,10 @@ import { errorMessage, fieldsOf, send } from './messages.js';
 import { PreparedTexts } from './prepared-texts.js';
 import { failingRequest, preparedName } from './prepared-transactions.js';
 import type { CommitMoment, InjectedError } from './real-errors.js';
+import { shownDatabaseOf } from './replication/database-name.js';
 import { type SlotHost, SlotSession } from './replication/slot-session.js';
 import { readRequest } from './requests.js';
+import type { Startup } from './startup.js';
 import { Statements } from './statements.js';
 import type { ServerSide } from './upstream.js';
 import { WrittenRows } from './written-rows.js';
@@ -36,6 +38,7 @@ export class Session {
   readonly #client: ClientSide;
   readonly #commits: Commits;
   readonly #slots: SlotSession;
+  readonly #shownDatabase: string | null;
   readonly #written: WrittenRows;
   #key: Buffer | null = null;
   readonly #prepared = new PreparedTexts();
@@ -60,8 +63,9 @@ export class Session {
     private readonly requests: MessageReader,
     private readonly server: ServerSide,
     private readonly host: SessionHost,
-    isReplication: boolean,
+    { parameters, isReplication }: Startup & { readonly kind: 'session' },
   ) {
+    this.#shownDatabase = shownDatabaseOf(parameters);
     this.#client = new ClientSide(client);
     this.#written = new WrittenRows(host.upstream);
     const ends = { cut: () => this.cut(), endWith: (error: InjectedError) => this.endWith(error) };
@@ -194,7 +198,7 @@ export class Session {
   }
 
   #onRequest(sent: Buffer): Buffer {
-    const { message, text: parsed } = readRequest(sent, this.host.upstream);
+    const { message, text: parsed } = readRequest(sent, this.host.upstream, this.#shownDatabase);
     const text = this.#prepared.textOf(message, parsed);
     const type = typeOf(message);
     this.#lastText = text ?? this.#lastText;

@@ -90,6 +90,13 @@ describe('the name of a slot', () => {
   });
 });
 
+it('calls the database by the name of the login for Debezium alone, whose snapshot would be empty', async () => {
+  const text = 'SELECT current_catalog, current_database() AS current_database, $$current_catalog$$';
+  const debezium = await bench.client({ application_name: 'Debezium General' });
+  expect((await debezium.query({ text, rowMode: 'array' })).rows).toEqual([['shop', 'shop', 'current_catalog']]);
+  expect(await ask(text)).toEqual([[bench.database.name, bench.database.name, 'current_catalog']]);
+});
+
 describe('a stream', () => {
   it('lags by the transactions of its publication, until they are confirmed', async () => {
     await create('pgoutput');
