@@ -75,7 +75,7 @@ slow.test('the way to break no-inbox has two rows, and no table of masked cells 
   const { code, out } = await cli(['explore', 'duplicate-900', '--variant', 'no-inbox']);
   expect(code).toBe(0);
   expect(out).toMatch(/no fault, 2 steps\n(?:.*\n){3} +✗ event-ticket-900 has 2 rows in history.history_events/);
-  expect(out).toContain('It breaks even without a fault');
+  expect(out).toContain('It breaks even without an added fault');
   expect(out).not.toContain('masked');
 });
 
