@@ -2,6 +2,7 @@ import type { RowChange } from '../common/model/sql.js';
 import type { JournalChange, JournalStatement } from './harness/journal.js';
 import type { Lag, Reader } from './harness/kafka-view.js';
 import type { Subscriptions } from './harness/subscriptions.js';
+import type { InputStep } from './input-steps.js';
 import type { Shift, State } from './state.js';
 
 /** The service at rest: before the first input, or after one. */
@@ -12,6 +13,8 @@ export interface Checkpoint {
   readonly hasLoggedIn: boolean;
   /** Of the response, if the input is a request. */
   readonly status: number | null;
+  /** For a command: what had happened when it ended. */
+  readonly beforeReply?: readonly InputStep[];
   /** Its body reports an error even without a fault, so only the status tells a failure. */
   readonly hasError?: true;
   /** From the input to its last progress. */

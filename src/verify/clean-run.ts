@@ -7,6 +7,7 @@ import type { Lag } from './harness/kafka-view.js';
 import type { SharedResources } from './harness/servers.js';
 import { awaitRelay, startService } from './harness/start-service.js';
 import type { Subscriptions } from './harness/subscriptions.js';
+import { stepsSince } from './input-steps.js';
 import type { Judge } from './judge/judge.js';
 import { guessTopics, MissingTopics, tellsOfUnknownTopic, UnnamedTopic } from './missing-topics.js';
 import { CannotVerify } from './result.js';
@@ -123,14 +124,18 @@ async function playInputs(harness: Harness, options: CleanOptions, checkpoints: 
 }
 
 /** Returns how a request was answered. @throws CannotVerify */
-async function feedOrFail(harness: Harness, index: number): Promise<Pick<Checkpoint, 'status' | 'hasError'>> {
+async function feedOrFail(
+  harness: Harness,
+  index: number,
+): Promise<Pick<Checkpoint, 'status' | 'hasError' | 'beforeReply'>> {
   const reply = await harness.feed(index);
   if (!reply) return { status: null };
   if (reply.isCommand ? reply.status !== 0 : reply.status === null || reply.status >= 500)
     throw new CannotVerify({ kind: reply.isCommand ? 'command-failed' : 'request-failed', input: index, ...reply });
   const part = harness.client.unsaved(present(harness.service.input[index], 'input'));
   if (part) throw new CannotVerify({ kind: 'not-saved', input: index, from: part.from, ...reply });
-  return { status: reply.isCommand ? null : reply.status, ...(reply.hasError && { hasError: true }) };
+  if (reply.isCommand) return { status: null, beforeReply: stepsSince(harness.journal.happenings, index).steps };
+  return { status: reply.status, ...(reply.hasError && { hasError: true }) };
 }
 
 /** Returns how long it has taken. If the setup creates a publication, a relay may be yet to come. */

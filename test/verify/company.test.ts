@@ -80,6 +80,17 @@ slow.describe('a service as companies build it', () => {
         expect(await verdicts(api('outbox') + client('anna pay', atomic), '1a')).toEqual({ [verdict]: '1a' }),
       );
 
+    for (const [name, steps, id] of [
+      ['a deposit without its withdrawal', '100 -30', '1a'],
+      ['a record without the request after it', 'e1 100', '2b'],
+    ] as const)
+      slow.test(`with a command that leaves ${name}`, async () => {
+        const input = `input: [{ run: "${node(`teller.mjs \${processes.wallet.url} ${steps}`)}" }]`;
+        expect(await verdicts(`processes: { wallet: ${node('wallet.mjs')} }\n${input}`, id)).toEqual({
+          'question input 1': id,
+        });
+      });
+
     slow.test('with a dual write behind a command that is one request', async () =>
       expect(await verdicts(api('dual-write') + client('anna', 'atomic: true'), '1a')).toEqual({
         'half-done lost': '1a',

@@ -44,7 +44,8 @@ export class Client {
       const value = this.#saved.get(part.name) ?? partOf(part, text, headers);
       if (value) this.#saved.set(part.name, value);
     }
-    return reply;
+    // The reply to a login has a token, which no report should show.
+    return input.saves ? { ...reply, body: reply.body.replace(/([\w.~+/=-]{8})[\w.~+/=-]{32,}/g, '$1…') } : reply;
   }
 
   async produce(input: SendInput): Promise<void> {

@@ -142,13 +142,16 @@ function addForm(leaves: Leaf[], at: Position, text: string): void {
 
 /** A part of a record or the body of a call, in which bytes that are not UTF-8 are hexadecimal. */
 function addValue(leaves: Leaf[], at: Position, text: string | null): void {
-  if (text !== null && /^\\x(?:[\da-f]{2})+$/.test(text)) addBytes(leaves, at, Buffer.from(text.slice(2), 'hex'), 0);
-  else if (text !== null && (isBinary(text) || text.startsWith('\n'))) addBytes(leaves, at, Buffer.from(text), 0);
+  const isContent = at.path === 'value' || at.path === 'body';
+  if (text !== null && /^\\x(?:[\da-f]{2})+$/.test(text))
+    addBytes(leaves, at, Buffer.from(text.slice(2), 'hex'), 0, isContent);
+  else if (text !== null && (isBinary(text) || text.startsWith('\n')))
+    addBytes(leaves, at, Buffer.from(text), 0, isContent);
   else addText(leaves, at, text, 0);
 }
 
-function addBytes(leaves: Leaf[], at: Position, bytes: Buffer, depth: number): void {
-  const read = readBytes(bytes, depth);
+function addBytes(leaves: Leaf[], at: Position, bytes: Buffer, depth: number, isContent = false): void {
+  const read = readBytes(bytes, depth, isContent);
   if (read.kind === 'text') addText(leaves, at, read.text, depth);
   else if (read.kind !== 'message') leaves.push(leafAt(at, read.text, read.kind === 'time' ? 'time' : 'text'));
   for (const { name, value } of read.kind === 'message' ? read.fields : []) {

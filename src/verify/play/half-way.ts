@@ -1,12 +1,17 @@
 // A command may send several requests. If it fails between them, the service is right to have done only the first.
 
-import { changeOf, keyOf } from '../change.js';
+import { keyOf } from '../change.js';
 import type { Harness } from '../harness/harness.js';
+import { type InputStep, stepsSince } from '../input-steps.js';
 import type { Question } from '../judge/difference.js';
 import { isBackground } from '../plan/sites.js';
 import type { Reference } from '../reference.js';
 import type { Finding } from '../result.js';
 import type { LastingChange } from '../schedule.js';
+
+const keyOfStep = ({ change }: InputStep): string => (change ? keyOf(change) : 'record');
+const countOf = (steps: readonly InputStep[], step: InputStep): number =>
+  steps.filter((each) => keyOfStep(each) === keyOfStep(step)).length;
 
 /**
  * Null unless one of the `failed` inputs is a command that has stopped between its changes, and that may explain the
@@ -18,42 +23,55 @@ export function halfWayQuestions(
   failed: readonly number[],
   finding: Finding,
 ): Question[] | null {
-  const { diagnosis, differences } = finding;
-  const outboxes = reference.judge.roles.tablesOf('outbox');
-  const lacksRow = differences.some(({ place, kind }) => kind === 'missing' && place.kind === 'table');
-  const isUnsent = outboxes.length > 0 && diagnosis.name === 'half-done' && !lacksRow;
-  if (isUnsent || !['lost', 'half-done', 'different'].includes(diagnosis.name)) return null;
   for (const index of failed) {
     const input = harness.service.input[index];
-    if (input?.kind !== 'run' || input.atomic === true || !hasStoppedHalfWay(harness, reference, index)) continue;
+    if (input?.kind !== 'run' || input.atomic === true || !explains(harness, reference, index, finding)) continue;
+    const { differences } = finding;
     return input.atomic === null ? [{ entry: `input ${index + 1}`, isByName: false, command: index, differences }] : [];
   }
   return null;
 }
 
-/** In a backlog, the changes of the other inputs hide what the command has done. Then it is enough that it makes several. */
-function hasStoppedHalfWay({ journal }: Harness, reference: Reference, index: number): boolean {
-  const usual = reference.plays[0].checkpoints[index + 1]?.changes.map(({ change }) => change) ?? [];
-  const own = usual.filter((change) => mayBeOwn(change, usual, reference)).map(keyOf);
-  const since = journal.happenings.slice(
-    journal.happenings.findIndex((each) => each.kind === 'input' && each.index === index),
+function explains({ journal }: Harness, reference: Reference, index: number, finding: Finding): boolean {
+  const { name } = finding.diagnosis;
+  const own = ownSteps(reference, index);
+  if (own.length < 2 || !['lost', 'half-done', 'different', 'doubled'].includes(name)) return false;
+  const written = own.flatMap(({ change }) =>
+    change?.kind === 'commit' ? change.writes.map(({ table }) => table) : [],
   );
-  if (own.length < 2 || since.some((each) => each.kind === 'input' && each.index !== index)) return own.length >= 2;
-  const made = since.flatMap((each) => changeOf(each) ?? []).map(keyOf);
-  const count = (keys: readonly string[], key: string) => keys.filter((each) => each === key).length;
-  return own.some((key) => made.includes(key)) && own.some((key) => count(made, key) < count(own, key));
+  const lacksOwnWork = finding.differences.some(({ place }) => place.kind === 'table' && written.includes(place.name));
+  // A relay sends the events of the requests that were made, whatever has become of the command.
+  if (name === 'half-done' && hasRelay(reference) && !lacksOwnWork) return false;
+  const { steps: made, hasOtherInputs } = stepsSince(journal.happenings, index);
+  // The changes of other inputs hide how far the command has come.
+  if (hasOtherInputs) return true;
+  const usual = reference.plays[0].checkpoints[index + 1]?.changes ?? [];
+  // A deposit without the withdrawal after it looks doubled too, but then no COMMIT has come more often than usual.
+  const isRepeat = (step: InputStep) =>
+    step.change?.kind === 'commit' && !isMark(step.change, reference) && countOf(made, step) > countOf(usual, step);
+  if (name === 'doubled' && (!lacksOwnWork || made.some(isRepeat))) return false;
+  return own.some((step) => countOf(made, step) > 0) && own.some((step) => countOf(made, step) < countOf(own, step));
 }
 
-/** Whether a request of the command may make the change. A relay and a consumer with an inbox go on without it. */
-function mayBeOwn(change: LastingChange, all: readonly LastingChange[], reference: Reference): boolean {
-  const { roles } = reference.judge;
-  const [inboxes, outboxes] = [roles.tablesOf('inbox'), roles.tablesOf('outbox')];
-  const hasRelay = all.some(
-    (each) => each.kind === 'commit' && each.writes.some(({ table }) => outboxes.includes(table)),
-  );
-  if (change.kind === 'produce') return !hasRelay;
-  if (change.kind === 'call') return !['GET', 'HEAD', 'OPTIONS'].includes(change.method);
-  if (change.kind !== 'commit' || isBackground(change, reference)) return false;
-  const isMark = change.writes.every(({ table, kind }) => kind !== 'insert' && outboxes.includes(table));
-  return !isMark && !change.writes.some(({ table }) => inboxes.includes(table));
+/** What the command may do itself: it has come before the command's end in both clean runs, and is no relay's or consumer's. */
+function ownSteps(reference: Reference, index: number): InputStep[] {
+  const [first = [], second = []] = reference.plays.map(({ checkpoints }) => checkpoints[index + 1]?.beforeReply ?? []);
+  const inboxes = reference.judge.roles.tablesOf('inbox');
+  const mayBeOwn = ({ change, followsFetch }: InputStep) => {
+    if (change === null) return true;
+    if (change.kind === 'produce') return !hasRelay(reference);
+    if (change.kind === 'call') return !['GET', 'HEAD', 'OPTIONS'].includes(change.method);
+    if (change.kind !== 'commit' || isBackground(change, reference) || isMark(change, reference)) return false;
+    return !(followsFetch && change.writes.some(({ table }) => inboxes.includes(table)));
+  };
+  return first.filter((step, at) => mayBeOwn(step) && countOf(first.slice(0, at), step) < countOf(second, step));
+}
+
+function hasRelay({ judge, subscriptions }: Reference): boolean {
+  return judge.roles.tablesOf('outbox').length > 0 || subscriptions.slots.length > 0;
+}
+
+function isMark({ writes }: LastingChange & { readonly kind: 'commit' }, { judge }: Reference): boolean {
+  const outboxes = judge.roles.tablesOf('outbox');
+  return writes.every(({ table, kind }) => kind !== 'insert' && outboxes.includes(table));
 }

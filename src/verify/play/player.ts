@@ -75,21 +75,15 @@ export abstract class Player {
 
   /** `failed` are the inputs without a success. A command among them that has stopped half-way ends as `undone`. */
   protected async lastChance(goal: Goal, before: State, failed: readonly number[]): Promise<End> {
-    const excuse = (finding: Finding) => {
-      const questions = this.hasFired ? halfWayQuestions(this.harness, goal.reference, failed, finding) : null;
-      this.ask(questions ?? []);
-      return questions !== null;
-    };
-    if (
-      failed.length > 0 &&
-      excuse(findingOf(goal, before, await this.harness.state(), (await this.harness.notReady()) !== null))
-    )
-      return 'undone';
-    const end = await this.#restartAndWait(goal, before);
-    return typeof end === 'object' && excuse(end.finding) ? 'undone' : end;
+    const questionsOn = ({ finding }: UnconfirmedFinding) =>
+      this.hasFired ? halfWayQuestions(this.harness, goal.reference, failed, finding) : null;
+    const end = await this.#restartAndWait(goal, before, (each) => questionsOn(each) !== null);
+    const questions = typeof end === 'object' ? questionsOn(end) : null;
+    this.ask(questions ?? []);
+    return questions ? 'undone' : end;
   }
 
-  async #restartAndWait(goal: Goal, before: State): Promise<End> {
+  async #restartAndWait(goal: Goal, before: State, isExcused: (each: UnconfirmedFinding) => boolean): Promise<End> {
     const { harness, context } = this;
     const waiting = context.waitingAt(goal.input);
     const doubled = this.hasFired ? await doubledWork(goal, before) : null;
@@ -102,7 +96,7 @@ export abstract class Player {
       goal,
       before,
       waiting,
-      (each) => this.hasFired && this.onUnconfirmed(this.named(each)),
+      (each) => this.hasFired && !isExcused(each) && this.onUnconfirmed(this.named(each)),
     );
     if (typeof end !== 'object') this.revived ??= finding;
     else if (end.finding.diagnosis.name === 'stuck' && (await harness.notReady()) && (await harness.hasShownTriggers()))

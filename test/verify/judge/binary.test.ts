@@ -1,9 +1,12 @@
-import { describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { textOf } from '../../../src/servers/kafka/protocol/record-text.js';
 import { readBytes } from '../../../src/verify/judge/binary.js';
 import { opaqueTopics } from '../../../src/verify/plan/hints.js';
 import type { Reference } from '../../../src/verify/reference.js';
 import { event, hex, judgeOf, NOW, state, uuid } from './states.js';
+
+beforeAll(() => vi.useFakeTimers({ now: NOW, toFake: ['Date'] }));
+afterAll(() => vi.useRealTimers());
 
 const varint = (number: number): number[] =>
   number < 128 ? [number] : [(number % 128) + 128, ...varint(Math.floor(number / 128))];
@@ -31,6 +34,13 @@ describe.each<[string, (run: number, amount: number) => Buffer, string]>([
   ['plain', (run, n) => message([1, uuid(run)], [2, n], [3, NOW + run * 1111]), 'value.2'],
   ['with a Timestamp', (run, n) => message([1, uuid(run)], [2, n], [3, timestamp(run)]), 'value.2'],
   ['nested', (run, n) => message([1, message([1, uuid(run)])], [2, message([1, 'tea'], [3, n])]), 'value.2.3'],
+  ['of a long id and an amount, which is no Timestamp', (_run, n) => message([1, 4_000_123_456], [2, n]), 'value.2'],
+  [
+    'without a text, whose length is that of an id in one run',
+    (run, n) => message([1, 7], [2, n], [4, message([1, NOW / 1000 + run], [2, run < 3 ? run * 1e8 : 5e8])], [5, 1]),
+    'value.2',
+  ],
+  ['of a registry, without a text', (_run, n) => framed(1, Buffer.from([0]), message([1, 7], [2, n])), 'value.2'],
   ['with an id of 16 bytes', (run, n) => message([1, Buffer.from(hex(run, 32), 'hex')], [2, n]), 'value.2'],
   ['with a oneof last', (run, n) => message([1, uuid(run)], [5, NOW + run * 1111], [2, n]), 'value.2'],
   ['with a map', (run, n) => message([1, uuid(run)], [2, n], ...(run < 3 ? entries : entries.toReversed())), 'value.2'],
@@ -77,6 +87,12 @@ describe('Avro', () => {
     ]);
   });
 
+  it.each([framed(1), Buffer.alloc(0)])('is no id if it has the length of one', (head) => {
+    const of = (amount: number) => sent(Buffer.concat([head, avro('o'.repeat(12 - head.length), 'anna', amount)]));
+    const { judge, expected } = judgeOf(() => of(70));
+    expect(judge.compare(expected, of(140)).map(({ kind }) => kind)).not.toEqual([]);
+  });
+
   it('is compared whole, apart from its UUIDs', () => {
     const of = (run: number, amount = 300) => framed(1, avro(uuid(run), 'tea', amount));
     const { judge, expected } = judgeOf((run) => sent(of(run)));
@@ -107,4 +123,12 @@ describe('Avro', () => {
     const seeds = Array.from({ length: 3000 }, (_, seed) => seed + 1);
     expect(seeds.filter((seed) => readBytes(bytesOf(seed), 0).kind !== 'opaque').length).toBe(0);
   });
+});
+
+it.each([16, 20, 32])('random ids of %i bytes hardly ever pass for a message', (length) => {
+  const kinds = Array.from(
+    { length: 5000 },
+    (_, seed) => readBytes(Buffer.from(hex(seed + 1, 2 * length), 'hex'), 1).kind,
+  );
+  expect(kinds.filter((kind) => kind !== 'id').length).toBeLessThan(3);
 });

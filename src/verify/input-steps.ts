@@ -1,0 +1,23 @@
+import { changeOf, isInput } from './change.js';
+import type { Happening } from './result.js';
+import type { LastingChange } from './schedule.js';
+
+/** Something lasting that has followed an input. */
+export interface InputStep {
+  /** Null for a record that a command or a helper has sent. */
+  readonly change: LastingChange | null;
+  /** Whether the service had fetched a record since the input. */
+  readonly followsFetch: boolean;
+}
+
+/** The steps since the input first came, and whether other inputs have come since. */
+export function stepsSince(happenings: readonly Happening[], index: number) {
+  const since = happenings.slice(happenings.findIndex((each) => each.kind === 'input' && each.index === index));
+  const fetchedAt = since.findIndex(({ kind }) => kind === 'fetched');
+  const steps = since.flatMap((each, at): InputStep[] => {
+    const change = changeOf(each);
+    const isRecord = each.kind === 'broker' && each.event.kind === 'batch-appended' && isInput(each.event);
+    return change || isRecord ? [{ change, followsFetch: fetchedAt >= 0 && fetchedAt < at }] : [];
+  });
+  return { steps, hasOtherInputs: since.some((each) => each.kind === 'input' && each.index !== index) };
+}
