@@ -242,9 +242,23 @@ function ofLost(found: Case): Cure | null {
   const [success] = [...before, ...after].flatMap((each) => (each.kind === 'response' && isSuccess(each) ? each : []));
   if (isRequest) return success ? (success.isCommand ? 'command-ignores-error' : 'false-success') : null;
   if (!goesOn) return null;
+  const exit = after.findIndex(({ kind }) => kind === 'exited');
+  const isReadAgain = readsAgain(found);
+  if (!isReadAgain && exit >= 0 && !changesIn(after.slice(0, exit)).some(isOffset) && offset < 0)
+    return 'starts-at-latest';
   // The record has come again, and the service has passed it over without a COMMIT.
-  if (found.clean.hasHelpers && after.some(({ kind }) => kind === 'fetched')) return 'marker-outside';
+  if (found.clean.hasHelpers && isReadAgain) return 'marker-outside';
   return ['error', 'outage', 'lost-request', 'lost-reply'].includes(how) ? 'skipped' : 'in-memory';
+}
+
+/** Whether the record that was last fetched before the fault is fetched again. */
+function readsAgain({ before, after }: Case): boolean {
+  const fetches = (some: readonly Happening[]) => some.flatMap((each) => (each.kind === 'fetched' ? each : []));
+  const own = fetches(before).at(-1);
+  return fetches(after).some(
+    ({ topic, partition, offset }) =>
+      !own || (topic === own.topic && partition === own.partition && offset <= own.offset),
+  );
 }
 
 function ofLostEvent(found: Case): Cure | null {
@@ -265,7 +279,10 @@ function ofLostEvent(found: Case): Cure | null {
   if (inOutbox.some(({ kind }) => kind === 'missing')) return ofLost(found);
   if (inOutbox.length > 0) return [...lasted, ...changesIn(after)].some(isMark) ? 'claim-stays' : null;
   const sentAt = usual.findLastIndex(({ kind }) => kind === 'produce' || kind === 'call');
-  const lastMark = usual.findLastIndex(isMark);
+  // A row that is deleted in the transaction that inserts it is meant for CDC, and no relay has marked it.
+  const isAdded = (change: LastingChange) =>
+    isCommit(change) && change.writes.some(({ table, kind }) => kind === 'insert' && clean.outboxes.includes(table));
+  const lastMark = usual.findLastIndex((change) => isMark(change) && !isAdded(change));
   if (lastMark >= 0 && lastMark < sentAt) return 'marks-first';
   return hitsSend && changesIn(after).some(isMark) ? 'no-ack' : null;
 }

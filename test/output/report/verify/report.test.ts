@@ -239,6 +239,19 @@ test.each([
   expect(cureOf(played, found, { ...run, groups: [{ group: 'stock', topics: ['order-events'] }] }, ofFile)).toBe(cure);
 });
 
+test('a record that is not read again after an exit is put down to the first offset, and not to a helper', () => {
+  const steps = [does.record(), does.error(changes.work), does.exit, does.record(1), does.offset()];
+  const { played, finding: found, clean: run } = made({ ...sketches['marker-outside'], kind: 'error', steps });
+  expect(cureOf(played, found, run, ofFile)).toBe('starts-at-latest');
+});
+
+test('no relay is blamed for a row that is deleted in the transaction that inserts it', () => {
+  const writes = [...changes.withOutbox.writes, { table: 'outbox', kind: 'delete' }] as const;
+  const usual = [{ kind: 'commit', writes }, changes.produce] as const;
+  const { played, finding: found, clean: run } = made({ ...sketches['marks-first'], usual, at: 0 });
+  expect(cureOf(played, found, run, ofFile)).toBeNull();
+});
+
 test.each(Object.entries(endings))('the status if %s', (_, [ending, status]) => {
   expect(statusOf(ending, ofFile)).toBe(status);
 });
