@@ -5,7 +5,7 @@ import { restlessness, unhandledRecord } from './clean-verdict.js';
 import { Harness } from './harness/harness.js';
 import type { Lag } from './harness/kafka-view.js';
 import type { SharedResources } from './harness/servers.js';
-import { awaitRelay, startService } from './harness/start-service.js';
+import { awaitRelay, mayLackRelay, startService } from './harness/start-service.js';
 import type { Subscriptions } from './harness/subscriptions.js';
 import { stepsSince } from './input-steps.js';
 import type { Judge } from './judge/judge.js';
@@ -96,8 +96,7 @@ async function playInputs(harness: Harness, options: CleanOptions, checkpoints: 
     isSecond ? 0 : await awaitLastRecords(harness, checkpoints),
     await watchTail(harness, tail),
   );
-  if (resources.service.processes.length > 1 && journal.kafka.records.length === 0 && tail > 0)
-    await awaitRelay(harness);
+  if (resources.service.processes.length > 1 && tail > 0 && mayLackRelay(journal.kafka)) await awaitRelay(harness);
   const exit = journal.exits[exitsAtStart];
   if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
   const [late, end, idle] = [subscriptionsOf(harness), await harness.state(), journal.takeChanges()];

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { realClock } from '../../src/verify/clock.js';
 import { Harness } from '../../src/verify/harness/harness.js';
+import type { KafkaView } from '../../src/verify/harness/kafka-view.js';
+import { mayLackRelay } from '../../src/verify/harness/start-service.js';
 import type { Judge } from '../../src/verify/judge/judge.js';
 import { openLauncher } from '../../src/verify/launch/launcher.js';
 import { shop } from './shop.js';
@@ -33,3 +35,9 @@ test('a line that repeats does not push the cause out of the log', { timeout }, 
     expect(harness.log()).toEqual(['cause', 'polling', 'end']);
   }),
 );
+
+test('a relay may be yet to start while a consumer has got no record, whatever else is sent', () => {
+  const records = [{ topic: 'audit' }] as KafkaView['records'];
+  const withEvents = (counts: number[]) => ({ records, fetchedTopics: () => ['events'], recordsIn: () => counts });
+  expect([mayLackRelay(withEvents([0, 0])), mayLackRelay(withEvents([0, 1]))]).toEqual([true, false]);
+});

@@ -65,7 +65,8 @@ export class Harness {
   /** Gives an obstacle the end of the log. */
   run<Result>(work: () => Promise<Result>): Promise<Result> {
     return work().catch((error: unknown) => {
-      const lacksLog = error instanceof CannotVerify && error.log.length === 0 && error.obstacle.kind !== 'helper-failed';
+      const lacksLog =
+        error instanceof CannotVerify && error.log.length === 0 && error.obstacle.kind !== 'helper-failed';
       throw lacksLog ? new CannotVerify(error.obstacle, this.log()) : error;
     });
   }

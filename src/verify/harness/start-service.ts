@@ -1,6 +1,7 @@
 import { CannotVerify, type Obstacle } from '../result.js';
 import { crashLoopExits } from '../timing.js';
 import type { Harness } from './harness.js';
+import type { KafkaView } from './kafka-view.js';
 
 /** A process that has logged in and sends no new statement for this long has finished its migrations. */
 const settledMilliseconds = 500;
@@ -38,6 +39,12 @@ export async function startService(harness: Harness): Promise<void> {
     } else if (now - begun > mostTimeouts * service.startTimeout)
       throw new CannotVerify({ kind: 'still-starting', milliseconds: mostTimeouts * service.startTimeout });
   }
+}
+
+/** No record has left the service, or a consumer has got none. Another process may send some of its own, such as an audit. */
+export function mayLackRelay(kafka: Pick<KafkaView, 'records' | 'fetchedTopics' | 'recordsIn'>): boolean {
+  const isEmpty = (topic: string) => kafka.recordsIn(topic).every((count) => count === 0);
+  return kafka.records.length === 0 || kafka.fetchedTopics().some(isEmpty);
 }
 
 /** Nothing tells the first clean run that a relay is yet to read its slot, apart from a process that is still busy. */
