@@ -2,6 +2,7 @@ import { compareStrings } from '../../common/base/compare.js';
 import type { LogRecord } from '../../common/model/record.js';
 import type { Call, Column, Table } from '../state.js';
 import { isBinary, readBytes } from './binary.js';
+import { withSnapshotAsInsert } from './change-event.js';
 import type { Item, Place } from './difference.js';
 
 /** One plain value of an entry: a column, or a value somewhere inside its JSON. */
@@ -91,7 +92,13 @@ export function recordEntry(record: LogRecord): Entry {
     ['value', record.value],
     ...record.headers.map(([name, value]) => [`headers.${name}`, value] as const),
   ];
-  return { place: { kind: 'topic', name: record.topic }, item, leaves, table: null, call: null };
+  return {
+    place: { kind: 'topic', name: record.topic },
+    item,
+    leaves: withSnapshotAsInsert(leaves),
+    table: null,
+    call: null,
+  };
 }
 
 /** Reads a small number as Java's `LongSerializer` and `IntegerSerializer` write it. */

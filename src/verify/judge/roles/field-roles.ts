@@ -20,7 +20,7 @@ export function fieldRoleOf(entry: Entry, leaf: Leaf, learnt: Learnt): Found {
   const values = observed.valuesOf(entry, leaf);
   const isGiven = values.some((value) => observed.given.isFromInput(value));
   if (leaf.column && isServerPosition(leaf.column.type)) return ['tooling', 'schema'];
-  if (isToolField(leaf)) return ['tooling', 'library'];
+  if (isToolField(leaf, entry)) return ['tooling', 'library'];
   const found = entry.table ? columnRoleOf(entry, leaf, learnt) : messageFieldRoleOf(entry, leaf, learnt);
   if (found) return found;
   const steps = observed.steps.get(fieldKey(entry, leaf)) ?? [];

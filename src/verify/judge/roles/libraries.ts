@@ -1,6 +1,7 @@
 // Exact signatures of libraries and standards. They count as evidence, so none may match anything else.
 
 import type { Table } from '../../state.js';
+import { isOfConnector } from '../change-event.js';
 import { type Entry, type Leaf, wordsOf } from '../entries.js';
 import { isKeyName } from './names.js';
 
@@ -32,8 +33,8 @@ const traceFields =
 const toolHeaders =
   /^headers\.(?:baggage|x-(?:request|correlation|trace)-id|retry_topic-[\w-]+|kafka_(?:dlt-|original-|exception-)[\w-]+)$/i;
 
-export function isToolField({ name, field }: Leaf): boolean {
-  return traceFields.test(name) || toolHeaders.test(field);
+export function isToolField(leaf: Leaf, { leaves }: Entry): boolean {
+  return traceFields.test(leaf.name) || toolHeaders.test(leaf.field) || isOfConnector(leaf, leaves);
 }
 
 export function isSpringRetry({ leaves }: Entry): boolean {
