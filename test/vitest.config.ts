@@ -29,12 +29,10 @@ class SlowestFirst extends BaseSequencer {
   }
 }
 
-export default defineConfig(({ mode }) => ({
+export default defineConfig({
   plugins: [builtSources],
   test: {
     sequence: { sequencer: SlowestFirst },
-    // A file or a suite may have only slow tests.
-    passWithNoTests: mode === 'quick',
     // The example is a separate project: test/project/package.test.ts runs its tests with the packed package.
     exclude: [...configDefaults.exclude, 'test/project/example/**'],
     server: { deps: { external: [/\/dist\/(?:[\w-]+\/)*[\w-]+\.js$/] } },
@@ -49,4 +47,4 @@ export default defineConfig(({ mode }) => ({
     testTimeout: 60_000,
     hookTimeout: 60_000,
   },
-}));
+});

@@ -1,6 +1,6 @@
 import { describe, test } from 'vitest';
 
-/** `npm test` passes `--mode quick`. Without that mode, the slow tests run too. */
+/** `npm test` passes `--mode quick`, and allows a file with no test left. Without that mode, the slow tests run too. */
 const isQuick = process.env.MODE === 'quick';
 
 const leaveOut = () => {};
