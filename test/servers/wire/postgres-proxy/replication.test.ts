@@ -194,6 +194,19 @@ describe.each(Object.entries(readers))('%s', (_name, read) => {
   });
 });
 
+it.each([peek, peek.replace('peek', 'get'), "SELECT pg_replication_slot_advance('relay', pg_current_wal_lsn())"])(
+  'does not wait for the WAL of an open transaction in %s',
+  async (text) => {
+    await create('test_decoding');
+    await (await bench.client()).query('BEGIN; INSERT INTO orders SELECT generate_series(1, 200)');
+    await until(async () => expect(await ask("SELECT (pg_current_wal_flush_lsn() - '0/0') % 8192")).toEqual([['0']]));
+    await ask("SET statement_timeout = '10s'");
+    await ask(text);
+    await ask('INSERT INTO outbox VALUES (1)');
+    expect(await ask(peek)).toHaveLength(3);
+  },
+);
+
 it('reads pgoutput through the binary functions', async () => {
   await create('pgoutput');
   const get = () =>

@@ -23,6 +23,16 @@ const plpgsql = 'LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp';
 const isOfProxy = `coalesce(current_setting('${keySetting}', true), '') <> ''`;
 const tell = (...parts: string[]) => `PERFORM inbox_sim_tell(json_build_array(${parts.join(', ')}))`;
 
+/**
+ * How far a function may decode without waiting. The WAL writer flushes whole pages, so the flushed WAL may end inside a
+ * record of an open transaction, in any database. The decoder would wait for its rest, which can take 15 s and longer.
+ */
+const readable = `CREATE FUNCTION pg_catalog.inbox_sim_readable() RETURNS pg_lsn SECURITY DEFINER ${plpgsql} AS $$
+  DECLARE flushed pg_lsn := pg_current_wal_flush_lsn(); BEGIN
+    IF (flushed - '0/0') % current_setting('wal_block_size')::int <> 0 THEN RETURN flushed; END IF;
+    RETURN pg_switch_wal();
+  END $$`;
+
 /** The tickets lie far above the ids that transactions get on a new server. */
 const helpers = `CREATE FUNCTION pg_catalog.inbox_sim_slot(slot name) RETURNS name STRICT ${plpgsql} AS $$ BEGIN
     IF length(slot) > ${longestSlotName} THEN RAISE name_too_long USING MESSAGE = '${tooLongName}'; END IF;
@@ -54,7 +64,7 @@ function changesBody(verb: 'peek' | 'get', form: 'changes' | 'binary_changes'): 
     `SELECT * FROM inbox_sim_pg_logical_slot_${which}_${form}(inbox_sim_slot(slot_name), upto, upto_nchanges, VARIADIC options)`;
   const bytes = form === 'changes' ? `convert_to(left(data, ${headBytes}), 'UTF8')` : `substr(data, 1, ${headBytes})`;
   const takes = `PERFORM inbox_sim_confirms(slot_name, lsn); RETURN QUERY ${call('get')}; ${tellConfirmed('slot_name')};`;
-  return `DECLARE upto pg_lsn := least(upto_lsn, pg_current_wal_flush_lsn()); BEGIN
+  return `DECLARE upto pg_lsn := least(upto_lsn, inbox_sim_readable()); BEGIN
     ${tell("'read'", 'slot_name', 'inbox_sim_position(slot_name)', 'options')};
     FOR lsn, xid, data IN ${call('peek')} LOOP
       ${tell("'change'", 'slot_name', 'lsn', `encode(${bytes}, 'hex')`)};
@@ -74,7 +84,7 @@ const sqlBodies = {
     'pg_copy_logical_replication_slot(inbox_sim_slot($1), inbox_sim_slot($2)%1$s)',
   ),
   pg_drop_replication_slot: 'SELECT inbox_sim_pg_drop_replication_slot(inbox_sim_slot($1))',
-  pg_replication_slot_advance: `SELECT inbox_sim_confirms($1, $2);
+  pg_replication_slot_advance: `SELECT inbox_sim_confirms($1, $2); SELECT inbox_sim_readable();
     SELECT inbox_sim_tell(json_build_array('confirmed', $1, end_lsn))
       FROM inbox_sim_pg_replication_slot_advance(inbox_sim_slot($1), $2);
     SELECT $1, inbox_sim_position($1)`,
@@ -117,6 +127,7 @@ function replaceView(name: string): string {
 export const slotSql = [
   'SET LOCAL allow_system_table_mods = on; SET LOCAL check_function_bodies = off',
   ...['pg_replication_slots', 'pg_stat_replication_slots'].map(replaceView),
+  readable,
   helpers,
   ...Object.entries(sqlBodies).map(([name, body]) => replaceFunction(name, 'sql', body)),
   ...(['peek', 'get'] as const).flatMap((verb) =>
