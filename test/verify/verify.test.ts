@@ -1,8 +1,9 @@
 // Whole verifications of a small service. They mostly wait, so they run side by side.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
 import type { Input } from '../../src/verify/service-file/service.js';
@@ -78,6 +79,22 @@ describe.concurrent('a schedule', { timeout }, () => {
       'killed',
       'restarted',
     ]);
+  });
+
+  slow.test('keeps up an outage while the machine stands still', async () => {
+    const file = join(folder, 'failed');
+    let skipped = 0;
+    const clock = {
+      now: () => performance.now() + skipped,
+      async sleep(milliseconds: number) {
+        await sleep(milliseconds);
+        if (existsSync(file)) skipped += 20_000;
+        rmSync(file, { force: true });
+      },
+    };
+    const service = shop('drop-aloud', { env: { FAILED_FILE: file }, parallel: false });
+    const verification = await verified(service, databases, { replay: ['outage-1'], clock, budget: 3_600_000 });
+    expect(verdictsOf(verification)).toEqual({ lost: 'outage-1' });
   });
 
   slow.test('is not played if the input changes nothing, and the obstacle has the log', async () => {

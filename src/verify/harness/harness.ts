@@ -116,8 +116,11 @@ export class Harness {
     if (this.#isClosed) throw new Error('the schedule has ended');
   }
 
+  /** `atMost` is in watched time, so that a busy machine does not end a fault before the service has met it. */
   async waitWhile(goesOn: () => boolean | Promise<boolean>, atMost: number): Promise<void> {
-    for (const end = this.now + atMost; (await goesOn()) && this.now < end; ) await this.pause();
+    const { journal } = this;
+    journal.look(timing.tick);
+    for (const end = journal.watched + atMost; (await goesOn()) && journal.watched < end; ) await this.pause();
   }
 
   /** The current state. It is the same object until something may have changed. A real change counts as progress. */

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createTables, pool, transaction } from './database.mjs';
 import { connectProducer, kafka, publish, retry } from './kafka.mjs';
@@ -82,6 +82,19 @@ export const consumers = {
       retrying(() => reserveOnce(event), 10)
         .catch(() => console.error(`dropped ${event.id}`))
         .then(commit),
+  },
+  // Each failed attempt leaves a file, by which a test can hold up its clock.
+  'drop-aloud': {
+    handle: (event, commit) =>
+      retrying(async () => {
+        try {
+          await reserveOnce(event);
+        } catch (error) {
+          writeFileSync(process.env.FAILED_FILE, '');
+          await sleep(200);
+          throw error;
+        }
+      }, 10).then(commit, commit),
   },
 
   // Parks.

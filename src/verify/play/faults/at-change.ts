@@ -26,6 +26,7 @@ const onWire = {
 export class ChangeInjection extends Injection {
   #seen = 0;
   #attempts = 0;
+  /** In watched time. */
   #firedAt = 0;
   #isArmed = true;
   /** The change that the rule has last picked. */
@@ -113,7 +114,7 @@ export class ChangeInjection extends Injection {
     if (fault === 'error') harness.journal.add({ kind: 'fault', change, fault, code });
     else if (fault !== 'late-reply')
       harness.journal.add({ kind: 'fault', change, fault: fault === 'delay' ? 'held' : fault });
-    if (this.#isTheChange(change)) [this.#attempts, this.#firedAt] = [this.#attempts + 1, harness.now];
+    if (this.#isTheChange(change)) [this.#attempts, this.#firedAt] = [this.#attempts + 1, harness.journal.watched];
     if (this.#attempts >= outageAttempts) this.#isArmed = false;
     if (!this.fires()) return;
     if (kind === 'kill') this.goOn(harness.restart('killed'));
@@ -135,9 +136,10 @@ export class ChangeInjection extends Injection {
    */
   async #outlastAttempts(): Promise<void> {
     const { harness, stall } = this.stage;
-    const begun = harness.now;
+    const { journal } = harness;
+    const begun = journal.watched;
     const mayPause = () => Math.max(stall, timing.tail) + 2 * (this.#firedAt - begun);
-    const isTrying = () => this.#isArmed && harness.now - this.#firedAt < mayPause();
+    const isTrying = () => this.#isArmed && journal.watched - this.#firedAt < mayPause();
     await harness.waitWhile(isTrying, Math.max(harness.service.patience, timing.outage));
     this.#isArmed = false;
   }
