@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 
 const root = new URL('../', import.meta.url);
 
-export const shareCount = 12;
+export const shareCount = 20;
 
 export const always = [
   'test/lessons/mutants/mutants.test.ts',
@@ -33,10 +33,21 @@ export const seconds = {
   'test/project/docs/verify-commands.test.ts': 40,
   'test/servers/postgres/pglite/limits.test.ts': 30,
   'test/servers/postgres/pglite/pglite-server.test.ts': 30,
+  'test/simulator/explore/correct-variants.test.ts': 20,
+  'test/simulator/explore/search/explorer.test.ts': 30,
+  'test/simulator/explore/stateless/own-programs.test.ts': 20,
   'test/simulator/explore/time.test.ts': 35,
+  'test/simulator/explore/transactions.test.ts': 20,
   'test/simulator/explore/wrong-variants.test.ts': 40,
-  'test/verify/busy.test.ts': 230,
-  'test/verify/cases.test.ts': 210,
+  'test/simulator/grade/grade.test.ts': 25,
+  'test/simulator/invariants/row-records.test.ts': 25,
+  'test/verify/busy/consumers.test.ts': 110,
+  'test/verify/busy/outcomes.test.ts': 85,
+  'test/verify/busy/requests.test.ts': 70,
+  'test/verify/cases/clean-run.test.ts': 60,
+  'test/verify/cases/doubles.test.ts': 70,
+  'test/verify/cases/outcomes.test.ts': 70,
+  'test/verify/cases/right.test.ts': 70,
   'test/verify/cdc.test.ts': 100,
   'test/verify/company.test.ts': 100,
   'test/verify/ending.test.ts': 25,

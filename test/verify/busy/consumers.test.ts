@@ -1,0 +1,23 @@
+// Wrong consumers that only a busy schedule catches, and their twins.
+
+import { describe } from 'vitest';
+import { slow } from '../../support/slow.js';
+import { timeout, useOwnServer } from '../own-server.js';
+import { records, testTwins } from './services.js';
+
+slow.describe('a busy consumer', () => {
+  const { verdicts } = useOwnServer();
+
+  describe.concurrent('and its twin', { timeout }, () => {
+    testTwins(verdicts, [
+      ['lost-update', records, 'race-1', 'lost'],
+      ['batch', records, 'backlog-2', 'lost'],
+      ['sigterm', records, 'deploy-1', 'lost'],
+      ['swallow', records, 'statement-2', 'lost'],
+      ['declines', records, 'statement-5', 'different'],
+      ['background-send', records, 'hold-1', 'lost'],
+      ['blocks', records, 'poison-2', 'blocks', 'parks'],
+      ['dead-letter-write', records, 'outage-1+1d', 'lost', 'parked'],
+    ]);
+  });
+});

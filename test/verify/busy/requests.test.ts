@@ -1,0 +1,30 @@
+// Wrong endpoints and relays that only a busy schedule catches, and their twins.
+
+import { describe, expect } from 'vitest';
+import { slow } from '../../support/slow.js';
+import { timeout, useOwnServer } from '../own-server.js';
+import { busy, patient, requests, testTwins } from './services.js';
+
+slow.describe('a busy service with requests', () => {
+  const { verdicts } = useOwnServer();
+
+  describe.concurrent('and its twin', { timeout }, () => {
+    testTwins(verdicts, [
+      ['overtakes', requests(), 'backlog-4', 'reordered'],
+      ['listen', requests(), 'restart-postgres', 'needs-restart'],
+      ['wake-up', requests(), 'race-3', 'needs-restart'],
+      ['overdraft', requests(), 'race-1', 'doubled'],
+      ['repeat', requests(true), 'race-3', 'doubled'],
+    ]);
+  });
+
+  // A held COMMIT of any other test would hold the twin's relay back.
+  slow.test(
+    'whose relay passes a late row is caught, and its twin passes',
+    async () => {
+      expect(await verdicts(busy('cursor', requests()), 'race-1')).toEqual({ 'half-done lost': 'race-1' });
+      expect(await verdicts(busy('cursor fixed', requests(), patient), 'race-1')).toEqual({ same: 'race-1' });
+    },
+    timeout,
+  );
+});

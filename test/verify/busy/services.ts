@@ -1,0 +1,40 @@
+// The services of test/support/services/busy, and their corrected twins.
+
+import { readFileSync } from 'node:fs';
+import { expect } from 'vitest';
+import type { Input, Service } from '../../../src/verify/service-file/service.js';
+import { slow } from '../../support/slow.js';
+import type { useOwnServer } from '../own-server.js';
+import { record, request, shop } from '../shop.js';
+
+export const patient = { patience: 3000 };
+
+const payments = [
+  { id: 'e1', account: 'anna', amount: 70 },
+  { id: 'e2', account: 'anna', amount: 50 },
+].map((each) => JSON.stringify(each));
+export const records = payments.map((value): Input => ({ ...record('', 0, 'in'), value }) as Input);
+export const requests = (idempotent = false) => payments.map((body) => ({ ...request(''), body, idempotent }) as Input);
+
+export function busy(command: string, input: readonly Input[], changed: Partial<Service> = {}): Service {
+  const service = shop('');
+  const text = readFileSync(`${service.folder}/busy/schema.sql`, 'utf8');
+  const processes = command.split(', ').map((each) => ({
+    ...service.processes[0]!,
+    ...{ name: each.endsWith('-relay') ? 'relay' : 'shop', run: `exec "${process.execPath}" busy/run.mjs ${each}` },
+  }));
+  return { ...service, setup: [{ kind: 'sql', files: [{ path: 'schema.sql', text }] }], processes, input, ...changed };
+}
+
+type Twins = readonly [name: string, input: readonly Input[], id: string, wrong: string, right?: string];
+
+export function testTwins(verdicts: ReturnType<typeof useOwnServer>['verdicts'], rows: readonly Twins[]): void {
+  for (const [name, input, id, wrong, right = 'same'] of rows) {
+    slow.test(`${name} ends ${wrong} in ${id}`, async () =>
+      expect(await verdicts(busy(name, input), id)).toEqual({ [wrong]: id }),
+    );
+    slow.test(`${name}, mended, ends ${right} in ${id}`, async () =>
+      expect(await verdicts(busy(`${name} fixed`, input, patient), id)).toEqual({ [right]: id }),
+    );
+  }
+}

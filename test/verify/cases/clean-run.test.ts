@@ -1,0 +1,85 @@
+// The services of test/support/services/cases whose clean run shows something.
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect } from 'vitest';
+import type { Compared } from '../../../src/verify/result.js';
+import type { Service } from '../../../src/verify/service-file/service.js';
+import { slow } from '../../support/slow.js';
+import { timeout, useOwnServer } from '../own-server.js';
+import { caseOf } from '../shop.js';
+
+slow.describe('a service', () => {
+  const { verdicts, verify } = useOwnServer();
+  const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-cases-'));
+  afterAll(() => rmSync(folder, { recursive: true }));
+
+  const cleanRun = async (name: string, changed: Partial<Service> = {}) => {
+    let compared: Compared | undefined;
+    const { clean } = await verify(await caseOf(name, changed), {
+      replay: [],
+      onCompared: (each) => (compared = each),
+    });
+    return { ...clean, ...compared };
+  };
+
+  describe.concurrent('without any fault', { timeout }, () => {
+    for (const name of ['no-relay', 'marks-only'])
+      slow.test(`gets a warning if nothing leaves its outbox: ${name}`, async () =>
+        expect((await cleanRun(name)).warnings).toEqual([{ kind: 'unsent-outbox', table: 'outbox' }]),
+      );
+
+    slow.test('gets a warning if it sends one event again and again', async () =>
+      expect((await cleanRun('never-marks')).warnings).toEqual([
+        { kind: 'sent-again', topic: 'out', copies: expect.any(Number) },
+      ]),
+    );
+
+    slow.test('gets a warning if it never commits, and is told what Kafka has refused', async () =>
+      expect(await cleanRun('old-commit')).toMatchObject({
+        warnings: [{ kind: 'uncommitted', group: 'cases', topic: 'in', hasCommitted: false }],
+        refused: [{ server: 'kafka', refusal: { reason: 'unsupported-request', api: 'OffsetCommit', version: 1 } }],
+      }),
+    );
+
+    for (const name of ['no-relay', 'old-commit'])
+      slow.test(`gets none if its file says that this happens elsewhere: ${name}`, async () =>
+        expect((await cleanRun(name, { elsewhere: { relay: true, offsets: true } })).warnings).toEqual([]),
+      );
+
+    slow.test('gets the topic that it does not name to the broker, if its file has the name', async () =>
+      expect(await cleanRun('topic-in-env', { env: { EVENTS: 'order-events' } })).toMatchObject({
+        hints: [{ kind: 'topic-created', topic: 'order-events' }],
+        warnings: [],
+      }),
+    );
+
+    slow.test('is not asked for input to a topic that only its start reads', async () =>
+      expect((await cleanRun('reads-at-start')).hints).toEqual([]),
+    );
+
+    slow.test('is told that it produces with acks=0', async () =>
+      expect((await cleanRun('cleanup', { env: { ACKS: '0' } })).hints).toContainEqual({
+        kind: 'no-acks',
+        topic: 'out',
+      }),
+    );
+
+    slow.test('may take longer than its start timeout, as long as it is busy', async () =>
+      expect(await verdicts(await caseOf('slow-start', { startTimeout: 2500 }), '1a')).toEqual({ same: '1a' }),
+    );
+
+    for (const [name, obstacle, changed] of [
+      ['topic-in-code', { kind: 'unknown-topic' }, {}],
+      ['replication', { kind: 'refused', server: 'postgres', refusal: { reason: 'physical-replication' } }, {}],
+      ['poison', { kind: 'unhandled', input: 1, group: 'cases', topic: 'in' }, {}],
+      ['by-chance', { kind: 'work-varies' }, { env: { MARK_FILE: join(folder, 'count') }, patience: 1500 }],
+      ['copies-for-ever', { kind: 'work-repeats', input: 0 }, { patience: 1000 }],
+      ['endless-start', { kind: 'still-starting' }, { startTimeout: 1500 }],
+    ] as const)
+      slow.test(`stops as ${obstacle.kind}: ${name}`, () =>
+        expect(cleanRun(name, changed)).rejects.toMatchObject({ obstacle }),
+      );
+  });
+});

@@ -1,0 +1,34 @@
+// The services of test/support/services/cases that are right.
+
+import { describe, expect } from 'vitest';
+import { slow } from '../../support/slow.js';
+import { timeout, useOwnServer } from '../own-server.js';
+import { caseOf } from '../shop.js';
+
+slow.describe('a service', () => {
+  const { verdicts } = useOwnServer();
+
+  describe.concurrent('that is right', { timeout }, () => {
+    // 1b leaves a gap in each sequence. The others send an event or a call again, or run the start again.
+    for (const [name, ids] of Object.entries({
+      'hash-of-serial': '1b',
+      'number-of-serial': '1b',
+      audit: '1b',
+      partitions: '1b',
+      'row-security': '1b',
+      protobuf: '1b 3a',
+      'protobuf-serial': '1b 3a',
+      ids: '1b 3a',
+      'outbox-delete': '1b 3a',
+      chislo_popytok: '4a 4d',
+      versuche: '4d',
+      ishodyashie: '4d',
+      cleanup: '2a 5a',
+      'cleanup-timer': '5a',
+      login: '1a 2c',
+    }))
+      slow.test(`passes without a question: ${name}`, async () =>
+        expect(await verdicts(await caseOf(name), ids)).toEqual({ same: ids }),
+      );
+  });
+});
