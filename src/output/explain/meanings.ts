@@ -9,8 +9,15 @@ import type { Term } from './term.js';
 import { explainWordings, findTerms, knownNames, normalizeName, termsIn } from './terms.js';
 import { verifyTerms } from './verify-terms.js';
 
+const meaningsByLanguage: Partial<Record<Language, readonly Term[]>> = {};
+
 /** Everything that `explain` knows: the glossary of `termsIn`, and the words of scenarios, `verify` and courses. */
 export function allMeanings(language: Language): readonly Term[] {
+  meaningsByLanguage[language] ??= createMeanings(language);
+  return meaningsByLanguage[language];
+}
+
+function createMeanings(language: Language): readonly Term[] {
   const terms = [
     ...termsIn(language),
     ...grammarTerms(explainWordings[language]),

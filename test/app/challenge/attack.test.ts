@@ -77,13 +77,17 @@ test.each<[Texts, string]>([
   expect(end.kind === 'mistake' ? `${end.part} ${end.line} ${end.why.en}`.slice(0, start.length) : end).toBe(start);
 });
 
-test('a loss names the line at which the code is stuck', async () => {
-  expect(await attacked('save-boris', billing(['BEGIN', mark, charge, 'COMMIT', 'commit offset']))).toMatchObject({
-    kind: 'lost',
-    why: { en: expect.stringMatching(/^Line 2 fails at every try, so billing .* says: duplicate key value/) },
-  });
-  expect(await attacked('save-boris', {})).not.toHaveProperty('why');
-}, 60_000);
+slow.test(
+  'a loss names the line at which the code is stuck',
+  async () => {
+    expect(await attacked('save-boris', billing(['BEGIN', mark, charge, 'COMMIT', 'commit offset']))).toMatchObject({
+      kind: 'lost',
+      why: { en: expect.stringMatching(/^Line 2 fails at every try, so billing .* says: duplicate key value/) },
+    });
+    expect(await attacked('save-boris', {})).not.toHaveProperty('why');
+  },
+  60_000,
+);
 
 slow.test(
   'a loss tells a forgotten offset from an error of an `on` section',

@@ -9,6 +9,7 @@ import { present } from '../../../src/common/base/assert.js';
 import { readEdits } from '../../../src/simulator/stepping/edit.js';
 import { bundledText } from '../../support/bundled.js';
 import { openServer } from '../../support/server.js';
+import { slow } from '../../support/slow.js';
 
 const server = openServer();
 const context: LabContext = {
@@ -138,7 +139,7 @@ describe('an edited run', () => {
     ]);
   });
 
-  it('is saved with its skipped steps if the script needs them', async () => {
+  slow.test('is saved with its skipped steps if the script needs them', async () => {
     const edits: Edit[] = [{ kind: 'fault', fault: 'crash-after', at: point(3, 'sql', 1, 'anna') }];
     const spec = { ...lesson, source: { lesson: 'stale-dashboard' }, edits };
     const { steps } = await shown(spec);

@@ -7,6 +7,7 @@ import { serviceSchema } from '../../../src/verify/service-file/schema.js';
 import { fillCommand, fillTemplate } from '../../../src/verify/service-file/template.js';
 import { codeBlocks, readText } from '../../project/docs/pages.js';
 import { exampleSurroundings } from '../../support/example.js';
+import { slow } from '../../support/slow.js';
 import { anyCall } from '../shop.js';
 import { loadAmong, serviceAround } from './support.js';
 
@@ -215,7 +216,7 @@ test.each([...codeBlocks(page, 'yaml'), 'input: [{send: {topic: t, file: e.jsonl
   },
 );
 
-test('any value at any place gives a service or a diagnostic inside the text', () => {
+slow.test('any value at any place gives a service or a diagnostic inside the text', () => {
   const base = parse(
     everyKey.replace(/^setup:.*/, 'setup: [db/V1__tables.sql]').replace('app.ini.template', 'db/V2_index.sql'),
   );

@@ -9,7 +9,7 @@ import { oneLine, Student, textPrompt, winsIn } from './student.js';
 const id = 'move-the-commit';
 const next = /run commit-lost-in-network|list homework/;
 
-describe.each(['en', 'ru'] as const)('"mend it" on a terminal, in %s', (lang) => {
+describe.each(slow.rows(['en', 'ru'], { except: ['ru'] }))('"mend it" on a terminal, in %s', (lang) => {
   const { menu, editor, attack, hint } = challengeWordings[lang];
 
   it('is won after a loss, a hint, a mistake and a quit', { timeout: 120_000 }, () =>
@@ -49,7 +49,7 @@ describe.each(['en', 'ru'] as const)('"mend it" on a terminal, in %s', (lang) =>
 
 const { menu, editor, attack, solution } = challengeWordings.en;
 
-it('a solution that was taken gives no stored win, even after a quit, until the student starts again', () =>
+slow.test('a solution that was taken gives no stored win, even after a quit, until the student starts again', () =>
   inFolder(async (folder) => {
     let student = new Student([id], folder);
     let screen = await student.read();
@@ -72,9 +72,10 @@ it('a solution that was taken gives no stored win, even after a quit, until the 
     student.terminal.press('q');
     await student.terminal.ended;
     expect(await new Student([id], folder).read()).not.toContain('from last time');
-  }));
+  }),
+);
 
-it('$EDITOR gets the parts without YAML, and --no-progress keeps nothing', () =>
+slow.test('$EDITOR gets the parts without YAML, and --no-progress keeps nothing', () =>
   inFolder(async (folder) => {
     const script = `const fs = require('fs'), text = fs.readFileSync(process.argv[2], 'utf8');
       fs.writeFileSync('seen.sql', text);
@@ -87,7 +88,8 @@ it('$EDITOR gets the parts without YAML, and --no-progress keeps nothing', () =>
     expect(await student.pick(attack.start, next)).toContain('You win!');
     await student.terminal.ended;
     expect(existsSync(join(folder, 'inbox-sim'))).toBe(false);
-  }));
+  }),
+);
 
 describe('with piped lines', () => {
   const play = async (challenge: string, ...lines: string[]) =>

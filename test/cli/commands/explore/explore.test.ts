@@ -61,7 +61,7 @@ describe('explore', () => {
     });
   });
 
-  test('saves nothing if nothing breaks', async () => {
+  slow.test('saves nothing if nothing breaks', async () => {
     await inFolder(async (cwd) => {
       const { code, err } = await cli(['explore', 'duplicate-900', '--save', 'none.yaml'], { cwd });
       expect([code, err]).toEqual([0, 'inbox-sim: nothing was saved: no failing schedule was found\n']);
@@ -77,7 +77,7 @@ describe('explore', () => {
     expect([nothing.code, nothing.out]).toEqual([3, expect.stringContaining('Nothing was explored.')]);
   });
 
-  test('draws the same schedules for the same seed', async () => {
+  slow.test('draws the same schedules for the same seed', async () => {
     const sample = (seed: string) =>
       cli(['explore', 'two-events-901', '--sample', '20', '--seed', seed, '--format', 'json']);
     const [first, again, other] = [await sample('5'), await sample('5'), await sample('6')];

@@ -175,7 +175,7 @@ describe('run --step', () => {
     });
   });
 
-  test('saves without the steps that a crash prevented', async () => {
+  slow.test('saves without the steps that a crash prevented', async () => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
       await failTheCommit(terminal, 0);

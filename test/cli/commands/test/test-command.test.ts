@@ -49,7 +49,7 @@ function lines(out: string): string[] {
 const snapshots = (folder: string) => readdirSync(join(folder, '__snapshots__')).sort();
 
 describe('the bundled scenarios', () => {
-  test('without arguments, it runs every bundled scenario with every variant that has expectations', async () => {
+  slow.test('without arguments, it runs every bundled scenario with every variant that has expectations', async () => {
     const { code, out } = await cli(['test', '--list', '--reporter', 'json']);
     const lessons = bundledScenarios().flatMap((scenario) => declaredCases(scenario).map(({ name }) => name));
     const all = [...lessons, ...bundledChallengeIds()];

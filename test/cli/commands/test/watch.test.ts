@@ -97,7 +97,7 @@ test('--watch works in a project under a hidden folder', async () => {
   });
 });
 
-test.each<readonly [readonly string[]]>([...slow.rows([[[]]]), [['duplicate-900']]])(
+test.each<readonly [readonly string[]]>(slow.rows([[[]], [['duplicate-900']]]))(
   '--watch with the paths %j watches the lessons',
   async (paths) => {
     await inFolder(async (cwd) => {
