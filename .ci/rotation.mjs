@@ -12,9 +12,13 @@ export const shareCount = 20;
 export const always = [
   'test/lessons/mutants/mutants.test.ts',
   'test/project/package.test.ts',
+  'test/releases/releases.test.ts',
   'test/releases/service.test.ts',
   'test/servers/postgres/pglite/conformance.test.ts',
   'test/servers/postgres/server/conformance.test.ts',
+  'test/servers/wire/postgres-proxy/faults.test.ts',
+  'test/servers/wire/postgres-proxy/real-errors.test.ts',
+  'test/servers/wire/postgres-proxy/statements.test.ts',
 ];
 
 /** Parts of `test/outside`, which `.ci/run` knows by these names. */

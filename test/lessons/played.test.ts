@@ -2,5 +2,4 @@
 import './lessons.js';
 import './cases/cases.js';
 import '../simulator/invariants/lessons-with-gaps.js';
-import '../releases/releases.js';
 import '../output/report/predict.js';

@@ -128,7 +128,7 @@ describe('the packed package', () => {
     expect([...lab, original].filter(hasEmscripten)).toEqual([original]);
   });
 
-  test('declares every package that it imports', () => {
+  slow.test('declares every package that it imports', () => {
     // The project below has its own packages, which could hide an undeclared import.
     const imports = readSources(join(root, 'src'))
       .filter(({ path }) => !/^(page\/|build\/|build\.ts$)/.test(path))
@@ -138,7 +138,7 @@ describe('the packed package', () => {
     expect(packages.map(packageOf).filter((name) => !(name in dependencies))).toEqual([]);
   });
 
-  test('passes publint without suggestions', async () => {
+  slow.test('passes publint without suggestions', async () => {
     const bytes = new Uint8Array(readFileSync(tarball));
     const { messages, pkg } = await publint({ pack: { tarball: bytes.buffer }, strict: true });
     expect(messages.map((message) => formatMessage(message, pkg, { color: false }))).toEqual([]);

@@ -44,28 +44,33 @@ test('names a loss by retention as unavoidable, and exits with 0', async () => {
   });
 });
 
-test.each([
-  [
-    'a skipped step',
-    `${retention('inbox', '1s')}  - broker: down\n`,
-    'Nothing is violated in the schedules that were tried. The search cannot take these steps and skipped them: broker down.',
-  ],
-  [
-    'members without faults',
-    zombie(true, '1m'),
-    'Nothing is violated in the schedules that were tried. No faults were tried in the steps of A, B. A group with scripted members (A, B) may keep a lag: drained does not count it.',
-  ],
-  [
-    'replicas',
-    retention('inbox', '1s').replace(/partitions: 1/, 'partitions: 1, replicas: 2'),
-    'Nothing is violated in the schedules that were tried. No leader elections were tried: all replicas of t stayed running and in sync.',
-  ],
-  [
-    'other branches',
-    `${retention('inbox', '1s')}branches: {one: {steps: [run: p]}, two: {steps: [run: p]}}`,
-    'It holds: no schedule within the limits below violates an invariant. Branches not explored: two.',
-  ],
-])('the first lines name %s', async (_, source, expected) => {
+test.each(
+  slow.rows(
+    [
+      [
+        'a skipped step',
+        `${retention('inbox', '1s')}  - broker: down\n`,
+        'Nothing is violated in the schedules that were tried. The search cannot take these steps and skipped them: broker down.',
+      ],
+      [
+        'members without faults',
+        zombie(true, '1m'),
+        'Nothing is violated in the schedules that were tried. No faults were tried in the steps of A, B. A group with scripted members (A, B) may keep a lag: drained does not count it.',
+      ],
+      [
+        'replicas',
+        retention('inbox', '1s').replace(/partitions: 1/, 'partitions: 1, replicas: 2'),
+        'Nothing is violated in the schedules that were tried. No leader elections were tried: all replicas of t stayed running and in sync.',
+      ],
+      [
+        'other branches',
+        `${retention('inbox', '1s')}branches: {one: {steps: [run: p]}, two: {steps: [run: p]}}`,
+        'It holds: no schedule within the limits below violates an invariant. Branches not explored: two.',
+      ],
+    ],
+    { except: ['a skipped step'] },
+  ),
+)('the first lines name %s', async (_, source, expected) => {
   const explore = ['explore', 'a.yaml', ...crash];
   const [text, markdown] = await inFile(source, explore, [...explore, '--format', 'markdown']);
   expect([text?.code, firstLines(text?.out), markdown?.out.split('\n')[2]]).toEqual([0, expected, expected]);

@@ -2,11 +2,10 @@ import { openSharedServer } from '../../../support/embedded-server.js';
 import { slow } from '../../../support/slow.js';
 import { describeConformance, parts } from '../conformance/suite.js';
 import { describeTransactions } from '../conformance/transactions.js';
-import { describeWaitOrder } from '../conformance/wait-order.js';
 
 describeConformance(
   'a server',
   { alone: false, ownSessions: true, saves: false, allWait: true, exactVictims: true, aboveReadCommitted: true },
   openSharedServer,
-  slow.rows(parts, { except: [describeTransactions, describeWaitOrder] }),
+  slow.rows(parts, { except: [describeTransactions] }),
 );

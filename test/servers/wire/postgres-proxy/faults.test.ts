@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { messageOf } from '../../../../src/servers/wire/postgres-framing/messages.js';
 import type { CommitRule } from '../../../../src/servers/wire/postgres-proxy/commit-rule.js';
 import { sharedServer } from '../../../support/embedded-server.js';
+import { slow } from '../../../support/slow.js';
 import { execute, flush, query, type RawClient, sync, text, until, useProxy } from './proxied.js';
 
 const bench = useProxy(
@@ -59,49 +60,52 @@ const forms: Record<string, Form> = {
   },
 };
 
-describe.each(Object.entries(forms))('%s', (_name, { before, sent, reply, beforeError }) => {
-  async function commit(fault: CommitRule['fault']): Promise<RawClient> {
-    const client = await bench.raw();
-    if (before) await client.send(...before.sent).take(before.upTo);
-    arm(fault);
-    return client.send(...sent);
-  }
-  const outcome = async () => ({ story: bench.story(), rows: await bench.rows('payments') });
+describe.each(slow.rows(Object.entries(forms), { except: ['a Query alone', 'END as an Execute'] }))(
+  '%s',
+  (_name, { before, sent, reply, beforeError }) => {
+    async function commit(fault: CommitRule['fault']): Promise<RawClient> {
+      const client = await bench.raw();
+      if (before) await client.send(...before.sent).take(before.upTo);
+      arm(fault);
+      return client.send(...sent);
+    }
+    const outcome = async () => ({ story: bench.story(), rows: await bench.rows('payments') });
 
-  it('is rolled back if the request is lost', async () => {
-    const client = await commit({ kind: 'lost-request' });
-    await Promise.all([client.closed, noSessions()]);
-    expect(client.lines).toEqual([]);
-    expect(await outcome()).toEqual({ story: ['fault, not committed'], rows: [] });
-  });
+    it('is rolled back if the request is lost', async () => {
+      const client = await commit({ kind: 'lost-request' });
+      await Promise.all([client.closed, noSessions()]);
+      expect(client.lines).toEqual([]);
+      expect(await outcome()).toEqual({ story: ['fault, not committed'], rows: [] });
+    });
 
-  it('lasts if the reply is lost, and the client gets no part of it', async () => {
-    const client = await commit({ kind: 'lost-reply' });
-    await Promise.all([client.closed, noSessions()]);
-    expect(client.lines).toEqual([]);
-    expect(await outcome()).toEqual({ story: ['committed', 'fault, committed'], rows: ['1'] });
-  });
+    it('lasts if the reply is lost, and the client gets no part of it', async () => {
+      const client = await commit({ kind: 'lost-reply' });
+      await Promise.all([client.closed, noSessions()]);
+      expect(client.lines).toEqual([]);
+      expect(await outcome()).toEqual({ story: ['committed', 'fault, committed'], rows: ['1'] });
+    });
 
-  it('is rolled back by an error, and the session goes on', async () => {
-    const client = await commit({ kind: 'error', code: '40001' });
-    expect(await client.take()).toEqual([...beforeError, 'E 40001', 'Z I']);
-    expect(await outcome()).toEqual({ story: ['fault, not committed'], rows: [] });
-    expect(await client.send(query(insert)).take()).toEqual([...inserted, 'Z I']);
-  });
+    it('is rolled back by an error, and the session goes on', async () => {
+      const client = await commit({ kind: 'error', code: '40001' });
+      expect(await client.take()).toEqual([...beforeError, 'E 40001', 'Z I']);
+      expect(await outcome()).toEqual({ story: ['fault, not committed'], rows: [] });
+      expect(await client.send(query(insert)).take()).toEqual([...inserted, 'Z I']);
+    });
 
-  it.each([
-    ['delay', { story: ['fault, not committed'], rows: [] }, ['fault, not committed', 'committed']],
-    ['late-reply', { story: ['committed', 'fault, committed'], rows: ['1'] }, ['committed', 'fault, committed']],
-  ] as const)('waits for the release of a %s', async (kind, whileHeld, story) => {
-    const client = await commit({ kind, milliseconds: null });
-    await held();
-    expect(await outcome()).toEqual(whileHeld);
-    expect(client.lines).toEqual([]);
-    bench.proxy.faults.release();
-    expect(await client.take()).toEqual([...reply, 'Z I']);
-    expect(await outcome()).toEqual({ story: [...story, 'released, committed'], rows: ['1'] });
-  });
-});
+    it.each([
+      ['delay', { story: ['fault, not committed'], rows: [] }, ['fault, not committed', 'committed']],
+      ['late-reply', { story: ['committed', 'fault, committed'], rows: ['1'] }, ['committed', 'fault, committed']],
+    ] as const)('waits for the release of a %s', async (kind, whileHeld, story) => {
+      const client = await commit({ kind, milliseconds: null });
+      await held();
+      expect(await outcome()).toEqual(whileHeld);
+      expect(client.lines).toEqual([]);
+      bench.proxy.faults.release();
+      expect(await client.take()).toEqual([...reply, 'Z I']);
+      expect(await outcome()).toEqual({ story: [...story, 'released, committed'], rows: ['1'] });
+    });
+  },
+);
 
 describe('a held commit', () => {
   it('keeps its locks, outlives its client, and happens on release', async () => {
