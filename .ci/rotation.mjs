@@ -11,6 +11,7 @@ export const shareCount = 20;
 
 export const always = [
   'test/lessons/mutants/mutants.test.ts',
+  'test/output/report/transcripts.test.ts',
   'test/project/package.test.ts',
   'test/releases/releases.test.ts',
   'test/releases/service.test.ts',

@@ -20,7 +20,7 @@ const builtSources: Plugin = {
 };
 
 /** The slowest files start first, so that no core is left alone with one of them at the end. */
-const slowest = ['played', 'explore/', 'mutants', 'package', 'conformance', 'cli/'];
+const slowest = ['played', 'verify/verify', 'launcher', 'explore/', 'mutants', 'package', 'conformance', 'cli/'];
 
 class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -87,7 +87,7 @@ describe.each(cases)('$name', (suiteCase) => {
     });
   }
 
-  (variant === null ? test : slow.test)('prints the same text in colour', () => {
+  (name === 'duplicate-900' ? test : slow.test)('prints the same text in colour', () => {
     const report = { scenario, runs, options: { target: name, variant, lang: 'en' } } as const;
     const coloured = renderText(report, { ...text, columns: 80, color: 1 });
     // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences are what is taken away.

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, inFolder } from '../../../support/cli.js';
+import { slow } from '../../../support/slow.js';
 import { writeFiles } from '../../../support/write-files.js';
 
 const course = 'id: spring\ntitle: Spring\nchapters: [{title: C, lessons: [duplicate-900, two-events-901]}]\n';
@@ -15,7 +16,7 @@ function inCourse(cwd: string, args: string[], env = {}) {
   });
 }
 
-test('the last whole check is kept, and can be handed in without a lesson read', () =>
+slow.test('the last whole check is kept, and can be handed in without a lesson read', () =>
   inFolder(async (cwd) => {
     writeFiles(cwd, { 'course.yaml': course });
     await inCourse(cwd, ['check', right]);
@@ -23,7 +24,8 @@ test('the last whole check is kept, and can be handed in without a lesson read',
     await inCourse(cwd, ['check', wrong]);
     await inCourse(cwd, ['results', '--save', 'anna.json', '--name', 'Anna']);
     expect((await inCourse(cwd, ['results', 'anna.json'])).out).toMatch(/check\nAnna .* 0\/2\n/);
-  }));
+  }),
+);
 
 test.each([
   ['named lessons', [wrong, 'duplicate-900', 'two-events-901'], {}],

@@ -31,7 +31,7 @@ describe('explore', () => {
     expect(replayed.out).toContain('marker-with-row');
   });
 
-  test('saves a scenario that run and test accept', async () => {
+  slow.test('saves a scenario that run and test accept', async () => {
     await inFolder(async (cwd) => {
       const save = ['--save', 'broken.yaml', '--out', 'told.txt'];
       expect(await cli(['explore', 'split-transaction-bug', ...save], { cwd })).toEqual({
