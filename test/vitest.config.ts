@@ -41,8 +41,8 @@ export default defineConfig({
     // Loading all modules for each file would take longer than most tests, so the files of a worker share its process.
     isolate: false,
     setupFiles: ['test/support/own-memory.ts'],
-    // Many tests wait for a process or a timer, so one more worker keeps the cores busy.
-    maxWorkers: availableParallelism() + 1,
+    // One more worker would load all modules and start PostgreSQL again, which costs more than the waits that it fills.
+    maxWorkers: availableParallelism(),
     // On a slow machine, starting PostgreSQL takes a long time.
     testTimeout: 60_000,
     hookTimeout: 60_000,
