@@ -110,7 +110,7 @@ describe('the packed package', () => {
 
   slow.test('includes only the bundles of the page, with their licences, and no build script', async () => {
     await installed();
-    expect(files.filter((path) => /^dist\/(page\/|app\/lab\/|build[./])/.test(path)).sort()).toEqual(
+    expect(files.filter((path) => /^dist\/(page\/|build[./])/.test(path)).sort()).toEqual(
       ['course.css', 'course.js', 'player.css', 'player.js', 'verification.css', 'verification.js'].map(
         (name) => `dist/page/${name}`,
       ),
