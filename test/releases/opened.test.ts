@@ -2,16 +2,12 @@
 
 import { Ajv } from 'ajv';
 import { afterAll, expect, test } from 'vitest';
-import type { LabContext } from '../../src/app/lab/context.js';
-import { play } from '../../src/app/lab/play.js';
-import type { RunSpec } from '../../src/app/lab/run-spec.js';
 import { readTraceFile } from '../../src/app/trace-file.js';
 import { traceSchema } from '../../src/output/json-trace/document-schema.js';
 import { picturesOf } from '../../src/output/json-trace/pictures.js';
-import { LabStore } from '../../src/page/lab/state/store.js';
-import type { Tab } from '../../src/page/lab/state/tab.js';
 import { cli } from '../support/cli.js';
 import { openServer } from '../support/server.js';
+import { openLink, summarizeRun } from './open-link.js';
 import { pathOf, stored } from './stored.js';
 import { printed, withStoredKeys } from './trace.js';
 import { missingPaths } from './typed-paths.js';
@@ -40,33 +36,9 @@ test('a picture keeps all but its sentences and suggestions', async () => {
 
 test('a link of the laboratory opens its text, files and edits', async () => {
   const { address, ...shown } = JSON.parse(stored('077754c/link.json'));
-  const context: LabContext = {
-    lang: 'en',
-    signal: new AbortController().signal,
-    engine: async () => ({ server, about: null, warning: null, close: async () => {} }),
-    onProgress() {},
-  };
-  const tab: Tab = {
-    read: () => ({ address: Object.fromEntries(new URLSearchParams(address.slice(1))), state: {} }),
-    write() {},
-    storage: () => ({ getItem: () => null, setItem() {} }),
-  };
-  const lesson: RunSpec = { source: { lesson: 'duplicate-900' }, variant: null, branch: null, edits: [] };
-  const lab = { source: lesson.source, assets: '', variants: [], asWritten: true };
-  const page = { traces: [(await play(lesson, context)).trace], lang: 'en', lab } as const;
-  const store = new LabStore(page, tab, (spec) => play(spec, context));
-
-  await store.open();
-
+  const store = await openLink('duplicate-900', address, server);
   expect(store.state).toMatchObject({ error: null, origin: 'link', address: { at: '3' } });
-  const { moments, end } = store.run.picture;
-  expect({
-    run: store.run.id,
-    moments: moments.map(({ step, actor, message }) =>
-      [step, actor, message?.operation, message?.fault].filter(Boolean).join(' '),
-    ),
-    invariants: end.invariants.map(({ name, verdict }) => `${name}: ${verdict}`),
-  }).toEqual(shown);
+  expect(summarizeRun(store)).toEqual(shown);
 });
 
 test('the JSON of check keeps its keys', async () => {

@@ -24,6 +24,7 @@ const releases = [
   ['229c51d', 'eb9222f7a2793b36642996d00e7accd29dbcf4a96585e202ae84220e5afb84f7'],
   ['077754c', 'ad11c49f9edd255394b8e22f688263e3a9994e97fa93a213eb22c96e18e03091'],
   ['5ca1a44', '12e6ba409636f156b38efcadce7d69242ae4c0c0f2a6c6f6193a0a463d0bc3c2'],
+  ['fb89b83', 'b3c18e6516d727160adbe632e6c44e48711812e1c35f47e448e5ceb64ff18a90'],
 ] as const;
 
 function digestOf(folder: string): string {

@@ -1,4 +1,4 @@
-// What users of `verify` have stored of release 5ca1a44.
+// What users of `verify` have stored of releases 5ca1a44 and fb89b83.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -45,4 +45,38 @@ describe.concurrent('the JSON of verify', () => {
       },
       180_000,
     );
+});
+
+slow.describe('a service file with known bugs', () => {
+  const verify = (...flags: string[]) =>
+    program(['verify', 'service.yaml', '--yes', ...flags], { cwd: pathOf('fb89b83/service') });
+
+  /** Maps each schedule id to its kind and the writes that it targets, which survive a rewording. */
+  function parseSchedules(list: string) {
+    const kinds = [...list.matchAll(/^ {2}([a-z-]+)\n((?: {4}.*\n)+)/gm)];
+    const schedules = kinds.flatMap(([, kind, lines]) =>
+      lines!.split(/\n(?= {4}\S)/).map((entry) => {
+        const [id, ...words] = entry.trim().split(/\s+/);
+        return [id, { kind, targets: words.join(' ').match(/\(.*?\)|input \d/g) }];
+      }),
+    );
+    return Object.fromEntries(schedules);
+  }
+
+  test('keeps its schedule ids', async () => {
+    const then = parseSchedules(stored('fb89b83/service/list.txt'));
+    expect(Object.keys(then)).toHaveLength(55);
+    expect(parseSchedules((await verify('--list')).out)).toMatchObject(then);
+  });
+
+  test('keeps its verdicts and the keys of its JSON report', async () => {
+    const { code, out } = await verify('--replay', '1a,2b,3a', '--reporter', 'json');
+    const then = stored('fb89b83/service/report.json');
+    const withoutWording = (report: string) =>
+      JSON.parse(report, (key, value) => {
+        if (key === 'name') return value.split(':')[0];
+        return key === 'text' || key === 'durationMs' ? typeof value : value;
+      });
+    expect({ code, report: withoutWording(out) }).toMatchObject({ code: 0, report: withoutWording(then) });
+  }, 180_000);
 });

@@ -1,0 +1,64 @@
+id: challenge-make-boris-pay-twice
+title:
+  en: Make Boris pay twice
+  ru: Заставьте Бориса заплатить дважды
+teaches:
+  en: >-
+    Between the work and the offset commit there is always a gap. A crash in that gap brings the record again.
+  ru: >-
+    Между работой и коммитом offset всегда есть зазор. После падения в этом зазоре запись придёт снова.
+
+challenge:
+  goal:
+    en: >-
+      billing charges for each order and then commits the offset. Crash it at the right moment, so that Boris pays
+      twice.
+    ru: >-
+      billing списывает деньги за каждый заказ, а потом коммитит offset. Уроните его в нужный момент, чтобы Борис
+      заплатил дважды.
+  break: boris-pays-once
+  faults: [crash-before, crash-after]
+  hints:
+    - en: >-
+        After a crash, billing starts again from its committed offset. What must be done by then, and what not?
+      ru: >-
+        После падения billing продолжит с закоммиченного offset. Что к этому моменту должно быть сделано, а что нет?
+    - en: >-
+        Boris's order is the second one. His payment must be stored, and his offset not yet committed.
+      ru: >-
+        Заказ Бориса — второй. Его платёж должен быть уже записан, а offset ещё не закоммичен.
+  solution:
+    moves:
+      - { step: 4, operation: commit-offset, fault: crash-before }
+
+databases:
+  billing:
+    schema: |
+      CREATE TABLE payments (event_id text, customer text, amount integer);
+    roles: { effect: payments }
+topics:
+  orders: { partitions: 1 }
+events:
+  order-1: { topic: orders, value: { event_id: order-1, customer: Anna, amount: 500 } }
+  order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
+groups:
+  billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
+processes:
+  billing:
+    program: handler
+    database: billing
+    group: billing
+    code: |
+      INSERT INTO payments VALUES (:event_id, :customer, :amount)
+      commit offset
+invariants:
+  - name: boris-pays-once
+    sql: SELECT customer, count(*) AS payments FROM payments WHERE customer = 'Boris' GROUP BY customer HAVING count(*) > 1
+    message: { en: Boris has paid more than once., ru: Борис заплатил больше одного раза. }
+  - drained
+
+steps:
+  - shop: { produce: order-1 }
+  - shop: { produce: order-2 }
+  - run: billing
+  - run: billing

@@ -1,0 +1,39 @@
+import type { LabContext } from '../../src/app/lab/context.js';
+import { play } from '../../src/app/lab/play.js';
+import type { RunSpec } from '../../src/app/lab/run-spec.js';
+import { LabStore } from '../../src/page/lab/state/store.js';
+import type { Tab } from '../../src/page/lab/state/tab.js';
+import type { DatabaseServer } from '../../src/servers/postgres/database.js';
+
+/** Opens the page of a bundled lesson at a URL fragment, without a browser. */
+export async function openLink(lesson: string, fragment: string, server: DatabaseServer): Promise<LabStore> {
+  const context: LabContext = {
+    lang: 'en',
+    signal: new AbortController().signal,
+    engine: async () => ({ server, about: null, warning: null, close: async () => {} }),
+    onProgress() {},
+  };
+  const tab: Tab = {
+    read: () => ({ address: Object.fromEntries(new URLSearchParams(fragment.slice(1))), state: {} }),
+    write() {},
+    storage: () => ({ getItem: () => null, setItem() {} }),
+  };
+  const spec: RunSpec = { source: { lesson }, variant: null, branch: null, edits: [] };
+  const lab = { source: spec.source, assets: '', variants: [], asWritten: true };
+  const page = { traces: [(await play(spec, context)).trace], lang: 'en', lab } as const;
+  const store = new LabStore(page, tab, (changed) => play(changed, context));
+  await store.open();
+  return store;
+}
+
+/** What the page shows, without the sentences that a later release may reword. */
+export function summarizeRun({ run }: LabStore) {
+  const { moments, end } = run.picture;
+  return {
+    run: run.id,
+    moments: moments.map(({ step, actor, message }) =>
+      [step, actor, message?.operation, message?.fault].filter(Boolean).join(' '),
+    ),
+    invariants: end.invariants.map(({ name, verdict }) => `${name}: ${verdict}`),
+  };
+}
