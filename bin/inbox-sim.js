@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 
 const [major, minor] = process.versions.node.split('.').map(Number);
-const main = new URL('../dist/cli/main.js', import.meta.url);
+const main = new URL('../dist/node/main.js', import.meta.url);
 if (major < 20 || (major === 20 && minor < 19)) {
   process.stderr.write(`inbox-sim: Node 20.19 or newer is needed, this is ${process.versions.node}.\n`);
   process.exit(2);

@@ -1,9 +1,13 @@
-// Runs after `tsc` and completes `dist`: the lesson index, the course, the JSON Schemas, the page and the PostgreSQL archive.
+// Runs after `tsc` and writes `dist`, all of which is shipped: the bundles, the type declarations, the lesson index, the
+// course, the JSON Schemas and the PostgreSQL archive.
 
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join, posix } from 'node:path';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
 import { bundledPath } from './app/catalogue.js';
-import { writeBundles } from './build/bundles.js';
+import { copyDeclarations, removeOrphanedModules } from './build/compiler-output.js';
+import { writeNodeBundle } from './build/node-bundle.js';
+import { writePageBundles } from './build/page-bundles.js';
 import { Bug } from './common/base/assert.js';
 import { textsOf } from './output/explain/lesson-search.js';
 import { traceSchema } from './output/json-trace/document-schema.js';
@@ -20,7 +24,9 @@ import { serviceSchema } from './verify/service-file/schema.js';
 
 const root = new URL('../', import.meta.url);
 
-removeUnusedOutput();
+removeOrphanedModules();
+await emptyDist();
+copyDeclarations();
 const lessons = loadFolder('scenarios');
 const entries = [...lessons, ...loadFolder('scenarios/challenges')].map(catalogueEntry);
 writeJson('scenarios.json', entries);
@@ -33,29 +39,15 @@ writeJson('course.schema.json', courseSchema());
 writeJson('scenario.schema.json', scenarioSchema());
 writeJson('service.schema.json', serviceSchema());
 writeJson('trace.schema.json', traceSchema);
-await writeBundles();
+await Promise.all([writeNodeBundle(), writePageBundles()]);
 await writeArchive();
 
-/** Removes old bundles, the output of deleted sources, and the declarations that the package entry does not reach. */
-function removeUnusedOutput(): void {
-  for (const folder of ['dist/page/', 'dist/lab/']) rmSync(new URL(folder, root), { recursive: true, force: true });
-  const declarations = findDeclarations('index.d.ts');
-  for (const entry of readdirSync(new URL('dist/', root), { recursive: true, encoding: 'utf8' })) {
-    const file = entry.replaceAll('\\', '/');
-    const [, name, kind] = /^(.*?)(\.d\.ts|\.js|\.js\.map)$/.exec(file) ?? [];
-    const isWanted = kind === '.d.ts' ? declarations.has(file) : existsSync(new URL(`src/${name}.ts`, root));
-    if (kind !== undefined && !isWanted) rmSync(new URL(`dist/${file}`, root));
-  }
-}
-
-/** Returns `file` and all declaration files that it imports, directly or not. Paths are relative to `dist`. */
-function findDeclarations(file: string, found = new Set<string>()): ReadonlySet<string> {
-  if (found.has(file)) return found;
-  found.add(file);
-  const text = readFileSync(new URL(`dist/${file}`, root), 'utf8');
-  for (const [, name] of text.matchAll(/\b(?:from|import\() ?['"](\.[^'"]+)\.js['"]/g))
-    findDeclarations(posix.join(posix.dirname(file), `${name}.d.ts`), found);
-  return found;
+/** Keeps only the PostgreSQL archive, which takes seconds to create. */
+async function emptyDist(): Promise<void> {
+  const kept = dirname(archivePath());
+  mkdirSync(kept, { recursive: true });
+  for (const name of readdirSync(new URL('dist/', root)))
+    if (name !== basename(kept)) await rm(new URL(`dist/${name}`, root), { recursive: true });
 }
 
 function loadFolder(folder: string): Scenario[] {
@@ -90,7 +82,7 @@ async function writeArchive(): Promise<void> {
   const folder = dirname(path);
   for (const name of readdirSync(folder)) {
     const file = join(folder, name);
-    if (/^data-.*\.(?:tar|json)$/.test(name) && file !== path && file !== metadataPath) rmSync(file);
+    if (file !== path && file !== metadataPath) await rm(file);
   }
   if (existsSync(path) && existsSync(metadataPath)) return;
   const { archive, metadata } = await createArchive();

@@ -15,7 +15,7 @@ const builtSources: Plugin = {
     const path = relative(root, resolve(dirname(importer), source));
     // The build keeps only a bundle of the page, so its tests run the sources.
     if (path.startsWith(join('src', 'page', sep))) return null;
-    return path.startsWith(`src${sep}`) ? { id: join(root, 'dist', path.slice(4)), external: true } : null;
+    return path.startsWith(`src${sep}`) ? { id: join(root, 'out', path.slice(4)), external: true } : null;
   },
 };
 
@@ -35,7 +35,7 @@ export default defineConfig({
     sequence: { sequencer: SlowestFirst },
     // The example is a separate project: test/project/package.test.ts runs its tests with the packed package.
     exclude: [...configDefaults.exclude, 'test/project/example/**'],
-    server: { deps: { external: [/\/dist\/(?:[\w-]+\/)*[\w-]+\.js$/] } },
+    server: { deps: { external: [/\/(?:out|dist)\/(?:[\w-]+\/)*[\w-]+\.js$/] } },
     // Every core has a worker, so helper threads of the garbage collector would only add work.
     execArgv: ['--enable-source-maps', '--single-threaded-gc'],
     // Loading all modules for each file would take longer than most tests, so the files of a worker share its process.

@@ -2,11 +2,11 @@
 
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, delimiter, join, relative, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { platform } from '#platform';
 import { shellWord } from '../common/text/visible.js';
 
 const name = 'inbox-sim';
-const ownScript = fileURLToPath(new URL('../../bin/inbox-sim.js', import.meta.url));
+const ownScript = platform.files.packagePath('bin/inbox-sim.js');
 
 /** For a project's dependency, and for a package that was only fetched. */
 const packageRunners = new Map([

@@ -1,14 +1,14 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { platform } from '#platform';
 import { UsageError } from '../app/errors.js';
 import { words } from '../app/words.js';
 import { visible } from '../common/text/visible.js';
 
 /** The JSON Schema of the scenario language. The build generates it from the grammar. */
-export const schemaFile = new URL('../scenario.schema.json', import.meta.url);
+export const schemaFile = platform.files.packagePath('dist/scenario.schema.json');
 
-const packageRoot = fileURLToPath(new URL('../../', import.meta.url));
+const packageRoot = platform.files.packagePath('.');
 const schemaInPackage = join('dist', 'scenario.schema.json');
 export const copyName = 'inbox-sim.schema.json';
 

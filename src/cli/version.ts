@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
+import { platform } from '#platform';
 import { words } from '../app/words.js';
 
 export function version(): string {
-  const manifest = readFileSync(new URL('../../package.json', import.meta.url), 'utf8');
+  const manifest = readFileSync(platform.files.packagePath('package.json'), 'utf8');
   return (JSON.parse(manifest) as { version: string }).version;
 }
 

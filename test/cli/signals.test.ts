@@ -46,7 +46,7 @@ slow.test('a signal ends the program while it reads a large file', async () => {
 
 /** Runs code in a process that handles signals as the program does. */
 function withHandlers(text: string): Promise<Ended> {
-  const file = new URL('../../dist/cli/interrupt.js', import.meta.url);
+  const file = new URL('../../out/cli/interrupt.js', import.meta.url);
   return script(`import { watchInterrupts, withoutSignalHandlers } from '${file.href}'; watchInterrupts(); ${text}`);
 }
 

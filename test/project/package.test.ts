@@ -79,14 +79,14 @@ describe('the packed package', () => {
   test('declares its entry point and no internal types', () => {
     const declared = files.filter((path) => path.endsWith('.d.ts')).map(dirname);
     expect([...new Set(declared)].sort()).toEqual([
-      'dist',
-      'dist/common/base',
-      'dist/common/model',
-      'dist/output/json-trace',
-      'dist/output/picture',
-      'dist/simulator/trace',
+      'dist/types',
+      'dist/types/common/base',
+      'dist/types/common/model',
+      'dist/types/output/json-trace',
+      'dist/types/output/picture',
+      'dist/types/simulator/trace',
     ]);
-    expect(files.filter((path) => /\.map$|^(test|src)\//.test(path))).toEqual([]);
+    expect(files.filter((path) => /^(test|src|out)\//.test(path))).toEqual([]);
   });
 
   test('includes every page of the docs', () => {

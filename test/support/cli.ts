@@ -29,7 +29,7 @@ export interface CliOptions {
 }
 
 /** The built command line. Only built code can find the file of the database thread. */
-const built = new URL('../../dist/cli/run-command.js', import.meta.url);
+const built = new URL('../../out/cli/run-command.js', import.meta.url);
 let last: Promise<unknown> = Promise.resolve();
 
 /**

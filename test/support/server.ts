@@ -6,7 +6,7 @@ import type { EngineLimits } from '../../src/servers/postgres/watchdog.js';
 postponeOptimisation();
 
 /** Its thread runs the built code, because a worker cannot load TypeScript. */
-const options = { host: nodeHost, worker: new URL('../../dist/servers/postgres/pglite/worker.js', import.meta.url) };
+const options = { host: nodeHost, worker: new URL('../../out/servers/postgres/pglite/worker.js', import.meta.url) };
 
 /** Closed servers, reset and ready for the next test. */
 const idle: PgliteServer[] = [];

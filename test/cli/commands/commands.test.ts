@@ -384,8 +384,8 @@ slow.describe('a package whose data directory is damaged', () => {
         recursive: true,
         filter: (source) => !source.endsWith('.tar'),
       });
-      const archive = readdirSync(new URL('dist/servers/postgres', root)).find((name) => name.endsWith('.tar')) ?? '';
-      writeFileSync(join(folder, 'dist/servers/postgres', archive), 'no tar');
+      const archive = readdirSync(new URL('dist/postgres', root)).find((name) => name.endsWith('.tar')) ?? '';
+      writeFileSync(join(folder, 'dist/postgres', archive), 'no tar');
       symlinkSync(new URL('node_modules', root), join(folder, 'node_modules'));
       const { code, out, err } = await ended(
         spawn(process.execPath, [join(folder, 'bin/inbox-sim.js'), 'run', 'duplicate-900'], {

@@ -156,7 +156,7 @@ describe('nothing outlives the run', () => {
   });
 
   test.each(['SIGINT', 'SIGKILL'] as const)('%s to the simulator ends a grandchild', async (signal) => {
-    const module = new URL('../../../dist/cli/own-program/process-group.js', import.meta.url);
+    const module = new URL('../../../out/cli/own-program/process-group.js', import.meta.url);
     const script = `import { ProcessGroup } from '${module}';
       process.on('SIGINT', () => process.exit(130));
       new ProcessGroup('${withGrandchild}; wait', process.env).child.stdout.pipe(process.stdout);`;
@@ -167,7 +167,7 @@ describe('nothing outlives the run', () => {
   });
 
   slow.test('SIGKILL to the simulator ends a frozen program, and removes the build folder of go run', async () => {
-    const module = new URL('../../../dist/cli/own-program/process-group.js', import.meta.url);
+    const module = new URL('../../../out/cli/own-program/process-group.js', import.meta.url);
     const script = `import { ProcessGroup } from '${module}';
       new ProcessGroup('echo $$ $GOTMPDIR; sleep 600 # go run', process.env).child.stdout.pipe(process.stdout);`;
     const parent = spawn(process.execPath, ['--input-type=module', '--eval', script]);

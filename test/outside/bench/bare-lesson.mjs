@@ -2,8 +2,8 @@
 // `node bare-lesson.mjs initdb` starts with initdb, `node bare-lesson.mjs archive` from the archive of the build.
 import { readFileSync } from 'node:fs';
 import { PGlite } from '@electric-sql/pglite';
-import { archivePath } from '../../../dist/servers/postgres/pglite/archive.js';
-import { serverSettings } from '../../../dist/servers/postgres/pglite/bootstrap.js';
+import { archivePath } from '../../../out/servers/postgres/pglite/archive.js';
+import { serverSettings } from '../../../out/servers/postgres/pglite/bootstrap.js';
 
 const fromArchive = {
   loadDataDir: process.argv[2] === 'archive' ? new Blob([readFileSync(archivePath())]) : undefined,

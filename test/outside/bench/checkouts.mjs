@@ -15,10 +15,14 @@ export function temporaryFolder() {
   return folder;
 }
 
+/** Releases up to 0.4.0 have the compiler's output in `dist`. */
+const modulesIn = (checkout) => join(checkout, existsSync(join(checkout, 'out')) ? 'out' : 'dist');
+
 /** Returns a copy of the bench whose relative imports lead to `checkout`, so that the same code measures both. */
 export function benchFor(checkout) {
   const copy = temporaryFolder();
-  for (const name of ['bin', 'dist', 'node_modules', 'scenarios']) symlinkSync(join(checkout, name), join(copy, name));
+  for (const name of ['bin', 'node_modules', 'scenarios']) symlinkSync(join(checkout, name), join(copy, name));
+  symlinkSync(modulesIn(checkout), join(copy, 'out'));
   for (const name of [
     relative(root, benchFolder),
     'test/outside/clients/kafka',
@@ -34,8 +38,8 @@ export function benchFor(checkout) {
 /** By the `needs` of a measurement: why `checkout` cannot take it, or null if it can. */
 export function obstaclesIn(checkout) {
   const sources = readdirSync(benchFolder).map((name) => readFileSync(join(benchFolder, name), 'utf8'));
-  const modules = sources.flatMap((text) => text.match(/(?<=from '[./]+)dist\/[^']+/g) ?? []);
-  const missing = modules.find((path) => !existsSync(join(checkout, path)));
+  const modules = sources.flatMap((text) => text.match(/(?<=from '[./]+out\/)[^']+/g) ?? []);
+  const missing = modules.find((path) => !existsSync(join(modulesIn(checkout), path)));
   const help = execFileSync(process.execPath, [join(checkout, 'bin/inbox-sim.js'), 'verify', '--help']);
   return {
     modules: missing ? `these figures import modules, and the other checkout has no ${missing}` : null,

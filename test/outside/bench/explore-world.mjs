@@ -1,12 +1,12 @@
 // Explores one world and prints the counts as JSON: `node explore-world.mjs CONSUMERS EVENTS CRASHES SECONDS [naive]`.
 // `naive` plays every schedule to its end on PGlite.
 
-import { PgliteServer } from '../../../dist/servers/postgres/pglite/pglite-server.js';
-import { prepareSetup } from '../../../dist/simulator/explore/free-run/setup.js';
-import { CachingServer } from '../../../dist/simulator/explore/reply-cache/caching-server.js';
-import { Explorer } from '../../../dist/simulator/explore/search/explorer.js';
-import { endsOf } from '../../../dist/simulator/explore/search/state-graph.js';
-import { loadScenario } from '../../../dist/simulator/scenario/load.js';
+import { PgliteServer } from '../../../out/servers/postgres/pglite/pglite-server.js';
+import { prepareSetup } from '../../../out/simulator/explore/free-run/setup.js';
+import { CachingServer } from '../../../out/simulator/explore/reply-cache/caching-server.js';
+import { Explorer } from '../../../out/simulator/explore/search/explorer.js';
+import { endsOf } from '../../../out/simulator/explore/search/state-graph.js';
+import { loadScenario } from '../../../out/simulator/scenario/load.js';
 
 const [consumers, events, crashes, seconds] = process.argv.slice(2, 6).map(Number);
 const numbers = Array.from({ length: events }, (_, index) => index + 1);

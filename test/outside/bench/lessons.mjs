@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { runBranch } from '../../../dist/simulator/engine/run.js';
-import { loadScenario } from '../../../dist/simulator/scenario/load.js';
+import { runBranch } from '../../../out/simulator/engine/run.js';
+import { loadScenario } from '../../../out/simulator/scenario/load.js';
 
 const folder = new URL('../../../scenarios/', import.meta.url);
 

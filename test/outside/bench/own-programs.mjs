@@ -2,14 +2,14 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { defaultFaults } from '../../../dist/app/explore-defaults.js';
-import { childProgram } from '../../../dist/cli/own-program/child-program.js';
-import { PgliteServer } from '../../../dist/servers/postgres/pglite/pglite-server.js';
-import { startRun } from '../../../dist/simulator/explore/free-run/setup.js';
-import { setupWithPrograms } from '../../../dist/simulator/explore/stateless/program-setup.js';
-import { StatelessSearch } from '../../../dist/simulator/explore/stateless/stateless-search.js';
-import { builtInSchemas } from '../../../dist/simulator/programs/schemas.js';
-import { loadScenario } from '../../../dist/simulator/scenario/load.js';
+import { defaultFaults } from '../../../out/app/explore-defaults.js';
+import { childProgram } from '../../../out/cli/own-program/child-program.js';
+import { PgliteServer } from '../../../out/servers/postgres/pglite/pglite-server.js';
+import { startRun } from '../../../out/simulator/explore/free-run/setup.js';
+import { setupWithPrograms } from '../../../out/simulator/explore/stateless/program-setup.js';
+import { StatelessSearch } from '../../../out/simulator/explore/stateless/stateless-search.js';
+import { builtInSchemas } from '../../../out/simulator/programs/schemas.js';
+import { loadScenario } from '../../../out/simulator/scenario/load.js';
 import { median, pathOf, timed } from './process.mjs';
 import { goCommand, nodeCommand } from './programs.mjs';
 

@@ -1,4 +1,4 @@
-import { PgliteServer } from '../../../dist/servers/postgres/pglite/pglite-server.js';
+import { PgliteServer } from '../../../out/servers/postgres/pglite/pglite-server.js';
 import { timed } from './process.mjs';
 
 const schema = `

@@ -1,5 +1,5 @@
 import { PGlite } from '@electric-sql/pglite';
-import { PgliteServer } from '../../../dist/servers/postgres/pglite/pglite-server.js';
+import { PgliteServer } from '../../../out/servers/postgres/pglite/pglite-server.js';
 import { bareWork } from './bare-work.mjs';
 import { lessons, playScenario } from './lessons.mjs';
 import { timed } from './process.mjs';

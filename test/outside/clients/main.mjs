@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { EXAMPLES } from '../../../dist/cli/commands/new/templates/template.js';
+import { EXAMPLES } from '../../../out/cli/commands/new/templates/template.js';
 import { clients, MissingTool } from './kafka/builds.mjs';
 import { prepareKafka } from './kafka/real-kafka.mjs';
 

@@ -24,7 +24,7 @@ export async function newCourse(id: string, { dir, lang }: ExampleFlags): Promis
   const schemaLine = (name: string) => `# yaml-language-server: $schema=./${name}\n`;
   const files = Object.entries({
     'course.yaml': schemaLine(courseSchema) + courseTemplate(id, language),
-    [courseSchema]: readFileSync(new URL(courseSchema, schemaFile)),
+    [courseSchema]: readFileSync(platform.files.packagePath(`dist/${courseSchema}`)),
     [`lessons/${firstLesson}.yaml`]: schemaLine(copyName) + programTemplate(firstLesson, language),
     [`lessons/${copyName}`]: readFileSync(schemaFile),
     '.github/workflows/course.yml': workflowTemplate(language),

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
+import { platform } from '#platform';
 import { UsageError } from '../../../app/errors.js';
 import { currentLanguage, words } from '../../../app/words.js';
 import { shellWord, visible } from '../../../common/text/visible.js';
@@ -14,7 +15,7 @@ export interface ExampleFlags {
   readonly lang?: string;
 }
 
-export const examplesFolder = new URL('../../../../examples/', import.meta.url);
+export const examplesFolder = platform.files.packagePath('examples');
 
 /** Copies an example into the new folder `id`. Returns the text to print: the files and the next commands. */
 export function newExample(template: ExampleName | HomeworkName, id: string, flags: ExampleFlags): string {
@@ -28,7 +29,7 @@ export function newExample(template: ExampleName | HomeworkName, id: string, fla
   const taken = moduleCopies.find(({ path }) => isTaken(path));
   if (taken) throw new UsageError(words().examples.moduleFileExists(visible(taken.path)));
   const contentOf = (file: string) => {
-    const content = readFileSync(new URL(`${name}/${file}`, examplesFolder));
+    const content = readFileSync(join(examplesFolder, name, file));
     return template === name ? content : homeworkFile(name, file, String(content), currentLanguage());
   };
   createFiles(copies.map(({ file, path }) => ({ path, content: contentOf(file) })));

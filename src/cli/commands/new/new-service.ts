@@ -13,7 +13,7 @@ export function newService(id: string, { dir, lang }: ExampleFlags): string {
   if (isTaken(join(dir, id))) throw new UsageError(words().fileExists(visible(join(dir, id))));
   const files = serviceFiles.map((file) => ({
     path: join(dir, id, file),
-    content: readFileSync(new URL(`service-go/${file}`, examplesFolder)),
+    content: readFileSync(join(examplesFolder, 'service-go', file)),
   }));
   createFiles(files);
   const { folder, env } = seenFromShell(dir, id);

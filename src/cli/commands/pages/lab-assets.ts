@@ -16,7 +16,7 @@ const pglite = dirname(createRequire(import.meta.url).resolve('@electric-sql/pgl
 const compress = promisify(gzip);
 
 export function labAssets(): LabAssets {
-  const archive = `dist/servers/postgres/${readdirSync(packagePath('dist/servers/postgres')).find((name) => name.endsWith('.tar'))}`;
+  const archive = `dist/postgres/${readdirSync(packagePath('dist/postgres')).find((name) => name.endsWith('.tar'))}`;
   const bundles = readdirSync(packagePath('dist/lab/assets'))
     .sort()
     .map((name) => [name, packagePath(`dist/lab/assets/${name}`)] as const);

@@ -1,12 +1,14 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { present } from '../../base/assert.js';
 import type { Files } from '../platform.js';
 
-const packageRoot = new URL('../../../../', import.meta.url);
+// This module is at different depths in the bundle and in the compiler's output.
+const packageRoot = present(nearestWith('package.json', dirname(fileURLToPath(import.meta.url))), 'package root');
 
 export const nodeFiles: Files = {
-  packagePath: (name) => fileURLToPath(new URL(name, packageRoot)),
+  packagePath: (name) => resolve(packageRoot, name),
   urlToPath: (url) => fileURLToPath(url),
   resolveBeside: (file, name) => {
     if (file === '' || isAbsolute(name)) return null;

@@ -16,7 +16,7 @@ interface ArchiveMetadata {
 /** The name includes PGlite's version and a hash of the setup, so an outdated archive is never found. */
 export function archivePath(): string {
   const hash = platform.sha256(bootstrapSql + serverSettings.join('\n')).slice(0, 8);
-  return files.packagePath(`dist/servers/postgres/data-${platform.pgliteVersion()}-${hash}.tar`);
+  return files.packagePath(`dist/postgres/data-${platform.pgliteVersion()}-${hash}.tar`);
 }
 
 export function archiveMetadataPath(): string {

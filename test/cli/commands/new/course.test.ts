@@ -46,6 +46,6 @@ slow.test('the commands of the workflow test a new course and write the folder t
       'trials/long-run.yaml',
     ];
     expect(needed.filter((path) => !packed.includes(`package/${path}`))).toEqual([]);
-    expect(packed.filter((path) => /\.map$|node_modules|^package\/(?:src|test|dist\/build)\//.test(path))).toEqual([]);
+    expect(packed.filter((path) => /node_modules|^package\/(?:src|test|out)\//.test(path))).toEqual([]);
   }),
 );

@@ -8,7 +8,7 @@ import { bootstrapSql, serverSettings } from '../../../../src/servers/postgres/p
 import { openNewServer, openServer } from '../../../support/server.js';
 import { slow } from '../../../support/slow.js';
 
-const folder = fileURLToPath(new URL('../../../../dist/servers/postgres/', import.meta.url));
+const folder = fileURLToPath(new URL('../../../../dist/postgres/', import.meta.url));
 const pglite = JSON.parse(
   readFileSync(new URL('../../../../node_modules/@electric-sql/pglite/package.json', import.meta.url), 'utf8'),
 ) as { version: string };

@@ -38,7 +38,7 @@ afterEach(async () => {
 
 /** The path of a built file, quoted for an import. */
 function built(path: string): string {
-  return JSON.stringify(new URL(`../../../../dist/${path}`, import.meta.url));
+  return JSON.stringify(new URL(`../../../../out/${path}`, import.meta.url));
 }
 
 /** The value of `promise`, or a note that it timed out. A lost thread never replies. */

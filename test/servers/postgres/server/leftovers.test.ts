@@ -131,7 +131,7 @@ describe('the leftovers of a killed program', () => {
   async function killOne(): Promise<void> {
     const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-killed-'));
     const file = join(folder, 'main.mjs');
-    const built = (path: string) => JSON.stringify(new URL(`../../../../dist/${path}`, import.meta.url));
+    const built = (path: string) => JSON.stringify(new URL(`../../../../out/${path}`, import.meta.url));
     writeFileSync(
       file,
       `import { nodeHost } from ${built('common/platform/node/host.js')};

@@ -1,12 +1,12 @@
 // Fills a simulated broker with one kind of thing until it refuses, and prints the memory that this really took, as a
 // share of the limit. Needs --expose-gc.
 import { setImmediate } from 'node:timers/promises';
-import { Broker } from '../../../../../dist/servers/kafka/broker/broker.js';
-import { batchOf } from '../../../../../dist/servers/kafka/protocol/record-text.js';
-import { encodeBatches } from '../../../../../dist/servers/wire/kafka/codec/batches.js';
-import { decodeRequest, encodeRequest } from '../../../../../dist/servers/wire/kafka/codec/frames.js';
-import { portLimits } from '../../../../../dist/servers/wire/kafka/port-limits.js';
-import { simulatedCluster } from '../../../../../dist/servers/wire/kafka/simulated/simulated-cluster.js';
+import { Broker } from '../../../../../out/servers/kafka/broker/broker.js';
+import { batchOf } from '../../../../../out/servers/kafka/protocol/record-text.js';
+import { encodeBatches } from '../../../../../out/servers/wire/kafka/codec/batches.js';
+import { decodeRequest, encodeRequest } from '../../../../../out/servers/wire/kafka/codec/frames.js';
+import { portLimits } from '../../../../../out/servers/wire/kafka/port-limits.js';
+import { simulatedCluster } from '../../../../../out/servers/wire/kafka/simulated/simulated-cluster.js';
 
 const storedBytes = 8 * 2 ** 20;
 

@@ -24,7 +24,7 @@ const browserPlatform: Plugin = {
     onResolve({ filter: /^#platform$/ }, () => ({ path: join(root, 'src/page/lab/worker/platform.ts') })),
 };
 
-export async function writeBundles(): Promise<void> {
+export async function writePageBundles(): Promise<void> {
   const [page, workers] = await Promise.all([
     // Each `import()` of the page becomes a file that loads on demand.
     bundleLab({ lab: 'src/page/lab/main.tsx' }, { format: 'esm', splitting: true }),

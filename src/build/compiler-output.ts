@@ -1,0 +1,28 @@
+// `tsc` writes one module for each source file into `out`. The build and the unit tests run them; they are not shipped.
+
+import { existsSync, mkdirSync, readdirSync, readFileSync, unlinkSync, writeFileSync } from 'node:fs';
+import { dirname, posix } from 'node:path';
+import { platform } from '#platform';
+
+const { packagePath } = platform.files;
+
+/** `tsc` keeps the output of a deleted source file, which a test could still import. */
+export function removeOrphanedModules(): void {
+  for (const file of readdirSync(packagePath('out'), { recursive: true, encoding: 'utf8' })) {
+    const [, name] = /^(.*?)(?:\.d\.ts|\.js|\.js\.map)$/.exec(file) ?? [];
+    if (name !== undefined && !existsSync(packagePath(`src/${name}.ts`))) unlinkSync(packagePath(`out/${file}`));
+  }
+}
+
+/** Copies the declarations that the library's entry point reaches into `dist/types`. */
+export function copyDeclarations(): void {
+  const files = new Set(['index.d.ts']);
+  for (const file of files) {
+    const text = readFileSync(packagePath(`out/${file}`), 'utf8');
+    const target = packagePath(`dist/types/${file}`);
+    mkdirSync(dirname(target), { recursive: true });
+    writeFileSync(target, text);
+    for (const [, name] of text.matchAll(/\b(?:from|import\() ?['"](\.[^'"]+)\.js['"]/g))
+      files.add(posix.join(posix.dirname(file), `${name}.d.ts`));
+  }
+}
