@@ -11,7 +11,7 @@ import { bundledText } from './support/bundled.js';
 import { cli, inFolder, script } from './support/cli.js';
 import { scenarioOf } from './support/play.js';
 import { openServer } from './support/server.js';
-import { slow } from './support/slow.js';
+import { withSlowRows } from './support/slow.js';
 
 /** A scenario with actors and its own database. It expects empty tables unless `end` says otherwise. */
 function own(
@@ -197,18 +197,16 @@ describe('a scenario that cannot be played', () => {
     ],
   ];
 
-  test.each(
-    slow.rows(cases, {
-      except: [
-        'is missing',
-        'is invalid',
-        'has no such variant',
-        'has no variants',
-        'needs a snapshot while other sessions run',
-        'has a schema that PostgreSQL rejects',
-      ],
-    }),
-  )("because it %s rejects with the command's message", async (_what, text, options, flags) => {
+  withSlowRows(test, {
+    except: [
+      'is missing',
+      'is invalid',
+      'has no such variant',
+      'has no variants',
+      'needs a snapshot while other sessions run',
+      'has a schema that PostgreSQL rejects',
+    ],
+  }).each(cases)("because it %s rejects with the command's message", async (_what, text, options, flags) => {
     await inFolder(async (folder) => {
       const file = join(folder, 'own.yaml');
       if (text !== null) writeFileSync(file, text);
@@ -261,7 +259,7 @@ describe('the second argument', () => {
 describe('limits', () => {
   const rows = own('  - A: SELECT * FROM generate_series(1, 4)\n    expect: { tag: SELECT 4 }');
 
-  slow.test('apply to one run, which is inconclusive if it reaches one', async () => {
+  test('apply to one run, which is inconclusive if it reaches one', { tags: 'slow' }, async () => {
     const results = await Promise.all([
       played(rows, { maxRows: 4 }),
       played(rows, { maxRows: 3 }),
@@ -322,7 +320,7 @@ test('every type of the trace can be imported by name', () => {
   expect(exported.sort()).toEqual([...declared, ...imported].sort());
 });
 
-slow.describe('the process', () => {
+describe('the process', { tags: 'slow' }, () => {
   const entry = JSON.stringify(import.meta.resolve('inbox-sim'));
 
   test('stays alive while a run is playing or queued, and exits after the last one', async () => {

@@ -5,7 +5,6 @@ import { advisedCommand } from '../../src/cli/advised-command.js';
 import { launcher } from '../../src/cli/launcher.js';
 import { wrap } from '../../src/common/text/layout.js';
 import { bin, cli, inFolder, shell } from '../support/cli.js';
-import { slow } from '../support/slow.js';
 
 test.each([
   ['postgres://ann:p@ss@db/shop?password=x&sslmode=require', {}, "'postgres://ann@db/shop?sslmode=require'"],
@@ -45,7 +44,7 @@ test('a command starts with the name only if PATH leads to this installation', (
     expect(launcher({ npm_config_user_agent: 'pnpm/10' }, '/cache/pnpm/dlx/1/bin.js')).toBe('pnpm dlx inbox-sim');
   }));
 
-slow.test('a suggestion runs in a shell that does not know the name', () =>
+test('a suggestion runs in a shell that does not know the name', { tags: 'slow' }, () =>
   inFolder(async (folder) => {
     symlinkSync(process.execPath, join(folder, 'node'));
     const inShell = (command: string) => shell(`cd ${folder} && PATH=${folder} && ${command}`);

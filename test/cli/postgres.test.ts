@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { bin, cli, ended, inFolder } from '../support/cli.js';
 import { type EmbeddedServer, sharedServer, startServer } from '../support/embedded-server.js';
-import { slow } from '../support/slow.js';
 
 let embedded: EmbeddedServer;
 beforeAll(async () => {
@@ -72,7 +71,7 @@ test('a run on a server prints the same, except that it names the server, also i
   expect(await left()).toEqual([]);
 });
 
-slow.test('a suite on a server passes with the snapshots of the embedded PostgreSQL', async () => {
+test('a suite on a server passes with the snapshots of the embedded PostgreSQL', { tags: 'slow' }, async () => {
   // test/simulator/engine/on-a-server.test.ts plays all scenarios.
   const args = ['test', 'scenarios', '--filter', 'duplicate-900', '--postgres', embedded.url];
   const { code, out } = await cli(args, {
@@ -142,7 +141,7 @@ describe('a server that cannot be used', () => {
   });
 });
 
-slow.test('Ctrl-C leaves nothing on the server', async () => {
+test('Ctrl-C leaves nothing on the server', { tags: 'slow' }, async () => {
   await inFolder(async (folder) => {
     writeFileSync(
       join(folder, 'waiting.yaml'),
@@ -158,7 +157,9 @@ slow.test('Ctrl-C leaves nothing on the server', async () => {
   });
 });
 
-slow.test('a server that stops during a run: names the step, exits with 3 and shows the earlier steps', async () => {
+test('a server that stops during a run: names the step, exits with 3 and shows the earlier steps', {
+  tags: 'slow',
+}, async () => {
   const lost = await startServer();
   await inFolder(async (folder) => {
     const slow = waiting.replace('- B: SELECT 1', '- A: SELECT count(*) FROM generate_series(1, 100000000)');

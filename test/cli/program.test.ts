@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type CliOptions, cli, type Ended, inFolder, program } from '../support/cli.js';
-import { slow } from '../support/slow.js';
+import { withSlowRows } from '../support/slow.js';
 
 /** The output of a command and the files that it creates. */
 async function outcome(run: (options: CliOptions) => Promise<Ended>): Promise<unknown> {
@@ -13,18 +13,20 @@ async function outcome(run: (options: CliOptions) => Promise<Ended>): Promise<un
   });
 }
 
+const slowRows = [
+  [['show', 'duplicate-900']],
+  [['explain', 'offset']],
+  [['compare', 'duplicate-900', 'inbox', 'no-inbox']],
+  [['validate', 'duplicate-900']],
+  [['new', 'my-own', '--template', 'program']],
+] as const;
+
 // Most tests run a command inside the test's process; this one shows that a new process does the same. The tests of
 // run, test, explore and play start new processes too.
-test.each<readonly [readonly string[]]>([
+withSlowRows(test, { only: slowRows }).each<readonly [readonly string[]]>([
   [['menu']],
   [['list']],
-  ...slow.rows([
-    [['show', 'duplicate-900']],
-    [['explain', 'offset']],
-    [['compare', 'duplicate-900', 'inbox', 'no-inbox']],
-    [['validate', 'duplicate-900']],
-    [['new', 'my-own', '--template', 'program']],
-  ]),
+  ...slowRows,
   [['schema']],
   [['help', 'run']],
 ])('%j in a new process', async (args) => {

@@ -3,7 +3,6 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { bin, type Ended, ended, inFolder, script } from '../support/cli.js';
-import { slow } from '../support/slow.js';
 
 /** The beginning of a scenario without a database, which has a warning. */
 const head = `id: busy
@@ -29,7 +28,7 @@ test('a signal ends the program also while it is not waiting for PostgreSQL', as
   });
 });
 
-slow.test('a signal ends the program while it reads a large file', async () => {
+test('a signal ends the program while it reads a large file', { tags: 'slow' }, async () => {
   await inFolder(async (folder) => {
     // Reading this takes ten seconds.
     writeFileSync(join(folder, 'large.yaml'), head + '  - publisher: { produce: e }\n'.repeat(66_000));

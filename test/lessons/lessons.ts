@@ -13,7 +13,7 @@ import { isWider } from '../support/line-width.js';
 import { expectPicturesToFit } from '../support/picture.js';
 import { played } from '../support/played.js';
 import { openServer } from '../support/server.js';
-import { slow } from '../support/slow.js';
+import { withSlowRows } from '../support/slow.js';
 import { casesIn } from '../support/suite.js';
 
 const validate = new Ajv({ allErrors: true, strict: false }).compile(traceSchema);
@@ -53,7 +53,7 @@ describe.each(cases)('$name', (suiteCase) => {
   ] as const;
   const quickWidths = name === 'duplicate-900' ? [20, 80, 120] : variant === null ? [80] : [];
 
-  test.each(slow.rows(widths, { except: quickWidths }))(
+  withSlowRows(test, { except: quickWidths }).each(widths)(
     'on a terminal of %i columns, no line is wider than %i',
     (columns, widest) => {
       for (const lang of LANGUAGES) {
@@ -87,7 +87,7 @@ describe.each(cases)('$name', (suiteCase) => {
     });
   }
 
-  (name === 'duplicate-900' ? test : slow.test)('prints the same text in colour', () => {
+  test('prints the same text in colour', { tags: name === 'duplicate-900' ? [] : 'slow' }, () => {
     const report = { scenario, runs, options: { target: name, variant, lang: 'en' } } as const;
     const coloured = renderText(report, { ...text, columns: 80, color: 1 });
     // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences are what is taken away.

@@ -9,7 +9,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { examples, goModuleFiles, serviceFiles } from '../../src/cli/commands/new/examples.js';
 import { springFiles } from '../outside/services/services.js';
 import { cli, type Ended, ended } from '../support/cli.js';
-import { slow } from '../support/slow.js';
 import { importsOf } from './tidy/imports.js';
 import { isPackage, packageOf } from './tidy/rules.js';
 import { readSources } from './tidy/source.js';
@@ -108,7 +107,9 @@ describe('the packed package', () => {
     expect(files.filter((path) => path.startsWith('examples/')).sort()).toEqual(sources.sort());
   });
 
-  slow.test('includes only the bundles of the page, with their licences, and no build script', async () => {
+  test('includes only the bundles of the page, with their licences, and no build script', {
+    tags: 'slow',
+  }, async () => {
     await installed();
     expect(files.filter((path) => /^dist\/(page\/|build[./])/.test(path)).sort()).toEqual(
       ['course.css', 'course.js', 'player.css', 'player.js', 'verification.css', 'verification.js'].map(
@@ -128,7 +129,7 @@ describe('the packed package', () => {
     expect([...lab, original].filter(hasEmscripten)).toEqual([original]);
   });
 
-  slow.test('declares every package that it imports', () => {
+  test('declares every package that it imports', { tags: 'slow' }, () => {
     // The project below has its own packages, which could hide an undeclared import.
     const imports = readSources(join(root, 'src'))
       .filter(({ path }) => !/^(page\/|build\/|build\.ts$)/.test(path))
@@ -138,19 +139,19 @@ describe('the packed package', () => {
     expect(packages.map(packageOf).filter((name) => !(name in dependencies))).toEqual([]);
   });
 
-  slow.test('passes publint without suggestions', async () => {
+  test('passes publint without suggestions', { tags: 'slow' }, async () => {
     const bytes = new Uint8Array(readFileSync(tarball));
     const { messages, pkg } = await publint({ pack: { tarball: bytes.buffer }, strict: true });
     expect(messages.map((message) => formatMessage(message, pkg, { color: false }))).toEqual([]);
   });
 
-  slow.test('passes arethetypeswrong as an ESM-only package', async () => {
+  test('passes arethetypeswrong as an ESM-only package', { tags: 'slow' }, async () => {
     const { code, out, err } = await tool('attw', [tarball, '--profile', 'esm-only', '--no-color'], folder);
     expect(code, out + err).toBe(0);
   });
 });
 
-slow.describe('in a project', () => {
+describe('in a project', { tags: 'slow' }, () => {
   beforeAll(installed);
 
   test('the command works', async () => {
@@ -213,7 +214,7 @@ export function told(error: unknown): string {
 }
 `;
 
-slow.describe('the example', () => {
+describe('the example', { tags: 'slow' }, () => {
   beforeAll(installed);
 
   test('requires the same versions as this repository', () => {

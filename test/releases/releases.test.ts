@@ -14,7 +14,7 @@ import { compareSnapshot, type SnapshotFile } from '../../src/simulator/suite/sn
 import { inFolder } from '../support/cli.js';
 import { played } from '../support/played.js';
 import { openServer } from '../support/server.js';
-import { slow } from '../support/slow.js';
+import { withSlowRows } from '../support/slow.js';
 import { corrections } from './corrections.js';
 import { original, pathOf, stored } from './stored.js';
 import { printed, withoutPictures, withStoredKeys } from './trace.js';
@@ -87,7 +87,7 @@ describe.each(releases)('the stored output of release %s', (release, digest) => 
   // Of the many scenarios of the first release, `npm test` plays one with its variants, and CI plays all.
   const isQuick = (name: string) => release !== '229c51d' || name.startsWith('lesson-duplicate-900');
 
-  test.each(slow.rows(names, { except: names.filter(isQuick) }))('%s', async (name) => {
+  withSlowRows(test, { except: names.filter(isQuick) }).each(names)('%s', async (name) => {
     const [id = '', variant] = name.split('.');
     const scenario = scenarioIn(pathOf(`${release}/scenarios/${id}.yaml`));
     const suiteCase = (variant === undefined ? null : caseOfVariant(scenario, variant)) ?? caseOf(scenario, null);

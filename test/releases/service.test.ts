@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parseServiceFile } from '../../src/app/load-service.js';
 import { inFolder, program } from '../support/cli.js';
-import { slow } from '../support/slow.js';
 import { pathOf, stored } from './stored.js';
 import { missingPaths } from './typed-paths.js';
 
@@ -28,26 +27,22 @@ describe.concurrent('the JSON of verify', () => {
     ['lost', 'two-transactions', '1a', 1],
     ['parked', 'dead-letter', 'outage-1', 0],
   ] as const)
-    slow.test(
-      `keeps its keys for the outcome ${name}`,
-      async () => {
-        const { code, out } = await inFolder((cwd) => {
-          const events = ['e1', 'e2'].map((id) => `${JSON.stringify({ id, product: 'tea', amount: 2 })}\n`);
-          writeFileSync(join(cwd, 'events.jsonl'), events.join(''));
-          const command = `"${process.execPath}" "${pathOf('../support/services/shop.mjs')}" ${mode}`;
-          const flags = ['--yes', '--patience', '1s', '--replay', schedule, '--reporter', 'json'];
-          return program(['verify', command, '--send', 'orders=events.jsonl', ...flags], { cwd });
-        });
-        const [now, then] = [JSON.parse(out), JSON.parse(stored(`5ca1a44/verify/${name}.json`))];
-        expect([code, now.format, now.version]).toEqual([exitCode, then.format, then.version]);
-        expect(missingPaths(now, then)).toEqual([]);
-        expect(out).toContain(`"code": "${name}"`);
-      },
-      180_000,
-    );
+    test(`keeps its keys for the outcome ${name}`, { tags: 'slow', timeout: 180_000 }, async () => {
+      const { code, out } = await inFolder((cwd) => {
+        const events = ['e1', 'e2'].map((id) => `${JSON.stringify({ id, product: 'tea', amount: 2 })}\n`);
+        writeFileSync(join(cwd, 'events.jsonl'), events.join(''));
+        const command = `"${process.execPath}" "${pathOf('../support/services/shop.mjs')}" ${mode}`;
+        const flags = ['--yes', '--patience', '1s', '--replay', schedule, '--reporter', 'json'];
+        return program(['verify', command, '--send', 'orders=events.jsonl', ...flags], { cwd });
+      });
+      const [now, then] = [JSON.parse(out), JSON.parse(stored(`5ca1a44/verify/${name}.json`))];
+      expect([code, now.format, now.version]).toEqual([exitCode, then.format, then.version]);
+      expect(missingPaths(now, then)).toEqual([]);
+      expect(out).toContain(`"code": "${name}"`);
+    });
 });
 
-slow.describe('a service file with known bugs', () => {
+describe('a service file with known bugs', { tags: 'slow' }, () => {
   const verify = (...flags: string[]) =>
     program(['verify', 'service.yaml', '--yes', ...flags], { cwd: pathOf('fb89b83/service') });
 

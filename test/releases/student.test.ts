@@ -12,7 +12,7 @@ import { Drafts } from '../../src/page/lab/state/drafts.js';
 import { Student } from '../cli/commands/challenge/student.js';
 import { cli, inFolder } from '../support/cli.js';
 import { openServer } from '../support/server.js';
-import { slow } from '../support/slow.js';
+import { withSlowRows } from '../support/slow.js';
 import { openLink, summarizeRun } from './open-link.js';
 import { pathOf, stored } from './stored.js';
 import { missingPaths } from './typed-paths.js';
@@ -20,7 +20,7 @@ import { missingPaths } from './typed-paths.js';
 const server = openServer();
 afterAll(() => server.close());
 
-test.each(slow.rows(readdirSync(pathOf('fb89b83/scenarios')), { except: ['challenge-make-boris-pay-twice.yaml'] }))(
+withSlowRows(test, { except: ['challenge-make-boris-pay-twice.yaml'] }).each(readdirSync(pathOf('fb89b83/scenarios')))(
   '%s is lost at the start and won by its solution',
   async (file) => {
     const loaded = loadFile(readScenario(pathOf(`fb89b83/scenarios/${file}`)), 'en');

@@ -1,25 +1,33 @@
-import { describe, test } from 'vitest';
+import type { describe, TestOptions, test } from 'vitest';
 
-/** `npm test` passes `--mode quick`, and allows a file with no test left. Without that mode, the slow tests run too. */
-const isQuick = process.env.MODE === 'quick';
+/** A value selects a row if it is the row itself or one of its fields. */
+type SlowRows = { readonly except: readonly unknown[] } | { readonly only: readonly unknown[] };
 
-const leaveOut = () => {};
+type Body = (...row: unknown[]) => unknown;
+type Each = (rows: readonly unknown[]) => (name: string, options: TestOptions, body: Body) => void;
+
+function matches(row: unknown, value: unknown): boolean {
+  return row === value || (typeof row === 'object' && row !== null && Object.values(row).includes(value));
+}
 
 /**
- * Marks the tests that `npm test` leaves out: exhaustive searches, a suite repeated on a second engine, and further cases
- * that each start a process or PostgreSQL. Keep a quick test of the same kind next to them. They are left undefined
- * instead of skipped, so that a skipped test always means a mistake.
+ * `test.each` or `describe.each` with the tag `slow` on some rows, because vitest tags only a whole table.
+ * @example withSlowRows(test, { except: ['PGlite'] }).each(engines)('works on %s', (engine) => {});
  */
-export const slow = {
-  test: (isQuick ? leaveOut : test) as (name: string, run: () => unknown, timeout?: number) => void,
-  describe: (isQuick ? leaveOut : describe) as (name: string, define: () => void) => void,
-
-  /** The rows of a table test. A row stays in `npm test` if it is in `except`, or if one of its fields is. */
-  rows<const Row>(rows: readonly Row[], { except = [] }: { readonly except?: readonly unknown[] } = {}): Row[] {
-    const has = (row: Row, value: unknown) =>
-      row === value || (typeof row === 'object' && row !== null && Object.values(row).includes(value));
-    const unused = except.filter((value) => !rows.some((row) => has(row, value)));
+export function withSlowRows<Api extends typeof test | typeof describe>(api: Api, slow: SlowRows): Pick<Api, 'each'> {
+  const values = 'only' in slow ? slow.only : slow.except;
+  const each = (rows: readonly unknown[]) => (name: string, second: TestOptions | Body, third?: Body | number) => {
+    const unused = values.filter((value) => !rows.some((row) => matches(row, value)));
     if (unused.length > 0) throw new Error(`no row has ${unused.join(', ')}`);
-    return rows.filter((row) => !isQuick || except.some((value) => has(row, value)));
-  },
-};
+    const timeout = typeof third === 'number' ? { timeout: third } : {};
+    const options: TestOptions = typeof second === 'function' ? timeout : second;
+    const body = typeof second === 'function' ? second : (third as Body);
+    for (const row of rows) {
+      const isListed = values.some((value) => matches(row, value));
+      const isSlow = 'only' in slow ? isListed : !isListed;
+      const tags = [options.tags ?? [], isSlow ? ['slow'] : []].flat();
+      (api.each as Each)([row])(name, { ...options, tags }, body);
+    }
+  };
+  return { each } as Pick<Api, 'each'>;
+}

@@ -1,11 +1,10 @@
 // Relays that read their outbox from a replication slot.
 
 import { readFileSync } from 'node:fs';
-import { beforeAll, describe, expect } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
 import type { Service } from '../../src/verify/service-file/service.js';
 import { startServer } from '../support/embedded-server.js';
-import { slow } from '../support/slow.js';
 import { shop, verdictsOf, verified } from './shop.js';
 
 function relay(words: string): Service {
@@ -18,7 +17,7 @@ function relay(words: string): Service {
   };
 }
 
-slow.describe('a CDC relay', () => {
+describe('a CDC relay', { tags: 'slow' }, () => {
   let databases: Databases;
   beforeAll(async () => {
     const server = await startServer({ allowsReplication: true });
@@ -28,7 +27,9 @@ slow.describe('a CDC relay', () => {
 
   describe.concurrent('that confirms', { timeout: 240_000 }, () => {
     for (const way of ['stream', 'functions', 'stream deletes'])
-      slow.test(`after the ack passes, without a warning and always from a fresh start: ${way}`, async () => {
+      test(`after the ack passes, without a warning and always from a fresh start: ${way}`, {
+        tags: 'slow',
+      }, async () => {
         const ids = `1a 2a 2d 3a 3b 3c 3d hold-1 backlog-1 restart-postgres${way === 'stream' ? ' restart-silent' : ''}`;
         let reuses = -1;
         const onCompared = (compared: { reuses: number }) => (reuses = compared.reuses);
@@ -41,17 +42,17 @@ slow.describe('a CDC relay', () => {
       });
 
     for (const way of ['stream', 'functions', 'stream deletes'])
-      slow.test(`before the ack loses an event: ${way}`, async () => {
+      test(`before the ack loses an event: ${way}`, { tags: 'slow' }, async () => {
         const verification = await verified(relay(`confirms-first ${way}`), databases, { replay: ['hold-1'] });
         expect(verdictsOf(verification)).toEqual({ 'half-done lost': 'hold-1' });
       });
 
-    slow.test('to a temporary slot loses the event of a kill', async () => {
+    test('to a temporary slot loses the event of a kill', { tags: 'slow' }, async () => {
       const verification = await verified(relay('temporary stream'), databases, { replay: ['hold-1'] });
       expect(verdictsOf(verification)).toEqual({ 'half-done lost': 'hold-1' });
     });
 
-    slow.test('and sends nothing else needs a restart once its stream has gone silent', async () => {
+    test('and sends nothing else needs a restart once its stream has gone silent', { tags: 'slow' }, async () => {
       const verification = await verified(relay('only-reads stream'), databases, { replay: ['restart-silent'] });
       expect(verdictsOf(verification)).toEqual({ 'needs-restart': 'restart-silent' });
     });

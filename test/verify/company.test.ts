@@ -4,13 +4,12 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { beforeAll, describe, expect } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { loadServiceOrFail } from '../../src/app/load-service.js';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
 import { CannotVerify, type Refused, type VerifyOptions } from '../../src/verify/result.js';
 import { inFolder } from '../support/cli.js';
 import { startServer } from '../support/embedded-server.js';
-import { slow } from '../support/slow.js';
 import { verdictsOf, verified } from './shop.js';
 
 const company = fileURLToPath(new URL('../support/services/company', import.meta.url));
@@ -30,7 +29,7 @@ const withCache = (mode: string) => `processes:
 const records =
   'input: [{ send: { topic: in, bytes: { base64: CgJlMRCsAg== } } }, { send: { topic: in, bytes: { base64: CgJlMhD0Aw== } } }]';
 
-slow.describe('a service as companies build it', () => {
+describe('a service as companies build it', { tags: 'slow' }, () => {
   let databases: Databases;
   beforeAll(async () => {
     const server = await startServer();
@@ -50,13 +49,13 @@ slow.describe('a service as companies build it', () => {
     run(text, '1a', options).catch((error: unknown) => (error instanceof CannotVerify ? error.obstacle : error));
 
   describe.concurrent('is verified', { timeout: 240_000 }, () => {
-    slow.test("behind the JWT of the manual's recipe", async () =>
+    test("behind the JWT of the manual's recipe", { tags: 'slow' }, async () =>
       expect(await verdicts(api('outbox') + blockAfter('### A service behind JWT', 'yaml'), '1a 3c')).toEqual({
         same: '1a 3c',
       }),
     );
 
-    slow.test('with an id from a reply, also when a fault costs that reply', async () => {
+    test('with an id from a reply, also when a fault costs that reply', { tags: 'slow' }, async () => {
       const { played } = await run(
         api('outbox') + blockAfter('### Saved replies', 'yaml'),
         '1a 4a 6c backlog-1 backlog-3',
@@ -68,7 +67,7 @@ slow.describe('a service as companies build it', () => {
       expect(fed).toEqual(['1a same 0', '4a same 01', '6c same 01', 'backlog-1 same 01', 'backlog-3 same 01']);
     });
 
-    slow.test('with a command that fails wholly', async () =>
+    test('with a command that fails wholly', { tags: 'slow' }, async () =>
       expect(await verdicts(api('outbox') + client('anna'), '1a 1b 3a')).toEqual({ same: '1a 1b 3a' }),
     );
 
@@ -76,7 +75,7 @@ slow.describe('a service as companies build it', () => {
       ['', 'question input 1'],
       ['atomic: false', 'same'],
     ] as const)
-      slow.test(`with a command that fails between two requests, and "${atomic}"`, async () =>
+      test(`with a command that fails between two requests, and "${atomic}"`, { tags: 'slow' }, async () =>
         expect(await verdicts(api('outbox') + client('anna pay', atomic), '1a')).toEqual({ [verdict]: '1a' }),
       );
 
@@ -84,33 +83,33 @@ slow.describe('a service as companies build it', () => {
       ['a deposit without its withdrawal', '100 -30', '1a'],
       ['a record without the request after it', 'e1 100', '2b'],
     ] as const)
-      slow.test(`with a command that leaves ${name}`, async () => {
+      test(`with a command that leaves ${name}`, { tags: 'slow' }, async () => {
         const input = `input: [{ run: "${node(`teller.mjs \${processes.wallet.url} ${steps}`)}" }]`;
         expect(await verdicts(`processes: { wallet: ${node('wallet.mjs')} }\n${input}`, id)).toEqual({
           'question input 1': id,
         });
       });
 
-    slow.test('with a dual write behind a command that is one request', async () =>
+    test('with a dual write behind a command that is one request', { tags: 'slow' }, async () =>
       expect(await verdicts(api('dual-write') + client('anna', 'atomic: true'), '1a')).toEqual({
         'half-done lost': '1a',
       }),
     );
 
-    slow.test('with a key in a helper that is set before the COMMIT', async () =>
+    test('with a key in a helper that is set before the COMMIT', { tags: 'slow' }, async () =>
       expect(await verdicts(withCache('key-first') + records, '1a 1b hold-1')).toEqual({
         same: '1a',
         lost: '1b hold-1',
       }),
     );
 
-    slow.test('with a key that is set after it, and two copies that share the helper', async () =>
+    test('with a key that is set after it, and two copies that share the helper', { tags: 'slow' }, async () =>
       expect(await verdicts(withCache('key-last') + records, '1b hold-1 two-copies-1')).toEqual({
         same: '1b hold-1 two-copies-1',
       }),
     );
 
-    slow.test("with a command whose records are input, and whose group is not the service's", async () => {
+    test("with a command whose records are input, and whose group is not the service's", { tags: 'slow' }, async () => {
       const { clean, played } = await run(`${withCache('key-first')}input: [{ run: ${node('tester.mjs e1')} }]`, '1b');
       expect(clean?.sites.map(({ change }) => change.kind)).toEqual(['commit', 'offset-commit']);
       expect(clean?.groups).toEqual([{ group: 'billing', topics: ['in'] }]);
@@ -119,21 +118,21 @@ slow.describe('a service as companies build it', () => {
   });
 
   describe.concurrent('cannot be verified', { timeout: 120_000 }, () => {
-    slow.test('if a command fails without faults', async () =>
+    test('if a command fails without faults', { tags: 'slow' }, async () =>
       expect(await obstacle(`${api('outbox')}input: [{ run: "echo out; echo no such user >&2; exit 3" }]`)).toEqual({
         ...{ kind: 'command-failed', input: 0 },
         ...{ status: 3, body: 'no such user', isCommand: true },
       }),
     );
 
-    slow.test('if a reply lacks what is saved', async () =>
+    test('if a reply lacks what is saved', { tags: 'slow' }, async () =>
       expect(await obstacle(`${api('outbox')}input: [{ run: "echo {}", save: { order: json.id } }]`)).toEqual({
         ...{ kind: 'not-saved', input: 0, from: 'json.id' },
         ...{ status: 0, body: '{}\n', isCommand: true },
       }),
     );
 
-    slow.test('if a helper exits', async () =>
+    test('if a helper exits', { tags: 'slow' }, async () =>
       expect(await obstacle(withCache('key-last').replace('sleep 1', 'exit 4') + records)).toEqual({
         kind: 'helper-failed',
         process: 'cache',
@@ -142,7 +141,7 @@ slow.describe('a service as companies build it', () => {
       }),
     );
 
-    slow.test('if its stub has no route for the keys, which a warning says', async () => {
+    test('if its stub has no route for the keys, which a warning says', { tags: 'slow' }, async () => {
       const refused: Refused[] = [];
       const text = api('outbox') + blockAfter('### A service behind JWT', 'yaml').replace('GET /keys', 'GET /certs');
       const onCompared: VerifyOptions['onCompared'] = (compared) => refused.push(...compared.refused);

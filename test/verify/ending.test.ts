@@ -4,10 +4,9 @@ import { spawn } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { bin, ended, inFolder } from '../support/cli.js';
 import { sharedServer, startServer } from '../support/embedded-server.js';
-import { slow } from '../support/slow.js';
 
 const shop = `"${process.execPath}" "${fileURLToPath(new URL('../support/services/shop.mjs', import.meta.url))}"`;
 const timeout = 180_000;
@@ -35,61 +34,52 @@ describe.concurrent('verify', () => {
     ['in a setup on its own server', 25, true],
     ["in a setup on the user's server", 20, false],
   ] as const)
-    slow.test(
-      `keeps a budget that ends ${when}`,
-      () =>
-        inFolder(async (cwd) => {
-          const server = isOwn ? [] : ['--postgres', (await sharedServer()).url];
-          const spawnedAt = performance.now();
-          const run = startVerify(cwd, `${shop} right`, [
-            '--setup',
-            'endless.sql',
-            '--budget',
-            `${budget * 1000}ms`,
-            ...server,
-          ]);
-          // Nothing can end the program while it loads.
-          await run.prints(/./);
-          const left = Math.max(0, budget * 1000 - (performance.now() - spawnedAt));
-          const deadline = performance.now() + left + 5000;
-          const { code, err } = await run.result;
-          expect([code, err.replace(/^\[.*\n/gm, '')]).toEqual([3, '']);
-          expect(performance.now()).toBeLessThan(deadline);
-        }),
-      timeout,
+    test(`keeps a budget that ends ${when}`, { tags: 'slow', timeout }, () =>
+      inFolder(async (cwd) => {
+        const server = isOwn ? [] : ['--postgres', (await sharedServer()).url];
+        const spawnedAt = performance.now();
+        const run = startVerify(cwd, `${shop} right`, [
+          '--setup',
+          'endless.sql',
+          '--budget',
+          `${budget * 1000}ms`,
+          ...server,
+        ]);
+        // Nothing can end the program while it loads.
+        await run.prints(/./);
+        const left = Math.max(0, budget * 1000 - (performance.now() - spawnedAt));
+        const deadline = performance.now() + left + 5000;
+        const { code, err } = await run.result;
+        expect([code, err.replace(/^\[.*\n/gm, '')]).toEqual([3, '']);
+        expect(performance.now()).toBeLessThan(deadline);
+      }),
     );
 
-  slow.test(
-    'ends at Ctrl-C in a setup, and leaves no database',
-    () =>
-      inFolder(async (cwd) => {
-        const server = await startServer();
-        const run = startVerify(cwd, `${shop} right`, ['--setup', 'endless.sql', '--postgres', server.url]);
-        const sleeps = () => server.ask("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'");
-        await vi.waitFor(async () => expect(await sleeps()).toHaveLength(1), { timeout, interval: 100 });
-        run.child.kill('SIGINT');
-        expect((await run.result).code).toBe(130);
-        expect(await server.ask("SELECT datname FROM pg_database WHERE datname LIKE 'inbox%'")).toEqual([]);
-        await server.stop();
-      }),
-    timeout,
+  test('ends at Ctrl-C in a setup, and leaves no database', { tags: 'slow', timeout }, () =>
+    inFolder(async (cwd) => {
+      const server = await startServer();
+      const run = startVerify(cwd, `${shop} right`, ['--setup', 'endless.sql', '--postgres', server.url]);
+      const sleeps = () => server.ask("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'");
+      await vi.waitFor(async () => expect(await sleeps()).toHaveLength(1), { timeout, interval: 100 });
+      run.child.kill('SIGINT');
+      expect((await run.result).code).toBe(130);
+      expect(await server.ask("SELECT datname FROM pg_database WHERE datname LIKE 'inbox%'")).toEqual([]);
+      await server.stop();
+    }),
   );
 
-  slow.test(
-    'ends with its summary if the server fails',
-    () =>
-      inFolder(async (cwd) => {
-        const server = await startServer();
-        const reporters = ['--reporter', 'default', '--reporter', 'json:report.json'];
-        const flags = ['--postgres', server.url, '--patience', '1s', '--workers', '2', ...reporters];
-        const run = startVerify(cwd, `${shop} two-transactions`, flags);
-        await run.prints(/Lost \(1a\)/);
-        await server.stop();
-        const { code, out, err } = await run.result;
-        expect([code, existsSync(join(cwd, 'report.json'))]).toEqual([2, true]);
-        expect(out).toMatch(/Bug: Lost in stock.*Shown by +1a.*did not end/s);
-        expect(err).toContain(`127.0.0.1:${server.port}`);
-      }),
-    timeout,
+  test('ends with its summary if the server fails', { tags: 'slow', timeout }, () =>
+    inFolder(async (cwd) => {
+      const server = await startServer();
+      const reporters = ['--reporter', 'default', '--reporter', 'json:report.json'];
+      const flags = ['--postgres', server.url, '--patience', '1s', '--workers', '2', ...reporters];
+      const run = startVerify(cwd, `${shop} two-transactions`, flags);
+      await run.prints(/Lost \(1a\)/);
+      await server.stop();
+      const { code, out, err } = await run.result;
+      expect([code, existsSync(join(cwd, 'report.json'))]).toEqual([2, true]);
+      expect(out).toMatch(/Bug: Lost in stock.*Shown by +1a.*did not end/s);
+      expect(err).toContain(`127.0.0.1:${server.port}`);
+    }),
   );
 });

@@ -1,12 +1,11 @@
 // Whole verifications of services that depend on how exactly PostgreSQL behaves.
 
-import { afterAll, beforeAll, describe, expect } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
 import { sharedServer } from '../support/embedded-server.js';
-import { slow } from '../support/slow.js';
 import { shop, verdictsOf, verified } from './shop.js';
 
-slow.describe('with PostgreSQL', () => {
+describe('with PostgreSQL', { tags: 'slow' }, () => {
   let databases: Databases;
   beforeAll(async () => {
     databases = await openDatabases((await sharedServer()).url);
@@ -20,7 +19,7 @@ slow.describe('with PostgreSQL', () => {
       ['checks-triggers', '1a', []],
       ['checks-triggers', '1d', ['57P01']],
     ] as const)
-      slow.test(`that ${mode} passes ${replay}, and the journal has the code that was sent`, async () => {
+      test(`that ${mode} passes ${replay}, and the journal has the code that was sent`, { tags: 'slow' }, async () => {
         const service = shop('right', { patience: 3000 });
         const processes = service.processes.map((each) => ({
           ...each,

@@ -1,13 +1,12 @@
 // Schedules on a copy that has served another must end as they do after a fresh start.
 
-import { beforeAll, describe, expect } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
 import type { Service } from '../../src/verify/service-file/service.js';
 import { startServer } from '../support/embedded-server.js';
-import { slow } from '../support/slow.js';
 import { shop, verdictsOf, verified } from './shop.js';
 
-slow.describe('on a running copy', () => {
+describe('on a running copy', { tags: 'slow' }, () => {
   let databases: Databases;
   beforeAll(async () => {
     const server = await startServer();
@@ -29,26 +28,26 @@ slow.describe('on a running copy', () => {
   }
 
   describe.concurrent('a service', { timeout: 240_000 }, () => {
-    slow.test('that is right passes, also after a kill and a second copy', async () => {
+    test('that is right passes, also after a kill and a second copy', { tags: 'slow' }, async () => {
       const ids = '1a 1c 3d twice two-copies-1 backlog-1';
       expect(await played(shop('right', { patience: 3000 }), ids)).toEqual({ same: ids, reuses: 5 });
     });
 
     // `twice` comes first, and leaves its copy with a committed offset.
-    slow.test('that begins at the newest offset still loses its first record', async () =>
+    test('that begins at the newest offset still loses its first record', { tags: 'slow' }, async () =>
       expect(await played(shop('latest'), 'twice hold-1')).toEqual({ same: 'twice', lost: 'hold-1', reuses: 0 }),
     );
 
-    slow.test('that remembers its inputs gets fresh starts, and is caught', async () =>
+    test('that remembers its inputs gets fresh starts, and is caught', { tags: 'slow' }, async () =>
       expect(await played(shop('remembers'), '1b 2b 1c')).toEqual({ doubled: '1c', same: '1b 2b', reuses: 0 }),
     );
 
-    slow.test('that runs alone gets none', async () =>
+    test('that runs alone gets none', { tags: 'slow' }, async () =>
       expect(await played(shop('right', { parallel: false }), '1c 2d')).toEqual({ same: '1c 2d', reuses: 0 }),
     );
   });
 
-  slow.test('the rows come back as they were, without a trigger or a foreign key in the way', async () => {
+  test('the rows come back as they were, without a trigger or a foreign key in the way', { tags: 'slow' }, async () => {
     const database = await databases.create(null);
     const run = (text: string) => database.runFiles([{ path: 'a.sql', text }]);
     await run(`CREATE TABLE "a b" (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, t text[], j jsonb, f float8,

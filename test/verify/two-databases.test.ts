@@ -18,7 +18,7 @@ import type { Service } from '../../src/verify/service-file/service.js';
 import { ofFile } from '../output/report/verify/made.js';
 import { inFolder, program } from '../support/cli.js';
 import { type OwnServer, startServer } from '../support/embedded-server.js';
-import { slow } from '../support/slow.js';
+import { skipWithoutNamespaces } from '../support/namespaces.js';
 import { writeFiles } from '../support/write-files.js';
 import { verdictsOf, verified } from './shop.js';
 
@@ -33,10 +33,9 @@ function pair(...edits: [from: string, to: string][]): Service {
   return loaded.service;
 }
 
-const testOnLinux = process.platform === 'linux' ? slow.test : () => {};
 const hurried: [string, string] = ['patience: 5s', 'patience: 2s'];
 
-slow.describe('with a database each', () => {
+describe('with a database each', { tags: 'slow' }, () => {
   let server: OwnServer;
   let databases: Databases;
   beforeAll(async () => {
@@ -55,7 +54,7 @@ slow.describe('with a database each', () => {
   }
 
   describe('a shop and its billing', { timeout: 240_000 }, () => {
-    slow.test('pass on a copy that runs already, and each table has its own role', async () => {
+    test('pass on a copy that runs already, and each table has its own role', { tags: 'slow' }, async () => {
       const service = pair(['patience:', 'ignore: [billing/outbox.key, outbox.sent_at]\npatience:']);
       let compared: Parameters<VerifyOptions['onCompared']>[0] | undefined;
       let statements: string[] = [];
@@ -81,7 +80,7 @@ slow.describe('with a database each', () => {
       expect(statements.join().match(/\w+: BEGIN/g)).toEqual(['billing: BEGIN', 'shop: BEGIN']);
     });
 
-    slow.test('show a billing that ignores its inbox', async () => {
+    test('show a billing that ignores its inbox', { tags: 'slow' }, async () => {
       const { picture, ...bug } = await bugOf(pair(['billing.mjs right', 'billing.mjs ignores-inbox'], hurried), '1a');
       expect(bug).toMatchObject({
         name: 'Doubled in billing/payments',
@@ -97,12 +96,15 @@ slow.describe('with a database each', () => {
       expect([...new Set(commits)]).toEqual(['db:shop', 'db:billing']);
     });
 
-    slow.test('show a shop that marks its row first, although it is the payment that is missing', async () =>
-      expect(await bugOf(pair(['shop.mjs right', 'shop.mjs marks-first'], hurried), '4a')).toMatchObject({
-        name: 'Half done in orders',
-        database: 'The difference begins in shop.',
-        cure: 'marks-first',
-      }),
+    test(
+      'show a shop that marks its row first, although it is the payment that is missing',
+      { tags: 'slow' },
+      async () =>
+        expect(await bugOf(pair(['shop.mjs right', 'shop.mjs marks-first'], hurried), '4a')).toMatchObject({
+          name: 'Half done in orders',
+          database: 'The difference begins in shop.',
+          cure: 'marks-first',
+        }),
     );
 
     test.each([
@@ -126,44 +128,42 @@ slow.describe('with a database each', () => {
       expect(obstacleSentence(error as CannotVerify, new View({ ...ofFile, service }, 'en'))).toContain(sentence);
     });
 
-    testOnLinux(
-      'pass in isolation, with a fixed port, names in their configs and setup commands, and leave nothing behind',
-      () =>
-        inFolder(async (cwd) => {
-          const own = await startServer();
-          const node = `exec "${process.execPath}"`;
-          const migrate = `import { readFileSync } from 'node:fs';
+    test('pass in isolation, with a fixed port, names in their configs and setup commands, and leave nothing behind', (context) =>
+      inFolder(async (cwd) => {
+        skipWithoutNamespaces(context);
+        const own = await startServer();
+        const node = `exec "${process.execPath}"`;
+        const migrate = `import { readFileSync } from 'node:fs';
             import { pool } from '${folder}/../database.mjs';
             await pool.query('CREATE ROLE accountant; CREATE DATABASE billing;' + readFileSync('${folder}/billing.sql'));
             await pool.end();`;
-          writeFiles(cwd, {
-            'migrate.mjs': migrate,
-            'service.yaml': original
-              .replace('./shop.sql', `"${folder}/shop.sql"`)
-              .replace('./billing.sql', `{ run: '${node} migrate.mjs' }`)
-              .replace('processes:', 'postgres: { port: 23432 }\nprocesses:')
-              .replace(
-                /database: (\w+)/g,
-                `cwd: "${folder}", database: $1, env: { DATABASE_URL: "postgres://app@127.0.0.1:23432/$1" }`,
-              ),
-          });
-          const args = ['service.yaml', '--isolate', '--replay', '1a', '--postgres', own.url, '--reporter', 'json'];
-          const { code, out, err } = await program(['verify', ...args], { cwd });
-          const left = await own
-            .ask(
-              `SELECT datname FROM pg_database WHERE oid >= 16384 UNION SELECT rolname FROM pg_roles WHERE oid >= 16384`,
-            )
-            .finally(() => own.stop());
-          expect({ code, err, left, report: JSON.parse(out || '{}') }).toMatchObject({
-            code: 0,
-            left: [],
-            report: { totals: { passed: 1, skipped: 0 } },
-          });
-        }),
-    );
+        writeFiles(cwd, {
+          'migrate.mjs': migrate,
+          'service.yaml': original
+            .replace('./shop.sql', `"${folder}/shop.sql"`)
+            .replace('./billing.sql', `{ run: '${node} migrate.mjs' }`)
+            .replace('processes:', 'postgres: { port: 23432 }\nprocesses:')
+            .replace(
+              /database: (\w+)/g,
+              `cwd: "${folder}", database: $1, env: { DATABASE_URL: "postgres://app@127.0.0.1:23432/$1" }`,
+            ),
+        });
+        const args = ['service.yaml', '--isolate', '--replay', '1a', '--postgres', own.url, '--reporter', 'json'];
+        const { code, out, err } = await program(['verify', ...args], { cwd });
+        const left = await own
+          .ask(
+            `SELECT datname FROM pg_database WHERE oid >= 16384 UNION SELECT rolname FROM pg_roles WHERE oid >= 16384`,
+          )
+          .finally(() => own.stop());
+        expect({ code, err, left, report: JSON.parse(out || '{}') }).toMatchObject({
+          code: 0,
+          left: [],
+          report: { totals: { passed: 1, skipped: 0 } },
+        });
+      }));
   });
 
-  slow.test('no two sequences are shifted by the same step', async () => {
+  test('no two sequences are shifted by the same step', { tags: 'slow' }, async () => {
     const sequences = await (await DatabaseGroup.templatesOf(pair(), databases)).shiftSequences();
     expect(sequences.map(({ name, steps }) => `${name} ${steps[0]}`)).toEqual([
       'shop/orders_id_seq 1009',

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
 import type { Input } from '../../src/verify/service-file/service.js';
 import { sharedServer } from '../support/embedded-server.js';
-import { slow } from '../support/slow.js';
+import { withSlowRows } from '../support/slow.js';
 import { record, shop, verdictsOf, verified } from './shop.js';
 
 let databases: Databases;
@@ -26,30 +26,25 @@ const timeout = 180_000;
 const nothing = { index: 1000, count: 1000 };
 
 describe.concurrent('a schedule', { timeout }, () => {
-  test.each(
-    slow.rows(
-      [
-        ['right', '1a', 'same'],
-        ['notes-starts', '1a', 'same'],
-        ['migrates', 'two-copies-1', 'same'],
-        ['two-transactions', '1a', 'lost'],
-        ['skip', '1d', 'lost'],
-        ['commit-first', 'hold-1', 'lost'],
-        ['drop', 'outage-1', 'lost'],
-        ['dead-letter', 'outage-1', 'parked'],
-        ['select-then-insert', 'two-copies-1', 'doubled'],
-        ['call-without-key', '2c', 'doubled'],
-        ['db-first', '1a', 'half-done lost'],
-        ['kafka-first', '1b', 'half-done phantom'],
-        ['marks-first', '2a', 'half-done lost'],
-        ['new-id', '3a', 'doubled'],
-        ['copier', '2a', 'same'],
-        ['copier-without-inbox', '2a', 'doubled'],
-        ['reads-uncommitted', '2a', 'half-done phantom'],
-      ],
-      { except: ['right', 'two-transactions'] },
-    ),
-  )('of the mode %s, %s, ends %s', async (mode, replay, verdict) => {
+  withSlowRows(test, { except: ['right', 'two-transactions'] }).each([
+    ['right', '1a', 'same'],
+    ['notes-starts', '1a', 'same'],
+    ['migrates', 'two-copies-1', 'same'],
+    ['two-transactions', '1a', 'lost'],
+    ['skip', '1d', 'lost'],
+    ['commit-first', 'hold-1', 'lost'],
+    ['drop', 'outage-1', 'lost'],
+    ['dead-letter', 'outage-1', 'parked'],
+    ['select-then-insert', 'two-copies-1', 'doubled'],
+    ['call-without-key', '2c', 'doubled'],
+    ['db-first', '1a', 'half-done lost'],
+    ['kafka-first', '1b', 'half-done phantom'],
+    ['marks-first', '2a', 'half-done lost'],
+    ['new-id', '3a', 'doubled'],
+    ['copier', '2a', 'same'],
+    ['copier-without-inbox', '2a', 'doubled'],
+    ['reads-uncommitted', '2a', 'half-done phantom'],
+  ])('of the mode %s, %s, ends %s', async (mode, replay, verdict) => {
     const service = shop(mode, verdict === 'same' ? { patience: 3000 } : {});
     expect(verdictsOf(await verified(service, databases, { replay: [replay] }))).toEqual({ [verdict]: replay });
   });
@@ -58,7 +53,7 @@ describe.concurrent('a schedule', { timeout }, () => {
     ['polls rarely, which are no idle writes', 'outbox 2500'],
     ['is slow only at first', 'cold-outbox'],
   ] as const)
-    slow.test(`meets the commits of a relay that ${what}`, async () => {
+    test(`meets the commits of a relay that ${what}`, { tags: 'slow' }, async () => {
       const { clean } = await verified(shop(mode, { patience: 8000 }), databases, { shard: nothing });
       expect(clean?.sites.filter(({ input }) => input === 0).map(({ change }) => change)).toEqual([
         { kind: 'commit', writes: ['orders', 'outbox'].map((table) => ({ table, kind: 'insert' })) },
@@ -67,7 +62,7 @@ describe.concurrent('a schedule', { timeout }, () => {
       ]);
     });
 
-  slow.test('meets its fault although the service is slow before it', async () => {
+  test('meets its fault although the service is slow before it', { tags: 'slow' }, async () => {
     const file = join(folder, 'slow');
     const service = shop('slows-down', { env: { SLOW_FILE: file, SLOW_MILLISECONDS: '4500' }, patience: 6000 });
     const verification = await verified(service, databases, {
@@ -81,7 +76,7 @@ describe.concurrent('a schedule', { timeout }, () => {
     ]);
   });
 
-  slow.test('keeps up an outage while the machine stands still', async () => {
+  test('keeps up an outage while the machine stands still', { tags: 'slow' }, async () => {
     const file = join(folder, 'failed');
     let skipped = 0;
     const clock = {
@@ -97,7 +92,7 @@ describe.concurrent('a schedule', { timeout }, () => {
     expect(verdictsOf(verification)).toEqual({ lost: 'outage-1' });
   });
 
-  slow.test('is not played if the input changes nothing, and the obstacle has the log', async () => {
+  test('is not played if the input changes nothing, and the obstacle has the log', { tags: 'slow' }, async () => {
     const service = shop('swallow', { input: [{ ...record('e1', 2), value: '{"id":"e1"}' } as Input] });
     await expect(verified(service, databases)).rejects.toMatchObject({
       obstacle: { kind: 'nothing-changed' },
@@ -105,7 +100,7 @@ describe.concurrent('a schedule', { timeout }, () => {
     });
   });
 
-  slow.test('meets the produce to a topic that the client does not create', async () => {
+  test('meets the produce to a topic that the client does not create', { tags: 'slow' }, async () => {
     const service = shop('outbox', { env: { CREATES_TOPICS: 'no' }, patience: 3000 });
     const verification = await verified(service, databases, { replay: ['3a'] });
     expect(verification.played.map(({ schedule, outcome }) => [schedule, outcome])).toMatchObject([

@@ -7,7 +7,6 @@ import { readScenario } from '../../../src/app/scenario-files.js';
 import { runBranch } from '../../../src/simulator/engine/run.js';
 import { root } from '../../project/docs/pages.js';
 import { openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
 import { billing, charge, mark, solutions, usual } from './solutions.js';
 
 const server = openServer();
@@ -26,10 +25,8 @@ test('every bundled "mend it" has three right solutions and three wrong ones her
 describe.each(Object.entries(solutions))('in %s', (id, { right, wrong }) => {
   for (const [end, some] of Object.entries({ won: right, lost: wrong }))
     for (const [name, texts] of Object.entries(some))
-      slow.test(
-        `${name} is ${end}`,
-        async () => expect(await attacked(id, texts)).toMatchObject({ kind: end }),
-        60_000,
+      test(`${name} is ${end}`, { tags: 'slow', timeout: 60_000 }, async () =>
+        expect(await attacked(id, texts)).toMatchObject({ kind: end }),
       );
 });
 
@@ -77,81 +74,67 @@ test.each<[Texts, string]>([
   expect(end.kind === 'mistake' ? `${end.part} ${end.line} ${end.why.en}`.slice(0, start.length) : end).toBe(start);
 });
 
-slow.test(
-  'a loss names the line at which the code is stuck',
-  async () => {
-    expect(await attacked('save-boris', billing(['BEGIN', mark, charge, 'COMMIT', 'commit offset']))).toMatchObject({
-      kind: 'lost',
-      why: { en: expect.stringMatching(/^Line 2 fails at every try, so billing .* says: duplicate key value/) },
-    });
-    expect(await attacked('save-boris', {})).not.toHaveProperty('why');
-  },
-  60_000,
-);
+test('a loss names the line at which the code is stuck', { tags: 'slow', timeout: 60_000 }, async () => {
+  expect(await attacked('save-boris', billing(['BEGIN', mark, charge, 'COMMIT', 'commit offset']))).toMatchObject({
+    kind: 'lost',
+    why: { en: expect.stringMatching(/^Line 2 fails at every try, so billing .* says: duplicate key value/) },
+  });
+  expect(await attacked('save-boris', {})).not.toHaveProperty('why');
+});
 
-slow.test(
-  'a loss tells a forgotten offset from an error of an `on` section',
-  async () => {
-    const keep = 'INSERT INTO bad_orders VALUES (:event_id, :value)';
-    const told = async (...lines: string[]) => {
-      const end = await attacked('get-past-the-bad-order', billing([...usual, 'on bad data', ...lines]));
-      return end.kind === 'lost' ? (end.why?.en.slice(0, 26) ?? 'lost') : end;
-    };
-    expect([
-      await told(`${keep} ON CONFLICT DO NOTHING`),
-      await told(keep, 'commit offset'),
-      await told('INSERT INTO bad_orders VALUES (:event_id, :customer) ON CONFLICT DO NOTHING', 'commit offset'),
-    ]).toEqual(['billing has come to the en', 'Line 9 fails at every try,', 'lost']);
-  },
-  60_000,
-);
+test('a loss tells a forgotten offset from an error of an `on` section', {
+  tags: 'slow',
+  timeout: 60_000,
+}, async () => {
+  const keep = 'INSERT INTO bad_orders VALUES (:event_id, :value)';
+  const told = async (...lines: string[]) => {
+    const end = await attacked('get-past-the-bad-order', billing([...usual, 'on bad data', ...lines]));
+    return end.kind === 'lost' ? (end.why?.en.slice(0, 26) ?? 'lost') : end;
+  };
+  expect([
+    await told(`${keep} ON CONFLICT DO NOTHING`),
+    await told(keep, 'commit offset'),
+    await told('INSERT INTO bad_orders VALUES (:event_id, :customer) ON CONFLICT DO NOTHING', 'commit offset'),
+  ]).toEqual(['billing has come to the en', 'Line 9 fails at every try,', 'lost']);
+});
 
-slow.test(
-  'LOCK needs no semicolon, a value can be tested for NULL, and an open transaction gets a remark',
-  async () => {
-    const start = ['BEGIN', 'LOCK TABLE inbox', 'SELECT 1 WHERE :amount IS NOT NULL', ...usual.slice(1, 4)];
-    const ends = [
-      await attacked('save-boris', billing([...start, 'end', 'COMMIT', 'commit offset'])),
-      await attacked('save-boris', billing([...start, 'COMMIT', 'end', 'commit offset'])),
-    ];
-    const won = { kind: 'won', schedules: expect.any(String) };
-    const remark = { en: expect.stringContaining('neither COMMIT nor ROLLBACK'), ru: expect.any(String) };
-    expect(ends).toEqual([won, { ...won, remark }]);
-  },
-  60_000,
-);
+test('LOCK needs no semicolon, a value can be tested for NULL, and an open transaction gets a remark', {
+  tags: 'slow',
+  timeout: 60_000,
+}, async () => {
+  const start = ['BEGIN', 'LOCK TABLE inbox', 'SELECT 1 WHERE :amount IS NOT NULL', ...usual.slice(1, 4)];
+  const ends = [
+    await attacked('save-boris', billing([...start, 'end', 'COMMIT', 'commit offset'])),
+    await attacked('save-boris', billing([...start, 'COMMIT', 'end', 'commit offset'])),
+  ];
+  const won = { kind: 'won', schedules: expect.any(String) };
+  const remark = { en: expect.stringContaining('neither COMMIT nor ROLLBACK'), ru: expect.any(String) };
+  expect(ends).toEqual([won, { ...won, remark }]);
+});
 
-slow.test(
-  'code as a phone types it wins, and no text becomes YAML',
-  async () => {
-    const typed = ['Begin', '— a note: #1', ...usual.slice(1), 'Select\u00a0‘\ninvariants: []’'].join('\r\n');
-    expect(await attacked('save-boris', { 'code:billing': ` \t${typed}`, 'code:nobody': 'x' })).toMatchObject({
-      kind: 'won',
-    });
-  },
-  60_000,
-);
+test('code as a phone types it wins, and no text becomes YAML', { tags: 'slow', timeout: 60_000 }, async () => {
+  const typed = ['Begin', '— a note: #1', ...usual.slice(1), 'Select\u00a0‘\ninvariants: []’'].join('\r\n');
+  expect(await attacked('save-boris', { 'code:billing': ` \t${typed}`, 'code:nobody': 'x' })).toMatchObject({
+    kind: 'won',
+  });
+});
 
-slow.test(
-  'a solution that the embedded PostgreSQL cannot play is told so',
-  async () => {
-    const code = [
-      'BEGIN ISOLATION LEVEL SERIALIZABLE',
-      'SELECT 1 FROM inbox WHERE event_id = :event_id',
-      'if no row',
-      mark,
-      charge,
-      'end',
-      'COMMIT',
-      'commit offset',
-    ];
-    expect(await attacked('two-billings', billing(code))).toEqual({
-      kind: 'undecided',
-      why: { en: expect.stringContaining('only at READ COMMITTED'), ru: expect.any(String) },
-    });
-  },
-  60_000,
-);
+test('a solution that the embedded PostgreSQL cannot play is told so', { tags: 'slow', timeout: 60_000 }, async () => {
+  const code = [
+    'BEGIN ISOLATION LEVEL SERIALIZABLE',
+    'SELECT 1 FROM inbox WHERE event_id = :event_id',
+    'if no row',
+    mark,
+    charge,
+    'end',
+    'COMMIT',
+    'commit offset',
+  ];
+  expect(await attacked('two-billings', billing(code))).toEqual({
+    kind: 'undecided',
+    why: { en: expect.stringContaining('only at READ COMMITTED'), ru: expect.any(String) },
+  });
+});
 
 test('a search that is stopped is no win', async () => {
   const end = await attack(load('save-boris'), billing(usual), server, { signal: AbortSignal.abort() });

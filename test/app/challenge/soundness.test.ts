@@ -9,14 +9,25 @@ import { withEdit } from '../../../src/simulator/stepping/edited-run.js';
 import { root } from '../../project/docs/pages.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 
 const pathOf = (id: string) => join(root, `scenarios/challenges/${id}.yaml`);
 const move = '- { step: 4, operation: commit-offset, fault: crash-before }';
 
 type Refusal = [id: string, from: string, to: string, code: number, message: string];
 
-test.each<Refusal>([
+const slowRows: Refusal[] = [
+  [
+    'twice-without-a-crash',
+    '    moves:\n',
+    '    moves:\n      - { step: 3, operation: commit-offset, fault: error }\n',
+    1,
+    'Fewer moves',
+  ],
+  ['work-and-bookmark', '      commit offset\n      COMMIT', '      COMMIT\n      commit offset', 1, 'wins already'],
+];
+
+withSlowRows(test, { only: slowRows }).each<Refusal>([
   ['make-boris-pay-twice', move, move.replace('4', '3'), 1, "The author's solution does not win."],
   [
     'make-boris-pay-twice',
@@ -25,16 +36,7 @@ test.each<Refusal>([
     1,
     "The author's solution does not win.",
   ],
-  ...slow.rows<Refusal>([
-    [
-      'twice-without-a-crash',
-      '    moves:\n',
-      '    moves:\n      - { step: 3, operation: commit-offset, fault: error }\n',
-      1,
-      'Fewer moves',
-    ],
-    ['work-and-bookmark', '      commit offset\n      COMMIT', '      COMMIT\n      commit offset', 1, 'wins already'],
-  ]),
+  ...slowRows,
   ['make-boris-pay-twice', 'count(*) > 1', 'count(*) > 0', 1, 'The start of the challenge wins already.'],
   ['work-and-bookmark', '        if row', '        if no row', 1, "The author's solution does not win."],
   ['work-and-bookmark', '        end\n', '', 2, 'in line 3 of the code: "if row" needs a line "end"'],

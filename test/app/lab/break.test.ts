@@ -9,7 +9,6 @@ import { present } from '../../../src/common/base/assert.js';
 import { readEdits } from '../../../src/simulator/stepping/edit.js';
 import { bundledText } from '../../support/bundled.js';
 import { openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
 
 const server = openServer();
 const context: LabContext = {
@@ -139,7 +138,7 @@ describe('an edited run', () => {
     ]);
   });
 
-  slow.test('is saved with its skipped steps if the script needs them', async () => {
+  it('is saved with its skipped steps if the script needs them', { tags: 'slow' }, async () => {
     const edits: Edit[] = [{ kind: 'fault', fault: 'crash-after', at: point(3, 'sql', 1, 'anna') }];
     const spec = { ...lesson, source: { lesson: 'stale-dashboard' }, edits };
     const { steps } = await shown(spec);

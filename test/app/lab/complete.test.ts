@@ -4,7 +4,6 @@ import { catalogue } from '../../../src/app/catalogue.js';
 import { complete } from '../../../src/app/lab/complete.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import type { Language } from '../../../src/common/model/text.js';
-import { slow } from '../../support/slow.js';
 
 const setup = `
 databases:
@@ -100,7 +99,9 @@ describe('completion', () => {
     expect(await labels('steps:\n  - A: commit-transaction\n    fault: ^')).toContain('lost-reply');
   });
 
-  slow.test('offers each key of the lessons at its place, with a description in both languages', async () => {
+  it('offers each key of the lessons at its place, with a description in both languages', {
+    tags: 'slow',
+  }, async () => {
     const seen = new Set<string>();
     const lacking: string[] = [];
     for (const { id } of catalogue()) {

@@ -6,7 +6,6 @@ import { describe, expect, test } from 'vitest';
 import { bundledText, courseIds } from '../../support/bundled.js';
 import { bin, cli, ended, inFolder, program, shell } from '../../support/cli.js';
 import { smallWorld } from '../../support/play.js';
-import { slow } from '../../support/slow.js';
 
 const transcript = (name: string) =>
   readFileSync(new URL(`../../output/report/transcripts/${name}`, import.meta.url), 'utf8');
@@ -374,7 +373,7 @@ describe('help and version', () => {
   });
 });
 
-slow.describe('a package whose data directory is damaged', () => {
+describe('a package whose data directory is damaged', { tags: 'slow' }, () => {
   test('runs initdb and says so on stderr', async () => {
     await inFolder(async (folder) => {
       const root = new URL('../../../', import.meta.url);
@@ -421,7 +420,7 @@ describe('pipes and interrupts', () => {
     expect([code, err]).toEqual([2, 'inbox-sim: cannot write to standard output: no space is left on the device\n']);
   });
 
-  slow.test('Ctrl-C during a run exits with 130 and leaves no half-written file', async () => {
+  test('Ctrl-C during a run exits with 130 and leaves no half-written file', { tags: 'slow' }, async () => {
     await inFolder(async (folder) => {
       writeFileSync(
         join(folder, 'long.yaml'),

@@ -9,7 +9,6 @@ import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { ownCourseFiles, ownLesson } from '../../support/course.js';
 import { OnTerminal } from '../../support/pty.js';
-import { slow } from '../../support/slow.js';
 import { SimulatedTerminal } from '../../support/terminal.js';
 import { writeFiles } from '../../support/write-files.js';
 
@@ -36,7 +35,7 @@ describe('inbox-sim without a command', () => {
     expect(alone.code).toBe(0);
   });
 
-  slow.test('leads to the next lesson, and remembers it and the place in the course', async () => {
+  test('leads to the next lesson, and remembers it and the place in the course', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
       const terminal = new OnTerminal([], { cwd });
       await terminal.shown(/\(0 of 11 lessons done, about 90 min left\)[\s\S]*next lesson: Kafka from zero[\s\S]*↑ ↓/);
@@ -149,7 +148,7 @@ describe('inbox-sim without a command', () => {
     });
   });
 
-  slow.test('takes an own course: a quiz, and then the file of results', async () => {
+  test('takes an own course: a quiz, and then the file of results', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
       writeFiles(cwd, ownCourseFiles);
       const terminal = new OnTerminal(['--course', 'course.yaml', '--plain'], { cwd });
@@ -203,33 +202,32 @@ describe('inbox-sim without a command', () => {
     });
   });
 
-  slow.test(
-    'input at a quiz goes to the lesson, and a progress file that cannot be written stops nothing',
-    async () => {
-      await inFolder(async (cwd) => {
-        // Not even the superuser can create a file below a file.
-        writeFileSync(join(cwd, 'inbox-sim'), '');
-        const terminal = new OnTerminal(['--plain'], { cwd });
-        await terminal.shown(
-          /\(0 of 11 lessons done, about 90 min left\)\n1 next lesson: Kafka from zero[\s\S]*A number from 1 to 10 \[1\]: /,
-        );
-        terminal.press('\r');
-        await terminal.shown(
-          /How do you want to take it\?\n1 watch it[\s\S]*5 see it in the browser[\s\S]*A number from 1 to 6 \[2\]: /,
-        );
+  test('input at a quiz goes to the lesson, and a progress file that cannot be written stops nothing', {
+    tags: 'slow',
+  }, async () => {
+    await inFolder(async (cwd) => {
+      // Not even the superuser can create a file below a file.
+      writeFileSync(join(cwd, 'inbox-sim'), '');
+      const terminal = new OnTerminal(['--plain'], { cwd });
+      await terminal.shown(
+        /\(0 of 11 lessons done, about 90 min left\)\n1 next lesson: Kafka from zero[\s\S]*A number from 1 to 10 \[1\]: /,
+      );
+      terminal.press('\r');
+      await terminal.shown(
+        /How do you want to take it\?\n1 watch it[\s\S]*5 see it in the browser[\s\S]*A number from 1 to 6 \[2\]: /,
+      );
+      terminal.press('2\r');
+      for (const question of [/What happens to that record[\s\S]*\[1\]: /, /Both orders are paid[\s\S]*\[1\]: /]) {
+        await terminal.shown(question);
         terminal.press('2\r');
-        for (const question of [/What happens to that record[\s\S]*\[1\]: /, /Both orders are paid[\s\S]*\[1\]: /]) {
-          await terminal.shown(question);
-          terminal.press('2\r');
-        }
-        await terminal.shown(
-          /Right answers: 1 of 2\.[\s\S]*\(1 of 11 lessons done, about 86 min left\)[\s\S]*A number from 1 to 10 \[1\]: /,
-        );
-        terminal.press('10\r');
-        expect(await terminal.ended).toBe(0);
-      });
-    },
-  );
+      }
+      await terminal.shown(
+        /Right answers: 1 of 2\.[\s\S]*\(1 of 11 lessons done, about 86 min left\)[\s\S]*A number from 1 to 10 \[1\]: /,
+      );
+      terminal.press('10\r');
+      expect(await terminal.ended).toBe(0);
+    });
+  });
 });
 
 test.each([

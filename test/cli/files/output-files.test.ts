@@ -12,7 +12,7 @@ import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { bundledText } from '../../support/bundled.js';
 import { cli, type Ended, inFolder, shell } from '../../support/cli.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 
 type Files = Readonly<Record<string, string | Buffer>>;
 
@@ -132,7 +132,7 @@ test.each<[string, Files]>([
   }),
 );
 
-slow.test('a saved scenario is replaced until it is edited, also one of an earlier release', () =>
+test('a saved scenario is replaced until it is edited, also one of an earlier release', { tags: 'slow' }, () =>
   inProject({}, async ({ cwd, run, read }) => {
     const save = async (text?: string) => {
       if (text !== undefined) writeFileSync(join(cwd, 'found.yaml'), text);
@@ -146,7 +146,7 @@ slow.test('a saved scenario is replaced until it is edited, also one of an earli
   }),
 );
 
-slow.test('/dev/stdout adds to a log, and keeps the order of the outputs', () =>
+test('/dev/stdout adds to a log, and keeps the order of the outputs', { tags: 'slow' }, () =>
   inProject({ 'log.sql': 'before\n', 't.yaml': tiny('t'), link: '-> /dev/stdout' }, async ({ cwd, read }) => {
     const line = 'test t.yaml --no-snapshots --reporter default --reporter tap:link';
     expect(await shell(`cd ${cwd} && { $INBOX_SIM ${line}; echo after; } >> log.sql`)).toMatchObject({ code: 0 });
@@ -205,16 +205,11 @@ describe('an id that two files use', () => {
 });
 
 // A limit of 0 on the size of files acts like a full disk: a file can be created, but not filled.
-test.each<readonly [string, number]>(
-  slow.rows(
-    [
-      ...['go', 'typescript', 'python', 'java', 'service', 'program'].map((template) => [template, 0] as const),
-      ['go', 1],
-      ['operations', 8],
-    ],
-    { except: ['program'] },
-  ),
-)('new --template %s leaves nothing on a disk that fills up after %i KiB', (template, size) =>
+withSlowRows(test, { except: ['program'] }).each<readonly [string, number]>([
+  ...['go', 'typescript', 'python', 'java', 'service', 'program'].map((template) => [template, 0] as const),
+  ['go', 1],
+  ['operations', 8],
+])('new --template %s leaves nothing on a disk that fills up after %i KiB', (template, size) =>
   inProject({}, async ({ cwd, state }) => {
     const { code, err } = await shell(`cd ${cwd} && ulimit -f ${size} && $INBOX_SIM new mine --template ${template}`);
     expect([code, err, state()]).toEqual([2, expect.stringContaining('cannot be written'), {}]);

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { filesBeside } from '../../../src/app/scenario-files.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 import { SimulatedTerminal } from '../../support/terminal.js';
 
 function inProject(files: Record<string, string>, use: (cwd: string) => Promise<void>): Promise<void> {
@@ -23,7 +23,7 @@ steps:\n  - A: SELECT 1\nend: { tables: { d.t: ${rows} } }\n`;
 }
 
 // The SQL files are the unedited output of `pg_dump --schema-only` 18.6.
-test.each(slow.rows(['shop', 'queue', 'outbox'], { except: ['shop'] }))(
+withSlowRows(test, { except: ['shop'] }).each(['shop', 'queue', 'outbox'])(
   'the dump "%s" plays the same in both engines',
   async (name) => {
     const cwd = new URL('dumps/', import.meta.url);

@@ -8,7 +8,6 @@ import { findPackage } from '../../../src/cli/local-postgres/embedded-package.js
 import { startLocalServer } from '../../../src/cli/local-postgres/local-server.js';
 import { serverUser } from '../../../src/cli/local-postgres/server-user.js';
 import { bin, cli, ended, inFolder } from '../../support/cli.js';
-import { slow } from '../../support/slow.js';
 
 const local = ['--postgres', 'local'];
 const processes = () => execFileSync('ps', ['-Aww', '-o', 'args='], { encoding: 'utf8' }).split('\n');
@@ -43,34 +42,33 @@ test("a run prints the same, even if the environment describes the user's own se
     );
   }));
 
-slow.test(
-  'the server listens on loopback, needs its password, and compares text as the embedded one does',
-  async () => {
-    const user = serverUser();
-    const server = await startLocalServer({ ...findPackage('.')!, needsCopy: true }, user);
-    const ask = async (url: string, text: string) => {
-      const client = new pg.Client({ connectionString: url });
-      return client
-        .connect()
-        .then(async () => (await client.query({ text, rowMode: 'array' })).rows[0])
-        .finally(() => client.end());
-    };
-    try {
-      const { password } = new URL(server.url);
-      const settings = "current_setting('listen_addresses'), current_setting('unix_socket_directories')";
-      expect(await ask(server.url, `SELECT ${settings}, lower('Я'), 'a' < 'B'`)).toEqual(['127.0.0.1', '', 'я', false]);
-      await expect(ask(server.url.replace(password, 'wrong'), 'SELECT 1')).rejects.toMatchObject({ code: '28P01' });
-      expect(processes().filter((line) => line.includes(password))).toEqual([]);
-      expect(readdirSync(dirname(server.data)).sort()).toEqual(['data', 'log', 'native']);
-      expect(statSync(server.data).uid).toBe(user ? user.uid >>> 0 : process.getuid?.());
-    } finally {
-      await server.stop();
-    }
-    expect(existsSync(dirname(server.data))).toBe(false);
-  },
-);
+test('the server listens on loopback, needs its password, and compares text as the embedded one does', {
+  tags: 'slow',
+}, async () => {
+  const user = serverUser();
+  const server = await startLocalServer({ ...findPackage('.')!, needsCopy: true }, user);
+  const ask = async (url: string, text: string) => {
+    const client = new pg.Client({ connectionString: url });
+    return client
+      .connect()
+      .then(async () => (await client.query({ text, rowMode: 'array' })).rows[0])
+      .finally(() => client.end());
+  };
+  try {
+    const { password } = new URL(server.url);
+    const settings = "current_setting('listen_addresses'), current_setting('unix_socket_directories')";
+    expect(await ask(server.url, `SELECT ${settings}, lower('Я'), 'a' < 'B'`)).toEqual(['127.0.0.1', '', 'я', false]);
+    await expect(ask(server.url.replace(password, 'wrong'), 'SELECT 1')).rejects.toMatchObject({ code: '28P01' });
+    expect(processes().filter((line) => line.includes(password))).toEqual([]);
+    expect(readdirSync(dirname(server.data)).sort()).toEqual(['data', 'log', 'native']);
+    expect(statSync(server.data).uid).toBe(user ? user.uid >>> 0 : process.getuid?.());
+  } finally {
+    await server.stop();
+  }
+  expect(existsSync(dirname(server.data))).toBe(false);
+});
 
-slow.test('workers share the server, but not their locks or snapshots', () =>
+test('workers share the server, but not their locks or snapshots', { tags: 'slow' }, () =>
   onMachine(async ({ folder, env, left }) => {
     const holding = (id: string, sql: string) => {
       const steps = Array.from({ length: 30 }, () => `  - {A: "SELECT ${sql} AS ok", expect: {rows: [{ok: t}]}}`);
@@ -85,14 +83,14 @@ slow.test('workers share the server, but not their locks or snapshots', () =>
   }),
 );
 
-slow.test('play takes a server too', () =>
+test('play takes a server too', { tags: 'slow' }, () =>
   onMachine(async ({ env, left }) => {
     const { code, out } = await cli(['play', ...local], { env, input: 'SELECT pg_try_advisory_lock(1) AS got\n' });
     expect([code, out, left()]).toEqual([0, expect.stringMatching(/got\s+t\n/), []]);
   }),
 );
 
-slow.test('an invalid scenario leaves nothing', () =>
+test('an invalid scenario leaves nothing', { tags: 'slow' }, () =>
   onMachine(async ({ folder, env, left }) => {
     writeFileSync(join(folder, 'bad.yaml'), 'id: bad\nstpes: []\n');
     const { code, err } = await cli(['run', join(folder, 'bad.yaml'), ...local], { env });
@@ -117,7 +115,7 @@ test('a server that does not start says why, and leaves nothing', () =>
     expect(err).toMatch(/^inbox-sim: --postgres local could not start PostgreSQL from \S+: FATAL: No space.*device\n$/);
   }));
 
-slow.test('Ctrl-C ends a start that hangs', () =>
+test('Ctrl-C ends a start that hangs', { tags: 'slow' }, () =>
   onMachine(async ({ folder, env, left }) => {
     const PATH = withInitdb(folder, 'while :; do sleep 1; done');
     const child = spawn(process.execPath, [bin, 'play', ...local], { env: { ...env, PATH } });
@@ -129,13 +127,11 @@ slow.test('Ctrl-C ends a start that hangs', () =>
   }),
 );
 
-test.each(
-  slow.rows([
-    ['SIGINT', 130],
-    ['SIGTERM', 143],
-    ['SIGKILL', null],
-  ] as const),
-)('%s to the process group leaves nothing', (signal, code) =>
+test.each([
+  ['SIGINT', 130],
+  ['SIGTERM', 143],
+  ['SIGKILL', null],
+] as const)('%s to the process group leaves nothing', { tags: 'slow' }, (signal, code) =>
   onMachine(async ({ env, left }) => {
     const child = spawn(process.execPath, [bin, 'play', ...local], { env, detached: true });
     const result = ended(child);

@@ -10,7 +10,6 @@ import { WatchedHost } from '../../../src/cli/own-program/watched-host.js';
 import type { HostSession, SqlHost } from '../../../src/common/model/own-program.js';
 import { programFailureText } from '../../../src/output/wording/program-failure.js';
 import { wordings } from '../../../src/output/wording/wordings.js';
-import { slow } from '../../support/slow.js';
 
 const record = { topic: 't', partition: 1, offset: 0, key: 'k', value: '{}' };
 const host: SqlHost = { database: 'history', connect: () => expect.unreachable() };
@@ -166,7 +165,9 @@ describe('nothing outlives the run', () => {
     await expectToEnd(String(pid).trim());
   });
 
-  slow.test('SIGKILL to the simulator ends a frozen program, and removes the build folder of go run', async () => {
+  test('SIGKILL to the simulator ends a frozen program, and removes the build folder of go run', {
+    tags: 'slow',
+  }, async () => {
     const module = new URL('../../../out/cli/own-program/process-group.js', import.meta.url);
     const script = `import { ProcessGroup } from '${module}';
       new ProcessGroup('echo $$ $GOTMPDIR; sleep 600 # go run', process.env).child.stdout.pipe(process.stdout);`;

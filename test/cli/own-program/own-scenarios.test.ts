@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { shellWord } from '../../../src/common/text/visible.js';
 import { cli, inFolder } from '../../support/cli.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 
 const script = fileURLToPath(new URL('../../support/programs/history.mjs', import.meta.url));
 const history = [process.execPath, script].map(shellWord).join(' ');
@@ -44,17 +44,12 @@ test('check grades on a folder, and compares only the columns that the built-in 
   expect(await play(text, 'check', history, '.')).toEqual([0, expect.stringMatching(/^✓ homework Passed 1 of 1 /)]);
 });
 
-test.each(
-  slow.rows(
-    [
-      ['check', `${history} swapped-statuses`, 'my lesson.yaml'],
-      ['run', 'my lesson.yaml', '--program', `${history} swapped-statuses`],
-      ['test', 'my lesson.yaml', '--program', `${history} swapped-statuses`],
-      ['explore', 'my lesson.yaml', '--max-faults', '0', '--program', `${history} swapped-statuses`],
-    ],
-    { except: ['run'] },
-  ),
-)('%s shows a wrong row beside the right one', async (...args) => {
+withSlowRows(test, { except: ['run'] }).each([
+  ['check', `${history} swapped-statuses`, 'my lesson.yaml'],
+  ['run', 'my lesson.yaml', '--program', `${history} swapped-statuses`],
+  ['test', 'my lesson.yaml', '--program', `${history} swapped-statuses`],
+  ['explore', 'my lesson.yaml', '--max-faults', '0', '--program', `${history} swapped-statuses`],
+])('%s shows a wrong row beside the right one', async (...args) => {
   const both =
     args[0] === 'check' ? /- from_status "a" \+ from_status "b".* run 'my lesson.yaml'/ : /"b", "a".*"a", "b"/;
   expect(await play(homework({}), ...args)).toEqual([1, expect.stringMatching(both)]);
@@ -62,17 +57,12 @@ test.each(
 
 const otherSchema = homework({ schema: database(tables.replace('to_status', 'status')) });
 
-test.each(
-  slow.rows(
-    [
-      ['check', answering('unknown: todo'), 'my lesson.yaml'],
-      ['run', 'my lesson.yaml', '--program', answering('unknown: todo')],
-      ['test', 'my lesson.yaml', '--program', answering('unknown: todo')],
-      ['explore', 'my lesson.yaml', '--faults', 'error', '--program', answering('unknown: todo')],
-    ],
-    { except: ['check'] },
-  ),
-)('%s excuses nothing where the built-in variant cannot run, and says so', async (...args) => {
+withSlowRows(test, { except: ['check'] }).each([
+  ['check', answering('unknown: todo'), 'my lesson.yaml'],
+  ['run', 'my lesson.yaml', '--program', answering('unknown: todo')],
+  ['test', 'my lesson.yaml', '--program', answering('unknown: todo')],
+  ['explore', 'my lesson.yaml', '--faults', 'error', '--program', answering('unknown: todo')],
+])('%s excuses nothing where the built-in variant cannot run, and says so', async (...args) => {
   expect(await play(otherSchema, ...args)).toEqual([1, expect.stringContaining('the invariants judge alone')]);
 });
 

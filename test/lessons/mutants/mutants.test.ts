@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { limits } from '../../../src/common/base/limits.js';
 import { runFindings } from '../../../src/output/stored/problems/run-findings.js';
 import { wordings } from '../../../src/output/wording/wordings.js';
@@ -6,7 +6,6 @@ import { CachingServerPool } from '../../../src/simulator/explore/reply-cache/ca
 import { programs } from '../../../src/simulator/programs/registry.js';
 import { bundledScenario, bundledScenarios } from '../../support/bundled.js';
 import { openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
 import { brokenByOperator, type ProgramMatrix, pageOf, playVariants } from './matrix.js';
 
 const server = openServer({ limits: { scenarioMilliseconds: 3_600_000 } });
@@ -26,7 +25,7 @@ test('the first lesson catches exactly the variants that VARIANTS.md lists for i
   ]);
 });
 
-slow.describe('every variant on every lesson', () => {
+describe('every variant on every lesson', { tags: 'slow' }, () => {
   let matrix: readonly ProgramMatrix[];
   /** The runs whose findings do not agree with their verdict. */
   const mismatches: string[] = [];

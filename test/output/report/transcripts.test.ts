@@ -14,7 +14,6 @@ import { compactJson } from '../../support/compact-json.js';
 import { fakeProgram } from '../../support/fake-program.js';
 import { scenarioOf, smallWorld } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
 
 const validate = new Ajv({ allErrors: true, strict: false }).compile(traceSchema);
 
@@ -75,7 +74,7 @@ function shownIn(value: unknown): string[] {
   return Object.entries(value).flatMap(([key, each]) => [key, ...shownIn(each)]);
 }
 
-slow.test('the schema knows all that they show, and they show all that it knows', async () => {
+test('the schema knows all that they show, and they show all that it knows', { tags: 'slow' }, async () => {
   const shown = new Set<string>();
   const lesson = bundledText('commit-lost-in-network');
   const reports = [await reported(lesson, 'en', { programs: new Map([['history', fakeProgram()]]) })];

@@ -5,9 +5,10 @@ import { describe, expect, it } from 'vitest';
 import { courseIds } from '../../support/bundled.js';
 import { laptop, phone, useBrowser } from './browser.js';
 import { writePage } from './files.js';
+import { lessonTags } from './sample.js';
 
 const open = useBrowser();
-const lessons = process.env.INBOX_SIM_LESSONS?.split(',') ?? courseIds();
+const lessons = courseIds();
 const MAX_LANES = 6;
 
 /** Presses Next through all branches, and returns what `inspect` finds. */
@@ -58,7 +59,9 @@ function walk(page: Page, inspect: 'laptop' | 'phone'): Promise<string[]> {
 }
 
 describe.each(lessons)('%s', (lesson) => {
-  it('fits a laptop in both languages', async () => {
+  const tags = lessonTags(lesson);
+
+  it('fits a laptop in both languages', { tags }, async () => {
     const page = await open(await writePage([lesson]), { viewport: laptop });
     // In a site, every lesson has the row with the laboratory's buttons.
     await page.evaluate(
@@ -71,7 +74,7 @@ describe.each(lessons)('%s', (lesson) => {
     }
   });
 
-  it('keeps the order of its cards on a phone, and shows each new row', async () => {
+  it('keeps the order of its cards on a phone, and shows each new row', { tags }, async () => {
     const page = await open(await writePage([lesson, '--lang', 'ru']), { viewport: phone });
     expect(await walk(page, 'phone')).toEqual([]);
   });

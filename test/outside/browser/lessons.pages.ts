@@ -4,12 +4,13 @@ import { courseIds } from '../../support/bundled.js';
 import { phone, useBrowser, wide } from './browser.js';
 import { traceOf, writePage } from './files.js';
 import { Player } from './player.js';
+import { lessonTags } from './sample.js';
 
 const open = useBrowser();
-const lessons = process.env.INBOX_SIM_LESSONS?.split(',') ?? courseIds();
+const lessons = courseIds();
 
 for (const [index, lesson] of lessons.entries()) {
-  it(`${index + 1}/${lessons.length} ${lesson}`, async () => {
+  it(`${index + 1}/${lessons.length} ${lesson}`, { tags: lessonTags(lesson) }, async () => {
     const [address, trace] = [await writePage([lesson]), await traceOf([lesson])];
     expect.soft(statSync(new URL(address)).size).toBeLessThanOrEqual(300_000);
     const page = await open(address, { viewport: wide });

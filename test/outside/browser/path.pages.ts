@@ -1,5 +1,3 @@
-// INBOX_SIM_READERS=laptop-en,phone-ru chooses who plays, and INBOX_SIM_STOPS=3-5 which lessons with their challenges.
-
 import { loadavg } from 'node:os';
 import { expect, it } from 'vitest';
 import { loadFile } from '../../../src/app/load.js';
@@ -15,22 +13,23 @@ import { serveLab } from './files.js';
 
 const open = useBrowser();
 const path = present(bundledCourse().path, 'path');
-const { INBOX_SIM_READERS: chosen, INBOX_SIM_STOPS: range = `1-${path.length}` } = process.env;
-const [first = 1, last = first] = range.split('-').map(Number);
-const stops = path.slice(first - 1, last);
-const cases = (
-  [
-    ['laptop', 'en'],
-    ['phone', 'ru'],
-    ['laptop', 'ru'],
-    ['phone', 'en'],
-  ] as const
-).filter((each) => chosen?.split(',').includes(each.join('-')) ?? true);
 
-it.for(cases)(`plays stops ${range} of the path on a %s in %s`, { timeout: 30 * 60_000 }, async ([device, lang]) => {
+it('plays the first two stops of the path on a phone in ru', () => playPath('phone', 'ru', 2));
+
+it.each([
+  ['laptop', 'en'],
+  ['phone', 'ru'],
+  ['laptop', 'ru'],
+  ['phone', 'en'],
+] as const)('plays the whole path on a %s in %s', { tags: 'matrix', timeout: 30 * 60_000 }, (device, lang) =>
+  playPath(device, lang, path.length),
+);
+
+async function playPath(device: keyof typeof readers, lang: Language, stopCount: number): Promise<void> {
+  const stops = path.slice(0, stopCount);
   const page = await open(`${await serveLab('index')}#lang=${lang}`, readers[device]);
   const student = new Student(page, device);
-  await student.press(page.locator(first === 1 ? '.start' : `.path [data-id="${stops[0]?.lesson.id}"] h3 a`));
+  await student.press(page.locator('.start'));
   for (const { lesson, challenges, homework } of stops) {
     await page.waitForURL(`**/${lesson.id}.html*`);
     const presses = await read(student);
@@ -44,12 +43,12 @@ it.for(cases)(`plays stops ${range} of the path on a %s in %s`, { timeout: 30 * 
     }
     if (homework.length > 0) await student.press(page.locator('.back-to-path a'));
   }
-  const following = path[last];
+  const following = path[stopCount];
   await page.waitForURL(following ? `**/${following.lesson.id}.html*` : '**/index.html*');
   expect(await student.storedWins()).toEqual(stops.flatMap(({ challenges }) => challenges.map(({ id }) => id)));
   if (stops.length === path.length)
     await expect.poll(() => page.locator('.intro .totals').textContent()).toBe(pathWordings[lang].finished);
-});
+}
 
 /** Returns the number of presses. */
 async function read(student: Student): Promise<number> {

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { mergeConfig } from 'vitest/config';
-import base from '../../vitest.config.js';
+import base from '../../support/base-config.js';
 
 export default mergeConfig(base, {
   test: {

@@ -1,5 +1,5 @@
 import { mergeConfig } from 'vitest/config';
-import base from '../../vitest.config.js';
+import base from '../../support/base-config.js';
 
 export default mergeConfig(base, {
   test: {

@@ -2,7 +2,6 @@ import { mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, inFolder } from '../../support/cli.js';
-import { slow } from '../../support/slow.js';
 import { writeFiles } from '../../support/write-files.js';
 import { codeBlocks, readText } from './pages.js';
 
@@ -10,7 +9,7 @@ test.each(['docs/courses.md', 'docs/ru/courses.md'])('%s lists answers so that a
   expect(codeBlocks(readText(page), 'yaml')[0]).toMatch(/answers:\n +- /);
 });
 
-slow.test('the manual leads from an empty folder to a site and a table of results', () =>
+test('the manual leads from an empty folder to a site and a table of results', { tags: 'slow' }, () =>
   inFolder(async (folder) => {
     const page = readText('docs/courses.md');
     const [lesson = '', course = ''] = codeBlocks(page, 'yaml');

@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { cli, inFolder } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { smallWorld } from '../../support/play.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 import { codeBlocks, commandsOf, readText, root, translations } from './pages.js';
 
 async function expectToRun(command: string, cwd: string): Promise<void> {
@@ -32,7 +32,7 @@ function writeSuite(folder: string): void {
 const pagesWithCommands = translations.map(({ en }) => en).filter((path) => commandsOf(readText(path)).length > 0);
 
 // A page has up to a dozen commands, which take long on a slow machine.
-test.each(slow.rows(pagesWithCommands, { except: ['README.md'] }))(
+withSlowRows(test, { except: ['README.md'] }).each(pagesWithCommands)(
   'the commands in %s run',
   { timeout: 300_000 },
   async (path) => {

@@ -5,7 +5,6 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, inFolder, program } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
-import { slow } from '../../support/slow.js';
 import { codeBlocks, proseOf, readText, root } from './pages.js';
 
 const pages = { en: readText('docs/verify.md'), ru: readText('docs/ru/verify.md') };
@@ -64,13 +63,12 @@ test('the command that writes an example works', () =>
   }));
 
 // The translation has the same service file, as structure.test.ts checks.
-slow.test(
-  'the first command prints the bug of the page in both languages, and the service file passes',
-  async () => {
-    const [en, ru, ofFile] = await Promise.all([follow('en', 0), follow('ru', 0), follow('en', 1)]);
-    expect.soft(en.out).toContain(codeBlocks(pages.en, 'console')[0]);
-    expect.soft(ru.out).toContain(codeBlocks(pages.ru, 'console')[0]);
-    expect([en.code, ru.code, ofFile.code], [en.err, ofFile.out, ofFile.err].join('\n')).toEqual([1, 1, 0]);
-  },
-  300_000,
-);
+test('the first command prints the bug of the page in both languages, and the service file passes', {
+  tags: 'slow',
+  timeout: 300_000,
+}, async () => {
+  const [en, ru, ofFile] = await Promise.all([follow('en', 0), follow('ru', 0), follow('en', 1)]);
+  expect.soft(en.out).toContain(codeBlocks(pages.en, 'console')[0]);
+  expect.soft(ru.out).toContain(codeBlocks(pages.ru, 'console')[0]);
+  expect([en.code, ru.code, ofFile.code], [en.err, ofFile.out, ofFile.err].join('\n')).toEqual([1, 1, 0]);
+});

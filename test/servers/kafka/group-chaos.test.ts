@@ -1,8 +1,7 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { Consumer } from '../../../src/servers/kafka/consumer/consumer.js';
 import { KafkaRefusal } from '../../../src/servers/kafka/errors.js';
 import { decodeAssignment } from '../../../src/servers/kafka/protocol/consumer-protocol.js';
-import { slow } from '../../support/slow.js';
 import { groupLab } from './rules/group-lab.js';
 import { readMany, topic } from './rules/lab.js';
 
@@ -82,10 +81,12 @@ function chaos(seed: number, strategy: string): string[] {
   return rest === 'Empty' ? problems : [...problems, `seed ${seed} ends in ${rest}`];
 }
 
-test.each(['range', 'roundrobin', 'sticky', 'cooperative-sticky'])(
+describe.each(['range', 'roundrobin', 'sticky', 'cooperative-sticky'])(
   'whatever the members do, a %s group owns each partition once, and without them it becomes Empty',
   (strategy) => {
     const seeds = Array.from({ length: 75 }, (_, seed) => seed);
-    expect(slow.rows(seeds, { except: seeds.slice(0, 8) }).flatMap((seed) => chaos(seed, strategy))).toEqual([]);
+    const findProblems = (chosen: number[]) => chosen.flatMap((seed) => chaos(seed, strategy));
+    test('with the first seeds', () => expect(findProblems(seeds.slice(0, 8))).toEqual([]));
+    test('with more seeds', { tags: 'slow' }, () => expect(findProblems(seeds.slice(8))).toEqual([]));
   },
 );

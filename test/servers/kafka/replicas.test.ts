@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../../src/common/base/random.js';
-import { slow } from '../../support/slow.js';
 import { cluster } from './transactional-client.js';
 
 test('an unclean election can bring back what an earlier one lost, with its leader epoch', () => {
@@ -133,4 +132,4 @@ test('clean elections and compaction lose nothing that was acknowledged, and sho
   expect(problemsOf(40)).toEqual([]);
 });
 
-slow.test('nor in many more runs', () => expect(problemsOf(1000)).toEqual([]));
+test('nor in many more runs', { tags: 'slow' }, () => expect(problemsOf(1000)).toEqual([]));

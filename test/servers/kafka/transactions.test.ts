@@ -1,7 +1,6 @@
 // What a recording would take too long to show. The rest is in recorded/requests/transactions.txt.
 import { expect, test } from 'vitest';
 import { canonicalJson } from '../../../src/common/base/canonical.js';
-import { slow } from '../../support/slow.js';
 import { cluster, type TransactionalClient } from './transactional-client.js';
 
 const day = 86_400_000;
@@ -55,7 +54,7 @@ test('an offset does not expire while a transaction has a newer one', () => {
   expect([during, broker.committed('g', 't', 0)]).toEqual([1, null]);
 });
 
-slow.test('after its last epoch a producer gets a new id, also if it asks again', () => {
+test('after its last epoch a producer gets a new id, also if it asks again', { tags: 'slow' }, () => {
   const { producer, log } = started();
   while (producer.identity.producerEpoch < 32_766) producer.end(false);
   producer.write('a=1');

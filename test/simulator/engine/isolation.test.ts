@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Run } from '../../../src/simulator/engine/run.js';
 import { play } from '../../support/play.js';
 import { openNewServer, openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 
 /** Statements of one actor, over the database `shop`; there may be others. */
 function scenario(schema: string, statements: readonly string[], others: readonly string[] = []): string {
@@ -124,16 +124,14 @@ describe('a scenario', () => {
     expect(JSON.parse(expected)).toMatchObject(Array(24).fill({ error: null }));
   });
 
-  it.each(
-    slow.rows(dirt, {
-      except: [
-        'rows, and a transaction left open',
-        'settings of a transaction',
-        'functions, types, comments, privileges, triggers',
-        'a custom setting',
-      ],
-    }),
-  )('sees nothing of the previous one: %s', async (_what, schema, statements) => {
+  withSlowRows(it, {
+    except: [
+      'rows, and a transaction left open',
+      'settings of a transaction',
+      'functions, types, comments, privileges, triggers',
+      'a custom setting',
+    ],
+  }).each(dirt)('sees nothing of the previous one: %s', async (_what, schema, statements) => {
     const before = await play(server, scenario(schema, statements));
     const [first] = operations(before);
     expect(first).toMatchObject({ error: null });
@@ -176,7 +174,7 @@ const work = [
   "INSERT INTO t (v) VALUES ('left open')",
 ];
 
-slow.describe('a scenario that begins with the same tables', () => {
+describe('a scenario that begins with the same tables', { tags: 'slow' }, () => {
   const asking = scenario(tables, questions);
   let expected: string;
   beforeAll(async () => {
@@ -198,7 +196,7 @@ slow.describe('a scenario that begins with the same tables', () => {
     expect(answersOf(await play(server, asking))).toEqual(expected);
   });
 
-  slow.test('gets new tables if the definition differs', async () => {
+  it('gets new tables if the definition differs', { tags: 'slow' }, async () => {
     await play(server, scenario(tables, work));
     const other = scenario(`${tables} WHERE k > 0`, questions);
     expect(answersOf(await play(server, other))).toEqual(await onNewServer(other));

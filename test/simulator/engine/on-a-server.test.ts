@@ -10,7 +10,7 @@ import { compactJson } from '../../support/compact-json.js';
 import { openSharedServer } from '../../support/embedded-server.js';
 import { scenarioOf } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 import { casesIn, realFailures } from '../../support/suite.js';
 
 const embedded = openServer();
@@ -41,7 +41,7 @@ const cases = [...casesIn(new URL('../../../scenarios/', import.meta.url)), ...r
   ({ scenario, variant }) => variant === null && scenario.databases.length > 0 && coversSomethingNew(scenario),
 );
 
-test.each(slow.rows(cases, { except: ['cdc-relay'] }))(
+withSlowRows(test, { except: ['cdc-relay'] }).each(cases)(
   '$name has the snapshot of PGlite on a server',
   async (suiteCase) => {
     const snapshotOn = async (engine: DatabaseServer) =>
@@ -53,7 +53,7 @@ test.each(slow.rows(cases, { except: ['cdc-relay'] }))(
 /** The scenarios of `test/output/report/transcripts` show every kind of result that a run can have. */
 const transcripts = ['outbox-by-hand', 'members-by-hand', 'processes-and-replicas', 'other-than-announced'];
 
-test.each(slow.rows(transcripts, { except: ['processes-and-replicas'] }))(
+withSlowRows(test, { except: ['processes-and-replicas'] }).each(transcripts)(
   '%s has the trace of PGlite on a server',
   async (name) => {
     const scenario = scenarioOf(stored(`../../output/report/scenarios/${name}.yaml`));

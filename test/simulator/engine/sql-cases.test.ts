@@ -6,7 +6,7 @@ import { playScenario } from '../../../src/simulator/suite/play.js';
 import { openSharedServer } from '../../support/embedded-server.js';
 import { scenarioOf } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 
 const folder = new URL('sql-cases/', import.meta.url);
 const embedded = openServer();
@@ -23,7 +23,7 @@ function outcomeOf({ branch, verdict, trace }: Run) {
   return { branch: branch.name, verdict, problems };
 }
 
-test.each(slow.rows(readdirSync(folder), { except: ['kill-blocked.yaml', 'current-timestamp.yaml'] }))(
+withSlowRows(test, { except: ['kill-blocked.yaml', 'current-timestamp.yaml'] }).each(readdirSync(folder))(
   '%s ends as expected, with the same trace on a server',
   async (name) => {
     const scenario = scenarioOf(readFileSync(new URL(name, folder), 'utf8'));

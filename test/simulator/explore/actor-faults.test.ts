@@ -14,7 +14,7 @@ import { bundledText } from '../../support/bundled.js';
 import { explored } from '../../support/explore.js';
 import { scenarioOf } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 
 let server: DatabaseServer;
 beforeAll(() => {
@@ -42,38 +42,28 @@ function storyOf({ counterexample }: Exploration): string | undefined {
 }
 
 describe('faults in actors', () => {
-  it.each(
-    slow.rows(
-      [
-        ['an inbox consumer', consumer(inbox), FAULT_KINDS],
-        ['an outbox writer and a relay', outbox([write, ...relay]), FAULT_KINDS],
-        ['two relays', outbox([write, ...relay, ...relay.map((step) => step.replace('R:', 'W:'))]), []],
-        ['passes with fixed values', consumer([...fixedPass(1), ...fixedPass(2)], 2), ['lost-reply']],
-        ['a restart and a last empty fetch', consumer([fetch, 'restart: C', ...inbox, 'C: fetch'], 2), ['crash-after']],
-        ['a BEGIN before the fetch', consumer(['C: BEGIN', ...inbox.toSpliced(1, 1)]), ['error']],
-      ] as const,
-      { except: ['a BEGIN before the fetch', 'passes with fixed values'] },
-    ),
-  )('raise no false alarm: %s', async (_, source, faults) => {
+  withSlowRows(it, { except: ['a BEGIN before the fetch', 'passes with fixed values'] }).each([
+    ['an inbox consumer', consumer(inbox), FAULT_KINDS],
+    ['an outbox writer and a relay', outbox([write, ...relay]), FAULT_KINDS],
+    ['two relays', outbox([write, ...relay, ...relay.map((step) => step.replace('R:', 'W:'))]), []],
+    ['passes with fixed values', consumer([...fixedPass(1), ...fixedPass(2)], 2), ['lost-reply']],
+    ['a restart and a last empty fetch', consumer([fetch, 'restart: C', ...inbox, 'C: fetch'], 2), ['crash-after']],
+    ['a BEGIN before the fetch', consumer(['C: BEGIN', ...inbox.toSpliced(1, 1)]), ['error']],
+  ] as const)('raise no false alarm: %s', async (_, source, faults) => {
     const { complete, ends, fired } = await withOneFault(source, faults);
     expect([complete, ends.map(({ violated }) => violated), fired]).toEqual([true, [[]], faults]);
   });
 
   const dualWrite = outbox(["W: INSERT INTO orders VALUES ('e1')", 'W: {produce: e1}'], 'orders');
   const markLater = consumer([fetch, findFresh, saveFresh, claim, commitOffset]);
-  it.each(
-    slow.rows(
-      [
-        ['no inbox', consumer([fetch, save, commitOffset]), 'one-row-per-event', '0 1 2! restart 1 2 3'],
-        ['claim first', consumer([fetch, claim, saveFresh, commitOffset]), 'no-lost-event', '0 1 2! restart 1 2 4'],
-        ['mark later', markLater, 'one-row-per-event', '0 1 2 3! restart 1 2 3 4 5'],
-        ['offset first', consumer([fetch, commitOffset, save]), 'no-lost-event', '0 1 2! restart'],
-        ['dual write', dualWrite, 'no-lost-event', '0! restart'],
-        ['mark before send', outbox([write, poll, mark, send]), 'no-lost-event', '0 1 2! restart 1'],
-      ],
-      { except: ['no inbox', 'dual write'] },
-    ),
-  )('find, save and replay the bug: %s', async (_, source, invariant, story) => {
+  withSlowRows(it, { except: ['no inbox', 'dual write'] }).each([
+    ['no inbox', consumer([fetch, save, commitOffset]), 'one-row-per-event', '0 1 2! restart 1 2 3'],
+    ['claim first', consumer([fetch, claim, saveFresh, commitOffset]), 'no-lost-event', '0 1 2! restart 1 2 4'],
+    ['mark later', markLater, 'one-row-per-event', '0 1 2 3! restart 1 2 3 4 5'],
+    ['offset first', consumer([fetch, commitOffset, save]), 'no-lost-event', '0 1 2! restart'],
+    ['dual write', dualWrite, 'no-lost-event', '0! restart'],
+    ['mark before send', outbox([write, poll, mark, send]), 'no-lost-event', '0 1 2! restart 1'],
+  ])('find, save and replay the bug: %s', async (_, source, invariant, story) => {
     const exploration = await withOneFault(source);
     const found = present(exploration.counterexample, 'counterexample');
     expect([found.violated, found.faults, storyOf(exploration)]).toEqual([[invariant], 1, story]);

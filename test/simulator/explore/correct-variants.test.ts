@@ -7,7 +7,7 @@ import { programs } from '../../../src/simulator/programs/registry.js';
 import { writtenPrograms } from '../../../src/simulator/programs/written/programs.js';
 import { explored } from '../../support/explore.js';
 import { openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 
 let server: DatabaseServer;
 beforeAll(() => {
@@ -151,7 +151,7 @@ describe('a correct variant holds in every schedule with one fault of any kind',
     expect(correct.map(({ variant }) => variant)).toEqual(all);
   });
 
-  test.each(slow.rows(correct, { except: ['cdc'] }))('$variant', async ({ variant, world, ends }) => {
+  withSlowRows(test, { except: ['cdc'] }).each(correct)('$variant', async ({ variant, world, ends }) => {
     const alone = await explored(server, world(2), { variant, processes: 1, bound: everyFault });
     const together = await explored(server, world(1), { variant, processes: 2, bound: everyFault });
     const found = [alone, together].map(({ complete, fired, ends }) => ({ complete, fired, ends }));

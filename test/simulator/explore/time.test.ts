@@ -10,7 +10,7 @@ import { exploreStateless } from '../../../src/simulator/explore/stateless/explo
 import { explored } from '../../support/explore.js';
 import { scenarioOf } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 import {
   autoCommit,
   clean,
@@ -99,21 +99,19 @@ const cases: readonly Case[] = [
 ];
 
 describe('each advance is a move', () => {
-  test.for(
-    slow.rows(cases, {
-      except: ['a cleanup after the marker expires', 'retention'],
-    }),
-  )('%s', async ([, source, bound, violated, unavoidable = []]) => {
+  withSlowRows(test, { except: ['a cleanup after the marker expires', 'retention'] }).each(
+    cases.map((row) => [row[0], row] as const),
+  )('%s', async (_, [, source, bound, violated, unavoidable = []]) => {
     const exploration = await explored(server, source, { bound });
     expect(resultOf(exploration)).toEqual({ complete: true, violated, unavoidable, hasExample: violated.length > 0 });
     expect(verdictOf(exploration)).toBe('as-expected');
   });
 
-  slow.test(
-    'the example has the crash, the time, the cleanup and the second delivery, and no other advance',
-    async () => {
-      const exploration = await explored(server, inbox(['advance: 1s', 'advance: 3h', clean]), { bound: crash });
-      expect(stepsOf(exploration)).toMatchInlineSnapshot(`
+  test('the example has the crash, the time, the cleanup and the second delivery, and no other advance', {
+    tags: 'slow',
+  }, async () => {
+    const exploration = await explored(server, inbox(['advance: 1s', 'advance: 3h', clean]), { bound: crash });
+    expect(stepsOf(exploration)).toMatchInlineSnapshot(`
       [
         "C: fetch at most",
         "C: BEGIN",
@@ -131,8 +129,7 @@ describe('each advance is a move', () => {
         "C: commit-offset",
       ]
     `);
-    },
-  );
+  });
 
   test('the example of a wrong variant does not depend on retention', async () => {
     const exploration = await explored(server, retention('offset-first', '8d'), { bound: crash });
@@ -152,15 +149,10 @@ describe('each advance is a move', () => {
     expect(resultOf(exploration)).toMatchObject({ violated: twice, hasExample: true });
   });
 
-  test.each(
-    slow.rows(
-      [
-        ['a lease', lease(false, ['1m', '1s']), twice, []],
-        ['retention', retention('inbox', '3d'), [], lost],
-      ],
-      { except: ['retention'] },
-    ),
-  )('the search without caches agrees on %s', async (_, source, violated, unavoidable) => {
+  withSlowRows(test, { except: ['retention'] }).each([
+    ['a lease', lease(false, ['1m', '1s']), twice, []],
+    ['retention', retention('inbox', '3d'), [], lost],
+  ])('the search without caches agrees on %s', async (_, source, violated, unavoidable) => {
     const base = { source, scenario: scenarioOf(source), branch: null, variant: null, processes: 1 };
     const options = { bound: noFaults, programs: new Map(), shouldStop: () => false };
     const exploration = await exploreStateless(base, server, options);

@@ -8,7 +8,7 @@ import { programs } from '../../../src/simulator/programs/registry.js';
 import { bundledText } from '../../support/bundled.js';
 import { explored } from '../../support/explore.js';
 import { openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 
 let server: DatabaseServer;
 beforeAll(() => {
@@ -244,7 +244,7 @@ describe('explore breaks a wrong variant in its lesson', () => {
     expect(wrong.map(({ variant }) => variant)).toEqual(all);
   });
 
-  test.each(slow.rows(wrong, { except: ['split-inbox-first', 'offset-first', 'wrapped-error', 'dual-db-first'] }))(
+  withSlowRows(test, { except: ['split-inbox-first', 'offset-first', 'wrapped-error', 'dual-db-first'] }).each(wrong)(
     '$variant',
     async ({ variant, steps, violated, scenario, ...where }) => {
       const wanted = { variant, bound: oneFault, schedules: 25, ...where };

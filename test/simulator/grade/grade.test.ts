@@ -1,4 +1,4 @@
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import { present } from '../../../src/common/base/assert.js';
 import { toLessonResult } from '../../../src/output/report/grade/lesson-result.js';
@@ -10,7 +10,7 @@ import { bundledScenarios, courseIds } from '../../support/bundled.js';
 import { type FakeHandler, fakeProgram } from '../../support/fake-program.js';
 import { scenarioOf } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 import { correct, wrong } from './handlers.js';
 
 const server = openServer();
@@ -49,7 +49,7 @@ it.each([
   expect(await grade(correct[handler], lesson)).toEqual({ failure: null, mistakes: [], schedules });
 });
 
-it.each([
+withSlowRows(it, { only: ['beginsOnPool', 'noRollback'] }).each([
   ['doesNothing', 'duplicate-900', ['nothing-stored']],
   ['alwaysUnknown', 'select-then-insert-race', ['never-stored']],
   ['autocommits', 'split-transaction-bug', ['two-transactions']],
@@ -73,11 +73,11 @@ it.each([
   ['overwrites', 'duplicate-900', ['overwrites-duplicate']],
   ['appliesUpsert', 'duplicate-900', ['applied-for-duplicate']],
   ['savesThroughPool', 'duplicate-900', ['other-connection']],
-  ...slow.rows([['beginsOnPool', 'split-transaction-bug', ['other-connection']]]),
+  ['beginsOnPool', 'split-transaction-bug', ['other-connection']],
   ['commitsAfterSavepoint', 'storage-unavailable', ['commit-after-error']],
   ['keepsLatestRow', 'two-events-901', ['deletes-row']],
   ['answersFirst', 'two-events-901', ['answer-before-commit']],
-  ...slow.rows([['noRollback', 'crash-before-offset-commit', ['transaction-left-open']]]),
+  ['noRollback', 'crash-before-offset-commit', ['transaction-left-open']],
 ] as const)('%s fails %s', async (handler, lesson, expected) => {
   const { failure, mistakes } = await grade(wrong[handler], lesson);
   expect([failure?.kind, mistakes]).toEqual(['violation', expected]);
@@ -91,7 +91,7 @@ it.each([
   expect([failure?.kind, mistakes]).toEqual([kind, [mistake]]);
 });
 
-slow.describe('the trials', () => {
+describe('the trials', { tags: 'slow' }, () => {
   const trialOf = (id: string) => scenarioOf(readScenario(id).text);
   const faultsOf = (operation: string) => [faultOf('error', operation)];
   const tryOut = (handler: FakeHandler, id: string) =>
@@ -103,8 +103,8 @@ slow.describe('the trials', () => {
     expect(await tryOut(correct.inbox, id)).toMatchObject({ failure: null, mistakes: [] });
   });
 
-  it.each([
-    ...slow.rows([['readsAfterwards', 'each-fault']]),
+  withSlowRows(it, { only: ['readsAfterwards'] }).each([
+    ['readsAfterwards', 'each-fault'],
     ['rejectsInvalid', 'invalid-records'],
     ['retries', 'retries-run-out'],
     ['retries', 'error-in-a-race'],
@@ -113,19 +113,19 @@ slow.describe('the trials', () => {
     expect(await tryOut(correct[handler], id)).toMatchObject({ failure: null, mistakes: [] });
   });
 
-  it.each([
+  withSlowRows(it, { only: ['leaksOnDuplicate', 'neverReconnects'] }).each([
     ['exitsAtBegin', 'each-fault', 'program', 'exits-on-error'],
     ['rejectsOnError', 'each-fault', 'violation', 'rejects-valid'],
     ['conflictIsDuplicate', 'each-fault', 'violation', 'swallowed-error'],
     ['lockTimeoutIsDuplicate', 'each-fault', 'violation', 'swallowed-error'],
-    ...slow.rows([['leaksOnDuplicate', 'long-run', 'violation', 'never-stored']]),
+    ['leaksOnDuplicate', 'long-run', 'violation', 'never-stored'],
     ['rejectsIfReadOnly', 'long-run', 'violation', 'rejects-valid'],
     ['retriesInAutocommit', 'each-fault', 'violation', 'two-transactions'],
     ['remembersMarkerInRetry', 'error-in-a-race', 'violation', 'applied-for-duplicate'],
     ['savesDuplicateToo', 'same-transition', 'violation', 'overwrites-duplicate'],
     ['retriesRunOut', 'retries-run-out', 'violation', 'swallowed-error'],
     ['highestOffset', 'again-without-restart', 'violation', 'memory-decides'],
-    ...slow.rows([['neverReconnects', 'again-without-restart', 'violation', 'no-reconnect']]),
+    ['neverReconnects', 'again-without-restart', 'violation', 'no-reconnect'],
     ['anyConstraint', 'invalid-records', 'violation', 'any-constraint'],
     ['skipsUnreadable', 'invalid-records', 'violation', 'accepts-invalid'],
     ['defaultsStatus', 'invalid-records', 'violation', 'accepts-invalid'],

@@ -4,7 +4,7 @@ import type { Run } from '../../../src/simulator/engine/run.js';
 import { InvariantMonitor } from '../../../src/simulator/invariants/registry.js';
 import { played } from '../../support/played.js';
 import { openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 import { casesIn, realFailures } from '../../support/suite.js';
 import { SpreadOffsets } from './spread-offsets.js';
 
@@ -27,9 +27,9 @@ function verdictsOf({ trace, branch }: Run, spread: SpreadOffsets | null): unkno
 
 describe('gaps between the offsets change no verdict and no evidence', () => {
   const cases = [...casesIn(new URL('../../../scenarios/', import.meta.url)), ...realFailures()];
-  test.each(
-    slow.rows(cases, { except: ['duplicate-900', 'two-events-901', 'relay-crash-after-ack', 'new-group-replays'] }),
-  )('of $name', async ({ scenario, variant }) => {
+  withSlowRows(test, {
+    except: ['duplicate-900', 'two-events-901', 'relay-crash-after-ack', 'new-group-replays'],
+  }).each(cases)('of $name', async ({ scenario, variant }) => {
     for (const run of await played(scenario, variant, server)) {
       const expected = verdictsOf(run, null);
       for (const seed of [1, 2, 3]) expect(verdictsOf(run, new SpreadOffsets(seed)), `seed ${seed}`).toEqual(expected);

@@ -4,7 +4,6 @@ import { violatedInvariants } from '../../../src/output/report/explore/summary.j
 import { explored } from '../../support/explore.js';
 import { openServer } from '../../support/server.js';
 import { verdictTexts } from '../../support/shop.js';
-import { slow } from '../../support/slow.js';
 
 const server = openServer();
 afterAll(() => server.close());
@@ -57,7 +56,8 @@ describe.each([
     },
   );
 
-  (publishes === 'with-tombstone' ? test : slow.test)('is lost under explore only by the wrong relay', async () => {
+  const tags = publishes === 'with-tombstone' ? [] : 'slow';
+  test('is lost under explore only by the wrong relay', { tags }, async () => {
     const bound = { faults: defaultFaults, maxFaults: 2, crashes: 1 };
     const search = async (knobs: string) =>
       violatedInvariants(await explored(server, relay([payload], `publishes: ${publishes}, ${knobs}`, []), { bound }));
@@ -70,7 +70,7 @@ test('the tombstone of a later row does not replace a lost one', async () => {
   expect(await verdictTexts(server, text)).toEqual(['violated', noTombstone('e1'), 'holds']);
 });
 
-slow.test('two relays that interleave their tombstones lose none', async () => {
+test('two relays that interleave their tombstones lose none', { tags: 'slow' }, async () => {
   const text = relay([deleted, deleted], 'publishes: with-tombstone, strategy: claim, batch: 1', []);
   const bound = { faults: defaultFaults, maxFaults: 1, crashes: 1 };
   expect(violatedInvariants(await explored(server, text, { bound, processes: 2 }))).toEqual([]);

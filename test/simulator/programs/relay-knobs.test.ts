@@ -5,7 +5,6 @@ import { eventIdOf } from '../../../src/common/model/event-id.js';
 import type { TraceDocument } from '../../../src/output/json-trace/document.js';
 import { type GapMemory, rowsBeforeGap } from '../../../src/simulator/programs/relay/gaps.js';
 import { cli, type Ended, inFolder } from '../../support/cli.js';
-import { slow } from '../../support/slow.js';
 
 function scenario(knobs: string, steps: readonly string[], otherKnobs?: string): string {
   const relay = (own: string) => `{ program: relay, database: db, topic: t, ${own} }`;
@@ -117,7 +116,7 @@ describe('a gap', () => {
     expect({ sent, memory }).toEqual({ sent: [[1], [], [3, 4], [], [6], []], memory: {} });
   });
 
-  slow.test('explore finds the transaction that outlasts the timeout', async () => {
+  test('explore finds the transaction that outlasts the timeout', { tags: 'slow' }, async () => {
     const { out } = await command('explore', waiting(['A: COMMIT']), '--max-faults', '0');
     expect(out).toContain('✗ e1 has a row in db.outbox, but it is not in Kafka');
   });

@@ -10,7 +10,7 @@ import { loadScenario } from '../../../src/simulator/scenario/load.js';
 import { bundledIds, bundledText } from '../../support/bundled.js';
 import { everyWord } from '../../support/every-word.js';
 import { smallWorld } from '../../support/play.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 
 /** Loads `source`, renders the result, and returns the broken rules. */
 function broken(source: string): string[] {
@@ -173,7 +173,12 @@ describe('any input gives a scenario or errors with positions inside the text, a
     expect(loadScenario(everyWord)).toMatchObject({ kind: 'scenario' });
   });
 
-  test.each<readonly [string, fc.Arbitrary<string>]>([
+  const slowRows = [
+    ['random trees under the keys of a scenario', treeInPlace],
+    ['changed scenarios', mutated],
+  ] as const;
+
+  withSlowRows(test, { only: slowRows }).each<readonly [string, fc.Arbitrary<string>]>([
     ['any text', fc.string({ unit: 'binary', maxLength: 200 })],
     [
       'text of YAML punctuation',
@@ -182,10 +187,7 @@ describe('any input gives a scenario or errors with positions inside the text, a
         .map((all) => all.join('')),
     ],
     ['trees', fc.jsonValue().map((value) => stringify(value))],
-    ...slow.rows([
-      ['random trees under the keys of a scenario', treeInPlace],
-      ['changed scenarios', mutated],
-    ]),
+    ...slowRows,
   ])('%s', (_, texts) => {
     fc.assert(
       fc.property(texts, (text) => {

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runBranch } from '../../../src/simulator/engine/run.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
 import { openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 
 const definition = 'CREATE TABLE a(b int PRIMARY KEY); CREATE TABLE c(b int REFERENCES a); INSERT INTO a VALUES (1)';
 
@@ -71,18 +71,20 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
+const slowRows = [
+  ["DO $$ BEGIN EXECUTE 'SELECT pg_ter' || 'minate_backend(pg_backend_pid())'; END $$", '42501', '1'],
+  ["DO $$ BEGIN EXECUTE 'COPY a TO PRO' || 'GRAM ''id'''; END $$", '42501', '1'],
+  ["DO $$ BEGIN EXECUTE 'DISCARD ' || 'ALL'; END $$", '25001', '1'],
+  ["DO $$ BEGIN EXECUTE 'DROP TABLE c'; END $$", '42501', '1'],
+  ["DO $$ BEGIN EXECUTE 'ALTER TABLE a DISABLE TRIGGER ALL'; END $$", '42501', '1'],
+  ["DO $$ BEGIN EXECUTE 'CREATE SCHEMA s'; END $$", '42501', '1'],
+  ["DO $$ BEGIN EXECUTE 'CREATE TEMP TABLE a(b int)'; END $$", '42501', '1'],
+] as const;
+
 /** SQL that only PostgreSQL can reject: its reply, and what another session sees afterwards. */
-test.each<readonly [statement: string, answer: string, afterwards: unknown]>([
+withSlowRows(test, { only: slowRows }).each<readonly [statement: string, answer: string, afterwards: unknown]>([
   ["DO $$ BEGIN EXECUTE 'SET ROLE postgres'; END $$", '42501', '1'],
-  ...slow.rows([
-    ["DO $$ BEGIN EXECUTE 'SELECT pg_ter' || 'minate_backend(pg_backend_pid())'; END $$", '42501', '1'],
-    ["DO $$ BEGIN EXECUTE 'COPY a TO PRO' || 'GRAM ''id'''; END $$", '42501', '1'],
-    ["DO $$ BEGIN EXECUTE 'DISCARD ' || 'ALL'; END $$", '25001', '1'],
-    ["DO $$ BEGIN EXECUTE 'DROP TABLE c'; END $$", '42501', '1'],
-    ["DO $$ BEGIN EXECUTE 'ALTER TABLE a DISABLE TRIGGER ALL'; END $$", '42501', '1'],
-    ["DO $$ BEGIN EXECUTE 'CREATE SCHEMA s'; END $$", '42501', '1'],
-    ["DO $$ BEGIN EXECUTE 'CREATE TEMP TABLE a(b int)'; END $$", '42501', '1'],
-  ]),
+  ...slowRows,
   ['SET LOCAL session_replication_role = replica', '42501', '1'],
   ["SELECT set_config('session_replication_role', 'replica', true)", '42501', '1'],
   ['DO $$ BEGIN COMMIT; END $$', 'DO', '1'],

@@ -3,7 +3,6 @@ import { limits } from '../../../src/common/base/limits.js';
 import { normalizeSource } from '../../../src/common/yaml/normalize-source.js';
 import { diagnosticSentence } from '../../../src/output/report/errors/diagnostics.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
-import { slow } from '../../support/slow.js';
 
 /** A valid scenario. Each test makes it invalid by changing `from` into `to`. */
 const right = `id: right
@@ -197,7 +196,7 @@ describe('oversized input', () => {
     expect(faultsOf(inValue)).toEqual(['wrong-type at *a', 'wrong-type at *a', 'wrong-type at *b', 'wrong-type at *b']);
   });
 
-  slow.test('10,000 steps and 1,000 events load', () => {
+  test('10,000 steps and 1,000 events load', { tags: 'slow' }, () => {
     const text = withChange('events: {', `events: {${lines(1_000, (index) => `x${index}: {topic: t, value: v}, `)}`);
     const loaded = loadScenario(text + lines(9_998, (index) => `  - P${index % 50}: {produce: x${index % 1_000}}\n`));
     if (loaded.kind !== 'scenario') throw new Error(JSON.stringify(loaded.diagnostics));
@@ -210,7 +209,7 @@ describe('oversized input', () => {
     expect(faultsOf(withChange('databases: {', `databases: {${databases(8)}`))).toEqual(['wrong-value at d']);
   });
 
-  slow.test('steps that many branches share count for each of them', () => {
+  test('steps that many branches share count for each of them', { tags: 'slow' }, () => {
     const branches = (count: number) => `branches: {${lines(count, (index) => `b${index}: {}, `)}}\n`;
     const steps = right + lines(997, () => '  - say: hello\n');
     expect(faultsOf(steps + branches(100))).toEqual([]);

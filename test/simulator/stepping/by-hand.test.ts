@@ -8,7 +8,7 @@ import { insertBefore, playByHand, stepsAsWritten } from '../../../src/simulator
 import { stopsOf } from '../../../src/simulator/stepping/stops.js';
 import { bundledIds, bundledScenario, bundledText } from '../../support/bundled.js';
 import { openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 
 let plain: DatabaseServer;
 let remembered: CachingServerPool;
@@ -47,7 +47,7 @@ function endOf({ world, invariants, trace }: Run): unknown {
 }
 
 describe('a run played by hand', () => {
-  test.each(slow.rows(bundledIds(), { except: ['duplicate-900', 'concurrent-duplicate'] }))(
+  withSlowRows(test, { except: ['duplicate-900', 'concurrent-duplicate'] }).each(bundledIds())(
     'equals the scenario if nothing is edited: %s',
     async (id) => {
       for (const { scenario, branch, play, server } of branchesOf(id)) {
@@ -57,12 +57,13 @@ describe('a run played by hand', () => {
     },
   );
 
-  test.each(
-    slow.rows(
-      ['duplicate-900', 'two-events-901', 'relay-crash-after-ack', 'commit-lost-in-network', 'processed-events'],
-      { except: ['two-events-901'] },
-    ),
-  )(
+  withSlowRows(test, { except: ['two-events-901'] }).each([
+    'duplicate-900',
+    'two-events-901',
+    'relay-crash-after-ack',
+    'commit-lost-in-network',
+    'processed-events',
+  ])(
     'ends the same wherever a turn is split, once or twice: %s',
     async (id) => {
       const { branch, play } = present(branchesOf(id)[0], 'branch');

@@ -7,7 +7,7 @@ import { uneditedRun, withEdit } from '../../../src/simulator/stepping/edited-ru
 import { eventsOf } from '../../../src/simulator/trace/steps.js';
 import { play, scenarioOf } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
-import { slow } from '../../support/slow.js';
+import { withSlowRows } from '../../support/slow.js';
 
 const server = openServer();
 afterAll(() => server.close());
@@ -31,7 +31,7 @@ steps:
 `;
 const base = { source, scenario: scenarioOf(source), branch: null, variant: null, processes: 1 };
 
-test.each(slow.rows(FAULT_KINDS, { except: ['lost-reply'] }))(
+withSlowRows(test, { except: ['lost-reply'] }).each(FAULT_KINDS)(
   'an edit puts %s on each request of a transaction, and the result can be saved',
   async (fault) => {
     const run = uneditedRun(base, await play(server, source, { withPicture: true }));

@@ -1,11 +1,10 @@
 // Wrong consumers that only a busy schedule catches, and their twins.
 
 import { describe } from 'vitest';
-import { slow } from '../../support/slow.js';
 import { timeout, useOwnServer } from '../own-server.js';
 import { records, testTwins } from './services.js';
 
-slow.describe('a busy consumer', () => {
+describe('a busy consumer', { tags: 'slow' }, () => {
   const { verdicts } = useOwnServer();
 
   describe.concurrent('and its twin', { timeout }, () => {

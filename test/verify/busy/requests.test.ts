@@ -1,11 +1,10 @@
 // Wrong endpoints and relays that only a busy schedule catches, and their twins.
 
-import { describe, expect } from 'vitest';
-import { slow } from '../../support/slow.js';
+import { describe, expect, test } from 'vitest';
 import { timeout, useOwnServer } from '../own-server.js';
 import { busy, patient, requests, testTwins } from './services.js';
 
-slow.describe('a busy service with requests', () => {
+describe('a busy service with requests', { tags: 'slow' }, () => {
   const { verdicts } = useOwnServer();
 
   describe.concurrent('and its twin', { timeout }, () => {
@@ -19,12 +18,8 @@ slow.describe('a busy service with requests', () => {
   });
 
   // A held COMMIT of any other test would hold the twin's relay back.
-  slow.test(
-    'whose relay passes a late row is caught, and its twin passes',
-    async () => {
-      expect(await verdicts(busy('cursor', requests()), 'race-1')).toEqual({ 'half-done lost': 'race-1' });
-      expect(await verdicts(busy('cursor fixed', requests(), patient), 'race-1')).toEqual({ same: 'race-1' });
-    },
-    timeout,
-  );
+  test('whose relay passes a late row is caught, and its twin passes', { tags: 'slow', timeout }, async () => {
+    expect(await verdicts(busy('cursor', requests()), 'race-1')).toEqual({ 'half-done lost': 'race-1' });
+    expect(await verdicts(busy('cursor fixed', requests(), patient), 'race-1')).toEqual({ same: 'race-1' });
+  });
 });

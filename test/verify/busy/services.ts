@@ -1,9 +1,8 @@
 // The services of test/support/services/busy, and their corrected twins.
 
 import { readFileSync } from 'node:fs';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Input, Service } from '../../../src/verify/service-file/service.js';
-import { slow } from '../../support/slow.js';
 import type { useOwnServer } from '../own-server.js';
 import { record, request, shop } from '../shop.js';
 
@@ -30,10 +29,10 @@ type Twins = readonly [name: string, input: readonly Input[], id: string, wrong:
 
 export function testTwins(verdicts: ReturnType<typeof useOwnServer>['verdicts'], rows: readonly Twins[]): void {
   for (const [name, input, id, wrong, right = 'same'] of rows) {
-    slow.test(`${name} ends ${wrong} in ${id}`, async () =>
+    test(`${name} ends ${wrong} in ${id}`, { tags: 'slow' }, async () =>
       expect(await verdicts(busy(name, input), id)).toEqual({ [wrong]: id }),
     );
-    slow.test(`${name}, mended, ends ${right} in ${id}`, async () =>
+    test(`${name}, mended, ends ${right} in ${id}`, { tags: 'slow' }, async () =>
       expect(await verdicts(busy(`${name} fixed`, input, patient), id)).toEqual({ [right]: id }),
     );
   }

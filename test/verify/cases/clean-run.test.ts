@@ -3,14 +3,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import type { Compared } from '../../../src/verify/result.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
-import { slow } from '../../support/slow.js';
 import { timeout, useOwnServer } from '../own-server.js';
 import { caseOf } from '../shop.js';
 
-slow.describe('a service', () => {
+describe('a service', { tags: 'slow' }, () => {
   const { verdicts, verify } = useOwnServer();
   const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-cases-'));
   afterAll(() => rmSync(folder, { recursive: true }));
@@ -26,17 +25,17 @@ slow.describe('a service', () => {
 
   describe.concurrent('without any fault', { timeout }, () => {
     for (const name of ['no-relay', 'marks-only'])
-      slow.test(`gets a warning if nothing leaves its outbox: ${name}`, async () =>
+      test(`gets a warning if nothing leaves its outbox: ${name}`, { tags: 'slow' }, async () =>
         expect((await cleanRun(name)).warnings).toEqual([{ kind: 'unsent-outbox', table: 'outbox' }]),
       );
 
-    slow.test('gets a warning if it sends one event again and again', async () =>
+    test('gets a warning if it sends one event again and again', { tags: 'slow' }, async () =>
       expect((await cleanRun('never-marks')).warnings).toEqual([
         { kind: 'sent-again', topic: 'out', copies: expect.any(Number) },
       ]),
     );
 
-    slow.test('gets a warning if it never commits, and is told what Kafka has refused', async () =>
+    test('gets a warning if it never commits, and is told what Kafka has refused', { tags: 'slow' }, async () =>
       expect(await cleanRun('old-commit')).toMatchObject({
         warnings: [{ kind: 'uncommitted', group: 'cases', topic: 'in', hasCommitted: false }],
         refused: [{ server: 'kafka', refusal: { reason: 'unsupported-request', api: 'OffsetCommit', version: 1 } }],
@@ -44,29 +43,29 @@ slow.describe('a service', () => {
     );
 
     for (const name of ['no-relay', 'old-commit'])
-      slow.test(`gets none if its file says that this happens elsewhere: ${name}`, async () =>
+      test(`gets none if its file says that this happens elsewhere: ${name}`, { tags: 'slow' }, async () =>
         expect((await cleanRun(name, { elsewhere: { relay: true, offsets: true } })).warnings).toEqual([]),
       );
 
-    slow.test('gets the topic that it does not name to the broker, if its file has the name', async () =>
+    test('gets the topic that it does not name to the broker, if its file has the name', { tags: 'slow' }, async () =>
       expect(await cleanRun('topic-in-env', { env: { EVENTS: 'order-events' } })).toMatchObject({
         hints: [{ kind: 'topic-created', topic: 'order-events' }],
         warnings: [],
       }),
     );
 
-    slow.test('is not asked for input to a topic that only its start reads', async () =>
+    test('is not asked for input to a topic that only its start reads', { tags: 'slow' }, async () =>
       expect((await cleanRun('reads-at-start')).hints).toEqual([]),
     );
 
-    slow.test('is told that it produces with acks=0', async () =>
+    test('is told that it produces with acks=0', { tags: 'slow' }, async () =>
       expect((await cleanRun('cleanup', { env: { ACKS: '0' } })).hints).toContainEqual({
         kind: 'no-acks',
         topic: 'out',
       }),
     );
 
-    slow.test('may take longer than its start timeout, as long as it is busy', async () =>
+    test('may take longer than its start timeout, as long as it is busy', { tags: 'slow' }, async () =>
       expect(await verdicts(await caseOf('slow-start', { startTimeout: 2500 }), '1a')).toEqual({ same: '1a' }),
     );
 
@@ -78,7 +77,7 @@ slow.describe('a service', () => {
       ['copies-for-ever', { kind: 'work-repeats', input: 0 }, { patience: 1000 }],
       ['endless-start', { kind: 'still-starting' }, { startTimeout: 1500 }],
     ] as const)
-      slow.test(`stops as ${obstacle.kind}: ${name}`, () =>
+      test(`stops as ${obstacle.kind}: ${name}`, { tags: 'slow' }, () =>
         expect(cleanRun(name, changed)).rejects.toMatchObject({ obstacle }),
       );
   });

@@ -1,26 +1,27 @@
 // The services of test/support/services/cases that need an outcome or a handling of their own.
 
-import { describe, expect } from 'vitest';
-import { slow } from '../../support/slow.js';
+import { describe, expect, test } from 'vitest';
 import { timeout, useOwnServer } from '../own-server.js';
 import { caseOf, verdictsOf } from '../shop.js';
 
-slow.describe('a service', () => {
+describe('a service', { tags: 'slow' }, () => {
   const { verdicts, verify } = useOwnServer();
 
   describe.concurrent('gets its own outcome', { timeout }, () => {
-    slow.test('if only our restart brings it back', async () =>
+    test('if only our restart brings it back', { tags: 'slow' }, async () =>
       expect(await verdicts(await caseOf('wedge'), '3b')).toEqual({ 'needs-restart': '3b' }),
     );
 
     for (const ordered of [[], ['out']])
-      slow.test(`if its events change places, with ordered topics ${JSON.stringify(ordered)}`, async () => {
+      test(`if its events change places, with ordered topics ${JSON.stringify(ordered)}`, {
+        tags: 'slow',
+      }, async () => {
         const { played } = await verify(await caseOf('overtakes', { ordered }), { replay: ['4d'] });
         const diagnosis = { name: 'reordered', isForbidden: ordered.length > 0 };
         expect(played.map(({ outcome }) => outcome)).toMatchObject([{ kind: 'finding', finding: { diagnosis } }]);
       });
 
-    slow.test('if it does not start because it sees our triggers', async () =>
+    test('if it does not start because it sees our triggers', { tags: 'slow' }, async () =>
       expect(verdicts(await caseOf('reads-triggers', { patience: 1000 }), '1a')).rejects.toMatchObject({
         obstacle: { kind: 'sees-triggers' },
       }),
@@ -28,25 +29,24 @@ slow.describe('a service', () => {
   });
 
   // Any open transaction of another test would hold this relay back too.
-  slow.test(
-    'whose relay waits for the oldest transaction has a COMMIT or a send held up only while nothing else plays',
-    async () => {
-      const spans = new Map<string, { from: number; to: number }>();
-      const verification = await verify(await caseOf('xmin', { patience: 1500 }), {
-        replay: ['5a', 'hold-1', 'hold-3', 'outage-1', 'outage-3'],
-        onPlayed: ({ schedule, milliseconds }) =>
-          spans.set(schedule.id, { from: performance.now() - milliseconds, to: performance.now() }),
-      });
-      expect(verdictsOf(verification)).toEqual({ same: '5a hold-1 hold-3 outage-1 outage-3' });
-      for (const id of ['hold-1', 'hold-3', 'outage-3']) {
-        expect(verification.played.find(({ schedule }) => schedule.id === id)?.schedule.faults).toMatchObject([
-          { site: { change: { kind: id === 'hold-1' ? 'commit' : 'produce' } } },
-        ]);
-        const own = spans.get(id)!;
-        const beside = [...spans].filter(([, { from, to }]) => from < own.to && to > own.from);
-        expect(beside.map(([other]) => other)).toEqual([id]);
-      }
-    },
+  test('whose relay waits for the oldest transaction has a COMMIT or a send held up only while nothing else plays', {
+    tags: 'slow',
     timeout,
-  );
+  }, async () => {
+    const spans = new Map<string, { from: number; to: number }>();
+    const verification = await verify(await caseOf('xmin', { patience: 1500 }), {
+      replay: ['5a', 'hold-1', 'hold-3', 'outage-1', 'outage-3'],
+      onPlayed: ({ schedule, milliseconds }) =>
+        spans.set(schedule.id, { from: performance.now() - milliseconds, to: performance.now() }),
+    });
+    expect(verdictsOf(verification)).toEqual({ same: '5a hold-1 hold-3 outage-1 outage-3' });
+    for (const id of ['hold-1', 'hold-3', 'outage-3']) {
+      expect(verification.played.find(({ schedule }) => schedule.id === id)?.schedule.faults).toMatchObject([
+        { site: { change: { kind: id === 'hold-1' ? 'commit' : 'produce' } } },
+      ]);
+      const own = spans.get(id)!;
+      const beside = [...spans].filter(([, { from, to }]) => from < own.to && to > own.from);
+      expect(beside.map(([other]) => other)).toEqual([id]);
+    }
+  });
 });

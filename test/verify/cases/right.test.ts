@@ -1,11 +1,10 @@
 // The services of test/support/services/cases that are right.
 
-import { describe, expect } from 'vitest';
-import { slow } from '../../support/slow.js';
+import { describe, expect, test } from 'vitest';
 import { timeout, useOwnServer } from '../own-server.js';
 import { caseOf } from '../shop.js';
 
-slow.describe('a service', () => {
+describe('a service', { tags: 'slow' }, () => {
   const { verdicts } = useOwnServer();
 
   describe.concurrent('that is right', { timeout }, () => {
@@ -27,7 +26,7 @@ slow.describe('a service', () => {
       'cleanup-timer': '5a',
       login: '1a 2c',
     }))
-      slow.test(`passes without a question: ${name}`, async () =>
+      test(`passes without a question: ${name}`, { tags: 'slow' }, async () =>
         expect(await verdicts(await caseOf(name), ids)).toEqual({ same: ids }),
       );
   });

@@ -1,13 +1,10 @@
-import { describe, expect, it } from 'vitest';
-import { slow } from '../../support/slow.js';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { withSlowRows } from '../../support/slow.js';
 import { FAULTS, type Fault, shop } from './model.js';
 import { event, judgeWith, lineOf, stamp, state, table, uuid } from './states.js';
 
 const SEEDS = 25;
-const seeds = slow.rows(
-  Array.from({ length: SEEDS }, (_, seed) => seed),
-  { except: [0, 1, 2, 3] },
-);
+const seeds = Array.from({ length: SEEDS }, (_, seed) => seed);
 
 const NAMES: Record<Fault, string[]> = {
   twice: ['doubled'],
@@ -22,11 +19,19 @@ const NAMES: Record<Fault, string[]> = {
   'item lost': ['lost', 'half-done phantom'],
 };
 
-describe('random services', () => {
-  const shops = seeds.map((seed) => {
+withSlowRows(describe, { only: ['more'] }).each([
+  ['the first', seeds.slice(0, 4)],
+  ['more', seeds.slice(4)],
+])('random services from %s seeds', (_, chosen) => {
+  let shops: ReturnType<typeof generate>[];
+  beforeAll(() => {
+    shops = chosen.map(generate);
+  });
+
+  function generate(seed: number) {
     const made = shop(seed);
     return { seed, ...made, judge: judgeWith(made) };
-  });
+  }
 
   it('raise no alarm after new ids, shifted sequences and times, copies, retries and another order', () => {
     const alarms = shops.flatMap(({ seed, design, judge, runs, play }) =>
@@ -56,7 +61,7 @@ describe('random services', () => {
   });
 });
 
-slow.describe('a large state', () => {
+describe('a large state', { tags: 'slow' }, () => {
   it('has its one changed row found among 100,000 seed rows', () => {
     const seed = table('accounts: id uuid key, balance int8, created_at timestamptz');
     const rows = Array.from({ length: 100_000 }, (_, n) => [uuid(n), '100', stamp(0)]);

@@ -4,7 +4,7 @@ import { chmodSync, readdirSync, readFileSync, readlinkSync, writeFileSync } fro
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { sendRequest } from '../../../src/verify/harness/http-input.js';
 import { bridge } from '../../../src/verify/launch/isolation/bridge.js';
 import { Namespace } from '../../../src/verify/launch/isolation/namespace.js';
@@ -15,7 +15,7 @@ import { copiesSharePort, schedulesSharePort } from '../../../src/verify/service
 import type { Service } from '../../../src/verify/service-file/service.js';
 import { bin, cli, ended, inFolder, pathWithInboxSim, program } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
-import { slow } from '../../support/slow.js';
+import { skipWithoutNamespaces } from '../../support/namespaces.js';
 import { writeFiles } from '../../support/write-files.js';
 import { addresses, eventually, ports, processOf, serviceWith, stateOf } from './support.js';
 
@@ -112,9 +112,9 @@ async function prepared(parts: Partial<Service>, servers = addresses) {
   return launcher.prepare(serviceWith({ isolate: true, ...parts }), servers, { onExit() {} });
 }
 
-const describeOnLinux = process.platform === 'linux' ? slow.describe : () => {};
+describe('in a namespace', { tags: 'slow' }, () => {
+  beforeEach(skipWithoutNamespaces);
 
-describeOnLinux('in a namespace', () => {
   test('commands reach our servers, but no other port or Unix socket', () =>
     inFolder(async (folder) => {
       writeFiles(folder, { 'probe.mjs': probe });

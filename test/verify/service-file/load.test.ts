@@ -7,7 +7,6 @@ import { serviceSchema } from '../../../src/verify/service-file/schema.js';
 import { fillCommand, fillTemplate } from '../../../src/verify/service-file/template.js';
 import { codeBlocks, readText } from '../../project/docs/pages.js';
 import { exampleSurroundings } from '../../support/example.js';
-import { slow } from '../../support/slow.js';
 import { anyCall } from '../shop.js';
 import { loadAmong, serviceAround } from './support.js';
 
@@ -216,7 +215,7 @@ test.each([...codeBlocks(page, 'yaml'), 'input: [{send: {topic: t, file: e.jsonl
   },
 );
 
-slow.test('any value at any place gives a service or a diagnostic inside the text', () => {
+test('any value at any place gives a service or a diagnostic inside the text', { tags: 'slow' }, () => {
   const base = parse(
     everyKey.replace(/^setup:.*/, 'setup: [db/V1__tables.sql]').replace('app.ini.template', 'db/V2_index.sql'),
   );

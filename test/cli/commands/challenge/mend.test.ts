@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { challengeWordings } from '../../../../src/output/wording/challenge-wordings.js';
 import { cli, inFolder } from '../../../support/cli.js';
-import { slow } from '../../../support/slow.js';
+import { withSlowRows } from '../../../support/slow.js';
 import { oneLine, Student, textPrompt, winsIn } from './student.js';
 
 const id = 'move-the-commit';
 const next = /run commit-lost-in-network|list homework/;
 
-describe.each(slow.rows(['en', 'ru'], { except: ['ru'] }))('"mend it" on a terminal, in %s', (lang) => {
+withSlowRows(describe, { except: ['ru'] }).each(['en', 'ru'] as const)('"mend it" on a terminal, in %s', (lang) => {
   const { menu, editor, attack, hint } = challengeWordings[lang];
 
   it('is won after a loss, a hint, a mistake and a quit', { timeout: 120_000 }, () =>
@@ -49,33 +49,36 @@ describe.each(slow.rows(['en', 'ru'], { except: ['ru'] }))('"mend it" on a termi
 
 const { menu, editor, attack, solution } = challengeWordings.en;
 
-slow.test('a solution that was taken gives no stored win, even after a quit, until the student starts again', () =>
-  inFolder(async (folder) => {
-    let student = new Student([id], folder);
-    let screen = await student.read();
-    while (!screen.includes(menu.solution)) screen = await student.pick('Give me a hint');
-    await student.pick(menu.solution);
-    await student.pick(solution.yes);
-    await student.pick(menu.takeSolution);
-    student.terminal.press('\u0003');
-    expect(await student.terminal.ended).toBe(130);
+it(
+  'a solution that was taken gives no stored win, even after a quit, until the student starts again',
+  { tags: 'slow' },
+  () =>
+    inFolder(async (folder) => {
+      let student = new Student([id], folder);
+      let screen = await student.read();
+      while (!screen.includes(menu.solution)) screen = await student.pick('Give me a hint');
+      await student.pick(menu.solution);
+      await student.pick(solution.yes);
+      await student.pick(menu.takeSolution);
+      student.terminal.press('\u0003');
+      expect(await student.terminal.ended).toBe(130);
 
-    student = new Student([id], folder);
-    await student.read();
-    expect(oneLine(await student.pick(attack.start, next))).toContain(solution.notStored);
-    expect([await student.terminal.ended, winsIn(folder)]).toEqual([0, []]);
+      student = new Student([id], folder);
+      await student.read();
+      expect(oneLine(await student.pick(attack.start, next))).toContain(solution.notStored);
+      expect([await student.terminal.ended, winsIn(folder)]).toEqual([0, []]);
 
-    student = new Student([id], folder);
-    await student.read();
-    await student.pick(menu.restart);
-    expect(await student.pick(editor.discard)).toContain('3  COMMIT');
-    student.terminal.press('q');
-    await student.terminal.ended;
-    expect(await new Student([id], folder).read()).not.toContain('from last time');
-  }),
+      student = new Student([id], folder);
+      await student.read();
+      await student.pick(menu.restart);
+      expect(await student.pick(editor.discard)).toContain('3  COMMIT');
+      student.terminal.press('q');
+      await student.terminal.ended;
+      expect(await new Student([id], folder).read()).not.toContain('from last time');
+    }),
 );
 
-slow.test('$EDITOR gets the parts without YAML, and --no-progress keeps nothing', () =>
+it('$EDITOR gets the parts without YAML, and --no-progress keeps nothing', { tags: 'slow' }, () =>
   inFolder(async (folder) => {
     const script = `const fs = require('fs'), text = fs.readFileSync(process.argv[2], 'utf8');
       fs.writeFileSync('seen.sql', text);
@@ -109,14 +112,10 @@ describe('with piped lines', () => {
     expect(out).toContain('✗ The work is not done. shop.orders should have');
   });
 
-  slow.test(
-    'calls what cannot be played neither a win nor a loss',
-    async () => {
-      const out = await play('two-billings', '2', '1', '1', 'BEGIN ISOLATION LEVEL SERIALIZABLE', '', '1');
-      expect(out).toContain(attack.undecided);
-    },
-    120_000,
-  );
+  it('calls what cannot be played neither a win nor a loss', { tags: 'slow', timeout: 120_000 }, async () => {
+    const out = await play('two-billings', '2', '1', '1', 'BEGIN ISOLATION LEVEL SERIALIZABLE', '', '1');
+    expect(out).toContain(attack.undecided);
+  });
 
   it('tells a failure that repeats only once', async () => {
     const out = await play('get-past-the-bad-order', '1');

@@ -2,7 +2,6 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, inFolder } from '../../../support/cli.js';
-import { slow } from '../../../support/slow.js';
 import { writeFiles } from '../../../support/write-files.js';
 
 const course = 'id: spring\ntitle: Spring\nchapters: [{title: C, lessons: [duplicate-900, two-events-901]}]\n';
@@ -16,7 +15,7 @@ function inCourse(cwd: string, args: string[], env = {}) {
   });
 }
 
-slow.test('the last whole check is kept, and can be handed in without a lesson read', () =>
+test('the last whole check is kept, and can be handed in without a lesson read', { tags: 'slow' }, () =>
   inFolder(async (cwd) => {
     writeFiles(cwd, { 'course.yaml': course });
     await inCourse(cwd, ['check', right]);

@@ -5,7 +5,6 @@ import { unpackJson } from '../../../../src/output/json-trace/packed-json.js';
 import type { PageData } from '../../../../src/output/json-trace/page-data.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { ownCourseFiles, ownLesson } from '../../../support/course.js';
-import { slow } from '../../../support/slow.js';
 import { writeFiles } from '../../../support/write-files.js';
 
 type Run = (line: string) => ReturnType<typeof cli>;
@@ -122,7 +121,7 @@ test.each([
   withCourse(async (run) => expect(await run(line)).toMatchObject({ code: 2, err: expect.stringContaining(message) })),
 );
 
-slow.test('check grades the lessons of the course that have a consumer', () =>
+test('check grades the lessons of the course that have a consumer', { tags: 'slow' }, () =>
   withCourse(async (_, cwd) => {
     const program = `${process.execPath} ${new URL('../../../support/programs/history.mjs', import.meta.url).pathname}`;
     const { code, out, err } = await cli(['check', program, '--course', 'c', '--reporter', 'tap'], { cwd });
@@ -131,7 +130,7 @@ slow.test('check grades the lessons of the course that have a consumer', () =>
   }),
 );
 
-slow.test('a site has the own lessons with their files, and warns of one that fails', () =>
+test('a site has the own lessons with their files, and warns of one that fails', { tags: 'slow' }, () =>
   withCourse(
     async (run, cwd) => {
       const { code, err } = await run('site public --course c');

@@ -6,12 +6,13 @@ import { shellWord } from '../../../../src/common/text/visible.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { historyWorld } from '../../../support/explore.js';
-import { slow } from '../../../support/slow.js';
 
 const script = fileURLToPath(new URL('../../../support/programs/history.mjs', import.meta.url));
 const correct = [process.execPath, script].map(shellWord).join(' ');
 
-slow.test('breaks an own program, and the token and the saved scenario fail until it is fixed', async () => {
+test('breaks an own program, and the token and the saved scenario fail until it is fixed', {
+  tags: 'slow',
+}, async () => {
   await inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'small.yaml'), historyWorld([0]));
     const wrong = ['--program', `${correct} applied-after-failed-commit`];
@@ -30,15 +31,14 @@ slow.test('breaks an own program, and the token and the saved scenario fail unti
   });
 });
 
-slow.test(
-  'warns of SELECT, then INSERT in the first schedule, although the primary key prevents a violation',
-  async () => {
-    const flags = ['--program', `history=${correct} select-then-insert`, '--processes', '2', '--budget', '1'];
-    const { code, out } = await cli(['explore', 'duplicate-900', ...flags]);
-    expect(code).toBe(0);
-    expect(out).toContain('violates no invariant of this scenario: SELECT, then INSERT');
-  },
-);
+test('warns of SELECT, then INSERT in the first schedule, although the primary key prevents a violation', {
+  tags: 'slow',
+}, async () => {
+  const flags = ['--program', `history=${correct} select-then-insert`, '--processes', '2', '--budget', '1'];
+  const { code, out } = await cli(['explore', 'duplicate-900', ...flags]);
+  expect(code).toBe(0);
+  expect(out).toContain('violates no invariant of this scenario: SELECT, then INSERT');
+});
 
 test('passes a correct program although a wrong relay beside it violates an invariant', async () => {
   const { code, out } = await cli([
@@ -55,7 +55,7 @@ test('passes a correct program although a wrong relay beside it violates an inva
   expect([code, counterexample, stateless.builtInBreaksToo]).toEqual([0, null, true]);
 });
 
-slow.test('--postgres gives a built-in variant the same table as the embedded PostgreSQL', async () => {
+test('--postgres gives a built-in variant the same table as the embedded PostgreSQL', { tags: 'slow' }, async () => {
   const args = ['explore', 'split-transaction-bug', '--faults', 'lost-reply', '--format', 'json'];
   const resultOf = async (...more: string[]) => {
     const { code, out } = await cli([...args, ...more]);

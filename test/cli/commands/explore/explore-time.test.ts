@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, inFolder } from '../../../support/cli.js';
-import { slow } from '../../../support/slow.js';
+import { withSlowRows } from '../../../support/slow.js';
 import { clean, inbox, retention, zombie } from '../../../support/timed-scenarios.js';
 
 function inFile(source: string, ...commands: readonly (readonly string[])[]) {
@@ -21,7 +21,7 @@ function firstLines(out = ''): string {
 
 const crash = ['--faults', 'crash-after'];
 
-slow.test('finds the duplicate after a cleanup, and saves it with its time', async () => {
+test('finds the duplicate after a cleanup, and saves it with its time', { tags: 'slow' }, async () => {
   const explore = ['explore', 'a.yaml', ...crash, '--save', 'b.yaml'];
   const [found, played] = await inFile(inbox(['advance: 3h', clean]), explore, ['run', 'b.yaml']);
   expect(firstLines(found?.out)).toBe("It breaks when a fault hits an actor's step. Violated: one-row-per-event.");
@@ -44,39 +44,34 @@ test('names a loss by retention as unavoidable, and exits with 0', async () => {
   });
 });
 
-test.each(
-  slow.rows(
-    [
-      [
-        'a skipped step',
-        `${retention('inbox', '1s')}  - broker: down\n`,
-        'Nothing is violated in the schedules that were tried. The search cannot take these steps and skipped them: broker down.',
-      ],
-      [
-        'members without faults',
-        zombie(true, '1m'),
-        'Nothing is violated in the schedules that were tried. No faults were tried in the steps of A, B. A group with scripted members (A, B) may keep a lag: drained does not count it.',
-      ],
-      [
-        'replicas',
-        retention('inbox', '1s').replace(/partitions: 1/, 'partitions: 1, replicas: 2'),
-        'Nothing is violated in the schedules that were tried. No leader elections were tried: all replicas of t stayed running and in sync.',
-      ],
-      [
-        'other branches',
-        `${retention('inbox', '1s')}branches: {one: {steps: [run: p]}, two: {steps: [run: p]}}`,
-        'It holds: no schedule within the limits below violates an invariant. Branches not explored: two.',
-      ],
-    ],
-    { except: ['a skipped step'] },
-  ),
-)('the first lines name %s', async (_, source, expected) => {
+withSlowRows(test, { except: ['a skipped step'] }).each([
+  [
+    'a skipped step',
+    `${retention('inbox', '1s')}  - broker: down\n`,
+    'Nothing is violated in the schedules that were tried. The search cannot take these steps and skipped them: broker down.',
+  ],
+  [
+    'members without faults',
+    zombie(true, '1m'),
+    'Nothing is violated in the schedules that were tried. No faults were tried in the steps of A, B. A group with scripted members (A, B) may keep a lag: drained does not count it.',
+  ],
+  [
+    'replicas',
+    retention('inbox', '1s').replace(/partitions: 1/, 'partitions: 1, replicas: 2'),
+    'Nothing is violated in the schedules that were tried. No leader elections were tried: all replicas of t stayed running and in sync.',
+  ],
+  [
+    'other branches',
+    `${retention('inbox', '1s')}branches: {one: {steps: [run: p]}, two: {steps: [run: p]}}`,
+    'It holds: no schedule within the limits below violates an invariant. Branches not explored: two.',
+  ],
+])('the first lines name %s', async (_, source, expected) => {
   const explore = ['explore', 'a.yaml', ...crash];
   const [text, markdown] = await inFile(source, explore, [...explore, '--format', 'markdown']);
   expect([text?.code, firstLines(text?.out), markdown?.out.split('\n')[2]]).toEqual([0, expected, expected]);
 });
 
-slow.test('the way to break no-inbox has two rows, and no table of masked cells follows', async () => {
+test('the way to break no-inbox has two rows, and no table of masked cells follows', { tags: 'slow' }, async () => {
   const { code, out } = await cli(['explore', 'duplicate-900', '--variant', 'no-inbox']);
   expect(code).toBe(0);
   expect(out).toMatch(/no fault, 2 steps\n(?:.*\n){3} +✗ event-ticket-900 has 2 rows in history.history_events/);

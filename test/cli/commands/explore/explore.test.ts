@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { cli, inFolder } from '../../../support/cli.js';
 import { OnTerminal } from '../../../support/pty.js';
-import { slow } from '../../../support/slow.js';
 
 /** One order, and the program that charges the customer for it. */
 const charge = `id: charge
@@ -31,7 +30,7 @@ describe('explore', () => {
     expect(replayed.out).toContain('marker-with-row');
   });
 
-  slow.test('saves a scenario that run and test accept', async () => {
+  test('saves a scenario that run and test accept', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
       const save = ['--save', 'broken.yaml', '--out', 'told.txt'];
       expect(await cli(['explore', 'split-transaction-bug', ...save], { cwd })).toEqual({
@@ -45,7 +44,7 @@ describe('explore', () => {
     });
   });
 
-  slow.test('saves the counterexample, whichever of two variants breaks', async () => {
+  test('saves the counterexample, whichever of two variants breaks', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
       const both = ['--variant', 'inbox', '--against', 'split-inbox-first', '--save', 'broken.yaml'];
       expect((await cli(['explore', 'split-transaction-bug', ...both], { cwd })).code).toBe(0);
@@ -61,7 +60,7 @@ describe('explore', () => {
     });
   });
 
-  slow.test('saves nothing if nothing breaks', async () => {
+  test('saves nothing if nothing breaks', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
       const { code, err } = await cli(['explore', 'duplicate-900', '--save', 'none.yaml'], { cwd });
       expect([code, err]).toEqual([0, 'inbox-sim: nothing was saved: no failing schedule was found\n']);
@@ -77,7 +76,7 @@ describe('explore', () => {
     expect([nothing.code, nothing.out]).toEqual([3, expect.stringContaining('Nothing was explored.')]);
   });
 
-  slow.test('draws the same schedules for the same seed', async () => {
+  test('draws the same schedules for the same seed', { tags: 'slow' }, async () => {
     const sample = (seed: string) =>
       cli(['explore', 'two-events-901', '--sample', '20', '--seed', seed, '--format', 'json']);
     const [first, again, other] = [await sample('5'), await sample('5'), await sample('6')];
@@ -112,7 +111,7 @@ describe('explore', () => {
     expect(err).toContain('this token does not match duplicate-900');
   });
 
-  slow.test('shows its progress, and the results so far on Ctrl-C', async () => {
+  test('shows its progress, and the results so far on Ctrl-C', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
       const terminal = new OnTerminal(['explore', 'processed-events', '--processes', '3'], { cwd });
       await terminal.shown(/\d schedules played, [\d,]+ states, [\d,]+ a second/);

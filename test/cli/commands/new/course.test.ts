@@ -7,7 +7,6 @@ import { courseTemplate, workflowTemplate } from '../../../../src/cli/commands/n
 import { programTemplate } from '../../../../src/cli/commands/new/templates/program.js';
 import { LANGUAGES } from '../../../../src/common/model/text.js';
 import { cli, inFolder } from '../../../support/cli.js';
-import { slow } from '../../../support/slow.js';
 import { writeFiles } from '../../../support/write-files.js';
 
 test.each(LANGUAGES)('the template of a course in %s is valid', (language) =>
@@ -21,7 +20,7 @@ test.each(LANGUAGES)('the template of a course in %s is valid', (language) =>
   }),
 );
 
-slow.test('the commands of the workflow test a new course and write the folder that it uploads', () =>
+test('the commands of the workflow test a new course and write the folder that it uploads', { tags: 'slow' }, () =>
   inFolder(async (folder) => {
     const created = await cli(['new', '--template', 'course'], { cwd: folder });
     const manual = created.out.trimEnd().split('\n').at(-1)?.trim() ?? '';

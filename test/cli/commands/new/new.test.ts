@@ -6,14 +6,14 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { LANGUAGES } from '../../../../src/common/model/text.js';
 import { bin, cli, ended, inFolder } from '../../../support/cli.js';
-import { slow } from '../../../support/slow.js';
+import { withSlowRows } from '../../../support/slow.js';
 import { SimulatedTerminal } from '../../../support/terminal.js';
 
 const make = (folder: string, ...args: string[]) => cli(['new', ...args], { cwd: folder });
 const schemaText = readFileSync(new URL('../../../../dist/scenario.schema.json', import.meta.url), 'utf8');
 const schemaOf = (text: string) => /^# yaml-language-server: \$schema=(\S+)\n/.exec(text)?.[1] ?? '';
 
-describe.each(slow.rows(LANGUAGES, { except: ['ru'] }))('new --lang %s', (lang) => {
+withSlowRows(describe, { except: ['ru'] }).each(LANGUAGES)('new --lang %s', (lang) => {
   test.each(['operations', 'program'])('%s: loads without warnings and runs as expected', async (template) => {
     await inFolder(async (folder) => {
       const made = await make(folder, 'my-own', '--template', template, '--lang', lang);

@@ -7,7 +7,6 @@ import { writeSite } from '../../../../src/cli/commands/pages/site-folder.js';
 import { courseSite } from '../../../../src/output/report/html/site.js';
 import { bundledCourse } from '../../../../src/simulator/course/current-course.js';
 import { cli, inFolder } from '../../../support/cli.js';
-import { slow } from '../../../support/slow.js';
 
 test('the pages link to every file of the site and to nothing else', async () => {
   const assets = { folder: 'assets/lab-1/', files: new Map() };
@@ -104,7 +103,7 @@ test.each([
   }),
 );
 
-slow.test('a site offers its package, replaces it on the next run, and does not store it offline', () =>
+test('a site offers its package, replaces it on the next run, and does not store it offline', { tags: 'slow' }, () =>
   inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'course.yaml'), 'title: T\nchapters: [{title: C, lessons: [duplicate-900]}]');
     const read = (name: string) => readFileSync(join(cwd, 'public', name));

@@ -2,7 +2,6 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { cli, type Ended, inFolder } from '../../../support/cli.js';
-import { slow } from '../../../support/slow.js';
 import { SimulatedTerminal } from '../../../support/terminal.js';
 
 /** Types lines into a sandbox without a terminal. */
@@ -63,7 +62,7 @@ describe('play', () => {
     });
   });
 
-  slow.test('continues after errors, comments and a timeout, and saves the remaining steps', async () => {
+  test('continues after errors, comments and a timeout, and saves the remaining steps', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
       const { code, out, err } = await typed(
         cwd,
@@ -95,7 +94,7 @@ describe('play', () => {
     });
   });
 
-  slow.test('does not wait for a silent pipe', async () => {
+  test('does not wait for a silent pipe', { tags: 'slow' }, async () => {
     const { code, out } = await cli(['play'], { input: null });
     expect([code, out]).toEqual([0, expect.stringContaining('Nothing has happened yet.')]);
   });

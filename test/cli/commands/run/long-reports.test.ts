@@ -2,7 +2,6 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, inFolder } from '../../../support/cli.js';
-import { slow } from '../../../support/slow.js';
 
 const scenario = `id: long
 title: T
@@ -41,7 +40,7 @@ test('long values and long evidence are cut, and the omitted parts are counted',
   });
 });
 
-slow.test('a huge table shows its first columns, and counts the others', async () => {
+test('a huge table shows its first columns, and counts the others', { tags: 'slow' }, async () => {
   await inFolder(async (cwd) => {
     const columns = Array.from({ length: 200 }, (_, index) => `repeat('日', 250) AS c${index}`).join(', ');
     writeFileSync(

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { cli, type Ended, inFolder } from '../../../support/cli.js';
-import { slow } from '../../../support/slow.js';
 import { SimulatedTerminal } from '../../../support/terminal.js';
 
 /** Runs a scenario with the lines of a pipe as answers. */
@@ -39,7 +38,7 @@ describe('run --predict', () => {
     expect(out).toContain('Right answers: 1 of 2.');
   });
 
-  slow.test('does not wait for a silent pipe', async () => {
+  test('does not wait for a silent pipe', { tags: 'slow' }, async () => {
     const { code, out } = await cli(['run', 'duplicate-900', '--predict'], { input: null });
     expect([code, out]).toEqual([0, expect.stringContaining('Right answers: 0 of 1.')]);
   });

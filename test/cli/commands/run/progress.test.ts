@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { followSteps } from '../../../../src/cli/commands/run/run-progress.js';
 import { bin, ended, inFolder } from '../../../support/cli.js';
-import { slow } from '../../../support/slow.js';
 
 const { stderr } = Object.getOwnPropertyDescriptors(process);
 
@@ -65,19 +64,16 @@ for (const [name, judge, stream, sign] of [
     'playing step 2',
   ],
 ] as const)
-  slow.test(
-    `a run ${name}`,
-    () =>
-      inFolder(async (cwd) => {
-        writeFileSync(join(cwd, 'endless.yaml'), endless(judge));
-        const child = spawn(process.execPath, [bin, 'run', 'endless.yaml', '--statement-timeout', '60s'], {
-          cwd,
-          env: {},
-        });
-        const end = ended(child);
-        child[stream].on('data', (text: string) => text.includes(sign) && child.kill('SIGINT'));
-        const { code, out } = await end;
-        expect([code, out]).toEqual([130, expect.stringMatching(/\n1 {2}a inserts into t[\s\S]*\+ 1\n$/)]);
-      }),
-    90_000,
+  test(`a run ${name}`, { tags: 'slow', timeout: 90_000 }, () =>
+    inFolder(async (cwd) => {
+      writeFileSync(join(cwd, 'endless.yaml'), endless(judge));
+      const child = spawn(process.execPath, [bin, 'run', 'endless.yaml', '--statement-timeout', '60s'], {
+        cwd,
+        env: {},
+      });
+      const end = ended(child);
+      child[stream].on('data', (text: string) => text.includes(sign) && child.kill('SIGINT'));
+      const { code, out } = await end;
+      expect([code, out]).toEqual([130, expect.stringMatching(/\n1 {2}a inserts into t[\s\S]*\+ 1\n$/)]);
+    }),
   );

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { cli, inFolder } from '../../../support/cli.js';
 import { OnTerminal } from '../../../support/pty.js';
-import { slow } from '../../../support/slow.js';
 import { SimulatedTerminal, type Terminal } from '../../../support/terminal.js';
 
 /** The positions of the menu entries. */
@@ -175,7 +174,7 @@ describe('run --step', () => {
     });
   });
 
-  slow.test('saves without the steps that a crash prevented', async () => {
+  test('saves without the steps that a crash prevented', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
       await failTheCommit(terminal, 0);
@@ -239,7 +238,7 @@ describe('run --step', () => {
     });
   });
 
-  slow.test('continues when the terminal is resized', async () => {
+  test('continues when the terminal is resized', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
       const terminal = new OnTerminal(['run', 'duplicate-900', '--step'], { cwd });
       await terminal.shown(/Next: publisher: produce[\s\S]*↑ ↓/);

@@ -7,7 +7,7 @@ import { type DatabaseServer, EngineBroken, type Session } from '../../../../src
 import { cli, type Ended, inFolder } from '../../../support/cli.js';
 import { play, smallWorld } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
-import { slow } from '../../../support/slow.js';
+import { withSlowRows } from '../../../support/slow.js';
 
 const endless = 'SELECT count(*) FROM generate_series(1, 1000000000000)';
 
@@ -40,7 +40,9 @@ function run(text: string, ...flags: string[]): Promise<Ended> {
 const stopping = scenario(`  - A: INSERT INTO t VALUES (1)\n  - A: ${endless}\n  - A: SELECT 1`);
 
 describe('a run that reaches a limit', () => {
-  slow.test('names the step, the limit and the flag that raises it, and reports the earlier steps', async () => {
+  test('names the step, the limit and the flag that raises it, and reports the earlier steps', {
+    tags: 'slow',
+  }, async () => {
     const { code, out, err } = await run(stopping, '--statement-timeout', '1s');
     expect({ code, err }).toEqual({ code: 3, err: '' });
     expect(out).toMatch(/1 {2}A inserts into t +1 row\n {3}INSERT INTO t VALUES \(1\)\n/);
@@ -51,7 +53,7 @@ describe('a run that reaches a limit', () => {
     expect(out).toContain('The run is inconclusive.');
   });
 
-  slow.test('says it in Russian and as JSON', async () => {
+  test('says it in Russian and as JSON', { tags: 'slow' }, async () => {
     const { code, out } = await run(stopping, '--statement-timeout', '1s', '--lang', 'ru', '--format', 'json');
     const document = JSON.parse(out) as Record<string, unknown[]>;
     const { problems, verdict, steps } = document;
@@ -71,28 +73,19 @@ describe('a run that reaches a limit', () => {
     });
   });
 
-  test.each(
-    slow.rows(
-      [
-        [
-          ['--max-rows', '10'],
-          'SELECT * FROM generate_series(1, 11)',
-          'more than 10 rows (--max-rows raises the limit)',
-        ],
-        [
-          ['--scenario-timeout', '1s'],
-          endless,
-          'the SQL of this scenario took longer than 1s (--scenario-timeout raises the limit)',
-        ],
-        [
-          ['--memory-limit', '700'],
-          "SELECT array_agg(repeat(repeat('x', 1000), 1000) || g) FROM generate_series(1, 100000) g",
-          'more than 700 MiB of memory (--memory-limit raises the limit)',
-        ],
-      ],
-      { except: ['SELECT * FROM generate_series(1, 11)'] },
-    ),
-  )('%j', async (flags, statement, words) => {
+  withSlowRows(test, { except: ['SELECT * FROM generate_series(1, 11)'] }).each([
+    [['--max-rows', '10'], 'SELECT * FROM generate_series(1, 11)', 'more than 10 rows (--max-rows raises the limit)'],
+    [
+      ['--scenario-timeout', '1s'],
+      endless,
+      'the SQL of this scenario took longer than 1s (--scenario-timeout raises the limit)',
+    ],
+    [
+      ['--memory-limit', '700'],
+      "SELECT array_agg(repeat(repeat('x', 1000), 1000) || g) FROM generate_series(1, 100000) g",
+      'more than 700 MiB of memory (--memory-limit raises the limit)',
+    ],
+  ])('%j', async (flags, statement, words) => {
     const { code, out } = await run(scenario(`  - A: ${JSON.stringify(statement)}`), ...flags);
     expect(code).toBe(3);
     expect(out.replace(/\s+/g, ' ')).toContain(words);
@@ -111,7 +104,7 @@ describe('a run that reaches a limit', () => {
     expect([code, out]).toEqual([1, expect.stringContaining('step 2 was stopped')]);
   });
 
-  slow.test('a definition that never ends is reported, and nothing is played', async () => {
+  test('a definition that never ends is reported, and nothing is played', { tags: 'slow' }, async () => {
     const schema = 'CREATE TABLE t(id int); DO $$ BEGIN LOOP END LOOP; END $$';
     const { code, err } = await run(scenario('  - A: SELECT 1', { schema }), '--statement-timeout', '1s');
     expect(code).toBe(3);
@@ -132,7 +125,7 @@ describe('a run that reaches a limit', () => {
   });
 });
 
-slow.describe('in one process', () => {
+describe('in one process', { tags: 'slow' }, () => {
   test('the next scenario gets a clean server', async () => {
     server.setLimits({ statementMilliseconds: 1000 });
     const stopped = await play(server, stopping);

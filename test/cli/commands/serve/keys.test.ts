@@ -8,7 +8,6 @@ import { paintFor } from '../../../../src/common/text/paint.js';
 import { serveWordings } from '../../../../src/output/report/serve/port-narrator.js';
 import { bin } from '../../../support/cli.js';
 import { OnTerminal } from '../../../support/pty.js';
-import { slow } from '../../../support/slow.js';
 import { SimulatedTerminal, Terminal, terminalEnvironment } from '../../../support/terminal.js';
 import { addressIn, clientOf, linesOf } from './served.js';
 
@@ -129,7 +128,9 @@ class Shell extends Terminal {
   }
 }
 
-slow.test('in a shell it runs in the background, takes keys in the foreground, and restores the terminal', async () => {
+test('in a shell it runs in the background, takes keys in the foreground, and restores the terminal', {
+  tags: 'slow',
+}, async () => {
   const shell = new Shell();
   const type = (keys: string, pattern: RegExp) => {
     shell.press(keys);

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { ruleOfKey } from '../../../../src/cli/commands/serve/legend.js';
 import { ruleText } from '../../../../src/output/report/serve/rule-text.js';
 import { sharedServer } from '../../../support/embedded-server.js';
-import { slow } from '../../../support/slow.js';
 import { linesOf, served } from './served.js';
 
 test('serve --postgres has the tables of a scenario, tells commits and their faults, and drops its database', async () => {
@@ -96,7 +95,7 @@ test('the keys from 6 to 0 break a commit', () => {
   );
 });
 
-slow.test('serve --postgres local has replication slots, and tells a confirmed position', async () => {
+test('serve --postgres local has replication slots, and tells a confirmed position', { tags: 'slow' }, async () => {
   const { opening, shown, stop } = await served(['--postgres', 'local']);
   const config = { connectionString: /^DATABASE_URL=(.*)/m.exec(opening)?.[1], replication: 'database' };
   const client = new pg.Client(config).on('error', () => {});

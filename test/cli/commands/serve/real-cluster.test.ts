@@ -3,7 +3,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { cli } from '../../../support/cli.js';
-import { slow } from '../../../support/slow.js';
 import { clientOf, linesOf, served } from './served.js';
 
 const small = fileURLToPath(new URL('small.yaml', import.meta.url));
@@ -57,7 +56,7 @@ test('a scenario goes into the cluster and is removed again, and what was there 
   });
 });
 
-slow.test('a second Ctrl-C cuts the clean-up short and names what may be left', async () => {
+test('a second Ctrl-C cuts the clean-up short and names what may be left', { tags: 'slow' }, async () => {
   const { cluster, kafka } = await startCluster();
   const { child, shown, stop } = await served(['--topic', 'ours', ...kafka]);
   cluster.child.kill('SIGSTOP');

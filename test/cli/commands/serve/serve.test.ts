@@ -7,7 +7,6 @@ import { expect, onTestFinished, test } from 'vitest';
 import { decodeBatches } from '../../../../src/servers/wire/kafka/codec/batches.js';
 import { rawClient } from '../../../servers/wire/kafka/scripted-cluster.js';
 import { cli, inFolder, program, shell } from '../../../support/cli.js';
-import { slow } from '../../../support/slow.js';
 import { clientOf, linesOf, served } from './served.js';
 
 const small = fileURLToPath(new URL('small.yaml', import.meta.url));
@@ -183,7 +182,7 @@ function loadedBy(run: (nodeArg: string) => Promise<unknown>): Promise<string[]>
 
 const matching = (urls: readonly string[], pattern: RegExp) => urls.filter((url) => pattern.test(url));
 
-slow.test('serve loads no PostgreSQL for a lesson, and without one not even the engine', async () => {
+test('serve loads no PostgreSQL for a lesson, and without one not even the engine', { tags: 'slow' }, async () => {
   const load = (args: readonly string[]) => loadedBy(async (nodeArg) => (await served(args, [nodeArg])).stop());
   const [lesson, empty] = await Promise.all([load(['duplicate-900']), load([])]);
   expect(matching(lesson, /dist\/\w+\/(?:wire\/kafka\/port|engine\/recorder)\.js/)).toHaveLength(2);

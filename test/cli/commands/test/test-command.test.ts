@@ -6,7 +6,6 @@ import { describe, expect, test } from 'vitest';
 import { declaredCases } from '../../../../src/simulator/suite/cases.js';
 import { bundledChallengeIds, bundledScenarios, bundledText } from '../../../support/bundled.js';
 import { bin, cli, type Ended, ended, inFolder } from '../../../support/cli.js';
-import { slow } from '../../../support/slow.js';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const env = { PATH: process.env.PATH, HOME: process.env.HOME };
@@ -49,7 +48,9 @@ function lines(out: string): string[] {
 const snapshots = (folder: string) => readdirSync(join(folder, '__snapshots__')).sort();
 
 describe('the bundled scenarios', () => {
-  slow.test('without arguments, it runs every bundled scenario with every variant that has expectations', async () => {
+  test('without arguments, it runs every bundled scenario with every variant that has expectations', {
+    tags: 'slow',
+  }, async () => {
     const { code, out } = await cli(['test', '--list', '--reporter', 'json']);
     const lessons = bundledScenarios().flatMap((scenario) => declaredCases(scenario).map(({ name }) => name));
     const all = [...lessons, ...bundledChallengeIds()];
@@ -271,7 +272,7 @@ describe('failures', () => {
     });
   });
 
-  slow.test('a scenario that reaches a limit is inconclusive, and the next one runs', async () => {
+  test('a scenario that reaches a limit is inconclusive, and the next one runs', { tags: 'slow' }, async () => {
     const files = { 'a.yaml': tiny('a'), 'b.yaml': tiny('endless', '{tag: DO}', endless), 'c.yaml': tiny('c') };
     await suite(files, async (run) => {
       const { code, out } = await run('.', '--statement-timeout', '500ms');
@@ -331,7 +332,7 @@ describe('failures', () => {
     });
   });
 
-  slow.test('Ctrl-C reports the finished cases, also in files, and exits with 130', async () => {
+  test('Ctrl-C reports the finished cases, also in files, and exits with 130', { tags: 'slow' }, async () => {
     await suite({ 'a.yaml': tiny('a'), 'b.yaml': tiny('b', '{tag: DO}', endless) }, async (_, folder) => {
       const args = ['test', '.', '--reporter', 'default', '--reporter', 'tap:out.tap'];
       const child = spawn(process.execPath, [bin, ...args], { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'] });

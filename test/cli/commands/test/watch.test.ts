@@ -2,7 +2,6 @@ import { mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { inFolder } from '../../../support/cli.js';
-import { slow } from '../../../support/slow.js';
 import { SimulatedTerminal } from '../../../support/terminal.js';
 
 const scenario = (id: string, schema: string) => `id: ${id}
@@ -97,8 +96,9 @@ test('--watch works in a project under a hidden folder', async () => {
   });
 });
 
-test.each<readonly [readonly string[]]>(slow.rows([[[]], [['duplicate-900']]]))(
+test.each<readonly [readonly string[]]>([[[]], [['duplicate-900']]])(
   '--watch with the paths %j watches the lessons',
+  { tags: 'slow' },
   async (paths) => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['test', ...paths, '--watch', '--filter', '^duplicate-900$'], { cwd });

@@ -11,7 +11,6 @@ import { changes, made, ofFile, sitesOf } from '../../../output/report/verify/ma
 import { sketches } from '../../../output/report/verify/sketches.js';
 import { inFolder, program } from '../../../support/cli.js';
 import { sharedServer } from '../../../support/embedded-server.js';
-import { slow } from '../../../support/slow.js';
 
 test('--failed follows a schedule through a renumbering, and through the mend of its change', () =>
   inFolder(async (folder) => {
@@ -35,8 +34,9 @@ test('--failed follows a schedule through a renumbering, and through the mend of
     expect(open().isEmpty).toBe(true);
   }));
 
-slow.test(
+test(
   'a bug is listed, replayed, accepted by the line that the report offers, and mended',
+  { tags: 'slow', timeout: 240_000 },
   () =>
     inFolder(async (cwd) => {
       const shop = fileURLToPath(new URL('../../../support/services/shop.mjs', import.meta.url));
@@ -73,5 +73,4 @@ slow.test(
       ]);
       expect(endOf(await verify('right', '', '--failed'))).toEqual([0, expect.stringMatching(/^✓ 0 failed/)]);
     }),
-  240_000,
 );

@@ -16,7 +16,6 @@ import { made, ofFile } from '../../../output/report/verify/made.js';
 import { sketches } from '../../../output/report/verify/sketches.js';
 import { cli, inFolder, program } from '../../../support/cli.js';
 import { sharedServer } from '../../../support/embedded-server.js';
-import { slow } from '../../../support/slow.js';
 
 const view = new View(ofFile, 'en');
 const records = '{"id":"e1","product":"tea","amount":2}\n';
@@ -139,39 +138,36 @@ test.each([
   expect([text.match(/--patience 10s/g)?.length, text.slice(-line.length)]).toEqual([1, line]);
 });
 
-slow.test(
-  'a service without an inbox is caught, and every reporter says so',
-  () =>
-    inFolder(async (cwd) => {
-      writeFileSync(join(cwd, 'e.jsonl'), records);
-      const shop = fileURLToPath(new URL('../../../support/services/shop.mjs', import.meta.url));
-      const args = [
-        'verify',
-        `"${process.execPath}" "${shop}" no-inbox`,
-        '--send',
-        'orders=e.jsonl',
-        '--yes',
-        '--patience',
-        '1s',
-      ];
-      const reporters = ['--reporter', 'default', '--reporter', 'json:out/report.json'];
-      const { code, out, err } = await program(
-        [...args, '--shard', '1/100', '--postgres', (await sharedServer()).url, ...reporters],
-        { cwd },
-      );
-      expect({ code, err: err.replaceAll(/^\[\d+ s\].*\n/gm, '') }).toEqual({ code: 1, err: '' });
-      expect(out.split('\n').filter((line) => /^[○✗]|^ *(?:Difference|Lesson)/.test(line))).toEqual([
-        '○ Suspected (1a): the service is killed right after COMMIT (INSERT stock),',
-        '✗ Doubled (1a): the service is killed right after COMMIT (INSERT stock),',
-        '✗ Bug: Doubled in stock',
-        '  Difference  table stock: product=tea: reserved is 4 instead of 2',
-        '  Lesson      inbox-sim run processed-events',
-        '✗ 1 bug. 1 failed, 0 with a warning, 0 passed, of 1 schedule.',
-      ]);
-      expect(JSON.parse(readFileSync(join(cwd, 'out/report.json'), 'utf8'))).toMatchObject({
-        totals: { failed: 1, passed: 0, skipped: 0 },
-        cases: [{ status: 'failed', findings: [{ code: 'doubled' }] }],
-      });
-    }),
-  120_000,
+test('a service without an inbox is caught, and every reporter says so', { tags: 'slow', timeout: 120_000 }, () =>
+  inFolder(async (cwd) => {
+    writeFileSync(join(cwd, 'e.jsonl'), records);
+    const shop = fileURLToPath(new URL('../../../support/services/shop.mjs', import.meta.url));
+    const args = [
+      'verify',
+      `"${process.execPath}" "${shop}" no-inbox`,
+      '--send',
+      'orders=e.jsonl',
+      '--yes',
+      '--patience',
+      '1s',
+    ];
+    const reporters = ['--reporter', 'default', '--reporter', 'json:out/report.json'];
+    const { code, out, err } = await program(
+      [...args, '--shard', '1/100', '--postgres', (await sharedServer()).url, ...reporters],
+      { cwd },
+    );
+    expect({ code, err: err.replaceAll(/^\[\d+ s\].*\n/gm, '') }).toEqual({ code: 1, err: '' });
+    expect(out.split('\n').filter((line) => /^[○✗]|^ *(?:Difference|Lesson)/.test(line))).toEqual([
+      '○ Suspected (1a): the service is killed right after COMMIT (INSERT stock),',
+      '✗ Doubled (1a): the service is killed right after COMMIT (INSERT stock),',
+      '✗ Bug: Doubled in stock',
+      '  Difference  table stock: product=tea: reserved is 4 instead of 2',
+      '  Lesson      inbox-sim run processed-events',
+      '✗ 1 bug. 1 failed, 0 with a warning, 0 passed, of 1 schedule.',
+    ]);
+    expect(JSON.parse(readFileSync(join(cwd, 'out/report.json'), 'utf8'))).toMatchObject({
+      totals: { failed: 1, passed: 0, skipped: 0 },
+      cases: [{ status: 'failed', findings: [{ code: 'doubled' }] }],
+    });
+  }),
 );

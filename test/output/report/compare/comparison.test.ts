@@ -12,7 +12,6 @@ import { bundledText } from '../../../support/bundled.js';
 import { isWider } from '../../../support/line-width.js';
 import { scenarioOf, smallWorld } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
-import { slow } from '../../../support/slow.js';
 
 let server: PgliteServer;
 beforeAll(() => {
@@ -136,7 +135,9 @@ describe('a comparison', () => {
     `);
   });
 
-  slow.test('names the variant that each branch is written for, if the branches run different ones', async () => {
+  test('names the variant that each branch is written for, if the branches run different ones', {
+    tags: 'slow',
+  }, async () => {
     const notes = async (id: string, names: readonly [string, string]) =>
       renderComparison(await compared(bundledText(id), names), { columns: 200, color: 0 }).match(
         /(?<=written for variant )[\w-]+/g,

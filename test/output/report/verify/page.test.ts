@@ -11,7 +11,6 @@ import { scheduleText } from '../../../../src/output/report/verify/phrases.js';
 import type { Ending } from '../../../../src/output/report/verify/verdict.js';
 import { View } from '../../../../src/output/report/verify/view.js';
 import { CannotVerify, type CleanRun, nothingCompared, type Played } from '../../../../src/verify/result.js';
-import { slow } from '../../../support/slow.js';
 import { does, made, ofFile } from './made.js';
 import { sketches } from './sketches.js';
 import { hostileRun, hostileText, wholeRun } from './whole-run.js';
@@ -80,7 +79,7 @@ test('every schedule that has not passed has a story', () => {
   expect(storiesIn(renderEnding(wholeRun, ofFile, 'en')).sort()).toEqual(ids);
 });
 
-slow.test('stories beyond the limit are left out, and the page says so', () => {
+test('stories beyond the limit are left out, and the page says so', { tags: 'slow' }, () => {
   const steps = Array.from({ length: 280 }, (_, offset) => does.produce(offset));
   const { played, clean } = made({ ...sketches['no-inbox'], steps: [does.record(), steps] });
   const many = Array.from({ length: 60 }, (_, at) => ({ ...played, schedule: { ...played.schedule, id: `${at}a` } }));

@@ -1,7 +1,6 @@
 // `npm run clients -- kafka` gives the same tests to every library.
 import { fileURLToPath } from 'node:url';
 import { describe, test } from 'vitest';
-import { slow } from '../../../support/slow.js';
 import { administer, beRefused, compress, loseReplies, shareAndResume } from './checks.js';
 import { kafkajsCommand } from './client.js';
 import { libraries } from './libraries.js';
@@ -15,10 +14,12 @@ const open = () => Stage.open({ kind: 'simulated', scenario });
 describe('kafkajs on serve', () => {
   test('members share a topic, commit, are killed and resume', async () =>
     shareAndResume(await open(), subject, false));
-  slow.test('goes on after lost replies to a produce and a commit', async () => loseReplies(await open(), subject));
-  slow.test('reads back gzip', async () => compress(await open(), subject));
-  slow.test('administers topics and describes a group', async () => administer(await open(), subject));
-  slow.test('commits a transaction', async () => commitOnce(await open(), subject));
-  slow.test('goes on when leaders change', async () => surviveElections(await open(), subject));
-  slow.test('is refused sasl', async () => beRefused(await open(), subject, 'sasl'));
+  test('goes on after lost replies to a produce and a commit', { tags: 'slow' }, async () =>
+    loseReplies(await open(), subject),
+  );
+  test('reads back gzip', { tags: 'slow' }, async () => compress(await open(), subject));
+  test('administers topics and describes a group', { tags: 'slow' }, async () => administer(await open(), subject));
+  test('commits a transaction', { tags: 'slow' }, async () => commitOnce(await open(), subject));
+  test('goes on when leaders change', { tags: 'slow' }, async () => surviveElections(await open(), subject));
+  test('is refused sasl', { tags: 'slow' }, async () => beRefused(await open(), subject, 'sasl'));
 });

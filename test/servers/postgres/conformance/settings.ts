@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Session } from '../../../../src/servers/postgres/database.js';
-import { slow } from '../../../support/slow.js';
+import { withSlowRows } from '../../../support/slow.js';
 import type { ServerOf } from './suite.js';
 
 const schema = `CREATE FUNCTION log_in(tenant text) RETURNS text
@@ -56,11 +56,10 @@ export function describeSettings(server: ServerOf): void {
       expect([await read(a, name), await read(b, name), await read(a, name)]).toEqual(['on', 'off', 'on']);
     });
 
-    it.each(
-      slow.rows(["SET LOCAL app.tenant = 'x'", "SELECT set_config('app.tenant', 'x', true)"], {
-        except: ["SET LOCAL app.tenant = 'x'"],
-      }),
-    )('lasts until the end of the transaction after %s', async (statement) => {
+    withSlowRows(it, { except: ["SET LOCAL app.tenant = 'x'"] }).each([
+      "SET LOCAL app.tenant = 'x'",
+      "SELECT set_config('app.tenant', 'x', true)",
+    ])('lasts until the end of the transaction after %s', async (statement) => {
       const [a, b] = await two();
       await a.begin();
       await a.execute(statement);

@@ -51,7 +51,7 @@ export type Part = (server: ServerOf, traits: EngineTraits) => void;
 export type ServerOf = () => DatabaseServer;
 
 /** The tests that every engine must pass. */
-export const parts: readonly Part[] = [
+const parts: readonly Part[] = [
   ...[describeTransactions, describeChanges, describeValues, describeClock, describeSessions, describeDatabases],
   ...[describeDefinitions, describeOwnership, describeTableKinds, describeColumnNames, describeSaving, describeReset],
   ...[
@@ -71,12 +71,12 @@ export const parts: readonly Part[] = [
   ],
 ];
 
-/** Defines the suite for an engine. `some` limits it to those parts. */
+/** Defines the suite for an engine. All parts but the `quick` ones are tagged `slow`. */
 export function describeConformance(
   name: string,
   traits: EngineTraits,
   open: () => DatabaseServer | Promise<DatabaseServer>,
-  some: readonly Part[] = parts,
+  quick: readonly Part[],
 ): void {
   describe(name, () => {
     let server: DatabaseServer;
@@ -95,6 +95,9 @@ export function describeConformance(
     });
     afterAll(() => server.close());
 
-    for (const describePart of some) describePart(() => server, traits);
+    for (const describePart of parts) {
+      const tags = quick.includes(describePart) ? [] : 'slow';
+      describe(describePart.name.replace('describe', ''), { tags }, () => describePart(() => server, traits));
+    }
   });
 }

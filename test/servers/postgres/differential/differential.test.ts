@@ -5,7 +5,6 @@ import type { DatabaseServer } from '../../../../src/servers/postgres/database.j
 import { openPostgres } from '../../../../src/servers/postgres/server/open-postgres.js';
 import { type EmbeddedServer, sharedServer } from '../../../support/embedded-server.js';
 import { openServer } from '../../../support/server.js';
-import { slow } from '../../../support/slow.js';
 import { compare, emptyTally } from './compare.js';
 import { fixed, scheduleOf } from './fixed.js';
 import { Player } from './player.js';
@@ -41,27 +40,23 @@ describe('the embedded engine and a server give the same replies', () => {
     expect(await compare(scheduleOf(steps), players.ours, players.real, emptyTally())).toBe(null);
   });
 
-  slow.test(
-    `${count} schedules`,
-    async () => {
-      const tally = emptyTally();
-      let difference: string | null = null;
-      const property = fc.asyncProperty(schedules, async (schedule) => {
-        const found = await compare(schedule, players.ours, players.real, tally);
-        if (tally.schedules % 500 === 0) process.stderr.write(`${tally.schedules} of ${count} schedules\n`);
-        difference = found ?? difference;
-        return found === null;
-      });
-      const { failed, counterexample } = await fc.check(property, { numRuns: count, seed });
-      const steps = counterexample?.[0].map(({ session, text }) => `${session} ${text}`);
-      const { refused, ...counts } = tally;
-      console.log(JSON.stringify({ seed, ...counts, refused: Object.fromEntries(refused) }));
-      expect({ failed, difference, steps, seed }).toEqual({ failed: false, difference: null, steps: undefined, seed });
-      // The test would prove nothing if no statement waited, or if the engine refused most schedules.
-      const refusals = [...refused.values()].reduce((sum, each) => sum + each, 0);
-      expect(tally.blocked).toBeGreaterThanOrEqual(Math.floor(count / 10));
-      expect(refusals + tally.leftOpen).toBeLessThan(Math.max(count / 10, 5));
-    },
-    longestMilliseconds,
-  );
+  it(`${count} schedules`, { tags: 'slow', timeout: longestMilliseconds }, async () => {
+    const tally = emptyTally();
+    let difference: string | null = null;
+    const property = fc.asyncProperty(schedules, async (schedule) => {
+      const found = await compare(schedule, players.ours, players.real, tally);
+      if (tally.schedules % 500 === 0) process.stderr.write(`${tally.schedules} of ${count} schedules\n`);
+      difference = found ?? difference;
+      return found === null;
+    });
+    const { failed, counterexample } = await fc.check(property, { numRuns: count, seed });
+    const steps = counterexample?.[0].map(({ session, text }) => `${session} ${text}`);
+    const { refused, ...counts } = tally;
+    console.log(JSON.stringify({ seed, ...counts, refused: Object.fromEntries(refused) }));
+    expect({ failed, difference, steps, seed }).toEqual({ failed: false, difference: null, steps: undefined, seed });
+    // The test would prove nothing if no statement waited, or if the engine refused most schedules.
+    const refusals = [...refused.values()].reduce((sum, each) => sum + each, 0);
+    expect(tally.blocked).toBeGreaterThanOrEqual(Math.floor(count / 10));
+    expect(refusals + tally.leftOpen).toBeLessThan(Math.max(count / 10, 5));
+  });
 });

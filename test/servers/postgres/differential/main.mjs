@@ -14,7 +14,7 @@ const { values } = parseArgs({
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const { status } = spawnSync(
   process.execPath,
-  ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/vitest.config.ts', 'test/servers/postgres/differential'],
+  ['node_modules/vitest/vitest.mjs', 'run', 'test/servers/postgres/differential'],
   {
     cwd: root,
     stdio: 'inherit',

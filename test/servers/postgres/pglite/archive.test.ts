@@ -6,7 +6,6 @@ import type { Answer, DatabaseServer, TableRows } from '../../../../src/servers/
 import { readArchive } from '../../../../src/servers/postgres/pglite/archive.js';
 import { bootstrapSql, serverSettings } from '../../../../src/servers/postgres/pglite/bootstrap.js';
 import { openNewServer, openServer } from '../../../support/server.js';
-import { slow } from '../../../support/slow.js';
 
 const folder = fileURLToPath(new URL('../../../../dist/postgres/', import.meta.url));
 const pglite = JSON.parse(
@@ -29,7 +28,7 @@ describe('the archive', () => {
   });
 });
 
-slow.describe('a server without the archive', () => {
+describe('a server without the archive', { tags: 'slow' }, () => {
   const plain = openNewServer({ useArchive: false });
   const archived = openServer();
   afterAll(() => Promise.all([plain.close(), archived.close()]));

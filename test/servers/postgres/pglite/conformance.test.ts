@@ -1,8 +1,7 @@
 import { openServer } from '../../../support/server.js';
-import { slow } from '../../../support/slow.js';
 import { describeChanges } from '../conformance/changes.js';
 import { describeOpenTransactions } from '../conformance/open-transactions.js';
-import { describeConformance, parts } from '../conformance/suite.js';
+import { describeConformance } from '../conformance/suite.js';
 import { describeTransactions } from '../conformance/transactions.js';
 import { describeValues } from '../conformance/values.js';
 
@@ -10,5 +9,5 @@ describeConformance(
   'PGlite',
   { alone: true, ownSessions: false, saves: true, allWait: false, exactVictims: true, aboveReadCommitted: false },
   () => openServer(),
-  slow.rows(parts, { except: [describeTransactions, describeChanges, describeValues, describeOpenTransactions] }),
+  [describeTransactions, describeChanges, describeValues, describeOpenTransactions],
 );

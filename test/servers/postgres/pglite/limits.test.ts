@@ -6,7 +6,7 @@ import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglit
 import type { EngineLimits } from '../../../../src/servers/postgres/watchdog.js';
 import { done, failed } from '../../../support/answers.js';
 import { openNewServer } from '../../../support/server.js';
-import { slow } from '../../../support/slow.js';
+import { withSlowRows } from '../../../support/slow.js';
 
 const answer42 = done('SELECT 1', { columns: ['answer'], rows: [['42']] });
 const schema = 'CREATE TABLE t(id int PRIMARY KEY)';
@@ -59,12 +59,11 @@ async function late<T>(milliseconds: number, send: () => Promise<T>): Promise<T>
 }
 
 describe('the time of a statement', () => {
-  it.each(
-    slow.rows(
-      ['SELECT count(*) FROM generate_series(1, 1e12)', 'DO $$ BEGIN LOOP END LOOP; END $$', 'SELECT pg_sleep(100)'],
-      { except: ['SELECT pg_sleep(100)'] },
-    ),
-  )('ends %s, the requests queued behind it, and all later ones until the next reset', async (statement) => {
+  withSlowRows(it, { except: ['SELECT pg_sleep(100)'] }).each([
+    'SELECT count(*) FROM generate_series(1, 1e12)',
+    'DO $$ BEGIN LOOP END LOOP; END $$',
+    'SELECT pg_sleep(100)',
+  ])('ends %s, the requests queued behind it, and all later ones until the next reset', async (statement) => {
     const [session, database] = await sessionWith({});
     const outcomes = await late(5001, () =>
       Promise.all([session.execute(statement), session.execute('SELECT 1'), database.tables()].map(limitOf)),
@@ -76,7 +75,7 @@ describe('the time of a statement', () => {
     await expectFresh();
   });
 
-  slow.test('ends a definition too, and can be configured', async () => {
+  it('ends a definition too, and can be configured', { tags: 'slow' }, async () => {
     await sessionWith({ statementMilliseconds: 8000 });
     await server.reset();
     const endless = 'DO $$ BEGIN LOOP END LOOP; END $$';
@@ -120,7 +119,7 @@ describe('the time of a scenario', () => {
   });
 });
 
-slow.describe('the memory', () => {
+describe('the memory', { tags: 'slow' }, () => {
   it('is watched while a statement runs', async () => {
     const residentBytes = nodeHost.residentBytes() + 400 * 1024 * 1024;
     const [session] = await sessionWith({ residentBytes });
@@ -152,7 +151,7 @@ describe('limits that change', () => {
     expect(outcomes).toEqual([['answer-rows', 3, 'rows'], 'an answer', ['statement-time', 2000, 'ms']]);
   });
 
-  slow.test('replace the thread if less memory is allowed, because a thread never frees any', async () => {
+  it('replace the thread if less memory is allowed, because a thread never frees any', { tags: 'slow' }, async () => {
     server.setLimits({});
     const first = await oidOfTable('one');
     server.setLimits({ residentBytes: 2 * limits.engine.residentBytes });
@@ -163,7 +162,7 @@ describe('limits that change', () => {
 });
 
 describe('a reply', () => {
-  slow.test('of a million rows is refused, and the session continues', async () => {
+  it('of a million rows is refused, and the session continues', { tags: 'slow' }, async () => {
     const [session] = await sessionWith({});
     expect(await limitOf(session.execute('SELECT * FROM generate_series(1, 1000000)'))).toEqual([
       ...['answer-rows', 10_000, 'rows'],
@@ -186,7 +185,7 @@ describe('a reply', () => {
     expect(answer.kind === 'done' && answer.result.rows.map(([text]) => text?.length)).toEqual([400_000, 400_000]);
   });
 
-  slow.test('of half a gigabyte does not end the program', async () => {
+  it('of half a gigabyte does not end the program', { tags: 'slow' }, async () => {
     const [session] = await sessionWith({ statementMilliseconds: 60_000 });
     const [limit] = (await limitOf(session.execute("SELECT repeat(repeat('x', 1000000), 500)"))) as unknown[];
     expect(limit).toMatch(/^(answer-bytes|memory)$/);

@@ -9,7 +9,6 @@ import { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-ser
 import { done } from '../../../support/answers.js';
 import { script } from '../../../support/cli.js';
 import { openNewServer, openServer } from '../../../support/server.js';
-import { slow } from '../../../support/slow.js';
 
 const schema = 'CREATE TABLE t(id int PRIMARY KEY)';
 const answer42 = done('SELECT 1', { columns: ['answer'], rows: [['42']] });
@@ -147,7 +146,7 @@ describe('close', () => {
     server.setClock(0);
   });
 
-  slow.test('leaves no unhandled rejection, which would end the process', async () => {
+  it('leaves no unhandled rejection, which would end the process', { tags: 'slow' }, async () => {
     const ended = await script(`
       const { PgliteServer } = await import(${built('servers/postgres/pglite/pglite-server.js')});
       const server = new PgliteServer();
@@ -162,7 +161,7 @@ describe('close', () => {
   });
 });
 
-slow.describe('the process', () => {
+describe('the process', { tags: 'slow' }, () => {
   it('stays alive while a reply is pending or a thread is replaced, and exits when the server is idle', async () => {
     const ended = await script(`
       const { PgliteServer } = await import(${built('servers/postgres/pglite/pglite-server.js')});
@@ -221,7 +220,7 @@ describe('reset', () => {
   });
 });
 
-slow.describe('a server that reaches the limit of databases per thread', () => {
+describe('a server that reaches the limit of databases per thread', { tags: 'slow' }, () => {
   it('starts a new thread, whose OIDs start again', async () => {
     const server = open();
     const oids: number[] = [];

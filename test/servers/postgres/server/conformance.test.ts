@@ -1,11 +1,10 @@
 import { openSharedServer } from '../../../support/embedded-server.js';
-import { slow } from '../../../support/slow.js';
-import { describeConformance, parts } from '../conformance/suite.js';
+import { describeConformance } from '../conformance/suite.js';
 import { describeTransactions } from '../conformance/transactions.js';
 
 describeConformance(
   'a server',
   { alone: false, ownSessions: true, saves: false, allWait: true, exactVictims: true, aboveReadCommitted: true },
   openSharedServer,
-  slow.rows(parts, { except: [describeTransactions] }),
+  [describeTransactions],
 );

@@ -6,7 +6,6 @@ import type { PostgresServer } from '../../../../src/servers/postgres/server/pos
 import type { EngineLimits } from '../../../../src/servers/postgres/watchdog.js';
 import { blocked, done, inserted } from '../../../support/answers.js';
 import { type EmbeddedServer, sharedServer } from '../../../support/embedded-server.js';
-import { slow } from '../../../support/slow.js';
 
 const answer42 = done('SELECT 1', { columns: ['answer'], rows: [['42']] });
 
@@ -112,7 +111,7 @@ describe('a reply', () => {
     expect((await session.commit()).changes.length).toBe(4);
   });
 
-  slow.test('of one large text is discarded unread', async () => {
+  test('of one large text is discarded unread', { tags: 'slow' }, async () => {
     const [session] = await sessionWith({});
     const bytes = 16 * 1024 * 1024;
     expect(await limitOf(session.execute("SELECT repeat('x', 60000000)"))).toEqual(['answer-bytes', bytes, 'bytes']);

@@ -1,10 +1,9 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { nodeHost } from '../../../../src/common/platform/node/host.js';
 import { openPostgres } from '../../../../src/servers/postgres/server/open-postgres.js';
 import type { PostgresServer } from '../../../../src/servers/postgres/server/postgres-server.js';
 import { blocked, done, failed, inserted, resumedWith } from '../../../support/answers.js';
 import { type EmbeddedServer, sharedServer } from '../../../support/embedded-server.js';
-import { slow } from '../../../support/slow.js';
 import { describeChanges } from '../conformance/changes.js';
 import { describeReplicas } from '../conformance/replicas.js';
 import { describeConformance } from '../conformance/suite.js';
@@ -28,7 +27,7 @@ function open(): Promise<PostgresServer> {
   return openPostgres(`postgres://plain:plain@127.0.0.1:${embedded.port}/app`, { host: nodeHost });
 }
 
-slow.describe('conformance', () => {
+describe('conformance', { tags: 'slow' }, () => {
   describeConformance(
     'a user who may only create schemas',
     { alone: false, ownSessions: true, saves: false, allWait: true, exactVictims: false, aboveReadCommitted: true },

@@ -8,7 +8,6 @@ import type { PostgresServer } from '../../../../src/servers/postgres/server/pos
 import { readFacts } from '../../../../src/servers/postgres/server/server-facts.js';
 import { reasonOf, ServerUnavailable } from '../../../../src/servers/postgres/server/unavailable.js';
 import { type EmbeddedServer, sharedServer, startServer, startStandby } from '../../../support/embedded-server.js';
-import { slow } from '../../../support/slow.js';
 
 let embedded: EmbeddedServer;
 beforeAll(async () => {
@@ -162,7 +161,7 @@ describe('a server is unavailable', () => {
       .toBe('no-right');
   });
 
-  slow.test('if it is read-only', async () => {
+  test('if it is read-only', { tags: 'slow' }, async () => {
     const standby = await startStandby();
     expect(await reasonFor(standby.url)).toMatchObject({ reason: 'read-only' });
     await standby.stop();
@@ -204,7 +203,7 @@ describe('a server is unavailable', () => {
 describe('a server that goes away during a run', () => {
   const gone = { name: 'ServerUnavailable', reason: 'gone' };
 
-  slow.test('rejects pending and later requests, until it is back and reset', async () => {
+  test('rejects pending and later requests, until it is back and reset', { tags: 'slow' }, async () => {
     const lost = await startServer();
     const server = await open(lost.url);
     const database = await server.createDatabase('shop', 'CREATE TABLE t(id int)');

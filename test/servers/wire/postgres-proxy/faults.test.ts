@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { messageOf } from '../../../../src/servers/wire/postgres-framing/messages.js';
 import type { CommitRule } from '../../../../src/servers/wire/postgres-proxy/commit-rule.js';
 import { sharedServer } from '../../../support/embedded-server.js';
-import { slow } from '../../../support/slow.js';
+import { withSlowRows } from '../../../support/slow.js';
 import { execute, flush, query, type RawClient, sync, text, until, useProxy } from './proxied.js';
 
 const bench = useProxy(
@@ -60,7 +60,7 @@ const forms: Record<string, Form> = {
   },
 };
 
-describe.each(slow.rows(Object.entries(forms), { except: ['a Query alone', 'END as an Execute'] }))(
+withSlowRows(describe, { except: ['a Query alone', 'END as an Execute'] }).each(Object.entries(forms))(
   '%s',
   (_name, { before, sent, reply, beforeError }) => {
     async function commit(fault: CommitRule['fault']): Promise<RawClient> {

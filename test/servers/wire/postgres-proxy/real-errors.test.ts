@@ -3,7 +3,7 @@
 import pg from 'pg';
 import { describe, expect, it } from 'vitest';
 import { messageOf } from '../../../../src/servers/wire/postgres-framing/messages.js';
-import { slow } from '../../../support/slow.js';
+import { withSlowRows } from '../../../support/slow.js';
 import { execute, flush, query, type RawClient, sync, text, until, useProxy } from './proxied.js';
 
 const bench = useProxy(
@@ -43,19 +43,14 @@ async function provoked(client: RawClient, blocker: string, sent: readonly Buffe
   return reply;
 }
 
-describe.each(
-  slow.rows(
-    [
-      ['a Query', [query(insert)]],
-      ['an Execute', [execute(insert), sync]],
-      ['a function in a SELECT', [query('SELECT pay()')]],
-      ['a procedure that commits', [query('CALL pay_and_commit()')]],
-      ['the second statement of a Query', [query(`UPDATE notes SET id = 2; ${insert}`)]],
-      ['the second statement of a pipeline', [execute('UPDATE notes SET id = 2'), execute(insert), sync]],
-    ],
-    { except: ['a Query'] },
-  ),
-)('without a transaction block, %s', (_name, sent) => {
+withSlowRows(describe, { except: ['a Query'] }).each([
+  ['a Query', [query(insert)]],
+  ['an Execute', [execute(insert), sync]],
+  ['a function in a SELECT', [query('SELECT pay()')]],
+  ['a procedure that commits', [query('CALL pay_and_commit()')]],
+  ['the second statement of a Query', [query(`UPDATE notes SET id = 2; ${insert}`)]],
+  ['the second statement of a pipeline', [execute('UPDATE notes SET id = 2'), execute(insert), sync]],
+])('without a transaction block, %s', (_name, sent) => {
   it.each(['read committed', 'repeatable read'])('is cancelled as by a server under %s', async (isolation) => {
     const client = await clientAt(isolation);
     const real = await provoked(client, insert, sent, `SELECT pg_cancel_backend(${client.key.readInt32BE()})`);
@@ -118,16 +113,11 @@ it.each([
   expect(codes()).toEqual(['40001']);
 });
 
-describe.each(
-  slow.rows(
-    [
-      ['passing', 'read committed'],
-      ['passing', 'repeatable read'],
-      ['lasting', 'serializable'],
-    ] as const,
-    { except: ['read committed'] },
-  ),
-)('a %s trouble under %s ends the session', (trouble, isolation) => {
+withSlowRows(describe, { except: ['read committed'] }).each([
+  ['passing', 'read committed'],
+  ['passing', 'repeatable read'],
+  ['lasting', 'serializable'],
+] as const)('a %s trouble under %s ends the session', (trouble, isolation) => {
   it.each([
     ['at COMMIT', [query(`BEGIN; ${insert}`)], 'Z', [query('COMMIT')], []],
     ['at a Sync after a Flush', [execute(insert), flush], 'C', [sync], []],

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { reportLimits } from '../../../../src/servers/wire/postgres-proxy/proxy-limits.js';
-import { slow } from '../../../support/slow.js';
 import { query, useProxy } from './proxied.js';
 
 const bench = useProxy(
@@ -148,7 +147,7 @@ describe('the rows of commits', () => {
     expect(bench.commits()).toEqual([['insert items 1|éя']]);
   });
 
-  slow.test('are cut at the limits, and the commit is whole', async () => {
+  it('are cut at the limits, and the commit is whole', { tags: 'slow' }, async () => {
     const client = await bench.client();
     await client.query(`INSERT INTO items VALUES (0, repeat('a', ${reportLimits.rowBytes}))`);
     await client.query(`INSERT INTO items SELECT generate_series(1, ${reportLimits.rows + 1})`);

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { serverErrors } from '../../../../src/servers/wire/postgres-proxy/real-errors.js';
 import type { Statement, StatementFault } from '../../../../src/servers/wire/postgres-proxy/statements.js';
-import { slow } from '../../../support/slow.js';
+import { withSlowRows } from '../../../support/slow.js';
 import { execute, query, type RawClient, sync, until, useProxy } from './proxied.js';
 
 const bench = useProxy(
@@ -22,15 +22,10 @@ async function replyOf(client: RawClient) {
 
 const update = (id: number) => `UPDATE notes SET n = 1 WHERE id = ${id}`;
 
-describe.each(
-  slow.rows(
-    [
-      ['a Query', (sql: string) => [query(sql)]],
-      ['a pipeline', (sql: string) => [execute(sql), execute('SELECT 1'), sync]],
-    ],
-    { except: ['a pipeline'] },
-  ),
-)('in %s', (_, form) => {
+withSlowRows(describe, { except: ['a pipeline'] }).each([
+  ['a Query', (sql: string) => [query(sql)]],
+  ['a pipeline', (sql: string) => [execute(sql), execute('SELECT 1'), sync]],
+])('in %s', (_, form) => {
   it.each([
     ['a timeout', 'SET LOCAL statement_timeout = 50', 'SELECT FROM pg_sleep(5)', serverErrors.timeout],
     ['a read-only server', 'SET TRANSACTION READ ONLY', update(1), serverErrors.readOnly('UPDATE')],

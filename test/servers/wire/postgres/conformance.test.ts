@@ -5,7 +5,7 @@ import { serveWire, type WireServer } from '../../../../src/servers/wire/postgre
 import { type EmbeddedServer, openSharedServer, sharedServer } from '../../../support/embedded-server.js';
 import { plainHost } from '../../../support/plain-host.js';
 import { openServer } from '../../../support/server.js';
-import { slow } from '../../../support/slow.js';
+import { withSlowRows } from '../../../support/slow.js';
 import {
   bind,
   close,
@@ -209,15 +209,10 @@ const nameQueries: [text: string, ...parameters: string[]][] = [
   ['SET SESSION AUTHORIZATION $user'],
 ];
 
-describe.each(
-  slow.rows(
-    [
-      ['the embedded PostgreSQL', async () => openServer()],
-      ['a server', openSharedServer],
-    ],
-    { except: ['the embedded PostgreSQL'] },
-  ),
-)('the wire server on %s', (_engine, openEngine) => {
+withSlowRows(describe, { except: ['the embedded PostgreSQL'] }).each([
+  ['the embedded PostgreSQL', async () => openServer()],
+  ['a server', openSharedServer],
+])('the wire server on %s', (_engine, openEngine) => {
   let engine: DatabaseServer;
   let real: EmbeddedServer;
   let wire: WireServer;

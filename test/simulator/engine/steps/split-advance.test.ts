@@ -3,7 +3,7 @@ import { seededRandom } from '../../../../src/common/base/random.js';
 import type { Run } from '../../../../src/simulator/engine/run.js';
 import { play, smallWorld } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
-import { slow } from '../../../support/slow.js';
+import { withSlowRows } from '../../../support/slow.js';
 
 const server = openServer();
 afterAll(() => server.close());
@@ -42,21 +42,19 @@ function timeline({ trace }: Run): unknown[] {
   });
 }
 
-test.each(
-  slow.rows(
-    Array.from({ length: 12 }, (_, seed) => seed),
-    { except: [0, 1] },
-  ),
-)('splitting an advance changes nothing: seed %i', async (seed) => {
-  const random = seededRandom(seed);
-  const steps = randomSteps(random);
-  const playWith = async (parts: readonly number[]) => {
-    const all = [...steps, ...parts.map((part) => `advance: ${part}ms`)].map((step) => `  - ${step}`);
-    const actors = 'actors: {A: {database: history}, B: {database: history}, C: {database: history}}';
-    return timeline(await play(server, smallWorld(all.join('\n'), actors)));
-  };
-  const whole = await playWith([seconds * 1000]);
-  const first = 500 * random(seconds * 2);
-  expect(await playWith([first, seconds * 1000 - first])).toEqual(whole);
-  expect(await playWith(Array(seconds).fill(1000))).toEqual(whole);
-});
+withSlowRows(test, { except: [0, 1] }).each(Array.from({ length: 12 }, (_, seed) => seed))(
+  'splitting an advance changes nothing: seed %i',
+  async (seed) => {
+    const random = seededRandom(seed);
+    const steps = randomSteps(random);
+    const playWith = async (parts: readonly number[]) => {
+      const all = [...steps, ...parts.map((part) => `advance: ${part}ms`)].map((step) => `  - ${step}`);
+      const actors = 'actors: {A: {database: history}, B: {database: history}, C: {database: history}}';
+      return timeline(await play(server, smallWorld(all.join('\n'), actors)));
+    };
+    const whole = await playWith([seconds * 1000]);
+    const first = 500 * random(seconds * 2);
+    expect(await playWith([first, seconds * 1000 - first])).toEqual(whole);
+    expect(await playWith(Array(seconds).fill(1000))).toEqual(whole);
+  },
+);

@@ -6,7 +6,7 @@ import { fetchedRecords } from '../../../../src/simulator/trace/fetched-records.
 import { isCommitted, offsetOfEntry } from '../../../../src/simulator/trace/partition-state.js';
 import { play } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
-import { slow } from '../../../support/slow.js';
+import { withSlowRows } from '../../../support/slow.js';
 
 const server = openServer();
 afterAll(() => server.close());
@@ -100,12 +100,9 @@ function views(running: World): [unknown, unknown] {
   return [real, traced];
 }
 
-const seeds = slow.rows(
-  Array.from({ length: 20 }, (_, seed) => seed),
-  { except: [0, 1, 2] },
-);
+const seeds = Array.from({ length: 20 }, (_, seed) => seed);
 
-test.each(seeds)(
+withSlowRows(test, { except: [0, 1, 2] }).each(seeds)(
   'after each random step, the trace has the state of the broker and the clients: seed %i',
   async (seed) => {
     const steps = randomSteps(seed);

@@ -11,7 +11,6 @@ import { CachingServer } from '../../../../src/simulator/explore/reply-cache/cac
 import { type Schedule, schedules } from '../../../servers/postgres/differential/schedule.js';
 import { begin, schema } from '../../../servers/postgres/differential/schema.js';
 import { openServer } from '../../../support/server.js';
-import { slow } from '../../../support/slow.js';
 
 /** The tables of the schedules, with their initial rows. */
 const definition = [schema, ...begin(schema).slice(1)].join(';\n').replace(/;\s*;/g, ';');
@@ -62,24 +61,23 @@ async function repliesTo(server: DatabaseServer, schedule: Schedule): Promise<st
 }
 
 describe('the reply cache', () => {
-  slow.test(
-    'answers random schedules as PostgreSQL does, and from the cache the second time',
-    async () => {
-      let answers = 0;
-      const property = fc.asyncProperty(schedules, async (schedule) => {
-        const wanted = await repliesTo(plain, schedule);
-        expect(await repliesTo(remembered, schedule)).toEqual(wanted);
-        const before = remembered.queries;
-        expect(await repliesTo(remembered, schedule)).toEqual(wanted);
-        expect(remembered.queries).toBe(before);
-        answers += wanted.length;
-      });
-      await fc.assert(property, { numRuns: 30, seed: 20261217 });
-      // Different schedules share many of their queries.
-      expect(remembered.queries).toBeLessThan(answers);
-    },
-    300_000,
-  );
+  it('answers random schedules as PostgreSQL does, and from the cache the second time', {
+    tags: 'slow',
+    timeout: 300_000,
+  }, async () => {
+    let answers = 0;
+    const property = fc.asyncProperty(schedules, async (schedule) => {
+      const wanted = await repliesTo(plain, schedule);
+      expect(await repliesTo(remembered, schedule)).toEqual(wanted);
+      const before = remembered.queries;
+      expect(await repliesTo(remembered, schedule)).toEqual(wanted);
+      expect(remembered.queries).toBe(before);
+      answers += wanted.length;
+    });
+    await fc.assert(property, { numRuns: 30, seed: 20261217 });
+    // Different schedules share many of their queries.
+    expect(remembered.queries).toBeLessThan(answers);
+  });
 
   it('resumes the longest waiter first, even if the same sessions wait in another order', async () => {
     const insert = "INSERT INTO inbox VALUES ('new') ON CONFLICT DO NOTHING";

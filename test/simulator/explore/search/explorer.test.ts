@@ -18,7 +18,7 @@ import {
 } from '../../../support/kafka-services.js';
 import { scenarioOf, smallWorld } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
-import { slow } from '../../../support/slow.js';
+import { withSlowRows } from '../../../support/slow.js';
 import * as timed from '../../../support/timed-scenarios.js';
 
 let server: DatabaseServer;
@@ -195,22 +195,17 @@ describe('an exploration', () => {
     expect([endless, ends]).toEqual([1, []]);
   });
 
-  it.each(
-    slow.rows(
-      [
-        ['two sessions, of which one waits', waiting, 1, noFaults, 14n],
-        ['a function that writes', unseen('SELECT take()'), 1, noFaults, 4n],
-        [
-          'a write next to an INSERT that does nothing',
-          unseen("WITH took AS (UPDATE stock SET n = n - 1) INSERT INTO inbox VALUES ('e1') ON CONFLICT DO NOTHING"),
-          ...([1, noFaults, 4n] as const),
-        ],
-        ['one consumer, one fault of every kind', oneEvent, 1, { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 }, 41n],
-        ['two consumers of one event, no fault', oneEvent, 2, noFaults, 332n],
-      ] as const,
-      { except: ['two sessions, of which one waits', 'a function that writes'] },
-    ),
-  )(
+  withSlowRows(it, { except: ['two sessions, of which one waits', 'a function that writes'] }).each([
+    ['two sessions, of which one waits', waiting, 1, noFaults, 14n],
+    ['a function that writes', unseen('SELECT take()'), 1, noFaults, 4n],
+    [
+      'a write next to an INSERT that does nothing',
+      unseen("WITH took AS (UPDATE stock SET n = n - 1) INSERT INTO inbox VALUES ('e1') ON CONFLICT DO NOTHING"),
+      ...([1, noFaults, 4n] as const),
+    ],
+    ['one consumer, one fault of every kind', oneEvent, 1, { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 }, 41n],
+    ['two consumers of one event, no fault', oneEvent, 2, noFaults, 332n],
+  ] as const)(
     'gives the same result as playing every schedule on PostgreSQL: %s',
     async (_, world, processes, bound, count) => {
       // Hundreds of schedules are played on cached replies, which caching-server.test.ts compares with PostgreSQL's.
@@ -224,21 +219,11 @@ describe('an exploration', () => {
     300_000,
   );
 
-  it.each(
-    slow.rows(
-      [
-        ['an inbox consumer', consumer(steps.inbox), FAULT_KINDS, 1],
-        ['a consumer without an inbox', consumer([steps.fetch, steps.save, steps.commitOffset], 2), ['lost-reply'], 2],
-        [
-          'a writer and a relay',
-          outbox([steps.write, steps.poll, steps.mark, steps.send]),
-          ['crash-after', 'delay'],
-          1,
-        ],
-      ] as const,
-      { except: ['a writer and a relay'] },
-    ),
-  )('gives the same result as playing every schedule of actors: %s', async (_, world, faults, maxFaults) => {
+  withSlowRows(it, { except: ['a writer and a relay'] }).each([
+    ['an inbox consumer', consumer(steps.inbox), FAULT_KINDS, 1],
+    ['a consumer without an inbox', consumer([steps.fetch, steps.save, steps.commitOffset], 2), ['lost-reply'], 2],
+    ['a writer and a relay', outbox([steps.write, steps.poll, steps.mark, steps.send]), ['crash-after', 'delay'], 1],
+  ] as const)('gives the same result as playing every schedule of actors: %s', async (_, world, faults, maxFaults) => {
     const bound = { faults, maxFaults, crashes: maxFaults };
     const naive = await explored(world, bound, naively(new CachingServer(server)));
     const quick = await explored(world, bound, new CachingServer(server));
@@ -253,47 +238,34 @@ describe('an exploration', () => {
   const retry = 'publisher: { produce: { topic: retry, value: { event_id: e9 } } }';
   const inTopic = 'C: { commit-offset: { topic: "${r.topic}", partition: 0, offset: "${r.next}" } }';
 
-  it.each(
-    slow.rows(
-      [
-        [
-          'a copier',
-          kafkaWorld(copiedOnce, [produce(1), ...rightCopier]),
-          { ...crash, faults: ['crash-after', 'delay'] },
-        ],
-        [
-          'a transaction timeout',
-          kafkaWorld(copiedOnce, [produce(1), ...rightCopier, 'advance: 40s', 'advance: 40s']),
-          noFaults,
-        ],
-        ['fencing', kafkaWorld(copiedOnce, [produce(1), ...rightCopier, 'D: init-transactions']), noFaults],
-        ['read_committed', kafkaWorld('no-phantom-event, no-lost-event', reader), noFaults],
-        ['read_uncommitted', kafkaWorld('no-phantom-event', reader, { isolation: 'read_uncommitted' }), noFaults],
-        [
-          'a pause',
-          kafkaWorld('no-lost-event', [produce(1), 'C: pause', 'C: resume', fetch, save, commitOffset]),
-          crash,
-        ],
-        [
-          'several topics',
-          kafkaWorld('one-row-per-event', [produce(1), retry, fetch, save, inTopic], { group: 'topics: [in, retry]' }),
-          crash,
-        ],
-        [
-          'compaction',
-          kafkaWorld(
-            'no-lost-event',
-            [produce(1), produce(2), 'advance: 2m', produce(3), 'advance: 1m', fetch, save, 'C: { commit-offset: 3 }'],
-            {
-              topic: 'config: { cleanup.policy: compact, segment.ms: 1m }',
-            },
-          ),
-          noFaults,
-        ],
-      ] as const,
-      { except: ['a pause'] },
-    ),
-  )(
+  withSlowRows(it, { except: ['a pause'] }).each([
+    ['a copier', kafkaWorld(copiedOnce, [produce(1), ...rightCopier]), { ...crash, faults: ['crash-after', 'delay'] }],
+    [
+      'a transaction timeout',
+      kafkaWorld(copiedOnce, [produce(1), ...rightCopier, 'advance: 40s', 'advance: 40s']),
+      noFaults,
+    ],
+    ['fencing', kafkaWorld(copiedOnce, [produce(1), ...rightCopier, 'D: init-transactions']), noFaults],
+    ['read_committed', kafkaWorld('no-phantom-event, no-lost-event', reader), noFaults],
+    ['read_uncommitted', kafkaWorld('no-phantom-event', reader, { isolation: 'read_uncommitted' }), noFaults],
+    ['a pause', kafkaWorld('no-lost-event', [produce(1), 'C: pause', 'C: resume', fetch, save, commitOffset]), crash],
+    [
+      'several topics',
+      kafkaWorld('one-row-per-event', [produce(1), retry, fetch, save, inTopic], { group: 'topics: [in, retry]' }),
+      crash,
+    ],
+    [
+      'compaction',
+      kafkaWorld(
+        'no-lost-event',
+        [produce(1), produce(2), 'advance: 2m', produce(3), 'advance: 1m', fetch, save, 'C: { commit-offset: 3 }'],
+        {
+          topic: 'config: { cleanup.policy: compact, segment.ms: 1m }',
+        },
+      ),
+      noFaults,
+    ],
+  ] as const)(
     'gives the same result as playing every schedule with %s',
     async (_, world, bound) => {
       const naive = await explored(world, bound, naively(new CachingServer(server)));
@@ -314,22 +286,17 @@ describe('an exploration', () => {
   });
 
   // Hundreds of schedules are played on cached replies, and the others on PostgreSQL itself.
-  it.each(
-    slow.rows(
-      [
-        ['the clocks of SQL', timed.clocks, noFaults, false],
-        ['a lease', timed.lease(false, ['1m']), noFaults, false],
-        ['a lease after a crash', timed.leasingRelay('30s'), crash, true],
-        ['a cleanup', timed.inbox(['advance: 3h', timed.clean]), noFaults, true],
-        ['an idle timeout', timed.inbox(['advance: 6s', 'advance: 6s'], timed.ignoredIdleTimeout), noFaults, false],
-        ['a lock timeout', timed.lockWait(timed.takeOneOrGoOn, ['2s']), noFaults, true],
-        ['a session timeout', timed.zombie(false, '1m'), noFaults, true],
-        ['auto-commit', timed.autoCommit(['3s', '3s']), crash, true],
-        ['retention', `${timed.retention('inbox', '1d', 'latest')}  - advance: 7d`, crash, true],
-      ] as const,
-      { except: ['the clocks of SQL'] },
-    ),
-  )('gives the same result as playing every schedule with time: %s', async (_, world, bound, isCached) => {
+  withSlowRows(it, { except: ['the clocks of SQL'] }).each([
+    ['the clocks of SQL', timed.clocks, noFaults, false],
+    ['a lease', timed.lease(false, ['1m']), noFaults, false],
+    ['a lease after a crash', timed.leasingRelay('30s'), crash, true],
+    ['a cleanup', timed.inbox(['advance: 3h', timed.clean]), noFaults, true],
+    ['an idle timeout', timed.inbox(['advance: 6s', 'advance: 6s'], timed.ignoredIdleTimeout), noFaults, false],
+    ['a lock timeout', timed.lockWait(timed.takeOneOrGoOn, ['2s']), noFaults, true],
+    ['a session timeout', timed.zombie(false, '1m'), noFaults, true],
+    ['auto-commit', timed.autoCommit(['3s', '3s']), crash, true],
+    ['retention', `${timed.retention('inbox', '1d', 'latest')}  - advance: 7d`, crash, true],
+  ] as const)('gives the same result as playing every schedule with time: %s', async (_, world, bound, isCached) => {
     const naive = await explored(world, bound, naively(isCached ? new CachingServer(server) : server));
     const quick = await explored(world, bound, new CachingServer(server));
     expect([quick.ends, quick.unavoidable, quick.refused.size]).toEqual([naive.ends, naive.unavoidable, 0]);

@@ -12,7 +12,7 @@ import type { SearchState } from '../../../../src/simulator/explore/search/state
 import { bundledText } from '../../../support/bundled.js';
 import { scenarioOf } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
-import { slow } from '../../../support/slow.js';
+import { withSlowRows } from '../../../support/slow.js';
 
 let server: DatabaseServer;
 beforeAll(() => {
@@ -35,19 +35,14 @@ function numbersOf({ serverStateId: state, shared, locals: own, invariants: chec
 
 /** An exploration takes most moves from the cache. These tests execute them and compare. */
 describe('a cached move has the same result as an executed one', () => {
-  it.each(
-    slow.rows(
-      [
-        ['duplicate-900', 'inbox', 2],
-        ['relay-marks-first', 'claim', 2],
-        ['stale-dashboard', null, 1],
-        ['retry-is-not-the-cure', 'charge-once', 1],
-        ['relay-meets-a-gap', null, 1],
-        ['inbox-forgets-first', null, 1],
-      ] as const,
-      { except: ['duplicate-900'] },
-    ),
-  )('%s with %s', async (id, variant, processes) => {
+  withSlowRows(it, { except: ['duplicate-900'] }).each([
+    ['duplicate-900', 'inbox', 2],
+    ['relay-marks-first', 'claim', 2],
+    ['stale-dashboard', null, 1],
+    ['retry-is-not-the-cure', 'charge-once', 1],
+    ['relay-meets-a-gap', null, 1],
+    ['inbox-forgets-first', null, 1],
+  ] as const)('%s with %s', async (id, variant, processes) => {
     const source = bundledText(id);
     const scenario = scenarioOf(source);
     const branch = present(scenario.branches[0], 'branch').name;

@@ -17,7 +17,7 @@ import { historyWorld } from '../../../support/explore.js';
 import { type FakeHandler, fakeProgram, inboxHandler, saveHistory, tryInbox } from '../../../support/fake-program.js';
 import { scenarioOf } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
-import { slow } from '../../../support/slow.js';
+import { withSlowRows } from '../../../support/slow.js';
 
 let server: DatabaseServer;
 beforeAll(() => {
@@ -39,7 +39,9 @@ async function explored(handler: FakeHandler, options: Partial<StatelessOptions>
   return { ...exploration, text, markdown: renderExplorationMarkdown(named, 'en') };
 }
 
-slow.test('the reduction shows a program every sequence of replies that playing all orders shows', async () => {
+test('the reduction shows a program every sequence of replies that playing all orders shows', {
+  tags: 'slow',
+}, async () => {
   const program = fakeProgram(async (_, { query }) => {
     await query('SELECT count(*) FROM inbox');
     await query("INSERT INTO inbox VALUES ('e0')");
@@ -74,7 +76,7 @@ slow.test('the reduction shows a program every sequence of replies that playing 
   expect(reduced.played).toBeLessThan(prefixes.length / 2);
 });
 
-slow.test('the first schedule of two processes finds SELECT, then INSERT', async () => {
+test('the first schedule of two processes finds SELECT, then INSERT', { tags: 'slow' }, async () => {
   const handler: FakeHandler = async (record, { query }) => {
     if ((await query("SELECT * FROM inbox WHERE event_id = 'e0'")).rows.length > 0) return 'already-applied';
     await query('BEGIN');
@@ -133,7 +135,7 @@ const correctHandlers: Record<string, FakeHandler> = {
   },
 };
 
-test.each(slow.rows(Object.entries(correctHandlers), { except: ['one statement without BEGIN'] }))(
+withSlowRows(test, { except: ['one statement without BEGIN'] }).each(Object.entries(correctHandlers))(
   'a program with %s passes where inbox breaks too',
   async (_, handler) => {
     const found = await explored(handler, {}, withCleaner());
@@ -143,7 +145,7 @@ test.each(slow.rows(Object.entries(correctHandlers), { except: ['one statement w
   },
 );
 
-slow.test('a program fails if inbox violates the same invariant only under other schedules', async () => {
+test('a program fails if inbox violates the same invariant only under other schedules', { tags: 'slow' }, async () => {
   const ignoresMarker: FakeHandler = async (record, { query }) => {
     await query('BEGIN');
     await tryInbox(query, record);
@@ -230,12 +232,10 @@ test('one event is too few for that mistake, and the result says so', async () =
   );
 });
 
-test.each(
-  slow.rows([
-    ['hides', true, ['no-lost-event', 'honest-outcome', 'repository-contract']],
-    ['reports', false, undefined],
-  ]),
-)('time ends the transaction of a program that %s the error', async (_, hides, violated) => {
+test.each([
+  ['hides', true, ['no-lost-event', 'honest-outcome', 'repository-contract']],
+  ['reports', false, undefined],
+])('time ends the transaction of a program that %s the error', { tags: 'slow' }, async (_, hides, violated) => {
   const handler: FakeHandler = async (record, { query }) => {
     await query('BEGIN');
     await query("SET LOCAL idle_in_transaction_session_timeout = '10s'");

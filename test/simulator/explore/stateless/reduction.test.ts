@@ -11,7 +11,7 @@ import { StatelessSearch } from '../../../../src/simulator/explore/stateless/sta
 import { historyWorld } from '../../../support/explore.js';
 import { scenarioOf } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
-import { slow } from '../../../support/slow.js';
+import { withSlowRows } from '../../../support/slow.js';
 
 let server: DatabaseServer;
 beforeAll(() => {
@@ -30,7 +30,7 @@ const cases: [variant: string, processes: number, partitions: number[], faults: 
   ];
 
 // The cached search covers every order; explorer.test.ts compares it with playing each one.
-test.each(slow.rows(cases, { except: ['split-inbox-first'] }))(
+withSlowRows(test, { except: ['split-inbox-first'] }).each(cases)(
   'the reduction loses no end state: %s, %i processes, %j, %j',
   async (variant, processes, partitions, faults, time) => {
     const source = historyWorld(partitions) + (time ? `  - advance: ${time}\n` : '');

@@ -47,8 +47,8 @@ public final class Recorder {
   /** The test that compares the simulated broker's replies with the recording also makes it, if it gets an address. */
   private static boolean recordRequests(Path schedules, Path folder) throws Exception {
     try (Gateway gateway = new Gateway(); Brokers brokers = new Brokers(folder, gateway, 1, Brokers.LONE_SETTINGS)) {
-      ProcessBuilder test = new ProcessBuilder("node", "node_modules/vitest/vitest.mjs", "run", "--config",
-          "test/vitest.config.ts", "test/servers/kafka/recorded/requests.test.ts");
+      ProcessBuilder test = new ProcessBuilder("node", "node_modules/vitest/vitest.mjs", "run",
+          "test/servers/kafka/recorded/requests.test.ts");
       test.environment().put("INBOX_SIM_RECORDED_KAFKA", gateway.bootstrap());
       return test.directory(schedules.resolve("../../../../..").toFile()).inheritIO().start().waitFor() == 0;
     }

@@ -8,7 +8,6 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ConnectionLost } from '../../../../../src/servers/wire/kafka/cluster.js';
 import { decodeBatches, encodeBatches } from '../../../../../src/servers/wire/kafka/codec/batches.js';
 import { errorName } from '../../../../../src/servers/wire/kafka/codec/error-codes.js';
-import { slow } from '../../../../support/slow.js';
 import { gzipped } from '../../../kafka/recorded/requests/logs.js';
 import { batch } from '../../../kafka/wire-client.js';
 import { attached } from './attached.js';
@@ -217,7 +216,7 @@ describe('a full broker', () => {
     expect(told()).toEqual(['offset-committed', 'offset-committed', full, 'offset-committed', full]);
   });
 
-  slow.test('takes no more real memory than its limit, whatever has filled it', async () => {
+  it('takes no more real memory than its limit, whatever has filled it', { tags: 'slow' }, async () => {
     const script = fileURLToPath(new URL('./fill.mjs', import.meta.url));
     const { stdout } = await promisify(execFile)(process.execPath, [
       '--expose-gc',

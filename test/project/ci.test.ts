@@ -1,0 +1,55 @@
+import { spawn } from 'node:child_process';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { ended, inFolder } from '../support/cli.js';
+import { writeFiles } from '../support/write-files.js';
+import { readText, root } from './docs/pages.js';
+
+/** vitest's report of one quick and one slow test. */
+function report(quick: string, slow: string): string {
+  const assertionResults = [
+    { fullName: 'one', status: quick, tags: [] },
+    { fullName: 'two', status: slow, tags: ['slow'] },
+  ];
+  return JSON.stringify({ testResults: [{ name: 'a.test.ts', assertionResults }] });
+}
+
+function summarize(reports: Record<string, string>, ...results: string[]) {
+  return inFolder(async (folder) => {
+    writeFiles(folder, reports);
+    const { code, out } = await ended(spawn(process.execPath, [join(root, '.ci/summary.mjs'), folder, ...results]));
+    return { code, lines: out.trimEnd().split('\n') };
+  });
+}
+
+test('CI counts each test once', async () => {
+  const reports = { 'quick.json': report('passed', 'skipped'), 'slow.json': report('skipped', 'passed') };
+  expect(await summarize(reports, 'lint:0:1', 'quick:0:2', 'slow:0:3')).toEqual({
+    code: 0,
+    lines: ['lint: ok (1 s)', 'quick: ok (1 tests, 2 s)', 'slow: ok (1 tests, 3 s)', '2 passed, 0 failed'],
+  });
+});
+
+test('CI fails on a failed check, a failed or skipped test, and a missing report', async () => {
+  const reports = { 'quick.json': report('failed', 'skipped'), 'slow.json': report('skipped', 'skipped') };
+  expect(await summarize(reports, 'lint:2:1', 'quick:1:2', 'slow:0:3', 'browser:0:4')).toEqual({
+    code: 1,
+    lines: [
+      'lint: FAILED (1 s)',
+      '  exit code 2',
+      'quick: FAILED (1 tests, 2 s)',
+      '  failed: a.test.ts > one',
+      'slow: FAILED (1 tests, 3 s)',
+      '  skipped: a.test.ts > two',
+      'browser: FAILED (0 tests, 4 s)',
+      '  no test ran',
+      '0 passed, 4 failed',
+    ],
+  });
+});
+
+test('the GitHub workflow runs every part of .ci/run', () => {
+  const [, parts] = /^all_parts=\((.*)\)$/m.exec(readText('.ci/run'))!;
+  expect(parse(readText('.github/workflows/ci.yml')).jobs.part.strategy.matrix.part).toEqual(parts!.split(' '));
+});

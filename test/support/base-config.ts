@@ -1,0 +1,46 @@
+import { dirname, join, relative, resolve, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { defineConfig, mergeConfig, type Plugin } from 'vitest/config';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+
+/** Tests import the sources for their types, but run the built code, which Node loads without a transform. */
+const builtSources: Plugin = {
+  name: 'built-sources',
+  enforce: 'pre',
+  resolveId(source, importer) {
+    if (!importer || !source.startsWith('.')) return null;
+    const path = relative(root, resolve(dirname(importer), source));
+    // The build keeps only a bundle of the page, so its tests run the sources.
+    if (path.startsWith(join('src', 'page', sep))) return null;
+    return path.startsWith(`src${sep}`) ? { id: join(root, 'out', path.slice(4)), external: true } : null;
+  },
+};
+
+const tags = [
+  { name: 'slow', description: 'Left out of `npm test`. CI runs it.' },
+  { name: 'matrix', description: 'Repeats a browser test beyond the sample of CI. `npm run pages` runs it.' },
+  { name: 'posix', description: 'Skipped on Windows.', ...(process.platform === 'win32' && { skip: true }) },
+  { name: 'linux', description: 'Skipped on other systems.', ...(process.platform !== 'linux' && { skip: true }) },
+];
+
+export const rootOptions = { globalSetup: ['test/support/fresh-build.ts'] };
+
+export const projectConfig = defineConfig({
+  plugins: [builtSources],
+  test: {
+    tags,
+    server: { deps: { external: [/\/(?:out|dist)\/(?:[\w-]+\/)*[\w-]+\.js$/] } },
+    // Every core has a worker, so helper threads of the garbage collector would only add work.
+    execArgv: ['--enable-source-maps', '--single-threaded-gc'],
+    // Loading all modules for each file would take longer than most tests, so the files of a worker share its process.
+    isolate: false,
+    setupFiles: ['test/support/own-memory.ts'],
+    // Only a hung test should reach these, also on a slow machine.
+    testTimeout: 180_000,
+    hookTimeout: 180_000,
+  },
+});
+
+/** For the suites in `test/outside` that have a command of their own. */
+export default mergeConfig(projectConfig, { test: rootOptions });

@@ -1,0 +1,65 @@
+import { availableParallelism } from 'node:os';
+import { configDefaults, defineConfig, mergeConfig, type TestUserConfig } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { projectConfig, rootOptions } from './test/support/base-config.js';
+
+/** The files that verify running services in real time. */
+const verifications = [
+  'test/cli/commands/verify/{loop,own-files,verify}.test.ts',
+  'test/project/docs/verify-commands.test.ts',
+  'test/releases/service.test.ts',
+  'test/verify/{busy,cases,launch}/*.test.ts',
+  'test/verify/{cdc,company,ending,postgres,running-copies,slow-services,two-databases,verify}.test.ts',
+];
+
+/** The slowest files start first, so that no core is idle at the end. */
+const slowest = ['challenge/attack', 'played', 'explore/', 'mutants', 'conformance', 'cli/'];
+
+class SlowestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification) => (slowest.findIndex((part) => moduleId.includes(part)) + 99) % 99;
+    return files.toSorted((one, other) => rank(one) - rank(other) || (one.moduleId < other.moduleId ? -1 : 1));
+  }
+}
+
+/** They run one after the other, so each has the machine to itself. */
+const projects: TestUserConfig[] = [
+  {
+    name: 'unit',
+    include: ['test/**/*.test.ts'],
+    // The example is a user's project, whose tests the project `package` runs.
+    exclude: [...configDefaults.exclude, ...verifications, 'test/project/example/**'],
+    // One more worker would load all modules and start PostgreSQL again, which costs more than the waits that it fills.
+    maxWorkers: availableParallelism(),
+  },
+  // A verification mostly waits.
+  { name: 'verify', include: verifications, maxWorkers: 2 },
+  {
+    name: 'package',
+    include: ['test/outside/package/*.package.ts'],
+    maxWorkers: 1,
+    maxConcurrency: availableParallelism(),
+    // The first build of a template downloads its dependencies.
+    testTimeout: 10 * 60_000,
+    hookTimeout: 10 * 60_000,
+  },
+  {
+    name: 'browser',
+    include: ['test/outside/browser/*.pages.ts'],
+    // Chromium and PostgreSQL use the other cores.
+    maxWorkers: 1,
+    // Writing the site runs every variant of every lesson.
+    testTimeout: 10 * 60_000,
+    expect: { poll: { timeout: 10_000 } },
+  },
+];
+
+export default defineConfig({
+  test: {
+    ...rootOptions,
+    sequence: { sequencer: SlowestFirst },
+    projects: projects.map((test, index) =>
+      mergeConfig(projectConfig, { test: { ...test, sequence: { groupOrder: index + 1 } } }),
+    ),
+  },
+});
