@@ -95,6 +95,10 @@ export class DatabaseGroup {
     return (await this.#named(database)?.showsTriggersTo(sql)) ?? false;
   }
 
+  async hasBlockedSession(): Promise<boolean> {
+    return (await this.#each(({ database }) => database.hasBlockedSession())).includes(true);
+  }
+
   async drop(): Promise<void> {
     await this.#each(({ database }) => database.drop());
   }

@@ -117,6 +117,15 @@ export class Database {
     return read === 'all' || (read === 'visible' && (await this.#use(hasVisibleTriggers)));
   }
 
+  /** Whether a session is waiting for a lock. A commit that the proxy holds is sleeping, so it does not count. */
+  async hasBlockedSession(): Promise<boolean> {
+    const { rows } = await this.#use((connection) =>
+      connection.runInternal(`SELECT pid FROM pg_stat_activity
+        WHERE datname = current_database() AND pg_blocking_pids(pid) <> '{}'`),
+    );
+    return rows.length > 0;
+  }
+
   /** Closes our own session, which opens again when it is needed. */
   disconnect(): Promise<void> {
     return this.#session.close();

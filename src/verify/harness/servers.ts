@@ -68,7 +68,7 @@ export class Servers {
   readonly #login = new Gate();
   /** They open when the servers close. */
   readonly gates = [this.#login, this.fetches];
-  #cluster!: Cluster;
+  cluster!: Cluster;
   /** Null behind a real cluster. */
   #broker: Broker | null = null;
   readonly #topics = new Map<string, Promise<void>>();
@@ -110,7 +110,7 @@ export class Servers {
     this.addresses = { postgres: this.proxy?.address ?? null, kafka: this.port.address, stubs };
     if (service.helpers.length === 0 && service.input.every(({ kind }) => kind !== 'run')) return;
     const onEvent = (event: PortEvent) => this.#fromKafka(event);
-    const clientPort = await this.#listen(null, () => openClientPort(this.#cluster, this.port.address, onEvent));
+    const clientPort = await this.#listen(null, () => openClientPort(this.cluster, this.port.address, onEvent));
     this.addresses = { ...this.addresses, clientKafka: clientPort.address };
   }
 
@@ -139,26 +139,26 @@ export class Servers {
   }
 
   get members(): number {
-    return this.#cluster.members().filter(isOfService).length;
+    return this.cluster.members().filter(isOfService).length;
   }
 
   /** A dead member would otherwise hold its partitions until its session ends. */
   async expireMembers(): Promise<void> {
     await Promise.all(
-      this.#cluster
+      this.cluster
         .members()
         .filter(isOfService)
-        .map((member) => this.#cluster.expire(member)),
+        .map((member) => this.cluster.expire(member)),
     );
   }
 
   /** A dead producer's transaction would otherwise hold readers back until its timeout. */
   async timeOutTransactions(): Promise<void> {
     await Promise.all(
-      this.#cluster
+      this.cluster
         .transactions()
         .filter(isOfService)
-        .map((each) => this.#cluster.timeOut(each)),
+        .map((each) => this.cluster.timeOut(each)),
     );
   }
 
@@ -196,9 +196,9 @@ export class Servers {
     const { journal } = this;
     const real = realKafka && (await forwardedCluster(realKafka));
     this.#broker = real ? null : new Broker(brokerSettings, Date.now());
-    this.#cluster = real ?? simulatedCluster(present(this.#broker, 'broker'));
-    this.#closers.push(() => this.#cluster.close());
-    const cluster = watchedCluster(this.#cluster, {
+    this.cluster = real ?? simulatedCluster(present(this.#broker, 'broker'));
+    this.#closers.push(() => this.cluster.close());
+    const cluster = watchedCluster(this.cluster, {
       view: journal.kafka,
       permission: (api) => this.#login.pass().then(() => (api === 'Fetch' ? this.fetches.pass() : undefined)),
       requested: () => journal.kafkaRequests++,

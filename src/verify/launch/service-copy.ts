@@ -166,8 +166,8 @@ export class ServiceCopy {
     return [...this.#running.values()].reduce((sum, running) => sum + running.processorTime(), 0);
   }
 
-  freeze(): void {
-    for (const running of this.#running.values()) running.signal('SIGSTOP');
+  freeze(only?: string): void {
+    for (const [name, running] of this.#running) if ((only ?? name) === name) running.signal('SIGSTOP');
   }
 
   thaw(): void {

@@ -17,6 +17,7 @@ import {
 
 const UNIQUE_VIOLATION = '23505';
 const seen = new Set();
+let pause;
 
 /** Repeats `work` until it succeeds, and only then commits the offset. */
 function commitAfter(work) {
@@ -26,10 +27,22 @@ function commitAfter(work) {
   };
 }
 
+/** After its first error it pauses beyond the session timeout. kafkajs sends no heartbeat inside a handler. */
+async function reserveWithPause(event) {
+  try {
+    await reserveOnce(event);
+  } catch (error) {
+    pause ??= sleep(6500);
+    await pause;
+    throw error;
+  }
+}
+
 /** Each mode handles an event, and calls `commit` to commit its offset. */
 export const consumers = {
   // Right.
   right: { handle: commitAfter(reserveOnce) },
+  'retry-after-pause': { handle: commitAfter(reserveWithPause) },
   lease: { handle: commitAfter(enqueue), tables: [stockTable, queueTable], start: startWorkers },
   'notes-starts': {
     handle: commitAfter(reserveOnce),
@@ -83,6 +96,7 @@ export const consumers = {
         .catch(() => console.error(`dropped ${event.id}`))
         .then(commit),
   },
+  'drop-after-pause': { handle: (event, commit) => retrying(() => reserveWithPause(event), 10).then(commit, commit) },
   // Each failed attempt leaves a file, by which a test can hold up its clock.
   'drop-aloud': {
     handle: (event, commit) =>

@@ -6,12 +6,12 @@ export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL });
 pool.on('error', () => {});
 pool.on('connect', (client) => client.on('error', () => {}));
 
-export async function transaction(work) {
+export async function transaction(work, commit = 'COMMIT') {
   const client = await pool.connect();
   try {
     await client.query('BEGIN');
     const result = await work(client);
-    await client.query('COMMIT');
+    await client.query(commit);
     client.release();
     return result;
   } catch (error) {

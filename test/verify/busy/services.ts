@@ -20,7 +20,7 @@ export function busy(command: string, input: readonly Input[], changed: Partial<
   const text = readFileSync(`${service.folder}/busy/schema.sql`, 'utf8');
   const processes = command.split(', ').map((each) => ({
     ...service.processes[0]!,
-    ...{ name: each.endsWith('-relay') ? 'relay' : 'shop', run: `exec "${process.execPath}" busy/run.mjs ${each}` },
+    ...{ name: each.includes('-relay') ? 'relay' : 'shop', run: `exec "${process.execPath}" busy/run.mjs ${each}` },
   }));
   return { ...service, setup: [{ kind: 'sql', files: [{ path: 'schema.sql', text }] }], processes, input, ...changed };
 }

@@ -149,6 +149,13 @@ export class Broker implements Endpoint {
     replies.flush(now);
   }
 
+  /** Turns session timeouts off or on, and restarts every session. A real broker has no such switch. */
+  setSessionExpiry(isOn: boolean, now: Instant): void {
+    const { coordinator } = this.#state;
+    coordinator.rebalancer.expiresSessions = isOn;
+    for (const group of coordinator.groups()) for (const member of group.members.values()) member.lastSeen = now;
+  }
+
   /**
    * Empties all partitions, whose offsets go on, and removes the committed offsets that `keeps` does not pick. No real
    * broker does the latter for a group with members.

@@ -56,7 +56,7 @@ export class GroupCoordinator {
         group.joinPhase?.deadline ?? null,
         group.syncDeadline,
         ...group.pendingMembers.values(),
-        ...[...group.members.values()].map(sessionDeadline),
+        ...(this.rebalancer.expiresSessions ? [...group.members.values()].map(sessionDeadline) : []),
       ]),
     );
   }

@@ -13,6 +13,8 @@ import type { Replies } from './replies.js';
  * phase all members must rejoin; in the sync phase they wait for the leader's assignment.
  */
 export class Rebalancer {
+  expiresSessions = true;
+
   constructor(
     readonly config: BrokerConfig,
     readonly emit: Emit,
@@ -22,7 +24,8 @@ export class Rebalancer {
   /** Fires the group's timers that are due. */
   tick(group: Group, now: Instant): void {
     for (const member of [...group.members.values()]) {
-      if (isDue(sessionDeadline(member), now)) this.remove(group, member, 'session-timeout', now);
+      if (this.expiresSessions && isDue(sessionDeadline(member), now))
+        this.remove(group, member, 'session-timeout', now);
     }
     for (const [memberId, deadline] of group.pendingMembers)
       if (deadline <= now) this.removePending(group, memberId, now);

@@ -75,6 +75,8 @@ export interface Cluster {
   members(): readonly GroupMember[];
   /** Removes a member at once, as the end of its session would. */
   expire(member: GroupMember): Promise<void>;
+  /** Only the simulated broker can turn session timeouts off. */
+  setSessionExpiry?(isOn: boolean): void;
   transactions(): readonly OpenTransaction[];
   /** Aborts a transaction at once and fences its producer, as the end of `transaction.timeout.ms` would. */
   timeOut(transaction: OpenTransaction): Promise<void>;

@@ -101,7 +101,20 @@ export class ChangeInjection extends Injection {
       ? this.#isTheChange(change) || (change.kind === 'commit' && !isBackground(change, this.stage.reference))
       : this.#isTheChange(change) && ++this.#seen === earlier + site.occurrence;
     if (isHit) this.#picked = change;
+    if (isHit && kind === 'kill-process')
+      this.#freezeVictim().catch((error: unknown) => this.stage.harness.fail(error));
     return isHit;
+  }
+
+  /**
+   * The kill follows the server's reply, but a NOTIFY or a fetch can wake the process earlier. So it is frozen before the
+   * write goes through. If no reply arrives, the write is waiting for that process, which must then continue.
+   */
+  async #freezeVictim(): Promise<void> {
+    const { harness, stall } = this.stage;
+    harness.first.copy.freeze(this.fault.process);
+    await harness.waitWhile(() => !this.hasFired, Math.max(stall, timing.stall));
+    if (!this.hasFired) harness.first.copy.thaw();
   }
 
   /** The proxy chooses the `sqlState` of an error, because it depends on the form of the commit. */
@@ -140,7 +153,10 @@ export class ChangeInjection extends Injection {
     const begun = journal.watched;
     const mayPause = () => Math.max(stall, timing.tail) + 2 * (this.#firedAt - begun);
     const isTrying = () => this.#isArmed && journal.watched - this.#firedAt < mayPause();
+    // If a slow consumer lost its session, Kafka would reject the offset commit that shows that it dropped the record.
+    harness.servers.cluster.setSessionExpiry?.(false);
     await harness.waitWhile(isTrying, Math.max(harness.service.patience, timing.outage));
+    harness.servers.cluster.setSessionExpiry?.(true);
     this.#isArmed = false;
   }
 }

@@ -47,7 +47,12 @@ async function awaitOthers({ harness, reference, stall, isFeeding }: Stage): Pro
   const { journal } = harness;
   const since = journal.happenings.length;
   const hasWorked = () => journal.happenings.slice(since).some(({ kind }) => kind === 'commit');
-  await harness.waitWhile(() => (isFeeding() || !hasWorked()) && journal.idleFor < stall, stall + timing.tail);
+  const mayStillWork = async () => {
+    if (journal.idleFor < stall) return isFeeding() || !hasWorked();
+    // A request that is open and not blocked is only slow.
+    return isFeeding() && !(await harness.servers.database?.hasBlockedSession());
+  };
+  await harness.waitWhile(mayStillWork, stall + timing.tail);
   await harness.waitWhile(() => journal.idleFor < 2 * reference.quietTime, 2 * reference.quietTime + timing.tail);
 }
 

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
 import pg from 'pg';
 import { pool, transaction } from '../database.mjs';
 import { publish } from '../kafka.mjs';
@@ -7,13 +8,13 @@ import { every } from '../loops.mjs';
 const queue = (db, body) => db.query('INSERT INTO outbox (payload) VALUES ($1)', [{ ...body, event_id: randomUUID() }]);
 const store = (db, { id, account, amount }, status) =>
   db.query('INSERT INTO payments VALUES ($1, $2, $3, $4)', [id, account, amount, status]);
-const place = (body) =>
+const place = (body, commit) =>
   transaction(async (db) => {
     await store(db, body, 'new');
     await queue(db, body);
     await db.query('NOTIFY outbox');
     return 201;
-  });
+  }, commit);
 const send = ({ payload }) => publish('out', payload.account, payload);
 const markSent = ({ id }) => pool.query('UPDATE outbox SET sent_at = now() WHERE id = $1', [id]);
 const unsent = async () =>
@@ -98,6 +99,13 @@ export const servers = {
         return 201;
       }),
   }),
+  // The second request reaches the database late.
+  'slow-overdraft': (isFixed) => ({
+    async request(body) {
+      if (body.id === 'e2') await sleep(5000);
+      return servers.overdraft(isFixed).request(body);
+    },
+  }),
   // A repeat is looked for with SELECT, and no key backs that up.
   repeat: (isFixed) => ({
     request: (body) =>
@@ -134,6 +142,7 @@ export const servers = {
   }),
   // The request hands its row to the relay's process by NOTIFY, and the relay's start looks for no older rows.
   'hand-over': () => ({ request: place }),
+  'late-commit-reply': () => ({ request: (body) => place(body, 'COMMIT; SELECT pg_sleep(1)') }),
   'hand-over-relay'(isFixed) {
     async function relay() {
       const client = new pg.Client({ connectionString: process.env.DATABASE_URL });

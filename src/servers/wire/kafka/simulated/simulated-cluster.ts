@@ -130,6 +130,10 @@ class SimulatedCluster implements Cluster {
       .flatMap(({ group, members }) => members.map(({ memberId, clientId }) => ({ group, memberId, clientId })));
   }
 
+  setSessionExpiry(isOn: boolean): void {
+    this.#time.run((now) => this.#broker.setSessionExpiry(isOn, now));
+  }
+
   async expire({ group, memberId }: GroupMember): Promise<void> {
     this.#time.run((now) => this.#broker.expireMember(group, memberId, now));
   }

@@ -1,0 +1,27 @@
+// Each service pauses where a busy machine could delay it. The pause must not change the verdict.
+
+import { describe, expect, test } from 'vitest';
+import { busy, requests, testTwins } from './busy/services.js';
+import { timeout, useOwnServer } from './own-server.js';
+import { shop } from './shop.js';
+
+describe.concurrent('a slow service', { tags: 'slow', timeout }, () => {
+  const { verdicts } = useOwnServer();
+
+  test.each([
+    { mode: 'drop-after-pause', verdict: 'lost' },
+    { mode: 'retry-after-pause', verdict: 'same' },
+  ])('that pauses beyond its Kafka session timeout in an outage: $mode', async ({ mode, verdict }) => {
+    expect(await verdicts(shop(mode, { patience: 3000 }), 'outage-1')).toEqual({ [verdict]: 'outage-1' });
+  });
+
+  test.each([
+    { relay: 'hand-over-relay', verdict: 'half-done lost' },
+    { relay: 'hand-over-relay fixed', verdict: 'same' },
+  ])('whose relay is notified long before the reply to COMMIT: $relay', async ({ relay, verdict }) => {
+    const service = busy(`${relay}, late-commit-reply`, requests().slice(0, 1), { patience: 3000 });
+    expect(await verdicts(service, 'process-1')).toEqual({ [verdict]: 'process-1' });
+  });
+
+  testTwins(verdicts, [['slow-overdraft', requests(), 'race-1', 'doubled']]);
+});
