@@ -20,7 +20,7 @@ export function takeAsset(name: string): Bytes {
   return bytes;
 }
 
-const isArchive = (path: string) => /^dist\/servers\/postgres\/data-.*\.tar$/.test(path);
+const isArchive = (path: string) => path.endsWith('.tar');
 
 function read(path: string): Bytes {
   if (isArchive(path)) return takeAsset('data.tar.gz');
