@@ -32,7 +32,7 @@ jobs:
         with:
           go-version-file: examples/service-go/go.mod
           cache-dependency-path: examples/*/go.sum
-      - if: matrix.part == 'verify'
+      - if: matrix.part == 'verify' || matrix.part == 'package'
         name: Allow the user namespaces that --isolate needs
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run ${{ matrix.part }}

@@ -5,10 +5,12 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
+import { globSync } from 'tinyglobby';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { examples, goModuleFiles, serviceFiles } from '../../src/cli/commands/new/examples.js';
 import { springFiles } from '../outside/services/services.js';
-import { cli, type Ended, ended } from '../support/cli.js';
+import { type Ended, ended } from '../support/cli.js';
+import { pack, userEnv } from '../support/npm.js';
 import { importsOf } from './tidy/imports.js';
 import { isPackage, packageOf } from './tidy/rules.js';
 import { readSources } from './tidy/source.js';
@@ -18,10 +20,7 @@ const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-package-'));
 
 /** Runs a command as a user would, without the environment of the test runner. */
 function run(command: string, args: readonly string[], cwd: string): Promise<Ended> {
-  const env = Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/^(VITEST|TEST$|NODE_ENV$)/.test(name)),
-  );
-  return ended(spawn(command, args, { cwd, env: { ...env, CI: 'true' }, stdio: ['ignore', 'pipe', 'pipe'] }));
+  return ended(spawn(command, args, { cwd, env: { ...userEnv, CI: 'true' }, stdio: ['ignore', 'pipe', 'pipe'] }));
 }
 
 /** The same for a development tool of this repository. */
@@ -65,12 +64,7 @@ async function install(): Promise<void> {
 let tarball: string;
 let files: string[];
 beforeAll(async () => {
-  // The code is already built, and a rebuild would remove files that other tests are using.
-  const packed = await run('npm', ['pack', '--ignore-scripts', '--json', '--pack-destination', folder], root);
-  expect(packed.code, packed.err).toBe(0);
-  tarball = join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz')) ?? '');
-  const [{ files: listed }] = JSON.parse(packed.out) as [{ files: { path: string }[] }];
-  files = listed.map(({ path }) => path);
+  ({ tarball, files } = await pack(folder));
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -86,6 +80,11 @@ describe('the packed package', () => {
       'dist/types/simulator/trace',
     ]);
     expect(files.filter((path) => /^(test|src|out)\//.test(path))).toEqual([]);
+  });
+
+  test('includes everything that the build writes for it, and all lessons', () => {
+    const needed = globSync(['bin', 'dist', 'scenarios', 'trials', 'course.yaml'], { cwd: root });
+    expect(needed.filter((path) => !files.includes(path))).toEqual([]);
   });
 
   test('includes every page of the docs', () => {
@@ -154,20 +153,9 @@ describe('the packed package', () => {
 describe('in a project', { tags: 'slow' }, () => {
   beforeAll(installed);
 
-  test('the command works', async () => {
-    // The example below shows that PostgreSQL starts in the project.
-    const { code, out, err } = await run('npm', ['exec', '--', 'inbox-sim', 'show', 'duplicate-900'], project);
-    expect({ code, out, err }).toEqual({ code: 0, out: (await cli(['show', 'duplicate-900'])).out, err: '' });
-  });
-
   test('the schemas are at the exported paths', async () => {
     const schema = readFileSync(join(project, 'node_modules/inbox-sim/dist/trace.schema.json'), 'utf8');
     expect((JSON.parse(schema) as { title: string }).title).toBe('A run of inbox-sim');
-    // The first line of a new scenario points an editor to the schema of the installed package.
-    const made = await run('node_modules/.bin/inbox-sim', ['new', 'own', '--template', 'program'], project);
-    expect({ code: made.code, err: made.err }).toEqual({ code: 0, err: '' });
-    const [first] = readFileSync(join(project, 'own.yaml'), 'utf8').split('\n');
-    expect(first).toBe('# yaml-language-server: $schema=./node_modules/inbox-sim/dist/scenario.schema.json');
     const exported = fileURLToPath(import.meta.resolve('inbox-sim/scenario.schema.json'));
     expect(exported).toBe(join(root, 'dist/scenario.schema.json'));
     expect(fileURLToPath(import.meta.resolve('inbox-sim/service.schema.json'))).toBe(

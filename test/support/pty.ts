@@ -7,13 +7,14 @@ export class OnTerminal extends Terminal {
   readonly #pty: ReturnType<typeof spawn>;
   readonly #ended: Promise<number>;
 
-  constructor(args: readonly string[], options: TerminalOptions) {
+  constructor(args: readonly string[], options: TerminalOptions, script = bin) {
     super();
     const { cwd, columns = 80 } = options;
     const env = terminalEnvironment(options);
-    this.#pty = spawn(process.execPath, [bin, ...args], { cols: columns, rows: 24, cwd, env });
+    this.#pty = spawn(process.execPath, [script, ...args], { cols: columns, rows: 24, cwd, env });
     this.#pty.onData((text) => this.see(text));
     this.#ended = new Promise((resolve) => this.#pty.onExit(({ exitCode }) => resolve(exitCode)));
+    void this.#ended.then(() => this.close());
   }
 
   press(keys: string): void {

@@ -22,6 +22,7 @@ export function terminalEnvironment({ cwd, state = cwd, env }: TerminalOptions):
 export abstract class Terminal {
   #shown = '';
   #raw = '';
+  #isClosed = false;
   #waiting: (() => void) | null = null;
 
   abstract press(keys: string): void;
@@ -32,9 +33,15 @@ export abstract class Terminal {
     this.#waiting?.();
   }
 
+  protected close(): void {
+    this.#isClosed = true;
+    this.#waiting?.();
+  }
+
   /** Waits for `pattern`, and returns the output since the last call, without colours and with LF line endings. */
   async shown(pattern: RegExp): Promise<string> {
     while (!pattern.test(plain(this.#shown))) {
+      if (this.#isClosed) throw new Error(`The program ended without printing ${pattern}:\n${plain(this.#shown)}`);
       await new Promise<void>((resolve) => {
         this.#waiting = resolve;
       });

@@ -1,18 +1,15 @@
 // Runs only through main.mjs, because `npm test` must not need Go, Python or Java.
 
-import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { examples } from '../../../src/cli/commands/new/examples.js';
-import { splitAtHandler } from '../../../src/cli/commands/new/templates/homework.js';
 import type { ExampleName } from '../../../src/cli/commands/new/templates/template.js';
 import { mistakes } from '../../../src/output/wording/en/mistakes.js';
 import { gradedLessons, trials } from '../../../src/simulator/grade/lessons.js';
 import { codeBlocks, readText } from '../../project/docs/pages.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { edits } from './edits.js';
-import { buildProject, inboxSim, newHomework, type Project, prepare } from './project.js';
+import { buildProject, inboxSim, newHomework, type Project, prepare, solveHomework } from './project.js';
 
 const { folder, languages, parts } = JSON.parse(process.env.INBOX_SIM_CLIENTS!) as {
   folder: string;
@@ -26,7 +23,6 @@ function projectOf(language: ExampleName): Promise<Project> {
   return projects.get(language)!;
 }
 
-/** Leaves out a part instead of skipping it, because `.ci/run` counts a skipped test as failed. */
 function part(name: string, define: (language: ExampleName) => void): void {
   if (parts.includes(name)) describe(name, () => languages.forEach(define));
 }
@@ -91,11 +87,7 @@ part('homework', (language) => {
     const check = async () => inboxSim(cwd, 'check', await prepare(cwd, printed), 'commit-lost-in-network');
     const failed = await check();
     expect(failed).toMatchObject({ code: 1, out: expect.stringContaining('The handler is not written yet') });
-    const { handler } = examples[language];
-    const path = join(cwd, 'history', handler);
-    const { before, signature, after } = splitAtHandler(language, readFileSync(path, 'utf8'));
-    const { body } = splitAtHandler(language, readText(`examples/${language}/${handler}`));
-    writeFileSync(path, [...before, signature, ...body, ...after].join('\n'));
+    solveHomework(join(cwd, 'history'), language);
     expect(await check()).toMatchObject({ code: 0, err: '' });
   });
 });

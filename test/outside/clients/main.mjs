@@ -40,13 +40,11 @@ The Kafka port:
   part        kafka
   clients     ${listed(clientNames)}
   broker      simulated (the default), real (a Kafka from Maven),
-              forwarded (that Kafka through serve --kafka)
-
-  --json FILE also write vitest's results to this file`;
+              forwarded (that Kafka through serve --kafka)`;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { dir: { type: 'string' }, json: { type: 'string' }, help: { type: 'boolean', short: 'h' } },
+  options: { dir: { type: 'string' }, help: { type: 'boolean', short: 'h' } },
 });
 const [exampleWords, kafkaWords] = [
   [...EXAMPLES, ...exampleParts],
@@ -92,7 +90,6 @@ const selection = {
   commands,
   brokers: kinds.map((kind) => ({ kind, address: kafka?.brokers })),
 };
-const json = values.json ? ['--reporter=json', `--outputFile.json=${resolve(values.json)}`] : [];
 const { status } = spawnSync(
   process.execPath,
   [
@@ -103,7 +100,6 @@ const { status } = spawnSync(
     '--config',
     'test/outside/clients/vitest.config.ts',
     '--reporter=verbose',
-    ...json,
   ],
   {
     cwd: fileURLToPath(new URL('../../../', import.meta.url)),

@@ -1,7 +1,10 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { examples } from '../../../src/cli/commands/new/examples.js';
+import { splitAtHandler } from '../../../src/cli/commands/new/templates/homework.js';
 import type { ExampleName } from '../../../src/cli/commands/new/templates/template.js';
+import { readText } from '../../project/docs/pages.js';
 import { type Ended, ended, program } from '../../support/cli.js';
 import { applyEdit, type Edit } from './edits.js';
 
@@ -49,6 +52,15 @@ export async function newHomework(cwd: string, language: ExampleName): Promise<s
   mkdirSync(cwd, { recursive: true });
   const args = ['new', '--template', `homework-${language}`, '--lang', 'ru'];
   return outputOf('inbox-sim new', await program(args, { cwd, env: ownEnv }));
+}
+
+/** Puts the body of the example's handler into the homework in `folder`. */
+export function solveHomework(folder: string, language: ExampleName): void {
+  const { handler } = examples[language];
+  const path = join(folder, handler);
+  const { before, signature, after } = splitAtHandler(language, readFileSync(path, 'utf8'));
+  const { body } = splitAtHandler(language, readText(`examples/${language}/${handler}`));
+  writeFileSync(path, [...before, signature, ...body, ...after].join('\n'));
 }
 
 /** @throws if the command fails. */

@@ -15,7 +15,6 @@ const usage = `Usage: npm run services -- [name...] [option...] [flag of verify.
   --build     only build
   --dir DIR   keep the builds and the reports here
               (default: ${cache})
-  --json FILE also write vitest's results to this file
 Other flags go to inbox-sim verify, such as --kafka HOST:PORT.`;
 
 const args = process.argv.slice(2);
@@ -30,8 +29,7 @@ const wantsHelp = (take('--help', 0) ?? take('-h', 0)) !== undefined;
 const repeat = Number(take('--repeat') ?? 1);
 const isBuildOnly = take('--build', 0) !== undefined;
 const folder = take('--dir') ?? cache;
-const jsonFile = take('--json');
-if (wantsHelp || !Number.isInteger(repeat) || repeat < 1 || folder === '' || jsonFile === '') {
+if (wantsHelp || !Number.isInteger(repeat) || repeat < 1 || folder === '') {
   console.error(usage);
   process.exit(wantsHelp ? 0 : 2);
 }
@@ -39,17 +37,9 @@ const firstFlag = args.findIndex((word) => word.startsWith('-'));
 const flags = firstFlag < 0 ? [] : args.splice(firstFlag);
 
 const selection = { folder: resolve(folder), names: args, repeat, isBuildOnly, flags };
-const json = jsonFile ? ['--reporter=json', `--outputFile.json=${resolve(jsonFile)}`] : [];
 const { status } = spawnSync(
   process.execPath,
-  [
-    'node_modules/vitest/vitest.mjs',
-    'run',
-    '--config',
-    'test/outside/services/vitest.config.ts',
-    '--reporter=verbose',
-    ...json,
-  ],
+  ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/outside/services/vitest.config.ts', '--reporter=verbose'],
   {
     cwd: fileURLToPath(new URL('../../../', import.meta.url)),
     stdio: 'inherit',

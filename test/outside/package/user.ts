@@ -1,0 +1,65 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { expect, onTestFinished } from 'vitest';
+import type { Ended } from '../../support/cli.js';
+import { runInShell, userEnv } from '../../support/npm.js';
+import { OnTerminal } from '../../support/pty.js';
+
+/** A user's shell in `cwd`, where `inbox-sim` is the command that is installed in `project`. */
+export class User {
+  readonly #env: NodeJS.ProcessEnv;
+
+  constructor(
+    readonly project: string,
+    readonly cwd = project,
+  ) {
+    mkdirSync(cwd, { recursive: true });
+    // npm has added the development tools of this checkout to PATH.
+    const system = (userEnv.PATH ?? '').split(delimiter).filter((folder) => !folder.includes('node_modules'));
+    const PATH = [join(project, 'node_modules/.bin'), ...system].join(delimiter);
+    this.#env = { ...userEnv, PATH, LC_ALL: 'C.UTF-8', INBOX_SIM_LANG: 'en', XDG_STATE_HOME: join(cwd, '.state') };
+  }
+
+  /** Installs a tarball or a git URL into a new project. */
+  static async install(project: string, source: string): Promise<User> {
+    const user = new User(project);
+    user.write('package.json', '{}');
+    await user.run(`npm install --omit=dev --no-audit --no-fund --prefer-offline "${source}"`);
+    return user;
+  }
+
+  inFolder(name: string): User {
+    return new User(this.project, this.path(name));
+  }
+
+  path(name: string): string {
+    return join(this.cwd, name);
+  }
+
+  read(name: string): string {
+    return readFileSync(this.path(name), 'utf8');
+  }
+
+  write(name: string, text: string): void {
+    writeFileSync(this.path(name), text);
+  }
+
+  attempt(command: string, input = ''): Promise<Ended> {
+    return runInShell(command, this.cwd, this.#env, input);
+  }
+
+  /** Returns the standard output of a command that must succeed. */
+  async run(command: string, input = ''): Promise<string> {
+    const { code, out, err } = await this.attempt(command, input);
+    expect(code, `${command}\n${out}${err}`).toBe(0);
+    return out;
+  }
+
+  /** Starts inbox-sim on a terminal. It is killed when the test ends. */
+  start(...args: string[]): OnTerminal {
+    const script = join(this.project, 'node_modules/.bin/inbox-sim');
+    const terminal = new OnTerminal(args, { cwd: this.cwd, env: { PATH: this.#env.PATH } }, script);
+    onTestFinished(() => terminal.kill());
+    return terminal;
+  }
+}
