@@ -1,7 +1,12 @@
 import { availableParallelism } from 'node:os';
+import { fileURLToPath } from 'node:url';
+import { convertPathToPattern } from 'tinyglobby';
 import { configDefaults, defineConfig, mergeConfig, type TestUserConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { projectConfig, rootOptions } from './test/support/base-config.js';
+import { buildInputs } from './test/support/fresh-build.js';
+
+const root = convertPathToPattern(fileURLToPath(new URL('.', import.meta.url)));
 
 /** The files that verify running services in real time. */
 const verifications = [
@@ -55,8 +60,16 @@ const projects: TestUserConfig[] = [
 ];
 
 export default defineConfig({
+  server: { watch: { ignored: [`${root}{out,dist}/**`] } },
   test: {
     ...rootOptions,
+    // vitest does not see which tests depend on a source file, so a change reruns all that the filter selects.
+    forceRerunTriggers: buildInputs.map((pattern) => `${root}${pattern}`),
+    coverage: {
+      include: ['out/**/*.js'],
+      exclude: ['out/build.js', 'out/build/**'],
+      reporter: ['text-summary', 'html'],
+    },
     sequence: { sequencer: SlowestFirst },
     projects: projects.map((test, index) =>
       mergeConfig(projectConfig, { test: { ...test, sequence: { groupOrder: index + 1 } } }),

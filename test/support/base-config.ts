@@ -4,6 +4,9 @@ import { defineConfig, mergeConfig, type Plugin } from 'vitest/config';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
+/** vitest maps coverage back to the sources only for the modules that it loads itself, which is slower. */
+const external = !process.argv.includes('--coverage');
+
 /** Tests import the sources for their types, but run the built code, which Node loads without a transform. */
 const builtSources: Plugin = {
   name: 'built-sources',
@@ -13,7 +16,7 @@ const builtSources: Plugin = {
     const path = relative(root, resolve(dirname(importer), source));
     // The build keeps only a bundle of the page, so its tests run the sources.
     if (path.startsWith(join('src', 'page', sep))) return null;
-    return path.startsWith(`src${sep}`) ? { id: join(root, 'out', path.slice(4)), external: true } : null;
+    return path.startsWith(`src${sep}`) ? { id: join(root, 'out', path.slice(4)), external } : null;
   },
 };
 
@@ -30,12 +33,12 @@ export const projectConfig = defineConfig({
   plugins: [builtSources],
   test: {
     tags,
-    server: { deps: { external: [/\/(?:out|dist)\/(?:[\w-]+\/)*[\w-]+\.js$/] } },
+    server: { deps: { external: external ? [/\/out\/(?:[\w-]+\/)*[\w-]+\.js$/] : [] } },
     // Every core has a worker, so helper threads of the garbage collector would only add work.
     execArgv: ['--enable-source-maps', '--single-threaded-gc'],
     // Loading all modules for each file would take longer than most tests, so the files of a worker share its process.
     isolate: false,
-    setupFiles: ['test/support/own-memory.ts'],
+    setupFiles: ['test/support/require-build.ts', 'test/support/own-memory.ts'],
     // Only a hung test should reach these, also on a slow machine.
     testTimeout: 180_000,
     hookTimeout: 180_000,

@@ -1,11 +1,17 @@
 // Global setup. The tests run the build output, so every run, also in watch mode, first rebuilds it if it is stale.
 
-import { execSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import type { TestProject } from 'vitest/node';
+
+declare module 'vitest' {
+  interface ProvidedContext {
+    hasBuildFailed: boolean;
+  }
+}
 
 export const buildInputs = ['src/**', 'scenarios/**/*.yaml', 'course.yaml', 'package*.json', 'tsconfig.json'];
 
@@ -16,20 +22,32 @@ function hashInputs(root: string): string {
   return hash.digest('hex');
 }
 
-/** @throws if the build fails. */
-export function buildIfStale(root: string): void {
+/** Returns false if the build fails. */
+function buildIfStale(root: string): boolean {
   const stampFile = join(root, 'out/.stamp');
   const inputs = hashInputs(root);
   // The times reveal a build that ran without us, possibly from other sources.
   const modified = (file: string) => statSync(join(root, file), { throwIfNoEntry: false })?.mtimeMs;
   const stamp = () => JSON.stringify([inputs, modified('out/index.js'), modified('dist/node/index.js')]);
-  if (existsSync(stampFile) && readFileSync(stampFile, 'utf8') === stamp()) return;
-  execSync('npm run build', { cwd: root, stdio: ['ignore', 2, 2], timeout: 10 * 60_000 });
-  writeFileSync(stampFile, stamp());
+  if (existsSync(stampFile) && readFileSync(stampFile, 'utf8') === stamp()) return true;
+  const { status } = spawnSync('npm run build', {
+    cwd: root,
+    shell: true,
+    stdio: ['ignore', 2, 2],
+    timeout: 10 * 60_000,
+  });
+  if (status === 0) writeFileSync(stampFile, stamp());
+  return status === 0;
 }
 
 export default function setup(project: TestProject): void {
-  const build = () => buildIfStale(project.config.root);
+  const { root, watch } = project.config;
+  const build = () => {
+    const hasFailed = !buildIfStale(root);
+    // An exception would end watch mode. There, require-build.ts fails the tests instead.
+    if (hasFailed && !watch) throw new Error('The build failed.');
+    project.provide('hasBuildFailed', hasFailed);
+  };
   build();
   project.onTestsRerun(build);
 }
