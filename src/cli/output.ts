@@ -7,13 +7,13 @@ import {
   readlinkSync,
   realpathSync,
   renameSync,
-  rmSync,
   statSync,
   writeSync,
 } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { UsageError } from '../app/errors.js';
 import { fileErrorText, words } from '../app/words.js';
+import { removeFile } from '../common/platform/node/remove.js';
 import { escapeCiCommands, visible } from '../common/text/visible.js';
 
 /** The destination of a command's result: stdout or a file. */
@@ -74,7 +74,7 @@ export function fileOutput(path: string): Output<string | Uint8Array> {
   };
   const abandon = () => {
     close();
-    if (!isDirect) rmSync(target, { force: true });
+    if (!isDirect) removeFile(target);
   };
   // The temporary file was opened only to test write access. Remove it now, so that a signal leaves nothing behind;
   // `finish` creates it again.

@@ -1,9 +1,10 @@
 import { randomBytes } from 'node:crypto';
-import { chmodSync, chownSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, chownSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { UsageError } from '../../app/errors.js';
 import { fileErrorText, words } from '../../app/words.js';
+import { removeRecursively } from '../../common/platform/node/remove.js';
 import { Keeper } from '../../common/processes/keeper.js';
 import { visible } from '../../common/text/visible.js';
 import { markKnown } from '../../servers/postgres/server/connect-time.js';
@@ -102,7 +103,7 @@ function createFolder(password: string, user: ServerUser | null): Pick<ServerPla
     }
     return { folder, data, passwordFile };
   } catch (error) {
-    if (folder !== null) rmSync(folder, { recursive: true, force: true });
+    if (folder !== null) removeRecursively(folder);
     throw new UsageError(words().server.local.noFolder(visible(parent), fileErrorText(error)));
   }
 }

@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, openSync, readFileSync, rmSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, unlinkSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import type { KeeperJob } from '../../common/processes/keeper.js';
@@ -60,7 +60,8 @@ class ServerJob implements KeeperJob {
     if (installation.majorVersion >= 16) options.push('--set=scram_iterations=1');
     for (const locale of characterLocales) {
       const format = ['--encoding=UTF8', '--locale=C', `--lc-ctype=${locale}`, '--wal-segsize=1'];
-      if (await this.#run('initdb', [`--pgdata=${data}`, ...options, ...format], ending)) return rmSync(passwordFile);
+      if (await this.#run('initdb', [`--pgdata=${data}`, ...options, ...format], ending))
+        return unlinkSync(passwordFile);
       if (!this.#logText().includes('invalid locale')) break;
     }
     throw this.#failureOf('initdb');

@@ -1,10 +1,11 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
+import { removeRecursively } from '../platform/node/remove.js';
 import type { ProcessTree, TreeRoot } from './process-tree.js';
 
 /** What the keeper's process gets on its command line, so it must hold no secret. */
@@ -127,7 +128,7 @@ export class Keeper {
 
 export function removeFolder(folder: string | null | undefined): void {
   try {
-    if (folder) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+    if (folder) removeRecursively(folder, 5);
   } catch {
     // A leftover folder must not fail the run.
   }

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import type { Texts } from '../../../app/challenge/mended.js';
+import { removeFile } from '../../../common/platform/node/remove.js';
 import { isObject } from '../../../simulator/course/progress.js';
 import type { Part } from '../../../simulator/scenario/challenge.js';
 import { statePath, writeState } from '../../files/state-folder.js';
@@ -53,7 +54,7 @@ export class Draft {
     try {
       if (this.isChanged)
         writeState(this.path, { version: 1, texts: this.texts, followsSolution: this.followsSolution });
-      else rmSync(this.path, { force: true });
+      else removeFile(this.path);
       this.isSaved = true;
     } catch {
       this.isSaved = false;

@@ -1,11 +1,12 @@
 // The student's own editor, on a file that has only the parts to change.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { asTyped, type Texts } from '../../../app/challenge/mended.js';
 import { decodeText } from '../../../common/base/encoding.js';
+import { removeRecursively } from '../../../common/platform/node/remove.js';
 import { shellWord } from '../../../common/text/visible.js';
 
 const noteMark = '--|';
@@ -31,7 +32,7 @@ export function editInFile(editor: string, notes: readonly string[], texts: Text
   } catch {
     return null;
   } finally {
-    if (folder) rmSync(folder, { recursive: true, force: true });
+    if (folder) removeRecursively(folder);
   }
 }
 

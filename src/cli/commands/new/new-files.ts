@@ -1,5 +1,6 @@
-import { closeSync, lstatSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, lstatSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { removeRecursively } from '../../../common/platform/node/remove.js';
 import { withWriteError } from '../../output.js';
 
 export interface NewFile {
@@ -14,7 +15,7 @@ export interface NewFile {
 export function createFiles(files: readonly NewFile[]): () => void {
   const created: string[] = [];
   const remove = () => {
-    for (const path of created) rmSync(path, { recursive: true, force: true });
+    for (const path of created) removeRecursively(path);
   };
   const createFolder = (folder: string) => {
     if (isTaken(folder)) return;

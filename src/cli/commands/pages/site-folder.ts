@@ -1,4 +1,4 @@
-import { lstatSync, mkdirSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
+import { lstatSync, mkdirSync, readdirSync, readFileSync, rmdirSync, unlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
@@ -79,7 +79,7 @@ async function write(folder: string, path: string, content: Content): Promise<vo
 /** Also removes the folders that become empty. */
 function remove(folder: string, path: string): void {
   withWriteError(join(folder, path), () => {
-    rmSync(join(folder, path));
+    unlinkSync(join(folder, path));
     for (let parent = dirname(path); readdirSync(join(folder, parent)).length === 0; parent = dirname(parent))
       rmdirSync(join(folder, parent));
   });

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, unlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { parseFile } from '../../../app/load.js';
@@ -89,7 +89,7 @@ export function findObsoleteSnapshots(files: readonly SuiteFile[]): ObsoleteSnap
 export function removeSnapshots(snapshots: readonly ObsoleteSnapshot[]): void {
   for (const { name, path } of snapshots) {
     try {
-      rmSync(path);
+      unlinkSync(path);
     } catch (error) {
       throw new UsageError(words().cannotWrite(visible(name), fileErrorText(error)));
     }
