@@ -1,7 +1,7 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import type { Writable } from 'node:stream';
 import { Keeper, removeFolder } from '../../common/processes/keeper.js';
-import { groupOf, ProcessTree } from '../../common/processes/process-tree.js';
+import { groupOf, killMilliseconds, ProcessTree } from '../../common/processes/process-tree.js';
 import { goBuildFolder } from './go-build-folder.js';
 
 export interface ProcessExit {
@@ -23,12 +23,13 @@ let sharedKeeper: Keeper | undefined;
 /** A shell command with all the processes that it starts, such as the binary behind `go run`. */
 export class ProcessGroup {
   readonly child: ChildProcessWithoutNullStreams;
-  /** Resolves once the command has ended and its output has been read. */
+  /** Resolves once the command has ended and its output has been read, or when {@link kill} times out. */
   readonly ended: Promise<ProcessExit>;
   readonly #keeper: Keeper;
   readonly #buildFolder: string | null;
   /** Null once the group has been killed. */
   #tree: ProcessTree | null = null;
+  #startKillTimeout = () => {};
 
   constructor(command: string, programEnv: NodeJS.ProcessEnv, cwd: string | undefined) {
     sharedKeeper ??= new Keeper();
@@ -58,12 +59,19 @@ export class ProcessGroup {
         this.#forget();
         resolve({ code, signal });
       };
+      this.#startKillTimeout = () => {
+        timer = setTimeout(() => {
+          child.unref();
+          end(null, 'SIGKILL');
+        }, killMilliseconds);
+      };
       child.on('error', () => end(null, null));
       child.on('close', end);
       child.on('exit', (code, signal) => {
         // Windows may already have given the id to another process.
         if (isWindows) this.#forget();
         this.kill();
+        clearTimeout(timer);
         timer = setTimeout(end, closeMilliseconds, code, signal);
       });
     });
@@ -71,6 +79,7 @@ export class ProcessGroup {
 
   kill(): void {
     this.#tree?.signal('SIGKILL');
+    if (this.#tree) this.#startKillTimeout();
     // The simulator may exit before it sees the group end.
     this.#forget();
   }

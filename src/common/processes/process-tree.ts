@@ -28,7 +28,9 @@ interface Entry {
 
 const pollMilliseconds = 5;
 /** After SIGKILL, only a process that hangs in the kernel takes longer. */
-const killMilliseconds = 5000;
+export const killMilliseconds = 5000;
+/** The timeout for a system tool, such as `taskkill`. */
+const toolMilliseconds = 5000;
 /** A process may fork between the search and the signal, so the search is repeated. */
 const searchRounds = 10;
 
@@ -54,7 +56,10 @@ export class ProcessTree {
   /** Each process gets the signal once. On Windows, any signal kills. */
   signal(signal: NodeJS.Signals): void {
     if (process.platform === 'win32') {
-      spawnSync('taskkill', ['/pid', String(this.root.pid), '/t', '/f'], { stdio: 'ignore', windowsHide: true });
+      const options = { stdio: 'ignore', windowsHide: true, timeout: toolMilliseconds } as const;
+      const { status } = spawnSync('taskkill', ['/pid', String(this.root.pid), '/t', '/f'], options);
+      // The fallback reaches only the root. Its children then see the end of their standard input.
+      if (status !== 0) send(this.root.pid, 'SIGKILL');
       return;
     }
     // Search first: a child cannot be traced to a parent that has died.
