@@ -26,6 +26,7 @@ interface Entry {
   readonly hasEnded: boolean;
 }
 
+const tickMilliseconds = 10;
 const pollMilliseconds = 5;
 /** After SIGKILL, only a process that hangs in the kernel takes longer. */
 export const killMilliseconds = 5000;
@@ -77,9 +78,14 @@ export class ProcessTree {
     }
   }
 
-  /** In milliseconds; 0 on a system without `/proc`, whose tick is 10 ms. */
+  /** In milliseconds. Without `/proc`, as on macOS, it counts only the running members of the process group. */
   processorTime(): number {
-    return this.#search().reduce((sum, { used }) => sum + 10 * used, 0);
+    if (this.root.started !== null) return this.#search().reduce((sum, { used }) => sum + tickMilliseconds * used, 0);
+    const { stdout } = spawnSync('ps', ['-A', '-o', 'pgid=', '-o', 'time='], {
+      encoding: 'utf8',
+      timeout: toolMilliseconds,
+    });
+    return sumProcessorTime(stdout ?? '', this.root.pid);
   }
 
   /** Sends SIGKILL at once, and resolves when the processes have let go of their ports. */
@@ -127,6 +133,18 @@ export class ProcessTree {
     this.#members = [...found];
     return this.#members;
   }
+}
+
+/** In milliseconds. Each line of `ps` has a group and a time: `M:SS.ss` on macOS, `[D-]HH:MM:SS` on Linux. */
+export function sumProcessorTime(psOutput: string, group: number): number {
+  let total = 0;
+  for (const line of psOutput.split('\n')) {
+    const [id, time = ''] = line.trim().split(/\s+/);
+    if (Number(id) !== group) continue;
+    const [seconds = 0, minutes = 0, hours = 0, days = 0] = time.split(/[-:]/).map(Number).reverse();
+    total += ((days * 24 + hours) * 60 + minutes) * 60 + seconds;
+  }
+  return Math.round(total * 1000);
 }
 
 /** Whether there is such a process or, for a negative number, such a group. */

@@ -1,0 +1,19 @@
+import { spawn } from 'node:child_process';
+import { expect, onTestFinished, test } from 'vitest';
+import { groupOf, ProcessTree, sumProcessorTime } from '../../../src/common/processes/process-tree.js';
+
+test('the ps time formats of macOS and Linux are summed for one process group', () => {
+  expect({
+    macOs: sumProcessorTime('   70   0:01.25\n  170   9:00.00\n   70 100:00.50\n', 70),
+    linux: sumProcessorTime('70 00:01:02\n70 1-01:00:00\n', 70),
+    none: sumProcessorTime('', 70),
+  }).toEqual({ macOs: 6_001_750, linux: 90_062_000, none: 0 });
+});
+
+test.skipIf(process.platform === 'win32')('a busy process has processor time without /proc', async () => {
+  const child = spawn(process.execPath, ['-e', 'while (process.uptime() < 30);'], { detached: true, stdio: 'ignore' });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  // This root has no start time, like every root on a system without /proc.
+  const tree = new ProcessTree(groupOf(child.pid!, 'mark'));
+  await expect.poll(() => tree.processorTime(), { timeout: 20_000, interval: 250 }).toBeGreaterThan(0);
+});
