@@ -12,6 +12,7 @@ import { entriesOf } from '../simulator/course/course.js';
 import { ownCourse, resolveLesson } from '../simulator/course/current-course.js';
 import { trials } from '../simulator/grade/lessons.js';
 import { kindOfFile } from '../simulator/scenario/expand/definitions.js';
+import { expandWindowsWildcards } from './files/wildcards.js';
 
 /**
  * Expands folders and glob patterns into files, without duplicates. Any other target, such as a lesson id or a missing
@@ -22,7 +23,7 @@ export function expandTargets(targets: readonly string[], others: 'skip' | 'keep
   const own = ownCourse();
   if (targets.length === 0) return (own ? entriesOf(own.course) : catalogue()).map(({ id }) => resolveLesson(id));
   const files = new Map<string, string>();
-  for (const path of targets.map(resolveLesson).flatMap(expandTarget)) {
+  for (const path of targets.map(resolveLesson).flatMap(expandWindowsWildcards).flatMap(expandTarget)) {
     const realPath = existsSync(path) ? realpathSync(path) : path;
     if (!files.has(realPath)) files.set(realPath, path);
   }
@@ -50,8 +51,10 @@ function kindAt(path: string): ReturnType<typeof kindOfFile> {
 
 function expandTarget(path: string): string[] {
   if (existsSync(path)) return statSync(path).isDirectory() ? expandFolder(path) : [path];
-  if (!isDynamicPattern(path)) return [path];
-  const found = globSync(path, { ignore: '**/node_modules/**', expandDirectories: false });
+  // A backslash would escape the next character of the pattern.
+  const pattern = process.platform === 'win32' ? path.replaceAll('\\', '/') : path;
+  if (!isDynamicPattern(pattern)) return [path];
+  const found = globSync(pattern, { ignore: '**/node_modules/**', expandDirectories: false });
   if (found.length === 0) throw new UsageError(words().nothingMatches(visible(path)));
   return found.sort();
 }

@@ -8,6 +8,7 @@ import { ownCourse, resolveLesson } from '../../../simulator/course/current-cour
 import { gradedLessons, trials } from '../../../simulator/grade/lessons.js';
 import { advisedCommand } from '../../advised-command.js';
 import { startEngines } from '../../engine.js';
+import { expandWindowsWildcards } from '../../files/wildcards.js';
 import { expandTargets, isYaml } from '../../scenario-paths.js';
 import { languageOf } from '../../terminal/terminal.js';
 import type { CheckFlags } from './check-flags.js';
@@ -19,7 +20,7 @@ export async function check(command: string, named: readonly string[], flags: Ch
   const lang = languageOf(flags.lang, process.stdout, process.env);
   if (command.trim() === '' || isLesson(command) || (isYaml(command) && !/\s/.test(command)))
     throw new UsageError(words().grade.noCommand);
-  const targets = named.flatMap((word) => targetsOf(word, command, named, flags));
+  const targets = named.flatMap(expandWindowsWildcards).flatMap((word) => targetsOf(word, command, named, flags));
   const lessons = named.length > 0 ? [...new Set(targets)] : await defaultLessons();
   const engines = startEngines(flags, Math.min(flags.workers, lessons.length));
   try {

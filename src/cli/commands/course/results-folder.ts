@@ -8,6 +8,7 @@ import { visible } from '../../../common/text/visible.js';
 import type { HandedIn } from '../../../simulator/course/class-results.js';
 import { courseLimits } from '../../../simulator/course/limits.js';
 import { parseResultsFile, type Results } from '../../../simulator/course/results-file.js';
+import { expandWindowsWildcards } from '../../files/wildcards.js';
 
 export interface ResultsFolder {
   readonly handedIn: readonly HandedIn[];
@@ -21,7 +22,7 @@ export interface ResultsFolder {
 export function readResultsFolder(paths: readonly string[], course: string): ResultsFolder {
   const texts = courseWords().results;
   const [handedIn, inputs, warnings]: [HandedIn[], string[], string[]] = [[], [], []];
-  for (const file of filesIn(paths)) {
+  for (const file of filesIn(paths.flatMap(expandWindowsWildcards))) {
     const results = readResults(file);
     if (results === null) continue;
     if (typeof results !== 'string') inputs.push(file);

@@ -1,0 +1,26 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { globSync, isDynamicPattern } from 'tinyglobby';
+
+/**
+ * Expands a path argument into files and folders on Windows, where the shell does not. As in a POSIX shell, a pattern
+ * without matches stays as it is.
+ */
+export function expandWindowsWildcards(path: string): string[] {
+  if (process.platform !== 'win32' || existsSync(path)) return [path];
+  const parts = path.split(/[/\\]/);
+  // An existing folder is taken literally, even if it looks like a pattern, as "Program Files (x86)" does.
+  const first = parts.findIndex(
+    (part, at) => part !== '' && isDynamicPattern(part) && !existsSync(parts.slice(0, at + 1).join('/')),
+  );
+  if (first < 0) return [path];
+  const cwd = first === 0 ? '.' : `${parts.slice(0, first).join('/')}/`;
+  const found = globSync(parts.slice(first).join('/'), {
+    cwd,
+    ignore: ['**/node_modules/**', '**/__snapshots__/**'],
+    expandDirectories: false,
+    onlyFiles: false,
+    caseSensitiveMatch: false,
+  });
+  return found.length > 0 ? found.sort().map((name) => join(cwd, name)) : [path];
+}
