@@ -1,5 +1,6 @@
 import { present } from '../common/base/assert.js';
-import { shellWord, visible } from '../common/text/visible.js';
+import { quoteArgument } from '../common/text/shell.js';
+import { visible } from '../common/text/visible.js';
 import { nearest } from '../common/yaml/nearest.js';
 import { programOf, programs } from '../simulator/programs/registry.js';
 import type { Scenario } from '../simulator/scenario/scenario.js';
@@ -32,7 +33,7 @@ export function findVariantPair(
 ): [VariantInfo, VariantInfo] {
   const own = { variants: ownVariants(scenario) };
   const used = programs.filter(({ name }) => scenario.processes.some(({ program }) => program === name));
-  if (used.length + own.variants.length === 0) throw new UsageError(words().nothingToCompare(shellWord(target)));
+  if (used.length + own.variants.length === 0) throw new UsageError(words().nothingToCompare(quoteArgument(target)));
   for (const name of [left, right]) {
     const elsewhere = programs.find((program) => !used.includes(program) && findVariant(program, name));
     if (elsewhere && used.length > 0 && ![own, ...used].some((program) => findVariant(program, name))) {

@@ -1,7 +1,7 @@
 import { relative } from 'node:path';
 import type { LimitOptions } from '../app/limits.js';
 import { formatDuration } from '../common/base/time.js';
-import { shellWord } from '../common/text/visible.js';
+import { quoteArgument, quoteHandlerCommand } from '../common/text/shell.js';
 import { localServer } from './engine.js';
 import { launcher } from './launcher.js';
 import type { ProgramFlags } from './own-program/program-options.js';
@@ -24,7 +24,7 @@ export function advisedCommand(args: string, flags: RepeatedFlags, env = process
     launcher(env),
     args,
     ...flagWords({ course: flags.course }),
-    ...(flags.program ?? []).flatMap((program) => flagWords({ program })),
+    ...(flags.program ?? []).flatMap((program) => ['--program', quoteHandlerCommand(program)]),
     ...(postgres === undefined ? [] : ['--postgres', serverWord(postgres, env)]),
     ...flagWords({
       'program-timeout': flags.programTimeout && formatDuration(flags.programTimeout),
@@ -35,20 +35,30 @@ export function advisedCommand(args: string, flags: RepeatedFlags, env = process
       lang,
     }),
   ].join(' ');
-  // The subshell leaves the user where the next command expects them.
-  return folder === '' ? command : `(cd ${pathWord(folder)} && ${command})`;
+  return folder === '' ? command : commandInFolder(folder, command);
+}
+
+/** Uses a child shell, which leaves the user in the folder that the next command expects. */
+export function commandInFolder(folder: string, command: string): string {
+  const path = pathWord(folder);
+  if (process.platform !== 'win32') return `(cd ${path} && ${command})`;
+  const line = `cd /d ${path} && ${command}`;
+  if (!line.includes('"')) return `cmd /c "${line}"`;
+  // cmd and PowerShell nest quotes differently. `start` needs no outer quotes, but its command ignores Ctrl-C.
+  // Its first quoted argument is a window title, and PowerShell keeps the quotes only around a space.
+  return `cmd /c start "inbox-sim command" /b /wait /d ${path} cmd /c ${command}`;
 }
 
 /** `--name value` for each flag that has a value. */
 export function flagWords(flags: Readonly<Record<string, string | number | undefined>>): string[] {
   return Object.entries(flags).flatMap(([name, value]) =>
-    value === undefined ? [] : [`--${name}`, shellWord(String(value))],
+    value === undefined ? [] : [`--${name}`, quoteArgument(String(value))],
   );
 }
 
 /** Quotes a path, and keeps it from looking like an option. */
 export function pathWord(path: string): string {
-  return shellWord(path.startsWith('-') ? `./${path}` : path);
+  return quoteArgument(path.startsWith('-') ? `./${path}` : path);
 }
 
 /** A password must not reach a log. Names the variable that holds the URL, or else leaves the password out. */
@@ -58,10 +68,11 @@ function serverWord(url: string, env: NodeJS.ProcessEnv): string {
   const variable = Object.keys(env)
     .sort()
     .find((name) => env[name] === url && /^(?!npm_)[a-z]\w*$/i.test(name));
-  if (variable) return `"$${variable}"`;
+  // cmd and PowerShell have no common syntax for a variable.
+  if (variable && process.platform !== 'win32') return `"$${variable}"`;
   const [base = '', query = ''] = url.trim().split(/\?(.*)/s);
   const kept = query
     .split('&')
     .filter((pair) => pair !== '' && !/password/i.test([...new URLSearchParams(pair).keys()].join()));
-  return shellWord(base.replace(/(\/\/[^:]*):.*@/s, '$1@') + (kept.length > 0 ? `?${kept.join('&')}` : ''));
+  return quoteArgument(base.replace(/(\/\/[^:]*):.*@/s, '$1@') + (kept.length > 0 ? `?${kept.join('&')}` : ''));
 }

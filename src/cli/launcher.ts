@@ -3,7 +3,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, delimiter, join, relative, sep } from 'node:path';
 import { platform } from '#platform';
-import { shellWord } from '../common/text/visible.js';
+import { quoteArgument } from '../common/text/shell.js';
 
 const name = 'inbox-sim';
 const ownScript = platform.files.packagePath('bin/inbox-sim.js');
@@ -20,11 +20,11 @@ const packageRunners = new Map([
 export function launcher(env = process.env, script = process.argv[1] ?? ''): string {
   // A package manager extends PATH only for its own commands, so it comes first.
   const runners = packageRunners.get(env.npm_config_user_agent?.split('/')[0] ?? '');
-  if (runners) return `${runners[/[/\\]dlx[-/\\]/.test(script) ? 1 : 0]} ${name}`;
-  if (!isOwnScript(script) || isOnPath(env)) return name;
+  if (runners) return withCmdShim(`${runners[/[/\\]dlx[-/\\]/.test(script) ? 1 : 0]} ${name}`, env);
+  if (!isOwnScript(script) || isOnPath(env)) return withCmdShim(name, env);
   const fromHere = relative('.', script);
   const path = fromHere.length < script.length ? fromHere : script;
-  const word = shellWord(path.includes(sep) && !path.startsWith('-') ? path : `.${sep}${path}`);
+  const word = quoteArgument(path.includes(sep) && !path.startsWith('-') ? path : `.${sep}${path}`);
   return basename(script) === name ? word : `node ${word}`;
 }
 
@@ -34,13 +34,26 @@ export function withLauncher(text: string): string {
   return text.replace(/^(?! *\d* \|).*/gm, (line) => line.replace(command, () => launcher()));
 }
 
+/** PowerShell prefers `npx.ps1` to `npx.cmd`, and the default execution policy of Windows PowerShell 5.1 blocks it. */
+export function withCmdShim(command: string, env = process.env): string {
+  if (process.platform !== 'win32') return command;
+  return command.replace(/^\S+/, (program) =>
+    findOnPath(`${program}.ps1`, env) && findOnPath(`${program}.cmd`, env) ? `${program}.cmd` : program,
+  );
+}
+
+export function findOnPath(file: string, env = process.env): string | undefined {
+  // Windows spells it `Path`, and a copy of `process.env` is case-sensitive.
+  const folders = (env.PATH ?? env.Path ?? '').split(delimiter);
+  return folders.map((folder) => join(folder, file)).find((path) => path !== file && existsSync(path));
+}
+
 function isOwnScript(path: string): boolean {
   return existsSync(path) && realpathSync(path) === realpathSync(ownScript);
 }
 
 /** A link must lead to this installation. A wrapper, as pnpm and version managers write it, is trusted. */
 function isOnPath(env: NodeJS.ProcessEnv): boolean {
-  const folders = (env.PATH ?? '').split(delimiter);
-  const found = folders.map((folder) => join(folder, name)).find((path) => path !== name && existsSync(path));
+  const found = findOnPath(name, env);
   return found !== undefined && (isOwnScript(found) || basename(realpathSync(found)) !== basename(ownScript));
 }

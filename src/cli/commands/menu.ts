@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { courseLessonTexts } from '../../app/lesson-texts.js';
 import { setLanguage, words } from '../../app/words.js';
 import type { Language } from '../../common/model/text.js';
-import { shellWord } from '../../common/text/visible.js';
+import { quoteArgument } from '../../common/text/shell.js';
 import { searchLessons } from '../../output/explain/lesson-search.js';
 import { renderHomework } from '../../output/report/listing/lesson-list.js';
 import { pathWordings } from '../../output/wording/path-wordings.js';
@@ -230,7 +230,7 @@ class Menu {
       ...(plain && command === 'explore' ? ['--no-pager'] : []),
       ...(!progress && command === 'run' ? ['--no-progress'] : []),
     ];
-    process.stdout.write(`\n$ ${launcher()} ${all.map(shellWord).join(' ')}\n\n`);
+    process.stdout.write(`\n$ ${launcher()} ${all.map(quoteArgument).join(' ')}\n\n`);
     // Leave the input to the child process.
     process.stdin.pause();
     const code = await ignoreCtrlCDuring(

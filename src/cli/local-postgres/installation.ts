@@ -8,6 +8,7 @@ import { UsageError } from '../../app/errors.js';
 import { fileErrorText, words } from '../../app/words.js';
 import { visible } from '../../common/text/visible.js';
 import { oldestVersion } from '../../servers/postgres/server/unavailable.js';
+import { withCmdShim } from '../launcher.js';
 import { findPackage } from './embedded-package.js';
 import type { ServerUser } from './server-user.js';
 
@@ -67,7 +68,7 @@ export function findInstallation(machine: Machine, prefersContrib = false): Inst
   if (first) return first;
   const { passedOver, notFound } = words().server.local;
   const lines = [...reasons].map(([place, reason]) => passedOver(visible(place), visible(reason)));
-  throw new UsageError([notFound(installCommand(machine)), ...lines].join('\n'));
+  throw new UsageError([notFound(installCommand(machine), withCmdShim('npm', machine.env)), ...lines].join('\n'));
 }
 
 /** Adds to `reasons` why it has passed over a place. */

@@ -104,6 +104,7 @@ function createFolder(password: string, user: ServerUser | null): Pick<ServerPla
     return { folder, data, passwordFile };
   } catch (error) {
     if (folder !== null) removeRecursively(folder);
-    throw new UsageError(words().server.local.noFolder(visible(parent), fileErrorText(error)));
+    const variable = process.platform === 'win32' ? 'TEMP' : 'TMPDIR';
+    throw new UsageError(words().server.local.noFolder(visible(parent), fileErrorText(error), variable));
   }
 }

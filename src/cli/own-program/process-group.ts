@@ -2,6 +2,7 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import type { Writable } from 'node:stream';
 import { Keeper, removeFolder } from '../../common/processes/keeper.js';
 import { groupOf, killMilliseconds, ProcessTree } from '../../common/processes/process-tree.js';
+import { toCmdSyntax } from '../../common/text/windows-shell.js';
 import { goBuildFolder } from './go-build-folder.js';
 
 export interface ProcessExit {
@@ -37,7 +38,7 @@ export class ProcessGroup {
     this.#buildFolder = goBuildFolder(command, programEnv);
     const env = this.#buildFolder ? { ...programEnv, GOTMPDIR: this.#buildFolder } : programEnv;
     const child = isWindows
-      ? spawn(command, { env, cwd, shell: true, windowsHide: true })
+      ? spawn(toCmdSyntax(command), { env, cwd, shell: true, windowsHide: true })
       : spawn('/bin/sh', ['-c', gate, 'sh', command], {
           env,
           cwd,

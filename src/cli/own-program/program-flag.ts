@@ -2,6 +2,7 @@ import { UsageError } from '../../app/errors.js';
 import type { LoadedScenario } from '../../app/load.js';
 import { words } from '../../app/words.js';
 import type { OwnProgram } from '../../common/model/own-program.js';
+import { adaptExample } from '../../common/text/shell.js';
 import { programOf } from '../../simulator/programs/registry.js';
 import { replacedProgram, withOwnPrograms } from '../../simulator/scenario/own-programs.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
@@ -39,7 +40,7 @@ export function programReplacer(
   const byProcess = new Map<string | null, OwnProgram>();
   for (const text of flags.program ?? []) {
     const { name, command } = splitValue(text, processes);
-    if (byProcess.has(name)) throw new UsageError(texts.twice(name));
+    if (byProcess.has(name)) throw new UsageError(adaptExample(texts.twice(name)));
     byProcess.set(name, childProgram(command, flags));
   }
   const replaced = byProcess.has(null) ? defaultProgram(consumers.filter(({ name }) => !byProcess.has(name))) : null;
@@ -65,9 +66,9 @@ function splitValue(text: string, processes: readonly ProcessSpec[]): { name: st
 
 /** The built-in program that a command without a process replaces. One command cannot do the jobs of several. */
 function defaultProgram(consumers: readonly ProcessSpec[]): string {
-  if (consumers.length === 0) throw new UsageError(words().programFlag.twice(null));
+  if (consumers.length === 0) throw new UsageError(adaptExample(words().programFlag.twice(null)));
   const program = replacedProgram(consumers);
-  if (program === null) throw new UsageError(words().programFlag.whichProcess(namesOf(consumers)));
+  if (program === null) throw new UsageError(adaptExample(words().programFlag.whichProcess(namesOf(consumers))));
   return program;
 }
 

@@ -4,6 +4,7 @@ import { InvalidArgumentError, Option } from 'commander';
 import { words } from '../../app/words.js';
 import { limits } from '../../common/base/limits.js';
 import { formatDuration } from '../../common/base/time.js';
+import { adaptExample } from '../../common/text/shell.js';
 import { parseTimeout } from '../flag-parsers.js';
 
 export interface ProgramFlags {
@@ -24,6 +25,6 @@ export function programTimeoutOption(): Option {
 }
 
 function collectCommand(text: string, previous: readonly string[] = []): readonly string[] {
-  if (/^([\w.-]+=)?\s*$|^-/.test(text)) throw new InvalidArgumentError(words().programFlag.noCommand);
+  if (/^([\w.-]+=)?\s*$|^-/.test(text)) throw new InvalidArgumentError(adaptExample(words().programFlag.noCommand));
   return [...previous, text];
 }

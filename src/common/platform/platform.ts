@@ -8,6 +8,8 @@ import type { Host } from '../base/host.js';
 export interface Platform {
   readonly host: Host;
   readonly files: Files;
+  /** Whether printed commands are for cmd and PowerShell. Stored output must not depend on it. */
+  isWindows(): boolean;
   /** Runs the module `file` in a new worker thread, which gets `data` from {@link parentThread}. */
   startThread(file: URL, data: unknown, listener: ThreadListener): Thread;
   /** Call this only in a worker thread. */

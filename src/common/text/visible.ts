@@ -18,7 +18,7 @@ export function visible(text: string): string {
   );
 }
 
-/** Quotes a name as one shell argument, if necessary. */
+/** Quotes one argument for a POSIX shell on every platform. For a command that we print, use `quoteArgument`. */
 export function shellWord(name: string): string {
   const shown = visible(name);
   return /^[\w./:@%+=,-]+$/.test(shown) ? shown : `'${shown.replaceAll("'", "'\\''")}'`;

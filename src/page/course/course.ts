@@ -1,12 +1,18 @@
 // Switches the language of the course's index, and passes it on to the lessons.
 
 import { LANGUAGES } from '../../common/model/text.js';
+import { toWindowsExample } from '../../common/text/windows-shell.js';
 import { showProgress, watchProgress } from './contents-progress.js';
 import './course.css';
 import './path.css';
 
 // From a disk or in a sandboxed frame, the lessons have no laboratory.
 if (!origin.startsWith('http')) document.querySelector('.invitation')?.remove();
+
+// The files of a site are the same for every reader. The .cmd shims also run where PowerShell blocks scripts.
+if (navigator.userAgent.includes('Windows'))
+  for (const code of document.querySelectorAll('.homework pre code'))
+    code.textContent = toWindowsExample(code.textContent ?? '').replace(/^(?:npm|npx|inbox-sim)(?= )/, '$&.cmd');
 
 const buttons = document.querySelectorAll<HTMLElement>('header button');
 

@@ -2,7 +2,8 @@ import { existsSync, statSync } from 'node:fs';
 import { catalogue } from '../../../app/catalogue.js';
 import { UsageError } from '../../../app/errors.js';
 import { words } from '../../../app/words.js';
-import { shellWord, visible } from '../../../common/text/visible.js';
+import { adaptExample, quoteArgument, quoteHandlerCommand } from '../../../common/text/shell.js';
+import { visible } from '../../../common/text/visible.js';
 import { nearest } from '../../../common/yaml/nearest.js';
 import { ownCourse, resolveLesson } from '../../../simulator/course/current-course.js';
 import { gradedLessons, trials } from '../../../simulator/grade/lessons.js';
@@ -19,7 +20,7 @@ const bundled = [...gradedLessons, ...trials];
 export async function check(command: string, named: readonly string[], flags: CheckFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   if (command.trim() === '' || isLesson(command) || (isYaml(command) && !/\s/.test(command)))
-    throw new UsageError(words().grade.noCommand);
+    throw new UsageError(adaptExample(words().grade.noCommand));
   const targets = named.flatMap(expandWindowsWildcards).flatMap((word) => targetsOf(word, command, named, flags));
   const lessons = named.length > 0 ? [...new Set(targets)] : await defaultLessons();
   const engines = startEngines(flags, Math.min(flags.workers, lessons.length));
@@ -50,7 +51,7 @@ function targetsOf(word: string, command: string, named: readonly string[], flag
   // A word of an unquoted command, such as `run`, is also part of a trial's name.
   const near = nearest(word, word.includes('-') ? bundled : gradedLessons);
   if (near.length > 0) throw new UsageError(misspelt(visible(word), near.join(', ')));
-  const whole = shellWord([command, ...named.filter((each) => !isLesson(each)).map(shellWord)].join(' '));
+  const whole = quoteHandlerCommand([command, ...named.filter((each) => !isLesson(each)).map(quoteArgument)].join(' '));
   throw new UsageError(
     unquoted(visible(word), advisedCommand(['check', whole, ...named.filter(isLesson)].join(' '), flags)),
   );

@@ -4,7 +4,8 @@ import { UsageError } from '../../../app/errors.js';
 import { loadFile } from '../../../app/load.js';
 import { readScenario } from '../../../app/scenario-files.js';
 import { currentLanguage } from '../../../app/words.js';
-import { shellWord, visible } from '../../../common/text/visible.js';
+import { quoteArgument } from '../../../common/text/shell.js';
+import { visible } from '../../../common/text/visible.js';
 import { renderResultsCsv } from '../../../output/report/results/csv.js';
 import { renderClassTable, renderResultsJson } from '../../../output/report/results/tables.js';
 import { writtenQuestionsOf } from '../../../simulator/course/catalogue-entry.js';
@@ -88,7 +89,7 @@ function refuseMisleadingEnding(path: string, format: string): void {
   if (ending === format || !formatEndings.test(ending)) return;
   const texts = courseWords().results;
   if (ending === 'csv' || ending === 'json') throw new UsageError(texts.otherFormat(visible(path), format));
-  throw new UsageError(texts.noSuchFormat(ending, shellWord(`${path.slice(0, -ending.length)}csv`)));
+  throw new UsageError(texts.noSuchFormat(ending, quoteArgument(`${path.slice(0, -ending.length)}csv`)));
 }
 
 function warningsAbout(students: readonly StudentResult[], changed: readonly string[]): string[] {

@@ -5,7 +5,8 @@ import { defaultBudget } from '../../../app/explore-defaults.js';
 import { words } from '../../../app/words.js';
 import { yieldIfDue } from '../../../common/base/event-loop.js';
 import { nodeHost } from '../../../common/platform/node/host.js';
-import { shellWord, visible } from '../../../common/text/visible.js';
+import { quoteArgument } from '../../../common/text/shell.js';
+import { visible } from '../../../common/text/visible.js';
 import { type ExplorationWithToken, renderExplorationJson } from '../../../output/report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../output/report/explore/markdown.js';
 import { ownMistakesOf } from '../../../output/report/explore/mistakes.js';
@@ -133,7 +134,7 @@ async function exploreVariant(
   const exploration = await withAuthorsLines(search(base, server, options), base, server).finally(() => progress.end());
   const { counterexample } = exploration;
   const token = counterexample && encodeReplayToken(base, counterexample, programs.size > 0);
-  const replay = token && runCommand(`${shellWord(file.target)} --replay ${token}`, counterexample, flags);
+  const replay = token && runCommand(`${quoteArgument(file.target)} --replay ${token}`, counterexample, flags);
   const commands = [...new Set([...programs.values()].map(({ command }) => visible(command)))].join(', ');
   const name = commands || exploredName(base);
   const holds = exploration.ends.every(({ violated }) => violated.length === 0);

@@ -1,7 +1,9 @@
 // The programs in the `examples` folder of the package.
 
 import { dirname, join } from 'node:path';
-import { pathWord } from '../../advised-command.js';
+import { platform } from '#platform';
+import { commandInFolder, pathWord } from '../../advised-command.js';
+import { findOnPath, withCmdShim } from '../../launcher.js';
 import type { ExampleName } from './templates/template.js';
 
 interface Example {
@@ -42,11 +44,10 @@ export const examples: Readonly<Record<ExampleName, Example>> = {
     handler: 'process.go',
     needsRebuild: false,
     commands: ({ id, folder, isInGoModule }) => {
-      const parent = dirname(folder);
-      const go = (args: string) => (parent === '.' ? `go ${args}` : `(cd ${pathWord(parent)} && go ${args})`);
+      const go = (verb: string, args: string) => goCommand(dirname(folder), verb, args);
       // The first build can take longer than a program may stay silent.
-      const build = go(`build -o /dev/null ./${id}`);
-      return { setup: isInGoModule ? [go(`get ./${id}`), build] : [build], start: go(`run ./${id}`) };
+      const build = go('build', `-o ${platform.isWindows() ? 'NUL' : '/dev/null'} ./${id}`);
+      return { setup: isInGoModule ? [go('get', `./${id}`), build] : [build], start: go('run', `./${id}`) };
     },
   },
   typescript: {
@@ -54,7 +55,11 @@ export const examples: Readonly<Record<ExampleName, Example>> = {
     handler: 'main.ts',
     needsRebuild: true,
     commands: ({ folder }) => ({
-      setup: [`npm install --prefix ${pathWord(folder)}`, `npm run build --prefix ${pathWord(folder)}`],
+      setup: [
+        // On Windows, `npm install --prefix` in npm 10 looks for package.json in the current folder.
+        platform.isWindows() ? commandInFolder(folder, 'npm install') : `npm install --prefix ${pathWord(folder)}`,
+        withCmdShim(`npm run build --prefix ${pathWord(folder)}`),
+      ],
       start: `node ${inside(folder, 'dist/main.js')}`,
     }),
   },
@@ -62,13 +67,16 @@ export const examples: Readonly<Record<ExampleName, Example>> = {
     files: ['main.py', 'requirements.txt'],
     handler: 'main.py',
     needsRebuild: false,
-    commands: ({ folder }) => ({
-      setup: [
-        `python3 -m venv ${inside(folder, '.venv')}`,
-        `${inside(folder, '.venv/bin/pip')} install -r ${inside(folder, 'requirements.txt')}`,
-      ],
-      start: `${inside(folder, '.venv/bin/python')} ${inside(folder, 'main.py')}`,
-    }),
+    commands: ({ folder }) => {
+      const { python, pip, venvPython } = findPythonTools(folder);
+      return {
+        setup: [
+          `${python} -m venv ${inside(folder, '.venv')}`,
+          `${pip} install -r ${inside(folder, 'requirements.txt')}`,
+        ],
+        start: `${venvPython} ${inside(folder, 'main.py')}`,
+      };
+    },
   },
   java: {
     files: ['pom.xml', 'src/main/java/History.java'],
@@ -80,6 +88,24 @@ export const examples: Readonly<Record<ExampleName, Example>> = {
     }),
   },
 };
+
+function goCommand(folder: string, verb: string, args: string): string {
+  if (folder === '.') return `go ${verb} ${args}`;
+  // `-C` needs Go 1.20, so it is used only where there is no subshell.
+  return platform.isWindows()
+    ? `go ${verb} -C ${pathWord(folder)} ${args}`
+    : commandInFolder(folder, `go ${verb} ${args}`);
+}
+
+function findPythonTools(folder: string): Record<'python' | 'pip' | 'venvPython', string> {
+  if (!platform.isWindows())
+    return { python: 'python3', pip: inside(folder, '.venv/bin/pip'), venvPython: inside(folder, '.venv/bin/python') };
+  // By default, the python.org installer puts only `py` on PATH.
+  const python = findOnPath('py.exe') ? 'py' : 'python';
+  // The path of the environment's own pip may need quotes, and PowerShell does not run a quoted path.
+  const pip = `${python} -m pip --python ${inside(folder, '.venv')}`;
+  return { python, pip, venvPython: inside(folder, '.venv/Scripts/python') };
+}
 
 function inside(folder: string, file: string): string {
   return pathWord(join(folder, file));

@@ -3,7 +3,8 @@ import { dirname, isAbsolute, join, relative } from 'node:path';
 import { platform } from '#platform';
 import { UsageError } from '../../../app/errors.js';
 import { currentLanguage, words } from '../../../app/words.js';
-import { shellWord, visible } from '../../../common/text/visible.js';
+import { quoteHandlerCommand } from '../../../common/text/shell.js';
+import { visible } from '../../../common/text/visible.js';
 import { advisedCommand } from '../../advised-command.js';
 import { examples, goModuleFiles } from './examples.js';
 import { createFiles, isTaken } from './new-files.js';
@@ -46,7 +47,7 @@ function nextSteps(
   const { folder, env } = seenFromShell(dir, id);
   const { commands, handler, needsRebuild } = examples[name];
   const { setup, start } = commands({ id, folder, isInGoModule });
-  const check = advisedCommand(`check ${shellWord(start)}`, { lang }, env);
+  const check = advisedCommand(`check ${quoteHandlerCommand(start)}`, { lang }, env);
   const texts = words().examples;
   return [
     texts.next,

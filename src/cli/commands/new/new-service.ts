@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
-import { words } from '../../../app/words.js';
+import { currentLanguage, words } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
+import { verifyWordings } from '../../../output/report/verify/view.js';
 import { advisedCommand, pathWord } from '../../advised-command.js';
 import { serviceFiles } from './examples.js';
 import { type ExampleFlags, examplesFolder, seenFromShell } from './new-example.js';
@@ -27,5 +28,6 @@ export function newService(id: string, { dir, lang }: ExampleFlags): string {
     '',
     texts.serviceStart(visible(join(folder, 'main.go'))),
     texts.buildAgain,
+    ...(process.platform === 'win32' ? ['', `${verifyWordings[currentLanguage()].needsUnix}.`] : []),
   ].join('\n');
 }

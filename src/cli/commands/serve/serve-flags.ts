@@ -1,6 +1,7 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { words } from '../../../app/words.js';
 import { limits } from '../../../common/base/limits.js';
+import { quoteArgument } from '../../../common/text/shell.js';
 import type { Address } from '../../../servers/wire/kafka/cluster.js';
 import { parseInteger } from '../../flag-parsers.js';
 import { exitCodesHelp } from '../../help.js';
@@ -35,8 +36,8 @@ const exampleRules = [
 export function defineServe(program: Command): Command {
   const help = words().help.serve;
   const examples = () => [
-    ...exampleRules.map((rule) => `  ${launcher()} serve --fault '${rule}'`),
-    `  ${launcher()} serve --postgres local --fault 'commit: lost-reply'`,
+    ...exampleRules.map((rule) => `  ${launcher()} serve --fault ${quoteArgument(rule)}`),
+    `  ${launcher()} serve --postgres local --fault ${quoteArgument('commit: lost-reply')}`,
   ];
   return program
     .command('serve')

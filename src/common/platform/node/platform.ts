@@ -16,6 +16,7 @@ const zlib = (): typeof import('node:zlib') => require('node:zlib');
 export const platform: Platform = {
   host: nodeHost,
   files: nodeFiles,
+  isWindows: () => process.platform === 'win32',
   startThread,
   parentThread,
   canShareWasm: true,

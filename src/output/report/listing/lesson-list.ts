@@ -3,6 +3,7 @@
 import { type Language, toOneLine } from '../../../common/model/text.js';
 import { hanging, paragraph } from '../../../common/text/layout.js';
 import { paintFor } from '../../../common/text/paint.js';
+import { adaptExample } from '../../../common/text/shell.js';
 import { visible } from '../../../common/text/visible.js';
 import { type CatalogueEntry, type Chapter, type Course, lessonsOf } from '../../../simulator/course/course.js';
 import { courseWordings } from '../../wording/course-wordings.js';
@@ -71,7 +72,9 @@ export function renderHomework({ homework }: Course, { language, columns, color,
       ...hanging(`${index + 1}) ${toOneLine(title[language])}`, 2, columns).map(heading),
       ...paragraph(toOneLine(text[language]), 5, columns),
       // A wrapped command could not be copied.
-      ...commands.map((each) => code(`       ${visible(each).replace(/^inbox-sim(?= )/, () => launcher)}`)),
+      ...commands.map((each) =>
+        code(`       ${adaptExample(visible(each)).replace(/^inbox-sim(?= )/, () => launcher)}`),
+      ),
     ]),
   ]);
 }

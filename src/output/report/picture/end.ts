@@ -1,4 +1,5 @@
 import { limits } from '../../../common/base/limits.js';
+import { shellWord } from '../../../common/text/visible.js';
 import { runsAsWritten } from '../../../simulator/engine/participants/running-variants.js';
 import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
 import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
@@ -58,9 +59,12 @@ function verdictOf(invariant: CheckedInvariant, run: Run, hasOwnProgram: boolean
 
 /** A page holds every branch, so it needs no command for another one. */
 function suggestionsOf({ scenario, runs, options }: Report): PictureEnd['next'] {
-  // The trace must not depend on the folder that the file is in.
+  // The trace must not depend on the platform, or on the folder that the file is in.
   const report = { scenario, runs, options: { ...options, target: options.target.replace(/^.*[\\/]/, '') } };
-  const all = { en: suggestionsFor(report, runs, formats.en), ru: suggestionsFor(report, runs, formats.ru) };
+  const all = {
+    en: suggestionsFor(report, runs, formats.en, shellWord),
+    ru: suggestionsFor(report, runs, formats.ru, shellWord),
+  };
   return all.en.map(({ command }, index) => {
     const lesson = /^run (\S+)$/.exec(command)?.[1];
     const variant = /^compare .* (\S+)$/.exec(command)?.[1];

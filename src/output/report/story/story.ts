@@ -1,3 +1,4 @@
+import { quoteArgument } from '../../../common/text/shell.js';
 import {
   hasExpectationsFor,
   overriddenProcesses,
@@ -203,10 +204,12 @@ export class Story {
     ];
     const shown = runs.filter(({ branch }) => this.shows(branch));
     // Do not wrap a command, so that the user can copy it.
-    const next = suggestionsFor({ scenario, runs, options }, shown, format).flatMap(({ command, why }) => [
-      paint.code(' '.repeat(indent) + (format.options.toCommand?.(command) ?? `inbox-sim ${command}`)),
-      ...format.prose(why, indent + 2).map(paint.quiet),
-    ]);
+    const next = suggestionsFor({ scenario, runs, options }, shown, format, quoteArgument).flatMap(
+      ({ command, why }) => [
+        paint.code(' '.repeat(indent) + (format.options.toCommand?.(command) ?? `inbox-sim ${command}`)),
+        ...format.prose(why, indent + 2).map(paint.quiet),
+      ],
+    );
     const text =
       this.#withTerms(this.#section(words.whatYouSaw, conclusion)) + this.#plain(this.#section(words.tryNext, next));
     if (isExpected) return text;

@@ -1,4 +1,3 @@
-import { shellWord } from '../../../common/text/visible.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import { runningVariants } from '../../../simulator/engine/participants/running-variants.js';
 import type { Run } from '../../../simulator/engine/run.js';
@@ -14,9 +13,10 @@ export function suggestionsFor(
   { scenario, runs, options }: Report,
   shown: readonly Run[],
   format: Formatter,
+  quote: (argument: string) => string,
 ): Suggestion[] {
   const { suggestions } = format.words;
-  const target = shellWord(options.target);
+  const target = quote(options.target);
   const rerun = `run ${target}${options.variant === null ? '' : ` --variant ${options.variant}`}`;
   const branch = (run: Run) => ({
     command: `${rerun} --branch ${branchNumber(scenario, run.branch)}`,

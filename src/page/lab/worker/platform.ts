@@ -11,6 +11,7 @@ import { connectToSimulator, startPostgresThread } from './threads.js';
 export const platform: Platform = {
   host: browserHost,
   files: browserFiles,
+  isWindows: () => false,
   // The core starts no other thread.
   startThread: (_file, data, listener) => startPostgresThread(data, listener),
   parentThread: async () => connectToSimulator(),
