@@ -95,10 +95,10 @@ part('homework', (language) => {
 if (languages.includes('go'))
   part('manual', (language) => {
     const lines = codeBlocks(readText('docs/own-code.md'), '').join('').split('\n');
-    const commands = language === 'go' ? lines.filter((line) => line.includes("'go run ./history'")) : [];
+    const commands = language === 'go' ? lines.filter((line) => line.includes('"go run ./history"')) : [];
     for (const command of commands) {
       test.concurrent(command, async () => {
-        const [, ...args] = command.match(/'[^']*'|\S+/g)!.map((word) => word.replaceAll("'", ''));
+        const [, ...args] = command.match(/"[^"]*"|\S+/g)!.map((word) => word.replaceAll('"', ''));
         const { code, out, err } = await inboxSim((await projectOf(language)).cwd, ...args);
         // On a slow machine, explore runs out of its time budget.
         expect(args[0] === 'explore' ? [0, 3] : [0], out + err).toContain(code);

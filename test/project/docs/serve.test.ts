@@ -50,7 +50,7 @@ test.each(pages)('the keys and rules in %s do what it says', (path) => {
   expect(rows.map(([, ...keys]) => keys.map(ruleOfKey))).toMatchObject(
     rows.map(([operation]) => kinds.map((kind) => ({ operation, fault: { kind } }))),
   );
-  const rules = readText(path).match(/(?<=--fault ')[^']+/g) ?? [];
+  const rules = readText(path).match(/(?<=--fault ")[^"]+/g) ?? [];
   expect(rules).toHaveLength(4);
   expect(rules.map((rule) => ruleText(parseRule(rule, serve.wrongRule)))).toEqual(rules);
 });

@@ -40,7 +40,7 @@ function writeProject(folder: string, page: string): void {
 
 /** The report is without the flags that name the language and the tests' server. */
 function follow(lang: keyof typeof pages, at: number) {
-  const [, ...args] = (commandsIn(pages[lang])[at] ?? '').replaceAll("'", '').split(' ');
+  const [, ...args] = (commandsIn(pages[lang])[at] ?? '').replaceAll('"', '').split(' ');
   return inFolder(async (cwd) => {
     writeProject(cwd, pages[lang]);
     const more = ['--shard', '1/1000', '--yes', '--lang', lang, '--postgres', (await sharedServer()).url];
