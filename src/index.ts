@@ -127,6 +127,7 @@ async function playChecked(scenario: string | URL, given: ScenarioOptions | stri
   warnOfUnknown(options);
   checkLimits(options);
   const target = typeof scenario === 'string' ? scenario : platform.files.urlToPath(scenario);
+  await platform.preloadStringWidth();
   try {
     return await play(target, options);
   } catch (error) {

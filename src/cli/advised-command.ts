@@ -2,9 +2,9 @@ import { relative } from 'node:path';
 import type { LimitOptions } from '../app/limits.js';
 import { formatDuration } from '../common/base/time.js';
 import { quoteArgument, quoteHandlerCommand } from '../common/text/shell.js';
-import { localServer } from './engine.js';
 import { launcher } from './launcher.js';
 import type { ProgramFlags } from './own-program/program-options.js';
+import { localServer } from './shared-options.js';
 
 interface RepeatedFlags extends LimitOptions, ProgramFlags {
   readonly postgres?: string | undefined;

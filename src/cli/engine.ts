@@ -3,11 +3,9 @@ import { UsageError } from '../app/errors.js';
 import { words } from '../app/words.js';
 import { present } from '../common/base/assert.js';
 import { onInterrupt } from './interrupt.js';
+import { localServer } from './shared-options.js';
 import { writeStderr } from './stderr.js';
 import { postponeOptimisation } from './wasm-tiering.js';
-
-/** The value of `--postgres` that starts a throw-away server. */
-export const localServer = 'local';
 
 /** Starts PostgreSQL in the background. The caller must close the engine if it is a server. */
 export function startEngine(flags: EngineOptions): Promise<PostgresEngine> {

@@ -3,6 +3,9 @@ import { words } from '../app/words.js';
 import { LANGUAGES } from '../common/model/text.js';
 import { parseMaxRows, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 
+/** The value of `--postgres` that starts a temporary server. */
+export const localServer = 'local';
+
 export function addEngineOptions(command: Command): Command {
   const { help } = words();
   return command

@@ -1,4 +1,4 @@
-import { setFlagsFromString } from 'node:v8';
+import { setV8FlagsInThreads } from '../common/platform/node/platform.js';
 
 /**
  * How long a WebAssembly function runs as baseline code before V8 optimises it (in V8's own unit; the default is 1.8
@@ -13,5 +13,5 @@ const newestSupportedNode = 26;
 /** Speeds up the start of PGlite. Call it before the database thread starts. */
 export function postponeOptimisation(): void {
   if (Number.parseInt(process.versions.node, 10) <= newestSupportedNode)
-    setFlagsFromString(`--wasm-tiering-budget=${wasmTieringBudget}`);
+    setV8FlagsInThreads(`--wasm-tiering-budget=${wasmTieringBudget}`);
 }

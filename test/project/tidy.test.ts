@@ -185,7 +185,7 @@ describe('the package rule', () => {
       'servers/postgres/a.ts': "import { PGlite } from '@electric-sql/pglite';",
       'simulator/scenario/a.ts': "import 'yaml'; import 'node:path';",
       'cli/a.ts': "import 'commander'; import 'chalk';",
-      'common/text/a.ts': "import 'chalk'; import 'cli-table3'; import 'string-width';",
+      'common/text/a.ts': "import 'chalk'; import 'cli-table3';",
     };
     expect(found(packageRule, files)).toEqual([]);
   });

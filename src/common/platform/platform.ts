@@ -10,6 +10,10 @@ export interface Platform {
   readonly files: Files;
   /** Whether printed commands are for cmd and PowerShell. Stored output must not depend on it. */
   isWindows(): boolean;
+  /** The width in terminal columns, by the Unicode tables. */
+  stringWidth(text: string): number;
+  /** Call it before {@link stringWidth} where `require()` may not load an ES module, as in Jest. */
+  preloadStringWidth(): Promise<void>;
   /** Runs the module `file` in a new worker thread, which gets `data` from {@link parentThread}. */
   startThread(file: URL, data: unknown, listener: ThreadListener): Thread;
   /** Call this only in a worker thread. */

@@ -1,13 +1,19 @@
-import stringWidth from 'string-width';
+import { platform } from '#platform';
 import { visible } from './visible.js';
 
 /** Latin, Greek and Cyrillic letters, dashes, quotes and lines: each takes one column. */
-const oneColumnEach = /^[\x20-\x7e\xa0-\xac\xae-\u02ff\u0370-\u0482\u048a-\u052f\u2010-\u2027\u2500-\u257f✓✗○▶→]*$/;
+const oneColumnEach = /^[\x20-\x7e\xa0-\xac\xae-\u02ff\u0370-\u0482\u048a-\u052f\u2010-\u2027\u2500-\u257f✓✗○▶→☆★]*$/;
 
 /** Characters that never combine with their neighbours, including kana and CJK ideographs. */
 const oneGraphemeEach = /^[\x20-\x7e\xc0-\u02ff\u0370-\u0482\u2010-\u2027\u3041-\u3096\u30a1-\u30fa\u4e00-\u9fff]*$/;
 
-const segmenter = new Intl.Segmenter('en', { granularity: 'grapheme' });
+let segmenter: Intl.Segmenter | undefined;
+
+/** Creating a segmenter loads Unicode data, which most texts do not need. */
+function segmentText(text: string): Intl.Segments {
+  segmenter ??= new Intl.Segmenter('en', { granularity: 'grapheme' });
+  return segmenter.segment(text);
+}
 
 /** `Intl.Segmenter` copies its whole input for each grapheme, so it gets the text in chunks of this length. */
 const chunkLength = 500;
@@ -24,7 +30,7 @@ const widthCache = new Map<string, number>();
 
 /** Cached, because string-width takes microseconds per grapheme and a table measures its cells several times. */
 function graphemeWidth(grapheme: string): number {
-  const width = widthCache.get(grapheme) ?? stringWidth(grapheme);
+  const width = widthCache.get(grapheme) ?? platform.stringWidth(grapheme);
   if (widthCache.size < 100_000) widthCache.set(grapheme, width);
   return width;
 }
@@ -38,7 +44,7 @@ function* splitIntoChunks(text: string): Generator<string> {
       // half of one would count as a separate grapheme.
       const isInPair = /[\udc00-\udfff]/.test(text.charAt(end));
       const chunk = text.slice(from, isInPair ? end + 1 : end);
-      const last = segmenter.segment(chunk).containing(chunk.length - 1)?.index ?? 0;
+      const last = segmentText(chunk).containing(chunk.length - 1)?.index ?? 0;
       end = from + (last || chunk.length);
     }
     yield text.slice(from, end);
@@ -48,7 +54,7 @@ function* splitIntoChunks(text: string): Generator<string> {
 
 export function* graphemesOf(text: string): Generator<string> {
   if (oneGraphemeEach.test(text)) yield* text;
-  else for (const chunk of splitIntoChunks(text)) for (const { segment } of segmenter.segment(chunk)) yield segment;
+  else for (const chunk of splitIntoChunks(text)) for (const { segment } of segmentText(chunk)) yield segment;
 }
 
 /** Wraps `text` to `columns`. Breaks at spaces if possible, then after commas (for JSON), then anywhere. */

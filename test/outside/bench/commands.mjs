@@ -14,7 +14,11 @@ const lessonAndFloor = async (start, isCompared) => [await lesson(), ...(isCompa
 export function run({ isCompared, repeat }) {
   return repeat(async () => {
     const both = await lessonAndFloor('archive', isCompared);
-    return { run: both.map((each) => each.milliseconds), 'run-memory': both.map((each) => each.mebibytes) };
+    return {
+      run: both.map((each) => each.milliseconds),
+      'run-cpu': [both[0].cpuMilliseconds],
+      'run-memory': both.map((each) => each.mebibytes),
+    };
   });
 }
 
@@ -28,10 +32,12 @@ export function withoutPostgres({ repeat }) {
   const lessons = readdirSync(scenarios).filter((name) => name.endsWith('.yaml')).length;
   return repeat(async () => {
     const node = (await measure(['-e', '0'])).milliseconds;
+    const list = await measureCommand(['list']);
     const help = await timeOf(['--help']);
     return {
       help: [help, node],
-      list: [await timeOf(['list']), node],
+      list: [list.milliseconds, node],
+      'list-cpu': [list.cpuMilliseconds],
       'usage-error': [await timeOf(['rnu'], { allowExit: [2] }), node],
       validate: [((await timeOf(['validate'])) - help) / lessons, node],
     };

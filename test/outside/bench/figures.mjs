@@ -12,13 +12,18 @@ const memory = (name, limit) => ({ name, unit: 'MiB', limit });
  * `needs` says what another checkout must have for it; see `obstaclesIn`.
  */
 export const measurements = [
-  { file: 'commands.mjs', run: 'run', seconds: 25, figures: [time('run', 1.25), memory('run-memory', 1.15)] },
+  {
+    file: 'commands.mjs',
+    run: 'run',
+    seconds: 25,
+    figures: [time('run', 1.05), time('run-cpu'), memory('run-memory', 1.15)],
+  },
   { file: 'commands.mjs', run: 'runAndInitdb', seconds: 15, figures: [time('run-initdb', 0.4)] },
   {
     file: 'commands.mjs',
     run: 'withoutPostgres',
     seconds: 15,
-    figures: [time('help', 3), time('list', 3), time('usage-error', 3), time('validate', 0.4)],
+    figures: [time('help', 3), time('list', 3), time('list-cpu'), time('usage-error', 3), time('validate', 0.4)],
   },
   { file: 'keys.mjs', run: 'keys', seconds: 10, figures: [time('key', 0.1)] },
   {

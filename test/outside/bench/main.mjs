@@ -53,9 +53,17 @@ if (!/^[1-9]\d*$/.test(options.pairs)) refuse('--pairs needs a whole number from
 const other = options.against === undefined ? null : resolve(process.env.INIT_CWD ?? '', options.against);
 if (other && !existsSync(join(other, 'dist'))) refuse(`${other} has no dist; run "npm install" there.`);
 
+/** The speed of a machine drifts, so with --pairs two checkouts take turns. */
+const rounds = other ? Number(options.pairs) : 1;
+
 /** The pairs of one measurement, from a process of its own. */
 async function pairsIn(folder, { run, figures }) {
-  const how = { isShort: options.short, isCompared: other !== null, fewestPairs: Number(options.pairs) };
+  const how = {
+    isShort: options.short,
+    isCompared: other !== null,
+    fewestPairs: Number(options.pairs) / rounds,
+    isSingle: rounds > 1,
+  };
   try {
     const { printed } = await measure([join(folder, 'measurement.mjs'), run, JSON.stringify(how)]);
     return JSON.parse(printed);
@@ -82,8 +90,9 @@ for (const measurement of measurements.filter(({ figures }) => figures.some(isWa
     leftOut.set(why, [...(leftOut.get(why) ?? []), ...measurement.figures.filter(isWanted).map(({ name }) => name)]);
     continue;
   }
-  const results = [];
-  for (const folder of folders) results.push(await pairsIn(folder, measurement));
+  const results = folders.map(() => []);
+  for (let round = 0; round < rounds; round++)
+    for (const [side, folder] of folders.entries()) results[side].push(...(await pairsIn(folder, measurement)));
   for (const figure of measurement.figures.filter(isWanted)) {
     rows.push(table.row(figure, ...results.map((pairs) => pairs.map((pair) => pair[figure.name]))));
     console.error(rows.at(-1).join('  '));

@@ -2,8 +2,8 @@
 import { measurements } from './figures.mjs';
 
 const { file, run, seconds } = measurements.find((each) => each.run === process.argv[2]);
-const { isShort, isCompared, fewestPairs } = JSON.parse(process.argv[3]);
-const mostPairs = isShort ? 1 : 15;
+const { isShort, isCompared, fewestPairs, isSingle } = JSON.parse(process.argv[3]);
+const mostPairs = isShort || isSingle ? 1 : 15;
 
 /** Calls `takePair` `fewestPairs` times, and again while another call fits into the time of the measurement. */
 async function repeat(takePair) {

@@ -4,13 +4,13 @@ import { fileURLToPath } from 'node:url';
 export const pathOf = (name) => fileURLToPath(new URL(name, import.meta.url));
 export const bin = pathOf('../../../bin/inbox-sim.js');
 
-/** Runs `node` with `args` to its end. Returns its wall time, its peak resident memory and what it printed. */
+/** Runs `node` with `args` to its end. Returns its wall and CPU time, its peak resident memory and what it printed. */
 export function measure(args, { allowExit = [0] } = {}) {
   const begun = performance.now();
-  const child = spawn(process.execPath, ['--import', pathOf('peak-memory.mjs'), ...args], {
+  const child = spawn(process.execPath, ['--import', pathOf('resource-usage.mjs'), ...args], {
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
   });
-  let peak = '';
+  let usage = '';
   let errors = '';
   let printed = '';
   child.stdout.setEncoding('utf8').on('data', (text) => {
@@ -20,15 +20,20 @@ export function measure(args, { allowExit = [0] } = {}) {
     errors += text;
   });
   child.stdio[3].setEncoding('utf8').on('data', (text) => {
-    peak += text;
+    usage += text;
   });
   return new Promise((resolve, reject) => {
     child.on('error', reject);
     child.on('close', (code) => {
       if (!allowExit.includes(code)) reject(new Error(`node ${args.join(' ')} exited with ${code}: ${errors}`));
-      else resolve({ milliseconds: performance.now() - begun, mebibytes: Number(peak) / 1024, printed });
+      else resolve({ milliseconds: performance.now() - begun, ...parseUsage(usage), printed });
     });
   });
+}
+
+function parseUsage(json) {
+  const { maxRSS, userCPUTime, systemCPUTime } = JSON.parse(json);
+  return { mebibytes: maxRSS / 1024, cpuMilliseconds: (userCPUTime + systemCPUTime) / 1000 };
 }
 
 /** Like {@link measure}, for a command of inbox-sim. */

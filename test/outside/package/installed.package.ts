@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { TEMPLATES, type TemplateName } from '../../../src/cli/commands/new/templates/template.js';
 import { createCommandLine } from '../../../src/cli/program.js';
 import { root } from '../../project/docs/pages.js';
+import { cli } from '../../support/cli.js';
 import { pack } from '../../support/npm.js';
 import { useBrowser } from '../browser/browser.js';
 import { commandJobs, expectLessonAndSite } from './commands.js';
@@ -56,6 +57,15 @@ describe.concurrent('builds', () => {
   });
 
   test.each(TEMPLATES.filter((name) => name !== 'service'))('the template %s does its job', useTemplate);
+});
+
+test('wide characters are measured, also where Node cannot require an ES module', async () => {
+  user.write('wide.yaml', `id: wide\nsteps:\n  - say: ${'日本 '.repeat(30)}\n`);
+  const report = await user.run('inbox-sim run wide.yaml');
+  expect(report).toBe((await cli(['run', 'wide.yaml'], { cwd: user.cwd })).out);
+  expect(await user.run('NODE_OPTIONS=--no-experimental-require-module inbox-sim run wide.yaml')).toBe(report);
+  user.write('wide.mjs', `console.log((await (await import('inbox-sim')).runScenario('wide.yaml')).text);`);
+  expect(await user.run('node --no-experimental-require-module wide.mjs')).toBe(await user.run('node wide.mjs'));
 });
 
 test('a stack trace names the functions, and with source maps their files', async () => {

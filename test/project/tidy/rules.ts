@@ -175,7 +175,7 @@ const packages: Readonly<Record<string, readonly string[]>> = {
   '@inquirer/prompts': ['cli'],
   chalk: ['cli', 'common/text'],
   'cli-table3': ['common/text'],
-  'string-width': ['common/text'],
+  'string-width': ['common/platform', 'page'],
   preact: ['page'],
   '@codemirror/autocomplete': ['page'],
   '@codemirror/commands': ['page'],

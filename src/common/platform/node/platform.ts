@@ -6,17 +6,21 @@ import { present } from '../../base/assert.js';
 import type { ParentThread, Platform, Thread, ThreadListener } from '../platform.js';
 import { nodeFiles } from './files.js';
 import { nodeHost } from './host.js';
+import { preloadStringWidth, stringWidth } from './string-width.js';
 
 // These modules load on first use, so that a command such as `list` does not pay for them.
 const require = createRequire(import.meta.url);
 const crypto = (): typeof import('node:crypto') => require('node:crypto');
 const threads = (): typeof import('node:worker_threads') => require('node:worker_threads');
+const v8 = (): typeof import('node:v8') => require('node:v8');
 const zlib = (): typeof import('node:zlib') => require('node:zlib');
 
 export const platform: Platform = {
   host: nodeHost,
   files: nodeFiles,
   isWindows: () => process.platform === 'win32',
+  stringWidth,
+  preloadStringWidth,
   startThread,
   parentThread,
   canShareWasm: true,
@@ -52,8 +56,20 @@ function startThread(file: URL, data: unknown, listener: ThreadListener): Thread
   };
 }
 
+const v8FlagsKey = 'inbox-sim:v8-flags';
+
+/**
+ * Has each new thread set these flags, for the whole process, once it has loaded its modules. A changed flag invalidates
+ * the code cache of Node's built-in modules, so setting it earlier would slow down the thread's start.
+ */
+export function setV8FlagsInThreads(flags: string): void {
+  threads().setEnvironmentData(v8FlagsKey, flags);
+}
+
 async function parentThread(): Promise<ParentThread> {
-  const { parentPort, workerData } = threads();
+  const { parentPort, workerData, getEnvironmentData } = threads();
+  const flags = getEnvironmentData(v8FlagsKey);
+  if (typeof flags === 'string') v8().setFlagsFromString(flags);
   const port = present(parentPort, 'parent port');
   return {
     data: workerData,

@@ -2,6 +2,7 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
+import stringWidth from 'string-width';
 import type { Platform } from '../../../common/platform/platform.js';
 import { deflate, inflate } from './deflate.js';
 import { asset, browserFiles, manifest } from './files.js';
@@ -12,6 +13,8 @@ export const platform: Platform = {
   host: browserHost,
   files: browserFiles,
   isWindows: () => false,
+  stringWidth,
+  preloadStringWidth: async () => {},
   // The core starts no other thread.
   startThread: (_file, data, listener) => startPostgresThread(data, listener),
   parentThread: async () => connectToSimulator(),
