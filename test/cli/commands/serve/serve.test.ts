@@ -176,8 +176,14 @@ function loadedBy(run: (nodeArg: string) => Promise<unknown>): Promise<string[]>
       });`,
     );
     await run(`--require=${join(folder, 'list.cjs')}`);
-    return readFileSync(log, 'utf8').split('\n');
+    return readFileSync(log, 'utf8').split('\n').flatMap(sourcesIn);
   });
+}
+
+/** Replaces a chunk of the bundle with the source files in it. */
+function sourcesIn(url: string): string[] {
+  if (!url.startsWith('file:') || !url.includes('/dist/node/')) return [url];
+  return JSON.parse(readFileSync(new URL(`${url}.map`), 'utf8')).sources;
 }
 
 const matching = (urls: readonly string[], pattern: RegExp) => urls.filter((url) => pattern.test(url));
@@ -185,19 +191,25 @@ const matching = (urls: readonly string[], pattern: RegExp) => urls.filter((url)
 test('serve loads no PostgreSQL for a lesson, and without one not even the engine', { tags: 'slow' }, async () => {
   const load = (args: readonly string[]) => loadedBy(async (nodeArg) => (await served(args, [nodeArg])).stop());
   const [lesson, empty] = await Promise.all([load(['duplicate-900']), load([])]);
-  expect(matching(lesson, /dist\/\w+\/(?:wire\/kafka\/port|engine\/recorder)\.js/)).toHaveLength(2);
+  expect(matching(lesson, /src\/\w+\/(?:wire\/kafka\/port|engine\/recorder)\.ts/)).toHaveLength(2);
   expect(
     matching(lesson, /pglite|postgres-proxy|node_modules\/pg|postgres\/(?:server\/server|sessions)|app\/engine/),
   ).toEqual([]);
   expect(
-    matching(empty, /dist\/\w+\/(?:engine|scenario|postgres\/sql|invariants|wire\/kafka\/forward)\/|yaml|string-width/),
+    matching(empty, /src\/\w+\/(?:engine|scenario|postgres\/sql|invariants|wire\/kafka\/forward)\/|yaml|string-width\//),
   ).toEqual([]);
 });
 
 test('run loads nothing of the Kafka port, and of serve only its options', async () => {
   const loaded = await loadedBy((nodeArg) => program(['run', 'duplicate-900'], { env: { NODE_OPTIONS: nodeArg } }));
-  expect(matching(loaded, /dist\/output\/report\/story\/story\.js/)).toHaveLength(1);
-  expect(matching(loaded, /dist\/(?:servers\/wire\/kafka\/|.*\/serve[/.])/)).toEqual([
-    expect.stringMatching(/serve-flags\.js$/),
+  expect(matching(loaded, /src\/output\/report\/story\/story\.ts/)).toHaveLength(1);
+  expect(matching(loaded, /src\/(?:servers\/wire\/kafka\/|.*\/serve[/.])/)).toEqual([
+    expect.stringMatching(/serve-flags\.ts$/),
   ]);
+});
+
+test('list loads no PGlite, no Kafka, no YAML parser and no Unicode tables', async () => {
+  const loaded = await loadedBy((nodeArg) => program(['list'], { env: { NODE_OPTIONS: nodeArg } }));
+  expect(matching(loaded, /course\/list\.ts/)).toHaveLength(1);
+  expect(matching(loaded, /pglite|servers\/kafka|node_modules\/(?:yaml|string-width)\//)).toEqual([]);
 });

@@ -71,12 +71,12 @@ const parts: readonly Part[] = [
   ],
 ];
 
-/** Defines the suite for an engine. All parts but the `quick` ones are tagged `slow`. */
+/** Defines the suite for an engine, or `only` some parts. All parts but the `quick` ones are tagged `slow`. */
 export function describeConformance(
   name: string,
   traits: EngineTraits,
   open: () => DatabaseServer | Promise<DatabaseServer>,
-  quick: readonly Part[],
+  { only = parts, quick = [] }: { readonly only?: readonly Part[]; readonly quick?: readonly Part[] },
 ): void {
   describe(name, () => {
     let server: DatabaseServer;
@@ -95,7 +95,7 @@ export function describeConformance(
     });
     afterAll(() => server.close());
 
-    for (const describePart of parts) {
+    for (const describePart of only) {
       const tags = quick.includes(describePart) ? [] : 'slow';
       describe(describePart.name.replace('describe', ''), { tags }, () => describePart(() => server, traits));
     }

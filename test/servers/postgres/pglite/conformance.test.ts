@@ -9,5 +9,5 @@ describeConformance(
   'PGlite',
   { alone: true, ownSessions: false, saves: true, allWait: false, exactVictims: true, aboveReadCommitted: false },
   () => openServer(),
-  [describeTransactions, describeChanges, describeValues, describeOpenTransactions],
+  { quick: [describeTransactions, describeChanges, describeValues, describeOpenTransactions] },
 );

@@ -152,7 +152,8 @@ describe('limits that change', () => {
   });
 
   it('replace the thread if less memory is allowed, because a thread never frees any', { tags: 'slow' }, async () => {
-    server.setLimits({});
+    await server.close();
+    server = openNewServer({ host });
     const first = await oidOfTable('one');
     server.setLimits({ residentBytes: 2 * limits.engine.residentBytes });
     const second = await oidOfTable('two');

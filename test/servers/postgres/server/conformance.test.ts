@@ -6,5 +6,5 @@ describeConformance(
   'a server',
   { alone: false, ownSessions: true, saves: false, allWait: true, exactVictims: true, aboveReadCommitted: true },
   openSharedServer,
-  [describeTransactions],
+  { quick: [describeTransactions] },
 );

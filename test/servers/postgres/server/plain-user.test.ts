@@ -32,7 +32,7 @@ describe('conformance', { tags: 'slow' }, () => {
     'a user who may only create schemas',
     { alone: false, ownSessions: true, saves: false, allWait: true, exactVictims: false, aboveReadCommitted: true },
     open,
-    [describeChanges, describeWaitOrder, describeReplicas],
+    { only: [describeChanges, describeWaitOrder, describeReplicas] },
   );
 });
 
