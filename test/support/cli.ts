@@ -18,8 +18,11 @@ export interface Ended {
   readonly err: string;
 }
 
+/** Nothing can be created below a regular file, on any system and by any user. */
+const unwritableFolder = bin;
+
 /** An environment that keeps the output independent of this machine, and the tests out of its user's progress. */
-const plain = { PATH: pathWithInboxSim, HOME: process.env.HOME, XDG_STATE_HOME: '/dev/null' };
+const plain = { PATH: pathWithInboxSim, HOME: process.env.HOME, XDG_STATE_HOME: unwritableFolder };
 
 export interface CliOptions {
   readonly cwd?: string | URL;
