@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { advisedCommand } from '../../src/cli/advised-command.js';
 import { launcher } from '../../src/cli/launcher.js';
 import { wrap } from '../../src/common/text/layout.js';
+import { shellWord } from '../../src/common/text/visible.js';
 import { bin, cli, inFolder, shell } from '../support/cli.js';
 
 test.each([
@@ -47,10 +48,10 @@ test('a command starts with the name only if PATH leads to this installation', (
 test('a suggestion runs in a shell that does not know the name', { tags: 'slow' }, () =>
   inFolder(async (folder) => {
     symlinkSync(process.execPath, join(folder, 'node'));
-    const inShell = (command: string) => shell(`cd ${folder} && PATH=${folder} && ${command}`);
-    const { out } = await inShell('$INBOX_SIM explain no-lost-event');
+    const inShell = (command: string) => shell(`PATH=$PWD && ${command}`, folder);
+    const { out } = await inShell(`node ${shellWord(bin)} explain no-lost-event`);
     const command = /Watch it: (.*)/.exec(out)?.[1] ?? '';
-    expect(await inShell(command)).toMatchObject({ code: 0, out: expect.stringContaining('inbox-sim.js run') });
+    expect(await inShell(command)).toMatchObject({ code: 0, out: expect.stringMatching(/inbox-sim\.js'? run/) });
   }),
 );
 

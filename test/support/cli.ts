@@ -105,10 +105,9 @@ export function program(args: readonly string[], options: SpawnOptions = {}): Pr
   return ended(spawn(process.execPath, [bin, ...args], { env: plain, stdio: ['ignore', 'pipe', 'pipe'], ...options }));
 }
 
-/** Runs a command in a shell, for pipes and redirections; `$INBOX_SIM` is the command line. */
-export function shell(command: string): Promise<Ended> {
-  const env = { ...plain, INBOX_SIM: `${process.execPath} ${bin}` };
-  return ended(spawn('bash', ['-c', command], { env, stdio: ['ignore', 'pipe', 'pipe'] }));
+/** Runs a command in bash, for pipes and redirections, with `inbox-sim` on PATH. Tag the test `posix`. */
+export function shell(command: string, cwd?: string): Promise<Ended> {
+  return ended(spawn('bash', ['-c', command], { cwd, env: plain, stdio: ['ignore', 'pipe', 'pipe'] }));
 }
 
 /** Runs a JavaScript module in a new process. */

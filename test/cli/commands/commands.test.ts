@@ -406,17 +406,17 @@ describe('a package whose data directory is damaged', { tags: 'slow' }, () => {
 
 describe('pipes and interrupts', () => {
   test('a closed pipe ends the output quietly', async () => {
-    const { out, err } = await shell('$INBOX_SIM list | true; echo "${PIPESTATUS[0]}"');
+    const { out, err } = await shell('inbox-sim list | true; echo "${PIPESTATUS[0]}"');
     expect([out, err]).toEqual(['0\n', '']);
   });
 
   test('a closed stdout causes no crash', async () => {
-    const { code, err } = await shell('$INBOX_SIM list >&-');
+    const { code, err } = await shell('inbox-sim list >&-');
     expect([code, err]).toEqual([0, '']);
   });
 
   test('a full device is reported', async () => {
-    const { code, err } = await shell('$INBOX_SIM list > /dev/full');
+    const { code, err } = await shell('inbox-sim list > /dev/full');
     expect([code, err]).toEqual([2, 'inbox-sim: cannot write to standard output: no space is left on the device\n']);
   });
 

@@ -149,7 +149,7 @@ test('a saved scenario is replaced until it is edited, also one of an earlier re
 test('/dev/stdout adds to a log, and keeps the order of the outputs', { tags: 'slow' }, () =>
   inProject({ 'log.sql': 'before\n', 't.yaml': tiny('t'), link: '-> /dev/stdout' }, async ({ cwd, read }) => {
     const line = 'test t.yaml --no-snapshots --reporter default --reporter tap:link';
-    expect(await shell(`cd ${cwd} && { $INBOX_SIM ${line}; echo after; } >> log.sql`)).toMatchObject({ code: 0 });
+    expect(await shell(`{ inbox-sim ${line}; echo after; } >> log.sql`, cwd)).toMatchObject({ code: 0 });
     expect(read('log.sql')).toBe('before\n✓ t\n\n1 case: 1 passed\nTAP version 14\n1..1\nok 1 - t\nafter\n');
   }),
 );
@@ -211,7 +211,7 @@ withSlowRows(test, { except: ['program'] }).each<readonly [string, number]>([
   ['operations', 8],
 ])('new --template %s leaves nothing on a disk that fills up after %i KiB', (template, size) =>
   inProject({}, async ({ cwd, state }) => {
-    const { code, err } = await shell(`cd ${cwd} && ulimit -f ${size} && $INBOX_SIM new mine --template ${template}`);
+    const { code, err } = await shell(`ulimit -f ${size} && inbox-sim new mine --template ${template}`, cwd);
     expect([code, err, state()]).toEqual([2, expect.stringContaining('cannot be written'), {}]);
   }),
 );

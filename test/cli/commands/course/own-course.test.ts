@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { unpackJson } from '../../../../src/output/json-trace/packed-json.js';
 import type { PageData } from '../../../../src/output/json-trace/page-data.js';
@@ -123,7 +124,8 @@ test.each([
 
 test('check grades the lessons of the course that have a consumer', { tags: 'slow' }, () =>
   withCourse(async (_, cwd) => {
-    const program = `${process.execPath} ${new URL('../../../support/programs/history.mjs', import.meta.url).pathname}`;
+    const script = fileURLToPath(new URL('../../../support/programs/history.mjs', import.meta.url));
+    const program = `"${process.execPath}" "${script}"`;
     const { code, out, err } = await cli(['check', program, '--course', 'c', '--reporter', 'tap'], { cwd });
     expect([code, out.match(/(?<=^ok \d+ - )\S+/gm)]).toEqual([0, ['duplicate-900', 'crash-before-offset-commit']]);
     expect(err).toContain("runs in 2 of the course's 5 lessons");

@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { cli, inFolder } from '../../../support/cli.js';
 import { SimulatedTerminal } from '../../../support/terminal.js';
@@ -50,7 +51,7 @@ test.each(['en', 'ru'])('a lesson offers each new term once, in place of an empt
   const lesson = await cli(['run', 'duplicate-900', '--lang', lang]);
   const file = await cli([
     'run',
-    new URL('../../../../scenarios/duplicate-900.yaml', import.meta.url).pathname,
+    fileURLToPath(new URL('../../../../scenarios/duplicate-900.yaml', import.meta.url)),
     '--lang',
     lang,
   ]);

@@ -6,7 +6,6 @@ import { LANGUAGES } from '../../../../src/common/model/text.js';
 import { widthOf } from '../../../../src/common/text/layout.js';
 import { paintFor } from '../../../../src/common/text/paint.js';
 import { serveWordings } from '../../../../src/output/report/serve/port-narrator.js';
-import { bin } from '../../../support/cli.js';
 import { OnTerminal } from '../../../support/pty.js';
 import { SimulatedTerminal, Terminal, terminalEnvironment } from '../../../support/terminal.js';
 import { addressIn, clientOf, linesOf } from './served.js';
@@ -110,11 +109,11 @@ test('--plain takes typed lines and draws nothing', async () => {
   expect(terminal.raw).not.toContain('\u001b');
 });
 
-/** An interactive bash on a pseudo-terminal, for job control. `$SERVE` starts the command. */
+/** An interactive bash on a pseudo-terminal, for job control. */
 class Shell extends Terminal {
   readonly #pty = spawn('bash', ['--norc', '--noediting', '-i'], {
     cwd,
-    env: { ...terminalEnvironment({ cwd }), PS1: 'ready> ', HISTFILE: '', SERVE: `${process.execPath} ${bin} serve` },
+    env: { ...terminalEnvironment({ cwd }), PS1: 'ready> ', HISTFILE: '' },
   });
 
   constructor() {
@@ -136,7 +135,7 @@ test('in a shell it runs in the background, takes keys in the foreground, and re
     shell.press(keys);
     return shell.shown(pattern);
   };
-  const app = clientOf(addressIn(await type('$SERVE --topic t &\r', /topic t is created/)));
+  const app = clientOf(addressIn(await type('inbox-sim serve --topic t &\r', /topic t is created/)));
   await type('jobs\r', /Running/);
   expect(await app.produce('t', 'a')).toBe(null);
   await type('fg\r', /nothing is armed/);

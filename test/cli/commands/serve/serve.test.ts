@@ -114,7 +114,7 @@ test('a closed output ends it quietly', async () => {
 });
 
 test.runIf(existsSync('/dev/full'))('an output that cannot be written is an error', async () => {
-  expect(await shell('$INBOX_SIM serve > /dev/full')).toMatchObject({
+  expect(await shell('inbox-sim serve > /dev/full')).toMatchObject({
     code: 2,
     err: 'inbox-sim: cannot write to standard output: no space is left on the device\n',
   });
