@@ -1,4 +1,4 @@
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -8,9 +8,9 @@ import { findPackage } from '../../../src/cli/local-postgres/embedded-package.js
 import { startLocalServer } from '../../../src/cli/local-postgres/local-server.js';
 import { serverUser } from '../../../src/cli/local-postgres/server-user.js';
 import { bin, cli, ended, inFolder } from '../../support/cli.js';
+import { listCommandLines } from '../../support/processes.js';
 
 const local = ['--postgres', 'local'];
-const processes = () => execFileSync('ps', ['-Aww', '-o', 'args='], { encoding: 'utf8' }).split('\n');
 
 /** A machine with its own temporary folder. `left` lists the files and processes of a server there. */
 function onMachine(use: (machine: { folder: string; env: NodeJS.ProcessEnv; left(): string[] }) => Promise<void>) {
@@ -18,7 +18,7 @@ function onMachine(use: (machine: { folder: string; env: NodeJS.ProcessEnv; left
     const temporary = join(folder, 'tmp with a blank');
     mkdirSync(temporary);
     for (const path of [folder, temporary]) chmodSync(path, 0o755);
-    const left = () => [...readdirSync(temporary), ...processes().filter((line) => line.includes(temporary))];
+    const left = () => [...readdirSync(temporary), ...listCommandLines().filter((line) => line.includes(temporary))];
     // `os.tmpdir()` reads the real environment, which `cli()` does not replace.
     const before = process.env.TMPDIR;
     process.env.TMPDIR = temporary;
@@ -59,7 +59,7 @@ test('the server listens on loopback, needs its password, and compares text as t
     const settings = "current_setting('listen_addresses'), current_setting('unix_socket_directories')";
     expect(await ask(server.url, `SELECT ${settings}, lower('Я'), 'a' < 'B'`)).toEqual(['127.0.0.1', '', 'я', false]);
     await expect(ask(server.url.replace(password, 'wrong'), 'SELECT 1')).rejects.toMatchObject({ code: '28P01' });
-    expect(processes().filter((line) => line.includes(password))).toEqual([]);
+    expect(listCommandLines().filter((line) => line.includes(password))).toEqual([]);
     expect(readdirSync(dirname(server.data)).sort()).toEqual(['data', 'log', 'native']);
     expect(statSync(server.data).uid).toBe(user ? user.uid >>> 0 : process.getuid?.());
   } finally {

@@ -1,4 +1,4 @@
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { connect } from 'node:net';
@@ -10,6 +10,7 @@ import { WatchedHost } from '../../../src/cli/own-program/watched-host.js';
 import type { HostSession, SqlHost } from '../../../src/common/model/own-program.js';
 import { programFailureText } from '../../../src/output/wording/program-failure.js';
 import { wordings } from '../../../src/output/wording/wordings.js';
+import { stateOf } from '../../support/processes.js';
 
 const record = { topic: 't', partition: 1, offset: 0, key: 'k', value: '{}' };
 const host: SqlHost = { database: 'history', connect: () => expect.unreachable() };
@@ -21,11 +22,8 @@ function start(command: string, programTimeout?: number) {
   return running;
 }
 
-/** A zombie has ended, though a container may never collect it. */
-async function expectToEnd(pid: string | undefined): Promise<void> {
-  expect(pid).toMatch(/^\d+$/);
-  const alive = new RegExp(`^ *${pid} +[^Z ]`, 'm');
-  while (alive.test(execFileSync('ps', ['-A', '-o', 'pid,stat'], { encoding: 'utf8' }))) await sleep(10);
+async function expectToEnd(pid = ''): Promise<void> {
+  while (stateOf(pid) !== 'gone') await sleep(10);
 }
 
 describe('the contract', () => {

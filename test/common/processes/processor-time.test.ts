@@ -1,6 +1,9 @@
 import { spawn } from 'node:child_process';
-import { expect, onTestFinished, test } from 'vitest';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { groupOf, ProcessTree, sumProcessorTime } from '../../../src/common/processes/process-tree.js';
+import { inFolder } from '../../support/cli.js';
 
 test('the ps time formats of macOS and Linux are summed for one process group', () => {
   expect({
@@ -10,10 +13,21 @@ test('the ps time formats of macOS and Linux are summed for one process group', 
   }).toEqual({ macOs: 6_001_750, linux: 90_062_000, none: 0 });
 });
 
-test.skipIf(process.platform === 'win32')('a busy process has processor time without /proc', async () => {
-  const child = spawn(process.execPath, ['-e', 'while (process.uptime() < 30);'], { detached: true, stdio: 'ignore' });
-  onTestFinished(() => void child.kill('SIGKILL'));
-  // This root has no start time, like every root on a system without /proc.
-  const tree = new ProcessTree(groupOf(child.pid!, 'mark'));
-  await expect.poll(() => tree.processorTime(), { timeout: 20_000, interval: 250 }).toBeGreaterThan(0);
-});
+/** For a Linux container without `ps`. Prints the process group and the user CPU time of one process. */
+const fallbackPs = (pid: number) => `#!/bin/sh\nset -- $(cat /proc/${pid}/stat)\necho $5 0:$((\${14} / 100))\n`;
+
+test('a busy process has processor time without /proc', { tags: 'posix' }, () =>
+  inFolder(async (folder) => {
+    const child = spawn(process.execPath, ['-e', 'while (process.uptime() < 30);'], {
+      detached: true,
+      stdio: 'ignore',
+    });
+    onTestFinished(() => void child.kill('SIGKILL'));
+    writeFileSync(join(folder, 'ps'), fallbackPs(child.pid!), { mode: 0o755 });
+    vi.stubEnv('PATH', `${process.env.PATH}:${folder}`);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    // This root has no start time, like every root on a system without /proc.
+    const tree = new ProcessTree(groupOf(child.pid!, 'mark'));
+    await expect.poll(() => tree.processorTime(), { timeout: 20_000, interval: 250 }).toBeGreaterThan(0);
+  }),
+);

@@ -16,8 +16,9 @@ import type { Service } from '../../../src/verify/service-file/service.js';
 import { bin, cli, ended, inFolder, pathWithInboxSim, program } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { skipWithoutNamespaces } from '../../support/namespaces.js';
+import { stateOf } from '../../support/processes.js';
 import { writeFiles } from '../../support/write-files.js';
-import { addresses, eventually, ports, processOf, serviceWith, stateOf } from './support.js';
+import { addresses, eventually, ports, processOf, serviceWith } from './support.js';
 
 const closers: (() => unknown)[] = [];
 afterEach(async () => {

@@ -10,7 +10,8 @@ import { PortPool, quietRange } from '../../../src/verify/launch/ports.js';
 import type { ServiceCopy } from '../../../src/verify/launch/service-copy.js';
 import { CannotVerify } from '../../../src/verify/result.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
-import { addresses, eventually, ports, processOf, serviceWith, stateOf } from './support.js';
+import { stateOf } from '../../support/processes.js';
+import { addresses, eventually, ports, processOf, serviceWith } from './support.js';
 
 const isLinux = process.platform === 'linux';
 const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'inbox-sim-')));

@@ -1,5 +1,3 @@
-import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { vi } from 'vitest';
 import type { Service, ServiceProcess } from '../../../src/verify/service-file/service.js';
 
@@ -48,23 +46,4 @@ export function serviceWith(parts: Partial<Service>): Service {
 
 export function eventually(check: () => void): Promise<void> {
   return vi.waitFor(check, { timeout: 30_000, interval: 5 });
-}
-
-export function stateOf(pid: string): 'running' | 'frozen' | 'gone' {
-  if (!/^\d+$/.test(pid)) throw new Error(`not a process id: ${pid}`);
-  const letter = letterOf(pid);
-  return letter === 'T' ? 'frozen' : 'ZX'.includes(letter) ? 'gone' : 'running';
-}
-
-/** Empty if there is no such process. A small Linux container has no `ps`. */
-function letterOf(pid: string): string {
-  if (process.platform !== 'linux')
-    return String(spawnSync('ps', ['-o', 'stat=', '-p', pid]).stdout)
-      .trim()
-      .charAt(0);
-  try {
-    return /.*\) (.)/s.exec(readFileSync(`/proc/${pid}/stat`, 'utf8'))?.[1] ?? '';
-  } catch {
-    return '';
-  }
 }

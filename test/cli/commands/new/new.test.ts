@@ -1,11 +1,11 @@
-import { spawn } from 'node:child_process';
 import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Ajv } from 'ajv';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { bin, cli, ended, inFolder } from '../../../support/cli.js';
+import { cli, inFolder } from '../../../support/cli.js';
+import { OnTerminal } from '../../../support/pty.js';
 import { withSlowRows } from '../../../support/slow.js';
 import { SimulatedTerminal } from '../../../support/terminal.js';
 
@@ -125,20 +125,14 @@ describe('usage errors of new', () => {
 });
 
 /** Runs the command line on a terminal, and types `keys` when `prompt` appears. */
-async function onTerminal(folder: string, args: string, typed: readonly [prompt: string, keys: string][]) {
-  const env = { PATH: process.env.PATH, HOME: process.env.HOME, TERM: 'xterm' };
-  const command = `${process.execPath} ${bin} ${args}`;
-  const child = spawn('script', ['-qec', command, '/dev/null'], { cwd: folder, env, stdio: ['pipe', 'pipe', 'pipe'] });
-  const left = [...typed];
-  let seen = '';
-  child.stdout.on('data', (chunk: Buffer) => {
-    seen += chunk.toString('utf8');
-    const [next] = left;
-    if (!next || !seen.includes(next[0])) return;
-    left.shift();
-    child.stdin.write(next[1]);
-  });
-  return ended(child);
+async function onTerminal(folder: string, args: string, typed: readonly [prompt: RegExp, keys: string][]) {
+  const terminal = new OnTerminal(args.split(' '), { cwd: folder });
+  for (const [prompt, keys] of typed) {
+    await terminal.shown(prompt);
+    terminal.press(keys);
+  }
+  const code = await terminal.ended;
+  return { code, out: terminal.raw };
 }
 
 test.each([
@@ -163,8 +157,8 @@ describe('on a terminal', () => {
   test('it asks for the missing arguments', async () => {
     await inFolder(async (folder) => {
       const { code } = await onTerminal(folder, 'new', [
-        ['Scenario id', 'my-own\r'],
-        ['Which template?', '\r'],
+        [/Scenario id/, 'my-own\r'],
+        [/Which template\?/, '\r'],
       ]);
       expect([code, readdirSync(folder).sort()]).toEqual([0, ['inbox-sim.schema.json', 'my-own.yaml']]);
     });
@@ -175,7 +169,7 @@ describe('on a terminal', () => {
     ['D', '\u0004'],
   ])('Ctrl-%s at a prompt exits with 130 and a message, and writes nothing', async (_, key) => {
     await inFolder(async (folder) => {
-      const { code, out } = await onTerminal(folder, 'new --template program', [['Scenario id', key]]);
+      const { code, out } = await onTerminal(folder, 'new --template program', [[/Scenario id/, key]]);
       expect([code, out, readdirSync(folder)]).toEqual([
         130,
         expect.stringContaining('interrupted; nothing was written'),
