@@ -15,16 +15,18 @@ test.each([
   ['postgres://ann:x@db/shop', { DATABASE_URL: 'postgres://ann:x@db/shop' }, '"$DATABASE_URL"'],
   ['postgres://ann:x@db/shop', { npm_config_db: 'postgres://ann:x@db/shop' }, 'postgres://ann@db/shop'],
   ['local', { STAGE: 'local' }, 'local'],
-])('advice repeats --postgres %s without its password', (postgres, env, word) => {
+])('advice repeats --postgres %s without its password', { tags: 'posix' }, (postgres, env, word) => {
   expect(advisedCommand('test', { postgres }, env)).toBe(`inbox-sim test --postgres ${word}`);
 });
 
-test("advice from a package script goes to the package's folder, and leaves the shell where it is", () => {
+test("advice from a package script goes to the package's folder, and leaves the shell where it is", {
+  tags: 'posix',
+}, () => {
   const env = { INIT_CWD: join(process.cwd(), 'test'), npm_config_user_agent: 'pnpm/10.1.0' };
   expect(advisedCommand('test', {}, env)).toBe('(cd .. && pnpm exec inbox-sim test)');
 });
 
-test('a command starts with the name only if PATH leads to this installation', () =>
+test('a command starts with the name only if PATH leads to this installation', { tags: 'posix' }, () =>
   inFolder(async (made) => {
     const folder = realpathSync(made);
     for (const name of ['link', 'other', 'wrapper']) mkdirSync(join(folder, name));
@@ -43,9 +45,10 @@ test('a command starts with the name only if PATH leads to this installation', (
     ]);
     expect(started(link)).toMatch(/\/link\/inbox-sim$/);
     expect(launcher({ npm_config_user_agent: 'pnpm/10' }, '/cache/pnpm/dlx/1/bin.js')).toBe('pnpm dlx inbox-sim');
-  }));
+  }),
+);
 
-test('a suggestion runs in a shell that does not know the name', { tags: 'slow' }, () =>
+test('a suggestion runs in a shell that does not know the name', { tags: ['slow', 'posix'] }, () =>
   inFolder(async (folder) => {
     symlinkSync(process.execPath, join(folder, 'node'));
     const inShell = (command: string) => shell(`PATH=$PWD && ${command}`, folder);

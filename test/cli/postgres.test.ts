@@ -141,7 +141,7 @@ describe('a server that cannot be used', () => {
   });
 });
 
-test('Ctrl-C leaves nothing on the server', { tags: 'slow' }, async () => {
+test('Ctrl-C leaves nothing on the server', { tags: ['slow', 'posix'] }, async () => {
   await inFolder(async (folder) => {
     writeFileSync(
       join(folder, 'waiting.yaml'),

@@ -1,3 +1,5 @@
+// @module-tag posix
+
 import { spawn } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

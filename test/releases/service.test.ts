@@ -22,7 +22,7 @@ test.each(['service', 'defaults'])('%s.yaml loads as the same service', (name) =
   expect(loaded).toMatchObject({ kind: 'service', service: { ...then, stubs, file: pathOf(file) } });
 });
 
-describe.concurrent('the JSON of verify', () => {
+describe.concurrent('the JSON of verify', { tags: 'posix' }, () => {
   for (const [name, mode, schedule, exitCode] of [
     ['lost', 'two-transactions', '1a', 1],
     ['parked', 'dead-letter', 'outage-1', 0],
@@ -42,7 +42,7 @@ describe.concurrent('the JSON of verify', () => {
     });
 });
 
-describe('a service file with known bugs', { tags: 'slow' }, () => {
+describe('a service file with known bugs', { tags: ['slow', 'posix'] }, () => {
   const verify = (...flags: string[]) =>
     program(['verify', 'service.yaml', '--yes', ...flags], { cwd: pathOf('fb89b83/service') });
 

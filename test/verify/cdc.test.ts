@@ -1,3 +1,5 @@
+// @module-tag posix
+
 // Relays that read their outbox from a replication slot.
 
 import { readFileSync } from 'node:fs';

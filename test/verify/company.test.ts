@@ -1,3 +1,5 @@
+// @module-tag posix
+
 // The verdicts on the services of test/support/services/company: commands, saved replies, bytes, helpers and routes.
 
 import { execFileSync } from 'node:child_process';

@@ -1,3 +1,5 @@
+// @module-tag posix
+
 // How the command ends when its time is up, or when its server fails.
 
 import { spawn } from 'node:child_process';

@@ -22,14 +22,14 @@ async function withStarted(run: string, use: (harness: Harness) => Promise<void>
 }
 
 // A service may make the change of an armed kill only while it shuts down.
-test('a kill in the middle of a restart leaves one running service', { timeout }, () =>
+test('a kill in the middle of a restart leaves one running service', { tags: 'posix', timeout }, () =>
   withStarted('exec sleep 60', async (harness) => {
     await Promise.all([harness.restart('stopped'), harness.restart('killed')]);
     expect(harness.first.isRunning).toBe(true);
   }),
 );
 
-test('a line that repeats does not push the cause out of the log', { timeout }, () =>
+test('a line that repeats does not push the cause out of the log', { tags: 'posix', timeout }, () =>
   withStarted('echo cause; yes polling | head -n 50; echo end; exec sleep 60', async (harness) => {
     await harness.waitWhile(() => !harness.log().includes('end'), timeout);
     expect(harness.log()).toEqual(['cause', 'polling', 'end']);

@@ -1,3 +1,5 @@
+// @module-tag posix
+
 // Whole verifications of services that depend on how exactly PostgreSQL behaves.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

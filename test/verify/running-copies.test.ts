@@ -1,3 +1,5 @@
+// @module-tag posix
+
 // Schedules on a copy that has served another must end as they do after a fresh start.
 
 import { beforeAll, describe, expect, test } from 'vitest';

@@ -1,3 +1,5 @@
+// @module-tag posix
+
 // Each service pauses where a busy machine could delay it. The pause must not change the verdict.
 
 import { describe, expect, test } from 'vitest';

@@ -1,3 +1,5 @@
+// @module-tag posix
+
 // A shop and its billing, with a database each: test/support/services/two-databases.
 
 import { readFileSync } from 'node:fs';

@@ -1,3 +1,5 @@
+// @module-tag posix
+
 // Whole verifications of a small service. They mostly wait, so they run side by side.
 
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

@@ -154,7 +154,7 @@ describe('--out', () => {
     });
   });
 
-  test('a link is followed, and a file keeps its permissions', async () => {
+  test('a link is followed, and a file keeps its permissions', { tags: 'posix' }, async () => {
     await inFolder(async (folder) => {
       writeFileSync(join(folder, 'real.txt'), 'old', { mode: 0o600 });
       symlinkSync('real.txt', join(folder, 'link.txt'));
@@ -179,7 +179,7 @@ describe('--out', () => {
     });
   });
 
-  test('a device is written to directly', async () => {
+  test('a device is written to directly', { tags: 'posix' }, async () => {
     await inFolder(async (folder) => {
       execFileSync('mkfifo', [join(folder, 'pipe')]);
       const read = readFile(join(folder, 'pipe'), 'utf8');
@@ -206,7 +206,7 @@ describe('--out', () => {
     });
   });
 
-  test('a read-only folder is refused', async (context) => {
+  test('a read-only folder is refused', { tags: 'posix' }, async (context) => {
     // Root ignores permissions, but no user can write to /proc.
     const target = process.getuid?.() === 0 ? '/proc/report.txt' : 'locked/report.txt';
     await inFolder(async (folder) => {
@@ -294,13 +294,17 @@ describe('usage errors', () => {
     ],
     [['run', './missing.yaml'], 'inbox-sim: ./missing.yaml cannot be read: there is no such file or folder\n'],
     [['run', '/'], 'inbox-sim: / is a folder; a scenario is a YAML file\n'],
-    [['run', '/dev/zero'], 'inbox-sim: /dev/zero is not a regular file; a scenario is a YAML file\n'],
     [
       ['run', 'evil\u001b[31m.yaml'],
       'inbox-sim: evil\\u{1b}[31m.yaml cannot be read: there is no such file or folder\n',
     ],
   ])('%j', async (args, message) => {
     expect(await cli(args)).toEqual({ code: 2, signal: null, out: '', err: message });
+  });
+
+  test('a device is not a scenario', { tags: 'posix' }, async () => {
+    const err = 'inbox-sim: /dev/zero is not a regular file; a scenario is a YAML file\n';
+    expect(await cli(['run', '/dev/zero'])).toEqual({ code: 2, signal: null, out: '', err });
   });
 
   test('an invalid scenario gets its file, line, column, caret and suggestion in one message', async () => {
@@ -385,7 +389,7 @@ describe('a package whose data directory is damaged', { tags: 'slow' }, () => {
       });
       const archive = readdirSync(new URL('dist/postgres', root)).find((name) => name.endsWith('.tar')) ?? '';
       writeFileSync(join(folder, 'dist/postgres', archive), 'no tar');
-      symlinkSync(new URL('node_modules', root), join(folder, 'node_modules'));
+      symlinkSync(new URL('node_modules', root), join(folder, 'node_modules'), 'junction');
       const { code, out, err } = await ended(
         spawn(process.execPath, [join(folder, 'bin/inbox-sim.js'), 'run', 'duplicate-900'], {
           stdio: ['ignore', 'pipe', 'pipe'],
@@ -405,22 +409,22 @@ describe('a package whose data directory is damaged', { tags: 'slow' }, () => {
 });
 
 describe('pipes and interrupts', () => {
-  test('a closed pipe ends the output quietly', async () => {
+  test('a closed pipe ends the output quietly', { tags: 'posix' }, async () => {
     const { out, err } = await shell('inbox-sim list | true; echo "${PIPESTATUS[0]}"');
     expect([out, err]).toEqual(['0\n', '']);
   });
 
-  test('a closed stdout causes no crash', async () => {
+  test('a closed stdout causes no crash', { tags: 'posix' }, async () => {
     const { code, err } = await shell('inbox-sim list >&-');
     expect([code, err]).toEqual([0, '']);
   });
 
-  test('a full device is reported', async () => {
+  test('a full device is reported', { tags: 'linux' }, async () => {
     const { code, err } = await shell('inbox-sim list > /dev/full');
     expect([code, err]).toEqual([2, 'inbox-sim: cannot write to standard output: no space is left on the device\n']);
   });
 
-  test('Ctrl-C during a run exits with 130 and leaves no half-written file', { tags: 'slow' }, async () => {
+  test('Ctrl-C during a run exits with 130 and leaves no half-written file', { tags: ['slow', 'posix'] }, async () => {
     await inFolder(async (folder) => {
       writeFileSync(
         join(folder, 'long.yaml'),

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { filesBeside, readScenario } from '../../../src/app/scenario-files.js';
 import { limits } from '../../../src/common/base/limits.js';
 import { cli } from '../../support/cli.js';
+import { withPosixRows } from '../../support/tagged-rows.js';
 
 const sql = 'CREATE TABLE a(b text)';
 let folder: string;
@@ -24,6 +25,7 @@ beforeAll(() => {
   writeFileSync(join(inside, 'nul.sql'), `${sql}\0`);
   writeFileSync(join(inside, 'large.sql'), '');
   truncateSync(join(inside, 'large.sql'), limits.scenarioBytes + 1);
+  if (process.platform === 'win32') return;
   symlinkSync('../outside/x.sql', join(inside, 'link.sql'));
   symlinkSync('../outside', join(inside, 'linked'));
   symlinkSync('sub/in.sql', join(inside, 'inlink.sql'));
@@ -34,12 +36,18 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('SQL files next to a scenario', () => {
-  test.each(['x.sql', './x.sql', 'X2.SQL', 'x y.sql', 'sub/in.sql', './sub/../x.sql', '../inside/x.sql', 'inlink.sql'])(
-    '%s is read',
-    (name) => {
-      expect(filesBeside(join(inside, 's.yaml'))(name)).toEqual({ text: sql });
-    },
-  );
+  withPosixRows(test, ['inlink.sql']).each([
+    'x.sql',
+    './x.sql',
+    'X2.SQL',
+    'x y.sql',
+    'sub/in.sql',
+    './sub/../x.sql',
+    '../inside/x.sql',
+    'inlink.sql',
+  ])('%s is read', (name) => {
+    expect(filesBeside(join(inside, 's.yaml'))(name)).toEqual({ text: sql });
+  });
 
   test.each(['utf16le.sql', 'utf16be.sql'])('%s is read like UTF-8', (name) => {
     expect(filesBeside(join(inside, 's.yaml'))(name)).toEqual({ text: sql });
@@ -49,7 +57,7 @@ describe('SQL files next to a scenario', () => {
     expect(filesBeside(join(inside, 's.yaml'))('bom.sql')).toEqual({ text: `${sql}\n` });
   });
 
-  test.each([
+  withPosixRows(test, ['link.sql', 'linked/x.sql', 'device.sql', 'pipe.sql', 'loop.sql', 'C:\\x.sql']).each([
     ['../outside/x.sql', 'outside'],
     ['sub/../../outside/x.sql', 'outside'],
     ['../inside-not/x.sql', 'outside'],
@@ -76,7 +84,7 @@ describe('SQL files next to a scenario', () => {
     expect(filesBeside(join(inside, 's.yaml'))(name)).toEqual({ problem });
   });
 
-  test('a scenario in a symlinked folder can read the files of that folder', () => {
+  test('a scenario in a symlinked folder can read the files of that folder', { tags: 'posix' }, () => {
     expect(filesBeside(join(inside, 'linked', 's.yaml'))('x.sql')).toEqual({ text: sql });
     expect(filesBeside(join(inside, 'linked', 's.yaml'))('../inside/x.sql')).toEqual({ problem: 'outside' });
   });
@@ -110,7 +118,7 @@ describe('scenario files', () => {
     expect(() => readScenario(path)).toThrow(`${path} is 50.0 MiB; the limit for a scenario is 2 MiB`);
   });
 
-  test('a pipe without a writer does not block the command', async () => {
+  test('a pipe without a writer does not block the command', { tags: 'posix' }, async () => {
     expect(await cli(['show', './pipe.yaml'], { cwd: inside })).toEqual({
       code: 2,
       signal: null,

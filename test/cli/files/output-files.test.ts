@@ -13,6 +13,7 @@ import { describe, expect, test } from 'vitest';
 import { bundledText } from '../../support/bundled.js';
 import { cli, type Ended, inFolder, shell } from '../../support/cli.js';
 import { withSlowRows } from '../../support/slow.js';
+import { withPosixRows } from '../../support/tagged-rows.js';
 
 type Files = Readonly<Record<string, string | Buffer>>;
 
@@ -86,7 +87,7 @@ test.each([...commands, 'check false duplicate-900 --reporter tap:FILE'])(
     }),
 );
 
-test.each<[string, Files, string]>([
+withPosixRows(test, ['link', 'dir/new.txt', 'b.sql', 'out.json']).each<[string, Files, string]>([
   ['__snapshots__/x.txt', { '__snapshots__/x.txt': 'old' }, 'is reserved for a snapshot'],
   ['__snapshots__/new.txt', { '__snapshots__/x.txt': 'old' }, 'is reserved for a snapshot'],
   ['__snapshots__/a.test.ts.snap', { '__snapshots__/a.test.ts.snap': '// Vitest' }, 'is reserved for a snapshot'],
@@ -146,7 +147,7 @@ test('a saved scenario is replaced until it is edited, also one of an earlier re
   }),
 );
 
-test('/dev/stdout adds to a log, and keeps the order of the outputs', { tags: 'slow' }, () =>
+test('/dev/stdout adds to a log, and keeps the order of the outputs', { tags: ['slow', 'posix'] }, () =>
   inProject({ 'log.sql': 'before\n', 't.yaml': tiny('t'), link: '-> /dev/stdout' }, async ({ cwd, read }) => {
     const line = 'test t.yaml --no-snapshots --reporter default --reporter tap:link';
     expect(await shell(`{ inbox-sim ${line}; echo after; } >> log.sql`, cwd)).toMatchObject({ code: 0 });
@@ -154,11 +155,11 @@ test('/dev/stdout adds to a log, and keeps the order of the outputs', { tags: 's
   }),
 );
 
-test.each([
-  ['loop', 'loop cannot be written'],
-  ['new/', 'new/ is a folder; --out needs the name of a file'],
-])('--out %s is refused', (name, message) =>
-  inProject({ loop: '-> loop' }, async ({ run }) => {
+withPosixRows(test, ['loop']).each<[string, Files, string]>([
+  ['loop', { loop: '-> loop' }, 'loop cannot be written'],
+  ['new/', {}, 'new/ is a folder; --out needs the name of a file'],
+])('--out %s is refused', (name, own, message) =>
+  inProject(own, async ({ run }) => {
     expect(await run(`run duplicate-900 --out ${name}`)).toMatchObject({
       code: 2,
       err: expect.stringContaining(message),
@@ -198,10 +199,11 @@ describe('an id that two files use', () => {
     }),
   );
 
-  test('is not a symlink to the same file', () =>
+  test('is not a symlink to the same file', { tags: 'posix' }, () =>
     inProject({ 'a.yaml': tiny('a'), 'b.yaml': '-> a.yaml' }, async ({ run }) => {
       expect((await run('test .')).out).toContain('snapshot written');
-    }));
+    }),
+  );
 });
 
 // A limit of 0 on the size of files acts like a full disk: a file can be created, but not filled.
@@ -209,7 +211,7 @@ withSlowRows(test, { except: ['program'] }).each<readonly [string, number]>([
   ...['go', 'typescript', 'python', 'java', 'service', 'program'].map((template) => [template, 0] as const),
   ['go', 1],
   ['operations', 8],
-])('new --template %s leaves nothing on a disk that fills up after %i KiB', (template, size) =>
+])('new --template %s leaves nothing on a disk that fills up after %i KiB', { tags: 'posix' }, (template, size) =>
   inProject({}, async ({ cwd, state }) => {
     const { code, err } = await shell(`ulimit -f ${size} && inbox-sim new mine --template ${template}`, cwd);
     expect([code, err, state()]).toEqual([2, expect.stringContaining('cannot be written'), {}]);

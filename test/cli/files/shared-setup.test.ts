@@ -82,13 +82,14 @@ test.each([
   }),
 );
 
-test('a symlink cycle adds no migrations', () =>
+test('a symlink cycle adds no migrations', { tags: 'posix' }, () =>
   inProject(common, async (cwd) => {
     const { databases } = load(cwd).scenario;
     symlinkSync('.', join(cwd, 'shared/db/again'));
     symlinkSync('..', join(cwd, 'shared/db/up'));
     expect(load(cwd).scenario.databases).toEqual(databases);
-  }));
+  }),
+);
 
 test.each([
   ['ALTER TABLE outbox ADD PRIMARY KEY (sku)', true],

@@ -47,7 +47,7 @@ function foundIn(files: Files, prefersContrib = false): Promise<string> {
 
 const debian = server('usr/lib/postgresql/16/bin', '16.4 (Debian 16.4-1)');
 
-test('prefers a server with the contrib extensions only when asked to', async () => {
+test('prefers a server with the contrib extensions only when asked to', { tags: 'posix' }, async () => {
   const bare = { ...server('first', '17.2'), ...debian };
   const full = { ...bare, 'usr/share/postgresql/16/extension/pgcrypto.control': '' };
   expect([await foundIn(full, true), await foundIn(full), await foundIn(bare, true)]).toEqual([
@@ -65,7 +65,7 @@ test.each([
   'usr/local/opt/postgresql/bin',
   'Applications/Postgres.app/Contents/Versions/17/bin',
   'home/me/Applications/Postgres.app/Contents/Versions/latest/bin',
-])('finds a server in %s', async (bin) => {
+])('finds a server in %s', { tags: 'posix' }, async (bin) => {
   expect(await foundIn(server(bin, '17.2'))).toBe(`${bin} 17`);
 });
 
@@ -98,11 +98,11 @@ test.each<[string, Files, string]>([
     },
     `${binaries}/native/bin 18 copied`,
   ],
-])('takes %s', async (_, files, found) => {
+])('takes %s', { tags: 'posix' }, async (_, files, found) => {
   expect(await foundIn(files)).toBe(found);
 });
 
-test('without a server, says how to install one and what it has skipped', async () => {
+test('without a server, says how to install one and what it has skipped', { tags: 'posix' }, async () => {
   const broken = { ...client('second'), 'second/postgres': '#!/bin/sh\necho libicu is missing >&2; exit 127' };
   const files = { 'etc/debian_version': '', ...server('first', '14.9'), ...broken, ...embedded('14.2') };
   expect(await foundIn(files)).toMatchInlineSnapshot(`
@@ -145,10 +145,11 @@ test.each([
   expect(unprivilegedUserIn(`root:x:0:0:root:/root:/bin/sh\n${users}\n`)).toEqual(user);
 });
 
-test('another user cannot enter a folder inside a private one', () =>
+test('another user cannot enter a folder inside a private one', { tags: 'posix' }, () =>
   inFolder(async (folder) => {
     mkdirSync(join(folder, 'open'));
     chmodSync(join(folder, 'open'), 0o755);
     const user = { name: 'other', uid: 54_321, gid: 54_321 };
     expect([canEnter(user, join(folder, 'open')), canEnter(user, '/')]).toEqual([false, true]);
-  }));
+  }),
+);

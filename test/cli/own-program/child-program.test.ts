@@ -52,7 +52,7 @@ describe('the contract', () => {
     });
   });
 
-  test('reads answers with a BOM and CRLF, and hides the port and the password', async () => {
+  test('reads answers with a BOM and CRLF, and hides the port and the password', { tags: 'posix' }, async () => {
     const running = start(
       String.raw`read r; printf '\357\273\277applied\r\n'; read r; echo $PGPASSWORD >&2; echo hi; echo "unknown: 127.0.0.1:50001 to port $PGPORT"`,
     );
@@ -65,20 +65,20 @@ describe('the contract', () => {
     expect(running.log()).toEqual(['hi', 'PASSWORD']);
   });
 
-  test('keeps the message above a stack trace', async () => {
+  test('keeps the message above a stack trace', { tags: 'posix' }, async () => {
     const running = start('(echo no such table; seq 40) >&2; exit 1');
     await running.handle(record);
     expect(running.log()[0]).toBe('no such table');
   });
 
-  test('keeps the end of a long log', async () => {
+  test('keeps the end of a long log', { tags: 'posix' }, async () => {
     const running = start(String.raw`read r; seq 100; printf '%0200000d\n' 0; echo applied`);
     expect(await running.handle(record)).toEqual(applied);
     expect(running.log()).toEqual([...Array.from({ length: 19 }, (_, at) => String(82 + at)), `${'0'.repeat(999)}…`]);
   });
 });
 
-test('a program that gives no answer gets advice on what to change', async () => {
+test('a program that gives no answer gets advice on what to change', { tags: 'posix' }, async () => {
   const advice = {
     'exit 3': 'exited with code 3',
     true: 'keep reading its standard input',
@@ -102,7 +102,7 @@ test('a program that gives no answer gets advice on what to change', async () =>
   );
 });
 
-test('a second answer is not taken for the next record', async () => {
+test('a second answer is not taken for the next record', { tags: 'posix' }, async () => {
   const running = start(String.raw`read r; printf 'applied\napplied\n'; sleep 60`);
   expect(await running.handle(record)).toEqual(applied);
   expect(await running.handle(record)).toEqual({ kind: 'garbage', line: 'applied' });
@@ -123,7 +123,7 @@ test('a program counts as waiting until its statement returns or it disconnects'
   expect(watched.isBusy).toBe(false);
 });
 
-describe('nothing outlives the run', () => {
+describe('nothing outlives the run', { tags: 'posix' }, () => {
   const withGrandchild = 'trap "" TERM INT HUP; sleep 600 & echo $!';
 
   test('kill ends a grandchild and closes the port', async () => {

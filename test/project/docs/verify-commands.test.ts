@@ -64,7 +64,7 @@ test('the command that writes an example works', () =>
 
 // The translation has the same service file, as structure.test.ts checks.
 test('the first command prints the bug of the page in both languages, and the service file passes', {
-  tags: 'slow',
+  tags: ['slow', 'posix'],
   timeout: 300_000,
 }, async () => {
   const [en, ru, ofFile] = await Promise.all([follow('en', 0), follow('ru', 0), follow('en', 1)]);

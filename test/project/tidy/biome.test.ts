@@ -52,8 +52,13 @@ test('Biome enforces the house rules', async () => {
       writeFileSync(join(folder, 'src', path), text);
     }
     const args = ['lint', '--reporter=github', '--max-diagnostics=none'];
-    return spawnSync(join(root, 'node_modules/.bin/biome'), args, { cwd: folder, encoding: 'utf8' });
+    return spawnSync(process.execPath, [join(root, 'node_modules/@biomejs/biome/bin/biome'), ...args], {
+      cwd: folder,
+      encoding: 'utf8',
+    });
   });
-  const found = [...stdout.matchAll(/(\w+),file=[^,]*src\/([^,]+)/g)].map(([, rule, path]) => `${path}: ${rule}`);
+  const found = [...stdout.replaceAll('\\', '/').matchAll(/(\w+),file=[^,]*src\/([^,]+)/g)].map(
+    ([, rule, path]) => `${path}: ${rule}`,
+  );
   expect(found.sort()).toEqual(samples.flatMap(([path, , rule]) => (rule ? [`${path}: ${rule}`] : [])).sort());
 });

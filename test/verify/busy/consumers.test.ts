@@ -1,3 +1,5 @@
+// @module-tag posix
+
 // Wrong consumers that only a busy schedule catches, and their twins.
 
 import { describe } from 'vitest';

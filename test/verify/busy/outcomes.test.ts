@@ -1,3 +1,5 @@
+// @module-tag posix
+
 // The outcomes of busy schedules, apart from those of the twins.
 
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,3 +1,5 @@
+// @module-tag posix
+
 // Wrong endpoints and relays that only a busy schedule catches, and their twins.
 
 import { describe, expect, test } from 'vitest';

@@ -1,3 +1,5 @@
+// @module-tag posix
+
 // The services of test/support/services/cases whose clean run shows something.
 
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -1,3 +1,5 @@
+// @module-tag posix
+
 // The services of test/support/services/cases that double their work.
 
 import { describe, expect, test } from 'vitest';

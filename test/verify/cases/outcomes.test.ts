@@ -1,3 +1,5 @@
+// @module-tag posix
+
 // The services of test/support/services/cases that need an outcome or a handling of their own.
 
 import { describe, expect, test } from 'vitest';

@@ -1,3 +1,5 @@
+// @module-tag posix
+
 // The services of test/support/services/cases that are right.
 
 import { describe, expect, test } from 'vitest';

@@ -76,7 +76,7 @@ test('a missing program is named', () => {
   );
 });
 
-test('where the system forbids namespaces, the run stops before any command and says why', () =>
+test('where the system forbids namespaces, the run stops before any command and says why', { tags: 'posix' }, () =>
   inFolder(async (cwd) => {
     const refusing = '#!/bin/sh\necho "unshare failed: Operation not permitted" >&2; exit 1\n';
     writeFiles(cwd, { 'e.jsonl': '{}\n' });
@@ -85,7 +85,8 @@ test('where the system forbids namespaces, the run stops before any command and 
     const { code, out, err } = await cli(args, { cwd, env: { PATH: cwd } });
     expect([code, out, readdirSync(cwd).includes('ran')]).toEqual([2, '', false]);
     expect(err).toMatch(process.platform === 'linux' ? /Operation not permitted.*user namespaces/s : /needs Linux/);
-  }));
+  }),
+);
 
 /** Prints whether each argument, a port or the path of a socket, accepts a connection. */
 const probe = `import { connect } from 'node:net';
@@ -113,7 +114,7 @@ async function prepared(parts: Partial<Service>, servers = addresses) {
   return launcher.prepare(serviceWith({ isolate: true, ...parts }), servers, { onExit() {} });
 }
 
-describe('in a namespace', { tags: 'slow' }, () => {
+describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
   beforeEach(skipWithoutNamespaces);
 
   test('commands reach our servers, but no other port or Unix socket', () =>

@@ -128,7 +128,7 @@ class Shell extends Terminal {
 }
 
 test('in a shell it runs in the background, takes keys in the foreground, and restores the terminal', {
-  tags: 'slow',
+  tags: ['slow', 'posix'],
 }, async () => {
   const shell = new Shell();
   const type = (keys: string, pattern: RegExp) => {

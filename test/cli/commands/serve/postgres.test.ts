@@ -5,7 +5,9 @@ import { ruleText } from '../../../../src/output/report/serve/rule-text.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { linesOf, served } from './served.js';
 
-test('serve --postgres has the tables of a scenario, tells commits and their faults, and drops its database', async () => {
+test('serve --postgres has the tables of a scenario, tells commits and their faults, and drops its database', {
+  tags: 'posix',
+}, async () => {
   const server = await sharedServer();
   const { opening, command, shown, stop } = await served(['duplicate-900', '--postgres', server.url]);
   async function ask(sql: string): Promise<string> {
@@ -74,7 +76,9 @@ const foreignObjects = `SELECT name FROM (
   WHERE schema !~ '^(pg_|information_schema$)'
     AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = catalog AND objid = id AND deptype = 'e')`;
 
-test('a new database of serve is empty, later shows only the tables of the client, and tells what it skips', async () => {
+test('a new database of serve is empty, later shows only the tables of the client, and tells what it skips', {
+  tags: 'posix',
+}, async () => {
   const { opening, shown, stop } = await served(['--postgres', (await sharedServer()).url]);
   const client = new pg.Client({ connectionString: /^DATABASE_URL=(.*)/m.exec(opening)?.[1] }).on('error', () => {});
   await client.connect();

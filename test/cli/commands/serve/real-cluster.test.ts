@@ -12,7 +12,9 @@ async function startCluster(...args: string[]) {
   return { cluster, kafka: ['--kafka', `127.0.0.1:${cluster.address.port}`] };
 }
 
-test('a scenario goes into the cluster and is removed again, and what was there stays out of reach', async () => {
+test('a scenario goes into the cluster and is removed again, and what was there stays out of reach', {
+  tags: 'posix',
+}, async () => {
   const { cluster, kafka } = await startCluster('--topic', 'theirs');
   const { address, stop } = await served([small, '--branch', '2', ...kafka]);
   expect(await clientOf(address).produce('theirs', 'a')).toBe('TOPIC_AUTHORIZATION_FAILED');
@@ -56,7 +58,7 @@ test('a scenario goes into the cluster and is removed again, and what was there 
   });
 });
 
-test('a second Ctrl-C cuts the clean-up short and names what may be left', { tags: 'slow' }, async () => {
+test('a second Ctrl-C cuts the clean-up short and names what may be left', { tags: ['slow', 'posix'] }, async () => {
   const { cluster, kafka } = await startCluster();
   const { child, shown, stop } = await served(['--topic', 'ours', ...kafka]);
   cluster.child.kill('SIGSTOP');

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -22,7 +22,9 @@ async function listenOn(port: number): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-test('faults come from flags and from the input, whose end stops nothing, and Ctrl-C frees the port', async () => {
+test('faults come from flags and from the input, whose end stops nothing, and Ctrl-C frees the port', {
+  tags: 'posix',
+}, async () => {
   const { address, child, command, shown, stop } = await served([
     ...['--topic', 'orders:3', '--fault', 'commit-offset past 1: lost-reply'],
     ...['--fault', 'produce to orders: error NOT_ENOUGH_REPLICAS'],
@@ -83,7 +85,7 @@ test('faults come from flags and from the input, whose end stops nothing, and Ct
   expect(await listenOn(address.port)).toBe(address.port);
 });
 
-test('a branch of a scenario fills the broker, with the current time', async () => {
+test('a branch of a scenario fills the broker, with the current time', { tags: 'posix' }, async () => {
   const before = Date.now();
   const { address, stop } = await served([small, '--branch', 'two']);
   const topics = [{ topic: 't', partitions: [{ partition: 0, fetchOffset: 1, partitionMaxBytes: 1000 }] }];
@@ -113,14 +115,14 @@ test('a closed output ends it quietly', async () => {
   expect(await end).toMatchObject({ code: 0, err: '' });
 });
 
-test.runIf(existsSync('/dev/full'))('an output that cannot be written is an error', async () => {
+test('an output that cannot be written is an error', { tags: 'linux' }, async () => {
   expect(await shell('inbox-sim serve > /dev/full')).toMatchObject({
     code: 2,
     err: 'inbox-sim: cannot write to standard output: no space is left on the device\n',
   });
 });
 
-test('an output that is not read holds up neither a client nor the end', async () => {
+test('an output that is not read holds up neither a client nor the end', { tags: 'posix' }, async () => {
   const { address, child } = await served(['--topic', 't']);
   child.stdout.pause();
   // Each of these gets a line of a kilobyte, and together they are more than a pipe takes.
@@ -188,7 +190,9 @@ function sourcesIn(url: string): string[] {
 
 const matching = (urls: readonly string[], pattern: RegExp) => urls.filter((url) => pattern.test(url));
 
-test('serve loads no PostgreSQL for a lesson, and without one not even the engine', { tags: 'slow' }, async () => {
+test('serve loads no PostgreSQL for a lesson, and without one not even the engine', {
+  tags: ['slow', 'posix'],
+}, async () => {
   const load = (args: readonly string[]) => loadedBy(async (nodeArg) => (await served(args, [nodeArg])).stop());
   const [lesson, empty] = await Promise.all([load(['duplicate-900']), load([])]);
   expect(matching(lesson, /src\/\w+\/(?:wire\/kafka\/port|engine\/recorder)\.ts/)).toHaveLength(2);

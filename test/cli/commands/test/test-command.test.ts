@@ -168,21 +168,18 @@ not passed
     });
   });
 
-  test.runIf(process.platform === 'linux')(
-    'where nothing can be written that is said, and the others are run',
-    async () => {
-      await suite({ 'x/a.yaml': tiny('a'), 'y/b.yaml': tiny('b') }, async (run, folder) => {
-        // Not even the superuser can create a file there.
-        symlinkSync('/sys', join(folder, 'x/__snapshots__'));
-        const { code, out } = await run('x', 'y');
-        expect(code).toBe(2);
-        expect(lines(out)).toEqual(['✗ a · invalid', '✓ b · snapshot written']);
-        expect(out.replace(/\s+/g, ' ')).toMatch(
-          /x\/__snapshots__\/a\.txt cannot be written: (.*: )?(permission denied|the file system is read-only)/,
-        );
-      });
-    },
-  );
+  test('where nothing can be written that is said, and the others are run', { tags: 'linux' }, async () => {
+    await suite({ 'x/a.yaml': tiny('a'), 'y/b.yaml': tiny('b') }, async (run, folder) => {
+      // Not even the superuser can create a file there.
+      symlinkSync('/sys', join(folder, 'x/__snapshots__'));
+      const { code, out } = await run('x', 'y');
+      expect(code).toBe(2);
+      expect(lines(out)).toEqual(['✗ a · invalid', '✓ b · snapshot written']);
+      expect(out.replace(/\s+/g, ' ')).toMatch(
+        /x\/__snapshots__\/a\.txt cannot be written: (.*: )?(permission denied|the file system is read-only)/,
+      );
+    });
+  });
 
   test('one that cannot be read is reported', async () => {
     await suite({ 'a.yaml': tiny('a') }, async (run, folder) => {

@@ -36,7 +36,7 @@ test('--failed follows a schedule through a renumbering, and through the mend of
 
 test(
   'a bug is listed, replayed, accepted by the line that the report offers, and mended',
-  { tags: 'slow', timeout: 240_000 },
+  { tags: ['slow', 'posix'], timeout: 240_000 },
   () =>
     inFolder(async (cwd) => {
       const shop = fileURLToPath(new URL('../../../support/services/shop.mjs', import.meta.url));

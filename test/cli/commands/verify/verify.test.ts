@@ -47,7 +47,7 @@ test.each([
   ['./a --send orders=e.jsonl --out e.jsonl --force', 'e.jsonl'],
   ['./a', 'the service needs input; add --send TOPIC=FILE'],
   ['node a.js --send orders=e.jsonl', "in quotes: inbox-sim verify 'node a.js' --send orders=e.jsonl"],
-])('verify %s is refused before anything starts', (args, message) =>
+])('verify %s is refused before anything starts', { tags: 'posix' }, (args, message) =>
   inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'e.jsonl'), records);
     const { code, out, err } = await cli(['verify', '--yes', ...args.split(' ')], { cwd });
@@ -138,36 +138,39 @@ test.each([
   expect([text.match(/--patience 10s/g)?.length, text.slice(-line.length)]).toEqual([1, line]);
 });
 
-test('a service without an inbox is caught, and every reporter says so', { tags: 'slow', timeout: 120_000 }, () =>
-  inFolder(async (cwd) => {
-    writeFileSync(join(cwd, 'e.jsonl'), records);
-    const shop = fileURLToPath(new URL('../../../support/services/shop.mjs', import.meta.url));
-    const args = [
-      'verify',
-      `"${process.execPath}" "${shop}" no-inbox`,
-      '--send',
-      'orders=e.jsonl',
-      '--yes',
-      '--patience',
-      '1s',
-    ];
-    const reporters = ['--reporter', 'default', '--reporter', 'json:out/report.json'];
-    const { code, out, err } = await program(
-      [...args, '--shard', '1/100', '--postgres', (await sharedServer()).url, ...reporters],
-      { cwd },
-    );
-    expect({ code, err: err.replaceAll(/^\[\d+ s\].*\n/gm, '') }).toEqual({ code: 1, err: '' });
-    expect(out.split('\n').filter((line) => /^[○✗]|^ *(?:Difference|Lesson)/.test(line))).toEqual([
-      '○ Suspected (1a): the service is killed right after COMMIT (INSERT stock),',
-      '✗ Doubled (1a): the service is killed right after COMMIT (INSERT stock),',
-      '✗ Bug: Doubled in stock',
-      '  Difference  table stock: product=tea: reserved is 4 instead of 2',
-      '  Lesson      inbox-sim run processed-events',
-      '✗ 1 bug. 1 failed, 0 with a warning, 0 passed, of 1 schedule.',
-    ]);
-    expect(JSON.parse(readFileSync(join(cwd, 'out/report.json'), 'utf8'))).toMatchObject({
-      totals: { failed: 1, passed: 0, skipped: 0 },
-      cases: [{ status: 'failed', findings: [{ code: 'doubled' }] }],
-    });
-  }),
+test(
+  'a service without an inbox is caught, and every reporter says so',
+  { tags: ['slow', 'posix'], timeout: 120_000 },
+  () =>
+    inFolder(async (cwd) => {
+      writeFileSync(join(cwd, 'e.jsonl'), records);
+      const shop = fileURLToPath(new URL('../../../support/services/shop.mjs', import.meta.url));
+      const args = [
+        'verify',
+        `"${process.execPath}" "${shop}" no-inbox`,
+        '--send',
+        'orders=e.jsonl',
+        '--yes',
+        '--patience',
+        '1s',
+      ];
+      const reporters = ['--reporter', 'default', '--reporter', 'json:out/report.json'];
+      const { code, out, err } = await program(
+        [...args, '--shard', '1/100', '--postgres', (await sharedServer()).url, ...reporters],
+        { cwd },
+      );
+      expect({ code, err: err.replaceAll(/^\[\d+ s\].*\n/gm, '') }).toEqual({ code: 1, err: '' });
+      expect(out.split('\n').filter((line) => /^[○✗]|^ *(?:Difference|Lesson)/.test(line))).toEqual([
+        '○ Suspected (1a): the service is killed right after COMMIT (INSERT stock),',
+        '✗ Doubled (1a): the service is killed right after COMMIT (INSERT stock),',
+        '✗ Bug: Doubled in stock',
+        '  Difference  table stock: product=tea: reserved is 4 instead of 2',
+        '  Lesson      inbox-sim run processed-events',
+        '✗ 1 bug. 1 failed, 0 with a warning, 0 passed, of 1 schedule.',
+      ]);
+      expect(JSON.parse(readFileSync(join(cwd, 'out/report.json'), 'utf8'))).toMatchObject({
+        totals: { failed: 1, passed: 0, skipped: 0 },
+        cases: [{ status: 'failed', findings: [{ code: 'doubled' }] }],
+      });
+    }),
 );
