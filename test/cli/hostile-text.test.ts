@@ -89,7 +89,7 @@ test.each([
   });
 });
 
-test('diagnostics escape control characters', async () => {
+test('diagnostics escape control characters', { tags: 'posix' }, async () => {
   await inFolder(async (folder) => {
     const name = 'evil\u001b[31m\u202e.yaml';
     const wrong = `${evil}: 1

@@ -58,7 +58,8 @@ test('a run on a server prints the same, except that it names the server, also i
   const { code, out, err } = await cli(['run', 'duplicate-900', '--postgres', embedded.url]);
   expect([code, err]).toEqual([0, '']);
   expect(out).toMatch(/\non PostgreSQL \d+\.\d+ \(--postgres\)\n/);
-  const advised = `$& --postgres ${embedded.url.replace(/:\w+@/, '@')}`;
+  const url = embedded.url.replace(/:\w+@/, '@');
+  const advised = `$& --postgres ${process.platform === 'win32' ? `"${url}"` : url}`;
   expect(out.replace(/on PostgreSQL .*\n/, '')).toBe(
     transcript('duplicate-900.en.txt').replace(/^ +inbox-sim .*/gm, advised),
   );

@@ -11,6 +11,7 @@ import { examples, goModuleFiles, serviceFiles } from '../../src/cli/commands/ne
 import { springFiles } from '../outside/services/services.js';
 import { type Ended, ended } from '../support/cli.js';
 import { pack, userEnv } from '../support/npm.js';
+import { toForwardSlashes } from '../support/paths.js';
 import { importsOf } from './tidy/imports.js';
 import { isPackage, packageOf } from './tidy/rules.js';
 import { readSources } from './tidy/source.js';
@@ -90,7 +91,7 @@ describe('the packed package', () => {
   test('includes every page of the docs', () => {
     const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.md'))
-      .map((name) => `docs/${name}`);
+      .map((name) => `docs/${toForwardSlashes(name)}`);
     expect(pages).not.toEqual([]);
     expect(files).toEqual(expect.arrayContaining(pages));
   });
@@ -107,7 +108,7 @@ describe('the packed package', () => {
   });
 
   test('includes only the bundles of the page, with their licences, and no build script', {
-    tags: 'slow',
+    tags: ['slow', 'posix'],
   }, async () => {
     await installed();
     expect(files.filter((path) => /^dist\/(page\/|build[./])/.test(path)).sort()).toEqual(
@@ -144,13 +145,13 @@ describe('the packed package', () => {
     expect(messages.map((message) => formatMessage(message, pkg, { color: false }))).toEqual([]);
   });
 
-  test('passes arethetypeswrong as an ESM-only package', { tags: 'slow' }, async () => {
+  test('passes arethetypeswrong as an ESM-only package', { tags: ['slow', 'posix'] }, async () => {
     const { code, out, err } = await tool('attw', [tarball, '--profile', 'esm-only', '--no-color'], folder);
     expect(code, out + err).toBe(0);
   });
 });
 
-describe('in a project', { tags: 'slow' }, () => {
+describe('in a project', { tags: ['slow', 'posix'] }, () => {
   beforeAll(installed);
 
   test('the schemas are at the exported paths', async () => {
@@ -202,7 +203,7 @@ export function told(error: unknown): string {
 }
 `;
 
-describe('the example', { tags: 'slow' }, () => {
+describe('the example', { tags: ['slow', 'posix'] }, () => {
   beforeAll(installed);
 
   test('requires the same versions as this repository', () => {

@@ -137,6 +137,8 @@ export async function inFolder<T>(use: (folder: string) => Promise<T>): Promise<
   try {
     return await use(folder);
   } finally {
+    // Windows cannot remove the working directory, and a command may still be waiting at a prompt there.
+    if (process.platform === 'win32' && process.cwd().startsWith(folder)) process.chdir(tmpdir());
     rmSync(folder, { recursive: true, force: true });
   }
 }

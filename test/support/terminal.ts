@@ -15,7 +15,8 @@ export interface TerminalOptions {
 /** The environment of a command on a terminal. */
 export function terminalEnvironment({ cwd, state = cwd, env }: TerminalOptions): NodeJS.ProcessEnv {
   const [PATH, HOME] = [pathWithInboxSim, process.env.HOME];
-  return { PATH, HOME, TERM: 'xterm', LANG: 'en_US.UTF-8', XDG_STATE_HOME: state, ...env };
+  // On Windows, the prompts use Unicode symbols only in a known terminal, such as Windows Terminal.
+  return { PATH, HOME, TERM: 'xterm', WT_SESSION: 'test', LANG: 'en_US.UTF-8', XDG_STATE_HOME: state, ...env };
 }
 
 /** A terminal from the user's side: read its text and press keys. */

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { bundledText, courseIds } from '../../support/bundled.js';
 import { bin, cli, ended, inFolder, program, shell } from '../../support/cli.js';
 import { smallWorld } from '../../support/play.js';
+import { withPosixRows } from '../../support/tagged-rows.js';
 
 const transcript = (name: string) =>
   readFileSync(new URL(`../../output/report/transcripts/${name}`, import.meta.url), 'utf8');
@@ -188,7 +189,7 @@ describe('--out', () => {
     });
   });
 
-  test.each([
+  withPosixRows(test, ['file/report.txt']).each([
     ['missing/report.txt', 'missing/report.txt cannot be written: there is no such file or folder'],
     ['folder', 'folder is a folder; --out needs the name of a file'],
     ['file/report.txt', 'file/report.txt cannot be written: a part of the path is not a folder'],

@@ -26,7 +26,7 @@ describe('validate', () => {
       writeFileSync(join(folder, 'lessons/readme.md'), 'no scenario');
       writeFileSync(join(folder, 'lessons/node_modules/x.yaml'), bad);
       writeFileSync(join(folder, 'lessons/.hidden.yaml'), bad);
-      symlinkSync('..', join(folder, 'lessons/b/round'));
+      symlinkSync('..', join(folder, 'lessons/b/round'), 'junction');
       const { code, out } = await cli(['validate', 'lessons', 'duplicate-900', '--format', 'json'], { cwd: folder });
       expect(code).toBe(2);
       expect((JSON.parse(out) as { file: string; valid: boolean }[]).map(({ file, valid }) => [file, valid])).toEqual([

@@ -127,7 +127,7 @@ describe('scenario files', () => {
     });
   });
 
-  test('a name that is too long for a file', () => {
+  test('a name that is too long for a file', { tags: 'posix' }, () => {
     const name = `${'n'.repeat(300)}.yaml`;
     expect(() => readScenario(name)).toThrow(`${name} cannot be read: the name is too long`);
   });

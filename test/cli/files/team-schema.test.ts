@@ -106,7 +106,7 @@ test.each([
   return inProject({ ...files, ...Object.fromEntries(markers.map((name) => [name, ''])) }, async (cwd) => {
     const read = filesBeside(join(cwd, 'a/b/c/s.yaml'));
     for (const [text, folder] of Object.entries({ b: '..', a: '../..', top: '../../..' })) {
-      symlinkSync(folder, join(cwd, 'a/b/c', text));
+      symlinkSync(folder, join(cwd, 'a/b/c', text), 'junction');
       const expected = readable.some((each) => each === text) ? { text } : { problem: 'outside' };
       expect([read(`${folder}/x.sql`), read(`${text}/x.sql`)]).toEqual([expected, expected]);
       if ('problem' in expected) expect(read.list?.(text)).toEqual(expected);

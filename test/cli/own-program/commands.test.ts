@@ -10,7 +10,7 @@ const history = 'node test/support/programs/history.mjs';
 const unwrapped = (text: string) => text.replace(/\s+/g, ' ');
 
 describe('run --program', () => {
-  test('shows the statements, the answers, the log and the mistake', async () => {
+  test('shows the statements, the answers, the log and the mistake', { tags: 'posix' }, async () => {
     const command = `DEBUG=1 printf 'port %s \\a\\n' $PGPORT; ${history} no-rows-is-error`;
     const { code, out, err } = await cli(['run', 'duplicate-900', '--program', command]);
     expect([code, err]).toEqual([1, '']);
@@ -40,7 +40,7 @@ describe('run --program', () => {
     expect(out).toContain('Not counted, because the correct built-in program fails here too');
   });
 
-  test('gives the author of a program no advice about the steps', async () => {
+  test('gives the author of a program no advice about the steps', { tags: 'posix' }, async () => {
     const { code, out } = await cli(['run', 'duplicate-900', '--program', 'while read r; do echo unknown: no; done']);
     expect([code, out.includes('Not exercised'), out.includes('Add steps')]).toEqual([1, true, false]);
   });
@@ -55,7 +55,9 @@ describe('run --program', () => {
   });
 });
 
-test('test --program leaves out other scenarios, and prints a command that shows the failure', async () => {
+test('test --program leaves out other scenarios, and prints a command that shows the failure', {
+  tags: 'posix',
+}, async () => {
   const { code, out, err } = await cli([
     'test',
     'duplicate-900',
@@ -71,7 +73,7 @@ test('test --program leaves out other scenarios, and prints a command that shows
     );
 });
 
-test('compare --program sets the program beside a variant', async () => {
+test('compare --program sets the program beside a variant', { tags: 'posix' }, async () => {
   const { code, out } = await cli([
     'compare',
     'duplicate-900',

@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { adaptExample } from '../../../src/common/text/shell.js';
 import { shellWord } from '../../../src/common/text/visible.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { withSlowRows } from '../../support/slow.js';
@@ -51,7 +52,9 @@ withSlowRows(test, { except: ['run'] }).each([
   ['explore', 'my lesson.yaml', '--max-faults', '0', '--program', `${history} swapped-statuses`],
 ])('%s shows a wrong row beside the right one', async (...args) => {
   const both =
-    args[0] === 'check' ? /- from_status "a" \+ from_status "b".* run 'my lesson.yaml'/ : /"b", "a".*"a", "b"/;
+    args[0] === 'check'
+      ? new RegExp(`- from_status "a" \\+ from_status "b".* run ${adaptExample("'my lesson.yaml'")}`)
+      : /"b", "a".*"a", "b"/;
   expect(await play(homework({}), ...args)).toEqual([1, expect.stringMatching(both)]);
 });
 
@@ -62,7 +65,7 @@ withSlowRows(test, { except: ['check'] }).each([
   ['run', 'my lesson.yaml', '--program', answering('unknown: todo')],
   ['test', 'my lesson.yaml', '--program', answering('unknown: todo')],
   ['explore', 'my lesson.yaml', '--faults', 'error', '--program', answering('unknown: todo')],
-])('%s excuses nothing where the built-in variant cannot run, and says so', async (...args) => {
+])('%s excuses nothing where the built-in variant cannot run, and says so', { tags: 'posix' }, async (...args) => {
   expect(await play(otherSchema, ...args)).toEqual([1, expect.stringContaining('the invariants judge alone')]);
 });
 
@@ -78,7 +81,7 @@ test.each([
   ['fails for a valid record', event, parks, ['rejected: no'], 1, 'A valid record rejected'],
   ['is a log line before another answer', '"{cut"', parks, ['rejected: no', 'unknown: bad'], 0, 'unknown: bad'],
   ['is no answer without a dead-letter topic', '"{cut"', '', ['rejected: no'], 1, 'which is no answer here'],
-])('rejected %s', async (_, value, group, lines, code, text) => {
+])('rejected %s', { tags: 'posix' }, async (_, value, group, lines, code, text) => {
   const args = ['run', 'my lesson.yaml', '--program', answering(...lines), '--program-timeout', '1s'];
   expect(await play(homework({ value, group, invariants: 'drained' }), ...args)).toEqual([
     code,
@@ -86,7 +89,7 @@ test.each([
   ]);
 });
 
-test('a program gets the headers if its event id is in one', async () => {
+test('a program gets the headers if its event id is in one', { tags: 'posix' }, async () => {
   const text = homework({ value: '{}, headers: [{ce_id: e1}]' }).replace(
     't: {partitions',
     't: {event-id: header.ce_id, partitions',
@@ -95,7 +98,7 @@ test('a program gets the headers if its event id is in one', async () => {
   expect(report).toContain('"key":null,"headers":{"ce_id":"e1"},');
 });
 
-test('a program that floods its log still runs out of time', async () => {
+test('a program that floods its log still runs out of time', { tags: 'posix' }, async () => {
   const args = ['check', 'exec yes >&2', 'my lesson.yaml', '--program-timeout', '300ms'];
   expect(await play(homework({}), ...args)).toEqual([1, expect.stringContaining('did not answer within 300ms')]);
 });

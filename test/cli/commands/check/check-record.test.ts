@@ -6,7 +6,7 @@ import { writeFiles } from '../../../support/write-files.js';
 
 const course = 'id: spring\ntitle: Spring\nchapters: [{title: C, lessons: [duplicate-900, two-events-901]}]\n';
 const wrong = 'while read record; do echo applied; done';
-const right = `node ${join(process.cwd(), 'test/support/programs/history.mjs')}`;
+const right = `node "${join(process.cwd(), 'test/support/programs/history.mjs')}"`;
 
 function inCourse(cwd: string, args: string[], env = {}) {
   return cli([...args, '--course', 'course.yaml'], {
@@ -15,7 +15,7 @@ function inCourse(cwd: string, args: string[], env = {}) {
   });
 }
 
-test('the last whole check is kept, and can be handed in without a lesson read', { tags: 'slow' }, () =>
+test('the last whole check is kept, and can be handed in without a lesson read', { tags: ['slow', 'posix'] }, () =>
   inFolder(async (cwd) => {
     writeFiles(cwd, { 'course.yaml': course });
     await inCourse(cwd, ['check', right]);
@@ -32,7 +32,7 @@ test.each([
   ['a program that cannot start', ['exit 2'], {}],
   ['--no-progress', [wrong, '--no-progress'], {}],
   ['CI', [wrong], { CI: 'true' }],
-])('nothing is kept with %s', (_, args, env) =>
+])('nothing is kept with %s', { tags: 'posix' }, (_, args, env) =>
   inFolder(async (cwd) => {
     writeFiles(cwd, { 'course.yaml': course });
     expect((await inCourse(cwd, ['check', ...args], env)).code).toBe(1);

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { adaptExample } from '../../../../src/common/text/shell.js';
 import { cli } from '../../../support/cli.js';
 
 const answering = (line: string) => `while read record; do echo ${line}; done`;
@@ -18,7 +19,7 @@ it('passes a correct program', async () => {
   `);
 });
 
-it.each(['en', 'ru'])('explains each failed lesson, and each mistake once, in %s', async (lang) => {
+it.each(['en', 'ru'])('explains each failed lesson, and each mistake once, in %s', { tags: 'posix' }, async (lang) => {
   const { code, out } = await cli([
     'check',
     answering('applied'),
@@ -31,7 +32,7 @@ it.each(['en', 'ru'])('explains each failed lesson, and each mistake once, in %s
   await expect(out).toMatchFileSnapshot(`check.${lang}.txt`);
 });
 
-it('gives a command that replays an extra schedule', async () => {
+it('gives a command that replays an extra schedule', { tags: 'posix' }, async () => {
   const program = answering('unknown: todo');
   const checked = await cli(['check', program, 'select-then-insert-race', '--reporter', 'json']);
   const [, args = ''] = /\$ inbox-sim (run \S+ --replay \S+) --program/.exec(checked.out) ?? [];
@@ -40,7 +41,7 @@ it('gives a command that replays an extra schedule', async () => {
   expect(out).toContain('group history cannot get past');
 });
 
-it('reports a program that cannot start once', async () => {
+it('reports a program that cannot start once', { tags: 'posix' }, async () => {
   const args = ['check', 'echo syntax error >&2; exit 2'];
   expect(await cli(args)).toMatchInlineSnapshot(`
     {
@@ -72,7 +73,7 @@ it('reports a program that cannot start once', async () => {
 });
 
 it.each([
-  [['go', 'run', './history', 'duplicate-900'], "inbox-sim check 'go run ./history' duplicate-900"],
+  [['go', 'run', './history', 'duplicate-900'], adaptExample("inbox-sim check 'go run ./history' duplicate-900")],
   [['duplicate-900'], 'the command of your program comes first'],
   [['./history', 'duplicate-90'], 'did you mean duplicate-900?'],
   [['./history', 'sequence-gap'], 'sequence-gap does not test the history consumer'],

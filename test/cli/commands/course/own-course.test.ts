@@ -93,7 +93,7 @@ test('a mistake in a lesson is shown in the course and in the lesson', () =>
     { 'lessons/last.yaml': ownLesson('last').replace('expect:', 'expcet:') },
   ));
 
-test('a lesson cannot be outside the project, not even through a link', () =>
+test('a lesson cannot be outside the project, not even through a link', { tags: 'posix' }, () =>
   withCourse(
     async (run, cwd) => {
       writeFiles(cwd, { 'away.yaml': ownLesson('away') });
@@ -105,7 +105,8 @@ test('a lesson cannot be outside the project, not even through a link', () =>
       ]);
     },
     { 'course.yaml': 'title: T\nchapters: [{title: C, lessons: [../away.yaml, link.yaml, /away.yaml]}]' },
-  ));
+  ),
+);
 
 test('a forgotten --course is pointed out in the folder of a course, but not in the package', () =>
   withCourse(async (_, folder) => {

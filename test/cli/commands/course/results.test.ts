@@ -5,6 +5,7 @@ import { courseQuestions } from '../../../../src/simulator/course/questions.js';
 import { renderResultsFile } from '../../../../src/simulator/course/results-file.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { ownCourseFiles, ownLesson } from '../../../support/course.js';
+import { toForwardSlashes } from '../../../support/paths.js';
 import { writeFiles } from '../../../support/write-files.js';
 
 const both = (text: string) => ({ en: text, ru: text });
@@ -114,7 +115,7 @@ test('a class: two files of one student, other files, and an edited question', (
           Most common wrong answer (1 student): "None", to "How many rows?"
         "
       `);
-      expect(err).toMatchInlineSnapshot(`
+      expect(toForwardSlashes(err)).toMatchInlineSnapshot(`
         "warning: skipped r/cut.json: it is not a file of results, or it is damaged
         warning: skipped r/more.zip: it is an archive; unpack it
         warning: skipped r/nameless.json: it has no name

@@ -46,7 +46,9 @@ test('every translated comment is in an example', () => {
   expect(russianComments.filter(([en]) => !all.includes(en))).toEqual([]);
 });
 
-test('check says that the handler is not written yet, and where the task is, after one lesson', async () => {
+test('check says that the handler is not written yet, and where the task is, after one lesson', {
+  tags: 'posix',
+}, async () => {
   const program = 'while read record; do echo unknown: not written yet in main.py; done';
   const { code, out } = await cli(['check', program]);
   expect([code, out.match(/The handler is not written yet\. Open main\.py/g)?.length]).toEqual([1, 1]);

@@ -8,24 +8,30 @@ import { cli, inFolder } from '../../../support/cli.js';
 
 const commandsIn = (out: string) => out.match(/(?<=^ {2}).+/gm);
 
-test.each(EXAMPLES)('new --template %s copies the example and prints the commands of the manual', async (name) => {
-  await inFolder(async (cwd) => {
-    const { code, out, err } = await cli(['new', '--template', name], { cwd });
-    expect({ code, err }).toEqual({ code: 0, err: '' });
-    const files = out.split('\n\n')[0]!.split('\n');
-    expect(files).toContain(/The handler is in (.+)\./.exec(out)?.[1]);
-    for (const file of files) {
-      expect(readFileSync(join(cwd, file), 'utf8')).toBe(readText(`examples/${name}/${file.replace('history/', '')}`));
-    }
-    expect(readText('docs/own-code.md')).toContain(`\`${/check '(.+)'/.exec(out)?.[1]}\``);
-  });
-});
+test.each(EXAMPLES)(
+  'new --template %s copies the example and prints the commands of the manual',
+  { tags: 'posix' },
+  async (name) => {
+    await inFolder(async (cwd) => {
+      const { code, out, err } = await cli(['new', '--template', name], { cwd });
+      expect({ code, err }).toEqual({ code: 0, err: '' });
+      const files = out.split('\n\n')[0]!.split('\n');
+      expect(files).toContain(/The handler is in (.+)\./.exec(out)?.[1]);
+      for (const file of files) {
+        expect(readFileSync(join(cwd, file), 'utf8')).toBe(
+          readText(`examples/${name}/${file.replace('history/', '')}`),
+        );
+      }
+      expect(readText('docs/own-code.md')).toContain(`\`${/check '(.+)'/.exec(out)?.[1]}\``);
+    });
+  },
+);
 
 test.each(['docs/own-code.md', 'docs/ru/own-code.md'])('%s shows the tables of the lessons', (page) => {
   expect(codeBlocks(readText(page), 'sql')).toEqual([`${builtInSchemas.history!.sql}\n`]);
 });
 
-test('the Go example joins the module around it, under the given name', async () => {
+test('the Go example joins the module around it, under the given name', { tags: 'posix' }, async () => {
   await inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'go.mod'), 'module mine');
     mkdirSync(join(cwd, 'cmd'));
@@ -42,11 +48,15 @@ test('the Go example joins the module around it, under the given name', async ()
   });
 });
 
-test.each(['history', 'go.sum'])('nothing is written if %s is taken, even by a dangling link', async (name) => {
-  await inFolder(async (cwd) => {
-    symlinkSync('missing', join(cwd, name));
-    const { code, out, err } = await cli(['new', '--template', 'go'], { cwd });
-    expect([code, out, readdirSync(cwd)]).toEqual([2, '', [name]]);
-    expect(err).toContain(`${name} already exists; `);
-  });
-});
+test.each(['history', 'go.sum'])(
+  'nothing is written if %s is taken, even by a dangling link',
+  { tags: 'posix' },
+  async (name) => {
+    await inFolder(async (cwd) => {
+      symlinkSync('missing', join(cwd, name));
+      const { code, out, err } = await cli(['new', '--template', 'go'], { cwd });
+      expect([code, out, readdirSync(cwd)]).toEqual([2, '', [name]]);
+      expect(err).toContain(`${name} already exists; `);
+    });
+  },
+);

@@ -5,7 +5,9 @@ import { serviceFiles } from '../../../../src/cli/commands/new/examples.js';
 import { readText } from '../../../project/docs/pages.js';
 import { cli, inFolder } from '../../../support/cli.js';
 
-test('new --template service copies the Go service and prints the commands that build and verify it', async () => {
+test('new --template service copies the Go service and prints the commands that build and verify it', {
+  tags: 'posix',
+}, async () => {
   await inFolder(async (cwd) => {
     expect(await cli(['new', '--template', 'service'], { cwd })).toMatchObject({
       code: 0,
@@ -25,7 +27,7 @@ After each change, repeat the last two commands.
   });
 });
 
-test('the commands follow the name, the folder and the language', async () => {
+test('the commands follow the name, the folder and the language', { tags: 'posix' }, async () => {
   await inFolder(async (cwd) => {
     mkdirSync(join(cwd, 'my work'));
     const { out } = await cli(['new', 'mine', '--template', 'service', '--dir', 'my work', '--lang', 'ru'], { cwd });

@@ -40,7 +40,7 @@ test('without a port, a second server takes another one, and only hashed files a
   ]);
 });
 
-test('a stored trace is served until Ctrl-C, also if the browser does not start', () =>
+test('a stored trace is served until Ctrl-C, also if the browser does not start', { tags: 'posix' }, () =>
   inFolder(async (cwd) => {
     writeFileSync(join(cwd, 't.json'), `\ufeff${(await cli(['run', 'duplicate-900', '--format', 'json'])).out}`);
     const child = spawn(process.execPath, [bin, 'open', 't.json'], { cwd, env: { BROWSER: './missing' } });
@@ -50,7 +50,8 @@ test('a stored trace is served until Ctrl-C, also if the browser does not start'
     expect(await (await fetch(address)).text()).toContain('event-ticket-900');
     child.kill('SIGINT');
     expect(await result).toMatchObject({ code: 130, err: expect.stringContaining('The browser did not start') });
-  }));
+  }),
+);
 
 test.each([
   ['--variant inbox', '--variant needs a scenario'],

@@ -64,7 +64,7 @@ for (const [name, judge, stream, sign] of [
     'playing step 2',
   ],
 ] as const)
-  test(`a run ${name}`, { tags: 'slow', timeout: 90_000 }, () =>
+  test(`a run ${name}`, { tags: ['slow', 'posix'], timeout: 90_000 }, () =>
     inFolder(async (cwd) => {
       writeFileSync(join(cwd, 'endless.yaml'), endless(judge));
       const child = spawn(process.execPath, [bin, 'run', 'endless.yaml', '--statement-timeout', '60s'], {

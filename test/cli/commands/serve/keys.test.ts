@@ -98,7 +98,8 @@ test.each(LANGUAGES)('the legend fits any terminal, and takes six rows of 80 col
   }
 });
 
-test('--plain takes typed lines and draws nothing', async () => {
+// The Windows console adds its own escape sequences.
+test('--plain takes typed lines and draws nothing', { tags: 'posix' }, async () => {
   const terminal = new OnTerminal(['serve', '--plain', '--lang', 'ru'], { cwd, env: { NO_COLOR: '1' } });
   onTestFinished(() => terminal.kill());
   await terminal.shown(/Ctrl-C/);

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { declaredCases } from '../../../../src/simulator/suite/cases.js';
 import { bundledChallengeIds, bundledScenarios, bundledText } from '../../../support/bundled.js';
 import { bin, cli, type Ended, ended, inFolder } from '../../../support/cli.js';
+import { withPosixRows } from '../../../support/tagged-rows.js';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const env = { PATH: process.env.PATH, HOME: process.env.HOME };
@@ -329,7 +330,9 @@ describe('failures', () => {
     });
   });
 
-  test('Ctrl-C reports the finished cases, also in files, and exits with 130', { tags: 'slow' }, async () => {
+  test('Ctrl-C reports the finished cases, also in files, and exits with 130', {
+    tags: ['slow', 'posix'],
+  }, async () => {
     await suite({ 'a.yaml': tiny('a'), 'b.yaml': tiny('b', '{tag: DO}', endless) }, async (_, folder) => {
       const args = ['test', '.', '--reporter', 'default', '--reporter', 'tap:out.tap'];
       const child = spawn(process.execPath, [bin, ...args], { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'] });
@@ -367,7 +370,7 @@ describe('reporters', () => {
     });
   });
 
-  test.each([
+  withPosixRows(test, ['a.yaml/x.xml cannot be written: a part of the path is not a folder']).each([
     [['--reporter', 'xml'], 'Expected one of default, junit, tap, github, json'],
     [['--reporter', 'junit:'], 'or one of them with a file: junit:FILE.'],
     [

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { bundledText } from '../../../support/bundled.js';
 import { cli, inFolder } from '../../../support/cli.js';
+import { toForwardSlashes } from '../../../support/paths.js';
 
 const head = `id: a
 title: a
@@ -84,7 +85,7 @@ test.each([
   ['missing', {}],
   ['different', { "Ann's cases/__snapshots__/a.txt": 'a · old\n' }],
   ['conflicting', { "Ann's cases/__snapshots__/a.txt": '<<<<<<< a\n>>>>>>> b\n' }],
-])('the advice for a %s and an unused snapshot works in a shell', async (_, stored) => {
+])('the advice for a %s and an unused snapshot works in a shell', { tags: 'posix' }, async (_, stored) => {
   const files = {
     "Ann's cases/a.yaml": tiny,
     "Ann's cases/b.yaml": 'id: b',
@@ -124,6 +125,6 @@ test.each([
 ])('the mistyped target %s', async (target, message) => {
   await project({ 'scenarios/pay/a.yaml': tiny }, async (cwd) => {
     const { code, out } = await cli(['test', target], { cwd });
-    expect([code, out]).toEqual([2, expect.stringContaining(`    ${message}\n`)]);
+    expect([code, toForwardSlashes(out)]).toEqual([2, expect.stringContaining(`    ${message}\n`)]);
   });
 });

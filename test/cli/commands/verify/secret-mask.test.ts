@@ -83,7 +83,7 @@ test('a value in a row is in no report of a finding, nor on its page', () =>
     }
   }));
 
-test('a value that a command logs is not shown, however long it is', () =>
+test('a value that a command logs is not shown, however long it is', { tags: 'posix' }, () =>
   inFolder(async (cwd) => {
     writeFiles(cwd, {
       'service.yaml': `postgres: none\nenv: {KEY: "${label}"}\nsetup: [{run: 'echo "key $KEY"; false'}]
@@ -99,4 +99,5 @@ processes: {api: "true"}\ninput: [{http: {get: /}}]\n`,
       expect(text).toContain(`key ${label}`);
       expect(text).not.toContain('s3cr3t');
     }
-  }));
+  }),
+);
