@@ -1,4 +1,5 @@
 import {
+  chmodSync,
   closeSync,
   existsSync,
   fchmodSync,
@@ -89,7 +90,10 @@ export function fileOutput(path: string): Output<string | Uint8Array> {
         if (mode !== undefined) fchmodSync(descriptor, mode & 0o777);
         writeAll(descriptor, Buffer.concat(chunks));
         close();
-        if (destination !== null) renameSync(target, destination);
+        if (destination === null) return;
+        // Windows cannot rename over a read-only file. The new file already has the original mode.
+        if (process.platform === 'win32' && mode !== undefined && (mode & 0o200) === 0) chmodSync(destination, 0o666);
+        renameSync(target, destination);
       });
     },
     abandon,

@@ -56,7 +56,7 @@ export function isReadOnly(file: string): boolean {
     accessSync(file, constants.W_OK);
     return (stats.mode & 0o222) === 0;
   } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EACCES';
+    return (error as NodeJS.ErrnoException).code === (process.platform === 'win32' ? 'EPERM' : 'EACCES');
   }
 }
 
