@@ -38,7 +38,7 @@ export const projectConfig = defineConfig({
     execArgv: ['--enable-source-maps', '--single-threaded-gc'],
     // Loading all modules for each file would take longer than most tests, so the files of a worker share its process.
     isolate: false,
-    setupFiles: ['test/support/require-build.ts', 'test/support/own-memory.ts'],
+    setupFiles: ['test/support/require-build.ts', 'test/support/own-memory.ts', 'test/support/unicode-prompts.ts'],
     // Only a hung test should reach these, also on a slow machine.
     testTimeout: 180_000,
     hookTimeout: 180_000,

@@ -14,9 +14,11 @@ export interface TerminalOptions {
 
 /** The environment of a command on a terminal. */
 export function terminalEnvironment({ cwd, state = cwd, env }: TerminalOptions): NodeJS.ProcessEnv {
-  const [PATH, HOME] = [pathWithInboxSim, process.env.HOME];
-  // On Windows, the prompts use Unicode symbols only in a known terminal, such as Windows Terminal.
-  return { PATH, HOME, TERM: 'xterm', WT_SESSION: 'test', LANG: 'en_US.UTF-8', XDG_STATE_HOME: state, ...env };
+  const PATH = pathWithInboxSim;
+  // Node cannot open a socket on Windows without SystemRoot, and node-pty does not add it.
+  const { HOME, SystemRoot, WT_SESSION } = process.env;
+  const windows = process.platform === 'win32' && { SystemRoot, WT_SESSION };
+  return { PATH, HOME, TERM: 'xterm', LANG: 'en_US.UTF-8', XDG_STATE_HOME: state, ...windows, ...env };
 }
 
 /** A terminal from the user's side: read its text and press keys. */
