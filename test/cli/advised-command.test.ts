@@ -1,4 +1,4 @@
-import { mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { advisedCommand } from '../../src/cli/advised-command.js';
@@ -27,8 +27,7 @@ test("advice from a package script goes to the package's folder, and leaves the 
 });
 
 test('a command starts with the name only if PATH leads to this installation', { tags: 'posix' }, () =>
-  inFolder(async (made) => {
-    const folder = realpathSync(made);
+  inFolder(async (folder) => {
     for (const name of ['link', 'other', 'wrapper']) mkdirSync(join(folder, name));
     const link = join(folder, 'link/inbox-sim');
     symlinkSync(bin, link);

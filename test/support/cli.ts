@@ -1,5 +1,5 @@
 import { type SpawnOptions, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { Readable, Writable } from 'node:stream';
@@ -133,7 +133,8 @@ export function ended(child: ReturnType<typeof spawn>): Promise<Ended> {
 
 /** Gives `use` an empty folder and removes it afterwards. */
 export async function inFolder<T>(use: (folder: string) => Promise<T>): Promise<T> {
-  const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-'));
+  // The temporary folder is behind a symlink on macOS, and may have a short 8.3 name on Windows.
+  const folder = realpathSync.native(mkdtempSync(join(tmpdir(), 'inbox-sim-')));
   try {
     return await use(folder);
   } finally {

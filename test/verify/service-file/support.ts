@@ -1,4 +1,3 @@
-import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseServiceFile } from '../../../src/app/load-service.js';
 import type { LoadedService } from '../../../src/verify/service-file/load.js';
@@ -18,8 +17,7 @@ export function loadAmong(
   text: string,
   files: Readonly<Record<string, string | Uint8Array>> = {},
 ): Promise<LoadedService> {
-  return inFolder(async (folder) => {
-    const root = realpathSync(folder);
+  return inFolder(async (root) => {
     writeFiles(root, { 'shop/service.yaml': text, ...files });
     const loaded = parseServiceFile({ path: join(root, 'shop/service.yaml'), text }, 'run');
     return JSON.parse(JSON.stringify(loaded).replaceAll(root, '/root'));
