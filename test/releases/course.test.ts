@@ -6,6 +6,7 @@ import { StoredProgress } from '../../src/page/course/stored-progress.js';
 import { Drafts } from '../../src/page/lab/state/drafts.js';
 import { parseResultsFile, renderResultsFile } from '../../src/simulator/course/results-file.js';
 import { cli } from '../support/cli.js';
+import { toForwardSlashes } from '../support/paths.js';
 import { pathOf, stored } from './stored.js';
 import { missingPaths } from './typed-paths.js';
 
@@ -24,7 +25,8 @@ test.each(['anna', 'boris'])('the results of %s are read, and written in the sam
 test('files of results give the same table', async () => {
   const args = ['results', 'class', '--course', 'course', '--format', 'json'];
   const { code, out, err } = await cli(args, { cwd: pathOf('5ca1a44') });
-  const [now, then] = [JSON.parse(out), JSON.parse(stored('5ca1a44/class.json'))];
+  const now = JSON.parse(out, (_, value) => (typeof value === 'string' ? toForwardSlashes(value) : value));
+  const then = JSON.parse(stored('5ca1a44/class.json'));
   expect([code, err, missingPaths(now, then)]).toEqual([0, '', []]);
   // The second lesson is a bundled one, which may gain questions.
   const students = then.students.map(({ questions: _, lessons, ...student }: Record<string, unknown[]>) => ({

@@ -41,7 +41,7 @@ test('a link of the laboratory opens its text, files and edits', async () => {
   expect(summarizeRun(store)).toEqual(shown);
 });
 
-test('the JSON of check keeps its keys', async () => {
+test('the JSON of check keeps its keys', { tags: 'posix' }, async () => {
   const program = 'while read record; do echo applied; done';
   const { code, out } = await cli([
     'check',

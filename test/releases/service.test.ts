@@ -12,7 +12,9 @@ test.each(['service', 'defaults'])('%s.yaml loads as the same service', (name) =
   const file = `5ca1a44/service/${name}.yaml`;
   const loaded = parseServiceFile({ path: pathOf(file), text: stored(file) }, 'run');
   const then = JSON.parse(stored(`5ca1a44/service/${name}.json`), (_, value) =>
-    typeof value === 'string' ? value.replace(/^FOLDER/, () => pathOf('5ca1a44/service')) : value,
+    typeof value === 'string'
+      ? value.replace(/^FOLDER(.*)/, (_, rest) => join(pathOf('5ca1a44/service'), rest))
+      : value,
   );
   // The one answer of a stub is now its route for every call.
   const stubs = then.stubs.map(({ name, port, ...answer }: Record<string, unknown>) => ({

@@ -4,6 +4,7 @@ import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { findDangers } from '../../../src/verify/launch/dangers.js';
 import { inFolder } from '../../support/cli.js';
+import { toForwardSlashes } from '../../support/paths.js';
 import { writeFiles } from '../../support/write-files.js';
 import { processOf, serviceWith } from './support.js';
 
@@ -23,7 +24,9 @@ function envFilesOf(
       unused,
       mostFolders,
     );
-    return dangers.map((danger) => (danger.kind === 'env-file' ? relative(root, danger.path) : danger.kind));
+    return dangers.map((danger) =>
+      danger.kind === 'env-file' ? toForwardSlashes(relative(root, danger.path)) : danger.kind,
+    );
   });
 }
 

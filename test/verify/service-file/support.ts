@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { parseServiceFile } from '../../../src/app/load-service.js';
 import type { LoadedService } from '../../../src/verify/service-file/load.js';
 import { inFolder } from '../../support/cli.js';
+import { toForwardSlashes } from '../../support/paths.js';
 import { writeFiles } from '../../support/write-files.js';
 
 const smallest = { processes: 'processes: {api: ./api}', input: 'input: [{http: {get: /}}]' };
@@ -20,6 +21,8 @@ export function loadAmong(
   return inFolder(async (root) => {
     writeFiles(root, { 'shop/service.yaml': text, ...files });
     const loaded = parseServiceFile({ path: join(root, 'shop/service.yaml'), text }, 'run');
-    return JSON.parse(JSON.stringify(loaded).replaceAll(root, '/root'));
+    return JSON.parse(JSON.stringify(loaded), (_, value) =>
+      typeof value === 'string' && value.includes(root) ? toForwardSlashes(value.replaceAll(root, '/root')) : value,
+    );
   });
 }

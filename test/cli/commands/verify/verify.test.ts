@@ -55,7 +55,7 @@ test.each([
   }),
 );
 
-test('a command to paste has neither the password nor --yes', () => {
+test('a command to paste has neither the password nor --yes', { tags: 'posix' }, () => {
   const flags = {
     budget: 1,
     format: 'text',
