@@ -192,7 +192,7 @@ describe('a worker that cannot start', () => {
   });
 
   it('because its file is missing rejects every request', async () => {
-    const server = new PgliteServer({ worker: new URL('file:///no/such/worker.js') });
+    const server = new PgliteServer({ worker: new URL('/no/such/worker.js', import.meta.url) });
     opened.push(server);
     await expect(server.createDatabase('d', schema)).rejects.toThrow('/no/such/worker.js');
     await expect(server.startedFromArchive()).rejects.toThrow('/no/such/worker.js');
