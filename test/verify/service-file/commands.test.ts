@@ -7,7 +7,7 @@ import { serviceSchema } from '../../../src/verify/service-file/schema.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { smallWorld } from '../../support/play.js';
 import { writeFiles } from '../../support/write-files.js';
-import { serviceAround } from './support.js';
+import { replaceRoot, serviceAround } from './support.js';
 
 const scenario = smallWorld('  - publisher: {produce: e1}\n    expect: {offsets: {g: {t: {0: 0}}}}');
 const files = {
@@ -35,7 +35,7 @@ function loadIn(given: ServiceArguments, more: Readonly<Record<string, string>> 
           warnings = text;
         },
       });
-      return JSON.parse(JSON.stringify({ ...service, warnings }).replaceAll(process.cwd(), '/root'));
+      return replaceRoot({ ...service, warnings }, process.cwd());
     } catch (error) {
       if (error instanceof UsageError) return error.message;
       throw error;

@@ -21,8 +21,13 @@ export function loadAmong(
   return inFolder(async (root) => {
     writeFiles(root, { 'shop/service.yaml': text, ...files });
     const loaded = parseServiceFile({ path: join(root, 'shop/service.yaml'), text }, 'run');
-    return JSON.parse(JSON.stringify(loaded), (_, value) =>
-      typeof value === 'string' && value.includes(root) ? toForwardSlashes(value.replaceAll(root, '/root')) : value,
-    );
+    return replaceRoot(loaded, root);
   });
+}
+
+/** Copies `data`, with `/root` in place of the folder `root` and with forward slashes in the paths below it. */
+export function replaceRoot<T>(data: T, root: string): T {
+  return JSON.parse(JSON.stringify(data), (_, value) =>
+    typeof value === 'string' && value.includes(root) ? toForwardSlashes(value.replaceAll(root, '/root')) : value,
+  );
 }

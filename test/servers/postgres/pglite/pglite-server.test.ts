@@ -194,8 +194,8 @@ describe('a worker that cannot start', () => {
   it('because its file is missing rejects every request', async () => {
     const server = new PgliteServer({ worker: new URL('/no/such/worker.js', import.meta.url) });
     opened.push(server);
-    await expect(server.createDatabase('d', schema)).rejects.toThrow('/no/such/worker.js');
-    await expect(server.startedFromArchive()).rejects.toThrow('/no/such/worker.js');
+    await expect(server.createDatabase('d', schema)).rejects.toThrow(join('/no/such', 'worker.js'));
+    await expect(server.startedFromArchive()).rejects.toThrow(join('/no/such', 'worker.js'));
   });
 });
 
