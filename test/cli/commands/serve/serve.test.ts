@@ -200,7 +200,10 @@ test('serve loads no PostgreSQL for a lesson, and without one not even the engin
     matching(lesson, /pglite|postgres-proxy|node_modules\/pg|postgres\/(?:server\/server|sessions)|app\/engine/),
   ).toEqual([]);
   expect(
-    matching(empty, /src\/\w+\/(?:engine|scenario|postgres\/sql|invariants|wire\/kafka\/forward)\/|yaml|string-width\//),
+    matching(
+      empty,
+      /src\/\w+\/(?:engine|scenario|postgres\/sql|invariants|wire\/kafka\/forward)\/|yaml|string-width\//,
+    ),
   ).toEqual([]);
 });
 
