@@ -1,6 +1,5 @@
 // The entry point of the simulator's worker. PostgreSQL runs in a second one, so this one can stop a runaway statement.
 
-import './older-browsers.js';
 import { enableYielding } from '../../../common/base/event-loop.js';
 import { assets } from './files.js';
 import { browserHost } from './host.js';
