@@ -60,7 +60,16 @@ describe.concurrent('builds', () => {
 });
 
 test('wide characters are measured, also where Node cannot require an ES module', async () => {
-  user.write('wide.yaml', `id: wide\nsteps:\n  - say: ${'日本 '.repeat(30)}\n`);
+  user.write(
+    'wide.yaml',
+    `id: wide
+databases: { d: { schema: CREATE TABLE t (v text) } }
+actors: { A: { database: d } }
+steps:
+  - A: SELECT '日本' AS v, 1 AS n
+    expect: { count: 1 }
+`,
+  );
   const report = await user.run('inbox-sim run wide.yaml');
   expect(report).toBe((await cli(['run', 'wide.yaml'], { cwd: user.cwd })).out);
   expect(await user.run('NODE_OPTIONS=--no-experimental-require-module inbox-sim run wide.yaml')).toBe(report);

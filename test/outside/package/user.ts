@@ -24,7 +24,7 @@ export class User {
   static async install(project: string, source: string): Promise<User> {
     const user = new User(project);
     user.write('package.json', '{}');
-    await user.run(`npm install --omit=dev --no-audit --no-fund --prefer-offline "${source}"`);
+    await user.run(`npm install --omit=dev --allow-git=all --no-audit --no-fund --prefer-offline "${source}"`);
     return user;
   }
 
