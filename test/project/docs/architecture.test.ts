@@ -4,7 +4,9 @@ import { expect, test } from 'vitest';
 import { ranks } from '../tidy/rules.js';
 import { readText, root } from './pages.js';
 
-test.each(['CONTRIBUTING.md', 'docs/architecture.md', 'src/page/README.md'])('the paths in %s exist', (page) => {
+const contributorPages = ['CONTRIBUTING.md', 'docs/architecture.md', 'docs/extending.md', 'docs/internals.md', 'docs/testing.md', 'src/page/README.md'];
+
+test.each(contributorPages)('the paths in %s exist', (page) => {
   const paths = readText(page).match(/(?<=`)(?:src|test|docs|scenarios)\/[\w./-]+(?=`)/g);
   expect(paths?.filter((path) => !existsSync(join(root, path)))).toEqual([]);
 });

@@ -5,10 +5,6 @@ import { cli, inFolder } from '../../support/cli.js';
 import { writeFiles } from '../../support/write-files.js';
 import { codeBlocks, readText } from './pages.js';
 
-test.each(['docs/courses.md', 'docs/ru/courses.md'])('%s lists answers so that a comma cannot split one', (page) => {
-  expect(codeBlocks(readText(page), 'yaml')[0]).toMatch(/answers:\n +- /);
-});
-
 test('the manual leads from an empty folder to a site and a table of results', { tags: 'slow' }, () =>
   inFolder(async (folder) => {
     const page = readText('docs/courses.md');

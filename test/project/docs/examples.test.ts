@@ -38,6 +38,7 @@ withSlowRows(test, { except: ['README.md'] }).each(pagesWithCommands)(
   async (path) => {
     await inFolder(async (folder) => {
       writeSuite(join(folder, 'lessons'));
+      if (path === 'README.md') writeFileSync(join(folder, 'paid-twice.yaml'), codeBlocks(readText(path), 'yaml').join(''));
       for (const command of commandsOf(readText(path))) await expectToRun(command, folder);
     });
   },
@@ -70,7 +71,11 @@ test('the pages have excerpts', () => {
 });
 
 test.each(excerpts)('$path shows the output of $command', async ({ command, output }) => {
-  expect((await cli(command.split(' '))).out).toContain(output);
+  let { out } = await cli(command.split(' '));
+  for (const part of output.split(/^ *\.\.\.\n/m)) {
+    expect(out).toContain(part);
+    out = out.slice(out.indexOf(part) + part.length);
+  }
 });
 
 test.each([

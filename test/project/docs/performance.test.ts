@@ -28,7 +28,7 @@ test.each(['Current figures', 'What is measured'])('"%s" has every figure of the
 
 test('the manual gives the times that the bench has measured', () => {
   const measured = Object.fromEntries(rowsOf(bench, 'Current figures').map(([figure, , time]) => [figure, time]));
-  const stated = rowsOf('docs/performance.md', 'How long you wait').map(([, time, figure = '']) => [figure, time]);
+  const stated = rowsOf('docs/performance.md', 'Run times').map(([, time, figure = '']) => [figure, time]);
   expect(stated).not.toEqual([]);
   expect(stated).toEqual(stated.map(([figure = '']) => [figure, measured[figure]]));
 });

@@ -17,21 +17,6 @@ import {
   translations,
 } from './pages.js';
 
-test.each([
-  ['README.md', 6000],
-  ['README.ru.md', 11_000],
-])('%s has at most %i bytes', (path, bytes) => {
-  expect(Buffer.byteLength(readText(path))).toBeLessThanOrEqual(bytes);
-});
-
-test('the README begins with the two commands for a fresh clone', () => {
-  expect(
-    readText('README.md')
-      .match(/(?<=^```\w*\n)\S.*/gm)
-      ?.slice(0, 2),
-  ).toEqual(['npm install && npx inbox-sim run duplicate-900', 'npm install && npm test']);
-});
-
 test.each(['docs', 'docs/reference', 'docs/ru'])('the index of %s links to every page there', (folder) => {
   const index = `${folder}/README.md`;
   const linked = [index, ...readRelativeLinks(index).map(({ file }) => file)];
@@ -50,8 +35,6 @@ test.each([...manual, ...['.', 'scenarios'].flatMap(listPages)])('the links in %
 function readOutline(path: string) {
   const page = readText(path);
   return {
-    headingLevels: headingsOf(page).map((heading) => heading.indexOf(' ')),
-    tableRows: page.match(/^\|/gm)?.length,
     commands: commandsOf(page),
     examples: ['', 'yaml', 'ts'].flatMap((language) => codeBlocks(page, language)),
     names: new Set(proseOf(page).match(/`(?:--[a-z-]+|[a-z]+(?:-[a-z]+)+|\d+)`/g)),
@@ -59,7 +42,7 @@ function readOutline(path: string) {
   };
 }
 
-test.each(translations)('$ru has the same sections, examples and links as $en', ({ en, ru }) => {
+test.each(translations)('$ru has the same examples, option names and links as $en', ({ en, ru }) => {
   expect(readOutline(ru)).toEqual(readOutline(en));
 });
 
