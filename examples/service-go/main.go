@@ -1,4 +1,4 @@
-// A shop with an outbox and an inbox.
+// A shop with a transactional outbox and an inbox.
 //
 //	orders.go    POST /orders stores an order and its event in one transaction
 //	relay.go     publishes the stored events to order-events
@@ -24,9 +24,9 @@ import (
 )
 
 const (
-	// The pause between two polls of the outbox, and before a retry.
+	// The outbox polling interval, also used as the retry backoff.
 	pause = 100 * time.Millisecond
-	// An attempt that hangs is given up, and then repeated.
+	// An attempt that hangs is canceled and retried.
 	attemptTimeout = 10 * time.Second
 )
 

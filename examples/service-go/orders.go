@@ -12,14 +12,14 @@ import (
 )
 
 type order struct {
-	// The client chooses the id, so that it can repeat a request that got no answer.
+	// The client-generated id is an idempotency key: a request that got no response is safe to retry.
 	ID       string `json:"id"`
 	Customer string `json:"customer"`
 	Total    int64  `json:"total"`
 }
 
 type orderPlaced struct {
-	// The id is stored with the event, so every copy that the relay sends has the same one.
+	// The id is stored with the event, so it stays the same when the relay resends the event.
 	EventID string `json:"event_id"`
 	Order   order  `json:"order"`
 }
@@ -43,7 +43,7 @@ func postOrder(db *pgxpool.Pool) http.HandlerFunc {
 	}
 }
 
-// placeOrder stores the order and its event together, or neither. It does not talk to Kafka.
+// placeOrder stores the order and its event in one transaction, which avoids a dual write to Kafka.
 func placeOrder(ctx context.Context, db *pgxpool.Pool, o order) error {
 	return pgx.BeginFunc(ctx, db, func(tx pgx.Tx) error {
 		inserted, err := tx.Exec(ctx,

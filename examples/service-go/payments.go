@@ -32,14 +32,14 @@ func consumePayments(ctx context.Context, db *pgxpool.Pool, kafka *kgo.Client) {
 			}
 			kafka.MarkCommitRecords(record)
 		}
-		// If this fails, the client's timer commits the marks later. So does Close.
+		// If this fails, auto-commit or Close commits the marked offsets later.
 		if err := attempt(ctx, kafka.CommitMarkedOffsets); err != nil {
 			slog.Warn("committing offsets", "error", err)
 		}
 	}
 }
 
-// handleUntilDone gives up only when the service stops: the offset of a later record would pass this one.
+// handleUntilDone retries until the service stops, because committing a later offset would skip this record.
 func handleUntilDone(ctx context.Context, db *pgxpool.Pool, record *kgo.Record) bool {
 	for ctx.Err() == nil {
 		err := attempt(ctx, func(ctx context.Context) error { return handle(ctx, db, record) })
@@ -66,10 +66,10 @@ func handle(ctx context.Context, db *pgxpool.Pool, record *kgo.Record) error {
 	return err
 }
 
-// credit writes the inbox row and the balance together, so it is safe to repeat after any failure.
+// credit writes the inbox row and the balance in one transaction, which makes the consumer idempotent.
 func credit(ctx context.Context, db *pgxpool.Pool, p payment) error {
 	return pgx.BeginFunc(ctx, db, func(tx pgx.Tx) error {
-		// If another copy of the service is handling the same event, the primary key makes this one wait.
+		// If another instance is processing the same event, this INSERT waits on the primary key.
 		inserted, err := tx.Exec(ctx, `INSERT INTO inbox (event_id) VALUES ($1) ON CONFLICT DO NOTHING`, p.EventID)
 		if err != nil || inserted.RowsAffected() == 0 {
 			return err
@@ -82,7 +82,7 @@ func credit(ctx context.Context, db *pgxpool.Pool, p payment) error {
 	})
 }
 
-// park keeps a record that can never succeed, so that it does not block its partition.
+// park dead-letters a poison record so that it does not block its partition.
 func park(ctx context.Context, db *pgxpool.Pool, record *kgo.Record, reason string) error {
 	slog.Warn("parking a record", "partition", record.Partition, "offset", record.Offset, "reason", reason)
 	_, err := db.Exec(ctx, `

@@ -19,10 +19,10 @@ func relay(ctx context.Context, db *pgxpool.Pool, kafka *kgo.Client) {
 }
 
 // publishBatch marks rows only after Kafka has acknowledged them. A failure in between sends them again,
-// and consumers recognise the copies by event_id.
+// and consumers deduplicate by event_id (at-least-once delivery).
 func publishBatch(ctx context.Context, db *pgxpool.Pool, kafka *kgo.Client) error {
 	return pgx.BeginFunc(ctx, db, func(tx pgx.Tx) error {
-		// SKIP LOCKED lets several relays share the rows. If events of one key must keep their order, run one relay.
+		// SKIP LOCKED lets several relays share the rows. If you need per-key ordering, run one relay.
 		rows, err := tx.Query(ctx, `
 			SELECT id, topic, key, payload FROM outbox
 			WHERE sent_at IS NULL ORDER BY id LIMIT 500 FOR UPDATE SKIP LOCKED`)

@@ -16,9 +16,9 @@ input:
       to: shop
       post: /orders
       json: { id: o1, customer: anna, total: 70 }
-      # The client chooses the id, so it may repeat the request.
+      # The id is an idempotency key, so the request is safe to repeat.
       idempotent: true
-  # Two records in one partition show whether a failed one is skipped.
+  # Two records in one partition test whether the consumer skips a failed record.
   - send:
       topic: payments
       key: anna

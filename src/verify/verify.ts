@@ -17,8 +17,8 @@ import { schedulesSharePort } from './service-file/fixed-ports.js';
 import type { Service } from './service-file/service.js';
 import { Turns } from './turns.js';
 
-const outOfTime = new Error('the budget has ended');
-const finished = new Error('the verification has ended');
+const outOfTime = new Error('the time budget ran out');
+const finished = new Error('the verification finished');
 const mostRefusals = 20;
 
 /** What a verification has come to so far. */

@@ -80,7 +80,7 @@ describe.concurrent('verify', () => {
       await server.stop();
       const { code, out, err } = await run.result;
       expect([code, existsSync(join(cwd, 'report.json'))]).toEqual([2, true]);
-      expect(out).toMatch(/Bug: Lost in stock.*Shown by +1a.*did not end/s);
+      expect(out).toMatch(/Bug: Lost in stock.*Schedules +1a.*did not finish/s);
       expect(err).toContain(`127.0.0.1:${server.port}`);
     }),
   );

@@ -85,10 +85,10 @@ describe('with a database each', { tags: 'slow' }, () => {
     test('show a billing that ignores its inbox', { tags: 'slow' }, async () => {
       const { picture, ...bug } = await bugOf(pair(['billing.mjs right', 'billing.mjs ignores-inbox'], hurried), '1a');
       expect(bug).toMatchObject({
-        name: 'Doubled in billing/payments',
-        database: 'The difference begins in billing.',
+        name: 'Duplicated in billing/payments',
+        database: 'The difference originates in billing.',
         sql: 'billing: INSERT INTO payments (order_id, amount) VALUES ($1, $2) RETURNING id',
-        accept: '- { is: doubled, in: [billing/payments, payments], after: kill }',
+        accept: '- { is: duplicated, in: [billing/payments, payments], after: kill }',
       });
       const servers = picture.cast.flatMap((each) =>
         each.kind === 'database' ? `${each.name}: ${each.tables.map(({ name }) => name).sort()}` : [],
@@ -104,7 +104,7 @@ describe('with a database each', { tags: 'slow' }, () => {
       async () =>
         expect(await bugOf(pair(['shop.mjs right', 'shop.mjs marks-first'], hurried), '4a')).toMatchObject({
           name: 'Half done in orders',
-          database: 'The difference begins in shop.',
+          database: 'The difference originates in shop.',
           cure: 'marks-first',
         }),
     );
@@ -112,11 +112,11 @@ describe('with a database each', { tags: 'slow' }, () => {
     test.each([
       [
         'database: billing, env: { DATABASE_URL: "postgres://${postgres.address}/invoices" }',
-        'it asks for the database invoices, and "databases" has only shop, billing',
+        'it requests the database invoices, but "databases" lists only shop, billing',
       ],
       [
         'database: billing, env: { DATABASE_URL: "${databases.shop.url}" }',
-        'no process has connected to the database billing',
+        'no process connected to the test database billing',
       ],
     ])('are told of the mistake in %s', async (keys, sentence) => {
       // A relay that polls could pass for a start that is still busy.

@@ -10,7 +10,7 @@ CREATE TABLE accounts (
     balance  bigint NOT NULL
 );
 
--- Events to publish. In production, delete sent rows after some days.
+-- Events to publish. In production, delete sent rows after a few days.
 CREATE TABLE outbox (
     id      bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     topic   text NOT NULL,
@@ -20,13 +20,13 @@ CREATE TABLE outbox (
 );
 CREATE INDEX outbox_unsent ON outbox (id) WHERE sent_at IS NULL;
 
--- Events that have been handled. Keep a row for as long as its event can come again.
+-- Processed events, for deduplication. Keep each row for as long as its event can be redelivered.
 CREATE TABLE inbox (
     event_id   text PRIMARY KEY,
     handled_at timestamptz NOT NULL DEFAULT now()
 );
 
--- Records that no retry can help.
+-- Poison records, which would fail on every retry.
 CREATE TABLE dead_letters (
     topic         text,
     partition     int,

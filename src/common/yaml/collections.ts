@@ -2,6 +2,7 @@ import { isMap, isScalar, isSeq, type Node } from 'yaml';
 import type { Span } from '../model/diagnostic.js';
 import type { Expected } from '../model/expected.js';
 import type { LocalText } from '../model/text.js';
+import { type Aliases, addKeyAliases, expectOneSpelling } from './aliases.js';
 import { nearest } from './nearest.js';
 import {
   isRestOfText,
@@ -80,6 +81,8 @@ export interface Field<T, Required extends boolean> {
   readonly required: Required;
   /** Replaces a required value that is missing or invalid. */
   readonly fallback?: T;
+  /** An older spelling of the key. */
+  readonly alias?: string;
 }
 
 /** A missing or invalid value is always reported. With a `fallback`, the rest of the mapping is still linked. */
@@ -89,6 +92,11 @@ export function required<T>(rule: Rule<T>, fallback?: T): Field<T, true> {
 
 export function optional<T>(rule: Rule<T>): Field<T, false> {
   return { rule, required: false };
+}
+
+/** Lets a file spell an optional key as `alias`. The value is still read under the field's own name. */
+export function withAlias<T>(alias: string, field: Field<T, false>): Field<T, false> {
+  return { ...field, alias };
 }
 
 export type Fields = Readonly<Record<string, Field<unknown, boolean>>>;
@@ -105,11 +113,14 @@ export function mapping<F extends Fields>(
   fields: F,
 ): Rule<FieldValues<F> & { readonly span: Span }> & { readonly fields: F } {
   const names = Object.keys(fields);
+  const aliases: Aliases = new Map(
+    Object.entries(fields).flatMap(([name, { alias }]) => (alias ? [[alias, name]] : [])),
+  );
   const expects: Expected = { is: 'mapping-with', keys: names };
   return {
     fields,
     expects,
-    schema: schemaOf(fields),
+    schema: schemaOf(fields, aliases),
     read: (node, reader) => {
       if (!isMap(node)) return reader.wrongType(node, expects);
       const values = new Map<string, unknown>();
@@ -117,9 +128,12 @@ export function mapping<F extends Fields>(
       for (const pair of pairsOf(node)) {
         const key = text.read(pair.key, reader);
         if (!key) continue;
-        const field = Object.hasOwn(fields, key.value) ? fields[key.value] : undefined;
+        const fieldName = aliases.get(key.value) ?? key.value;
+        const field = Object.hasOwn(fields, fieldName) ? fields[fieldName] : undefined;
         if (field) {
-          values.set(key.value, field.rule.read(valueNode(pair), reader));
+          if (field.alias && values.has(fieldName))
+            reader.wrongValue(key.span, expectOneSpelling(fieldName, field.alias));
+          values.set(fieldName, field.rule.read(valueNode(pair), reader));
           continue;
         }
         if (isRestOfText(pair, node)) {
@@ -144,15 +158,16 @@ export function mapping<F extends Fields>(
   };
 }
 
-function schemaOf(fields: Fields): JsonSchema {
+function schemaOf(fields: Fields, aliases: Aliases): JsonSchema {
   const all = Object.entries(fields);
   const requiredKeys = all.filter(([, field]) => field.required).map(([name]) => name);
-  return {
+  const schema = {
     type: 'object',
     properties: Object.fromEntries(all.map(([name, { rule }]) => [name, rule.schema])),
     ...(requiredKeys.length > 0 ? { required: requiredKeys } : {}),
     additionalProperties: false,
   };
+  return addKeyAliases(schema, aliases);
 }
 
 function reportUnquotedText({ key }: NodePair, reader: Reader): [] {

@@ -1,3 +1,4 @@
+import { schemaAliases } from '../../common/yaml/aliases.js';
 import type { JsonSchema } from '../../common/yaml/rules.js';
 import { allOperations } from '../../simulator/programs/operations.js';
 import { definedStep } from '../../simulator/scenario/grammar/definitions.js';
@@ -10,6 +11,8 @@ type Path = readonly string[];
 /** One key of one mapping in the grammar. */
 export interface GrammarKey {
   readonly name: string;
+  /** Older spellings of the key. They are not listed as separate keys. */
+  readonly aliases: readonly string[];
   /** The paths of the mapping that has this key, shortest first. */
   readonly parents: readonly Path[];
   readonly isRequired: boolean;
@@ -34,7 +37,15 @@ export function grammarKeys(root: JsonSchema = scenario.schema): GrammarKey[] {
       const parents = [path];
       if (form.properties) pathsByMapping.set(form.properties, parents);
       for (const [name, value] of Object.entries<JsonSchema>({ ...(form.properties as object) })) {
-        keys.push({ name, parents, isRequired: [form.required].flat().includes(name), ...describeValue(value) });
+        if (schemaAliases(form).has(name)) continue;
+        const aliases = [...schemaAliases(form)].flatMap(([alias, preferred]) => (preferred === name ? alias : []));
+        keys.push({
+          name,
+          aliases,
+          parents,
+          isRequired: [form.required].flat().includes(name),
+          ...describeValue(value),
+        });
         queue.push([value, [...path, path.at(-1) === 'fault' && allOperations.includes(name) ? '<operation>' : name]]);
       }
       const chosen = form.properties === step.schema.properties ? '<actor>' : '<name>';
@@ -51,9 +62,19 @@ function describeValue(schema: JsonSchema): Pick<GrammarKey, 'description' | 'va
   );
   return {
     description: schema.description as string | undefined,
-    values: [...new Set([...forms, ...named].flatMap((form) => form.enum ?? form.const ?? []).map(String))],
-    innerKeys: [...new Set(named.flatMap((form) => Object.keys(form.properties ?? {})))],
+    values: [
+      ...new Set(
+        [...forms, ...named].flatMap((form) =>
+          withoutAliases(form, [form.enum ?? form.const ?? []].flat().map(String)),
+        ),
+      ),
+    ],
+    innerKeys: [...new Set(named.flatMap((form) => withoutAliases(form, Object.keys(form.properties ?? {}))))],
   };
+}
+
+function withoutAliases(schema: JsonSchema, names: readonly string[]): string[] {
+  return names.filter((name) => !schemaAliases(schema).has(name));
 }
 
 /** The schema itself, its alternatives and its list items: all that can follow one key. */

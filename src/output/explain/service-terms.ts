@@ -22,7 +22,7 @@ const parts = {
 
 /** The terms for the service file of `verify`: its keys, their values and its templates. */
 export function serviceTerms({ service, innerKeys: listKeys }: ExplainWording): Term[] {
-  const keys = grammarKeys(serviceFile.schema).flatMap(({ name, parents, description, values, innerKeys }) => {
+  const keys = grammarKeys(serviceFile.schema).flatMap(({ name, aliases, parents, description, values, innerKeys }) => {
     const owner = parents[0]?.findLast((part) => !part.startsWith('<'));
     const text = service.keys[`${owner}.${name}`] ?? service.keys[name] ?? description ?? '';
     const places = parents.map((path) => [...path, name].join('.'));
@@ -35,7 +35,7 @@ export function serviceTerms({ service, innerKeys: listKeys }: ExplainWording): 
         isOutcome ? [] : [text],
         places.map((place) => `${place}: ${value}`),
       );
-    return [plainTerm('service-key', name, paragraphs, places), ...values.map(valueTerm)];
+    return [{ ...plainTerm('service-key', name, paragraphs, places), otherNames: aliases }, ...values.map(valueTerm)];
   });
   const addresses = Object.entries(parts).map(([root, names]) => `\${${root}.PART}: ${names.join(', ')}.`);
   return [

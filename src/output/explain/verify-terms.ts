@@ -1,3 +1,4 @@
+import { outcomeAliases } from '../../verify/service-file/service.js';
 import type { ExplainWording } from '../wording/en/explain.js';
 import { verify as en } from '../wording/en/verify.js';
 import { verify as ru } from '../wording/ru/verify.js';
@@ -22,15 +23,31 @@ const lessons: Texts = {
   poison: 'poison-record',
 };
 
+/** Search names besides the current report labels, such as the labels in reports from earlier releases. */
+const synonyms: Readonly<Record<string, readonly string[]>> = {
+  baseline: ['baseline run', 'clean run', 'эталонный прогон', 'эталон'],
+  'side-effect': ['lasting change', 'побочный эффект'],
+  'recovery-timeout': ['patience', 'таймаут восстановления'],
+  doubled: ['doubled'],
+  parked: ['отложено'],
+  dropped: ['выброшено'],
+  interleaved: ['шаги перемешались'],
+  'no-occasion': ['не было повода'],
+  'not-fired': ['сбой не сработал'],
+  'out-of-time': ['not played'],
+  'two-copies': ['две копии'],
+};
+
 /** The outcomes and the kinds of schedule of `verify`. The words of its report find them too, in both languages. */
 export function verifyTerms({ verify }: ExplainWording): Term[] {
   const termsOf = (kind: TermKind, texts: Texts, inReports: readonly Texts[]) =>
     Object.entries(texts).map(([name, text]) => ({
-      ...plainTerm(kind, name, [text]),
-      otherNames: inReports.flatMap((names) => names[name] ?? []),
+      ...plainTerm(kind, outcomeAliases.get(name) ?? name, [text]),
+      otherNames: [...inReports.flatMap((names) => names[name] ?? []), ...(synonyms[name] ?? [])],
       shownBy: lessons[name] ?? null,
     }));
   return [
+    ...termsOf('word', verify.concepts, []),
     ...termsOf('verify-outcome', verify.outcomes, [en.names, ru.names]),
     ...termsOf('verify-schedule', verify.schedules, [en.kinds, ru.kinds]),
   ];

@@ -89,7 +89,7 @@ export class Harness {
   }
 
   get first(): Supervisor {
-    return present(this.#copies[0], 'copy of the service');
+    return present(this.#copies[0], 'service instance');
   }
 
   /** A line that is printed again and again, as by a poller, would push all others out. So it counts once. */

@@ -220,7 +220,7 @@ export class ServiceCopy {
   }
 
   #spawn({ run, cwd, env, database }: Command, lookup: Lookup, output: string): RunningCommand {
-    if (this.#service.isolate && !this.#namespace) throw new Bug('the copy has no namespace');
+    if (this.#service.isolate && !this.#namespace) throw new Bug('the instance has no namespace');
     const { command, variables } = fillCommand(run, lookup);
     // A command without a database does not get the shared variables that name one.
     const own = Object.entries({ ...this.#service.env, ...env })

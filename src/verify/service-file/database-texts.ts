@@ -7,7 +7,7 @@ const expect = (en: string, ru: string): Expected => ({ is: 'described', text: {
 /** Each text follows the word "expected". */
 export const databaseProblems = {
   name: expect(
-    'the name of a database: up to 63 Latin letters, digits, "_" and "-"',
+    'a database name: up to 63 Latin letters, digits, "_" and "-"',
     'имя базы: до 63 латинских букв, цифр, "_" и "-"',
   ),
   count: expect(
@@ -20,7 +20,7 @@ export const databaseProblems = {
   ),
   ownSetup: (name: string) =>
     expect(
-      `no "setup" beside "databases": each database has its own, as in {${name}: {setup: [...]}}`,
+      `"setup" inside each database instead of next to "databases", as in {${name}: {setup: [...]}}`,
       `"setup" внутри базы, а не рядом с "databases", например {${name}: {setup: [...]}}`,
     ),
   noPostgres: expect(
@@ -29,12 +29,12 @@ export const databaseProblems = {
   ),
   undeclared: (name: string) =>
     expect(
-      `a database of the key "databases", which the file lacks; add "databases: {${name}: {}}", or remove "database"`,
+      `a name from "databases", but the file has no such key; add "databases: {${name}: {}}", or remove "database"`,
       `база из ключа "databases", а его в файле нет; добавьте "databases: {${name}: {}}" или уберите "database"`,
     ),
   whose: (names: readonly string[]) =>
     expect(
-      `the key "database" in this process, because there are several: ${names.join(', ')}; write "database: none" if it uses none`,
+      `the key "database" in this process, because there are several databases: ${names.join(', ')}; write "database: none" if it uses none`,
       `ключ "database" у этого процесса, потому что баз несколько: ${names.join(', ')}; если база ему не нужна, напишите "database: none"`,
     ),
 };
@@ -46,7 +46,7 @@ export const databaseTemplateProblems = {
     ru: `в файле нет "databases"; для единственной базы напишите \${postgres.${part}}`,
   }),
   whose: (name: string, part: string): LocalText => ({
-    en: `no database is chosen here; name one, as in \${databases.${name}.${part}}`,
+    en: `no database is selected here; specify one, as in \${databases.${name}.${part}}`,
     ru: `здесь база не выбрана; укажите её, например \${databases.${name}.${part}}`,
   }),
 };

@@ -14,7 +14,7 @@ export const topicName = matching(topicNamePattern, 'topic-name');
 
 const bytes = mapping({
   base64: key('The bytes in Base64.', anyText),
-  file: key('A file of yours that has the bytes.', text),
+  file: key('The path to a file that contains the bytes.', text),
 });
 
 const dataOrBytes = scalarOr(dataOrNull, bytes);
@@ -29,17 +29,20 @@ export const save = (whole: keyof typeof savedParts) =>
   located(entries(matching(/^[A-Za-z_][\w-]{0,99}$/, expected.savedName), savedParts[whole], expected.saved));
 
 export const send = mapping({
-  topic: requiredKey('The topic that gets the record.', topicName),
-  key: key('The key of the record, as text or as bytes. By default it has none.', dataOrBytes),
-  value: key('A mapping or a list becomes JSON, a string stays as it is, and null is a tombstone.', payload),
+  topic: requiredKey('The topic to produce the record to.', topicName),
+  key: key('The record key, as text or bytes. By default, the record has no key.', dataOrBytes),
+  value: key(
+    'The record value. A mapping or a list is encoded as JSON, a string is sent as is, and null is a tombstone.',
+    payload,
+  ),
   bytes: key('A binary value instead of "value", such as Protobuf.', bytes),
   file: key('A JSONL file instead of "value": each line is one record.', text),
   headers: key(
-    'The headers of the record, each as text or as bytes. To repeat a name, write a list of mappings.',
+    'The record headers, each as text or bytes. To repeat a name, write a list of mappings.',
     oneOrMore(entries(data, dataOrBytes)),
   ),
   partition: key(
-    'By default the key chooses it, as in the Java client, and a record without a key goes to 0.',
+    'The target partition. By default it is derived from the key, as in the Java client; a record without a key goes to partition 0.',
     integer(0, limits.partitions - 1),
   ),
 });
@@ -48,22 +51,19 @@ export const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
 const method = (verb: string) => key(`Sends a ${verb} request to this path.`, data);
 
 export const http = mapping({
-  to: key('The process that gets the request. Needed only if there are several.', text),
+  to: key('The process that receives the request. Needed only if there are several.', text),
   get: method('GET'),
   post: method('POST'),
   put: method('PUT'),
   patch: method('PATCH'),
   delete: method('DELETE'),
-  json: key('The body of the request, as JSON.', json),
-  form: key('The body of the request, as the fields of a form.', located(entries(data, data))),
-  body: key('The body of the request, as text.', data),
-  bytes: key('The body of the request, as bytes.', bytes),
-  headers: key('The headers of the request.', entries(matching(/^[\w!#$%&'*+.^`|~-]+$/, expected.headerName), data)),
-  save: key('Parts of the response, for later inputs: body, json.PATH or header.NAME.', save('body')),
-  idempotent: key(
-    'With "true", the service promises that the same request twice does no harm, and that is tried.',
-    trueOrFalse,
-  ),
+  json: key('The request body, as JSON.', json),
+  form: key('The request body, as form fields.', located(entries(data, data))),
+  body: key('The request body, as text.', data),
+  bytes: key('The request body, as bytes.', bytes),
+  headers: key('The request headers.', entries(matching(/^[\w!#$%&'*+.^`|~-]+$/, expected.headerName), data)),
+  save: key('Response values to save for later inputs: body, json.PATH or header.NAME.', save('body')),
+  idempotent: key('Set to "true" if the request is safe to repeat. verify then also sends it twice.', trueOrFalse),
 });
 
 export type ReadSend = Read<typeof send>;

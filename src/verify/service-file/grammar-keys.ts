@@ -5,6 +5,6 @@ export const key = <T>(description: string, rule: Rule<T>) => optional(described
 export const requiredKey = <T>(description: string, rule: Rule<T>) => required(described(description, rule));
 
 export const fixedPort = key(
-  'Only for a port that is written into the code of the service. Without isolation it must be free, and schedules run one at a time.',
+  'A fixed port. Use it only if the port is hard-coded in the service. Without isolation, the port must be free and schedules run one at a time.',
   integer(1, 65_535),
 );

@@ -7,12 +7,12 @@ import { dataRules } from './values.js';
 const { data, json } = dataRules('stubs');
 
 const answer = {
-  status: key('The status of the answer. The default is 200.', integer(200, 599)),
-  json: key('The body of the answer, as JSON. The default is an empty object.', json),
-  body: key('The body of the answer, as text.', data),
-  file: key('A file of yours that has the body of the answer, byte for byte.', text),
+  status: key('The response status. The default is 200.', integer(200, 599)),
+  json: key('The response body, as JSON. The default is an empty object.', json),
+  body: key('The response body, as text.', data),
+  file: key('The path to a file that is sent unchanged as the response body.', text),
   'content-type': key(
-    'The type of the answer, if it is not JSON or plain text.',
+    'The response content type, if it is not JSON or plain text.',
     matching(/^[ -~]+$/, expected.headerValue),
   ),
 };
@@ -22,7 +22,7 @@ const route = mapping(answer);
 export const stub = mapping({
   ...answer,
   routes: key(
-    'Answers by method and path, such as "GET /users/*". The first that fits wins. Other calls get the answer of the stub itself, or 404 if it has none.',
+    'Responses by method and path, such as "GET /users/*". The first matching route is used. Other requests get the stub\'s default response, or 404 if it has none.',
     entries(matching(/^(?:[A-Z]+ )?\/[^\s?#{}]{0,500}$/, expected.route), orNothing(route), expected.routes),
   ),
   port: fixedPort,

@@ -1,11 +1,21 @@
 import { limits } from '../../common/base/limits.js';
-import { entries, list, located, mapping, oneOrMore, scalarOr, shorthand } from '../../common/yaml/collections.js';
+import { oneOfWithAliases } from '../../common/yaml/aliases.js';
+import {
+  entries,
+  list,
+  located,
+  mapping,
+  oneOrMore,
+  scalarOr,
+  shorthand,
+  withAlias,
+} from '../../common/yaml/collections.js';
 import { integer, matching, oneOf, orNothing, type Read, text, trueOrFalse } from '../../common/yaml/rules.js';
 import { databaseProblems } from './database-texts.js';
 import { http, save, send, topicName } from './grammar-input.js';
 import { fixedPort, key, requiredKey } from './grammar-keys.js';
 import { stub } from './grammar-stub.js';
-import { knownOutcomes, triggers } from './service.js';
+import { knownOutcomes, outcomeAliases, triggers } from './service.js';
 import { expected } from './texts.js';
 import { anyText, wait } from './values.js';
 
@@ -19,33 +29,33 @@ const variables = entries(matching(/^[A-Za-z_]\w*$/, expected.variable), anyText
 
 const command = {
   run: requiredKey(
-    'A command for /bin/sh. It must stay in the foreground: when it ends, its children are killed.',
+    'A command for /bin/sh. It must stay in the foreground: when it exits, its child processes are killed.',
     text,
   ),
-  cwd: key('The working folder. The default is the folder of the service file.', text),
-  env: key('Variables for this command only. They replace those of the top level.', variables),
+  cwd: key('The working directory. The default is the directory that contains the service file.', text),
+  env: key('Environment variables for this command only. They override the top-level "env".', variables),
   database: key(
-    'Which of "databases" its DATABASE_URL leads to, or "none". A setup command has the one that it prepares.',
+    'The entry in "databases" that DATABASE_URL points to, or "none". For a setup command, the default is the database being set up.',
     text,
   ),
 };
 
 const setup = key(
-  'What prepares the database, in order: SQL files, folders of migrations and commands.',
+  'The SQL files, migration folders and commands that prepare the database, in order.',
   oneOrMore(scalarOr(text, mapping(command))),
 );
 
 const databaseName = matching(/^\w[\w-]{0,62}$/, databaseProblems.name);
 
 const helper = key(
-  'With "true", it is not under test, like Redis or a mock: it starts before the service, anew for each schedule, and no fault reaches it.',
+  'Set to "true" for a dependency that is not under test, such as Redis or a mock. It starts before the service, once per schedule, and no faults are injected into it.',
   trueOrFalse,
 );
 
 const filePath = matching(/^(?!(?:.*\/)?\.{0,2}$)(?!\/)(?!(?:.*\/)?\.\.\/).{1,200}$/, expected.filePath);
 const file = scalarOr(
   anyText,
-  mapping({ from: requiredKey('A file of yours that has the text, with its templates.', text) }),
+  mapping({ from: requiredKey('The path to a file with the content, which may include templates.', text) }),
 );
 
 const postgres = scalarOr(
@@ -53,42 +63,45 @@ const postgres = scalarOr(
   mapping({
     port: fixedPort,
     connects: key(
-      'When the service first connects: at-start (the default) or later. With "later", input does not wait for a connection.',
+      'When the service first connects: at-start (the default) or later. With "later", inputs are sent without waiting for a connection.',
       oneOf('knob-value', ['at-start', 'later']),
     ),
   }),
 );
 
 const input = mapping({
-  send: key('Puts a record, or the records of a file, into a topic.', send),
+  send: key('Produces one record, or all records in a file, to a topic.', send),
   http: key('Sends an HTTP request to a process.', http),
-  run: key('Runs a command for /bin/sh as a client of the service. It has succeeded if it exits with 0.', text),
+  run: key('Runs a /bin/sh command as a client of the service. Exit code 0 means success.', text),
   cwd: command.cwd,
   env: command.env,
   database: command.database,
-  save: key('Parts of what the command prints, for later inputs: output, or json.PATH.', save('output')),
-  idempotent: key('With "true", running the command twice does no harm, and that is tried.', trueOrFalse),
+  save: key("Values from the command's output to save for later inputs: output or json.PATH.", save('output')),
+  idempotent: key('Set to "true" if the command is safe to repeat. verify then also runs it twice.', trueOrFalse),
   atomic: key(
-    'Whether a command that fails must have made all of its changes or none. Without it, a part of them is a question.',
+    'Whether a failed command must apply either all of its side effects or none. If unset, a partial result is reported as a question.',
     trueOrFalse,
   ),
 });
 
 const topic = mapping({
   partitions: key('The number of partitions. The default is 1.', integer(1, limits.partitions)),
-  ordered: key('With "true", events of one key that change places are a failure, and not a warning.', trueOrFalse),
+  ordered: key(
+    'Set to "true" to report out-of-order events with the same key as a failure instead of a warning.',
+    trueOrFalse,
+  ),
 });
 
 const elsewhere = oneOf('knob-value', ['elsewhere']);
 
 const knownBug = mapping({
   is: requiredKey(
-    'The outcomes with which the bug shows, such as lost.',
-    oneOrMore(oneOf('knob-value', knownOutcomes)),
+    'The outcomes that the bug causes, such as lost or duplicated.',
+    oneOrMore(oneOfWithAliases('knob-value', knownOutcomes, outcomeAliases)),
   ),
   in: key('The tables, topics and stubs that differ.', oneOrMore(text)),
   after: requiredKey(
-    'What sets it off: kill, error, repeat, overlap or poison.',
+    'What triggers the bug: kill, error, repeat, overlap or poison.',
     oneOrMore(oneOf('knob-value', triggers)),
   ),
 });
@@ -96,62 +109,68 @@ const knownBug = mapping({
 export const serviceFile = mapping({
   setup,
   databases: key(
-    'Several databases by name, each with its own "setup". It replaces the "setup" of the top level.',
+    'Several databases by name, each with its own "setup". Use it instead of the top-level "setup".',
     located(entries(databaseName, orNothing(mapping({ setup })), databaseProblems.count)),
   ),
   topics: key(
-    'Topics by name. Any other topic gets one partition, if the service turns out to need it.',
+    'Topics by name. Any other topic that the service needs is created with one partition.',
     entries(topicName, topic),
   ),
-  env: key('Variables for every process and setup command.', variables),
+  env: key('Environment variables for every process and setup command.', variables),
   files: key(
-    'Config files by path. Each schedule gets them in a temporary folder, with its own addresses.',
+    "Config files by path. For each schedule, they are written to a temporary directory with that schedule's addresses filled in.",
     entries(filePath, file),
   ),
   processes: requiredKey(
-    'The processes of the service by name, in the order in which they start.',
+    "The service's processes by name, in startup order.",
     located(entries(name, shorthand('run', mapping({ ...command, port: fixedPort, helper })), expected.processes)),
   ),
   stubs: key(
-    'The HTTP peers of the service by name. A stub answers every call and counts it.',
+    "Stubs for the service's HTTP dependencies, by name. A stub responds to every call and records it.",
     located(entries(name, orNothing(stub))),
   ),
   postgres: key('How the service uses PostgreSQL. Write "none" if it has no database.', postgres),
-  kafka: key('How the service finds Kafka.', mapping({ port: fixedPort })),
-  input: requiredKey(
-    'The records, requests and commands that the service gets, one after another.',
-    located(list(input)),
-  ),
+  kafka: key('How the service connects to Kafka.', mapping({ port: fixedPort })),
+  input: requiredKey('The records, requests and commands to send to the service, in order.', located(list(input))),
   ignore: key('Tables, columns, topics and fields that are not compared, such as outbox.note.', oneOrMore(text)),
   compare: key(
-    'Tables, columns, topics and fields that are compared, whatever their names suggest, such as contracts.version.',
+    'Tables, columns, topics and fields that are always compared, even if they look like metadata, such as contracts.version.',
     oneOrMore(text),
   ),
-  relay: key('Write "elsewhere" if no process of this file sends the outbox.', elsewhere),
-  offsets: key('Write "elsewhere" if the consumers keep their offsets outside Kafka, as in a table.', elsewhere),
-  copies: key(
-    'Write 1 if two copies of the service never run at once, not even during a deployment.',
-    integer(1, 1000),
+  relay: key('Set to "elsewhere" if the outbox relay is not one of the processes in this file.', elsewhere),
+  offsets: key(
+    'Set to "elsewhere" if the consumers store their offsets outside Kafka, for example in a table.',
+    elsewhere,
+  ),
+  instances: withAlias(
+    'copies',
+    key(
+      'Set to 1 if two instances of the service never run at the same time, even during a deployment.',
+      integer(1, 1000),
+    ),
   ),
   'on-poison': key(
-    'What the service is meant to do with a record that it cannot handle, if it does not keep it: "blocks" or "drops".',
+    'The intended behavior for a poison record, if the service does not dead-letter it: "blocks" or "drops".',
     oneOf('knob-value', ['blocks', 'drops']),
   ),
   known: key(
-    'The bugs that you live with, one to a line, as the report offers them. They do not fail.',
+    'Known bugs that should not fail verification. Copy each entry from the "To accept" line of the report.',
     list(knownBug),
   ),
   isolate: key(
-    'With "true", each copy of the service runs in a network of its own, and reaches only the servers of verify. Needs Linux.',
+    'Set to "true" to run each service instance in a network namespace that can reach only the test servers. Requires Linux.',
     trueOrFalse,
   ),
-  patience: key(
-    'How long a difference must last before it counts. The default is 70s; it must outlast your leases and back-offs.',
-    wait,
+  'recovery-timeout': withAlias(
+    'patience',
+    key(
+      'How long to wait for the service to recover before a difference is reported. The default is 70s. It must exceed your leases and retry backoffs.',
+      wait,
+    ),
   ),
   'start-timeout': key('How long the service may take to start. The default is 60s.', wait),
   parallel: key(
-    'With "false", schedules run one at a time. Use it if the copies of the service would share something, such as a file.',
+    'Set to "false" to run schedules one at a time. Use it if service instances would share a resource, such as a file.',
     trueOrFalse,
   ),
 });

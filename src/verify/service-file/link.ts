@@ -69,7 +69,7 @@ export class ServiceLinker {
       compare: (read.compare ?? []).map(({ value }) => value),
       ordered: (read.topics ?? []).flatMap(({ name, value }) => (value.ordered?.value ? name.value : [])),
       elsewhere: { relay: read.relay !== undefined, offsets: read.offsets !== undefined },
-      hasCopies: read.copies?.value !== 1,
+      hasCopies: read.instances?.value !== 1,
       poison: read['on-poison']?.value ?? null,
       known: (read.known ?? []).map((bug) => ({
         is: bug.is.map(({ value }) => value),
@@ -82,7 +82,7 @@ export class ServiceLinker {
         connects: hasPostgres ? (postgres?.connects?.value ?? 'at-start') : 'never',
       },
       kafka: { port: this.#port(read.kafka?.port) },
-      patience: read.patience ?? serviceDefaults.patience,
+      patience: read['recovery-timeout'] ?? serviceDefaults.patience,
       startTimeout: read['start-timeout'] ?? serviceDefaults.startTimeout,
       // Last, when all files have been read.
       sources: this.#files.sources,

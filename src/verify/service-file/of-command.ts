@@ -34,7 +34,13 @@ export function serviceOfCommand(
   const { span } = run;
   const process = { name: { value: 'service', span }, value: { run, span } };
   // The other keys are undefined, as if a file had omitted them.
-  const read = { span, setup: steps, processes: { value: [process], span }, input: { value: input, span }, patience };
+  const read = {
+    span,
+    setup: steps,
+    processes: { value: [process], span },
+    input: { value: input, span },
+    'recovery-timeout': patience,
+  };
   const service = new ServiceLinker(read as ReadService, reader, surroundings).link(null);
   return { ...resultOf(service, reader), text: reader.text };
 }

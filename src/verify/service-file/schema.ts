@@ -4,7 +4,7 @@ import { serviceFile } from './grammar.js';
 
 /** The JSON Schema (draft-07) of a service file, for editors. It checks the shape, but no names, templates or files. */
 export function serviceSchema(): JsonSchema {
-  return schemaDocument('A service file of inbox-sim', serviceFile.schema, {
+  return schemaDocument('An inbox-sim service file', serviceFile.schema, {
     text: text.schema,
     value: sqlValue.schema,
   });

@@ -173,3 +173,6 @@ export interface RunInput extends Command {
   readonly uses?: readonly string[];
   readonly saves?: readonly SavedPart[];
 }
+
+/** The preferred spelling in `known` for each outcome whose JSON code is different. */
+export const outcomeAliases: ReadonlyMap<string, string> = new Map([['doubled', 'duplicated']]);

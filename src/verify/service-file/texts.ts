@@ -11,7 +11,7 @@ const expect = (en: string, ru: string): Expected => ({ is: 'described', text: {
 export const expected = {
   service: expect('a service with "processes" and "input"', 'описание сервиса с ключами "processes" и "input"'),
   variable: expect(
-    'the name of a variable: Latin letters, digits and "_", not starting with a digit',
+    'a variable name: Latin letters, digits and "_", not starting with a digit',
     'имя переменной: латинские буквы, цифры и "_", не с цифры',
   ),
   variables: expect(
@@ -27,7 +27,7 @@ export const expected = {
     'a path that starts with "/", such as /orders',
     'путь, который начинается с "/", например /orders',
   ),
-  headerName: expect('the name of an HTTP header, such as X-Request-Id', 'имя HTTP-заголовка, например X-Request-Id'),
+  headerName: expect('an HTTP header name, such as X-Request-Id', 'имя HTTP-заголовка, например X-Request-Id'),
   headerValue: expect('one line of ASCII characters', 'одна строка из символов ASCII'),
   json: expect(
     'a mapping, a list, or a string with JSON; use "body" for other text',
@@ -47,20 +47,23 @@ export const expected = {
     'хотя бы один процесс без "helper: true": сам сервис',
   ),
   route: expect(
-    'a path with or without a method, such as "GET /users/*"; write * for an id, and leave out the query',
+    'a path with or without a method, such as "GET /users/*"; write * for an id, and omit the query string',
     'путь с методом или без него, например "GET /users/*"; вместо id пишите *, а query не указывайте',
   ),
   routes: expect(
-    'a mapping from routes to answers, such as {GET /keys: {file: ./jwks.json}}',
+    'a mapping from routes to responses, such as {GET /keys: {file: ./jwks.json}}',
     'словарь «маршрут: ответ», например {GET /keys: {file: ./jwks.json}}',
   ),
   base64: expect('bytes in Base64, such as CgJlMQ==', 'байты в Base64, например CgJlMQ=='),
   saved: expect(
-    'a mapping from names to parts of the reply, such as {order: json.id}',
+    'a mapping from names to response fields, such as {order: json.id}',
     'словарь «имя: часть ответа», например {order: json.id}',
   ),
   savedName: expect('a name of Latin letters, digits, "_" and "-"', 'имя из латинских букв, цифр, "_" и "-"'),
-  otherSavedName: expect('another name: an earlier input saves this one', 'другое имя: это уже сохраняет вход выше'),
+  otherSavedName: expect(
+    'a unique name: an earlier input already uses this one',
+    'другое имя: это уже занято выше в "input"',
+  ),
   partOfResponse: expect(
     'body, or a part such as json.id, json.items.0.id or header.Location',
     'body или часть ответа, например json.id, json.items.0.id или header.Location',
@@ -71,21 +74,21 @@ export const expected = {
   ),
   besideRun: (key: string) =>
     ['save', 'idempotent'].includes(key)
-      ? expect(`"${key}" inside "http", or beside "run"`, `"${key}" внутри "http" или рядом с "run"`)
-      : expect(`"${key}" only beside "run"`, `"${key}" только рядом с "run"`),
+      ? expect(`"${key}" inside "http", or next to "run"`, `"${key}" внутри "http" или рядом с "run"`)
+      : expect(`"${key}" only next to "run"`, `"${key}" только рядом с "run"`),
   stubs: expect(`at most ${serviceLimits.stubs} stubs`, `не больше ${serviceLimits.stubs} заглушек`),
   someInput: expect(
     'at least one input, such as {send: {topic: orders, value: {id: e1}}}',
     'хотя бы одна запись или запрос, например {send: {topic: orders, value: {id: e1}}}',
   ),
   fewerInputs: expect(
-    `at most ${serviceLimits.inputs} records and requests in all; a few of each kind are enough`,
+    `at most ${serviceLimits.inputs} records and requests in total; a few of each kind are enough`,
     `не больше ${serviceLimits.inputs} записей и запросов в сумме; хватит нескольких каждого вида`,
   ),
   partitionOf: (topic: string, count: number) =>
     expect(
       `a partition below ${count}, or more partitions for ${topic} in "topics"`,
-      `номер partition меньше ${count}; число partitions у ${topic} задаётся в "topics"`,
+      `номер партиции меньше ${count}; число партиций у ${topic} задаётся в "topics"`,
     ),
   otherPort: expect('another port: this one is used twice in the file', 'другой порт: этот встречается в файле дважды'),
   database: expect(
@@ -111,7 +114,7 @@ export const templateProblems = {
   unknown: (names: string) => text(`available: ${names}; ${literal.en}`, `доступны: ${names}; ${literal.ru}`),
   shellVariable: (name: string) =>
     text(
-      `write \${env.${name}} for a variable of your own environment, or $\${${name}} to leave it to the service`,
+      `write \${env.${name}} for a variable from your environment, or $\${${name}} to pass it to the service unexpanded`,
       `напишите \${env.${name}}, чтобы взять переменную из вашего окружения, или $\${${name}}, чтобы оставить её сервису`,
     ),
   noStubs: text('there are no stubs; add one to "stubs"', 'заглушек нет; добавьте её в "stubs"'),
@@ -121,30 +124,30 @@ export const templateProblems = {
   ),
   whosePort: (process: string) =>
     text(
-      `each process has its own port; name one, as in \${processes.${process}.port}`,
+      `each process has its own port; specify the process, as in \${processes.${process}.port}`,
       `у каждого процесса свой порт; укажите процесс, например \${processes.${process}.port}`,
     ),
   unset: (name: string) =>
     text(`the variable ${name} is not set; export it first`, `переменная ${name} не задана; сначала экспортируйте её`),
   inData: {
     saved: text(
-      `a record or a request can name only \${saved.NAME}, a part of an earlier reply; a command in "run" can name addresses too; ${literal.en}`,
+      `a record or a request can reference only \${saved.NAME}, a value from an earlier response; a command in "run" can reference addresses too; ${literal.en}`,
       `в записи или запросе доступен только \${saved.NAME} — часть одного из прошлых ответов; адреса доступны команде в "run"; ${literal.ru}`,
     ),
     stubs: text(
-      `the answer of a stub can name only the address of a stub, as in \${stubs.NAME.url}; ${literal.en}`,
+      `a stub response can reference only a stub address, as in \${stubs.NAME.url}; ${literal.en}`,
       `в ответе заглушки доступен только адрес заглушки, например \${stubs.NAME.url}; ${literal.ru}`,
     ),
   },
   notSaved: (names: readonly string[]) =>
     names.length === 0
       ? text(
-          'no earlier input saves anything; add "save: {id: json.id}" to the request whose response has it',
+          'no earlier input saves anything; add "save: {id: json.id}" to the request that returns the value',
           'ни один вход до этого ничего не сохраняет; добавьте "save: {id: json.id}" в запрос, в ответе на который это есть',
         )
       : text(`earlier inputs save only ${names.join(', ')}`, `входы до этого сохраняют только ${names.join(', ')}`),
   savedElsewhere: text(
-    'only a later item of "input" can name a saved value',
+    'only a later item of "input" can reference a saved value',
     'сохранённое значение доступно только следующим элементам "input"',
   ),
 };
@@ -173,7 +176,7 @@ export const otherFileProblems = {
   program: text(`it is a program, not SQL; ${asCommand.en}`, `это программа, а не SQL; ${asCommand.ru}`),
   noFolder: text('there is no such folder; check the path', 'такой папки нет; проверьте путь'),
   tooMuch: text(
-    `the files of the service are larger than ${mebibytes(serviceLimits.filesChars)} MiB together; ${asCommand.en}`,
+    `the service's files exceed ${mebibytes(serviceLimits.filesChars)} MiB in total; ${asCommand.en}`,
     `файлы сервиса в сумме больше ${mebibytes(serviceLimits.filesChars)} MiB; ${asCommand.ru}`,
   ),
   noLines: text(
@@ -181,7 +184,7 @@ export const otherFileProblems = {
     'в нём нет записей; пишите по одному значению JSON на строке',
   ),
   array: text(
-    `it is a JSON array; write each item on a line of its own, as jq -c '.[]' does`,
+    `it is a JSON array; write each item on a separate line, as jq -c '.[]' does`,
     `это массив JSON; запишите каждый элемент на отдельной строке, как это делает jq -c '.[]'`,
   ),
   notJson: (line: number) =>
@@ -202,7 +205,7 @@ export const skipAdvice: Readonly<Record<SkipReason, LocalText>> = {
     'в папке миграции Flyway, а их имена выглядят как V2__name.sql; переименуйте его или перечислите в "setup"',
   ),
   callback: text(
-    'callbacks of Flyway do not run; if the service needs it, list it in "setup"',
+    'Flyway callbacks are not run; if the service needs it, list it in "setup"',
     'колбэки Flyway не выполняются; если он нужен сервису, перечислите его в "setup"',
   ),
   'looks-down': text(

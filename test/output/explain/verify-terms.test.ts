@@ -3,6 +3,7 @@ import { LANGUAGES } from '../../../src/common/model/text.js';
 import { allMeanings, findMeanings } from '../../../src/output/explain/meanings.js';
 import { verify as en } from '../../../src/output/wording/en/verify.js';
 import { verify as ru } from '../../../src/output/wording/ru/verify.js';
+import { outcomeAliases } from '../../../src/verify/service-file/service.js';
 import { bundledIds } from '../../support/bundled.js';
 import { cli } from '../../support/cli.js';
 
@@ -15,7 +16,9 @@ describe.each(LANGUAGES)('in %s', (language) => {
   ] as const)('each of the %s of verify has a term, by its key and by its words in a report', (table, kind) => {
     for (const [key, words] of [en, ru].flatMap((wording) => Object.entries(wording[table])))
       for (const typed of [key, words])
-        expect(found(typed), `add ${key} to src/output/wording/en/explain-verify.ts`).toContain(`${kind} ${key}`);
+        expect(found(typed), `add ${key} to src/output/wording/en/explain-verify.ts`).toContain(
+          `${kind} ${outcomeAliases.get(key) ?? key}`,
+        );
   });
 
   test('the id of a schedule leads to its kind', () => {
@@ -27,7 +30,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 
   test('a word keeps its other meanings, which come first', () => {
     expect(found('lost-reply')).toEqual(['fault lost-reply', 'verify-schedule lost-reply']);
-    expect(found('дубль')).toEqual(['word duplicate', 'verify-outcome doubled']);
+    expect(found('дубль')).toEqual(['word duplicate', 'verify-outcome duplicated']);
     expect(found('question')).toEqual(['key question', 'verify-outcome question']);
   });
 

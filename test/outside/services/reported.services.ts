@@ -52,7 +52,9 @@ async function verdictOf(folder: string, file: string) {
     '4s',
     ...flags,
   );
-  const warnings = [...out.matchAll(/^ {2}! (?!Blocked|Dropped).*|^! .*The run itself has/gm)].map(([line]) => line);
+  const warnings = [...out.matchAll(/^ {2}! (?!Blocked|Dropped).*|^! .*\d\s+general\s+warning/gm)].map(
+    ([line]) => line,
+  );
   return { code, warnings, report: out + err };
 }
 

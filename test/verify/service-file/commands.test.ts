@@ -91,16 +91,16 @@ More about it, with examples: inbox-sim explain unusable-file`,
 });
 
 test.each<[ServiceArguments, string]>([
-  [{ target: 'small.yaml' }, 'small.yaml is a scenario, not a service; play it with "inbox-sim run small.yaml"'],
-  [{ target: 'duplicate-900' }, 'play it with "inbox-sim run duplicate-900"'],
+  [{ target: 'small.yaml' }, 'small.yaml is a scenario, not a service; run it with "inbox-sim run small.yaml"'],
+  [{ target: 'duplicate-900' }, 'run it with "inbox-sim run duplicate-900"'],
   [{ target: 'other.yml' }, 'other.yml cannot be read: there is no such file'],
   [{ target: 'service.yaml' }, 'service.yaml is not a valid service file (1 error):'],
-  [{ target: 'service.yaml', send: ['t=events.jsonl'] }, '--send goes only with a command'],
+  [{ target: 'service.yaml', send: ['t=events.jsonl'] }, '--send applies only when you verify a command'],
   [{ target: './stock' }, 'the service needs input; add --send'],
   [{ target: './stock', send: ['events.jsonl'] }, '--send needs a topic and a file'],
   [{ target: './stock', send: ['a b=events.jsonl'] }, 'expected a topic name'],
   [{ target: ' ', send: ['t=events.jsonl'] }, 'expected a command'],
-  [{ target: './stock', patience: '70' }, '--patience needs a duration'],
+  [{ target: './stock', patience: '70' }, '--recovery-timeout needs a duration'],
 ])('%j is refused', async (given, message) => {
   expect(await loadIn(given)).toContain(message);
 });

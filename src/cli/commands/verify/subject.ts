@@ -16,7 +16,7 @@ export function verifyCommand({ target, send, setup }: Invocation, flags: Verify
     ...setup.flatMap((path) => flagWords({ setup: path })),
     ...send.flatMap((each) => flagWords({ send: each })),
     ...(flags.isolate ? ['--isolate'] : []),
-    ...flagWords({ kafka: flags.kafka && addressText(flags.kafka), patience: flags.patience, replay }),
+    ...flagWords({ kafka: flags.kafka && addressText(flags.kafka), 'recovery-timeout': flags.recoveryTimeout, replay }),
   ];
   return advisedCommand(args.join(' '), { postgres: flags.postgres, lang: flags.lang });
 }

@@ -15,7 +15,7 @@ export interface VerifyFlags extends Pick<TestFlags, 'reporter' | 'force' | 'lan
   readonly setup?: readonly string[];
   readonly kafka?: Address;
   /** As it was typed. The loader checks it, like that of a service file. */
-  readonly patience?: string;
+  readonly recoveryTimeout?: string;
   /** In milliseconds. */
   readonly budget: number;
   readonly workers?: number;
@@ -52,7 +52,13 @@ export function defineVerify(program: Command): Command {
     .option('--setup <path...>', own.setup)
     .option('--postgres <local|url>', own.postgres)
     .option('--kafka <host:port>', help.serve.kafka, parseAddress)
-    .option('--patience <duration>', own.patience)
+    .option('--recovery-timeout <duration>', own.patience)
+    .addOption(new Option('--patience <duration>').hideHelp().conflicts('recoveryTimeout'))
+    .hook('preAction', (command) => {
+      // `--patience` is an alias for `--recovery-timeout`.
+      const value: unknown = command.getOptionValue('patience');
+      if (value !== undefined) command.setOptionValue('recoveryTimeout', value);
+    })
     .addOption(new Option('--budget <duration>', own.budget).argParser(parseBudget).default(defaultBudget, '30m'))
     .option('--workers <n>', own.workers, (text) => parseInteger(text, [1, most.workers]))
     .option('--shard <i/n>', own.shard, parseShard)

@@ -43,7 +43,7 @@ export async function verify(all: readonly string[], typed: VerifyFlags): Promis
   const given = invocationOf(present(args[0], 'service'), flags);
   const messages = { layout: diagnosticLayoutOf(process.stderr, process.env), onWarnings: writeStderr };
   const service = await withoutSignalHandlers(() =>
-    loadServiceOrFail({ ...given, patience: flags.patience, isolate: flags.isolate }, messages),
+    loadServiceOrFail({ ...given, patience: flags.recoveryTimeout, isolate: flags.isolate }, messages),
   );
   const last = new LastFailures(subjectOf(service, given, flags), process.env);
   const subject = subjectOf(service, given, { ...flags, failed: flags.failed === true && !last.isEmpty });

@@ -2,7 +2,7 @@
 
 import type { Played } from '../../../verify/result.js';
 import { triggerOf } from '../../../verify/schedule.js';
-import { type KnownBug, knownOutcomes, triggers } from '../../../verify/service-file/service.js';
+import { type KnownBug, knownOutcomes, outcomeAliases, triggers } from '../../../verify/service-file/service.js';
 import { yamlText } from './addition.js';
 import { harmOf, placesOf } from './symptoms.js';
 
@@ -15,8 +15,9 @@ export function knownOf(shown: readonly Played[]): KnownBug | null {
 
 export function knownText(known: KnownBug): string {
   const listed = (items: readonly string[]) => (items.length === 1 ? items.join('') : `[${items.join(', ')}]`);
+  const outcomes = known.is.map((code) => outcomeAliases.get(code) ?? code);
   const places = known.in.length > 0 ? [`in: ${listed(known.in.map(yamlText))}`] : [];
-  return `{ ${[`is: ${listed(known.is)}`, ...places, `after: ${listed(known.after)}`].join(', ')} }`;
+  return `{ ${[`is: ${listed(outcomes)}`, ...places, `after: ${listed(known.after)}`].join(', ')} }`;
 }
 
 /** 0 unless the line covers everything that the schedules show. Otherwise, the share of the line that they need. */

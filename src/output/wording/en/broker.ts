@@ -14,11 +14,11 @@ export const brokerFacts = {
   removed: (member: string, group: string, why: MemberRemoved['why']) =>
     `${member} is out of group ${group}: ${
       {
-        left: 'its client has sent LeaveGroup',
+        left: 'its client sent LeaveGroup',
         'session-timeout': 'no heartbeat within session.timeout.ms',
-        'rebalance-timeout': 'it did not join again in time',
+        'rebalance-timeout': 'it did not rejoin in time',
         'sync-timeout': 'it did not fetch its assignment in time',
-        fenced: 'another member has taken its group.instance.id',
+        fenced: 'another member took over its group.instance.id',
       }[why]
     }`,
   logStart: (partition: string, from: number, offset: number, cause: LogStartMoved['cause']) =>
@@ -27,19 +27,20 @@ export const brokerFacts = {
         cause
       ]
     }); the log starts at ${offset}`,
-  truncated: (partition: string, offset: number) => `${partition}: the new leader has nothing from offset ${offset} on`,
+  truncated: (partition: string, offset: number) =>
+    `${partition}: the new leader has no records from offset ${offset} onward`,
   expired: (group: string, partition: string, offset: number) =>
     `group ${group}: its committed offset ${offset} of ${partition} has expired (offsets.retention.minutes)`,
 };
 
 /** What the client knows after a fault, and what the server has. */
 export const sides = {
-  endsLate: (operation: string) => `${operation} arrives at last`,
+  endsLate: (operation: string) => `${operation} finally arrives`,
   client: {
     knowsNothing: 'the client knows nothing',
     dead: (actor: string) => `${actor} is dead`,
     timesOut: 'the client retries, then gets TimeoutException',
-    waits: 'the client has no answer yet',
+    waits: 'the client has no reply yet',
     noError: 'the client sees no error',
     gets: (exception: string | null) => `the client gets ${exception ?? 'the error'}`,
   },
@@ -47,9 +48,9 @@ export const sides = {
   server: {
     name: 'the server',
     offset: (server: string, offset: number) => `${server} has stored offset ${offset}`,
-    nothing: (server: string) => `${server} never got the request`,
-    refused: (server: string) => `${server} has not carried out the request`,
-    pending: (server: string) => `${server} has not got the request yet`,
-    blocked: (server: string) => `${server} still waits for a lock`,
+    nothing: (server: string) => `${server} never received the request`,
+    refused: (server: string) => `${server} did not execute the request`,
+    pending: (server: string) => `${server} has not seen the request yet`,
+    blocked: (server: string) => `${server} is still waiting for a lock`,
   },
 };

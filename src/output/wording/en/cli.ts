@@ -16,7 +16,7 @@ const replay: Readonly<
   Record<'no-token' | 'other-version' | 'other-scenario' | 'needs-program', (scenario: string) => string>
 > = {
   'no-token': () => 'invalid replay token; copy the whole token from "inbox-sim explore", including the leading number',
-  'needs-program': () => 'this schedule was found with your own program; add --program with its command',
+  'needs-program': () => 'this schedule was found with an external handler; add --program with its command',
   'other-version': () =>
     'this token was made by another version of inbox-sim; run "inbox-sim explore" again to get a new one',
   'other-scenario': (scenario) =>
@@ -72,7 +72,7 @@ export const en = {
   notUtf8: (name: string) => `${name} is not UTF-8 text; save it as UTF-8`,
   nothingMatches: (pattern: string) => `no file matches ${pattern}`,
   isServiceFile: (path: string) => `${path} is a service file, not a scenario; run it with "inbox-sim verify ${path}"`,
-  onlyDefinitions: (path: string) => `there are only definitions in ${path}; name a scenario that includes them`,
+  onlyDefinitions: (path: string) => `there are only definitions in ${path}; pass a scenario that includes them`,
   noScenarioIn: (folder: string) => `${folder} contains no scenarios (.yaml or .yml files)`,
   noVariant: (name: string, suggestions: string, known: string) =>
     `there is no variant "${name}"; ${suggestions === '' ? `this scenario has ${known === '' ? 'none' : known}.` : `did you mean ${suggestions}?`}`,
@@ -112,9 +112,9 @@ export const en = {
   sandbox,
   /** Hints shown with prompts. */
   prompts: {
-    keys: '↑ ↓ and Enter · Esc or q leaves',
-    leaveText: 'Esc, or q and Enter, leaves',
-    leaveLine: 'q leaves',
+    keys: '↑ ↓ and Enter · Esc or q to exit',
+    leaveText: 'Esc, or q and Enter, to exit',
+    leaveLine: 'q to exit',
     number: (max: number) => `A number from 1 to ${max}`,
     leaveMenu: 'leave this menu',
     unavailable: 'That option is not available now.',

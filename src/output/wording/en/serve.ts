@@ -23,20 +23,20 @@ export const serve = {
         : `records ${first} to ${last} of ${partitionText(place, 'en', 'inside')}`,
   },
 
-  simulated: 'A simulated Kafka broker listens there, without TLS or SASL.',
+  simulated: 'A simulated Kafka broker is listening at this address, without TLS or SASL.',
   forwarded: (address: string) =>
-    `Requests go on to the cluster at ${address}. Only new topics and groups are allowed, and they are removed at the end.`,
+    `Requests are forwarded to the cluster at ${address}. Only new topics and groups are allowed, and they are removed on exit.`,
   hints: {
     stop: 'Ctrl-C stops it.',
     lines: `Type a rule such as ${example}, or release, disarm or expire CLIENT. Ctrl-C stops it.`,
   },
   loaded: (scenario: string, branch: string | null, topics: number, records: number, offsets: number) =>
     `From ${scenario}${branch === null ? '' : `, branch ${branch}`}: ${pluralize(topics, 'topic')}, ${pluralize(records, 'record')}${offsets > 0 ? `, ${pluralize(offsets, 'committed offset')}` : ''}.`,
-  stoppedAt: (step: number) => `Step ${step} needs more than a producer, so the steps from there on are not played.`,
+  stoppedAt: (step: number) => `Step ${step} is not a producer step, so it and all later steps are skipped.`,
   settings: (settings: string) => `Broker settings: ${settings}.`,
   notApplied: (settings: string) => `Not applied to the real cluster: ${settings}.`,
-  preparing: (done: number) => `Preparing the records of the scenario: ${done}`,
-  loading: (done: number, all: number) => `Sending the records of the scenario: ${done} of ${all}`,
+  preparing: (done: number) => `Preparing the scenario's records: ${done}`,
+  loading: (done: number, all: number) => `Sending the scenario's records: ${done} of ${all}`,
 
   topicCreated: (topic: string, partitions: number, client: string | null) =>
     `topic ${topic} is created${by(client)}, with ${pluralize(partitions, 'partition')}`,
@@ -49,14 +49,14 @@ export const serve = {
   batch: (count: number, first: string) => `${count} records; the first has ${first}`,
   bytes: (count: number) => `${count} bytes`,
   repeated: (client: string, place: string) =>
-    `${client} sends ${place} again; the producer is idempotent, so the broker drops the copy`,
+    `${client} sends ${place} again; the producer is idempotent, so the broker drops the duplicate`,
   committed: (group: string, log: string, offset: number, client: string | null, backFrom: number | null) =>
     `group ${group}: offset ${offset} of ${log} is committed${by(client)}${backFrom === null ? '' : `, back from ${backFrom}`}`,
   joins: (member: string, group: string) => `${member} joins group ${group}`,
   rebalanced: (group: string, generation: number, shares: string) =>
     `group ${group} has rebalanced (generation ${generation}): ${shares}`,
   share: (member: string, partitions: string) => `${member} has ${partitions || 'no partition'}`,
-  handedOver: (partitions: string) => `nobody has ${partitions} until the next rebalance`,
+  handedOver: (partitions: string) => `${partitions} unassigned until the next rebalance`,
   compacted: (log: string, counts: readonly (readonly [CompactionCause, number])[]) =>
     `${log}: compaction removes ${counts
       .map(([cause, count]) =>
@@ -98,9 +98,9 @@ export const serve = {
     none: 'No topic has several replicas. Create one with a replication factor of 2 or more.',
     noSuchNode: (count: number) => `The brokers are numbered from 1 to ${count}.`,
     wrongState: {
-      running: (node: number) => `Broker ${node} is running. Write "stall ${node}" or "stop ${node}".`,
-      stalled: (node: number) => `Broker ${node} is stalled. Write "catch-up ${node}" or "stop ${node}".`,
-      stopped: (node: number) => `Broker ${node} is stopped. Write "start ${node}".`,
+      running: (node: number) => `Broker ${node} is running. Type "stall ${node}" or "stop ${node}".`,
+      stalled: (node: number) => `Broker ${node} is stalled. Type "catch-up ${node}" or "stop ${node}".`,
+      stopped: (node: number) => `Broker ${node} is stopped. Type "start ${node}".`,
     },
   },
   leftOut: ({ records, commits, transactions, other }: LeftOut) =>
@@ -119,67 +119,66 @@ export const serve = {
   heldFor: (note: string, duration: string | null) =>
     `${note} ${duration === null ? 'until you release it' : `for ${duration}`}`,
   holdEnds: (request: string, isRequest: boolean) => `${request}: the ${isRequest ? 'request' : 'reply'} is released`,
-  clientGetsReply: 'the client gets the reply at last',
-  clientHasGone: 'the client has hung up and knows nothing',
+  clientGetsReply: 'the client finally gets the reply',
+  clientHasGone: 'the client disconnected and does not know the outcome',
 
-  refused: (client: string | null, why: string) => `${client ?? 'a client'} is refused: ${why}`,
+  refused: (client: string | null, why: string) => `${client ?? 'a client'} is rejected: ${why}`,
   refusals: {
-    tls: 'it speaks TLS, and this port does not. Set security.protocol=PLAINTEXT, or turn TLS off in the client.',
-    sasl: 'it logs in with SASL, and this port has no login. Set security.protocol=PLAINTEXT, or turn SASL off in the client.',
+    tls: 'it uses TLS, which this port does not support. Set security.protocol=PLAINTEXT, or turn TLS off in the client.',
+    sasl: 'it authenticates with SASL, which this port does not support. Set security.protocol=PLAINTEXT, or turn SASL off in the client.',
     'consumer-protocol': 'it uses the new group protocol (KIP-848). Set group.protocol=classic.',
     'share-groups': 'it uses a share group (KIP-932), which this port does not support. Use a consumer group.',
     'not-kafka':
-      'it speaks another protocol, such as HTTP. Give this address to a Kafka client as its bootstrap server.',
+      'it uses a different protocol, such as HTTP. Give this address to a Kafka client as its bootstrap server.',
     unsupported: (api: string, version: number) =>
-      `this port does not support ${api} v${version}. Turn off the feature that sends it, or let the client choose its versions.`,
+      `this port does not support ${api} v${version}. Turn off the feature that sends it, or let the client negotiate API versions.`,
     'broken-request': (detail: string) =>
-      `its request cannot be read (${detail}), so the connection is closed. Check the Kafka version in the client's settings.`,
+      `its request cannot be parsed (${detail}), so the connection is closed. Check the Kafka version in the client's settings.`,
     'broken-batch': (detail: string) =>
-      `its batch of records cannot be stored (${detail}). The client must send the format of Kafka 0.11 or newer.`,
+      `its record batch cannot be stored (${detail}). The client must use the record format of Kafka 0.11 or newer.`,
     limits: {
       connections: (count: number) => `${count} connections are open, which is the limit. Close unused clients.`,
       requestBytes: (size: number) => `its request is larger than ${size} MiB. Send smaller batches.`,
-      bufferedBytes: (size: number) =>
-        `the unanswered requests of all clients take more than ${size} MiB. Send fewer at once.`,
-      unpackedBytes: (size: number) => `its request unpacks to more than ${size} MiB. Send smaller batches.`,
+      bufferedBytes: (size: number) => `pending requests from all clients exceed ${size} MiB. Send fewer at once.`,
+      unpackedBytes: (size: number) => `its request decompresses to more than ${size} MiB. Send smaller batches.`,
       storedBytes: (size: number) => `the broker holds ${size} MiB, which is the limit. Delete records or topics.`,
       requestMilliseconds: (seconds: number) =>
         `its request was still incomplete after ${seconds} s. Check whether the client is paused.`,
     },
     topicSetting: (topic: string, setting: string) =>
-      `the simulated broker would not follow ${setting} of topic ${topic}. Remove that setting, or use --kafka.`,
+      `the simulated broker does not support ${setting} on topic ${topic}. Remove that setting, or use --kafka.`,
     foreign: {
-      topic: (name: string) => `this run has not created topic ${name} in the real cluster. Use a new name.`,
-      group: (name: string) => `this run has not created group ${name} in the real cluster. Use a new group.id.`,
+      topic: (name: string) => `this run did not create topic ${name} in the real cluster. Use a new name.`,
+      group: (name: string) => `this run did not create group ${name} in the real cluster. Use a new group.id.`,
     },
   },
   unreachable: (address: string, detail: string) => `the real broker at ${address} cannot be reached (${detail})`,
 
   postgres: {
-    local: 'DATABASE_URL leads to a new local PostgreSQL, which is removed at the end.',
-    onServer: (place: string) => `DATABASE_URL leads to the new database ${place}, which is dropped at the end.`,
-    tables: (schemas: string) => `The tables of the scenario: ${schemas}.`,
-    inSchema: (database: string, schema: string) => `those of ${database} are in the schema ${schema}`,
+    local: 'DATABASE_URL points to a new local PostgreSQL, which is removed on exit.',
+    onServer: (place: string) => `DATABASE_URL points to the new database ${place}, which is dropped on exit.`,
+    tables: (schemas: string) => `Scenario tables: ${schemas}.`,
+    inSchema: (database: string, schema: string) => `${database} is in the schema ${schema}`,
     noTables: (database: string, detail: string) => `cannot create the tables of ${database}: ${detail}`,
     rows: (count: number) => pluralize(count, 'row'),
     confirmed: (slot: string, left: number) => `slot ${slot}: position confirmed; unconfirmed transactions: ${left}`,
-    keepsLocks: 'PostgreSQL has not committed yet, and keeps the locks',
-    refused: (why: string) => `a client of PostgreSQL is refused: ${why}`,
+    keepsLocks: 'PostgreSQL has not committed yet and still holds the locks',
+    refused: (why: string) => `a PostgreSQL client is rejected: ${why}`,
     refusals: {
       replication:
-        'it asks for replication, and a slot that is left behind would fill the disk of your server. Write "--postgres local": the throw-away server allows it.',
+        'it requests replication, and an abandoned slot could fill your server\'s disk. Use "--postgres local": the temporary server allows replication.',
       'physical-replication':
-        'it asks for physical replication, which would copy the whole server. For logical replication, connect with replication=database.',
+        'it requests physical replication, which would copy the whole server. For logical replication, connect with replication=database.',
       'slot-name': 'the name of its replication slot has more than 56 characters. Choose a shorter one.',
-      'not-postgres': 'it speaks another protocol, such as HTTP or TLS. Give DATABASE_URL to a PostgreSQL driver.',
+      'not-postgres': 'it uses a different protocol, such as HTTP or TLS. Give DATABASE_URL to a PostgreSQL driver.',
       'unknown-database': (name: string, known: string) =>
-        `it asks for the database ${name}, and "databases" has only ${known}. Give a database there the name that the service uses, or pass the service \${postgres.database}.`,
-      'broken-message': (detail: string) => `its message cannot be read (${detail}), so the connection is closed.`,
-      server: (detail: string) => `the server does not let it in (${detail}).`,
+        `it requests the database ${name}, but "databases" lists only ${known}. Rename a database there to match, or pass \${postgres.database} to the service.`,
+      'broken-message': (detail: string) => `its message cannot be parsed (${detail}), so the connection is closed.`,
+      server: (detail: string) => `the server rejected the connection (${detail}).`,
       messageBytes: (size: number) => `a statement or a row is larger than ${size} MiB. Use smaller values.`,
     },
-    needed: '--postgres-port and the faults of commit need PostgreSQL; add --postgres local',
-    notArmed: 'not armed: a fault of commit needs PostgreSQL; start serve with --postgres local',
+    needed: '--postgres-port and commit faults need PostgreSQL; add --postgres local',
+    notArmed: 'not armed: a commit fault needs PostgreSQL; start serve with --postgres local',
     left: (place: string) => `the database ${place} could not be dropped; the next run on this server drops it`,
   },
 
@@ -204,20 +203,20 @@ export const serve = {
     needsName: (word: string, form: string) => `"${word}" needs a name. The form is: ${form}`,
     fault:
       'After the colon, write one of: lost-request, lost-reply, error NAME, delay [DURATION], late-reply [DURATION]. "N times" may follow.',
-    error: (operation: string, all: string) => `After "error", write an error that ${operation} can get: ${all}.`,
+    error: (operation: string, all: string) => `After "error", write an error that ${operation} can return: ${all}.`,
     sqlState:
       'After "error", write the SQLSTATE of an error, such as 40001 (serialization_failure) or 53100 (disk_full).',
     duration: (kind: string, max: string) =>
       `Write a duration of at most ${max}, such as "${kind} 5s". "${kind}" alone holds until you release it.`,
-    times: 'Before "times", write a whole number from 1 up, such as "3 times".',
+    times: 'Before "times", write a positive integer, such as "3 times".',
   },
   legend: {
-    title: 'a key breaks the next request of its row',
-    actions: { expire: 'expire a member', release: 'release what is held', disarm: 'disarm', quit: 'quit' },
+    title: 'press a key to inject a fault into the next request',
+    actions: { expire: 'expire a member', release: 'release held', disarm: 'disarm', quit: 'quit' },
     idle: 'nothing is armed or held',
     held: (count: number) => `held: ${count}`,
     armed: (count: number, rules: string) => `armed${count > 1 ? ` (${count})` : ''}: ${rules}`,
-    whichMember: 'which member expires?',
+    whichMember: 'expire which member?',
     member: (name: string, group: string) => `${name} (group ${group})`,
     moreMembers: 'more members',
     cancel: 'cancel',
@@ -225,33 +224,33 @@ export const serve = {
 
   neverFired: (rule: string) => `This fault never fired: ${rule}`,
   firedInPart: (rest: string) => `This fault fired fewer times than you asked for. Still armed: ${rest}`,
-  cleaningUp: 'Removing what this run has created in the cluster. Ctrl-C cuts this short.',
+  cleaningUp: 'Removing the topics and groups that this run created. Press Ctrl-C to skip.',
   /** These two follow a colon. */
   topics: (names: string, count: number) => `${count === 1 ? 'topic' : 'topics'} ${names}`,
   groups: (names: string, count: number) => `${count === 1 ? 'group' : 'groups'} ${names}`,
-  removed: (what: string) => `Removed from the cluster: ${what || 'nothing, because this run has created nothing'}.`,
-  left: (what: string) => `left in the cluster, for you to delete: ${what}`,
-  cutShort: (what: string) => `the clean-up was cut short; the cluster may still have: ${what}`,
+  removed: (what: string) => `Removed from the cluster: ${what || 'nothing, because this run created nothing'}.`,
+  left: (what: string) => `still in the cluster, delete manually: ${what}`,
+  cutShort: (what: string) => `cleanup was interrupted; the cluster may still have: ${what}`,
 
   wrongFlag: (rule: string, why: string) => `--fault "${rule}" is not understood.\n${why}`,
   branchNeedsScenario: '--branch needs a scenario: the id of a lesson or a YAML file',
   topicOfScenario: (topic: string) => `the scenario already has the topic ${topic}; remove --topic ${topic}`,
   cannotListen: (port: number, reason: string, flag: string) =>
-    `cannot use port ${port}: ${reason}; choose another with ${flag}, or leave that out to get a free one`,
+    `cannot use port ${port}: ${reason}; choose another with ${flag}, or omit the option to use a free port`,
   clusterUnavailable: (address: string, why: string, detail: string) =>
-    `cannot use the Kafka at ${address}: ${why} (${detail})`,
+    `cannot use the Kafka cluster at ${address}: ${why} (${detail})`,
   unavailable: {
-    unreachable: 'it does not answer; check the address, and advertised.listeners of the cluster',
-    tls: 'it wants TLS; name a PLAINTEXT listener',
-    sasl: 'it wants SASL; name a PLAINTEXT listener',
-    'not-kafka': 'another program listens there',
+    unreachable: "it does not respond; check the address and the cluster's advertised.listeners",
+    tls: 'it requires TLS; use a PLAINTEXT listener',
+    sasl: 'it requires SASL; use a PLAINTEXT listener',
+    'not-kafka': 'another program is listening at that address',
     'too-old': 'Kafka 3.1 or newer is needed',
     'cannot-list': 'it does not list its topics and groups, so inbox-sim cannot protect them',
   } satisfies Record<UnavailableReason, string>,
   topicExists: (topic: string) =>
-    `the cluster already has the topic ${topic}, and serve touches only what it has created; use another name`,
+    `the cluster already has the topic ${topic}, and serve only modifies what it creates; use another name`,
   groupExists: (group: string) =>
-    `the cluster already has the group ${group}, and serve touches only what it has created; use another name`,
+    `the cluster already has the group ${group}, and serve only modifies what it creates; use another name`,
   notLoaded: (topic: string, error: string) => `cannot set up the topic ${topic} in the cluster: ${error}`,
 };
 

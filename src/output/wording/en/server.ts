@@ -22,7 +22,7 @@ export const server = {
     'read-only': 'the server is a read-only standby; connect to the primary',
     'no-right': 'this user may not create schemas in the database; use GRANT CREATE ON DATABASE',
     'no-createdb': 'this user may not create databases; use ALTER ROLE … CREATEDB, or --postgres local',
-    locked: 'the service has kept a table locked for a minute, so it cannot be read',
+    locked: 'the service held a table lock for a minute, so the table cannot be read',
     gone: 'the connection to the server was lost',
     other: 'the server cannot be used',
   } satisfies Record<UnavailableReason, string>,

@@ -4,11 +4,12 @@ export const en = {
   invalidCommand: (errors: string) => `the command line does not describe a valid service (${errors}):`,
   /** Stands in the place of a file's name in a diagnostic. */
   commandLine: 'command line',
-  isScenario: (name: string) => `${name} is a scenario, not a service; play it with "inbox-sim run ${name}"`,
+  isScenario: (name: string) => `${name} is a scenario, not a service; run it with "inbox-sim run ${name}"`,
   notFile: (name: string) => `${name} is not a regular file; a service file is a YAML file`,
   noInput:
-    'the service needs input; add --send TOPIC=FILE with one JSON record on each line of the file, or name a service file, as in "inbox-sim verify service.yaml"',
+    'the service needs input; add --send TOPIC=FILE with one JSON record per line, or pass a service file, as in "inbox-sim verify service.yaml"',
   wrongSend: (found: string) => `--send needs a topic and a file, such as orders=events.jsonl; found "${found}"`,
-  wrongPatience: (found: string) => `--patience needs a duration from 1ms to 1h, such as 30s; found "${found}"`,
-  flagBesideFile: (flag: string, key: string) => `${flag} goes only with a command; in a service file, use "${key}"`,
+  wrongPatience: (found: string) => `--recovery-timeout needs a duration from 1ms to 1h, such as 30s; found "${found}"`,
+  flagBesideFile: (flag: string, key: string) =>
+    `${flag} applies only when you verify a command; in a service file, use "${key}"`,
 };

@@ -22,7 +22,7 @@ export const usage = {
   address: 'Expected HOST:PORT, such as localhost:9092.',
   topic: (max: number) =>
     `Expected NAME or NAME:PARTITIONS, such as orders:3. A name has at most 249 Latin letters, digits, ".", "_" and "-", and a topic has 1 to ${max} partitions.`,
-  shard: (max: number) => `Expected a part and the number of parts, such as 1/4, with at most ${max} parts.`,
+  shard: (max: number) => `Expected a shard index and count, such as 1/4, with at most ${max} shards.`,
   topicTwice: 'This topic is given twice.',
   reportersShareStdout: (reporters: readonly string[], needsFile: string) =>
     `${reporters.join(' and ')} cannot share the standard output; give ${needsFile} a file: ${needsFile}:FILE.`,

@@ -2,134 +2,135 @@
 export const advice = {
   cannotVerify: (why: string) => `Cannot verify: ${why}`,
   inFile: (file: string) => `In ${file}:`,
-  needsFile: 'That needs a service file. Save this as service.yaml, and verify that:',
+  needsFile: 'This needs a service file. Save the following as service.yaml and verify it:',
   inCommand: 'For example:',
 
-  setupFailed: (step: string) => `the setup has failed at ${step}`,
+  setupFailed: (step: string) => `setup failed at ${step}`,
   setupSql: 'The database starts empty, and the files run in the order given, as psql would run them.',
-  setupCommand: 'A setup command gets DATABASE_URL and PG*. If it reads another variable, set that one.',
-  portTaken: (port: number) => `port ${port} is taken`,
+  setupCommand: 'A setup command receives DATABASE_URL and PG*. If it reads a different variable, set it in "env".',
+  portTaken: (port: number) => `port ${port} is already in use`,
   freePort:
-    'Stop the program that listens there. Better, remove this "port" from the service file, and let the service take the address from a variable. On Linux, --isolate gives each copy all ports.',
+    'Stop the program that uses the port. Better still, remove this "port" from the service file and read the address from an environment variable. On Linux, --isolate runs each instance in its own network, where all ports are free.',
   exits: (process: string, status: string) => `the process ${process} keeps exiting (${status})`,
   notFound: 'The shell cannot find or execute the command. Build the service first, and check the path.',
-  lacksCode: 'A file or a library of the service is missing. Build it, install its dependencies, and check the path.',
-  endsAtOnce: 'The command must run in the foreground until it is stopped. A migration belongs in the setup.',
-  needsTables: 'The database starts empty. If the service does not create its tables, name its migrations.',
+  lacksCode: 'The service is missing a file or a library. Build it, install its dependencies, and check the path.',
+  endsAtOnce: 'The command must run in the foreground until it is stopped. Put migrations in "setup".',
+  needsTables: 'The database starts empty. If the service does not create its tables, add its migrations to the setup.',
   ownVariables:
-    'The service gets DATABASE_URL, PG*, KAFKA_BROKERS and PORT, and hardly any of your own variables. If it reads others, set them under its names.',
-  noPostgres: 'the service has not connected to the PostgreSQL of verify',
-  noDatabase: (name: string) => `no process has connected to the database ${name} of verify`,
+    'The service receives DATABASE_URL, PG*, KAFKA_BROKERS and PORT, and inherits almost nothing from your environment. If it reads other variables, set them explicitly.',
+  noPostgres: 'the service did not connect to the test database',
+  noDatabase: (name: string) => `no process connected to the test database ${name}`,
   connectsLater:
-    'Until it connects, it gets no record. If it connects only on first use, say so; without a database, write "postgres: none".',
-  noKafka: 'no consumer of the service has connected to the Kafka of verify',
-  slowStart: (timeout: string) => `If it needs more than ${timeout} to start, allow more.`,
-  stillStarting: (time: string) => `after ${time} the service is still busy, and is not up yet`,
-  startsSlowly: 'If it is compiling, build it beforehand. If its start takes so long, raise start-timeout.',
-  seesTriggers: 'the service does not start again, and has read the triggers of verify in the catalog',
+    'No records are delivered until the service connects. If it connects lazily, add the setting below. If it has no database, set "postgres: none".',
+  noKafka: 'no consumer connected to the test Kafka broker',
+  slowStart: (timeout: string) => `If the service needs more than ${timeout} to start, increase the start timeout.`,
+  stillStarting: (time: string) => `the service is still starting after ${time}`,
+  startsSlowly: 'If the command compiles the service, build it beforehand. If startup is slow, increase start-timeout.',
+  seesTriggers: "the service failed to restart after finding verify's triggers in the system catalog",
   allowTriggers:
-    'verify sees commits through triggers whose names begin with "!inbox_sim". Let the check of the schema pass them over.',
-  notListening: (process: string, port: number) => `the process ${process} does not listen on port ${port}`,
-  ownPort: 'It gets that port in PORT. If it reads another variable, set that one.',
-  topicNotRead: (topic: string) => `the service does not read the topic ${topic}, where the input goes`,
-  readsOthers: (topics: string) => `It reads ${topics}. Send the input there.`,
-  readsNothing: 'It has connected to Kafka, but reads no topic. Check that the command starts the consumer.',
+    'verify tracks commits with triggers whose names start with "!inbox_sim". Exclude them from your schema validation.',
+  notListening: (process: string, port: number) => `the process ${process} is not listening on port ${port}`,
+  ownPort: 'The port is passed in PORT. If the process reads a different variable, set that variable too.',
+  topicNotRead: (topic: string) => `the service does not consume the input topic ${topic}`,
+  readsOthers: (topics: string) => `It consumes ${topics}. Send the input there.`,
+  readsNothing: 'It connected to Kafka but consumes no topics. Check that the command starts the consumer.',
   requestFailed: (input: string, status: number | null) =>
     `even without faults, ${input} ${status === null ? 'gets no response' : `gets status ${status}`}`,
-  response: (body: string) => `The response: ${body}`,
-  reply: 'The reply:',
+  response: (body: string) => `Response: ${body}`,
+  reply: 'Response:',
   commandFailed: (input: string, how: string) => `even without faults, ${input} fails (${how})`,
-  commandMustEnd: 'A command of the input must end by itself, within start-timeout. A server belongs in "processes".',
+  commandMustEnd: 'An input command must exit within start-timeout. Put long-running servers in "processes".',
   installProgram: 'The shell cannot find or execute the command. Install it, and check the path.',
   nameProcess: (process: string) =>
-    `Give the command the address of its process, \${processes.${process}.url}. Then verify also waits until that one listens.`,
-  checkCommand: 'The command must exit with 0 when nothing fails. Check what it sends, and the rows that it needs.',
-  notSaved: (input: string, from: string) => `the reply to ${input} has no ${from} to save`,
-  checkSave: 'A saved part must be a text, a number or a boolean. Correct its path in "save".',
-  helperExits: (process: string, status: string) => `the helper ${process} has exited (${status})`,
-  helperStays: 'A helper must run in the foreground until it is stopped. A command that ends belongs in the setup.',
-  helperNotListening: (process: string, port: number) => `the helper ${process} does not listen on port ${port}`,
-  helperPort: `Each schedule has its own helper, with its own port. Pass that to the command, as in --port \${port}.`,
-  needsPeer: 'If the service calls another one, put a stub in its place.',
-  checkStub: 'If the service needs something from the answer of a stub, put that into its "json".',
-  nothingChanged: 'the input has changed no table, topic or stub',
-  statuses: (statuses: string) => `The responses were: ${statuses}.`,
-  checkRequest: 'Check the path, the body and the headers that the service wants.',
+    `Pass the process address to the command as \${processes.${process}.url}. verify then also waits until that process is listening.`,
+  checkCommand:
+    'The command must exit with code 0 when no fault is injected. Check what it sends and that the rows it needs exist.',
+  notSaved: (input: string, from: string) => `the response to ${input} has no ${from} to save`,
+  checkSave: 'A saved value must be a string, a number or a boolean. Correct its path in "save".',
+  helperExits: (process: string, status: string) => `the helper ${process} exited (${status})`,
+  helperStays: 'A helper must run in the foreground until it is stopped. Put one-off commands in "setup".',
+  helperNotListening: (process: string, port: number) => `the helper ${process} is not listening on port ${port}`,
+  helperPort: `Each schedule starts the helper on a different port. Pass the port to the command, for example --port \${port}.`,
+  needsPeer: 'If the service calls another service, replace that dependency with a stub.',
+  checkStub: 'If the service needs data from a stub\'s response, add it to the stub\'s "json".',
+  nothingChanged: 'the input caused no database writes, events or stub calls',
+  statuses: (statuses: string) => `Response statuses: ${statuses}.`,
+  checkRequest: 'Check that the path, body and headers match what the service expects.',
   checkRecord: 'Check that the records have the format that the service expects.',
   needsRows: 'If the input refers to rows, such as an account, add them in the setup.',
   neverQuiet: (input: string | null) =>
     input === null
-      ? 'the service keeps changing things before any input'
-      : `the service never comes to rest after ${input}`,
-  keepsChanging: 'This keeps changing:',
-  ignoreBackground: 'If that is background work, leave it out of the comparison.',
-  runsDiffer: 'two runs without faults end differently',
-  secondRun: 'The second, compared with the first:',
-  ignoreRandom: 'If the service chooses this at random, leave it out of the comparison.',
+      ? 'the service keeps writing before it receives any input'
+      : `the service never becomes idle after ${input}`,
+  keepsChanging: 'Still changing:',
+  ignoreBackground: 'If this is background work, exclude it from the comparison.',
+  runsDiffer: 'two baseline runs (without faults) ended in different states',
+  secondRun: 'The second run, compared with the first:',
+  ignoreRandom: 'If this value is random, exclude it from the comparison.',
   sharedState:
-    'If the runs share a server, such as Redis, start it in "processes" with "helper: true". If they share a file, play them one at a time, and clear it in the setup.',
-  workVaries: 'Work is lost or doubled without any fault: of two runs with the same input, one lacks work of the other',
-  workRepeats: (input: string) =>
-    `Work is doubled without any fault: the service does that of ${input} again and again`,
-  findLoop: 'Look for a row that is never marked as done, or for a message that causes itself.',
+    'If the runs share a server, such as Redis, start it in "processes" with "helper: true". If they share a file, disable parallel runs and clear the file in the setup.',
+  workVaries: 'Writes are lost or duplicated even without faults: two runs with the same input made different writes',
+  workRepeats: (input: string) => `Writes are duplicated even without faults: the service keeps reprocessing ${input}`,
+  findLoop: 'Look for a row that is never marked as processed, or a message whose handler publishes it again.',
   findRace:
-    'The same input must cause the same work. Look for work that is not awaited, for a race, or for a choice by chance.',
-  unhandled: (input: string) => `Stuck without any fault, at ${input}`,
+    'The same input must produce the same side effects. Look for an async call that is not awaited, a race condition or a random choice.',
+  unhandled: (input: string) => `Stuck at ${input}, even without faults`,
   leavesRecord: (group: string, topic: string, patience: string) =>
-    `The record has changed nothing, and after ${patience} group ${group} has not committed it. The records behind it in ${topic} wait too.`,
+    `The record had no effect, and group ${group} did not commit its offset within ${patience}. Later records in ${topic} are blocked too.`,
   poison: (lesson: string) =>
-    `Usually a record that can never be handled is retried for ever. Store it as a dead letter and commit its offset. Commit a record that you skip, too. Lesson: ${lesson}`,
-  unknownTopic: 'the service waits for a topic that does not exist',
+    `Likely cause: a poison record is retried forever. Send it to a dead-letter topic or table and commit its offset. Also commit the offsets of records that you skip. Lesson: ${lesson}`,
+  unknownTopic: 'the service is waiting for a topic that does not exist',
   nameTopic:
-    'Its client looks for the topic in the list of all topics, so verify cannot see the name. Declare the topics that the service writes to.',
+    'Its Kafka client requests metadata for all topics, so verify cannot tell which one is missing. Declare the topics that the service produces to.',
   refused: (server: 'kafka' | 'postgres', why: string) =>
-    `the ${server === 'kafka' ? 'Kafka' : 'PostgreSQL'} client of the service is refused: ${why}`,
+    `the service's ${server === 'kafka' ? 'Kafka' : 'PostgreSQL'} client was rejected: ${why}`,
   slotNotRead: (source: string) =>
-    `The service reads a replication slot (${source}), but this time has not begun to within its start timeout.`,
+    `the service uses a replication slot (${source}), but in this run it did not start reading the slot within the start timeout`,
   readSlotAtStart:
-    'The input waits until the slot is read, so the relay must read it from its start. If it is only slow, raise "start-timeout".',
+    'Input is not sent until the slot is being read, so the relay must connect to it at startup. If startup is slow, increase "start-timeout".',
   tooManyRows: (table: string, limit: number) => `the table ${table} has more than ${limit} rows`,
-  fewerRows: 'verify compares all rows many times. Let the setup add only the rows that the input needs.',
+  fewerRows: 'verify compares all rows many times. In the setup, insert only the rows that the input needs.',
 
   unsentOutbox: (table: string) =>
-    `The table ${table} looks like an outbox, but without faults it has rows that leave in no event or call. So their relay is not tested.`,
+    `The table ${table} looks like an outbox, but some of its rows were never published in the baseline run, so their relay is not tested.`,
   sentAgain: (topic: string, copies: number) =>
-    `Without faults, the service has sent one event to ${topic} ${copies} times.`,
-  markFails: 'Usually the relay fails to mark the row, and sends it in every round. If the repeats are meant, say so:',
+    `In the baseline run, the service sent the same event to ${topic} ${copies} times.`,
+  markFails:
+    'Likely cause: the relay fails to mark the row as sent and resends it on every poll. If the duplicates are intended, ignore them:',
   relayElsewhere:
-    'Start the relay in "processes", and declare its topics in "topics". If it runs elsewhere on purpose, say so.',
+    'Start the relay in "processes" and declare its topics in "topics". If you left the relay out on purpose, add this setting.',
   uncommitted: (group: string, topic: string, hasCommitted: boolean) =>
     hasCommitted
-      ? `Without faults, group ${group} leaves records of ${topic} uncommitted, so each start reads them again.`
-      : `Without faults, group ${group} never commits an offset of ${topic}, so a lost record would come again with each start.`,
+      ? `In the baseline run, group ${group} left records in ${topic} uncommitted, so they are redelivered on every restart.`
+      : `In the baseline run, group ${group} never committed an offset for ${topic}. Every restart redelivers the records, which can hide message loss.`,
   unconfirmed: (source: string) =>
-    `Without faults, the relay leaves transactions unconfirmed in its slot (${source}), so a lost event would come again with each start.`,
+    `In the baseline run, the relay left transactions unconfirmed in its replication slot (${source}). Every restart redelivers them, which can hide message loss.`,
   confirmsRarely:
-    'Let it confirm more often; Kafka Connect has offset.flush.interval.ms for that. If it keeps its position elsewhere, say so.',
+    'Confirm the position more often (offset.flush.interval.ms in Kafka Connect). If the relay stores its position elsewhere, add this setting.',
   oneCopy:
-    'A replication slot has only one reader, so no schedule starts a second copy. To test a consumer with two copies, verify it without the relay.',
-  offsetsElsewhere: 'If the consumer keeps its offsets elsewhere, as in a table, say so.',
+    'A replication slot allows only one reader, so no schedule starts a second instance. To test two instances of a consumer, verify it without the relay.',
+  offsetsElsewhere: 'If the consumer stores its offsets outside Kafka, for example in a table, add this setting.',
 
   topicCreated: (topic: string) =>
-    `The service needs the topic ${topic} and does not create it, so verify does. It must exist in production too.`,
+    `The service needs the topic ${topic} but does not create it, so verify created it. Make sure that it exists in production.`,
   topicWithoutInput: (topic: string) =>
-    `The service reads ${topic}, but no record arrives there, so that consumer is not tested.`,
+    `The service consumes ${topic}, but that topic receives no records, so its consumer is not tested.`,
   changedNothing: (input: string, status: number | null) =>
-    `No table, topic or stub is changed by ${input}${status === null ? '' : `, which gets status ${status}`}. That is right for a duplicate or a read; otherwise check it.`,
+    `No database writes, events or stub calls resulted from ${input}${status === null ? '' : `, which returned status ${status}`}. This is expected for a duplicate or a read; otherwise check the input.`,
   noSecondRecord: (topic: string) =>
-    `No record of ${topic} has another behind it in its partition, so a consumer that skips a failed record would pass.`,
+    `No partition of ${topic} has more than one record, so verify cannot detect a consumer that skips a failed record.`,
   commitWithoutFault: (table: string) =>
-    `A COMMIT that writes only ${table} gets no fault: the service makes it without input too, or not in every run.`,
+    `No faults are injected into a COMMIT that writes only to ${table}, because it also occurs without input or does not occur in every run.`,
   opaqueRecords: (topic: string, varies: boolean) =>
-    `The values in ${topic} are binary and not Protobuf, so verify cannot tell their fields apart. ${
+    `The values in ${topic} are binary and not Protobuf, so verify cannot decode their fields. ${
       varies
-        ? 'They differ even between runs without faults, so little is compared: the number of events, their keys and headers, and the UUIDs in them. A wrong amount would pass.'
-        : 'They are compared whole, apart from the UUIDs in them.'
+        ? 'They differ even between baseline runs, so only the event count, keys, headers and embedded UUIDs are compared. A wrong amount would go undetected.'
+        : 'They are compared byte for byte, except for embedded UUIDs.'
     }`,
-  noAcks: (topic: string) => `The service produces to ${topic} with acks=0, so it never learns that a record was lost.`,
+  noAcks: (topic: string) => `The service produces to ${topic} with acks=0, so it cannot detect a lost record.`,
   noFreePair: (table: string) =>
-    `The relay marks no row of ${table}, so it may pass one that commits late. No two inputs can show that: they wait for the same row, or share a partition. Add one about another order or customer, and for records give the topic two partitions.`,
-  addRecord: 'Add a second record with the same key and another id.',
-  addLine: (file: string) => `Add a second line to ${file}, with another id.`,
-  addCause: 'Add an input that causes a second one, with the same key.',
+    `The relay does not mark rows in ${table} as sent, so it may skip a row that commits late. The current inputs cannot test this, because they lock the same row or share a partition. Add an input for a different order or customer. If the inputs are records, also give the topic two partitions.`,
+  addRecord: 'Add a second record with the same key and a different id.',
+  addLine: (file: string) => `Add a second line to ${file} with a different id.`,
+  addCause: 'Add an input that produces a second record with the same key.',
 };

@@ -1,100 +1,100 @@
 /** verify sees only the servers, so each text names the usual cause and not a certain one. */
 export const cures = {
   'no-inbox':
-    'Usually the handler has no inbox. Insert the id of the event into a table with a unique key, in the transaction that does the work, and skip the work if the id is there.',
+    'The handler probably does not deduplicate. Make it an idempotent consumer: in the same transaction, insert the event id into an inbox table with a unique key, and skip the event if the id already exists.',
   'inbox-ignored':
-    'The handler writes an inbox, and still does a repeat again. Usually it does not look whether its INSERT has added a row, or the key is not the id of the event.',
+    'The handler writes to an inbox table but still processes duplicates. An idempotent consumer must skip the event when the inbox INSERT adds no row. Also check that the inbox key is the event id.',
   'kafka-transaction':
-    'A Kafka transaction covers only records and offsets: after an abort the input comes again, and the rows are still there. The usual cure is an inbox: insert the id of the event under a unique key, in the database transaction that does the work.',
+    'A Kafka transaction covers only records and offsets: after an abort, the record is redelivered but the database writes remain. Make the consumer idempotent: in the same database transaction, insert the event id into an inbox table with a unique key.',
   'read-uncommitted':
-    "The usual cure is isolation.level=read_committed. The Java client's default, read_uncommitted, also hands out the records of aborted transactions.",
+    "Set isolation.level=read_committed. The Java client's default, read_uncommitted, also returns records from aborted transactions.",
   'marker-last':
-    'Usually the work and its marker are in two transactions. Write both between one BEGIN and one COMMIT.',
+    'Likely cause: a split transaction. The business data is committed before the inbox row. Write both in one transaction.',
   'select-then-insert':
-    'Usually the handler checks with SELECT and then inserts, so both copies find nothing. Let a unique key decide: INSERT ... ON CONFLICT DO NOTHING, and do the work only if a row was inserted.',
+    'Likely cause: a check-then-insert race. Both instances run the SELECT and find no duplicate. Deduplicate with a unique key instead: use INSERT ... ON CONFLICT DO NOTHING, and process the event only if a row was inserted.',
   'repeated-request':
-    'Usually a request or its transaction is repeated after an unknown outcome. Store an id that the client chooses under a unique key, in the same transaction, and answer a repeat from what is stored.',
+    'Likely cause: a request or its transaction is retried after an unknown outcome. Use an idempotency key: store a client-generated id under a unique constraint in the same transaction, and return the stored result for a retry.',
   'new-id':
-    'Usually each send makes a new event id, or none, so a consumer cannot recognize the copy. Make the id once and store it with the outbox row, or derive it from the id of the input.',
+    "Likely cause: each send attempt has a new event id, or none, so consumers cannot deduplicate. Use a stable event id: generate it once and store it in the outbox row, or derive it from the input's id.",
   'idempotency-key':
-    'No transaction takes an outside call back. The usual cure is an Idempotency-Key header that is the same in every attempt, such as the id of the event.',
+    'A rollback cannot undo an external call. Send an idempotency key: an Idempotency-Key header that stays the same across retries, such as the event id.',
   'starts-at-latest':
-    'The group had no committed offset, and after the restart it began at the end of the log. The usual cure is auto.offset.reset=earliest.',
+    'The group had no committed offset, so after the restart it started from the end of the log. Set auto.offset.reset=earliest.',
   'auto-commit':
-    'Usually auto-commit is on: a timer commits the offset of a record that is still being handled. Turn it off, and commit the offset after the transaction.',
+    'Likely cause: auto-commit commits the offset while the record is still being processed. For at-least-once delivery, disable auto-commit and commit the offset after the database transaction.',
   'offset-first':
-    'The offset was committed before the work, usually by the code or by auto-commit. Commit the transaction first and the offset second.',
+    'The offset was committed before the record was processed, either explicitly or by auto-commit. For at-least-once delivery, commit the database transaction first and then the offset.',
   'marker-first':
-    'Usually a marker or a part of the work is committed alone, and the next attempt takes it for the whole. Write all of it between one BEGIN and one COMMIT.',
+    'Likely cause: a split transaction. The inbox row or part of the data is committed first, so the retry treats the input as already processed. Write everything in one transaction.',
   'gives-up':
-    "Usually the error handler gives up after a few attempts and skips the record, as Spring's default one does. Retry a passing error without a limit, or move the record to a dead-letter topic.",
+    "Likely cause: the error handler skips the record after a few retries, as Spring's default handler does. Retry transient errors indefinitely, or send the record to a dead-letter topic.",
   skipped:
-    'Usually the error is swallowed, or the consumer goes on to the next record, whose offset commit covers this one. After an error, handle the same record again.',
+    'Likely cause: the error is swallowed, or the consumer moves on and commits a later offset, which also covers the failed record. After an error, retry the same record.',
   'false-success':
-    'Usually the error is swallowed, or the work goes on in memory after the response. Respond with success only after COMMIT has succeeded.',
+    'Likely cause: the error is swallowed, or processing continues in memory after the response is sent. Return success only after COMMIT succeeds.',
   'marker-outside':
-    'Usually the handler marks the event as seen outside the database, as with a key in Redis, before its COMMIT. The mark outlasts the failure, so the event is skipped when it comes again. Keep the mark in an inbox table, in the transaction that does the work.',
+    'Likely cause: before COMMIT, the handler stores a deduplication marker outside the database, for example in Redis. The marker survives the failure, so the redelivered event is skipped. Use a transactional inbox: store the event id in the same transaction as the business data.',
   'command-ignores-error':
-    'The command has exited with 0, and its work is missing. If it overlooks errors, mend the command: curl needs --fail, and a script set -e. Otherwise the service answers with a success before its COMMIT has succeeded.',
+    'The command exited with code 0, but its writes are missing. If the command ignores errors, fix it: use curl --fail, or set -e in a script. Otherwise, the service is returning success before its COMMIT succeeds.',
   'in-memory':
-    'Usually the work waits in memory after its input is acknowledged. Acknowledge the input only after COMMIT.',
+    'Likely cause: the input is acknowledged while it is only queued in memory. Acknowledge it after COMMIT.',
   'marks-first':
-    'Usually the relay marks or deletes the outbox row before it sends. Send first, and mark the row after the ack.',
+    "Likely cause: the relay marks or deletes the outbox row before publishing it. For at-least-once delivery, publish first and mark the row after the broker's ack.",
   'no-ack':
-    "Usually the relay marks the outbox row without waiting for the broker's ack, or ignores its error. Mark the row only after the ack.",
+    "Likely cause: the relay marks the outbox row as sent without waiting for the broker's ack, or ignores a send error. Mark the row only after the ack.",
   'confirms-first':
-    "Usually the relay confirms a position to its slot before the broker's ack, and PostgreSQL never sends that transaction again. Confirm only after the ack. pg_logical_slot_get_changes confirms as it reads, so peek, send, and then advance.",
+    "Likely cause: the relay confirms its replication slot position before the broker's ack, so PostgreSQL never resends that transaction. Confirm only after the ack. pg_logical_slot_get_changes confirms on read, so instead peek at the changes, publish them, and then advance the slot.",
   'starts-ahead':
-    'Usually the relay starts at the end of the WAL and not where its slot stands: the slot is temporary or new, or the relay takes a snapshot, which lacks a deleted row. Keep one slot, and go on from it. In Debezium, set snapshot.mode=no_data.',
+    'Likely cause: the relay starts from the end of the WAL instead of the slot position. Either the slot is temporary or recreated, or the relay takes a snapshot, which misses deleted rows. Use one permanent slot and resume from it. In Debezium, set snapshot.mode=no_data.',
   'acks-0':
-    'With acks=0 the broker sends no reply, so a record that meets an error or a closed connection looks sent. Set acks=all.',
+    'With acks=0 the broker sends no reply, so a send looks successful even after an error or a closed connection. Set acks=all.',
   'unlocked-worker':
-    'Usually the workers of both copies pick the same waiting row. Pick it with SELECT ... FOR UPDATE SKIP LOCKED, in the transaction that does the work and marks it.',
+    'Likely cause: workers in both instances pick up the same pending row. Lock it with SELECT ... FOR UPDATE SKIP LOCKED in the transaction that processes it and marks it as done.',
   'claim-stays':
-    'Usually the relay has claimed the outbox row and never returns to it. Let a claim expire. If yours expires later than verify waits, raise --patience.',
+    'Likely cause: the relay claimed the outbox row and never retried it. Make the claim a lease that expires. If your lease is longer than the recovery timeout, increase --recovery-timeout.',
   'dual-write':
-    'Usually the service writes to the database and sends separately, and no transaction covers both. Store the message in an outbox table in the same transaction, and let a relay send it.',
+    'Likely cause: a dual write. The service writes to the database and sends a message, and no transaction covers both. Use a transactional outbox: insert the message into an outbox table in the same transaction, and publish it from a relay.',
   'fails-on-repeat':
-    'Usually the record comes again, fails on what its first delivery has stored, such as a unique key, and is retried for ever. Treat a duplicate as handled, and commit its offset.',
+    'Likely cause: the redelivered record conflicts with data from its first delivery, for example on a unique key, and is retried forever. Make the consumer idempotent: treat a duplicate as processed and commit its offset.',
   'never-recovers':
-    'Usually the handler does not recover from the error, or never commits this offset. Roll back, handle the record again, and then commit the offset.',
+    'Likely cause: the handler does not recover from the error, or never commits this offset. Roll back, retry the record, and then commit the offset.',
   leftover:
-    'Usually the killed process has left a lock or a marker that the next start waits for. Let it expire, or tie it to a transaction or a session.',
+    'Likely cause: the killed process left a stale lock or marker that blocks the restarted service. Give it an expiry time, or tie it to a transaction or a session.',
   parked:
-    'That is fine if an alert fires and the work can be replayed. Usually only an invalid record is parked, and a passing error is retried.',
+    'This is acceptable if an alert fires and the message can be reprocessed. The usual practice is to dead-letter only invalid records and to retry transient errors.',
   'took-for-refusal':
-    'Usually the service has taken a passing error for a final answer, or has repeated only a part of the work. After an error, roll back and repeat all of it.',
+    'Likely cause: the service treated a transient error as permanent, or retried only part of the operation. After an error, roll back and retry the whole operation.',
   overtakes:
-    'Usually the relay goes on to the next row while a failed one waits for its retry. Send no row while an earlier row with the same key is unsent.',
+    'Likely cause: the relay publishes the next row while a failed row waits for a retry. To preserve per-key ordering, do not publish a row until all earlier rows with the same key are published.',
   'stops-trying':
-    'Usually the work is not tried again after an error: a loop has ended, or waits for ever. Retry it, or let the process exit.',
+    'Likely cause: a processing loop exits or hangs after an error, so nothing is retried. Retry the operation, or exit the process so that it is restarted.',
   'silent-stream':
-    'Usually the relay only reads its replication connection, so it never learns that the server has gone. Send a status update every few seconds, or connect again when no keepalive has come for a while.',
+    'Likely cause: a half-open connection. The relay only reads from its replication connection, so it never detects that the server is gone. Send a status update every few seconds, or reconnect when keepalives stop arriving.',
   'no-reconnect':
-    'Usually a connection is opened once and never again, as one for LISTEN or a lock. Open it again when it closes, and then look for the work that has come meanwhile.',
+    'Likely cause: a long-lived connection, for example for LISTEN or a lock, is never reopened. Reconnect when it closes, and then check for work that arrived in the meantime.',
   'missed-wake-up':
-    'Usually a worker waits for a signal, and the signal comes while it is still busy. Look for work once more before each wait, or give the wait a time limit.',
+    'Likely cause: a lost wakeup. The notification arrives while the worker is still busy. Check for pending work before each wait, or wait with a timeout.',
   'lost-update':
-    'Usually the handler reads a row and writes back what it has worked out, while another does the same. Let the UPDATE do the sum, or read with SELECT ... FOR UPDATE.',
+    'Likely cause: a lost update. Two handlers read the same row, and each writes back a value computed from it. Compute the value in the UPDATE statement, or read with SELECT ... FOR UPDATE.',
   'check-then-act':
-    'Usually both inputs check with SELECT before either has committed, and both go ahead. Let a unique key decide, or lock the row that both depend on before the check.',
+    'Likely cause: a check-then-act race. Both transactions pass the SELECT check before either commits. Use a unique constraint, or lock the row that both depend on before the check.',
   cursor:
-    'Usually the relay remembers the highest id or time that it has sent, and a row that commits later has a lower one. Mark each row as sent, or read only below pg_snapshot_xmin.',
+    'Likely cause: the relay uses the highest published id or timestamp as a cursor, and skips a row with a lower value that commits later. Mark each row as sent, or read only rows from transactions older than pg_snapshot_xmin.',
   unordered:
-    'Usually the items of a batch are handled side by side, or are read without ORDER BY. Handle those with one key in turn, oldest first.',
+    'Likely cause: batch items are processed in parallel or selected without ORDER BY. Process items with the same key sequentially, oldest first.',
   'sends-in-background':
-    'Usually the handler does not wait for its send, and the offset is committed while the message is still in memory. Wait for the ack, or flush, before the commit.',
+    'Likely cause: a fire-and-forget send. The offset is committed while the message is still buffered in memory. Wait for the ack, or flush the producer, before committing the offset.',
   shutdown:
-    'Usually the shutdown drops the records that are fetched but not handled, and then commits the end of the batch. Commit only the offsets of records that are done.',
+    'Likely cause: on shutdown, the consumer discards unprocessed records but commits the offset of the whole batch. Commit offsets only for processed records.',
   revoked:
-    'Usually a consumer that loses its partition commits all that it has fetched. Commit only the offsets of records that are done.',
+    'Likely cause: when a partition is revoked, the consumer commits everything it fetched. Commit offsets only for processed records.',
   'dead-letter-write':
-    'Usually the error of the write to the dead letters is swallowed, and the offset is committed anyway. Commit it only after the record is stored there.',
+    'Likely cause: the dead-letter write fails, the error is swallowed, and the offset is committed anyway. Commit the offset only after the dead-letter write succeeds.',
   'poison-blocks':
-    'Usually every error is retried. Move a record that does not parse, or that gets an error of class 22, to a dead-letter topic or table.',
-  'poison-drops': 'A line in the log is easy to miss. Usually such a record goes to a dead-letter topic or table.',
+    'Likely cause: all errors are retried, even permanent ones. If a record cannot be parsed or causes a data error (SQLSTATE class 22), send it to a dead-letter topic or table.',
+  'poison-drops': 'A log message is easy to miss. Send poison records to a dead-letter topic or table.',
   'poison-spreads':
-    'Usually one bad record fails its whole batch, which is then given up. After such an error, handle the records of the batch one by one.',
+    'Likely cause: one poison record fails its batch, and the whole batch is abandoned. When a batch fails this way, retry its records one at a time.',
   'not-repeatable':
-    'Usually a second attempt does not do what the first did: it overwrites a newer value, or decides anew. Let a repeat find the stored result and change nothing.',
+    'Likely cause: the operation is not idempotent. A retry overwrites a newer value or makes a different decision. A retry should find the stored result and change nothing.',
 };

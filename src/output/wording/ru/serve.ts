@@ -27,7 +27,7 @@ export const serve = {
   },
   loaded: (scenario, branch, topics, count, offsets) =>
     `Из ${scenario}${branch === null ? '' : `, ветка ${branch}`}: ${pluralize(topics, 'топик', 'топика', 'топиков')}, ${records(count)}${offsets > 0 ? `, закоммиченных offset: ${offsets}` : ''}.`,
-  stoppedAt: (step) => `Шагу ${step} мало одного продюсера, поэтому он и следующие шаги не выполняются.`,
+  stoppedAt: (step) => `Шаг ${step} выполняет не продюсер, поэтому он и следующие шаги не выполняются.`,
   settings: (settings) => `Настройки брокера: ${settings}.`,
   notApplied: (settings) => `К настоящему кластеру не применяются: ${settings}.`,
   preparing: (done) => `Подготовка записей сценария: ${done}`,
@@ -108,7 +108,7 @@ export const serve = {
   heldFor: (note, duration) => (duration === null ? `${note}, пока вы его не отпустите` : `${note} на ${duration}`),
   holdEnds: (request, isRequest) => `${request}: ${isRequest ? 'запрос' : 'ответ'} отпущен`,
   clientGetsReply: 'клиент наконец получил ответ',
-  clientHasGone: 'клиент уже отключился и ничего не знает',
+  clientHasGone: 'клиент уже отключился и не знает результата',
 
   refused: (client, why) => `отказ клиенту${client === null ? '' : ` ${client}`}: ${why}`,
   refusals: {
@@ -132,7 +132,7 @@ export const serve = {
         `его запрос не пришёл целиком за ${seconds} с. Проверьте, не на паузе ли клиент.`,
     },
     topicSetting: (topic, setting) =>
-      `симулятор не стал бы соблюдать ${setting} у топика ${topic}. Уберите эту настройку или используйте --kafka.`,
+      `симулятор не поддерживает ${setting} у топика ${topic}. Уберите эту настройку или используйте --kafka.`,
     foreign: {
       topic: (name) => `топик ${name} в настоящем кластере создан не этим запуском. Возьмите новое имя.`,
       group: (name) => `группа ${name} в настоящем кластере создана не этим запуском. Возьмите новый group.id.`,
@@ -141,8 +141,8 @@ export const serve = {
   unreachable: (address, detail) => `настоящий брокер ${address} недоступен (${detail})`,
 
   postgres: {
-    local: 'DATABASE_URL ведёт в новый локальный PostgreSQL; в конце он будет удалён.',
-    onServer: (place) => `DATABASE_URL ведёт в новую базу ${place}; в конце она будет удалена.`,
+    local: 'DATABASE_URL указывает на новый локальный PostgreSQL; в конце он будет удалён.',
+    onServer: (place) => `DATABASE_URL указывает на новую базу ${place}; в конце она будет удалена.`,
     tables: (schemas) => `Таблицы сценария: ${schemas}.`,
     inSchema: (database, schema) => `из базы ${database} — в схеме ${schema}`,
     noTables: (database, detail) => `не удалось создать таблицы базы ${database}: ${detail}`,
@@ -160,7 +160,7 @@ export const serve = {
       'unknown-database': (name, known) =>
         `он подключается к базе ${name}, а в "databases" есть только ${known}. Назовите там базу так же, как в конфиге сервиса, или передайте сервису \${postgres.database}.`,
       'broken-message': (detail) => `его сообщение не читается (${detail}), поэтому соединение закрыто.`,
-      server: (detail) => `сервер его не пускает (${detail}).`,
+      server: (detail) => `сервер отклонил подключение (${detail}).`,
       messageBytes: (size) => `запрос или строка больше ${size} МиБ. Уменьшите значения.`,
     },
     needed: 'для --postgres-port и сбоев commit нужен PostgreSQL; добавьте --postgres local',
@@ -194,7 +194,7 @@ export const serve = {
     times: 'Перед "times" нужно целое число от 1, например "3 times".',
   },
   legend: {
-    title: 'клавиша ломает следующий запрос своей строки',
+    title: 'нажмите клавишу, чтобы внести сбой в следующий запрос',
     actions: {
       expire: 'исключить участника',
       release: 'отпустить задержанное',
@@ -217,7 +217,7 @@ export const serve = {
   groups: (names, count) => `${count === 1 ? 'группа' : 'группы'} ${names}`,
   removed: (what) => (what ? `Удалено из кластера: ${what}.` : 'Удалять нечего: этот запуск ничего не создал.'),
   left: (what) => `осталось в кластере, удалите сами: ${what}`,
-  cutShort: (what) => `уборка прервана; в кластере могли остаться: ${what}`,
+  cutShort: (what) => `очистка прервана; в кластере могли остаться: ${what}`,
 
   wrongFlag: (rule, why) => `не понимаю --fault "${rule}".\n${why}`,
   branchNeedsScenario: 'для --branch нужен сценарий: id урока или файл YAML',
@@ -234,8 +234,8 @@ export const serve = {
     'cannot-list': 'кластер не отдаёт список топиков и групп, и inbox-sim не сможет их защитить',
   },
   topicExists: (topic) =>
-    `топик ${topic} уже есть в кластере, а serve трогает только то, что создал сам; возьмите другое имя`,
+    `топик ${topic} уже есть в кластере, а serve изменяет только то, что создал сам; возьмите другое имя`,
   groupExists: (group) =>
-    `группа ${group} уже есть в кластере, а serve трогает только то, что создал сам; возьмите другое имя`,
+    `группа ${group} уже есть в кластере, а serve изменяет только то, что создал сам; возьмите другое имя`,
   notLoaded: (topic, error) => `не удалось подготовить в кластере топик ${topic}: ${error}`,
 } satisfies ServeWording;

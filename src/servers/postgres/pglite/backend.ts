@@ -205,7 +205,7 @@ export class Backend {
     this.#pglite
       .execProtocolRawStream(message, { syncToFs: false, onRawData: (chunk) => reader.read(chunk) })
       .catch(() => {});
-    if (status === null) throw new EngineBroken('PostgreSQL did not get ready for the next statement');
+    if (status === null) throw new EngineBroken('PostgreSQL did not become ready for the next statement');
     if (parameterTypes) results.push(describedResult(parameterTypes, columns, types));
     return { results, failure, errorFields, context: errorFields.where ?? '', status, overflow: reader.overflow };
   }

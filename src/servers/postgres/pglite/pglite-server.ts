@@ -159,7 +159,7 @@ export class PgliteServer implements DatabaseServer {
       {
         onMessage: (reply) => ifCurrent(() => this.#handleReply(reply as WorkerReply)),
         onError: (error) => ifCurrent(() => this.#end(new EngineBroken(error.message, { cause: error }))),
-        onExit: () => ifCurrent(() => this.#end(new EngineBroken('the database thread has ended'))),
+        onExit: () => ifCurrent(() => this.#end(new EngineBroken('the database thread exited'))),
       },
     );
     return worker;

@@ -244,7 +244,7 @@ export class CallExecutor {
     if (error) throw error;
     const { results, failure, errorFields, status, overflow } = present(reply, 'reply');
     const result = failure ? null : results.at(-1);
-    if (result === undefined) throw new EngineBroken('PostgreSQL has no answer to a statement');
+    if (result === undefined) throw new EngineBroken('PostgreSQL returned no result for a statement');
     const { names, aborter, limits, normaliser } = this.run;
     if (session.database.usesTransactionIds || usesTransactionIds(call.text))
       await trackTransactionIds(this.run, call.text, ...call.parameters);

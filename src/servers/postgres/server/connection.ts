@@ -71,7 +71,7 @@ export class ServerConnection {
     this.#client.on('notice', ({ routine, message }) => this.#onNotice(routine, message));
     this.ended = new Promise((resolve) => {
       this.#client.on('end', () => {
-        this.#markLost(new Error('the connection has ended'));
+        this.#markLost(new Error('the connection was closed'));
         resolve();
       });
     });

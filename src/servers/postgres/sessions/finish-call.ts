@@ -24,7 +24,7 @@ export function finishCall(
   const { backend, identity, captureReader, limits } = services;
   const state = services.stateOf(session.database);
   const result = reply.failure ? null : reply.results.at(-1);
-  if (result === undefined) throw new EngineBroken('PostgreSQL has no answer to a statement');
+  if (result === undefined) throw new EngineBroken('PostgreSQL returned no result for a statement');
   // The statement may have reset the role and search path that confine the session to its database.
   const tag = result?.tag ?? '';
   if (/^(SET|RESET|DISCARD)\b/.test(tag) || /authorization/i.test(call.text)) {

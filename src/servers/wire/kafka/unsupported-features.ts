@@ -18,8 +18,12 @@ export function unsupportedFeature(
   if (request.api === 'SaslHandshake')
     return refuse('sasl', 'UNSUPPORTED_SASL_MECHANISM', 'inbox-sim has no SASL; use PLAINTEXT');
   if (request.api === 'ConsumerGroupHeartbeat')
-    return refuse('consumer-protocol', 'UNSUPPORTED_VERSION', 'inbox-sim has only group.protocol=classic');
+    return refuse('consumer-protocol', 'UNSUPPORTED_VERSION', 'inbox-sim supports only group.protocol=classic');
   if (request.api === 'ShareGroupHeartbeat')
-    return refuse('share-groups', 'UNSUPPORTED_VERSION', 'inbox-sim has no share groups; use a consumer group');
+    return refuse(
+      'share-groups',
+      'UNSUPPORTED_VERSION',
+      'inbox-sim does not support share groups; use a consumer group',
+    );
   return null;
 }

@@ -71,7 +71,7 @@ export function brokenMessage(detail: string): Refused {
 }
 
 export function noReplication(): Refused {
-  const message = 'inbox-sim allows replication only on its own throw-away server: leave out --postgres URL';
+  const message = 'inbox-sim allows replication only on its own temporary server: omit --postgres URL';
   return new Refused({ reason: 'replication' }, '0A000', message);
 }
 

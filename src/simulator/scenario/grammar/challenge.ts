@@ -9,6 +9,7 @@ import {
   oneOrMore,
   optional,
   required,
+  withAlias,
 } from '../../../common/yaml/collections.js';
 import { described, integer, oneOf, orNothing, type Read, type Rule, text } from '../../../common/yaml/rules.js';
 
@@ -22,23 +23,26 @@ const faultKind = oneOf(
 );
 
 const move = mapping({
-  step: requiredKey('The number of the step in which the fault comes, from 1.', integer(1, limits.steps)),
-  operation: requiredKey('The operation that the fault hits, such as commit.', text),
-  occurrence: key('Which such operation of the step it hits, from 1.', integer(1, limits.faultOccurrence)),
-  fault: requiredKey('The kind of the fault.', faultKind),
+  step: requiredKey('The number of the step to inject the fault into, starting at 1.', integer(1, limits.steps)),
+  operation: requiredKey('The operation to inject the fault into, such as commit.', text),
+  occurrence: key(
+    'Which occurrence of that operation within the step, starting at 1.',
+    integer(1, limits.faultOccurrence),
+  ),
+  fault: requiredKey('The fault type.', faultKind),
 });
 
 const solution = mapping({
   moves: key(
-    'The faults that reach the goal of "break". Their number is shown as the fewest possible.',
+    'The faults that violate the invariant in "break". Their count is shown as the minimum needed.',
     located(list(move)),
   ),
   schema: key(
-    'The mended SQL, by database. The student may change these. Without a value, the start is right.',
+    'The fixed SQL, by database. The student may edit the listed schemas. An empty value means that the starter SQL is already correct.',
     entries(text, orNothing(text)),
   ),
   code: key(
-    'The mended code, by process. The student may change these. Without a value, the start is right.',
+    'The fixed code, by process. The student may edit the listed processes. An empty value means that the starter code is already correct.',
     entries(text, orNothing(text)),
   ),
 });
@@ -46,20 +50,23 @@ const solution = mapping({
 export const challenge = mapping({
   goal: requiredKey('What the student must achieve, in a sentence or two.', localText),
   break: key(
-    'The invariant that the student must violate. Without it, the student mends the code until all invariants hold.',
+    'The invariant that the student must violate. Without it, the student fixes the code until all invariants hold.',
     text,
   ),
   faults: key(
-    'The faults that the student, or the attack on the student, may use. The default is all but the delays.',
+    "The faults that the student may inject, or that the student's code is tested with. The default is all faults except delays.",
     oneOrMore(faultKind),
   ),
-  'max-faults': key('How many faults one attack may have. The default is 1.', integer(0, 3)),
-  copies: key(
-    'How many copies of each consumer and poller work side by side in an attack. The default is 1.',
-    integer(1, 3),
+  'max-faults': key('The maximum number of faults in one test run. The default is 1.', integer(0, 3)),
+  instances: withAlias(
+    'copies',
+    key(
+      "How many instances of each consumer and poller run in parallel when the student's code is tested. The default is 1.",
+      integer(1, 3),
+    ),
   ),
-  hints: key('They are shown one at a time, and the solution after them.', list(localText)),
-  solution: requiredKey('How the author wins.', solution),
+  hints: key('Hints, shown one at a time before the solution.', list(localText)),
+  solution: requiredKey('The reference solution.', solution),
 });
 
 export type ReadChallenge = Read<typeof challenge>;

@@ -22,13 +22,13 @@ const why = {
     ru: 'в решении задачи без "break" нужны "schema" или "code" и не должно быть "moves"',
   },
   noActors: {
-    en: 'an actor would go on after an error; in a challenge it may only produce, so use a process with "code"',
+    en: 'an actor would continue after an error; in a challenge it may only produce, so use a process with "code"',
     ru: 'актор после ошибки пошёл бы дальше; в задаче он может только отправлять записи, поэтому возьмите процесс с "code"',
   },
   noProcess: (step: number) => ({ en: `step ${step} runs no process`, ru: `шаг ${step} не запускает процесс` }),
   noPart: (name: string, known: string) => ({
-    en: `"${name}" has no text in this scenario that a student could change; these have: ${known || '-'}`,
-    ru: `у «${name}» в этом сценарии нет текста, который мог бы менять студент; он есть у: ${known || '-'}`,
+    en: `"${name}" has no code or schema that a student could edit; editable: ${known || '-'}`,
+    ru: `у «${name}» в этом сценарии нет кода или схемы, которые мог бы менять студент; они есть у: ${known || '-'}`,
   }),
 } satisfies Record<string, LocalText | ((...args: never[]) => LocalText)>;
 
@@ -58,7 +58,7 @@ export function linkChallenge(read: ReadChallenge, scenario: Scenario, reader: R
   const [written, hasTexts] = [solution.moves?.value ?? [], Boolean(solution.schema?.length || solution.code?.length)];
   if (!read.break) {
     if (!hasTexts || solution.moves) wrong(heading(solution.span), why.needsCode);
-    return { ...common, kind: 'mend', maxFaults: read['max-faults']?.value ?? 1, copies: read.copies?.value ?? 1 };
+    return { ...common, kind: 'mend', maxFaults: read['max-faults']?.value ?? 1, copies: read.instances?.value ?? 1 };
   }
   if (hasTexts || written.length === 0 || written.length > mostMoves) wrong(heading(solution.span), why.needsMoves);
   const [first] = scenario.branches;

@@ -35,11 +35,11 @@ test('keys arm, release, disarm and expire, in both layouts, and q leaves only t
   await terminal.shown(/held: 1\n/);
   await press('ы', /» armed/);
   expect(screenOf(terminal.raw).slice(-6)).toEqual([
-    '── a key breaks the next request of its row ───────────────────────────────────',
+    '── press a key to inject a fault into the next request ────────────────────────',
     'produce        1 lost-request  2 lost-reply  3 error  4 delay  5 late-reply',
     'commit-offset  a lost-request  s lost-reply  d error  f delay  g late-reply',
     'fetch          z lost-request  x lost-reply  c error  v delay  b late-reply',
-    'e expire a member  r release what is held  u disarm  q quit',
+    'e expire a member  r release held  u disarm  q quit',
     'held: 1 · armed: commit-offset: lost-reply',
   ]);
   await press('R', /has stored the record/);
@@ -56,17 +56,17 @@ test('keys arm, release, disarm and expire, in both layouts, and q leaves only t
   expect(await terminal.ended).toBe(0);
   expect(screenOf(terminal.raw)).toEqual([
     'KAFKA_BROKERS=127.0.0.1:PORT',
-    'A simulated Kafka broker listens there, without TLS or SASL.',
+    'A simulated Kafka broker is listening at this address, without TLS or SASL.',
     '+ topic t is created, with 1 partition',
     '» armed: produce: delay',
     '… produce by app (t [0]): the request is delayed in the network until',
     '           you release it',
-    '▶ the client has no answer yet; the broker has not got the request yet',
+    '▶ the client has no reply yet; the broker has not seen the request yet',
     '» armed: commit-offset: lost-reply',
     '» released: 1 message',
     '+ record 0 of t partition 0 from app: no key, value a',
     '… produce by app (t [0]): the request is released',
-    '▶ the client gets the reply at last; the broker has stored the record',
+    '▶ the client finally gets the reply; the broker has stored the record',
     '» disarmed: 1 fault',
     '✗ not expired: there is no member to expire',
     '· app joins group g',

@@ -31,7 +31,7 @@ test('serve --postgres has the tables of a scenario, tells commits and their fau
   await shown(/has rolled back\n/);
   await command('commit: delay');
   const late = ask('DELETE FROM notes');
-  await shown(/keeps the locks\n/);
+  await shown(/still holds the locks\n/);
   await command('release');
   answers.push(await late);
   await command('commit to other: lost-request');
@@ -42,9 +42,9 @@ test('serve --postgres has the tables of a scenario, tells commits and their fau
     [
       "KAFKA_BROKERS=127.0.0.1:PORT",
       "DATABASE_URL=postgres://app:app@127.0.0.1:PORT/app?sslmode=disable",
-      "A simulated Kafka broker listens there, without TLS or SASL. Ctrl-C stops it.",
-      "From duplicate-900: 1 topic, 2 records. Step 5 needs more than a producer, so the steps from there on are not played.",
-      "DATABASE_URL leads to the new database 127.0.0.1:PORT/NAME, which is dropped at the end. The tables of the scenario: those of history are in the schema public.",
+      "A simulated Kafka broker is listening at this address, without TLS or SASL. Ctrl-C stops it.",
+      "From duplicate-900: 1 topic, 2 records. Step 5 is not a producer step, so it and all later steps are skipped.",
+      "DATABASE_URL points to the new database 127.0.0.1:PORT/NAME, which is dropped on exit. Scenario tables: history is in the schema public.",
       "» armed: commit to payments: lost-reply",
       "✓ COMMIT: insert notes (2 rows)",
       "✓ COMMIT: insert payments (1, \\u{1b}[2J); delete notes (1)",
@@ -55,11 +55,11 @@ test('serve --postgres has the tables of a scenario, tells commits and their fau
       "▶ the client gets 40001; PostgreSQL has rolled back",
       "» armed: commit: delay",
       "… commit (notes): the request is delayed in the network until you release it",
-      "▶ the client has no answer yet; PostgreSQL has not committed yet, and keeps the locks",
+      "▶ the client has no reply yet; PostgreSQL has not committed yet and still holds the locks",
       "» released: 1 message",
       "✓ COMMIT: delete notes (2)",
       "… commit (notes): the request is released",
-      "▶ the client gets the reply at last; PostgreSQL has committed",
+      "▶ the client finally gets the reply; PostgreSQL has committed",
       "» armed: commit to other: lost-request",
       "This fault never fired: commit to other: lost-request",
     ]

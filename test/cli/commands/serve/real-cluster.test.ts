@@ -22,24 +22,24 @@ test('a scenario goes into the cluster and is removed again, and what was there 
   expect({ code, err, lines: linesOf(out) }).toEqual({
     // The simulated broker has no DeleteGroups.
     code: 1,
-    err: 'inbox-sim: left in the cluster, for you to delete: group g\n',
+    err: 'inbox-sim: still in the cluster, delete manually: group g\n',
     lines: [
       'KAFKA_BROKERS=127.0.0.1:PORT',
-      'Requests go on to the cluster at 127.0.0.1:PORT. Only new topics and groups are allowed, and they are removed at the end. Ctrl-C stops it.',
+      'Requests are forwarded to the cluster at 127.0.0.1:PORT. Only new topics and groups are allowed, and they are removed on exit. Ctrl-C stops it.',
       'From small, branch two: 1 topic, 2 records, 1 committed offset. Not applied to the real cluster: group.initial.rebalance.delay.ms=0, t: segment.bytes=100.',
       '+ topic t is created, with 1 partition',
       '+ record 0 of t partition 0: key k, value first',
       '+ record 1 of t partition 0: no key, value second',
       '✓ group g: offset 1 of t partition 0 is committed',
-      '✗ app is refused: this run has not created topic theirs in the real cluster. Use a new name.',
-      'Removing what this run has created in the cluster. Ctrl-C cuts this short.',
+      '✗ app is rejected: this run did not create topic theirs in the real cluster. Use a new name.',
+      'Removing the topics and groups that this run created. Press Ctrl-C to skip.',
       'Removed from the cluster: topic t.',
     ],
   });
   expect(await cli(['serve', '--topic', 'ours', '--topic', 'theirs', ...kafka])).toMatchObject({
     code: 2,
     out: '',
-    err: 'inbox-sim: the cluster already has the topic theirs, and serve touches only what it has created; use another name\n',
+    err: 'inbox-sim: the cluster already has the topic theirs, and serve only modifies what it creates; use another name\n',
   });
   const told = linesOf((await cluster.stop()).out).map((line) => line.replace(/ by \S+?(?=,|$)/, ''));
   expect(told.filter((line) => /topic|record \d/.test(line))).toEqual([
@@ -54,7 +54,7 @@ test('a scenario goes into the cluster and is removed again, and what was there 
   expect(await cli(['serve', ...kafka])).toMatchObject({
     code: 2,
     out: '',
-    err: expect.stringMatching(/^inbox-sim: cannot use the Kafka at 127\.0\.0\.1:\d+: /),
+    err: expect.stringMatching(/^inbox-sim: cannot use the Kafka cluster at 127\.0\.0\.1:\d+: /),
   });
 });
 
@@ -63,9 +63,9 @@ test('a second Ctrl-C cuts the clean-up short and names what may be left', { tag
   const { child, shown, stop } = await served(['--topic', 'ours', ...kafka]);
   cluster.child.kill('SIGSTOP');
   child.kill('SIGINT');
-  await shown(/Removing what this run has created/);
+  await shown(/Removing the topics and groups that this run created/);
   expect(await stop()).toMatchObject({
     code: 130,
-    err: 'inbox-sim: the clean-up was cut short; the cluster may still have: topic ours\n',
+    err: 'inbox-sim: cleanup was interrupted; the cluster may still have: topic ours\n',
   });
 });

@@ -86,8 +86,8 @@ test.each([
   ['produce: delay 0s', /^Write a duration/],
   ['produce: late-reply 2h', /^Write a duration/],
   ['produce: delay 0 times', serve.wrongRule.times],
-  ['leave: error', /^After "error", write an error that leave can get: COORDINATOR_LOAD_IN_PROGRESS, /],
-  ['fetch: error NOT_ENOUGH_REPLICAS', /^After "error", write an error that fetch can get: /],
+  ['leave: error', /^After "error", write an error that leave can return: COORDINATOR_LOAD_IN_PROGRESS, /],
+  ['fetch: error NOT_ENOUGH_REPLICAS', /^After "error", write an error that fetch can return: /],
 ])('"%s" is refused with the right form', (text, message) => {
   expect(() => parse(text)).toThrow(message);
 });

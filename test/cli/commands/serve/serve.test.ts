@@ -12,7 +12,7 @@ import { clientOf, linesOf, served } from './served.js';
 const small = fileURLToPath(new URL('small.yaml', import.meta.url));
 const opening = [
   'KAFKA_BROKERS=127.0.0.1:PORT',
-  'A simulated Kafka broker listens there, without TLS or SASL. Ctrl-C stops it.',
+  'A simulated Kafka broker is listening at this address, without TLS or SASL. Ctrl-C stops it.',
 ];
 
 async function listenOn(port: number): Promise<number> {
@@ -36,7 +36,7 @@ test('faults come from flags and from the input, whose end stops nothing, and Ct
   await shown(/has stored offset 2\n/);
   await command('produce: delay 2 times');
   const held = app.produce('orders', 'b');
-  await shown(/has not got the request yet\n/);
+  await shown(/has not seen the request yet\n/);
   await command('release');
   expect(await held).toBe(null);
   await app.join('billing');
@@ -58,7 +58,7 @@ test('faults come from flags and from the input, whose end stops nothing, and Ct
       '» armed: commit-offset past 1: lost-reply',
       '» armed: produce to orders: error NOT_ENOUGH_REPLICAS',
       '✗ produce by app (orders [0]): the reply is an error',
-      '▶ the client gets NOT_ENOUGH_REPLICAS; the broker has not carried out the request',
+      '▶ the client gets NOT_ENOUGH_REPLICAS; the broker did not execute the request',
       '+ record 0 of orders partition 0 from app: no key, value a',
       '✓ group g: offset 1 of orders partition 0 is committed by app',
       '✓ group g: offset 2 of orders partition 0 is committed by app',
@@ -66,11 +66,11 @@ test('faults come from flags and from the input, whose end stops nothing, and Ct
       '▶ the client knows nothing; the broker has stored offset 2',
       '» armed: produce: delay 2 times',
       '… produce by app (orders [0]): the request is delayed in the network until you release it',
-      '▶ the client has no answer yet; the broker has not got the request yet',
+      '▶ the client has no reply yet; the broker has not seen the request yet',
       '» released: 1 message',
       '+ record 1 of orders partition 0 from app: no key, value b',
       '… produce by app (orders [0]): the request is released',
-      '▶ the client gets the reply at last; the broker has stored the record',
+      '▶ the client finally gets the reply; the broker has stored the record',
       '· app joins group billing',
       '✗ not expired: there is no member nobody; the members are app',
       '» expiring: app in group billing, as if its session had timed out',
@@ -137,7 +137,7 @@ test('a port that is taken is named', async () => {
   expect(await cli(['serve', '--kafka-port', String(port)])).toMatchObject({
     code: 2,
     out: '',
-    err: `inbox-sim: cannot use port ${port}: it is in use; choose another with --kafka-port, or leave that out to get a free one\n`,
+    err: `inbox-sim: cannot use port ${port}: it is in use; choose another with --kafka-port, or omit the option to use a free port\n`,
   });
 });
 

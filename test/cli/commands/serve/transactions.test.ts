@@ -34,7 +34,7 @@ test('a fault hits the end of a transaction, and lines time it out and stop brok
     '✗ not understood: "stop 1". No topic has several replicas. Create one with a replication factor of 2 or more.',
     '+ topic r is created by app, with 1 partition',
     '✗ not understood: "stop 3". The brokers are numbered from 1 to 2.',
-    '✗ not understood: "start 1". Broker 1 is running. Write "stall 1" or "stop 1".',
+    '✗ not understood: "start 1". Broker 1 is running. Type "stall 1" or "stop 1".',
     '» stalled: broker 2 copies no records as a follower',
     '» stopped: broker 1',
     '· r partition 0: broker 2 is the new leader; in sync: 2',

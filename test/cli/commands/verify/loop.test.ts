@@ -57,15 +57,15 @@ test(
         [
           ' 2 offset commit (orders)',
           ' 2b offset commit (orders) never reaches the server',
-          ' twice each input comes twice',
+          ' twice each input is delivered twice',
         ],
       ]);
       expect(endOf(await verify('no-inbox', '', '--replay', '1a,1b', 'twice'))).toEqual([
         1,
-        '✗ 1 bug. 2 failed, 0 with a warning, 1 passed, of 3 schedules.',
+        '✗ 1 bug. 2 failed, 0 with a warning, 1 passed (3 schedules).',
       ]);
       const again = await verify('no-inbox', '', '--failed');
-      expect(endOf(again)).toEqual([1, '✗ 1 bug. 2 failed, 0 with a warning, 0 passed, of 2 schedules.']);
+      expect(endOf(again)).toEqual([1, '✗ 1 bug. 2 failed, 0 with a warning, 0 passed (2 schedules).']);
       const known = `known:\n  ${/To accept +(.*)/.exec(again.out)?.[1]}`;
       expect(endOf(await verify('no-inbox', known, '--replay', 'twice', '1b'))).toEqual([
         0,

@@ -34,12 +34,13 @@ function replaceStream(name: 'stdin' | 'stdout' | 'stderr', isTTY: boolean) {
 }
 
 test.each([
-  ['./a --send orders=e.jsonl --shard 5/4', 'Expected a part and the number of parts, such as 1/4'],
-  ['./a --send orders=e.jsonl --shard 0/4', 'Expected a part and the number of parts, such as 1/4'],
+  ['./a --send orders=e.jsonl --shard 5/4', 'Expected a shard index and count, such as 1/4'],
+  ['./a --send orders=e.jsonl --shard 0/4', 'Expected a shard index and count, such as 1/4'],
   ['./a --send orders=e.jsonl --budget 30', 'Expected a duration'],
   ['./a --send orders=e.jsonl --workers 0', 'Expected a whole number from 1 to 64'],
   ['./a --send orders=e.jsonl --kafka nowhere', 'Expected HOST:PORT'],
-  ['./a --send orders=e.jsonl --patience soon', '--patience needs a duration'],
+  ['./a --send orders=e.jsonl --recovery-timeout soon', '--recovery-timeout needs a duration'],
+  ['./a --send orders=e.jsonl --patience soon', '--recovery-timeout needs a duration'],
   ['./a --send orders=e.jsonl --replay 1a --shard 1/2', 'cannot be used with'],
   ['./a --send orders=e.jsonl --out a.txt --reporter tap', 'cannot be used with'],
   ['./a --send orders=e.jsonl --quick --failed', 'cannot be used with'],
@@ -60,12 +61,12 @@ test('a command to paste has neither the password nor --yes', { tags: 'posix' },
     budget: 1,
     format: 'text',
     yes: true,
-    patience: '5s',
+    recoveryTimeout: '5s',
     postgres: 'postgres://me:secret@db/x',
     kafka: { host: 'k', port: 1 },
   } as const;
   expect(verifyCommand({ target: './a b', send: ['t=e.jsonl'], setup: ['sql'] }, flags, '3c')).toContain(
-    "inbox-sim verify './a b' --setup sql --send t=e.jsonl --kafka k:1 --patience 5s --replay 3c --postgres postgres://me@db/x",
+    "inbox-sim verify './a b' --setup sql --send t=e.jsonl --kafka k:1 --recovery-timeout 5s --replay 3c --postgres postgres://me@db/x",
   );
 });
 
@@ -80,9 +81,9 @@ test('errors of the servers and of --replay are usage errors', () => {
   ];
   expect(errors.map((error) => explainVerifyError(error, new View({ ...ofFile, hasRealKafka: true }, 'en')))).toEqual(
     [
-      'cannot use the Kafka at k:1: it wants TLS; name a PLAINTEXT listener (closed)',
-      'cannot put the input into the topic orders: TOPIC_AUTHORIZATION_FAILED\nverify touches only what it has created, so the cluster must not have this topic yet.',
-      'this service has no schedule "9z"; it has these:\n  kill\n    1a     the service is killed right after COMMIT (UPDATE stock)\n  twice\n    twice  each input comes twice',
+      'cannot use the Kafka cluster at k:1: it requires TLS; use a PLAINTEXT listener (closed)',
+      'cannot produce the input to the topic orders: TOPIC_AUTHORIZATION_FAILED\nverify only uses topics that it creates, so this topic must not already exist in the cluster.',
+      'this service has no schedule "9z"; available schedules:\n  kill\n    1a     the service is killed right after COMMIT (UPDATE stock)\n  twice\n    twice  each input is delivered twice',
     ].map((message) => new UsageError(message)),
   );
 });
@@ -102,8 +103,8 @@ describe('a danger', () => {
     expect(text.includes('With --isolate')).toBe(process.platform === 'linux');
     expect(text.split('\n').slice(0, 3)).toEqual([
       'The service could reach your real data:',
-      '  .env may hold the addresses of real servers',
-      '  a program listens on port 9092, the default of Kafka',
+      '  .env may contain the addresses of real servers',
+      '  a program is listening on port 9092, the default Kafka port',
     ]);
   });
 
@@ -123,8 +124,8 @@ describe('a danger', () => {
 });
 
 test.each([
-  [true, 250, '[0 s] Schedules: 3 of 9 done; about 2 min left; 1 to confirm; 2 in the patience'],
-  [false, 30_000, '[30 s] Schedules: 3 of 9 done; about 2 min left; 1 to confirm; 2 in the patience\n'],
+  [true, 250, '[0 s] Schedules: 3 of 9 done; about 2 min left; 1 to confirm; 2 recovering'],
+  [false, 30_000, '[30 s] Schedules: 3 of 9 done; about 2 min left; 1 to confirm; 2 recovering\n'],
 ])('progress explains the long wait once (on a terminal: %s)', (isTTY, milliseconds, line) => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
   vi.stubEnv('TERM', 'xterm');
@@ -135,7 +136,7 @@ test.each([
   vi.advanceTimersByTime(milliseconds);
   const text: string = stderr.read();
   progress.end();
-  expect([text.match(/--patience 10s/g)?.length, text.slice(-line.length)]).toEqual([1, line]);
+  expect([text.match(/--recovery-timeout\s10s/g)?.length, text.slice(-line.length)]).toEqual([1, line]);
 });
 
 test(
@@ -151,7 +152,7 @@ test(
         '--send',
         'orders=e.jsonl',
         '--yes',
-        '--patience',
+        '--recovery-timeout',
         '1s',
       ];
       const reporters = ['--reporter', 'default', '--reporter', 'json:out/report.json'];
@@ -162,11 +163,11 @@ test(
       expect({ code, err: err.replaceAll(/^\[\d+ s\].*\n/gm, '') }).toEqual({ code: 1, err: '' });
       expect(out.split('\n').filter((line) => /^[○✗]|^ *(?:Difference|Lesson)/.test(line))).toEqual([
         '○ Suspected (1a): the service is killed right after COMMIT (INSERT stock),',
-        '✗ Doubled (1a): the service is killed right after COMMIT (INSERT stock),',
-        '✗ Bug: Doubled in stock',
-        '  Difference  table stock: product=tea: reserved is 4 instead of 2',
-        '  Lesson      inbox-sim run processed-events',
-        '✗ 1 bug. 1 failed, 0 with a warning, 0 passed, of 1 schedule.',
+        '✗ Duplicated (1a): the service is killed right after COMMIT (INSERT stock),',
+        '✗ Bug: Duplicated in stock',
+        '  Difference     table stock: product=tea: reserved is 4 instead of 2',
+        '  Lesson         inbox-sim run processed-events',
+        '✗ 1 bug. 1 failed, 0 with a warning, 0 passed (1 schedule).',
       ]);
       expect(JSON.parse(readFileSync(join(cwd, 'out/report.json'), 'utf8'))).toMatchObject({
         totals: { failed: 1, passed: 0, skipped: 0 },

@@ -93,7 +93,7 @@ test('an entry has the balance first, the statement, the answer and the log', ()
     'difference: table wallets: owner=anna: balance is 0 instead of 70 / also in orders, outbox',
     'story: input 3 → COMMIT (INSERT orders) is lost → response 200',
     'sql: INSERT INTO orders (id) VALUES ($1)',
-    'request: POST /orders {} / answered 200 with an empty body; without faults 201',
+    'request: POST /orders {} / returned 200 with an empty body; baseline: 201',
     'log: WARN the connection is broken',
   ]);
 });
@@ -121,7 +121,7 @@ test('while it runs, the report tells each bug once as suspected and once as fou
   ];
   expect(pieces.map((text) => /^[○✗✓][^:\n]*/m.exec(text)?.[0])).toEqual([
     ...['○ Suspected (1a)', undefined, '○ Suspected (1d)'],
-    ...['✗ Doubled (3a)', undefined, '✓ Schedule 1d has come right after all.'],
+    ...['✗ Duplicated (3a)', undefined, '✓ Schedule 1d matched the baseline after all.'],
   ]);
 });
 

@@ -85,13 +85,13 @@ test('stories beyond the limit are left out, and the page says so', { tags: 'slo
   const many = Array.from({ length: 60 }, (_, at) => ({ ...played, schedule: { ...played.schedule, id: `${at}a` } }));
   const page = renderEnding(endingOf(many, clean), ofFile, 'en');
   expect(page.length).toBeLessThan(mostStorySize);
-  expect(page).toContain(`it lacks the story of ${60 - storiesIn(page).length} schedules`);
+  expect(page).toContain(`timelines are omitted for ${60 - storiesIn(page).length} schedules`);
 });
 
 test('a part of a run says what it lacks', () => {
   const interrupted: Ending = { ...wholeRun, played: wholeRun.played.slice(3, 4), stoppedBy: 'interrupt' };
   const report = reportOf(interrupted, { ...ofFile, part: 'quick' });
-  expect(report).toMatch(/Incomplete.*Interrupted: \d+ schedules did not end.*This was a quick run/s);
+  expect(report).toMatch(/Incomplete.*Interrupted: \d+ schedules did not finish.*This was a quick run/s);
   expect(all(report, /data-schedule="([^"]+)"/g)).toHaveLength(wholeRun.schedules.length);
 });
 
@@ -107,7 +107,7 @@ test('the replay of one schedule gets the player alone', () => {
   const { played, clean } = made(sketches['no-inbox']);
   const subject = { ...ofFile, replay: ['1a'] };
   expect(renderEnding(endingOf([played], clean), subject, 'en')).toBe(renderSchedulePage(played, clean, subject, 'en'));
-  expect(reportOf(wholeRun, { ...ofFile, replay: ['kill'] })).toContain('This run has played only: kill.');
+  expect(reportOf(wholeRun, { ...ofFile, replay: ['kill'] })).toContain('Only these schedules were run: kill.');
 });
 
 test('the legend explains the mark of a schedule that is only suspected of a bug', () => {

@@ -363,8 +363,8 @@ test('a service with a stub is not told to get one', () => {
   expect(
     report
       .end(stoppedBy({ kind: 'request-failed', input: 2, status: 500, body: '' }))
-      .match(/in its place|answer of a stub/g),
-  ).toEqual(['answer of a stub']);
+      .match(/with a stub|a stub's response/g),
+  ).toEqual(["a stub's response"]);
 });
 
 describe.each(LANGUAGES)('in %s', (lang) => {

@@ -177,7 +177,7 @@ describe('the process', { tags: 'slow' }, () => {
 describe('a worker that cannot start', () => {
   it.each([
     ['throws', "throw new Error('no memory left');", 'no memory left'],
-    ['ends', 'process.exit(0);', 'the database thread has ended'],
+    ['ends', 'process.exit(0);', 'the database thread exited'],
     ['says that it failed', failing('no memory left'), 'no memory left'],
   ])('and %s rejects every request', async (_how, text, message) => {
     const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-worker-'));

@@ -55,7 +55,7 @@ describe('the login', () => {
 
   it("refuses to create a slot on the user's server", async () => {
     const created = (await bench.client()).query("SELECT pg_create_logical_replication_slot('relay', 'pgoutput')");
-    await expect(created).rejects.toThrow('only on its own throw-away server');
+    await expect(created).rejects.toThrow('only on its own temporary server');
     expect(bench.story()).toEqual(['refused replication']);
   });
 

@@ -12,7 +12,7 @@ spring:
       # A group without a committed offset must not skip what is already in the log.
       auto-offset-reset: earliest
     listener:
-      # Commit a record's offset when the listener has returned.
+      # Commit a record's offset after the listener returns.
       ack-mode: record
   task:
     scheduling:

@@ -36,7 +36,7 @@ function create(state: BrokerState, { body, clientId, now }: Request<'CreateTopi
   checkPartitions(topic);
   const notSimulated = misleadingSetting(setup);
   if (notSimulated !== null) {
-    const message = `the simulated broker would not follow ${notSimulated}=${setup.given.get(notSimulated)}`;
+    const message = `the simulated broker does not support ${notSimulated}=${setup.given.get(notSimulated)}`;
     return { ...failure(topic, 'INVALID_CONFIG', message), notSimulated };
   }
   const numPartitions = partitionCountOf(state, topic);

@@ -20,7 +20,7 @@ export class ByteReader {
   /** Returns where the skipped bytes start. */
   skip(size: number): number {
     if (size < 0) throw new BrokenMessage('a length is negative');
-    if (size > this.left) throw new BrokenMessage('the bytes end too early');
+    if (size > this.left) throw new BrokenMessage('unexpected end of data');
     this.at += size;
     return this.at - size;
   }

@@ -31,9 +31,9 @@ export function decodeRecords(
     const key = readField(reader);
     const value = readField(reader);
     records.push({ offsetDelta, timestamp, key, value, headers: readHeaders(reader, budget) });
-    if (reader.at !== end) throw new BrokenMessage('a record has another size than it states');
+    if (reader.at !== end) throw new BrokenMessage('a record does not match its declared size');
   }
-  if (reader.left > 0) throw new BrokenMessage(`the batch has more than the ${count} records that it states`);
+  if (reader.left > 0) throw new BrokenMessage(`the batch has more than the ${count} records that it declares`);
   return records;
 }
 

@@ -103,9 +103,9 @@ describe('a request', () => {
   it.each([
     ['0003 0001 00000007 0000 7fffffff 00', 'topics has 2147483647 items in 1 bytes'],
     ['0003 0000 00000007 0000 ffffffff', 'topics is null'],
-    ['0003 0001 00000007 0000 00000001 7fff', 'the bytes end too early'],
+    ['0003 0001 00000007 0000 00000001 7fff', 'unexpected end of data'],
     ['0003 0009 00000007 0000 ffffffffff 00', 'a varint is longer than 5 bytes'],
-    ['0003 0009 00000007 0000 ffffffff0f 00 00', 'the bytes end too early'],
+    ['0003 0009 00000007 0000 ffffffff0f 00 00', 'unexpected end of data'],
     [`0003 0001 00000007 0000 00000001 4000 ${'ff'.repeat(0x4000)}`, 'name is longer than 32767 bytes'],
   ])('is broken: case %#', (bytes, message) => {
     expect(thrownBy(() => decodeRequest(hex(bytes)))).toEqual(new BrokenMessage(message));

@@ -15,10 +15,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 @RestController
 class Orders {
-    /** The client chooses the id, so that it can repeat a request that got no answer. */
+    /** The client-generated id is an idempotency key: a request that got no response is safe to retry. */
     record Order(String id, String customer, long total) {}
 
-    /** The id is stored with the event, so every copy that the relay sends has the same one. */
+    /** The id is stored with the event, so it stays the same when the relay resends the event. */
     record OrderPlaced(UUID eventId, Order order) {}
 
     private final JdbcClient db;
@@ -29,7 +29,7 @@ class Orders {
         this.json = json;
     }
 
-    /** Stores the order and its event together, or neither. It does not talk to Kafka. */
+    /** Stores the order and its event in one transaction, which avoids a dual write to Kafka. */
     @PostMapping("/orders")
     @ResponseStatus(HttpStatus.CREATED)
     @Transactional

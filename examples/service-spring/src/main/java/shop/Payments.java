@@ -34,7 +34,7 @@ class Payments {
         this.json = json;
     }
 
-    /** An exception leaves the offset where it is, and the error handler in {@link Shop} repeats the record. */
+    /** An exception leaves the offset uncommitted, and the error handler in {@link Shop} retries the record. */
     @KafkaListener(topics = "payments")
     void handle(ConsumerRecord<String, String> record) {
         try {
@@ -46,9 +46,9 @@ class Payments {
         }
     }
 
-    /** Writes the inbox row and the balance together, so it is safe to repeat after any failure. */
+    /** Writes the inbox row and the balance in one transaction, which makes the consumer idempotent. */
     private void credit(Payment payment) {
-        // If another copy of the service is handling the same event, the primary key makes this one wait.
+        // If another instance is processing the same event, this INSERT waits on the primary key.
         int inserted = db.sql("INSERT INTO inbox (event_id) VALUES (?) ON CONFLICT DO NOTHING")
                 .param(payment.eventId())
                 .update();
@@ -60,7 +60,7 @@ class Payments {
                 .update();
     }
 
-    /** Keeps a record that can never succeed, so that it does not block its partition. */
+    /** Dead-letters a poison record so that it does not block its partition. */
     private void park(ConsumerRecord<String, String> record, String reason) {
         log.warn("Parking offset {} of partition {}: {}", record.offset(), record.partition(), reason);
         byte[] value = record.value() == null ? null : record.value().getBytes(UTF_8);

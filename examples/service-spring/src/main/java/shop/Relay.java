@@ -22,12 +22,12 @@ class Relay {
 
     /**
      * Marks rows only after Kafka has acknowledged them. A failure in between sends them again, and consumers
-     * recognise the copies by event_id.
+     * deduplicate by event_id (at-least-once delivery).
      */
     @Scheduled(fixedDelay = 200)
     @Transactional
     public void publishBatch() {
-        // SKIP LOCKED lets several relays share the rows. If events of one key must keep their order, run one relay.
+        // SKIP LOCKED lets several relays share the rows. If you need per-key ordering, run one relay.
         var rows = db.sql("""
                 SELECT id, topic, key, payload FROM outbox
                 WHERE sent_at IS NULL ORDER BY id LIMIT 500 FOR UPDATE SKIP LOCKED""")

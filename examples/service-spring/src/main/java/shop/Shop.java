@@ -7,7 +7,7 @@ import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.util.backoff.FixedBackOff;
 
-/** A shop with an outbox ({@link Orders}, {@link Relay}) and an inbox ({@link Payments}). */
+/** A shop with a transactional outbox ({@link Orders}, {@link Relay}) and an inbox ({@link Payments}). */
 @SpringBootApplication
 @EnableScheduling
 public class Shop {

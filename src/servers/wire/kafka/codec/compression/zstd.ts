@@ -20,7 +20,7 @@ export function unpack(packed: Uint8Array, limit: number): Uint8Array {
   const unpacked = room > 0 ? decoder.decode(packed, room) : new Uint8Array();
   if (unpacked.length > 0) return unpacked;
   checkSize(bound, limit);
-  throw new BrokenMessage('the frames hold nothing');
+  throw new BrokenMessage('the frames are empty');
 }
 
 /** The most that a frame can hold (RFC 8878, 3.1.1). Java's client does not state the size. */
